@@ -66,5 +66,5 @@ export default defineConfig({
   },
   server: { host: '127.0.0.1', port: 5173 },
   preview: { host: '127.0.0.1' },
-  test: { include: ['{src,edge}/**/*.test.ts'], environment: 'node' },
+  test: { include: ['{src,server,shared}/**/*.test.ts'], environment: 'node' },
 });

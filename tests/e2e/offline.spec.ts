@@ -5,8 +5,8 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
-import { serveSite } from '../../www/edge/site';
 import { writeOffline } from '../../www/publish';
+import { serveSite } from '../../www/server/adapters/node/site';
 import { Playground } from './page';
 
 const BUILT = fileURLToPath(new URL('../../target/e2e-site', import.meta.url));

@@ -1,4 +1,4 @@
-// The hosts of www/edge as programs: bundled into target/edge, each beside copies of the modules.
+// The hosts of www/server as programs: bundled into target/edge, each beside copies of the modules.
 
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -12,16 +12,16 @@ const COMPATIBILITY_DATE = '2026-04-01';
 
 /** The program of `npm run node`; packages stay where they are. Gives its path. */
 export function bundleNode() {
-  return bundle('www/edge/node.ts', 'node', { external: ['ws'] });
+  return bundle('www/server/cli/node.ts', 'node', { external: ['ws'] });
 }
 
 /** What `npm start -- --lan` serves with. Gives its path. */
 export function bundleLan() {
-  return bundle('www/edge/lan.ts', 'lan', { external: ['ws'] });
+  return bundle('www/server/cli/lan.ts', 'lan', { external: ['ws'] });
 }
 
 /** A worker for workerd, which wants modules as files of their own. Gives its path. */
-export function bundleWorker(entry = 'www/edge/worker.ts', name = 'worker') {
+export function bundleWorker(entry = 'www/server/adapters/workerd/worker.ts', name = 'worker') {
   const ssr = { target: 'webworker', noExternal: true };
   return bundle(entry, name, { external: [/^cloudflare:/], ssr, plugins: [MODULE_ASIDE] });
 }

@@ -22,7 +22,7 @@ export async function buildCommand() {
       target: 'es2022',
       minify: true,
       rolldownOptions: {
-        input: { command: inRoot('www/edge/command.ts') },
+        input: { command: inRoot('www/server/cli/command.ts') },
         external: ['ws'],
         output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
       },

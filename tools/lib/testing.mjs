@@ -69,7 +69,7 @@ async function packed(args) {
   return nodeTests('tests/package', args);
 }
 
-/** The hosts of www/edge on the real runtimes: workerd, Deno, Node. One file at a time. */
+/** The hosts of www/server on the real runtimes: workerd, Deno, Node. One file at a time. */
 async function edge(args) {
   return nodeTests('tests/edge', ['--test-concurrency=1', ...args]);
 }
@@ -83,7 +83,7 @@ function nodeTests(folder, args) {
 
 async function www(args) {
   const types = await typecheck();
-  const files = [...filesUnder('www/src', '.test.ts'), ...filesUnder('www/edge', '.test.ts')];
+  const files = ['src', 'server', 'shared'].flatMap((one) => filesUnder(`www/${one}`, '.test.ts'));
   if (files.length === 0) console.log('No unit tests in www.');
   const units = files.length > 0 ? await vitest(args) : 0;
   return types || units;
@@ -97,8 +97,8 @@ function vitest(args) {
 const TYPED = [
   'www/tsconfig.json',
   'tests/e2e/tsconfig.json',
-  'www/edge/tsconfig.json',
-  'www/edge/tsconfig.worker.json',
+  'www/server/tsconfig.json',
+  'www/server/adapters/workerd/tsconfig.json',
 ];
 
 export async function typecheck() {

@@ -1,4 +1,4 @@
-// A node of a real ring, or a simulated world, under Node. Its flags are read by www/edge/flags.ts.
+// A node of a real ring, or a simulated world, under Node. Flags: www/server/cli/flags.ts.
 
 import { pathToFileURL } from 'node:url';
 import { bundleNode } from '../lib/edge.mjs';

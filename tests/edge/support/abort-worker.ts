@@ -1,10 +1,10 @@
 // The worker as it is, and three things more: an object can be told to end where it stands, or that
 // its disk fails from now on, and it tells the test when an alarm has come.
 
-import { NodeObject as Base } from '../../../www/edge/worker.ts';
-import type { Env } from '../../../www/edge/worker-env.ts';
+import type { Env } from '../../../www/server/adapters/workerd/env.ts';
+import { NodeObject as Base } from '../../../www/server/adapters/workerd/worker.ts';
 
-export { default, RoomsObject, WorldObject } from '../../../www/edge/worker.ts';
+export { default, RoomsObject, WorldObject } from '../../../www/server/adapters/workerd/worker.ts';
 
 export class NodeObject extends Base {
   override async fetch(request: Request): Promise<Response> {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Line } from '../../edge/room-texts';
+import type { Line } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { KeptRun } from '../app/runs';
 import { Follower } from './follower';

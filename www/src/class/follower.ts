@@ -3,7 +3,7 @@
  * Every device computes the run itself, and says by a digest that it is the same.
  */
 
-import type { FromSeat, Line, ToAll } from '../../edge/room-texts';
+import type { FromSeat, Line, ToAll } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { Way } from '../app/player';
 import type { ScenarioJson } from '../app/scenarios';

@@ -1,6 +1,6 @@
 /** Tells a room what happens on the wall: the run, each line that is added, and each moment. */
 
-import type { FromWall, Line } from '../../edge/room-texts';
+import type { FromWall, Line } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { ScenarioJson } from '../app/scenarios';
 import { DIGEST_VERSION, pack } from '../app/share';

@@ -1,7 +1,7 @@
 /** What a device in a class shows: its seat, the vote, and the wall's run or one of its own. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ToSeat, Vote } from '../../edge/room-texts';
+import type { ToSeat, Vote } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { KeyPress } from '../app/keys';
 import type { Classroom } from './classroom';

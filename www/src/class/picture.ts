@@ -2,7 +2,7 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import qrcode from 'qrcode-generator';
-import type { State, ToWall } from '../../edge/room-texts';
+import type { State, ToWall } from '../../shared/room-texts';
 import type { Roving } from '../parts/roving';
 import { spaced } from './link';
 

@@ -1,6 +1,6 @@
 /** What a class did on its real ring, as a scenario: the same acts on a simulated network. */
 
-import type { Line, State } from '../../edge/room-texts';
+import type { Line, State } from '../../shared/room-texts';
 import { CART } from '../app/scenarios';
 import { count } from '../parts/text';
 import { GOODS } from './goods';

@@ -1,6 +1,6 @@
 /** A device whose node is in the class's real ring: it tells the wall what it did and believes. */
 
-import type { ToSeat } from '../../edge/room-texts';
+import type { ToSeat } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { OpView } from '../engine/types';
 import { vanish } from '../peer/deeds';

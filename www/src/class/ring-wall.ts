@@ -4,7 +4,7 @@
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { FromWall, Line, ToWall } from '../../edge/room-texts';
+import type { FromWall, Line, ToWall } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { KeyPress } from '../app/keys';
 import { DIGEST_VERSION, pack } from '../app/share';

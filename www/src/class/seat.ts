@@ -3,7 +3,7 @@
  * needs nothing of what draws.
  */
 
-import { ROOM_CLOSE, type ToSeat } from '../../edge/room-texts';
+import { ROOM_CLOSE, type ToSeat } from '../../shared/room-texts';
 import { keepSeat, recallSeat } from './kept';
 import { RoomSocket } from './socket';
 

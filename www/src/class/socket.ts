@@ -1,6 +1,6 @@
 /** The way to a room: one socket at the page's own origin, opened again whenever it is lost. */
 
-import { ROOM_CLOSE } from '../../edge/room-texts';
+import { ROOM_CLOSE } from '../../shared/room-texts';
 
 /** Everybody is back within ten seconds, and never all at the same moment. */
 const BACKOFF_MIN_MS = 300;

@@ -1,7 +1,7 @@
 /** The wall of a class: it opens the room, asks, counts, and tells the devices what it plays. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { FromWall, ToWall } from '../../edge/room-texts';
+import type { FromWall, ToWall } from '../../shared/room-texts';
 import type { App } from '../app/app';
 import type { KeyPress } from '../app/keys';
 import type { Trace } from '../guide/reading';

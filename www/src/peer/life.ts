@@ -3,8 +3,8 @@
  * since the last turn is handed to the node before its writes are made durable: one flush for all.
  */
 
-import type { PeerOptions, Pumped } from '../../edge/peer';
 import { Peer } from '../../pkg/dynamo_peer.js';
+import type { PeerOptions, Pumped } from '../../shared/peer';
 import type { Journal } from './journal';
 import type { RingLink } from './link';
 import { type Greeter, Links } from './links';

@@ -4,8 +4,8 @@
  * is not heard; what has no way is dropped, as a network may lose it.
  */
 
-import type { Dial } from '../../edge/peer';
 import { Channel, Peer, Socket } from '../../pkg/dynamo_peer.js';
+import type { Dial } from '../../shared/peer';
 import type { Traffic } from './traffic';
 
 /** What of a node the links need. */

@@ -1,6 +1,6 @@
 /** What this tab's client has asked of its node, and what it was told: the desk's list. */
 
-import type { Reply, Version as Told } from '../../edge/peer';
+import type { Reply, Version as Told } from '../../shared/peer';
 import type { OpView, Value, Version } from '../engine/types';
 
 /** The newest of them are kept: as many as the simulation lists. */

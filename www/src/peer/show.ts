@@ -1,7 +1,7 @@
 /** What a node shows, in the shapes that the page reads. It is this node's belief throughout. */
 
-import type { Peer as PeerBase } from '../../edge/peer';
 import { FrameHead } from '../../pkg/frame.js';
+import type { Peer as PeerBase } from '../../shared/peer';
 import { type Ask, MARKS_MAX, type Snapshot, type Spot } from '../engine/protocol';
 import type { Belief, KeyView, LogEvent, NodeView, Ring, WorldState } from '../engine/types';
 import type { RealView } from './real';

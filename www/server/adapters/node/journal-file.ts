@@ -1,0 +1,168 @@
+/** A journal in a folder of its own: one file that grows, and now and then is written anew. */
+
+import { constants, statfsSync, writeSync } from 'node:fs';
+import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Journal } from '../../transport/peerhost.ts';
+import { makeFolder, syncFolder } from './durable.ts';
+
+/** What people keep in a ring is for its owner's eyes. */
+const OWN = 0o600;
+
+/** Beside what writing the journal anew takes: for deletes, and for what is under way. */
+const SPARE_BYTES = 8 << 20;
+
+/** Of a file's handle, what a journal asks for. */
+export type Opened = Pick<
+  FileHandle,
+  'close' | 'datasync' | 'fd' | 'read' | 'readFile' | 'sync' | 'truncate' | 'write'
+>;
+type Open = (path: string, flags: string | number, mode: number) => Promise<Opened>;
+
+export class JournalFile implements Journal {
+  readonly #folder: string;
+  readonly #path: string;
+  /** Where a new journal lies until it is whole. */
+  readonly #beside: string;
+  readonly #open: Open;
+  #file: Opened | null = null;
+  /** Durable bytes. */
+  #length = 0;
+  /**
+   * A flush has failed. The system may take its bytes for written from then on, and the next flush
+   * would say that all is well: only what was durable before counts, and it goes into a new file.
+   */
+  #isDoubtful = false;
+
+  constructor(folder: string, opener: Open = open) {
+    this.#folder = folder;
+    this.#path = join(folder, 'journal');
+    this.#beside = `${this.#path}.new`;
+    this.#open = opener;
+  }
+
+  async load(): Promise<Uint8Array> {
+    // Half a new journal, left by a kill or a full disk, would keep the disk full.
+    await rm(this.#beside, { force: true });
+    if (this.#isDoubtful) return this.#rescued();
+    await this.#file?.close();
+    makeFolder(this.#folder);
+    const file = await this.#open(this.#path, constants.O_RDWR | constants.O_CREAT, OWN);
+    this.#file = file;
+    syncFolder(this.#folder);
+    // A process that was killed may have left bytes that are in the system's memory only.
+    await file.datasync();
+    const bytes = await file.readFile();
+    this.#length = bytes.length;
+    return bytes;
+  }
+
+  async #rescued(): Promise<Uint8Array> {
+    const bytes = await readAll(this.#opened(), this.#length);
+    await this.#replace(bytes);
+    return bytes;
+  }
+
+  async cut(length: number): Promise<void> {
+    this.#length = length;
+    await this.#opened().truncate(length);
+    await this.#flushed(this.#opened().sync());
+  }
+
+  async append(bytes: Uint8Array, replace: boolean): Promise<void> {
+    if (replace) return this.#replace(bytes);
+    const file = this.#opened();
+    try {
+      writeNow(file, bytes, this.#length);
+      await this.#flushed(file.datasync());
+    } catch (thrown) {
+      // Should this process end now, the next one finds nothing that was not durable.
+      await file.truncate(this.#length).catch(() => undefined);
+      throw thrown;
+    }
+    this.#length += bytes.length;
+  }
+
+  /** A journal is written anew when it is twice as long as what it holds: so much room it needs. */
+  isFull(): boolean {
+    try {
+      const { bavail, bsize } = statfsSync(this.#folder);
+      return bavail * bsize < this.#length / 2 + SPARE_BYTES;
+    } catch {
+      // Not every system tells: then an append that fails does.
+      return false;
+    }
+  }
+
+  /** A second name takes no room. Only the newest is kept, so that a bad disk does not fill up. */
+  async setAside(): Promise<string> {
+    const aside = `${this.#path}.damaged`;
+    await rm(aside, { force: true });
+    await link(this.#path, aside);
+    return aside;
+  }
+
+  async #flushed(flush: Promise<void>): Promise<void> {
+    await flush.catch((thrown: unknown) => {
+      this.#isDoubtful = true;
+      throw thrown;
+    });
+  }
+
+  async close(): Promise<void> {
+    await this.#file?.close();
+    this.#file = null;
+  }
+
+  /** Whoever looks, at whatever moment, finds the old journal or the new one, whole. */
+  async #replace(bytes: Uint8Array): Promise<void> {
+    const fresh = await this.#open(this.#beside, 'w+', OWN);
+    try {
+      await writeAll(fresh, bytes, 0);
+      await fresh.sync();
+      await rename(this.#beside, this.#path);
+      // Until its folder is durable, the name may lead back to the old file.
+      this.#isDoubtful = true;
+      syncFolder(this.#folder);
+      this.#isDoubtful = false;
+    } catch (thrown) {
+      await fresh.close().catch(() => undefined);
+      throw thrown;
+    }
+    await this.#file?.close();
+    this.#file = fresh;
+    this.#length = bytes.length;
+  }
+
+  #opened(): Opened {
+    if (this.#file) return this.#file;
+    throw new Error('the journal is not open');
+  }
+}
+
+async function readAll(file: Opened, length: number): Promise<Uint8Array> {
+  const bytes = new Uint8Array(length);
+  for (let done = 0; done < length; ) {
+    const { bytesRead } = await file.read(bytes, done, length - done, done);
+    if (bytesRead === 0) throw new Error(`only ${done} of ${length} bytes can be read`);
+    done += bytesRead;
+  }
+  return bytes;
+}
+
+/**
+ * Into the system's memory, which takes less time than to have another thread do it. An append is
+ * a few MiB long at most.
+ */
+function writeNow({ fd }: Opened, bytes: Uint8Array, at: number): void {
+  for (let done = 0; done < bytes.length; ) {
+    done += writeSync(fd, bytes, done, bytes.length - done, at + done);
+  }
+}
+
+async function writeAll(file: Opened, bytes: Uint8Array, at: number): Promise<void> {
+  for (let done = 0; done < bytes.length; ) {
+    const { bytesWritten } = await file.write(bytes, done, bytes.length - done, at + done);
+    done += bytesWritten;
+  }
+}

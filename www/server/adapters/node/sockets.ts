@@ -1,0 +1,114 @@
+/** WebSockets under Node, as links use them: those that come in and those that are dialled. */
+
+import type { IncomingMessage, Server } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { WebSocket, WebSocketServer } from 'ws';
+import { isAllowed } from '../../http/origins.ts';
+import { Buckets } from '../../http/rate.ts';
+import {
+  type Connect,
+  type Link,
+  type Links,
+  PACKET_BYTES_MAX,
+  type Wire,
+} from '../../transport/links.ts';
+import type { PeerHost } from '../../transport/peerhost.ts';
+
+const DIAL_MS = 5_000;
+/** A socket that does not answer a ping until the next one is given up. */
+const PING_MS = 15_000;
+/** New sockets from one address. */
+const RATE = { perSecond: 20, burst: 60 };
+const OPTIONS = { maxPayload: PACKET_BYTES_MAX, perMessageDeflate: false };
+
+export interface Sockets {
+  server: Server;
+  host: () => PeerHost;
+  origins: readonly string[];
+}
+
+/** Takes the sockets that ask for the ring's place. */
+export function acceptSockets({ server, host, origins }: Sockets): void {
+  const sockets = new WebSocketServer({ noServer: true, ...OPTIONS });
+  const buckets = new Buckets(RATE);
+  server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+    socket.on('error', () => socket.destroy());
+    const [pathname] = (request.url ?? '').split('?');
+    if (pathname !== `/rings/${host().ring}/socket`) return refuse(socket, '404 Not Found');
+    if (!isAllowed(request.headers.origin ?? null, origins)) return refuse(socket, '403 Forbidden');
+    if (buckets.take(request.socket.remoteAddress ?? '') > 0) {
+      return refuse(socket, '429 Too Many Requests', 'Retry-After: 1\r\n');
+    }
+    sockets.handleUpgrade(request, socket, head, (opened) => {
+      const { links } = host();
+      attach(opened, links, links.add(wireOf(opened)));
+    });
+  });
+}
+
+/** Dials for the links of a host. */
+export const dial: Connect = (target, failed, links) => {
+  let socket: WebSocket;
+  try {
+    socket = new WebSocket(target.address, { ...OPTIONS, handshakeTimeout: DIAL_MS });
+  } catch {
+    // An address that is none: it came from another node.
+    setImmediate(failed);
+    return;
+  }
+  const early = () => failed();
+  socket.once('error', early);
+  socket.once('unexpected-response', (request, { statusCode }) => {
+    request.destroy();
+    const isElsewhere = statusCode === 404;
+    links.turnedAway(target, isElsewhere ? 'no such ring is there' : `it answers ${statusCode}`);
+    failed();
+  });
+  socket.once('open', () => {
+    socket.off('error', early);
+    attach(socket, links, links.add(wireOf(socket), target));
+  });
+};
+
+function attach(socket: WebSocket, links: Links, link: Link | null): void {
+  socket.on('error', (error: Error & { code?: string }) => {
+    const isLong = error.code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH';
+    if (link && isLong) links.oversized(link);
+  });
+  if (!link) return;
+  keepAlive(socket, PING_MS);
+  socket.on('message', (data: Buffer, isBinary: boolean) => {
+    links.message(link, isBinary ? data : data.toString());
+  });
+  socket.on('close', (code) => links.closed(link, code));
+}
+
+/** Ends a socket from which nothing has come between one ping and the next. */
+export function keepAlive(socket: WebSocket, everyMs: number): void {
+  let isAnswering = true;
+  const answers = () => {
+    isAnswering = true;
+  };
+  const heart = setInterval(() => {
+    if (!isAnswering) return socket.terminate();
+    isAnswering = false;
+    socket.ping();
+  }, everyMs);
+  socket.on('pong', answers);
+  socket.on('message', answers);
+  socket.on('close', () => clearInterval(heart));
+}
+
+export function wireOf(socket: WebSocket): Wire {
+  return {
+    send: (bytes) => {
+      if (socket.readyState === WebSocket.OPEN) socket.send(bytes);
+    },
+    close: (code, reason) => socket.close(code, reason),
+    queued: () => socket.bufferedAmount,
+  };
+}
+
+export function refuse(socket: Duplex, status: string, headers = ''): void {
+  socket.end(`HTTP/1.1 ${status}\r\n${headers}Content-Length: 0\r\nConnection: close\r\n\r\n`);
+}

@@ -1,0 +1,55 @@
+/** A journal in a Durable Object's SQLite: rows in the order in which they were appended. */
+
+import type { Journal } from '../../transport/peerhost.ts';
+
+/** A row holds at most 2 MB. */
+const ROW_BYTES_MAX = 1 << 20;
+
+export class JournalTable implements Journal {
+  readonly #storage: DurableObjectStorage;
+  readonly #end: () => void;
+
+  /**
+   * `end` ends the object: after a failed flush its storage still shows what was not flushed, and
+   * only a new object sees what is durable.
+   */
+  constructor(storage: DurableObjectStorage, end: () => void) {
+    this.#storage = storage;
+    this.#end = end;
+    storage.sql.exec('CREATE TABLE IF NOT EXISTS journal (id INTEGER PRIMARY KEY, bytes BLOB)');
+  }
+
+  async load(): Promise<Uint8Array> {
+    const { sql } = this.#storage;
+    const all = 'SELECT coalesce(sum(length(bytes)), 0) AS length FROM journal';
+    const whole = new Uint8Array(sql.exec<{ length: number }>(all).one().length);
+    let at = 0;
+    // Row by row: memory for the journal twice over may not be there.
+    for (const { bytes } of sql.exec<{ bytes: ArrayBuffer }>(
+      'SELECT bytes FROM journal ORDER BY id',
+    )) {
+      whole.set(new Uint8Array(bytes), at);
+      at += bytes.byteLength;
+    }
+    return whole;
+  }
+
+  async cut(length: number): Promise<void> {
+    const whole = await this.load();
+    await this.append(whole.subarray(0, length), true);
+  }
+
+  async append(bytes: Uint8Array, replace: boolean): Promise<void> {
+    this.#storage.transactionSync(() => {
+      if (replace) this.#storage.sql.exec('DELETE FROM journal');
+      for (let at = 0; at < bytes.length; at += ROW_BYTES_MAX) {
+        const row = bytes.slice(at, at + ROW_BYTES_MAX);
+        this.#storage.sql.exec('INSERT INTO journal (bytes) VALUES (?)', row.buffer);
+      }
+    });
+    await this.#storage.sync().catch((thrown: unknown) => {
+      this.#end();
+      throw thrown;
+    });
+  }
+}

@@ -1,0 +1,267 @@
+/**
+ * A node of a real ring in a Durable Object. Its journal is the object's SQLite.
+ *
+ * A ring that nobody has asked for a while goes to sleep: all its nodes here at the same moment, so
+ * that none of them misses another. To sleep is to be no more than a journal, as after an eviction,
+ * so to wake is to start. An alarm brings back a node that ended while the ring was awake.
+ */
+
+import { DurableObject } from 'cloudflare:workers';
+import module from '../../../pkg/dynamo_peer_bg.wasm';
+import { instance } from '../../../pkg/dynamo_peer_each.js';
+import type { PeerClass } from '../../../shared/peer.ts';
+import { isTrap } from '../../../shared/trap.ts';
+import { isSame, Refusal } from '../../http/answer.ts';
+import { type RingNode, ringFace } from '../../http/http.ts';
+import { isAllowed } from '../../http/origins.ts';
+import type { Link } from '../../transport/links.ts';
+import { PeerHost } from '../../transport/peerhost.ts';
+import {
+  AWAKE_PATH,
+  addressOf,
+  alarmMs,
+  awakeMs,
+  type Env,
+  nameOf,
+  nodes,
+  objectOf,
+  origins,
+  SIBLING,
+} from './env.ts';
+import { JournalTable } from './journal.ts';
+import { bytesOf, close, dial, wireOf } from './sockets.ts';
+
+/** The siblings are told that the ring is asked no more often than this. */
+const TOLD_MS = 5_000;
+/** Whatever a node was started for, it stays awake so long. */
+const AT_LEAST_MS = 10_000;
+/** A request that wakes the ring waits so long for the others. */
+const GATHER_MS = 1_000;
+/** An object has 128 MB of memory, and at a start reads its journal, which may be twice as long. */
+const KEPT_MIB_MAX = 16;
+/** Sockets of clients and of nodes elsewhere; while one is open the ring stays awake. */
+const GUEST = 'guest';
+
+export class NodeObject extends DurableObject<Env> {
+  /** None while the deployment does not list this node: then the object is a journal, no more. */
+  readonly #name: string | undefined;
+  readonly #siblings: string[];
+  readonly #face: ReturnType<typeof ringFace>;
+  readonly #links = new WeakMap<WebSocket, Link>();
+  #host: PeerHost | null = null;
+  #starting: Promise<PeerHost> | null = null;
+  #startedAt = 0;
+  #awakeUntil = 0;
+  #told = 0;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(ctx: DurableObjectState, env: Env) {
+    super(ctx, env);
+    this.#name = nameOf(env, ctx.id);
+    this.#siblings = nodes(env).filter((name) => name !== this.#name);
+    this.#face = ringFace({
+      node: this.#asNode(),
+      origins: origins(env),
+      hasDecodedHeaders: true,
+    });
+    ctx.storage.sql.exec('CREATE TABLE IF NOT EXISTS awake (id INTEGER PRIMARY KEY, until REAL)');
+    for (const { until } of ctx.storage.sql.exec<{ until: number }>('SELECT until FROM awake')) {
+      this.#awakeUntil = until;
+    }
+  }
+
+  override async fetch(request: Request): Promise<Response> {
+    const { pathname, searchParams } = new URL(request.url);
+    // Only from a sibling: the worker lets nothing through but what begins with /rings/.
+    if (pathname === AWAKE_PATH) {
+      this.#stay(Number(searchParams.get('until')));
+      const host = await this.#started();
+      return Response.json({ isMember: host.isMember() });
+    }
+    const isSocket = pathname === `/rings/${this.env.RING}/socket`;
+    if (isSocket && request.headers.get('Upgrade') === 'websocket') return this.#accept(request);
+    return this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
+  }
+
+  override async webSocketMessage(socket: WebSocket, data: ArrayBuffer | string): Promise<void> {
+    const host = await this.#started();
+    const link = this.#links.get(socket);
+    if (link) host.links.message(link, bytesOf(data));
+  }
+
+  override webSocketClose(socket: WebSocket, code: number, reason: string): void {
+    const link = this.#links.get(socket);
+    if (link) this.#host?.links.closed(link, code);
+    close(socket, code, reason);
+  }
+
+  override webSocketError(socket: WebSocket): void {
+    const link = this.#links.get(socket);
+    if (link) this.#host?.links.closed(link);
+  }
+
+  override async alarm(): Promise<void> {
+    const isAwake = () => this.#name !== undefined && Date.now() < this.#awakeUntil;
+    if (isAwake()) await this.#started();
+    if (isAwake()) await this.ctx.storage.setAlarm(Date.now() + alarmMs(this.env));
+  }
+
+  /** The node as the face calls it: a request wakes the ring, and is made once it is awake. */
+  #asNode(): RingNode {
+    const awake = async () => {
+      this.#stir();
+      const host = await this.#started();
+      await this.#gathered(host);
+      return host;
+    };
+    return {
+      ring: this.env.RING,
+      admits: (secret) => isSame(secret, this.env.DYNAMO_SECRET ?? ''),
+      put: async (...request) => (await awake()).put(...request),
+      delete: async (...request) => (await awake()).delete(...request),
+      get: async (...request) => (await awake()).get(...request),
+      view: async () => {
+        const host = await awake();
+        const awakeness = { since_ms: this.#startedAt, until_ms: this.#awakeUntil };
+        return { ...(host.view() as object), awake: awakeness };
+      },
+    };
+  }
+
+  async #accept(request: Request): Promise<Response> {
+    if (!isAllowed(request.headers.get('Origin'), origins(this.env))) {
+      return new Refusal(403, 'Origin: this page is not on the list').answer();
+    }
+    const host = await this.#started();
+    const { 0: theirs, 1: ours } = new WebSocketPair();
+    this.ctx.acceptWebSocket(ours, request.headers.has(SIBLING) ? [] : [GUEST]);
+    const link = host.links.add(wireOf(ours));
+    if (link) this.#links.set(ours, link);
+    return new Response(null, { status: 101, webSocket: theirs });
+  }
+
+  #started(): Promise<PeerHost> {
+    this.#starting ??= this.#start().catch((thrown: unknown) => {
+      this.#starting = null;
+      if (thrown instanceof Refusal || isTrap(thrown)) throw thrown;
+      // Of the settings, or of a journal that is not for them.
+      const why = thrown instanceof Error ? thrown.message : String(thrown);
+      const more = { definite: true, needed: 0, reached: 0 };
+      throw new Refusal(503, `the node does not start: ${why}`, {}, more);
+    });
+    return this.#starting;
+  }
+
+  async #start(): Promise<PeerHost> {
+    const { env, ctx } = this;
+    const name = this.#name;
+    if (name === undefined) {
+      throw new Refusal(503, `this node is not among those of the ring: ${nodes(env).join(', ')}`);
+    }
+    const Peer = ownModule();
+    const options = {
+      ring: env.RING,
+      secret: env.DYNAMO_SECRET,
+      name,
+      address: env.ADDRESS ? addressOf(env, name) : undefined,
+      config: JSON.parse(env.CONFIG || '{}'),
+      kept_mib_max: KEPT_MIB_MAX,
+    };
+    const host = await PeerHost.start({
+      ring: env.RING,
+      make: async (journal) => {
+        const peer = new Peer(JSON.stringify(options), journal);
+        const isFirst = name === nodes(env)[0];
+        if (!isFirst || peer.isMember() || (await this.#isFounded())) return peer;
+        peer.free();
+        return new Peer(JSON.stringify({ ...options, found: true }), journal);
+      },
+      route: (packet) => Peer.route(packet),
+      journal: new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written')),
+      connect: dial(env),
+      targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),
+      onTrap: () => ctx.abort('the module stopped'),
+      log: (line) => console.error(`${name}: ${line}`),
+    });
+    this.#host = host;
+    this.#startedAt = Date.now();
+    // Sockets of a node that is no more: what was greeted over them is forgotten.
+    for (const socket of ctx.getWebSockets()) {
+      if (!this.#links.has(socket)) close(socket, 1001, 'the node has started again');
+    }
+    this.#stay(this.#startedAt + AT_LEAST_MS);
+    this.#watch();
+    return host;
+  }
+
+  /** Whether a sibling is in the ring already: this node may be new at the head of the list. */
+  async #isFounded(): Promise<boolean> {
+    const asked = this.#siblings.map(async (name) => {
+      const answer = await objectOf(this.env, name).fetch(`http://node${AWAKE_PATH}`);
+      return answer.json<{ isMember: boolean }>();
+    });
+    return (await Promise.all(asked)).some(({ isMember }) => isMember);
+  }
+
+  /** Waits, for a while after the start only, until the siblings are there. */
+  async #gathered(host: PeerHost): Promise<void> {
+    const isHere = () => host.isMember() && host.links.nodes().length >= this.#siblings.length;
+    while (!isHere() && Date.now() < this.#startedAt + GATHER_MS) await sleep(20);
+  }
+
+  /** Somebody asks the ring: it stays awake, all of it, and to the same moment. */
+  #stir(): void {
+    const now = Date.now();
+    if (now < this.#told + TOLD_MS) return;
+    this.#told = now;
+    const until = now + awakeMs(this.env);
+    this.#stay(until);
+    const call = `http://node${AWAKE_PATH}?until=${until}`;
+    const told = this.#siblings.map((name) => objectOf(this.env, name).fetch(call));
+    this.ctx.waitUntil(Promise.allSettled(told));
+  }
+
+  #stay(until: number): void {
+    if (!(until > this.#awakeUntil)) return;
+    this.#awakeUntil = until;
+    this.ctx.storage.sql.exec('INSERT OR REPLACE INTO awake (id, until) VALUES (1, ?)', until);
+    if (this.#host) this.#watch();
+  }
+
+  #watch(): void {
+    const now = Date.now();
+    if (this.#timer) clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#rest(), Math.max(0, this.#awakeUntil - now));
+    void this.ctx.storage.setAlarm(now + alarmMs(this.env));
+  }
+
+  /** Goes to sleep, if nobody is there who would be missed. */
+  #rest(): void {
+    const { ctx } = this;
+    const isAsked = this.#host?.isBusy() || ctx.getWebSockets(GUEST).length > 0;
+    if (isAsked) {
+      this.#stir();
+      this.#stay(Date.now() + AT_LEAST_MS);
+      return;
+    }
+    const host = this.#host;
+    this.#host = null;
+    this.#starting = null;
+    ctx.waitUntil(Promise.all([host?.stop(), ctx.storage.deleteAlarm()]));
+  }
+}
+
+/**
+ * Objects of one deployment may share an isolate. A trap leaves the memory of a module in no known
+ * state, so each has one of its own, and a new one with each start.
+ */
+function ownModule(): PeerClass {
+  const { initSync, Peer } = instance();
+  initSync({ module });
+  // The generated types say no more of what `pump` gives than that it is an object.
+  return Peer as unknown as PeerClass;
+}
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}

@@ -1,0 +1,83 @@
+/** The rooms of a deployment's classes, all in one Durable Object: in memory, and never stored. */
+
+import { DurableObject } from 'cloudflare:workers';
+import module from '../../../pkg/dynamo_peer_bg.wasm';
+import { instance } from '../../../pkg/dynamo_peer_each.js';
+import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
+import type { Voice } from '../../classroom/room.ts';
+import { packetReader } from '../../classroom/room-reader.ts';
+import { type OpenRoom, placeIn, Rooms, roomsFace } from '../../classroom/rooms.ts';
+import { bearer, isSame, noSecret, Refusal } from '../../http/answer.ts';
+import { isAllowed } from '../../http/origins.ts';
+import { type Env, origins } from './env.ts';
+import { bytesOf, close, wireOf } from './sockets.ts';
+
+export class RoomsObject extends DurableObject<Env> {
+  readonly #rooms: Rooms;
+  readonly #face: ReturnType<typeof roomsFace>;
+
+  constructor(ctx: DurableObjectState, env: Env) {
+    super(ctx, env);
+    const peer = instance();
+    peer.initSync({ module });
+    this.#rooms = new Rooms(packetReader(peer));
+    const checkWall = (request: Request) => {
+      if (!isSame(bearer(request) ?? '', env.DYNAMO_SECRET ?? '')) throw noSecret(request);
+    };
+    this.#face = roomsFace({ rooms: this.#rooms, checkWall, at: () => [] });
+  }
+
+  override async fetch(request: Request): Promise<Response> {
+    const address = request.headers.get('CF-Connecting-IP') ?? '';
+    const { pathname, origin } = new URL(request.url);
+    const place = placeIn(pathname);
+    if (!place || request.headers.get('Upgrade') !== 'websocket') {
+      return this.#face(request, address);
+    }
+    if (!isAllowed(request.headers.get('Origin'), [origin, ...origins(this.env)])) {
+      return new Refusal(403, 'Origin: this page is not on the list').answer();
+    }
+    const found = this.#rooms.find(place.code, address);
+    if (found === 'too many wrong codes') {
+      return new Refusal(429, found, { 'Retry-After': '3' }).answer();
+    }
+    const { 0: theirs, 1: ours } = new WebSocketPair();
+    // Not to hibernate: what a room knows is in memory alone.
+    ours.accept();
+    ours.binaryType = 'arraybuffer';
+    if (found === 'no such room') close(ours, ROOM_CLOSE.nowhere, found);
+    else if (place.isRing) attachNode(ours, found);
+    else attachGuest(ours, found);
+    return new Response(null, { status: 101, webSocket: theirs });
+  }
+}
+
+function attachGuest(socket: WebSocket, { room }: OpenRoom): void {
+  const wire = wireOf(socket);
+  const voice: Voice = {
+    say: (text) => {
+      if (socket.readyState === WebSocket.READY_STATE_OPEN) socket.send(text);
+    },
+    close: wire.close,
+    queued: wire.queued,
+  };
+  const guest = room.enter(voice);
+  socket.addEventListener('message', ({ data }) => {
+    room.heard(guest, typeof data === 'string' ? data : '');
+  });
+  ended(socket, () => room.left(guest));
+}
+
+function attachNode(socket: WebSocket, { ring }: OpenRoom): void {
+  const link = ring.add(wireOf(socket));
+  socket.addEventListener('message', ({ data }) => ring.message(link, bytesOf(data)));
+  ended(socket, () => ring.closed(link));
+}
+
+function ended(socket: WebSocket, tell: () => void): void {
+  socket.addEventListener('close', ({ code, reason }) => {
+    tell();
+    close(socket, code, reason);
+  });
+  socket.addEventListener('error', tell);
+}

@@ -1,0 +1,174 @@
+/**
+ * The sockets of a class's real ring: each packet goes to the nodes that it is for. The room is no
+ * node. What a greeting says, and whom a packet is for, the module reads.
+ */
+
+import type { ToAll } from '../../shared/room-texts.ts';
+import { Buckets } from '../http/rate.ts';
+import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../transport/links.ts';
+import { type Room, SEATS } from './room.ts';
+
+export interface PacketReader {
+  /** For the greetings of one ring; throws when its name or secret are none. */
+  ring(name: string, secret: string): RingReader;
+  /** The nodes that a packet's frames are for. */
+  route(packet: Uint8Array): ArrayLike<number>;
+  /** `from, to, kind` of each of its frames, one after another. */
+  traffic(packet: Uint8Array, most: number): ArrayLike<number>;
+  kindName(kind: number): string;
+}
+
+export interface RingReader {
+  /** A greeting of nobody in the ring: for the first who is there. */
+  hello(): Uint8Array;
+  /** The node that says hello; throws a sentence when it may not come in. */
+  greet(hello: Uint8Array): number;
+  nodeNamed(name: string): number;
+  free(): void;
+}
+
+const WALL = 'W';
+const GREETING_MS = 5_000;
+const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
+/** From one node; a ring of sixty in good health sends a tenth of it. */
+const RATE = { perSecond: 500, burst: 2_000 };
+/** What a picture has room for. */
+const PASSED = { most: 48, ms: 250 };
+const LINK = /^#ring=([a-z0-9-]{1,32})\.([0-9a-f]{32})/;
+
+export class RingLink {
+  name: string | null = null;
+  hello: Uint8Array | null = null;
+  /** It has been told who else is there. */
+  isAnswered = false;
+  timer: ReturnType<typeof setTimeout> | null = null;
+  readonly buckets = new Buckets(RATE);
+  readonly wire: Wire;
+
+  constructor(wire: Wire) {
+    this.wire = wire;
+  }
+}
+
+export class RoomRing {
+  readonly #reader: PacketReader;
+  readonly #room: Room;
+  #ring: RingReader | null = null;
+  #founded: ToAll['ring'] = { link: '', via: '' };
+  /** The names of all who may be nodes, by number. */
+  #names = new Map<number, string>();
+  readonly #links = new Map<string, RingLink>();
+  #passed: [string, string, string][] = [];
+  #passedAt = 0;
+
+  constructor(reader: PacketReader, room: Room) {
+    this.#reader = reader;
+    this.#room = room;
+  }
+
+  /** The wall says which ring it is. */
+  found(founded: ToAll['ring']): void {
+    if (this.#founded.link === founded.link) return;
+    this.end();
+    const [, name = '', secret = ''] = LINK.exec(founded.link) ?? [];
+    if (!secret) return;
+    const ring = this.#reader.ring(name, secret);
+    this.#founded = founded;
+    this.#ring = ring;
+    this.#names = new Map([WALL, ...SEATS].map((seat) => [ring.nodeNamed(seat), seat]));
+  }
+
+  /** A socket that is open. Its first message is the node's greeting. */
+  add(wire: Wire): RingLink {
+    const link = new RingLink(wire);
+    link.timer = setTimeout(() => this.#drop(link, CLOSE.noGreeting, 'no greeting'), GREETING_MS);
+    return link;
+  }
+
+  message(link: RingLink, data: Uint8Array | string): void {
+    if (typeof data === 'string') this.#drop(link, CLOSE.notBytes, 'bytes are wanted');
+    else if (data.length > PACKET_BYTES_MAX) this.#drop(link, CLOSE.tooLong, 'too long');
+    else if (link.name === null) this.#greet(link, data);
+    else if (this.#links.get(link.name) === link && link.buckets.take('') === 0) this.#pass(data);
+  }
+
+  closed(link: RingLink): void {
+    if (link.timer) clearTimeout(link.timer);
+    if (link.name !== null && this.#links.get(link.name) === link) this.#links.delete(link.name);
+  }
+
+  sendOut(seat: string): void {
+    const link = this.#links.get(seat);
+    if (link) this.#drop(link, CLOSE.refused, 'sent out');
+  }
+
+  end(): void {
+    for (const link of [...this.#links.values()]) this.#drop(link, CLOSE.goingAway, 'it is over');
+    this.#ring?.free();
+    this.#ring = null;
+    this.#founded = { link: '', via: '' };
+  }
+
+  #greet(link: RingLink, hello: Uint8Array): void {
+    let name: string;
+    try {
+      name = this.#seatOf(hello);
+    } catch (thrown) {
+      this.#drop(link, CLOSE.refused, (thrown as Error).message);
+      return;
+    }
+    if (link.timer) clearTimeout(link.timer);
+    const before = this.#links.get(name);
+    link.name = name;
+    link.hello = hello.slice();
+    this.#links.set(name, link);
+    if (before) this.#drop(before, CLOSE.superseded, 'a newer socket took its place');
+    for (const one of this.#links.values()) this.#answer(one);
+  }
+
+  /** Throws a sentence when this one may not come in. */
+  #seatOf(hello: Uint8Array): string {
+    if (!this.#ring) throw new Error('there is no ring here yet');
+    const name = this.#names.get(this.#ring.greet(hello)) ?? '';
+    if (name === WALL || this.#room.isSeat(name)) return name;
+    throw new Error('this node has no seat here');
+  }
+
+  /** Each hears the greeting of the member that takes in; that one hears the room's own. */
+  #answer(link: RingLink): void {
+    if (link.isAnswered) return;
+    const { via } = this.#founded;
+    const hello = link.name === via ? this.#ring?.hello() : this.#links.get(via)?.hello;
+    if (!hello) return;
+    link.isAnswered = true;
+    link.wire.send(hello);
+  }
+
+  #pass(packet: Uint8Array): void {
+    for (const id of new Set(Array.from(this.#reader.route(packet)))) {
+      const link = this.#links.get(this.#names.get(id) ?? '');
+      // As a network does: what has no way, or no room on it, is lost.
+      if (link && link.wire.queued() <= QUEUED_BYTES_MAX) link.wire.send(packet);
+    }
+    this.#show(packet);
+  }
+
+  #show(packet: Uint8Array): void {
+    const now = performance.now();
+    if (now - this.#passedAt > PASSED.ms) [this.#passed, this.#passedAt] = [[], now];
+    const left = PASSED.most - this.#passed.length;
+    if (left <= 0) return;
+    const numbers = Array.from(this.#reader.traffic(packet, left));
+    for (let i = 0; i + 2 < numbers.length; i += 3) {
+      const [from = 0, to = 0, kind = 0] = numbers.slice(i, i + 3);
+      const [a, b] = [this.#names.get(from), this.#names.get(to)];
+      if (a && b) this.#passed.push([a, b, this.#reader.kindName(kind)]);
+    }
+    this.#room.tell('passed', () => this.#passed);
+  }
+
+  #drop(link: RingLink, code: number, why: string): void {
+    link.wire.close(code, why.replace(/[^\x20-\x7e]/g, '?').slice(0, 120));
+    this.closed(link);
+  }
+}

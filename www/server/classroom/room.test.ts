@@ -1,0 +1,280 @@
+import { afterEach, beforeEach, expect, type Mock, test, vi } from 'vitest';
+import { ROOM_CLOSE } from '../../shared/room-texts.ts';
+import { type Guest, Room, SEATS, type Voice } from './room.ts';
+
+const KEY = '0123456789abcdef';
+
+class FakeVoice implements Voice {
+  said: Record<string, unknown>[] = [];
+  closed: number | null = null;
+  waiting = 0;
+  say = (text: string) => void this.said.push(JSON.parse(text));
+  queued = () => this.waiting;
+  close = (code: number) => {
+    this.closed ??= code;
+  };
+  /** The newest of one kind. */
+  last = (name: string) => this.said.findLast((one) => name in one)?.[name];
+}
+
+interface Device {
+  voice: FakeVoice;
+  guest: Guest;
+  say(text: object | string): void;
+}
+
+let room: Room;
+let ended: Mock<() => void>;
+const sentOut: string[] = [];
+
+function open(): Room {
+  return new Room({ code: '482193', key: KEY, ended, sentOut: (seat) => sentOut.push(seat) });
+}
+
+function device(hello: object = {}, at = room): Device {
+  const voice = new FakeVoice();
+  const guest = at.enter(voice);
+  const say = (text: object | string) =>
+    at.heard(guest, typeof text === 'string' ? text : JSON.stringify(text));
+  say({ hello });
+  return { voice, guest, say };
+}
+const wall = () => device({ key: KEY });
+const you = ({ voice }: Device) => voice.last('you') as { seat: string; me: string };
+const soon = () => vi.advanceTimersByTime(100);
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  ended = vi.fn();
+  sentOut.length = 0;
+  room = open();
+});
+afterEach(() => {
+  room.end();
+  vi.useRealTimers();
+});
+
+test('each device has a seat, and the wall sees who is here, asleep and gone', () => {
+  const screen = wall();
+  const [first, second, third] = [device(), device(), device()];
+  expect([first, second, third].map((one) => you(one).seat)).toEqual(['K1', 'K2', 'K3']);
+  second.say({ away: true });
+  room.left(third.guest);
+  soon();
+  const here = [
+    { seat: 'K1', state: 'here' },
+    { seat: 'K2', state: 'asleep' },
+    { seat: 'K3', state: 'gone' },
+  ];
+  expect(screen.voice.last('here')).toEqual(here);
+  room.left(second.guest);
+  soon();
+  expect(screen.voice.last('here')).toEqual(here);
+});
+
+test('sixty seats at most, from K1 to S6; one whose page is gone is given again', () => {
+  const all = SEATS.map(() => device());
+  expect(you(all.at(-1) as Device).seat).toBe('S6');
+  const late = device();
+  expect([late.voice.closed, late.voice.last('bye')]).toEqual([
+    ROOM_CLOSE.out,
+    { why: 'All 60 seats of this room are taken.' },
+  ]);
+  room.left((all[7] as Device).guest);
+  expect(you(device()).seat).toBe('K8');
+});
+
+test('who returns has the same seat, also in a room that has begun anew', () => {
+  device();
+  const before = device();
+  const { seat, me } = you(before);
+  const again = device({ me });
+  expect(you(again)).toEqual({ seat: 'K2', me });
+  expect(before.voice.closed).toBe(ROOM_CLOSE.superseded);
+  expect(seat).toBe('K2');
+  const anew = open();
+  expect(you(device({ me }, anew)).seat).toBe('K2');
+  expect(you(device({}, anew)).seat).toBe('K1');
+  // Somebody else has said it first.
+  expect(you(device({ me: 'K2-0123456789abcdef' }, anew)).seat).toBe('K3');
+  expect(you(device({ me: 'W0-0123456789abcdef' }, anew)).seat).toBe('K4');
+  anew.end();
+});
+
+test('a vote counts once, and nobody hears who chose what', () => {
+  const screen = wall();
+  const seats = [device(), device(), device()];
+  const [first, second, third] = seats as [Device, Device, Device];
+  const ask = { id: 'q1', question: 'How many?', choices: ['None', 'Two'] };
+  screen.say({ ask });
+  expect(first.voice.last('ask')).toEqual(ask);
+  first.say({ vote: { ask: 'q1', choice: 1 } });
+  first.say({ vote: { ask: 'q1', choice: 2 } });
+  second.say({ vote: { ask: 'q1', choice: 0 } });
+  third.say({ vote: { ask: 'q0', choice: 1 } });
+  soon();
+  expect(screen.voice.last('votes')).toEqual({ id: 'q1', answered: 2, by: ['K1', 'K2'] });
+  screen.say({ close: { id: 'q1' } });
+  third.say({ vote: { ask: 'q1', choice: 1 } });
+  soon();
+  expect(screen.voice.last('votes')).toEqual({ id: 'q1', counts: [1, 0, 1] });
+  expect(third.voice.last('close')).toEqual({ id: 'q1' });
+  const heard = seats.flatMap(({ voice }) => voice.said).flatMap(Object.keys);
+  expect(heard).not.toContain('votes');
+  // Again, after a talk with the neighbour.
+  screen.say({ ask: { ...ask, id: 'q1 again' } });
+  soon();
+  expect(screen.voice.last('votes')).toEqual({ id: 'q1 again', answered: 0, by: [] });
+});
+
+test('latecomers, and a wall that was loaded again, hear what is in force', () => {
+  const screen = wall();
+  screen.say({ run: { link: '#run=1.old' } });
+  screen.say({ line: { at_ms: 1, crash: 'A' } });
+  screen.say({ run: { link: '#run=1.abc' } });
+  screen.say({ line: { at_ms: 5, crash: 'C' } });
+  screen.say({ go: { to_ms: 900, in_ms: 400 } });
+  screen.say({ ask: { id: 'q', question: 'How many?', choices: ['None'] } });
+  screen.say({ hands: false });
+  const late = device();
+  expect(late.voice.said.slice(1)).toEqual([
+    { run: { link: '#run=1.abc' } },
+    { line: { at_ms: 5, crash: 'C' } },
+    { go: { to_ms: 900, in_ms: 0 } },
+    { ask: { id: 'q', question: 'How many?', choices: ['None'] } },
+    { hands: false },
+  ]);
+  screen.say({ ring: { link: '#ring=a.b', via: 'W' } });
+  expect(device().voice.said.flatMap(Object.keys)).toEqual(['you', 'ask', 'hands', 'ring']);
+  screen.say({ run: { link: '#run=1.new' } });
+  expect(device().voice.said.flatMap(Object.keys)).toEqual(['you', 'run', 'ask', 'hands']);
+  late.say({ vote: { ask: 'q', choice: 1 } });
+  const again = wall();
+  expect(screen.voice.closed).toBe(ROOM_CLOSE.superseded);
+  soon();
+  expect(again.voice.last('votes')).toEqual({ id: 'q', answered: 1, by: ['K1'] });
+  expect(again.voice.last('here')).toHaveLength(3);
+});
+
+test('the wall hears how many play the same run: as itself, or else as most', () => {
+  const screen = wall();
+  const seats = [device(), device(), device()];
+  const tell = (digests: string[], ms: number) => {
+    for (const [i, one] of seats.entries()) one.say({ at: { ms, digest: digests[i] } });
+  };
+  tell(['aa', 'bb', 'aa'], 10);
+  soon();
+  expect(screen.voice.last('agree')).toEqual({ ms: 10, same: 2, other: 1 });
+  screen.say({ go: { to_ms: 20, in_ms: 5 } });
+  screen.say({ at: { ms: 20, digest: 'bb' } });
+  tell(['bb', 'aa', 'aa'], 20);
+  // Still on its way.
+  (seats[0] as Device).say({ at: { ms: 15, digest: 'cc' } });
+  soon();
+  expect(screen.voice.last('agree')).toEqual({ ms: 20, same: 1, other: 2 });
+});
+
+test('what seats did and believe reaches the wall with their names', () => {
+  const screen = wall();
+  const one = device();
+  const line = { put: { key: 'cart', value: '<b>milk</b>' } };
+  one.say({ did: { line, outcome: 'ok' } });
+  one.say({ down: ['K7'] });
+  expect(screen.voice.last('did')).toEqual({ seat: 'K1', line, outcome: 'ok' });
+  expect(screen.voice.last('down')).toEqual({ seat: 'K1', seats: ['K7'] });
+});
+
+test('a seat sent out does not come back, nor is it given to anybody else', () => {
+  const screen = wall();
+  const [bad, good] = [device(), device()];
+  const { me } = you(bad);
+  screen.say({ out: { seat: 'K1' } });
+  expect(bad.voice.closed).toBe(ROOM_CLOSE.out);
+  expect(sentOut).toEqual(['K1']);
+  const back = device({ me });
+  expect([back.voice.last('you'), back.voice.closed]).toEqual([undefined, ROOM_CLOSE.out]);
+  expect(you(device()).seat).toBe('K3');
+  expect(good.voice.closed).toBeNull();
+});
+
+test('a closed door keeps out who is new, not who returns', () => {
+  const screen = wall();
+  const one = device();
+  screen.say({ door: true });
+  expect(device().voice.last('bye')).toEqual({ why: 'The door of this room is closed.' });
+  expect(you(device({ me: you(one).me })).seat).toBe('K1');
+  screen.say({ door: false });
+  expect(you(device()).seat).toBe('K2');
+});
+
+test.each([
+  ['{', 'text: found "{", allowed JSON'],
+  ['{"hello":{},"more":1}', 'text: found '],
+  ['{"run":{"link":"#run=1.x"}}', 'text: found '],
+  ['{"vote":{"ask":"q","choice":-1}}', 'vote.choice: found -1, allowed a number: 0, 1, 2 …'],
+  ['{"down":"K7"}', 'down: found "K7", allowed a list of 0 to 61'],
+  [' '.repeat(4097), 'text: found more than 4096'],
+])('a seat that says %s is told why, and the others notice nothing', (text, why) => {
+  const screen = wall();
+  const [one, other] = [device(), device()];
+  one.say(text);
+  expect((one.voice.last('bye') as { why: string }).why).toContain(why);
+  expect(one.voice.closed).toBe(ROOM_CLOSE.wrong);
+  expect([other.voice.said.length, screen.voice.closed]).toEqual([1, null]);
+});
+
+test('five texts a second; a flood ends the socket that it comes from', () => {
+  const screen = wall();
+  const one = device();
+  const down = () => screen.voice.said.filter((said) => 'down' in said).length;
+  for (let i = 0; i < 30; i++) one.say({ down: [] });
+  expect(down()).toBe(5);
+  vi.advanceTimersByTime(1000);
+  for (let i = 0; i < 40; i++) one.say({ down: [] });
+  expect(down()).toBe(10);
+  expect(one.voice.closed).toBe(ROOM_CLOSE.hurried);
+});
+
+test('who says nothing, or has another key, is closed; so is one that does not read', () => {
+  const silent = new FakeVoice();
+  room.enter(silent);
+  expect(device({ key: 'another' }).voice.closed).toBe(ROOM_CLOSE.out);
+  const screen = wall();
+  const slow = device();
+  slow.voice.waiting = 5 * 1024 * 1024;
+  screen.say({ hands: true });
+  expect(slow.voice.closed).toBe(ROOM_CLOSE.hurried);
+  vi.advanceTimersByTime(15_000);
+  expect(silent.closed).toBe(ROOM_CLOSE.silent);
+});
+
+test('lines that pile up are packed anew by the wall', () => {
+  const screen = wall();
+  const line = { put: { key: 'k', value: 'x'.repeat(300_000) } };
+  for (let i = 0; i < 3; i++) screen.say({ line });
+  expect(screen.voice.closed).toBeNull();
+  screen.say({ line });
+  expect(screen.voice.closed).toBe(ROOM_CLOSE.hurried);
+});
+
+test('the room ends ten minutes after the wall has gone, and after four hours', () => {
+  const screen = wall();
+  const one = device();
+  vi.advanceTimersByTime(60 * 60_000);
+  room.left(screen.guest);
+  vi.advanceTimersByTime(9 * 60_000);
+  const again = wall();
+  vi.advanceTimersByTime(60 * 60_000);
+  expect(ended).not.toHaveBeenCalled();
+  room.left(again.guest);
+  vi.advanceTimersByTime(10 * 60_000);
+  expect(ended).toHaveBeenCalledOnce();
+  expect([one.voice.closed, one.voice.last('bye')]).toEqual([
+    ROOM_CLOSE.over,
+    { why: 'The class is over.' },
+  ]);
+  room = open();
+  const last = wall();
+  vi.advanceTimersByTime(4 * 3_600_000);
+  expect(last.voice.closed).toBe(ROOM_CLOSE.over);
+});

@@ -1,0 +1,12 @@
+/** How a program under Node ends when it cannot go on. */
+
+import { Mistake } from '../adapters/node/mistake.ts';
+
+/** Says what the person can mend in a sentence, and anything else whole. */
+export function endWith(thrown: unknown): void {
+  const isMistake = thrown instanceof Mistake;
+  // What the system says of a file or an address is a sentence too.
+  const isSystem = typeof (thrown as { code?: string }).code === 'string';
+  console.error(isMistake || isSystem ? `✕ ${(thrown as Error).message}` : thrown);
+  process.exit(isMistake ? thrown.status : 1);
+}
