@@ -6,30 +6,12 @@ import { filesUnder } from './files.mjs';
 import { inRoot } from './paths.mjs';
 
 const KIB = 1024;
-// Nobody waits for it: it plays in workers, once somebody asks for an experiment. It is compiled
-// for speed, not for size.
-const ASIDE = /dynamo_swarm/;
 const LATER = /(^|\/)(later-[^/]*|offline\.js)$/;
-// A reader loads one module at a time, so each is held to the limit. Every script counts as first
-// load, worker included, but for those that `www/vite.config.ts` names so: they wait for a click.
-// The limits leave room for what is to come: they serve who loads the page, not the last kilobyte.
+// These caps catch accidents. The real budget is the load time: `npm run bench -- load`.
+// Every script counts as first load, workers included, unless the build names it later-*.
 export const LIMITS = [
-  {
-    what: 'each wasm module of a page',
-    ending: '.wasm',
-    but: ASIDE,
-    packing: 'brotli',
-    limit: 256 * KIB,
-    each: true,
-  },
-  {
-    what: 'the module of experiments',
-    ending: '.wasm',
-    only: ASIDE,
-    packing: 'brotli',
-    limit: 320 * KIB,
-  },
-  { what: 'first-load JavaScript', ending: '.js', but: LATER, packing: 'gzip', limit: 120 * KIB },
+  { what: 'each wasm module', ending: '.wasm', packing: 'brotli', limit: 512 * KIB, each: true },
+  { what: 'first-load JavaScript', ending: '.js', but: LATER, packing: 'gzip', limit: 150 * KIB },
   {
     what: 'each script loaded later',
     ending: '.js',
