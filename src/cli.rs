@@ -34,8 +34,8 @@ Exit status:
   2  the input was bad: path, found and allowed are on standard error
 
 Examples:
-  dynamo-playground run tests/scenarios/story.json
-  dynamo-playground run tests/scenarios/story.json --json | jq .ops
+  dynamo-playground run www/content/scenarios/story.json
+  dynamo-playground run www/content/scenarios/story.json --json | jq .ops
   cat my.json | dynamo-playground run -")]
     Run {
         /// The scenario, a JSON file; - reads standard input.

@@ -48,7 +48,7 @@ fn fields(value: &Value) -> Vec<&str> {
     value.as_object().expect("an object").keys().map(String::as_str).collect()
 }
 
-const STORY: &str = "tests/scenarios/story.json";
+const STORY: &str = "www/content/scenarios/story.json";
 
 #[test]
 fn json_has_the_fields_of_the_design_in_their_order() {
@@ -133,7 +133,7 @@ fn a_failed_expect_exits_1_and_says_which_when_and_why() {
 
 #[test]
 fn futures_are_counted_and_each_named_one_is_a_scenario_that_comes_out_so() {
-    let file = "tests/scenarios/another-future.json";
+    let file = "www/content/scenarios/another-future.json";
     let ask = r#"{ "value": { "op": "quick", "equals": "milk, eggs" } }"#;
     let asked = |more: &[&str]| {
         let moments = ["futures", file, "--from-ms", "2000", "--at-ms", "3000", "--runs", "30"];

@@ -1,4 +1,4 @@
-//! The golden digests: every scenario under `tests/scenarios`, one digest, every engine.
+//! The golden digests: every scenario under `www/content/scenarios`, one digest, every engine.
 //!
 //! `tests/golden.json` is the table. The same table is asserted under Node and in the browsers.
 //! A change of what happens changes digests; then the commit says why and the table is written
@@ -18,7 +18,8 @@ fn tests_folder() -> PathBuf {
 }
 
 fn scenarios() -> BTreeMap<String, Scenario> {
-    let folder = fs::read_dir(tests_folder().join("scenarios")).expect("the scenarios are there");
+    let folder = fs::read_dir(tests_folder().join("../www/content/scenarios"))
+        .expect("the scenarios are there");
     let paths = folder.map(|entry| entry.expect("an entry can be read").path());
     let read = |path: PathBuf| {
         let name = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();

@@ -180,7 +180,7 @@ macro_rules! lessons {
         const FILES: &[&str] = &[$($file),+];
         $(#[test]
         fn $test() {
-            assert_sound(&tests().join("lessons").join($file));
+            assert_sound(&tests().join("../www/content/lessons").join($file));
         })+
     };
 }
@@ -214,22 +214,24 @@ fn files(folder: &str) -> Vec<PathBuf> {
 
 #[test]
 fn every_file_of_the_folder_is_played() {
-    let names = files("lessons");
+    let names = files("../www/content/lessons");
     let names: Vec<_> = names.iter().map(|path| path.file_name().expect("a name")).collect();
     assert_eq!(names, FILES);
 }
 
 #[test]
 fn the_scenarios_with_a_guide_tell_what_happens_in_them() {
-    let narrated: Vec<PathBuf> =
-        files("scenarios").into_iter().filter(|path| read(path).get("guide").is_some()).collect();
+    let narrated: Vec<PathBuf> = files("../www/content/scenarios")
+        .into_iter()
+        .filter(|path| read(path).get("guide").is_some())
+        .collect();
     assert!(narrated.len() >= 11, "{narrated:?}");
     narrated.iter().for_each(|path| assert_sound(path));
 }
 
 #[test]
 fn a_guide_changes_nothing_that_happens() {
-    let lesson = read(&tests().join("lessons").join(FILES[1]));
+    let lesson = read(&tests().join("../www/content/lessons").join(FILES[1]));
     let mut bare = lesson.clone();
     bare.as_object_mut().expect("an object").remove("guide");
     let digest = |scenario: &Value| {

@@ -11,7 +11,7 @@ use dynamo_playground::sim::world::World;
 use serde_json::Value;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("www/content/scenarios")
 }
 
 /// Every file with its text, in the order of names.
@@ -235,10 +235,10 @@ fn a_stand_in_is_listed_with_the_node_it_stands_in_for() {
     assert!(replicas.as_array().expect("a list").contains(&stand_in), "{replicas}");
 }
 
-/// `tests/shows.json`: which scenario shows which of the paper's behaviours and which of the
+/// `catalogue.json`: which scenario shows which of the paper's behaviours and which of the
 /// infamous traces. The page's menu reads it too.
 fn shows() -> Value {
-    let path = folder().with_file_name("shows.json");
+    let path = folder().with_file_name("catalogue.json");
     let text = std::fs::read_to_string(path).expect("the index of the scenarios is there");
     serde_json::from_str(&text).expect("it is JSON")
 }
@@ -257,7 +257,7 @@ fn the_index_names_every_scenario_and_no_other() {
     let shows = shows();
     let named: BTreeSet<String> = groups(&shows).flat_map(scenarios_of).collect();
     let files: BTreeSet<String> = texts().into_iter().map(|(name, _)| name).collect();
-    assert_eq!(named, files, "tests/shows.json says what a scenario shows");
+    assert_eq!(named, files, "www/content/catalogue.json says what a scenario shows");
 }
 
 #[test]

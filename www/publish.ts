@@ -55,7 +55,7 @@ const offline: Plugin = {
   closeBundle: () => writeOffline(folder),
 };
 
-const FIRST = fileURLToPath(new URL('./src/class/first.ts', import.meta.url));
+const FIRST = fileURLToPath(new URL('./src/features/classroom/first.ts', import.meta.url));
 
 /** The first script has a file that imports nothing: a strict policy forbids it within the page. */
 const first: Plugin = {

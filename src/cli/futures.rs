@@ -17,7 +17,7 @@ use super::{BAD_INPUT, read, say, write_all, written};
 #[derive(Args)]
 #[command(after_help = "\
 Example: how often does a quick read see the last write?
-  dynamo-playground futures tests/scenarios/another-future.json --from-ms 2000 --at-ms 4000 \\
+  dynamo-playground futures www/content/scenarios/another-future.json --from-ms 2000 --at-ms 4000 \\
     --ask '{ \"value\": { \"op\": \"quick\", \"equals\": \"milk, eggs\" } }'")]
 pub struct FuturesArguments {
     /// The scenario, a JSON file; - reads standard input.

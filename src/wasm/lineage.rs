@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn a_merge_covers_both_siblings_and_not_what_they_came_from() {
-        let told = lineage_of(include_str!("../../tests/scenarios/figure-3.json"));
+        let told = lineage_of(include_str!("../../www/content/scenarios/figure-3.json"));
         let made = told["made"].as_array().expect("a list");
         let covers: Vec<&Value> = made.iter().map(|one| &one["covers"]).collect();
         assert_eq!(covers, [&json!([]), &json!([0]), &json!([1]), &json!([1]), &json!([2, 3])]);
@@ -114,7 +114,7 @@ mod tests {
 
     #[test]
     fn under_one_clock_for_the_record_nothing_is_covered_while_it_is_held() {
-        let text = include_str!("../../tests/scenarios/ninety-nine-record-clock.json");
+        let text = include_str!("../../www/content/scenarios/ninety-nine-record-clock.json");
         let told = lineage_of(text);
         assert_eq!(told["earlier"], json!(99 - SHOWN));
         let newest = &told["made"][SHOWN - 1];

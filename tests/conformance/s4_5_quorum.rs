@@ -234,7 +234,7 @@ fn reads(world: &World) -> Check {
 
 #[test]
 fn r_plus_w_over_n_reads_stale_under_a_sloppy_quorum_and_never_under_a_strict_one() {
-    let text = include_str!("../scenarios/sloppy-stale-read.json");
+    let text = include_str!("../../www/content/scenarios/sloppy-stale-read.json");
     let mut scenario: Value = serde_json::from_str(text).expect("it is JSON");
     let sloppy = played(&scenario);
     assert_eq!(sloppy.counters().stale_reads, 1);

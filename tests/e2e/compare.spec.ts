@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { face, Playground } from './page';
 
-const FILE = new URL('../scenarios/two-of-three-down.json', import.meta.url);
+const FILE = new URL('../../www/content/scenarios/two-of-three-down.json', import.meta.url);
 /** Without its guide, which would lead from moment to moment. */
 const { guide: _, ...DOWN } = JSON.parse(readFileSync(FILE, 'utf8'));
 

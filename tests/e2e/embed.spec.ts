@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type BrowserContext, expect, type Page, test } from '@playwright/test';
-import type { DynamoPlaygroundElement } from '../../www/src/app/public';
+import type { DynamoPlaygroundElement } from '../../www/src/shell/public';
 import { violations } from './accessible';
 import { SECRET } from './nodes';
 import { type Face, face, Playground } from './page';

@@ -11,7 +11,10 @@ const golden: Record<string, string> = JSON.parse(read('golden.json'));
 
 test('every scenario ends in its golden digest in the page', async ({ page }) => {
   await Playground.open(page);
-  const scenarios = Object.keys(golden).map((name) => [name, read(`scenarios/${name}.json`)]);
+  const scenarios = Object.keys(golden).map((name) => [
+    name,
+    read(`../www/content/scenarios/${name}.json`),
+  ]);
   const digests = await page.evaluate(async (texts) => {
     const { playground } = document.querySelector('dynamo-playground') as unknown as {
       playground: {

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { Playground } from './page';
 
-const folder = fileURLToPath(new URL('../scenarios/', import.meta.url));
+const folder = fileURLToPath(new URL('../../www/content/scenarios/', import.meta.url));
 const FILES = readdirSync(folder).filter((file) => file.endsWith('.json'));
 const titleOf = (file: string): string => JSON.parse(readFileSync(folder + file, 'utf8')).title;
 

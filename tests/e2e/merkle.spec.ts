@@ -8,7 +8,10 @@ import { Playground } from './page';
 
 const scenario = (name: string): object =>
   JSON.parse(
-    readFileSync(fileURLToPath(new URL(`../scenarios/${name}.json`, import.meta.url)), 'utf8'),
+    readFileSync(
+      fileURLToPath(new URL(`../../www/content/scenarios/${name}.json`, import.meta.url)),
+      'utf8',
+    ),
   );
 const LOAD = {
   version: 1,

@@ -5,7 +5,9 @@ import { expect, test } from '@playwright/test';
 import { face, Playground } from './page';
 
 const scenario = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../scenarios/${name}.json`, import.meta.url), 'utf8'));
+  JSON.parse(
+    readFileSync(new URL(`../../www/content/scenarios/${name}.json`, import.meta.url), 'utf8'),
+  );
 
 test('Why has an answer for a request that the log has long forgotten', async ({ page }) => {
   const ring = await Playground.open(page);

@@ -19,10 +19,15 @@ export interface Lesson {
 const json = (path: string) => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
 
 /** All lessons, in their order. */
-export const LESSONS: readonly Lesson[] = readdirSync(new URL('../lessons/', import.meta.url))
+export const LESSONS: readonly Lesson[] = readdirSync(
+  new URL('../../www/content/lessons/', import.meta.url),
+)
   .filter((name) => /^(?!00).*\.json$/.test(name))
   .sort()
-  .map((name) => ({ file: name.replace('.json', ''), ...json(`../lessons/${name}`) }));
+  .map((name) => ({
+    file: name.replace('.json', ''),
+    ...json(`../../www/content/lessons/${name}`),
+  }));
 
 /** The choice that comes true, by lesson and step; the Rust tests hold it against the engine. */
 const RIGHT: Record<string, Record<string, number>> = json('../solutions.json').asks;

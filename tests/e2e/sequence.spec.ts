@@ -6,7 +6,10 @@ import { expect, type Page, test } from '@playwright/test';
 import { Playground } from './page';
 
 const STORY: object = JSON.parse(
-  readFileSync(fileURLToPath(new URL('../scenarios/story.json', import.meta.url)), 'utf8'),
+  readFileSync(
+    fileURLToPath(new URL('../../www/content/scenarios/story.json', import.meta.url)),
+    'utf8',
+  ),
 );
 
 const drawing = (page: Page) => page.getByRole('group', { name: /^p\d, put of cart:ann/ });

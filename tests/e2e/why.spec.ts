@@ -7,7 +7,10 @@ import { Playground } from './page';
 
 const read = (name: string): object =>
   JSON.parse(
-    readFileSync(fileURLToPath(new URL(`../scenarios/${name}.json`, import.meta.url)), 'utf8'),
+    readFileSync(
+      fileURLToPath(new URL(`../../www/content/scenarios/${name}.json`, import.meta.url)),
+      'utf8',
+    ),
   );
 const STORY = read('story');
 

@@ -25,13 +25,13 @@ async function run(url, scenario, headers = {}) {
 async function assertGolden(url, headers) {
   assert.ok(golden.length >= 11);
   for (const [name, digest] of golden) {
-    const { status, body } = await run(url, read(`scenarios/${name}.json`), headers);
+    const { status, body } = await run(url, read(`../www/content/scenarios/${name}.json`), headers);
     assert.equal(status, 200, `${name}: ${body.error}`);
     assert.equal(body.digest, digest, name);
   }
   // As PowerShell's > writes it.
   const [[name, digest]] = golden;
-  const saved = Buffer.from(`\ufeff${read(`scenarios/${name}.json`)}`, 'utf16le');
+  const saved = Buffer.from(`\ufeff${read(`../www/content/scenarios/${name}.json`)}`, 'utf16le');
   assert.equal((await run(url, saved, headers)).body.digest, digest, 'UTF-16');
 }
 
@@ -69,7 +69,7 @@ test('every scenario ends in its golden digest behind Node’s server', async (t
 
 test('a bad scenario is 400 with the sentence that the command line prints', async (t) => {
   const { url } = await underNode(t);
-  const bad = read('scenarios/story.json').replace('"nodes": 6', '"nodes": 0');
+  const bad = read('../www/content/scenarios/story.json').replace('"nodes": 6', '"nodes": 0');
   const { status, body } = await run(url, bad);
   assert.equal(status, 400);
   assert.match(body.error, /^config\.nodes: found 0, allowed /);
@@ -80,7 +80,7 @@ test('a bad scenario is 400 with the sentence that the command line prints', asy
 test('a body that is too long is 413 and the host goes on', async (t) => {
   const { url } = await underNode(t);
   assert.equal((await run(url, ' '.repeat(5 << 20))).status, 413);
-  assert.equal((await run(url, read('scenarios/story.json'))).status, 200);
+  assert.equal((await run(url, read('../www/content/scenarios/story.json'))).status, 200);
 });
 
 test('worlds beyond the limit are 429, and those that nobody waits for make room', async (t) => {
@@ -90,7 +90,7 @@ test('worlds beyond the limit are 429, and those that nobody waits for make room
   const gone = new AbortController();
   const post = { method: 'POST', body: endless, signal: gone.signal };
   const long = [0, 1].map(() => fetch(`${url}/run`, post).catch(({ name }) => name));
-  const story = read('scenarios/story.json');
+  const story = read('../www/content/scenarios/story.json');
   const answer = async () => run(url, story);
   const told = await until(
     async () => {
@@ -108,7 +108,7 @@ test('worlds beyond the limit are 429, and those that nobody waits for make room
 
 test('a host with a secret runs worlds for those who know it', async (t) => {
   const { url } = await underNode(t, { DYNAMO_SECRET: SECRET });
-  const story = read('scenarios/story.json');
+  const story = read('../www/content/scenarios/story.json');
   assert.equal((await run(url, story)).status, 401);
   assert.equal((await run(url, story, { Authorization: 'Bearer nonsense' })).status, 401);
   assert.equal((await run(url, story, { Authorization: `Bearer ${SECRET}` })).status, 200);

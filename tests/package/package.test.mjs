@@ -39,7 +39,7 @@ function installed(name, spec) {
   return folder;
 }
 
-const STORY = inRoot('tests/scenarios/story.json');
+const STORY = inRoot('www/content/scenarios/story.json');
 const DIGEST = JSON.parse(readFileSync(inRoot('tests/golden.json'), 'utf8')).story;
 
 function playsTheStory(folder) {
@@ -100,7 +100,7 @@ test('a bundler takes the element along, with its workers and modules', () => {
 test('a git address builds', () => {
   const repository = join(place, 'clone');
   const files = ['package.json', 'package-lock.json', '.npmrc', '.gitignore', 'README.md'];
-  const folders = ['tools', 'www', 'tests/scenarios', 'tests/lessons', 'tests/shows.json'];
+  const folders = ['tools', 'www'];
   const rust = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml'];
   for (const path of [...files, ...folders, ...rust]) {
     const isMeant = (source) => !source.startsWith(inRoot('www/pkg'));

@@ -53,9 +53,9 @@ pub fn broken(fault: Option<Fault>, seed: u64) -> Option<String> {
     unless_it_panics(fault, run).unwrap_or_else(|| Some("a panic".to_owned()))
 }
 
-/// The first scenario of `tests/scenarios` that does not come out as it expects with the fault.
+/// The first bundled scenario that does not come out as it expects with the fault.
 pub fn scenario_with(fault: Fault) -> Option<String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/content/scenarios");
     let files = fs::read_dir(folder).expect("the scenarios are there");
     let mut files: Vec<_> =
         files.map(|entry| entry.expect("an entry can be read").path()).collect();

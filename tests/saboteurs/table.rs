@@ -12,7 +12,7 @@ const TITLE: &str = "# Planted faults, and what catches them
 
 Written by `npm run soak -- saboteurs`. Each fault of `src/base/sabotage.rs` is planted in the
 swarm's runs, seed after seed from 5 starting points, until a check breaks that holds without it.
-*Seeds needed* is the median. What no seed shows is planted in the scenarios of `tests/scenarios`.
+*Seeds needed* is the median. What no seed shows is planted in the bundled scenarios.
 
 | planted fault | what it does | paper | caught by | seeds needed | by seeds |
 |---|---|---|---|---|---|

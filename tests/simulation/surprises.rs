@@ -18,7 +18,7 @@ fn holds(seed: &str, config: &Value, script: &[Value], expected: &Value) -> bool
     world.expects()[0].ok
 }
 
-/// `tests/scenarios/durable-replica.json`
+/// `www/content/scenarios/durable-replica.json`
 #[test]
 fn only_a_get_that_waits_for_all_is_sure_to_meet_the_durable_replica() {
     let config = json!({
@@ -40,7 +40,7 @@ fn only_a_get_that_waits_for_all_is_sure_to_meet_the_durable_replica() {
     assert_eq!([finds(2), finds(3)], [false, true]);
 }
 
-/// `tests/scenarios/slow-node.json`
+/// `www/content/scenarios/slow-node.json`
 #[test]
 fn a_quorum_hides_a_slow_replica_but_no_slow_node_that_a_put_is_passed_on_to() {
     let load = json!({
@@ -62,7 +62,7 @@ fn a_quorum_hides_a_slow_replica_but_no_slow_node_that_a_put_is_passed_on_to() {
     assert_eq!([is_quick(true), is_quick(false)], [false, true]);
 }
 
-/// `tests/lessons/05-an-old-cart.json`
+/// `www/content/lessons/05-an-old-cart.json`
 #[test]
 fn a_put_without_an_answer_may_be_read_later_also_with_a_strict_quorum() {
     let put = json!({ "as": "p", "key": "cart:ann", "value": "eggs", "via": "C" });

@@ -23,7 +23,7 @@ fn at(text: &str, ms: u64) -> World {
 }
 
 fn story(ms: u64) -> World {
-    at(include_str!("../scenarios/story.json"), ms)
+    at(include_str!("../../www/content/scenarios/story.json"), ms)
 }
 
 fn texts(world: &World, about: &About) -> Vec<String> {
@@ -95,7 +95,7 @@ fn siblings_are_told_from_the_puts_that_had_not_seen_each_other() {
 
 #[test]
 fn a_refusal_is_told_from_the_faults_that_left_too_few() {
-    let world = at(include_str!("../scenarios/refused.json"), 21_000);
+    let world = at(include_str!("../../www/content/scenarios/refused.json"), 21_000);
     let told = texts(&world, &op(&world, "late"));
     let (last, grounds) = told.split_last().expect("the log has it");
     assert!(grounds.iter().any(|text| text.starts_with("B crashed")), "{told:?}");
@@ -112,7 +112,7 @@ fn told_of(world: &World, is_it: impl Fn(&Notice) -> bool) -> Vec<Vec<String>> {
 
 #[test]
 fn repairs_are_told_from_what_was_missed() {
-    let world = at(include_str!("../scenarios/read-repair.json"), 23_000);
+    let world = at(include_str!("../../www/content/scenarios/read-repair.json"), 23_000);
     let told = told_of(&world, |notice| matches!(notice, Notice::ReadRepair { .. }));
     assert_eq!(
         told,
@@ -123,7 +123,7 @@ fn repairs_are_told_from_what_was_missed() {
             "C was stale, so B sends it the newest cart:ann.",
         ]]
     );
-    let world = at(include_str!("../scenarios/anti-entropy.json"), 15_000);
+    let world = at(include_str!("../../www/content/scenarios/anti-entropy.json"), 15_000);
     let told = told_of(&world, |notice| matches!(notice, Notice::RecordMended { .. }));
     assert_eq!(told.len(), 1);
     assert_eq!(told[0].first().map(String::as_str), Some("C crashed. Its disk is kept."));

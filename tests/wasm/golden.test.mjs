@@ -19,13 +19,13 @@ test('the golden table has every scenario in it', () => assert.ok(golden.length 
 
 for (const [name, digest] of golden) {
   test(`${name} ends in its golden digest under Node`, () => {
-    const text = read(`scenarios/${name}.json`);
+    const text = read(`../www/content/scenarios/${name}.json`);
     assert.equal(play(text, 100).digest(), digest);
   });
 }
 
 test('seeking back and playing on ends in the same digest', () => {
-  const text = read('scenarios/story.json');
+  const text = read('../www/content/scenarios/story.json');
   const sim = play(text, 1000);
   sim.seek(3333);
   sim.seek(JSON.parse(text).until_ms);

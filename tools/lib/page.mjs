@@ -9,7 +9,7 @@ import { Trouble } from './trouble.mjs';
 import { ensureWasm } from './wasm.mjs';
 
 const STAMP = inRoot('target/page.stamp');
-const INPUTS = ['www', 'tests/lessons', 'package-lock.json'];
+const INPUTS = ['www', 'package-lock.json'];
 
 /** `url` is where it will be, for previews of its links. */
 export async function buildPage(url) {

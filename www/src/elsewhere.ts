@@ -1,7 +1,7 @@
 /** `import 'dynamo-playground'`, or a script of type module in any page. */
 
-import { define } from './element';
+import { define } from './shell/element';
 
 define();
 
-export { DynamoPlayground } from './element';
+export { DynamoPlayground } from './shell/element';

@@ -1,5 +1,5 @@
-import { leadsToSeat, sit } from './class/seat';
-import { define } from './element';
+import { leadsToSeat, sit } from './features/classroom/seat';
+import { define } from './shell/element';
 
 // A device of a class has its seat before the page asks for anything else.
 if (leadsToSeat()) sit().then(define, define);

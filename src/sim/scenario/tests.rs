@@ -157,7 +157,7 @@ fn whoever_acts_in_the_past_keeps_what_the_scenario_does_later() {
 
 #[test]
 fn no_damage_to_a_scenario_makes_reading_it_panic() {
-    let story = include_str!("../../../tests/scenarios/story.json");
+    let story = include_str!("../../../www/content/scenarios/story.json");
     let mut rng = crate::base::rng::Rng::from_u64(7);
     let splinters = ["", "\"", "{}", "[", "-1", "1e9", "null", "\"C\"", ",", "true", "\"p9\"", ":"];
     let mut refused = 0;

@@ -12,7 +12,7 @@ use crate::sim::world::World;
 /// together.
 macro_rules! scenarios {
     ($($name:literal)*) => {
-        [$(($name, include_str!(concat!("../../../tests/scenarios/", $name, ".json")))),*]
+        [$(($name, include_str!(concat!("../../../www/content/scenarios/", $name, ".json")))),*]
     };
 }
 

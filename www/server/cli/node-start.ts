@@ -49,5 +49,5 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
   }
   const header = secret ? ' -H "Authorization: Bearer $SECRET"' : '';
   console.log(`A simulated world is at http://${at}. Try:`);
-  console.log(`  curl http://${at}/run${header} --data-binary @tests/scenarios/story.json`);
+  console.log(`  curl http://${at}/run${header} --data-binary @www/content/scenarios/story.json`);
 }

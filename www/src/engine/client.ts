@@ -127,7 +127,7 @@ const simWorker = (): Worker =>
 /** One with a real node in it. */
 export function peerWorker(): Worker {
   try {
-    return new Worker(new URL('../peer/worker.ts', import.meta.url), { type: 'module' });
+    return new Worker(new URL('./peer/worker.ts', import.meta.url), { type: 'module' });
   } catch (error) {
     throw new Error(NO_WORKER, { cause: error });
   }

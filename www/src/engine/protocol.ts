@@ -1,10 +1,10 @@
 /** What the page and the worker say to each other: each call's arguments and its answer. */
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
-import type { Compared } from '../compare/ends';
-import type { Asked } from '../futures/run';
-import type { RingLink } from '../peer/link';
-import type { RealView } from '../peer/real';
+import type { Compared } from '../features/compare/ends';
+import type { Asked } from '../features/futures/run';
+import type { RingLink } from './link';
+import type { RealView } from './real';
 import type {
   About,
   BeatView,

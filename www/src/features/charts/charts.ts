@@ -1,0 +1,118 @@
+/**
+ * How long answers to loads took over time: the mean hides the customers who wait longest, so the
+ * 99th and 99.9th percentile stand beside it (§2.2). The scale is logarithmic.
+ */
+
+import { html, svg, type TemplateResult } from 'lit';
+import type { Latencies } from '../../engine/types';
+import type { App } from '../../state/app';
+import { duration, figure } from '../../state/text';
+import type { MakeView, View } from '../../ui/view';
+import styles from './charts.css?inline';
+
+interface Slice {
+  at_ms: number;
+  reads: Latencies;
+  writes: Latencies;
+}
+
+/** As the engine's reader `course` tells it. */
+export interface Course {
+  width_ms: number;
+  slices: Slice[];
+}
+
+type Kind = 'reads' | 'writes';
+
+/** From the slowest, as they lie on the chart. */
+const LINES = [
+  { name: '99.9th', of: ({ p999_ms }: Latencies) => p999_ms },
+  { name: '99th', of: ({ p99_ms }: Latencies) => p99_ms },
+  { name: 'mean', of: ({ mean_ms }: Latencies) => mean_ms },
+] as const;
+
+/** The powers of ten between which all of these lie. */
+export function scaleOf(values: readonly number[]): { low: number; high: number } {
+  const exponent = (value: number) => Math.log10(Math.max(value, 0.01));
+  const low = Math.floor(Math.min(0, ...values.map(exponent)));
+  return { low, high: Math.max(low + 1, Math.ceil(Math.max(...values.map(exponent), 1))) };
+}
+
+/** A line across the slices, broken where nothing was answered. */
+export function pathOf(values: readonly (number | null)[], { low, high } = scaleOf([])): string {
+  let isOpen = false;
+  return values
+    .map((value, i) => {
+      const isGap = value === null;
+      const command = isOpen ? 'L' : 'M';
+      isOpen = !isGap;
+      if (isGap) return '';
+      const y = 100 - ((Math.log10(Math.max(value, 0.01)) - low) / (high - low)) * 100;
+      // A slice that stands alone is a short line.
+      const x = (i / values.length) * 100;
+      return `${command}${x.toFixed(2)} ${y.toFixed(2)}h${(100 / values.length).toFixed(2)}`;
+    })
+    .join('');
+}
+
+class Charts implements View {
+  readonly styles = styles;
+  #app: App;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  questions() {
+    return { course: ['course'] as const };
+  }
+
+  template(): TemplateResult {
+    const course = this.#app.snap?.answers?.course as Course | undefined;
+    return html`<section class="charts whole" aria-label="Charts" tabindex="0">${
+      course?.slices.length
+        ? (['writes', 'reads'] as const).map((kind) => this.#chart(course, kind))
+        : html`<p class="none">${this.#none()}</p>`
+    }</section>`;
+  }
+
+  #none(): string {
+    // A lesson brings its clients itself, once its reader has made a guess.
+    if (this.#app.guide.isLesson) return 'The clients have not begun.';
+    return `No load has run yet. A load is many clients who put and get at once: start one below the
+      ring, or open a scenario that has one.`;
+  }
+
+  #chart({ slices, width_ms }: Course, kind: Kind): TemplateResult {
+    const all = slices.map((slice) => slice[kind]);
+    const lines = LINES.map((line) => ({ ...line, values: all.map(line.of) }));
+    const known = lines.flatMap(({ values }) => values).filter((value) => value !== null);
+    const scale = scaleOf(known);
+    const { low, high } = scale;
+    const decades = Array.from({ length: high - low + 1 }, (_, i) => high - i);
+    const first = slices[0]?.at_ms ?? 0;
+    const last = (slices.at(-1)?.at_ms ?? 0) + width_ms;
+    const count = all.reduce((sum, one) => sum + one.count, 0);
+    return html`<figure class=${kind}>
+      <figcaption><b>${kind === 'writes' ? 'Puts' : 'Gets'}</b> ${figure(count)} answers, each step
+        ${duration(width_ms)}</figcaption>
+      <div class="plot"><ol class="decades" aria-hidden="true">${decades.map(
+        (power) => html`<li>${duration(10 ** power)}</li>`,
+      )}</ol>
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${decades.map(
+          (_, i) => svg`<path class="rule" d=${`M0 ${(i / (high - low)) * 100}H100`} />`,
+        )}${lines.map(
+          ({ values }, i) => svg`<path class="line-${i}" d=${pathOf(values, scale)} />`,
+        )}</svg></div>
+      <p class="ends" aria-hidden="true"><span>${duration(first)}</span>
+        <span>${duration(last)}</span></p>
+      <ul>${lines.map(({ name, values }, i) => {
+        const newest = values.findLast((value) => value !== null);
+        return html`<li><svg viewBox="0 0 24 6" aria-hidden="true"
+            ><path class="line-${i}" d="M0 3H24" /></svg>${name}
+          ${newest == null ? '–' : duration(newest)}</li>`;
+      })}</ul></figure>`;
+  }
+}
+
+export const view: MakeView = (app) => new Charts(app);

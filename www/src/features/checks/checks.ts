@@ -1,0 +1,130 @@
+/**
+ * Checks in three honest classes: always (red when broken), waiting for a heal, and counted. A
+ * check that was never armed says so; a green tick that was never armed would be a lie.
+ */
+
+import { html, type TemplateResult } from 'lit';
+import type { Invariant } from '../../engine/types';
+import type { App } from '../../state/app';
+import { foremost } from '../../state/telling';
+import { type SignKind, sign } from '../../ui/sign';
+
+interface Row {
+  sign: SignKind;
+  name: string;
+  detail: string;
+  /** Leads to where it happened. */
+  show?: () => Promise<void>;
+}
+
+/** What students read where the engine's name has a word of mathematicians. */
+const PLAIN: Record<string, string> = {
+  'siblings-are-an-antichain': 'No sibling covers another',
+  'a-dot-names-one-value': 'One number names one version',
+  'contexts-never-shrink': 'Later contexts know no less',
+};
+
+const words = (name: string): string => {
+  const plain = PLAIN[name];
+  if (plain) return plain;
+  const text = name.replaceAll(/[-_]/g, ' ');
+  return text.charAt(0).toUpperCase() + text.slice(1);
+};
+
+const COUNTED: readonly [string, string][] = [
+  ['siblings_seen', 'Siblings seen'],
+  ['stale_reads', 'Stale reads'],
+  ['false_suspicions', 'False suspicions'],
+  ['false_dominance', 'Versions lost unseen'],
+  ['false_siblings', 'False siblings'],
+];
+
+/** An unarmed check of the second class waits for a heal, once there is something to heal. */
+function rowOf(app: App, one: Invariant, wounded: boolean): Row {
+  const { broken } = one;
+  const row = plainRow(one, wounded);
+  if (!broken) return row;
+  return { ...row, name: `${row.name}: ${broken.what}`, show: () => goTo(app, broken.at_ms) };
+}
+
+/** To a moment, with what happened then chosen: the stale read, the version that is gone. */
+async function goTo(app: App, ms: number): Promise<void> {
+  await app.seek(ms);
+  const then = app.marks.filter((event) => event.notable && Math.abs(event.at_ms - ms) < 1e-3);
+  const event = foremost(then);
+  if (event?.op) app.select({ tab: 'op', op: event.op, key: event.key ?? '' });
+  else if (event?.key) app.select({ tab: 'key', key: event.key });
+  else if (event?.node !== undefined) app.select({ tab: 'node', node: event.node });
+  app.dispatchEvent(new Event('inspect'));
+}
+
+function plainRow(one: Invariant, wounded: boolean): Row {
+  const since = one.armed_since_ms;
+  const name = words(one.name);
+  if (one.class === 'always' && !one.ok) return { sign: 'bad', name, detail: 'broken' };
+  if (since === undefined && wounded && one.class === 'eventually') {
+    return { sign: 'wait', name, detail: 'after heal' };
+  }
+  if (since === undefined) return { sign: 'off', name, detail: 'not yet' };
+  const detail = `${(since / 1000).toFixed(1)} s`;
+  if (one.ok) return { sign: 'ok', name, detail };
+  return { sign: one.class === 'always' ? 'bad' : 'wait', name, detail };
+}
+
+function rows(app: App): Row[] {
+  const promised = (app.snap?.state.invariants ?? []).filter((i) => i.class !== 'not promised');
+  const wounded = (app.snap?.faults.length ?? 0) > 0;
+  return promised.map((one) => rowOf(app, one, wounded));
+}
+
+export interface CheckTally {
+  ok: number;
+  wait: number;
+  bad: number;
+  counted: number;
+}
+
+export function tallyOf(app: App): CheckTally {
+  const all = rows(app);
+  const of = (kind: SignKind) => all.filter((row) => row.sign === kind).length;
+  const counters = app.snap?.state.counters ?? {};
+  const counted = COUNTED.reduce((sum, [name]) => sum + (counters[name] ?? 0), 0);
+  return { ok: of('ok'), wait: of('wait'), bad: of('bad'), counted };
+}
+
+/** What the sign says, for whoever does not see it; a count and an unarmed check say it all. */
+const HEARD: Partial<Record<SignKind, string>> = {
+  ok: 'holds, armed since ',
+  wait: 'waits, armed ',
+};
+
+export function checksBox(app: App): TemplateResult {
+  const counters = app.snap?.state.counters ?? {};
+  const counted = COUNTED.filter(([name]) => name in counters);
+  const go = (work: Promise<void>) => work.catch((error: unknown) => app.say(error));
+  const row = (r: Row) => {
+    const { show } = r;
+    const name = show
+      ? html`<button class="link" title="Go to where it happened" @click=${() => go(show())}
+          >${r.name}</button>`
+      : html`<span>${r.name}</span>`;
+    return html`<div class="chk" role="listitem">${sign(r.sign)}${name}
+      <span class="d"><span class="unseen">${HEARD[r.sign] ?? ''}</span>${r.detail}</span></div>`;
+  };
+  const last = (name: string) => async () => {
+    const at_ms = await app.counted(name);
+    if (at_ms !== undefined) await goTo(app, at_ms);
+  };
+  return html`<section class="checksbox" aria-label="Checks">
+    <h3>Checks<span>armed since</span></h3>
+    <div role="list" aria-label="Checks">${rows(app).map(row)}
+    ${counted.map(([name, text]) =>
+      row({
+        sign: 'count',
+        name: text,
+        detail: String(counters[name]),
+        ...(counters[name] ? { show: last(name) } : {}),
+      }),
+    )}</div>
+  </section>`;
+}

@@ -1,0 +1,191 @@
+/**
+ * Plays the wall's run: its scenario, each line that is added, and each moment that it comes to.
+ * Every device computes the run itself, and says by a digest that it is the same.
+ */
+
+import type { FromSeat, Line, ToAll } from '../../../shared/room-texts';
+import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
+import type { Way } from '../../state/player';
+import { type Run, readRun } from '../../state/share';
+
+/** So long nothing new has come: the wall stands, and the digest counts. */
+const QUIET_MS = 300;
+
+export class Follower {
+  /** A branch of one's own: the wall goes on without it. */
+  isPrivate = false;
+  readonly #app: App;
+  readonly #say: (at: FromSeat['at']) => void;
+  #link = '';
+  #run: Run | null = null;
+  #lines: Line[] = [];
+  #go: ToAll['go'] | null = null;
+  /** What stands in the page: so many lines of this link's run. */
+  #shown = { link: '', lines: 0, kept: '' };
+  #isDue = false;
+  /** The page must have begun before a run can be played in it. */
+  #isBusy = true;
+  #quiet: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(app: App, say: (at: FromSeat['at']) => void) {
+    this.#app = app;
+    this.#say = say;
+  }
+
+  begin(): void {
+    void this.#work();
+  }
+
+  get hasRun(): boolean {
+    return this.#link !== '';
+  }
+
+  async run({ link }: ToAll['run']): Promise<void> {
+    this.#link = link;
+    // What comes while it is unpacked belongs to it, not to the run before.
+    this.#run = null;
+    this.#lines = [];
+    this.#go = null;
+    const run = await readRun(link);
+    if (this.#link !== link) return;
+    this.#run = run;
+    this.#due();
+  }
+
+  line(line: Line): void {
+    this.#lines.push(line);
+    this.#due();
+  }
+
+  go(go: ToAll['go']): void {
+    this.#go = go;
+    this.#due();
+  }
+
+  /** From here on the run is the reader's. */
+  leave(): void {
+    this.isPrivate = true;
+    this.#app.player.follow(null);
+    this.#app.changed();
+  }
+
+  comeBack(): void {
+    this.isPrivate = false;
+    this.#shown = { link: '', lines: 0, kept: '' };
+    this.#due();
+  }
+
+  stop(): void {
+    this.isPrivate = true;
+    clearTimeout(this.#quiet);
+  }
+
+  /** Somebody has acted here, and not on the wall. */
+  get isTouched(): boolean {
+    return this.#shown.link !== '' && !this.#isBusy && this.#app.kept !== this.#shown.kept;
+  }
+
+  #due(): void {
+    this.#isDue = true;
+    if (!this.#isBusy) void this.#work();
+  }
+
+  async #work(): Promise<void> {
+    this.#isBusy = true;
+    try {
+      while (this.#isDue && !this.isPrivate) {
+        // What comes in one burst is played as one.
+        await new Promise((soon) => setTimeout(soon, 0));
+        this.#isDue = false;
+        await this.#keepUp();
+      }
+    } catch (error) {
+      this.#app.say(error);
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  /** Plays what has come so far. While it waits for the engine, the wall and the reader go on. */
+  async #keepUp(): Promise<void> {
+    const [run, link, lines, shown] = [this.#run, this.#link, [...this.#lines], this.#shown];
+    const hasLeft = () => this.isPrivate || this.#shown !== shown;
+    if (!run || hasLeft()) return;
+    const [next, ...more] = lines.slice(shown.lines);
+    const isNear = link === shown.link && lines.length >= shown.lines && more.length === 0;
+    const isPlayed = isNear && (!next || (await this.#act(next)));
+    if (!isPlayed && !hasLeft()) await this.#open(run, lines);
+    if (hasLeft()) return;
+    this.#shown = { link, lines: lines.length, kept: this.#app.kept };
+    // What came meanwhile is played first: the newest moment may lie after it.
+    if (this.#go && this.#run === run && !this.#isDue) await this.#move(this.#go);
+  }
+
+  /** The line, done here at the moment at which the wall did it; false where that has passed. */
+  async #act({ at_ms, ...act }: Line): Promise<boolean> {
+    const app = this.#app;
+    this.#stand();
+    await app.pause();
+    if (this.isPrivate || app.frame.now > Number(at_ms)) return false;
+    await app.command(act);
+    const { script = [] } = JSON.parse(app.kept) as ScenarioJson;
+    return script.at(-1)?.at_ms === at_ms;
+  }
+
+  async #open({ scenario, given, at_ms, selection }: Run, lines: Line[]): Promise<void> {
+    const app = this.#app;
+    this.#stand();
+    const script = [...(scenario.script ?? []), ...(lines as typeof scenario.script & [])];
+    const whole = { ...scenario, script };
+    const moment = Math.max(at_ms, ...lines.map((line) => Number(line.at_ms)));
+    const run = { name: scenario.title ?? '', scenario: JSON.stringify(whole) };
+    await app.turn({ ...run, given: given ?? script.length, at_ms: moment });
+    const { nodes = [] } = app.snap?.ring ?? {};
+    app.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
+  }
+
+  #stand(): void {
+    this.#app.player.follow(null);
+  }
+
+  async #move({ to_ms, in_ms }: ToAll['go']): Promise<void> {
+    const app = this.#app;
+    const { now } = app.frame;
+    this.#stand();
+    if (in_ms > 0 && now < to_ms) {
+      app.player.follow(wayTo(now, to_ms, in_ms), () => this.#arrive(to_ms));
+    } else {
+      await app.goTo(to_ms);
+      this.#arrive(to_ms);
+    }
+  }
+
+  #arrive(to_ms: number): void {
+    clearTimeout(this.#quiet);
+    this.#quiet = setTimeout(() => void this.#tell(to_ms).catch(() => {}), QUIET_MS);
+  }
+
+  async #tell(ms: number): Promise<void> {
+    const app = this.#app;
+    if (this.isPrivate || this.#go?.to_ms !== ms) return;
+    // The way there ends a hair before or at it; all that happens at it belongs to it.
+    if (app.frame.now !== ms) await app.goTo(ms);
+    const digest = await app.digest();
+    if (this.#go?.to_ms === ms && !this.isPrivate) this.#say({ ms, digest });
+  }
+}
+
+/** Evenly on to a moment, in so much real time. */
+function wayTo(from: number, to: number, inMs: number): Way {
+  let passed = 0;
+  return {
+    after: (realMs) => {
+      passed += realMs;
+      return Math.min(to, from + ((to - from) * passed) / inMs);
+    },
+    get isOver() {
+      return passed >= inMs;
+    },
+  };
+}

@@ -1,0 +1,103 @@
+/** Tells a room what happens on the wall: the run, each line that is added, and each moment. */
+
+import type { FromWall, Line } from '../../../shared/room-texts';
+import { BUILD } from '../../engine/report';
+import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
+import { DIGEST_VERSION, pack } from '../../state/share';
+
+/** While time moves the others are told so often where it is. */
+const STEP_MS = 400;
+/** The engine counts whole nanoseconds. All that happens at a moment is over one after it. */
+const NEXT_MS = 1e-6;
+
+type Say = <K extends keyof FromWall>(field: K, value: FromWall[K]) => void;
+
+export class Mirror {
+  readonly #app: App;
+  readonly #say: Say;
+  readonly #timer: ReturnType<typeof setInterval>;
+  #kept = '';
+  /** The scenario without its script, and the script's lines, as the others have them. */
+  #ring = '';
+  #lines: string[] = [];
+  #now = -1;
+  #settled = -1;
+  #isBusy = false;
+
+  constructor(app: App, say: Say) {
+    this.#app = app;
+    this.#say = say;
+    this.#timer = setInterval(() => void this.look().catch((e) => app.say(e)), STEP_MS);
+    app.addEventListener('change', this.#changed);
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#app.removeEventListener('change', this.#changed);
+  }
+
+  /** The room may have forgotten all: it is told anew. */
+  again(): void {
+    this.#kept = '';
+    this.#ring = '';
+    this.#now = -1;
+    this.#settled = -1;
+  }
+
+  /** An act is told at once: what it sets off is not to be seen here first. */
+  #changed = (): void => {
+    if (this.#app.kept !== this.#kept) void this.look().catch((e) => this.#app.say(e));
+  };
+
+  async look(): Promise<void> {
+    const app = this.#app;
+    if (this.#isBusy || !app.kept || app.fatal) return;
+    this.#isBusy = true;
+    try {
+      if (app.kept !== this.#kept) await this.#tellRun();
+      const { now } = app.frame;
+      if (now !== this.#now) {
+        this.#now = now;
+        this.#say('go', { to_ms: now, in_ms: app.player.playing ? STEP_MS : 0 });
+      } else if (now !== this.#settled && !app.player.playing) await this.#settle();
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  async #tellRun(): Promise<void> {
+    const { kept, given, frame, selection } = this.#app;
+    const { script = [], guide, ...ring } = JSON.parse(kept) as ScenarioJson;
+    const [name, lines] = [JSON.stringify(ring), script.map((line) => JSON.stringify(line))];
+    const isLonger = this.#lines.every((line, i) => line === lines[i]);
+    const isSame = name === this.#ring && isLonger && lines.length >= this.#lines.length;
+    this.#kept = kept;
+    const news = script.slice(this.#lines.length);
+    [this.#ring, this.#lines] = [name, lines];
+    if (isSame) {
+      for (const line of news) this.#say('line', line as Line);
+      return;
+    }
+    const { tab, node, key, op } = selection;
+    const made = { digest: '', digest_version: DIGEST_VERSION, build: BUILD };
+    const run = { scenario: { ...ring, script }, given, at_ms: frame.now, ...made };
+    const shown = { selection: { tab, node, key, op } };
+    const link = `#run=1.${await pack(JSON.stringify({ ...run, ...shown }))}`;
+    this.#say('run', { link });
+    this.#now = -1;
+  }
+
+  /** Time stands: all that happens at this moment happens, and the digests are compared. */
+  async #settle(): Promise<void> {
+    const app = this.#app;
+    const before = app.frame.now;
+    await app.goTo(before + NEXT_MS);
+    const { now } = app.frame;
+    [this.#now, this.#settled] = [now, now];
+    const digest = await app.digest();
+    if (app.frame.now !== now || app.player.playing) return;
+    this.#say('go', { to_ms: now, in_ms: 0 });
+    this.#say('at', { ms: now, digest });
+  }
+}

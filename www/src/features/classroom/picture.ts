@@ -1,0 +1,113 @@
+/** The class as a circle of seats, with the way in at its middle. */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import qrcode from 'qrcode-generator';
+import type { State, ToWall } from '../../../shared/room-texts';
+import type { Roving } from '../../ui/roving';
+import { spaced } from './link';
+
+export type Seats = ToWall['here'];
+
+/** Of the drawing, which is as large as the room it has. */
+const SIZE = 720;
+const ORBIT = 318;
+const DISC_MAX = 20;
+/** White around a code, in modules; without it phones do not find it. */
+const MARGIN = 4;
+
+const STATES: Record<State, string> = { here: 'here', asleep: 'asleep', gone: 'gone' };
+
+interface Circle {
+  seats: Seats;
+  /** Who has done what the sentence asks; the words say what that is. */
+  full: ReadonlySet<string>;
+  word: string;
+  roving: Roving;
+  chosen: string;
+  choose(seat: string): void;
+  /** Messages that have just passed: from whom, to whom, and of what kind. */
+  passed?: ToWall['passed'];
+}
+
+/** Nobody reads more at once. What people asked for comes first. */
+const PASSED_MAX = 8;
+const FAMILIES: readonly [string, RegExp][] = [
+  ['hint', /^hand|^hint/],
+  ['write', /^put|^forward/],
+  ['read', /^get|^read/],
+  ['member', /^gossip|^probe|^view|^join/],
+];
+const familyOf = (kind: string): number => {
+  const at = FAMILIES.findIndex(([, is]) => is.test(kind));
+  return at < 0 ? FAMILIES.length : at;
+};
+
+export function circle(all: Circle, middle: TemplateResult | typeof nothing): TemplateResult {
+  const { seats, roving } = all;
+  const passed = [...(all.passed ?? [])].sort(([, , a], [, , b]) => familyOf(a) - familyOf(b));
+  const disc = Math.min(DISC_MAX, (Math.PI * ORBIT * 0.86) / Math.max(1, seats.length));
+  return html`<svg class="circle" viewBox="0 0 ${SIZE} ${SIZE}" role="group"
+      aria-label="Seats" @focusin=${roving.focused} @keydown=${(event: KeyboardEvent) => {
+        if (!roving.key(event) && event.key === 'Enter') chosenBy(event, all);
+      }}>
+    <circle class="orbit" cx=${SIZE / 2} cy=${SIZE / 2} r=${ORBIT} />
+    ${passed.slice(0, PASSED_MAX).map((message) => path(seats, message))}
+    ${seats.map((seat, i) => svg`${one(all, seat, i, disc)}`)}</svg>${middle}`;
+}
+
+const chosenBy = (event: KeyboardEvent, { choose }: Circle): void => {
+  const seat = (event.target as Element).getAttribute('data-seat');
+  if (seat) choose(seat);
+};
+
+function placeOf(seats: Seats, i: number): [number, number] {
+  const angle = (2 * Math.PI * (i + 0.5)) / Math.max(12, seats.length);
+  return [SIZE / 2 + ORBIT * Math.sin(angle), SIZE / 2 - ORBIT * Math.cos(angle)];
+}
+
+/** Bent towards the middle, so that there and back share no line. */
+function path(seats: Seats, [from, to, kind]: ToWall['passed'][number]) {
+  const [a, b] = [from, to].map((name) => seats.findIndex(({ seat }) => seat === name));
+  if (a === undefined || b === undefined || a < 0 || b < 0) return nothing;
+  const [[x, y], [u, v]] = [placeOf(seats, a), placeOf(seats, b)];
+  const [p, q] = [(x + u) / 2 + (v - y) * 0.1, (y + v) / 2 - (u - x) * 0.1];
+  const family = FAMILIES[familyOf(kind)]?.[0] ?? 'entropy';
+  const told = `${kind} from ${from} to ${to}`;
+  return svg`<path class="passed ${family}" d="M${x} ${y}Q${p} ${q} ${u} ${v}"
+    ><title>${told}</title></path>`;
+}
+
+function one(all: Circle, { seat, state }: Seats[number], i: number, r: number) {
+  const { seats, full, word, roving, chosen, choose } = all;
+  const [x, y] = placeOf(seats, i);
+  const isFull = full.has(seat);
+  const told = [seat, STATES[state], isFull ? word : ''].filter(Boolean).join(', ');
+  const badge = state === 'asleep' ? 'M-2 -3V3M2 -3V3' : 'M-3 -3L3 3M-3 3L3 -3';
+  return svg`<g class="seat ${state} ${isFull ? 'full' : ''}" data-seat=${seat} role="button"
+      aria-pressed=${chosen === seat} tabindex=${roving.index(seat, i === 0)} aria-label=${told}
+      transform="translate(${x} ${y})" @click=${() => choose(seat)}>
+    <circle class="focus" r=${r + 5} /><circle class="disc" r=${r} />
+    <text font-size=${r * 0.84} dy="0.36em">${seat}</text>${
+      state === 'here'
+        ? nothing
+        : svg`<g class="badge" transform="translate(${r * 0.75} ${-r * 0.75})"><circle r="7" />
+            <path d=${badge} /></g>`
+    }</g>`;
+}
+
+/** Black on white in every theme. */
+export function wayIn(address: string, code: string): TemplateResult {
+  const qr = qrcode(0, 'M');
+  qr.addData(`http${location.protocol === 'https:' ? 's' : ''}://${address}/#room=${code}`);
+  qr.make();
+  const n = qr.getModuleCount();
+  const rows = Array.from({ length: n }, (_, y) => y);
+  const dark = rows.flatMap((y) => rows.filter((x) => qr.isDark(y, x)).map((x) => `M${x} ${y}h1`));
+  const size = n + 2 * MARGIN;
+  return html`<div class="wayin"><p class="address">${address}</p>
+    <svg class="qr" viewBox="${-MARGIN} ${-MARGIN} ${size} ${size}" role="img"
+      aria-label="The address as a QR code" shape-rendering="crispEdges">
+      <rect x=${-MARGIN} y=${-MARGIN} width=${size} height=${size} fill="#fff" />
+      <path d=${dark.join('')} transform="translate(0 .5)" stroke="#000" fill="none" /></svg>
+    <p class="code">${spaced(code)}</p></div>`;
+}

@@ -1,0 +1,130 @@
+/** What a run can be held against: itself under another setting, or another future of it. */
+
+import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
+import type { KeptRun } from '../../state/runs';
+
+type Config = Record<string, unknown>;
+
+/** What a link says of it. */
+export interface Words {
+  id: string;
+  /** Settings from the form, which has more of them than the list. */
+  config?: Config;
+}
+
+export interface Against {
+  id: string;
+  /** How the run in view is called beside it, and how the other is. */
+  names: readonly [string, string];
+  config?: Config;
+  run?: KeptRun;
+}
+
+/** By the id of settings that somebody has made in the form. */
+const OWN = 'own';
+
+/** Of these a ring has one, and each other one is a run to be held against it. */
+const WORDS: readonly { name: string; is: string; all: readonly string[] }[] = [
+  { name: 'quorum', is: 'sloppy', all: ['sloppy', 'strict', 'primaries'] },
+  {
+    name: 'versioning',
+    is: 'vector-clock',
+    all: ['vector-clock', 'record-clock', 'dotted', 'last-write-wins'],
+  },
+];
+const FLAGS: readonly [string, string][] = [
+  ['hinted_handoff', 'hinted handoff'],
+  ['read_repair', 'read repair'],
+  ['anti_entropy', 'anti-entropy'],
+];
+
+export function choicesOf(app: App): Against[] {
+  const { config = {} } = app.source;
+  const { n = 3, r = 2, w = 2 } = app.snap?.ring ?? {};
+  const one = (name: string, value: unknown, names: [string, string]): Against => ({
+    ...{ id: `${name}=${value}`, names },
+    config: { [name]: value },
+  });
+  const words = WORDS.flatMap(({ name, is, all }) => {
+    const now = String(config[name] ?? is);
+    const others = all.filter((word) => word !== now);
+    return others.map((word) => one(name, word, [now, word]));
+  });
+  const counts = Object.entries({ r, w }).flatMap(([name, now]) =>
+    Array.from({ length: n }, (_, i) => i + 1)
+      .filter((count) => count !== now)
+      .map((count) => one(name, count, [`${name} ${now}`, `${name} ${count}`].map(upper) as Pair)),
+  );
+  const flags = FLAGS.map(([name, words]) => {
+    const isOn = config[name] !== false;
+    const names: Pair = [`with ${words}`, `without ${words}`];
+    return one(name, !isOn, isOn ? names : [names[1], names[0]]);
+  });
+  const futures = app.past.branches.futures.map(({ run, name }) => ({
+    ...{ id: `future=${name}`, names: ['as it is', name] as const, run },
+  }));
+  return [...words, ...counts, ...flags, ...futures];
+}
+
+type Pair = [string, string];
+
+const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** What was asked for; the first that there is, where that is not there. */
+export function againstOf(app: App, given: unknown): Against {
+  const { id, config } = (given ?? {}) as Partial<Words>;
+  if (id === OWN && typeof config === 'object' && config) return ownOf(app, config);
+  const choices = choicesOf(app);
+  const found = choices.find((one) => one.id === id) ?? choices[0];
+  if (!found) throw new Error('There is nothing to hold it against.');
+  return found;
+}
+
+/** Settings from the form: those that differ, by their names in a scenario. */
+function ownOf(app: App, config: Config): Against {
+  const { n, r, w, quorum } = app.snap?.ring ?? {};
+  const now: Config = { ...{ n, r, w, quorum }, ...app.source.config };
+  const told = (from: Config) =>
+    Object.keys(config)
+      .map((name) => `${name} ${wordOf(from[name])}`)
+      .join(', ');
+  return { id: OWN, names: [told(now) || 'this ring', told(config) || 'the same'], config };
+}
+
+const wordOf = (value: unknown): string =>
+  value === undefined || value === null
+    ? 'by default'
+    : typeof value === 'string'
+      ? value
+      : JSON.stringify(value);
+
+/** What the form has made of these settings; null leaves one to the engine. */
+export function ownWords(now: Config, other: Config): Words {
+  const names = [...new Set([...Object.keys(now), ...Object.keys(other)])];
+  const isOther = (name: string) => JSON.stringify(now[name]) !== JSON.stringify(other[name]);
+  const config = names.filter(isOther).map((name) => [name, other[name] ?? null]);
+  return { id: OWN, config: Object.fromEntries(config) };
+}
+
+/** A scenario's text without its guide, which leads through one run only. */
+export function alone(text: string): string {
+  const { guide: _, ...scenario } = JSON.parse(text) as ScenarioJson;
+  return JSON.stringify(scenario);
+}
+
+/**
+ * The other run: what has been done to this one since they were laid beside each other is done to
+ * both. `first` is this run's scenario as it was then.
+ */
+export function otherOf(kept: string, first: string, against: Against): string {
+  const { guide: _, ...scenario } = JSON.parse(kept) as ScenarioJson;
+  const { config, run } = against;
+  if (!run) return JSON.stringify({ ...scenario, config: { ...scenario.config, ...config } });
+  const known = new Set((JSON.parse(first) as ScenarioJson).script?.map((line) => asText(line)));
+  const since = scenario.script?.filter((line) => !known.has(asText(line))) ?? [];
+  const { guide: __, ...other } = JSON.parse(run.scenario) as ScenarioJson;
+  return JSON.stringify({ ...other, script: [...(other.script ?? []), ...since] });
+}
+
+const asText = (line: unknown): string => JSON.stringify(line);

@@ -1,0 +1,304 @@
+/**
+ * Two runs with one time: the same scenario under another setting, or another future of it. What
+ * is done goes to both. The first thing that differs is found, and so is what it has led to.
+ */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { Pool } from '../../engine/pool';
+import type { App } from '../../state/app';
+import { count, seconds, valueText } from '../../state/text';
+import type { MakeView, View } from '../../ui/view';
+import { Stage } from '../ring/stage';
+import { type Against, againstOf, alone, choicesOf, otherOf } from './against';
+import { axis } from './axis';
+import styles from './compare.css?inline';
+import { alike, type Compared, differs, ending, type Only, type Row, rowsOf, seenAt } from './ends';
+import { Twin } from './twin';
+
+const ID = 'compare';
+/** After the last act there is time for what it leads to. */
+const AFTER_MS = 3000;
+/** What is nearer to each other than this is one moment. */
+const SOON_MS = 1;
+/** A moment is in sight for about so long. */
+const SEEN_S = 1.2;
+const ROWS_MAX = 5;
+
+class Compare implements View {
+  readonly styles = styles;
+  #app: App;
+  #twin: Twin;
+  #stages: readonly [Stage, Stage];
+  #pool = new Pool<number>();
+  /** This run's scenario when the two were laid beside each other, and against what. */
+  #first = { kept: '', id: '' };
+  #other = { of: '', text: '' };
+  /** What has been held against each other, and what came of it. */
+  #asked = '';
+  #found: Compared | null = null;
+  #to = 0;
+  #trouble = '';
+  /** Where they lie on each other: which of them is on top. */
+  #top = 0;
+
+  constructor(app: App, host: HTMLElement) {
+    this.#app = app;
+    this.#twin = new Twin(app);
+    this.#stages = [new Stage(app, host, true), new Stage(this.#twin, host, true)];
+    this.#twin.questions = () => this.#stages[1].questions();
+    // A phone shows what differs below, unless a guide leads there.
+    if (!app.guide.isOpen) app.dispatchEvent(new Event('inspect'));
+  }
+
+  questions = () => this.#stages[0].questions();
+
+  themed(): void {
+    for (const stage of this.#stages) stage.themed();
+  }
+
+  stop(): void {
+    this.#pool.cancel();
+    for (const stage of this.#stages) stage.stop();
+    this.#twin.stop();
+  }
+
+  rendered(): void {
+    for (const stage of this.#stages) stage.rendered();
+    if (!this.#app.player.playing || !this.#asked) this.#look();
+  }
+
+  draw(realMs: number): void {
+    if (this.#app.kept) this.#twin.follow(this.#otherText(), this.#app.given, realMs);
+    for (const stage of this.#stages) stage.draw(realMs);
+  }
+
+  get #against(): Against {
+    return againstOf(this.#app, this.#app.asked[ID]);
+  }
+
+  /** The other run's scenario, made anew when this one or the question changes. */
+  #otherText(): string {
+    const { kept } = this.#app;
+    const against = this.#against;
+    const id = JSON.stringify([against.id, against.config]);
+    if (this.#first.id !== id) this.#first = { kept, id };
+    const of = id + kept;
+    if (this.#other.of !== of) this.#other = { of, text: otherOf(kept, this.#first.kept, against) };
+    return this.#other.text;
+  }
+
+  /** Finds the first difference, and the ends; where an act has changed them, anew. */
+  #look(): void {
+    const { kept, frame, past } = this.#app;
+    if (!kept) return;
+    const { script = [] } = JSON.parse(kept) as { script?: { at_ms: number }[] };
+    const acts = script.map(({ at_ms }) => at_ms + AFTER_MS);
+    const to = Math.min(
+      frame.until,
+      Math.max(AFTER_MS, frame.now, past.later?.end_ms ?? 0, ...acts),
+    );
+    const other = this.#otherText();
+    const asked = other + kept;
+    if (asked === this.#asked && to <= this.#to) return;
+    const isNew = this.#first.id !== this.#shown;
+    this.#asked = asked;
+    this.#to = to;
+    const runs = { one: alone(kept), other, to_ms: to };
+    void this.#pool
+      .run([0], async (engine) => {
+        const found = await engine.call('compareRuns', runs);
+        if (asked !== this.#asked) return;
+        this.#found = found;
+        this.#shown = this.#first.id;
+        // Who compares wants to see where the two part; a lesson leads there by itself.
+        const at = this.#seenAt;
+        if (isNew && at !== undefined && !this.#app.guide.isLesson) await this.#app.seek(at);
+      })
+      .then((trouble) => {
+        if (asked !== this.#asked) return;
+        this.#trouble = trouble;
+        if (trouble) this.#found = null;
+        this.#app.changed();
+      });
+  }
+
+  /** What has been shown its first difference. */
+  #shown = '';
+
+  // ── drawing ─────────────────────────────────────────────────────────────────────────────────
+
+  template(): TemplateResult {
+    const against = this.#against;
+    const { names } = against;
+    return html`<section class="compare" aria-label="Compare" @keydown=${this.#keys}>
+      <div class="line"><div class="seg turn" role="group" aria-label="Which run is on top"
+        >${names.map(
+          (name, i) => html`<button aria-pressed=${this.#top === i}
+            @click=${() => this.#turn(i)}>${name}</button>`,
+        )}</div>
+        <p class="question"><span class="long">This run, <b>${names[0]}</b>, </span>beside
+          ${this.#choice(against)}</p></div>
+      <div class="pair">${this.#stages.map(
+        (stage, i) => html`<section class="side ${this.#top === i ? 'shown' : ''}"
+          aria-label=${names[i] ?? ''}><h2>${names[i]}</h2>${stage.template()}
+          ${this.#verdict(i)}</section>`,
+      )}</div>
+      <p class="apart" role="status">${this.#sentence(names)}</p>
+      ${
+        this.#found
+          ? axis({
+              ...{ found: this.#found, names, to_ms: this.#to, now_ms: this.#app.frame.now },
+              seek: (ms) => this.#seek(ms),
+            })
+          : nothing
+      }</section>`;
+  }
+
+  #choice(against: Against): TemplateResult {
+    const choices = choicesOf(this.#app);
+    const all = choices.some(({ id }) => id === against.id) ? choices : [against, ...choices];
+    const choose = (event: Event) => {
+      this.#app.asked[ID] = { id: (event.target as HTMLSelectElement).value };
+      this.#app.changed();
+    };
+    return html`<select aria-label="beside what" @change=${choose}>${all.map(
+      ({ id, names }) =>
+        html`<option value=${id} .selected=${id === against.id}>${names[1]}</option>`,
+    )}</select>`;
+  }
+
+  #turn(side: number): void {
+    this.#top = side;
+    this.#app.changed();
+  }
+
+  /** The event that one of them alone has, and which of them: the earlier, where each has one. */
+  get #only(): { side: 0 | 1; event: Only } | null {
+    const [one, other] = this.#found?.parted?.only ?? [];
+    if (one && (!other || one.at_ms <= other.at_ms)) return { side: 0, event: one };
+    return other ? { side: 1, event: other } : null;
+  }
+
+  #sentence(names: readonly [string, string]): string {
+    if (this.#trouble) return this.#trouble;
+    if (!this.#found) return 'Looking for the first difference…';
+    const { parted } = this.#found;
+    if (!parted) return `Up to ${seconds(this.#to)} s nothing differs. Act, and you act on both.`;
+    const at = seconds(parted.at_ms);
+    const only = this.#only;
+    if (!only) return `One run until ${at} s. No event tells of the difference.`;
+    const { side, event } = only;
+    const isLater = event.at_ms > parted.at_ms + SOON_MS;
+    const then = isLater ? `Seen first at ${seconds(event.at_ms)} s,` : 'Then,';
+    return `One run until ${at} s. ${then} in “${names[side]}” alone: ${event.text}`;
+  }
+
+  /** The moment at which the difference is there to be seen. */
+  get #seenAt(): number | undefined {
+    return this.#only?.event.at_ms ?? this.#found?.parted?.at_ms;
+  }
+
+  /** In the empty dial, while the moment is in sight. */
+  #verdict(side: number): TemplateResult | typeof nothing {
+    const at = this.#seenAt;
+    const { now } = this.#app.frame;
+    const seen = Math.max(SOON_MS, this.#app.player.rate * SEEN_S);
+    if (at === undefined || now < at - 1e-6 || now > at + seen) return nothing;
+    const only = this.#found?.parted?.only[side];
+    const isHere = only && only.at_ms <= at + SOON_MS;
+    return html`<p class="verdict"><b aria-hidden="true">≠</b><span>${
+      isHere ? short(only.text) : 'not here'
+    }</span></p>`;
+  }
+
+  // ── what differs in the end ─────────────────────────────────────────────────────────────────
+
+  aside(): TemplateResult | typeof nothing {
+    if (!this.#found) return nothing;
+    const { names } = this.#against;
+    const rows = rowsOf(this.#found.ends);
+    const other = rows.filter(differs);
+    const same = alike(this.#found.ends);
+    const heads = names.map((name) => html`<th scope="col">${name}</th>`);
+    const answered = (side: 0 | 1) => {
+      const ops = rows.flatMap((row) => row.ops[side] ?? []);
+      return `${ops.filter((op) => op.outcome === 'ok').length} of ${ops.length}`;
+    };
+    return html`<section class="ends"><h2>What differs in the end</h2>
+      <p class="isub">at ${seconds(this.#to)} s</p>
+      ${
+        other.length
+          ? html`<table><thead><tr><td></td>${heads}
+            </tr></thead><tbody>${other.slice(0, ROWS_MAX).map(
+              (row) => html`<tr><th scope="row">${row.id} <span>${row.kind}</span></th>
+                ${row.ops.map((op) => html`<td>${ending(op)}</td>`)}</tr>`,
+            )}<tr><th scope="row">answered</th><td>${answered(0)}</td><td>${answered(1)}</td></tr>
+            </tbody></table>`
+          : html`<p>No client is told anything else.</p>`
+      }
+      ${other.length > ROWS_MAX ? html`<p>and ${other.length - ROWS_MAX} more</p>` : nothing}
+      <h3>What is the same</h3>
+      <ul>${same.map(
+        ({ key, alive = [] }) => html`<li>Both keep <code>${key}</code>:
+          ${alive.map((one) => valueText(one.value)).join(' | ') || 'nothing'}</li>`,
+      )}
+        <li>${count(rows.length - other.length, 'request')} of ${rows.length} had the same answer
+        </li>
+      </ul>
+      <div class="acts2"><button class="btn" @click=${() => this.#next(false)}>First difference
+        </button><button class="btn" @click=${() => this.#next(true)}>Next difference</button>
+        <button class="btn" @click=${this.#goOn}>Go on with the other</button></div></section>`;
+  }
+
+  // ── moving ──────────────────────────────────────────────────────────────────────────────────
+
+  #seek(ms: number): void {
+    void this.#app.seek(ms).catch((error: unknown) => this.#app.say(error));
+  }
+
+  /** The moments at which something differs, the first first. */
+  #next(isOn: boolean): void {
+    const first = this.#seenAt;
+    if (first === undefined || !this.#found) return;
+    const rows = rowsOf(this.#found.ends).filter(differs);
+    const moments = [first, ...rows.map((row: Row) => seenAt(row))].sort((a, b) => a - b);
+    const { now } = this.#app.frame;
+    const next = isOn ? moments.find((ms) => ms > now + 1e-3) : undefined;
+    this.#seek(next ?? first);
+  }
+
+  /** The other run takes this one's place, and this one stays below the timeline. */
+  #goOn = async (): Promise<void> => {
+    const app = this.#app;
+    const { config, run, names } = this.#against;
+    const scenario = this.#otherText();
+    const { guide } = JSON.parse(app.kept) as { guide?: unknown };
+    const whole = run ? scenario : JSON.stringify({ ...JSON.parse(scenario), guide });
+    const given = run?.given ?? app.given;
+    const name = [app.snap?.ring.title || 'A ring', names[1]].join(', ');
+    const at_ms = app.frame.now;
+    try {
+      if (run) app.past.runs.drop(run);
+      await app.past.return({ name, scenario: config ? whole : scenario, given, at_ms });
+      app.showView('');
+    } catch (error) {
+      app.say(error);
+    }
+  };
+
+  #keys = (event: KeyboardEvent): void => {
+    const isTyping = (event.target as Element).matches('select');
+    if (isTyping || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
+      return;
+    const key = event.key.toLowerCase();
+    if (key === 'd') this.#next(event.shiftKey);
+    else if (key === 's') this.#turn(1 - this.#top);
+    else return;
+    event.preventDefault();
+  };
+}
+
+/** What an event is, without what explains it. */
+const short = (text: string): string => text.replace(/([.:;] |, having seen ).*$|\.$/, '');
+
+export const view: MakeView = (app, host) => new Compare(app, host);

@@ -1,0 +1,171 @@
+/**
+ * The ways on which a scenario that people have comes into the page: a file that is dropped,
+ * opened or pasted, or a text. The engine reads it, as the command line does. What has a mistake
+ * is opened as a text, with the mistake at its place.
+ */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
+import { notLoaded } from '../../state/text';
+import { keepOwn, markOf, newOwn, type Own, owned } from './own';
+import type { Writing } from './writing';
+
+const BYTES_MAX = 10_000_000;
+/** A script begins so long before its first act: time to see the ring at rest. */
+const BEFORE_MS = 300;
+/** A scenario begins with a brace, with a comment, or with what set it off elsewhere. */
+const LIKE_JSON = /^\s*(\{|\/[/*]|```)/;
+/** The search of the menu is none of them: a scenario that is pasted there is not looked for. */
+const TAKES_TEXT = 'input:not([type=search]), textarea, [contenteditable=true]';
+const KINDS = '.json,.jsonc,.json5,.txt,application/json,text/plain';
+
+/** A scenario begins as its makers meant it: with its guide, or shortly before its first act. */
+export async function begin(app: App, scenario: ScenarioJson, isGuided = true): Promise<void> {
+  if (scenario.guide && isGuided) return app.guide.open(scenario);
+  await app.load(scenario);
+  const acts = (scenario.script ?? []).map((entry) => entry.at_ms);
+  if (acts.length) await app.seek(Math.min(...acts) - BEFORE_MS);
+  app.go();
+}
+
+export class Door {
+  /** The text that is open where the guide is. */
+  writing: Writing | null = null;
+  #app: App;
+  #host: HTMLElement;
+  #changed: () => void;
+
+  /** `changed` is told when there is something else to show. */
+  constructor(app: App, host: HTMLElement, changed: () => void) {
+    this.#app = app;
+    this.#host = host;
+    this.#changed = changed;
+    // Before an editor, or the browser, takes a file for something else.
+    host.addEventListener('dragover', this.#over, true);
+    host.addEventListener('drop', this.#dropped, true);
+    window.addEventListener('paste', this.#pasted);
+  }
+
+  stop(): void {
+    this.close();
+    this.#host.removeEventListener('dragover', this.#over, true);
+    this.#host.removeEventListener('drop', this.#dropped, true);
+    window.removeEventListener('paste', this.#pasted);
+  }
+
+  close = (): void => {
+    this.writing?.stop();
+    this.writing = null;
+    this.#changed();
+  };
+
+  /** What the menu offers; `choose` closes it. */
+  rows(search: string, choose: () => void): TemplateResult | typeof nothing {
+    const words = search.toLowerCase().split(/\s+/).filter(Boolean);
+    const found = owned().filter(({ title }) =>
+      words.every((word) => title.toLowerCase().includes(word)),
+    );
+    if (search && !found.length) return nothing;
+    const row = (name: string, what: string, act: () => unknown) => {
+      const chosen = () => {
+        choose();
+        act();
+      };
+      return html`<li><button class="offer" @click=${chosen}><b>${name}</b>${
+        what ? html`<span>${what}</span>` : nothing
+      }</button></li>`;
+    };
+    return html`<h3>Your own</h3><section class="offers"><ul>${
+      search
+        ? nothing
+        : html`${row('Open a file…', 'Or drop it onto the page, or paste its text', this.#pick)}
+          ${row('Write a scenario', 'Its text, beside the ring that it makes', this.write)}`
+    }${found.map((own) => row(own.title, '', () => this.#guard(this.#open(own))))}</ul></section>`;
+  }
+
+  #guard = (work: Promise<unknown>): void => {
+    work.catch((error: unknown) => this.#app.say(error));
+  };
+
+  #pick = (): void => {
+    const input = document.createElement('input');
+    Object.assign(input, { type: 'file', accept: KINDS });
+    input.addEventListener('change', () => this.#guard(this.#read([...(input.files ?? [])])));
+    input.click();
+  };
+
+  /** The last of them stays open; all are in the menu. */
+  async #read(files: readonly File[]): Promise<void> {
+    for (const file of files) {
+      const { name, size } = file;
+      if (size > BYTES_MAX) {
+        throw new Error(`${name}: found ${size} bytes, allowed up to ${BYTES_MAX}`);
+      }
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      this.#demandWorld();
+      const text = await this.#app.ask('decode', { name, bytes });
+      await this.#open(newOwn(name.replace(/\.\w+$/, ''), text));
+    }
+  }
+
+  #demandWorld(): void {
+    if (!this.#app.link) return;
+    throw new Error('A real ring plays no scenarios: go back to the simulation first.');
+  }
+
+  /** Plays it, or shows what hinders that. */
+  async #open(own: Own): Promise<void> {
+    this.#demandWorld();
+    const told = await this.#app.ask('check', { text: own.text });
+    if (this.writing || 'place' in told) {
+      keepOwn(own);
+      return this.#write(own);
+    }
+    const scenario = JSON.parse(told.scenario) as ScenarioJson;
+    keepOwn({ ...own, title: scenario.title || own.title, plays: markOf(scenario) });
+    await begin(this.#app, scenario);
+  }
+
+  /** The text of what is open now. */
+  write = (): void => {
+    this.#guard(this.#write(null));
+  };
+
+  async #write(own: Own | null): Promise<void> {
+    this.#demandWorld();
+    const { Writing } = await import('./writing').catch(() => {
+      throw new Error(notLoaded('The editor'));
+    });
+    this.writing?.stop();
+    this.writing = new Writing(this.#app, this.#host, own, this.#changed, this.close);
+    this.#app.dispatchEvent(new Event('step'));
+    this.#changed();
+  }
+
+  #over = (event: DragEvent): void => {
+    if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
+  };
+
+  #dropped = (event: DragEvent): void => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (!files.length) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.#guard(this.#read(files));
+  };
+
+  /** Where nothing else takes it; a search for scenarios takes none either. */
+  #pasted = (event: ClipboardEvent): void => {
+    const path = event.composedPath();
+    const isHere = path[0] === document.body ? this.#app.isWhole : path.includes(this.#host);
+    const isField = path.some((at) => at instanceof Element && at.matches(TAKES_TEXT));
+    if (event.defaultPrevented || isField || !isHere) return;
+    const files = [...(event.clipboardData?.files ?? [])];
+    const text = event.clipboardData?.getData('text/plain') ?? '';
+    if (!files.length && !LIKE_JSON.test(text)) return;
+    event.preventDefault();
+    this.#app.dispatchEvent(new Event('pasted'));
+    this.#guard(files.length ? this.#read(files) : this.#open(newOwn('My scenario', text)));
+  };
+}

@@ -1,0 +1,48 @@
+/** The keys of a lesson. A clicker sends Page Down and Page Up. */
+
+import type { App } from '../../state/app';
+import type { KeyPress } from '../../state/keys';
+import { guard, onward } from '../../state/ways';
+
+/** What a key does in the class or the lesson that is open, or nothing. */
+export function lessonDeed(press: KeyPress, app: App): (() => void) | null {
+  const { guide, room } = app;
+  const { key, typing, onButton } = press;
+  const ours = room?.deed?.(press);
+  if (ours) return ours;
+  if (!guide.isLesson || typing) return null;
+  const next = () => guard(app, onward(app));
+  const back = () => guard(app, guide.back());
+  if (guide.isPresented) {
+    const deed = wallDeed(press, app, next, back);
+    if (deed) return deed;
+  }
+  if (key === 'PageDown') return next;
+  if (key === 'PageUp') return back;
+  // In a task time is the reader's, to stop and to let go.
+  if (key === ' ' && !onButton && guide.phase !== 'task') return next;
+  if (key === 'Backspace') return back;
+  if (/^\d$/.test(key)) return () => guide.choose(Number(key) - 1);
+  if (key.toLowerCase() === 'r') return () => guard(app, guide.again());
+  if (key.toLowerCase() === 'h') return () => guide.hint();
+  return null;
+}
+
+/** On a wall: what clickers send, and what speakers are used to. */
+function wallDeed(
+  { key, onButton }: KeyPress,
+  { guide, run: { speaker } }: App,
+  next: () => void,
+  back: () => void,
+): (() => void) | null {
+  if (key === 'Escape') return () => guide.present(false);
+  if (key.toLowerCase() === 's') return () => speaker.open();
+  if (key.toLowerCase() === 'b' || key === '.') return () => speaker.darken();
+  const isOn = key === 'PageDown' || key === 'ArrowRight' || (key === ' ' && !onButton);
+  // Whoever goes on wants to be seen.
+  if (speaker.isDark && isOn) return () => speaker.darken(false);
+  // In a task the class acts on the ring, whose arrows go from node to node.
+  if (guide.phase === 'task') return null;
+  if (key === 'ArrowRight') return next;
+  return key === 'ArrowLeft' ? back : null;
+}

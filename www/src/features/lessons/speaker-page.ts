@@ -1,0 +1,147 @@
+/** What the speaker's window shows. It is loaded when that window opens. */
+
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import { type Step, verdictOf } from '../../state/content/format';
+import { LECTURE, LESSONS, lessonAfter } from '../../state/content/lessons';
+import { guard, onward } from '../../state/ways';
+import { lessonDeed } from './keys';
+import styles from './speaker.css?inline';
+
+const MINUTE_MS = 60_000;
+/** The clock of a talk needs no seconds. */
+const CLOCK_MS = 5000;
+
+/** Fills the window, keeps it up to date, and answers with what ends that. */
+export function fill(tab: Window, app: App): () => void {
+  const { document } = tab;
+  // What was filled before the wall was loaded again knows when the talk began.
+  const begun = Number(document.documentElement?.dataset.begun) || Date.now();
+  document.open();
+  document.write('<!doctype html><html lang="en"><title>Speaker’s window</title><body></body>');
+  document.close();
+  document.documentElement.dataset.begun = String(begun);
+  // One of that window's own: a strict policy refuses an element of style.
+  const { CSSStyleSheet: Sheet = CSSStyleSheet } = document.defaultView ?? {};
+  const sheet = new Sheet();
+  sheet.replaceSync(styles);
+  document.adoptedStyleSheets = [sheet];
+  let isAlone = false;
+  const draw = () => {
+    const page = isAlone ? alone() : speakerPage(app, Date.now() - begun);
+    render(page, document.body, { creationScope: document });
+  };
+  const timer = setInterval(draw, CLOCK_MS);
+  app.addEventListener('change', draw);
+  document.addEventListener('keydown', (event) => pressed(event, app));
+  draw();
+  return () => {
+    clearInterval(timer);
+    app.removeEventListener('change', draw);
+    isAlone = true;
+    if (!tab.closed) draw();
+  };
+}
+
+/** The same keys as on the wall. */
+function pressed(event: KeyboardEvent, app: App): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const at = event.target as Element;
+  const { key, code, shiftKey: shift } = event;
+  const [typing, onButton] = ['input', 'button'].map((name) => at.matches?.(name) ?? false);
+  const press = { key, code, shift, typing: !!typing, onButton: !!onButton, onStage: false };
+  const deed = lessonDeed(press, app);
+  if (!deed) return;
+  event.preventDefault();
+  deed();
+}
+
+const alone = (): TemplateResult =>
+  html`<main><p role="status" class="now">The wall was closed or loaded again.</p>
+    <p>Press S on the wall, and this window follows it again.</p></main>`;
+
+function speakerPage(app: App, passed: number): TemplateResult {
+  const { guide } = app;
+  const { step, steps, at, scenario } = guide;
+  if (!step) return alone();
+  const number = LESSONS.findIndex(({ title }) => title === scenario.title) + 1;
+  const lesson = LESSONS[number - 1];
+  const clock = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
+  const minutes = Math.floor(passed / MINUTE_MS);
+  return html`<header><b>${number ? `Lesson ${number}, ` : ''}step ${at + 1} of ${steps.length}</b>
+      <span>${lesson ? `this lesson: about ${lesson.minutes} min` : nothing}</span>
+      <span>${minutes} min since the start</span>
+      <b role="timer" aria-label="Time of day">${clock}</b></header>
+    <main>
+    <section aria-labelledby="now"><h1 id="now">On the wall</h1>
+      <p class="now">${step.say}</p>${question(app, step)} ${task(step)}</section>
+    <section aria-labelledby="then"><h1 id="then">Next</h1>${next(app)}</section>
+    ${controls(app)}</main>`;
+}
+
+function question(app: App, step: Step): TemplateResult | typeof nothing {
+  const { ask } = step;
+  const { guide } = app;
+  const { trace } = guide;
+  if (!ask || !trace) return nothing;
+  const isOpen = guide.phase === 'asked';
+  const row = (text: string, i: number) => {
+    const state = trace.truth === i ? 'true' : trace.bet === i ? 'bet' : '';
+    return html`<li class=${state}><button aria-disabled=${!isOpen}
+        @click=${() => guide.choose(i)}><kbd>${i + 1}</kbd> ${text}</button>
+      <label><span class="unseen">Hands for “${text}”</span><input type="number" min="0" max="999"
+        placeholder="hands" .value=${String(trace.hands?.[i] ?? '')}
+        @input=${(event: Event) => count(app, i, event)} /></label></li>`;
+  };
+  return html`<h2>${ask.question}</h2><ol>${ask.choices.map(({ text }, i) => row(text, i))}</ol>
+    <p class="answer"><b>${trace.truth === null ? 'The answer to come' : 'The answer'}.</b>
+      ${trace.truth === -1 ? verdictOf(step, trace) : ask.wrong}</p>`;
+}
+
+/** How many hands were up: the wall shows it together with the answer. */
+function count(app: App, choice: number, event: Event): void {
+  const { trace } = app.guide;
+  const { value } = event.target as HTMLInputElement;
+  if (!trace) return;
+  const hands = [...(trace.hands ?? [])];
+  hands[choice] = value === '' ? null : Math.max(0, Math.round(Number(value)) || 0);
+  trace.hands = Array.from(hands, (one) => one ?? null);
+  app.changed();
+}
+
+const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
+  task ? html`<h2>${task.task}</h2><p class="answer"><b>Hint.</b> ${task.hint}</p>` : nothing;
+
+function next({ guide }: App): TemplateResult {
+  const { steps, at, scenario } = guide;
+  const step = steps[at + 1];
+  if (!step) {
+    const after = lessonAfter(scenario);
+    const isEnd = !after || after.number === LECTURE + 1;
+    return html`<p>${isEnd ? 'The end.' : `Lesson ${after.number}: ${after.title}`}</p>`;
+  }
+  const more = step.ask?.question ?? step.do?.task;
+  return html`<p>${step.say}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
+}
+
+function controls(app: App): TemplateResult {
+  const { guide, run } = app;
+  const isWaiting = guide.phase === 'asked' || guide.phase === 'task';
+  const on = () => guard(app, onward(app));
+  const play = () => (run.going.isOn ? guard(app, app.pause()) : void run.going.start());
+  return html`<footer>
+    <button ?disabled=${guide.at === 0} @click=${() => guard(app, guide.back())}>Back</button>
+    <button @click=${() => guard(app, guide.again())}>Again</button>
+    ${
+      guide.isAgain
+        ? html`<button @click=${() => guard(app, guide.next())}>New ring</button>`
+        : nothing
+    }
+    <button aria-pressed=${run.going.isOn} @click=${play}>Play</button>
+    <button aria-pressed=${run.speaker.isDark} @click=${() => run.speaker.darken()}
+      >Dark wall</button>
+    <button class="next" aria-disabled=${isWaiting} @click=${on}
+      >${guide.phase === 'playing' ? 'To the end' : 'Next'}</button></footer>
+    <p class="keys">A clicker works here too. Space or Page Down: next. Page Up: back. 1 to 4: the
+      answer of the class. B: dark wall. Esc: end.</p>`;
+}

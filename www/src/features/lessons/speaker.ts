@@ -1,0 +1,102 @@
+/**
+ * The speaker's own window beside the wall: what comes next, and the time. It belongs to the page
+ * that opened it and draws from the same guide, so that it needs no address and no network.
+ */
+
+import type { App } from '../../state/app';
+import { notLoaded } from '../../state/text';
+
+/** The browser finds the same window by it, also after the wall was loaded again. */
+const NAME = 'dynamo-speaker';
+const SIZE = 'popup,width=760,height=620';
+const BLOCKED = 'The browser blocked the speaker’s window. Allow windows for this page, press S.';
+const CLOSED = 'The speaker’s window is closed. S opens it again.';
+const WATCH_MS = 500;
+
+export class Speaker {
+  /** What the wall has to say of it; mostly nothing. */
+  told = '';
+  /** For a while the class is to look at the speaker. */
+  isDark = false;
+  #app: App;
+  #tab: Window | null = null;
+  /** There was a wall when somebody looked last. */
+  #isUp = false;
+  #watch: ReturnType<typeof setInterval> | undefined;
+  /** Ends what fills the window. */
+  #leave: () => void = () => {};
+
+  constructor(app: App) {
+    this.#app = app;
+    app.addEventListener('change', () => {
+      if (this.#isUp && !app.guide.isPresented) this.close();
+      this.#isUp = app.guide.isPresented;
+    });
+  }
+
+  /** To be called by a click or a key: browsers open windows for people alone. */
+  open(): void {
+    if (this.#tab && !this.#tab.closed) this.#tab.focus();
+    else this.#take(window.open('', NAME, SIZE));
+  }
+
+  #take(tab: Window | null): void {
+    if (!tab) {
+      this.#tell(BLOCKED);
+      return;
+    }
+    this.#tab = tab;
+    this.#tell('');
+    this.#watch = setInterval(() => this.#look(), WATCH_MS);
+    window.addEventListener('pagehide', this.#gone);
+    window.addEventListener('hashchange', this.#gone);
+    void this.#fill(tab);
+  }
+
+  /** The wall is over, and its speaker's window with it. */
+  close(): void {
+    const tab = this.#tab;
+    this.#end();
+    tab?.close();
+    this.told = '';
+    this.isDark = false;
+  }
+
+  darken(isDark = !this.isDark): void {
+    this.isDark = isDark;
+    this.#app.changed();
+  }
+
+  async #fill(tab: Window): Promise<void> {
+    try {
+      const { fill } = await import('./speaker-page');
+      if (tab === this.#tab) this.#leave = fill(tab, this.#app);
+    } catch {
+      this.close();
+      this.#tell(notLoaded('The speaker’s window'));
+    }
+  }
+
+  #look(): void {
+    if (!this.#tab?.closed) return;
+    this.#end();
+    this.#tell(CLOSED);
+  }
+
+  /** The wall goes, perhaps to be loaded again: the window stays and says so. */
+  #gone = (): void => this.#end();
+
+  #end(): void {
+    clearInterval(this.#watch);
+    window.removeEventListener('pagehide', this.#gone);
+    window.removeEventListener('hashchange', this.#gone);
+    this.#tab = null;
+    this.#leave();
+    this.#leave = () => {};
+  }
+
+  #tell(text: string): void {
+    this.told = text;
+    this.#app.changed();
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * Membership: each row believes, each column is whom about. The truth stands in the head, and no
+ * node can see it.
+ */
+
+import { html, svg, type TemplateResult } from 'lit';
+import { MEMBERS_MAX, type Question } from '../../engine/protocol';
+import type { App } from '../../state/app';
+import { count } from '../../state/text';
+import { belief, membershipTable, type Named } from '../../ui/membership-table';
+import { beliefSign } from '../../ui/ring/beliefs';
+import { sign } from '../../ui/sign';
+import type { MakeView, View } from '../../ui/view';
+import { asksWho, heard } from './heard';
+import styles from './membership.css?inline';
+import { spread, spreadOf } from './spread';
+
+/** Between two rounds of gossip, where a scenario says nothing else. */
+const ROUND_MS = 1_000;
+
+/** What stands in a cell, and whether it is wrong. */
+export interface Cell {
+  about: string;
+  text: string;
+  wrong: boolean;
+}
+
+export const rowOf = (row: Named, nodes: readonly Named[]): Cell[] =>
+  nodes.map((about) => ({ about: about[0], ...belief(row, about) }));
+
+/** The whole in one sentence, also when there is nothing to see. */
+export function verdict(nodes: readonly Named[]): string {
+  const rows = nodes.map((row) => ({ name: row[0], cells: rowOf(row, nodes) }));
+  const wrong = rows.filter(({ cells }) => cells.some((cell) => cell.wrong));
+  if (!wrong.length) return 'All nodes believe what is true.';
+  const about = new Set(
+    wrong.flatMap(({ cells }) => cells.filter((c) => c.wrong)).map((c) => c.about),
+  );
+  const who = `${count(wrong.length, 'node')} ${wrong.length === 1 ? 'is' : 'are'} wrong`;
+  return `${who} about ${[...about].join(', ')}.`;
+}
+
+const pip = (what: string): TemplateResult =>
+  html`<svg viewBox="-8 -8 16 16" aria-hidden="true">${
+    what === 'unknown' ? svg`<text y="5">?</text>` : beliefSign(what)
+  }</svg>`;
+
+class Membership implements View {
+  readonly styles = styles;
+  #app: App;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  questions(): Record<string, Question> {
+    if (this.#app.frame.nodes <= MEMBERS_MAX) return { ages: ['ages'] };
+    // What is known of a large ring leaves out whom each node knows.
+    return asksWho(this.#app) ? { whole: ['state'] } : {};
+  }
+
+  /** For each node, how many milliseconds ago it heard of each other. */
+  get #ages(): (number | null)[][] {
+    return (this.#app.snap?.answers?.ages as (number | null)[][] | undefined) ?? [];
+  }
+
+  template(): TemplateResult {
+    const nodes = Object.entries(this.#app.snap?.state.nodes ?? {});
+    return html`<section class="members whole" aria-label="Membership" tabindex="0">${
+      nodes.length > MEMBERS_MAX
+        ? html`${heard(this.#app)} <div class="foot">${this.#spread(nodes)}</div>
+          <div class="tabled">${membershipTable(this.#app)}</div>`
+        : this.#matrix(nodes)
+    }</section>`;
+  }
+
+  #matrix(nodes: readonly Named[]): TemplateResult {
+    return html`<table>
+        <caption class="unseen">What each node (row) believes of each other (column)</caption>
+        <thead><tr><td class="corner"><span>believes ↓</span> <span>about →</span></td>
+            ${nodes.map(([name]) => html`<th scope="col">${name}</th>`)}</tr>
+          <tr class="truth"><th scope="row">truth</th>${nodes.map(
+            ([, { state }]) => html`<td class=${state === 'up' ? '' : 'down'}>
+              ${state === 'up' ? pip('up') : sign(state === 'crashed' ? 'bad' : 'off')}
+              <small>${state}</small></td>`,
+          )}</tr></thead>
+        <tbody>${nodes.map((row) => this.#row(row, nodes))}</tbody>
+      </table>
+      <div class="foot"><div><p class="verdict">${verdict(nodes)}</p>
+      <ul class="key">
+        <li>${pip('up')} up</li><li>${pip('suspect')} suspect</li><li>${pip('unknown')} unknown</li>
+        <li><i></i> differs from the truth</li>
+        <li>seconds: when it was heard of last</li>
+      </ul></div>${this.#spread(nodes)}</div>`;
+  }
+
+  #spread(nodes: readonly Named[]) {
+    const app = this.#app;
+    const round = Number(app.source.config?.gossip_interval_ms ?? ROUND_MS);
+    const news = spreadOf(app.marks, round, (node) => app.nodeName(node));
+    const others = nodes.filter(
+      ([name, { state }]) => state !== 'left' && app.nodeIndex(name) !== news?.about,
+    );
+    return spread(news, others.length);
+  }
+
+  #row(row: Named, nodes: readonly Named[]): TemplateResult {
+    const [name, { state, phi }] = row;
+    const runs = state !== 'crashed' && state !== 'left';
+    return html`<tr class=${runs ? '' : 'still'}><th scope="row">${name}</th>
+      ${rowOf(row, nodes).map((cell) => this.#cell(name, cell, runs, phi?.[cell.about]))}</tr>`;
+  }
+
+  #cell(name: string, { about, text, wrong }: Cell, runs: boolean, phi?: number): TemplateResult {
+    if (name === about || !runs) {
+      return html`<td><span class="unseen">${runs ? 'itself' : 'does not run'}</span></td>`;
+    }
+    const app = this.#app;
+    const [node, whom] = [app.nodeIndex(name), app.nodeIndex(about)];
+    const age = this.#ages[node]?.[whom];
+    const heard = typeof age === 'number' ? `${(age / 1000).toFixed(1)} s` : '';
+    const small = phi === undefined ? heard : `φ ${phi.toFixed(1)}`;
+    const ask = () => {
+      app.select({ tab: 'node', node });
+      void app.askWhy({ belief: { node, whom } }, `does ${name} believe ${about} ${text}`);
+    };
+    return html`<td class=${wrong ? 'off' : ''}><button type="button" @click=${ask}
+      aria-label="${name} believes ${about} ${text}${wrong ? ', wrong' : ''}${
+        heard && `, heard of it ${heard} ago`
+      }. Why?">
+      ${pip(text)}<small>${small || text}</small></button></td>`;
+  }
+}
+
+export const view: MakeView = (app) => new Membership(app);

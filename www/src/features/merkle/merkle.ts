@@ -1,0 +1,180 @@
+/**
+ * Merkle trees: two homes of a key side by side, from the root down to the keys that differ. The
+ * same branch has the same place in both trees. The engine compares; this file draws.
+ */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import type { Version } from '../../engine/types';
+import type { App } from '../../state/app';
+import { CART } from '../../state/content/scenarios';
+import { bytes, count, figure } from '../../state/text';
+import { valued } from '../../ui/cards';
+import type { MakeView, View } from '../../ui/view';
+import styles from './merkle.css?inline';
+
+interface Side {
+  node: number;
+  keys: number;
+  bytes: number;
+}
+
+/** The hashes of both, nothing where no key is, and whether they are equal. */
+type Pair = [string | null, string | null, boolean];
+
+interface Level {
+  hashes: Pair[];
+  /** Which of them the next level is below. */
+  open: number | null;
+  equal_keys: number;
+}
+
+/** As the engine's reader `trees` tells it. */
+export interface Trees {
+  partition: number;
+  sides: [Side, Side];
+  levels: Level[];
+  compared: number;
+  differing: number;
+  keys: { key: string; versions: [Version[], Version[]] }[];
+}
+
+const LEVELS = ['Roots', 'Branches', 'Leaves'];
+
+/** What the two learn at a level, in a sentence. */
+export function told(level: Level, name: string): string {
+  const { hashes, equal_keys } = level;
+  const differing = hashes.filter(([, , isEqual]) => !isEqual).length;
+  if (hashes.length === 1) {
+    return differing
+      ? 'The roots differ: at least one key is not the same.'
+      : `The roots are equal: one hash says that all ${count(equal_keys, 'key')} are the same.`;
+  }
+  const rest = equal_keys
+    ? `${count(equal_keys, 'key')} below the others ${equal_keys === 1 ? 'needs' : 'need'} no look.`
+    : '';
+  const verb = differing === 1 ? 'differs' : 'differ';
+  const differ = `${differing} of ${hashes.length} ${name.toLowerCase()} ${verb}.`;
+  return `${differ} ${rest}`.trim();
+}
+
+/** The whole comparison in a sentence. */
+export function verdict({ sides, compared, differing }: Trees): string {
+  const [one, other] = sides;
+  const full = one.bytes > other.bytes ? one : other;
+  if (!differing) return 'Nothing has to be sent.';
+  const found = `${figure(compared)} hashes find ${count(differing, 'key')} to send.`;
+  return `${found} A full copy would be ${count(full.keys, 'key')}, ${bytes(full.bytes)}.`;
+}
+
+class Merkle implements View {
+  readonly styles = styles;
+  #app: App;
+  /** So many levels are shown; all of them unless somebody goes down step by step. */
+  #depth = Number.POSITIVE_INFINITY;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  get #key(): string {
+    return this.#app.selection.key || CART;
+  }
+
+  questions() {
+    const { node } = this.#app.selection;
+    return { trees: ['trees', this.#key, node < 0 ? undefined : node] as const };
+  }
+
+  template(): TemplateResult {
+    const trees = this.#app.snap?.answers?.trees as Trees | null | undefined;
+    return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0">${
+      trees
+        ? this.#both(trees)
+        : html`<p class="none">With one copy of each key there is nothing to compare.</p>`
+    }</section>`;
+  }
+
+  #both(trees: Trees): TemplateResult {
+    const { levels, keys, partition } = trees;
+    const shown = levels.slice(0, this.#depth);
+    const isWhole = this.#depth > levels.length || levels.length === 1;
+    return html`<div class="trees">
+      <p>Partition ${partition}, with <code>${this.#key}</code></p>
+      <div class="heads">${trees.sides.map((side) => this.#head(side))}</div>
+      ${shown.map((level, i) => this.#level(level, i, levels[i - 1]))}
+      ${isWhole && keys.length ? this.#keys(trees) : nothing}
+      <p class="verdict" role="status">${isWhole ? verdict(trees) : 'Next: one level down.'}</p>
+      <p class="acts">${this.#steps(levels.length)}
+        <button class="btn" type="button" @click=${() => this.#next()}
+          >Next key that differs</button></p></div>`;
+  }
+
+  async #next(): Promise<void> {
+    const key = await this.#app.ask('difference', { key: this.#key });
+    if (key === undefined) this.#app.say('No key differs: all its homes hold the same.');
+    else this.#app.select({ tab: 'key', key });
+  }
+
+  #head({ node, keys }: Side): TemplateResult {
+    const name = this.#app.nodeName(node);
+    const state = this.#app.snap?.state.nodes[name]?.state ?? 'up';
+    return html`<p class="who"><b>${name}</b> <small>${count(keys, 'key')}${
+      state === 'up' ? '' : ` on disk, ${state}`
+    }</small></p>`;
+  }
+
+  #steps(levels: number): TemplateResult | typeof nothing {
+    if (levels === 1) return nothing;
+    const go = (depth: number) => () => {
+      this.#depth = depth;
+      this.#app.changed();
+    };
+    return this.#depth > levels
+      ? html`<button class="btn" type="button" @click=${go(1)}>Step by step</button>`
+      : html`<button class="btn" type="button" @click=${go(this.#depth + 1)}
+          >One level down</button>`;
+  }
+
+  /** A level of both trees, below the branch that is open in the level above. */
+  #level(level: Level, at: number, above: Level | undefined): TemplateResult {
+    const name = LEVELS[at] ?? '';
+    const fan = above ? wedge(above.open ?? 0, above.hashes.length) : nothing;
+    const tree = (side: 0 | 1) => html`<div class="tree">${fan}
+      <div class="row ${at ? '' : 'root'}" aria-hidden="true">${level.hashes.map((pair, i) =>
+        cell(pair, side, i === level.open),
+      )}</div></div>`;
+    return html`<div class="level">${tree(0)}
+      <p><b>${name}</b> <span>${told(level, name)}</span></p>${tree(1)}</div>`;
+  }
+
+  #keys({ keys, sides }: Trees): TemplateResult {
+    const [left, right] = sides.map(({ node }) => this.#app.nodeName(node));
+    return html`<table><caption class="unseen">Keys on this leaf that differ</caption>
+      <thead class="unseen"><tr><th>${left}</th><th>key</th><th>${right}</th></tr></thead>
+      <tbody>${keys.map(({ key, versions }) => {
+        const held = (of: Version[]) =>
+          html`<td>${of.length ? of.map(valued) : html`<em>has none</em>`}</td>`;
+        const show = () => this.#app.select({ tab: 'key', key });
+        return html`<tr>${held(versions[0])}
+          <th scope="row"><button type="button" @click=${show}>${key}</button></th>
+          ${held(versions[1])}</tr>`;
+      })}</tbody></table>`;
+  }
+}
+
+/** A branch opens: from its place in the row above to the whole width of the row below. */
+const wedge = (open: number, of: number): TemplateResult => {
+  // The root is a box in the middle of its row.
+  const [from, to] = of === 1 ? [34, 66] : [(open / of) * 100, ((open + 1) / of) * 100];
+  return html`<svg class="wedge" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true"
+    >${svg`<path d=${`M${from} 0C${from} 6 0 4 0 10H100C100 4 ${to} 6 ${to} 0Z`} />`}</svg>`;
+};
+
+const cell = ([left, right, isEqual]: Pair, side: 0 | 1, isOpen: boolean): TemplateResult => {
+  const hash = side ? right : left;
+  const kind = isEqual ? (hash ? 'equal' : 'empty') : isOpen ? 'open' : 'differs';
+  const sign = isEqual ? '=' : '≠';
+  return html`<span class=${kind}><i>${sign}</i><code>${hash ?? 'empty'}</code></span>`;
+};
+
+export const view: MakeView = (app) => new Merkle(app);

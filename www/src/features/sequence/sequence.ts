@@ -1,0 +1,266 @@
+/** The sequence: one operation's messages, a lane for each node, time downwards. */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import type { Question } from '../../engine/protocol';
+import type { App } from '../../state/app';
+import { drawGlyph } from '../../ui/glyph-svg';
+import { glyphOf } from '../../ui/glyphs';
+import { lookOf, nodeLabel } from '../../ui/names';
+import { type Geometry, measure } from '../../ui/ring/geometry';
+import { nodeBody } from '../../ui/ring/nodes';
+import { Roving } from '../../ui/roving';
+import type { MakeView, View } from '../../ui/view';
+import {
+  along,
+  drawClient,
+  drawNote,
+  drawTally,
+  drawTime,
+  drawWay,
+  type Line,
+  lineOf,
+  nameOf,
+  type Plan,
+  restsOf,
+  summary,
+  Words,
+} from './draw';
+import { piecesOf, yOf } from './scale';
+import styles from './sequence.css?inline';
+import { busy, type Hop, lanes, type Sequence } from './story';
+
+const LANE_PX = 44;
+const TOP = 60;
+const PHONE_PX = 560;
+
+/** A sign on its way: where it rests, and when it gets there. */
+interface Moving {
+  line: Line;
+  hop: Hop;
+  rest: number;
+}
+
+class SequenceView implements View {
+  readonly styles = styles;
+  #app: App;
+  #box: Ref<HTMLElement> = createRef();
+  #watch = new ResizeObserver(() => this.#measure());
+  #size = { width: 0, height: 0 };
+  #roving: Roving;
+  #plan: Plan | null = null;
+  #moving: Moving[] = [];
+  /** The height of the present, as it was drawn last. */
+  #drawn = '';
+
+  constructor(app: App) {
+    this.#app = app;
+    this.#roving = new Roving('data-thing', () => app.changed());
+  }
+
+  questions(): Record<string, Question> {
+    return { sequence: ['sequence', this.#app.selection.op] };
+  }
+
+  stop(): void {
+    this.#watch.disconnect();
+  }
+
+  rendered(): void {
+    const box = this.#box.value;
+    if (!box) return;
+    this.#watch.observe(box);
+    this.#roving.check(box);
+    this.#drawn = '';
+    this.draw();
+  }
+
+  #measure(): void {
+    const box = this.#box.value;
+    if (!box || (box.clientWidth === this.#size.width && box.clientHeight === this.#size.height))
+      return;
+    this.#size = { width: box.clientWidth, height: box.clientHeight };
+    this.#app.changed();
+  }
+
+  /** Between two renders only the present moves, and what is on its way. */
+  draw(): void {
+    const box = this.#box.value;
+    const plan = this.#plan;
+    if (!box || !plan) return;
+    const { now } = this.#app.frame;
+    const y = yOf(plan.pieces, now).toFixed(1);
+    const drawn = `${y} ${now > this.#end(plan)}`;
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    // Whatever happened at this very moment is to be seen whole.
+    box.querySelector('#past rect')?.setAttribute('height', String(Number(y) + 7));
+    const line = box.querySelector('.now');
+    line?.setAttribute('transform', `translate(0 ${y})`);
+    // Later than all that is drawn, the present has no place here.
+    line?.classList.toggle('over', now > this.#end(plan));
+    const signs = box.querySelectorAll('[data-sign]');
+    for (const [i, { line, hop, rest }] of this.#moving.entries()) {
+      const whole = hop.ends_ms - hop.sent_ms;
+      const u = whole > 0 ? Math.max(0, (now - hop.sent_ms) / whole) : 1;
+      const at = along(line, Math.min(u, rest));
+      signs[i]?.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`);
+    }
+  }
+
+  #end = (plan: Plan): number => plan.pieces.at(-1)?.to ?? 0;
+
+  template(): TemplateResult {
+    const told = this.#app.snap?.answers?.sequence as Sequence | null | undefined;
+    return html`<div class="view" ${ref(this.#box)}>
+      ${told && this.#size.width ? this.#drawing(told) : nothing}
+      ${told === null ? this.#empty() : nothing}</div>`;
+  }
+
+  #empty(): TemplateResult {
+    return html`<p class="first">Put or get something, and see who tells whom.</p>`;
+  }
+
+  #planOf(told: Sequence): Plan {
+    const { width, height } = this.#size;
+    const phone = width < PHONE_PX;
+    const client = phone ? 58 : 96;
+    const names = this.#app.snap?.ring.nodes.map(({ name }) => name) ?? [];
+    const room = width - client - (phone ? 24 : 64);
+    const shown = lanes(told, names, Math.floor(room / LANE_PX));
+    const apart = Math.min(170, room / Math.max(1, shown.length));
+    return {
+      width,
+      height,
+      top: TOP,
+      client,
+      lanes: new Map(shown.map((node, i) => [node, client + (i + 1) * apart])),
+      pieces: piecesOf(busy(told, this.#app.frame.now), TOP + 22, height - 26),
+      phone,
+    };
+  }
+
+  #drawing(told: Sequence): TemplateResult {
+    const plan = this.#planOf(told);
+    this.#plan = plan;
+    const { op, hops, notes } = told;
+    const { width, height } = plan;
+    const names = this.#app.snap?.ring.nodes.map(({ name }) => name) ?? [];
+    const via = names.indexOf(op.via ?? '');
+    const drawn = hops.filter(({ from, to }) => plan.lanes.has(from) && plan.lanes.has(to));
+    const lines = drawn.map((hop) => lineOf(plan, hop));
+    const rests = restsOf(lines);
+    this.#moving = drawn.map((hop, i) => ({
+      hop,
+      line: lines[i] as Line,
+      rest: rests[i] as number,
+    }));
+    const words = new Words(width);
+    for (const { line, rest } of this.#moving) {
+      const at = along(line, rest);
+      words.keep(at.x, at.y, 11);
+    }
+    const coordinator = names.indexOf(op.coordinator ?? op.via ?? '');
+    // What counts has the first choice of a place for its words, and stands above all signs.
+    const counted = [
+      drawTally(plan, op, coordinator, words),
+      ...notes.map((note) => drawNote(plan, note, names, words)),
+    ];
+    return html`<svg class="ring seq" viewBox="0 0 ${width} ${height}" role="group"
+        aria-label=${summary(told)} @keydown=${this.#keys} @click=${this.#click}
+        @focusin=${this.#roving.focused}>
+      <clipPath id="past"><rect width=${width} y="0" /></clipPath>
+      ${drawTime(plan)}
+      <text class="head" x=${plan.client} y="30">client</text>
+      <path class="life" d="M${plan.client} ${TOP - 12}V${height}" />
+      ${[...plan.lanes].map(([node, x], i) => this.#lane(plan, node, x, i === 0))}
+      ${this.#moving.map(({ line, hop }) => this.#way(line, hop))}
+      <g class="now"><path d="M${plan.client - 14} 0H${width - 10}" />
+        <text class="r" x=${width - 12} y="-6">now</text></g>
+      ${drawClient(plan, op, via, words)}
+      ${this.#moving.map((one) => this.#sign(one, names, words))}
+      ${counted}
+    </svg>`;
+  }
+
+  #lane(plan: Plan, node: number, x: number, isFirst: boolean) {
+    const app = this.#app;
+    const look = lookOf(app, node);
+    const disc = plan.phone ? 14 : 17;
+    const box = { width: plan.width, height: plan.height, phone: plan.phone, inset: 0 };
+    const g: Geometry = { ...measure(box, 1, 1), disc };
+    const thing = `node-${node}`;
+    const selected = app.selection.tab === 'node' && app.selection.node === node;
+    const body = nodeBody(g, {
+      index: node,
+      name: app.nodeName(node),
+      label: '',
+      look,
+      diskLost: app.frame.nodeDiskLost(node),
+      away: false,
+      selected,
+      stop: false,
+      note: '',
+      place: 0,
+      stand: false,
+      queue: 0,
+      hit: 22,
+    });
+    return svg`<path class="life ${look === 'crashed' ? 'down' : ''}"
+        d="M${x} ${TOP - 12}V${plan.height}" />
+      <g class="node ${look} ${selected ? 'sel' : ''}" role="button" data-thing=${thing}
+        tabindex=${this.#roving.index(thing, isFirst)} aria-label=${nodeLabel(app, node)}
+        aria-pressed=${selected} transform="translate(${x} 27)">
+        <circle class="hit" r="22" />${body}
+        <circle class="chosen" r=${disc + 4} fill="none" />
+        <circle class="focus1" r=${disc + 4} /><circle class="focus2" r=${disc + 7} /></g>`;
+  }
+
+  #way(line: Line, hop: Hop) {
+    const thing = `hop-${hop.id}`;
+    const isChosen = this.#app.selection.event?.id === hop.id;
+    const ends = { due: 'on its way', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
+    return svg`<g class="hop ${isChosen ? 'sel' : ''}" role="button" data-thing=${thing}
+      tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
+      aria-label="${hop.text.replace(/\.$/, '')}: ${ends}">${drawWay(line, hop)}</g>`;
+  }
+
+  /** Above all lines; a click on it means its message. */
+  #sign({ hop, line, rest }: Moving, names: readonly string[], words: Words) {
+    const glyph = glyphOf(hop.kind);
+    const turn = (Math.atan2(line.y2 - line.y1, line.x2 - line.x1) * 180) / Math.PI;
+    const letter = hop.for === undefined ? '' : (names[hop.for] ?? '');
+    const isChosen = this.#app.selection.event?.id === hop.id;
+    const at = along(line, rest);
+    const name = nameOf(hop, names);
+    return svg`<g data-sign class="hop ${isChosen ? 'sel' : ''}" data-of="hop-${hop.id}">
+        <circle class="knock" r="12" /><circle class="ring-1" r="15" />
+        ${drawGlyph(glyph, { scale: 0.74, turn, letter })}</g>
+      ${name ? words.beside(at.x, at.y, name, 17) : nothing}`;
+  }
+
+  #choose(thing: string): void {
+    const [kind, id] = thing.split('-');
+    const app = this.#app;
+    if (kind === 'node') app.select({ tab: 'node', node: Number(id) });
+    else void app.showEvent(Number(id));
+    app.dispatchEvent(new Event('inspect'));
+  }
+
+  #click = (event: MouseEvent): void => {
+    const thing = (event.target as Element).closest<SVGElement>('[data-thing], [data-of]');
+    const name = thing?.dataset.thing ?? thing?.dataset.of;
+    if (name) this.#choose(name);
+    else this.#app.unselect();
+  };
+
+  #keys = (event: KeyboardEvent): void => {
+    if (this.#roving.key(event) || event.key !== 'Enter') return;
+    const thing = (event.target as Element).closest<SVGElement>('[data-thing]');
+    if (!thing?.dataset.thing) return;
+    event.preventDefault();
+    this.#choose(thing.dataset.thing);
+  };
+}
+
+export const view: MakeView = (app) => new SequenceView(app);

@@ -1,0 +1,148 @@
+/**
+ * What there is to hand on: a link to this moment of this run, the run as a file, what the stage
+ * shows as a picture, and the log.
+ */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import { type Run, runOf, writeRun } from '../../state/share';
+import { figure, seconds } from '../../state/text';
+import { pictureOf, pixelsOf } from '../../ui/picture';
+import { save, saveJson } from '../../ui/save';
+import { sign } from '../../ui/sign';
+import { csvOf, rowsOf } from './logfile';
+
+/** What people act with is no part of what they look at. */
+const NOT_IN_PICTURE = '.desk, .tools, .hand, .notice';
+
+export class ShareForm {
+  #app: App;
+  #page: ParentNode;
+  #changed: () => void;
+  #close: () => void;
+  #run: Run | null = null;
+  #address = '';
+  #trouble = '';
+  #copied: 'link' | 'embed' | 'no' | '' = '';
+
+  constructor(app: App, page: ParentNode, changed: () => void, close: () => void) {
+    this.#app = app;
+    this.#page = page;
+    this.#changed = changed;
+    this.#close = close;
+    void this.#make(app);
+  }
+
+  async #make(app: App): Promise<void> {
+    const { playing } = app.player;
+    try {
+      this.#run = await runOf(app);
+      // The link keeps its moment, and the ring goes on.
+      if (playing) app.play();
+      const link = await writeRun(this.#run);
+      // The address around one element of several leads to none of them.
+      this.#address = app.isWhole ? new URL(link, location.href).href : link;
+    } catch (error) {
+      this.#trouble = error instanceof Error ? error.message : String(error);
+    }
+    this.#changed();
+  }
+
+  template(): TemplateResult {
+    const run = this.#run;
+    return html`${this.#trouble ? this.#refused() : this.#link()}
+      <div class="acts2">
+        ${this.#copier('go', 'link', this.#address)}
+        ${this.#copier('btn', 'embed', this.#embed())}
+        <button class="btn" ?disabled=${!run} @click=${this.#save}>Save run</button>
+        <button class="btn" @click=${this.#close}>Close</button></div>
+      ${this.#files()}
+      <p class="unseen" role="status">${/link|embed/.test(this.#copied) ? 'Copied.' : ''}</p>`;
+  }
+
+  #copier(look: string, what: 'link' | 'embed', text: string): TemplateResult {
+    return html`<button class=${look} ?disabled=${!this.#address}
+      @click=${() => this.#copy(what, text)}>${
+        this.#copied === what ? 'Copied' : `Copy ${what}`
+      }</button>`;
+  }
+
+  /** A line for somebody's own page that shows this moment. */
+  #embed(): string {
+    const address = this.#address.replaceAll('&', '&amp;');
+    const look = 'title="Dynamo playground" width="100%" height="640" loading="lazy"';
+    return this.#app.isWhole
+      ? `<iframe src="${address}" ${look}></iframe>`
+      : `<dynamo-playground scenario="${address}"></dynamo-playground>`;
+  }
+
+  #files(): TemplateResult {
+    const button = (name: string, label: string, act: () => Promise<void>) =>
+      html`<button class="btn" aria-label=${label} @click=${() => this.#do(act)}>${name}</button>`;
+    return html`<div class="acts2"><span>picture of the stage</span>
+        ${button('PNG', 'Save the picture as PNG', async () => {
+          save('dynamo.png', await pixelsOf(this.#picture()));
+        })}
+        ${button('SVG', 'Save the picture as SVG', async () => {
+          save('dynamo.svg', new Blob([this.#picture()], { type: 'image/svg+xml' }));
+        })}</div>
+      <div class="acts2"><span>the newest 20,000 events</span>
+        ${button('JSON', 'Save the log as JSON', async () => {
+          saveJson('dynamo-log.json', await this.#log());
+        })}
+        ${button('CSV', 'Save the log as CSV', async () => {
+          save('dynamo-log.csv', new Blob([csvOf(await this.#log())], { type: 'text/csv' }));
+        })}</div>`;
+  }
+
+  #picture(): string {
+    const stage = this.#page.querySelector<HTMLElement>('#stage');
+    return stage ? pictureOf(stage, NOT_IN_PICTURE) : '';
+  }
+
+  async #log() {
+    return rowsOf(await this.#app.ask('log', {}), (node) => this.#app.nodeName(node));
+  }
+
+  async #do(act: () => Promise<void>): Promise<void> {
+    try {
+      await act();
+    } catch (error) {
+      this.#trouble = error instanceof Error ? error.message : String(error);
+      this.#changed();
+    }
+  }
+
+  #refused(): TemplateResult {
+    return html`<p class="why" role="alert">${sign('bad')}<span>${this.#trouble}</span></p>`;
+  }
+
+  #link(): TemplateResult {
+    const run = this.#run;
+    if (!run || !this.#address) return html`<p class="note" role="status">Packing…</p>`;
+    const whole = (event: Event) => (event.target as HTMLInputElement).select();
+    return html`<p>This run at ${seconds(run.at_ms)} s, with all that was done so far and what is
+        selected. Whoever opens it can go back, on, and act.</p>
+      <label class="f"><span>link to this moment</span>
+        <input readonly .value=${this.#address} @focus=${whole} /></label>
+      <p class="note">${figure(this.#address.length)} characters. ${
+        this.#copied === 'no' ? 'Copy them from the field.' : nothing
+      } The file is a scenario: the command line plays it too.</p>`;
+  }
+
+  async #copy(what: 'link' | 'embed', text: string): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text);
+      this.#copied = what;
+    } catch {
+      // No clipboard without a secure context, or not allowed: the field has it.
+      this.#copied = 'no';
+    }
+    this.#changed();
+  }
+
+  #save = (): void => {
+    const { scenario } = this.#run ?? {};
+    if (scenario) saveJson(`dynamo-run-${scenario.seed ?? 'run'}.json`, scenario);
+  };
+}

@@ -1,0 +1,347 @@
+/** Time: transport, speed with its scale printed, and the scrubber. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import type { OpView, StepKind } from '../../engine/types';
+import type { Theme } from '../../shell/public';
+import type { App } from '../../state/app';
+import type { Later } from '../../state/past';
+import { rateToSlider, sliderToRate } from '../../state/player';
+import { duration, seconds } from '../../state/text';
+import { inlineGlyph } from '../../ui/glyph-svg';
+import { GLYPHS } from '../../ui/glyphs';
+import { icon, sign } from '../../ui/sign';
+import { branches } from './branches';
+import { clientMarks, faultBars, gossipTicks, loadBars, named, spanOf, ticksOf } from './lanes';
+
+export const THEMES: readonly Theme[] = ['dark', 'light', 'projector'];
+
+const LANES = ['clients', 'faults', 'checks', 'gossip'];
+/** Before there is a lane to measure. */
+const LANE_PX = 900;
+const LETTER_PX = 7;
+/** Nobody reads thousandths that change faster, and each change is laid out and painted. */
+const CLOCK_MS = 100;
+/**
+ * A part of the lanes that is hardly seen. While only gossip passes, clock and playhead wait for so
+ * much: each write wakes the whole page, and a calm ring is to rest it.
+ */
+const HARDLY = 1 / 400;
+/** Across the lanes. */
+const HEAD_STEPS = 2000;
+const STEPS: readonly StepKind[] = ['event', 'message', 'round'];
+
+const pointer = (kind: OpView['kind']) => {
+  const glyph = GLYPHS[kind === 'get' ? 3 : 0];
+  return glyph ? inlineGlyph(glyph, { turn: -90 }) : nothing;
+};
+
+export class TimeBar {
+  #app: App;
+  #clock: Ref<HTMLElement> = createRef();
+  #head: Ref<HTMLElement> = createRef();
+  #tracks: Ref<HTMLElement> = createRef();
+  #span = 0;
+  /** How far this run and its other futures have been played, beyond the present. */
+  #reach = 0;
+  #drawnAt = 0;
+  /** How wide the lanes are: asked for in the midst of a render it would cost a layout. */
+  #wide = LANE_PX;
+  #watched: HTMLElement | null = null;
+  #watch = new ResizeObserver(([lanes]) => this.#resized(lanes?.contentRect.width ?? 0));
+  #placed = '';
+  /** The moment that the clock shows, and when it was written. */
+  #told = Number.NaN;
+  #toldAt = 0;
+  #grownAt = 0;
+
+  constructor(app: App) {
+    this.#app = app;
+    app.drawers.add((real) => this.#draw(real));
+  }
+
+  /** Clock and playhead move outside of the page's own renders. */
+  #draw(real: number): void {
+    const { now } = this.#app.frame;
+    if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.isCalm) return;
+    this.#place(this.#span ? Math.min(1, now / this.#span) : 0);
+    this.#tell(now, real);
+    this.#grow(now);
+  }
+
+  /** By a transform of a layer of its own, as nothing else is laid out or painted for that; and
+   * in steps of about half a pixel, as it would be made for nothing between them. */
+  #place(share: number): void {
+    const head = this.#head.value;
+    const to = `translateX(${Math.round(share * HEAD_STEPS) / (HEAD_STEPS / 100)}cqw)`;
+    if (!head || to === this.#placed) return;
+    head.style.transform = to;
+    this.#placed = to;
+  }
+
+  #tell(now: number, real: number): void {
+    const clock = this.#clock.value;
+    const isSoon = this.#app.player.playing && real - this.#toldAt < CLOCK_MS;
+    if (!clock || now === this.#told || isSoon) return;
+    clock.textContent = seconds(now);
+    this.#told = now;
+    this.#toldAt = real;
+  }
+
+  /** Open bars grow with the playhead: drawn anew when a person would see the gap. */
+  #grow(now: number): void {
+    const gap = Math.abs(now - this.#drawnAt) > this.#span / 250;
+    const real = performance.now();
+    const fits = spanOf(Math.max(now, this.#reach)) === this.#span;
+    if (!this.#app.snap || (!gap && fits) || real - this.#grownAt < 80) return;
+    this.#grownAt = real;
+    this.#app.changed();
+  }
+
+  template(theme: Theme, setTheme: (theme: Theme) => void): TemplateResult {
+    return html`<section class="time" aria-label="Time">
+      <div class="transport" role="toolbar" aria-label="Transport">
+        ${this.#buttons()} ${this.#app.isPhone ? nothing : this.steps()}
+        <span class="clock-now" role="timer" aria-label="Virtual time"
+          ><span ${ref(this.#clock)}>0.000</span><small> s</small></span>
+        ${this.#speed()} ${this.#themes(theme, setTheme)}
+      </div>
+      ${this.#lanes()} ${branches(this.#app, this.#span)}
+    </section>`;
+  }
+
+  /** After a render, when the lanes may be there, or be others. */
+  attach(): void {
+    const tracks = this.#tracks.value;
+    if (!tracks || tracks === this.#watched) return;
+    this.#watch.disconnect();
+    this.#watch.observe(tracks);
+    this.#watched = tracks;
+  }
+
+  detach(): void {
+    this.#watch.disconnect();
+    this.#watched = null;
+  }
+
+  #resized(width: number): void {
+    this.#wide = width || LANE_PX;
+    this.#app.changed();
+  }
+
+  toggle(): void {
+    const app = this.#app;
+    if (this.#isPlaying) void app.pause();
+    else if (!app.run.going.start()) app.go();
+  }
+
+  /** By itself: one beat that somebody asked for ends by itself, and is no playing. */
+  get #isPlaying(): boolean {
+    const { player, beats, run } = this.#app;
+    return run.going.isOn || beats.isGoing || (player.playing && !beats.isPlaying);
+  }
+
+  /** To where the newest beat began, or else to the event before. */
+  async #back(): Promise<void> {
+    if (!(await this.#app.beats.back())) await this.#app.back();
+  }
+
+  faster(factor: number): void {
+    const place = rateToSlider(this.#app.player.rate) + Math.log10(factor) / 5;
+    this.#app.setRate(sliderToRate(place));
+  }
+
+  #buttons(): TemplateResult {
+    const app = this.#app;
+    const playing = this.#isPlaying;
+    const guard = (work: Promise<unknown>) => work.catch((error: unknown) => app.say(error));
+    const button = (
+      name: string,
+      image: Parameters<typeof icon>[0],
+      act: () => unknown,
+      look = '',
+    ) =>
+      html`<button class="icon ${look}" aria-label=${name} @click=${act}>${icon(image)}</button>`;
+    return html`${button('To the start', 'start', () => guard(app.seek(0)))}
+      ${button('Step back', 'back', () => guard(this.#back()))}
+      <button class="nextb" aria-busy=${app.beats.isPlaying}
+        title="One beat further: Page Down" @click=${() => guard(app.pressNext())}>Next</button>
+      ${button(
+        playing ? 'Pause' : 'Play',
+        playing ? 'pause' : 'play',
+        () => this.toggle(),
+        'playb',
+      )}
+      ${this.#app.isPhone ? nothing : this.#stepOn()}`;
+  }
+
+  #stepOn(look = 'icon'): TemplateResult {
+    const step = () => void this.#app.step().catch((error: unknown) => this.#app.say(error));
+    return html`<button class=${look} aria-label="Step on" @click=${step}>${icon('step')}</button>`;
+  }
+
+  /** On a phone they have their place in the guide: the transport has no room for them. */
+  stepping(): TemplateResult {
+    return html`<p class="stepping">${this.steps()} ${this.#stepOn('btn')} ${this.#pace()}</p>`;
+  }
+
+  /** Beside the transport. */
+  steps(): TemplateResult {
+    const choose = (kind: StepKind) => {
+      this.#app.stepBy = kind;
+      this.#app.changed();
+    };
+    return html`<span class="seg step" role="group" aria-label="Step by">
+      ${STEPS.map(
+        (kind) =>
+          html`<button aria-pressed=${this.#app.stepBy === kind} @click=${() => choose(kind)}
+            >${kind}</button>`,
+      )}</span>`;
+  }
+
+  #pace(): TemplateResult {
+    const { beats } = this.#app;
+    const byBeats = () => {
+      beats.isChosen = !beats.isChosen;
+      this.#app.changed();
+    };
+    return html`<button class="quiet pace" aria-pressed=${beats.isChosen} @click=${byBeats}
+      title="Play goes from beat to beat, each as slowly as the eye needs">by beats</button>`;
+  }
+
+  #speed(): TemplateResult {
+    const { rate } = this.#app.player;
+    const scale = duration(rate);
+    const set = (e: Event) =>
+      this.#app.setRate(sliderToRate(Number((e.target as HTMLInputElement).value) / 1000));
+    return html`${this.#pace()}<label class="speed"><span><span class="long">1 s on screen =</span
+        ><span class="short">1 s =</span> <b>${scale}</b></span>
+      <input type="range" min="0" max="1000" step="1" aria-label="Speed"
+        aria-valuetext="1 second on screen is ${scale}"
+        .value=${String(Math.round(rateToSlider(rate) * 1000))} @input=${set} /></label>`;
+  }
+
+  #themes(theme: Theme, setTheme: (theme: Theme) => void): TemplateResult {
+    const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? 'dark';
+    // What is seen begins the name, so that it can be called by voice.
+    return html`<button class="quiet themes" @click=${() => setTheme(next)}
+      ><span class="k">theme</span> ${theme}<span class="unseen">, change to ${next}</span
+      ></button>`;
+  }
+
+  // ── the scrubber ────────────────────────────────────────────────────────────────────────────
+
+  #lanes(): TemplateResult {
+    const { snap, marks, frame } = this.#app;
+    const { later } = this.#app.past;
+    const { futures } = this.#app.past.branches;
+    // Each future is on the axis as far as it was played.
+    const ends = futures.map(({ to_ms }) => to_ms);
+    this.#reach = Math.max(later?.end_ms ?? 0, ...ends);
+    this.#span = spanOf(Math.max(frame.now, this.#reach));
+    this.#drawnAt = frame.now;
+    const span = this.#span;
+    const at = (ms: number) => `left:${((ms / span) * 100).toFixed(3)}%`;
+    const bar = (from: number, to: number) =>
+      `${at(from)};width:${(((to - from) / span) * 100).toFixed(3)}%`;
+    const past = snap?.ops.filter((op) => op.started_ms <= frame.now) ?? [];
+    const clients = clientMarks(past, span, this.#wide / LETTER_PX);
+    // What has only just begun is named on the left, or the playhead would stand in its name.
+    const flips = (ms: number, i: number) =>
+      !this.#app.isPhone &&
+      ms > frame.now - span * 0.035 &&
+      ms - (clients[i - 1]?.at ?? -span) > span / 12;
+    return html`<div class="lanes">
+      <div class="names" aria-hidden="true"><span></span>
+        ${LANES.map((name) => html`<span>${name}</span>`)}</div>
+      <div class="tracks" role="slider" tabindex="0" aria-label="Moment" aria-valuemin="0"
+        aria-valuemax=${span} aria-valuenow=${Math.round(frame.now)}
+        aria-valuetext="${seconds(frame.now)} s" ${ref(this.#tracks)}
+        @pointerdown=${this.#seek} @keydown=${this.#keys}>
+        <div class="lane"></div>
+        <div class="lane">${loadBars(snap?.loads ?? [], frame.now).map(
+          (load) => html`<span class="bar-t asking" .style=${bar(load.from, load.to)}
+            ><span>${load.text}</span></span>`,
+        )}${clients.map(
+          (mark, i) => html`<span class="mk one ${flips(mark.at, i) ? 'end' : ''}"
+            .style=${at(mark.at)}>${pointer(mark.kind)}<small>${mark.text}</small></span>`,
+        )}</div>
+        <div class="lane">${named(faultBars(snap?.faults ?? [], frame.now), this.#letter).map(
+          (fault) => html`<span class="bar-t fault" .style=${bar(fault.from, fault.to)}
+            >${fault.text ? html`<span>${fault.text}</span>` : nothing}</span>`,
+        )}</div>
+        ${later ? this.#later(later, at, bar) : nothing}
+        <div class="lane checks-l">${this.#checks(bar, at)}</div>
+        <div class="lane gossip">${gossipTicks(marks, span).map(
+          (ms) => html`<span class="gt" .style=${at(ms)}></span>`,
+        )}</div>
+        <div class="axis">${ticksOf(span).map(
+          (ms) => html`<i .style=${at(ms)}><small>${ms / 1000}</small></i>`,
+        )}</div>
+        <div class="head" ${ref(this.#head)}></div>
+      </div></div>`;
+  }
+
+  /** How much time a letter is wide. */
+  get #letter(): number {
+    return (this.#span * LETTER_PX) / this.#wide;
+  }
+
+  /** What has been played beyond this moment: it happens again unless somebody acts. */
+  #later(
+    { ops, faults, end_ms }: Later,
+    at: (ms: number) => string,
+    bar: (from: number, to: number) => string,
+  ): TemplateResult {
+    const { now } = this.#app.frame;
+    const asked = clientMarks(
+      ops.filter((op) => op.started_ms > now),
+      this.#span,
+      this.#wide / LETTER_PX,
+    );
+    const broken = named(faultBars(faults, end_ms), this.#letter).filter(({ to }) => to > now);
+    return html`<div class="later asked">${asked.map(
+      (mark) => html`<span class="mk one" .style=${at(mark.at)}>${pointer(mark.kind)}<small
+          >${mark.text}</small></span>`,
+    )}</div><div class="later broken">${broken.map(
+      ({ from, to, text }) => html`<span class="bar-t fault" .style=${bar(Math.max(from, now), to)}
+          >${from > now && text ? html`<span>${text}</span>` : nothing}</span>`,
+    )}</div><div class="later line"><span .style=${bar(now, end_ms)}></span></div>`;
+  }
+
+  /** Grey until the first check is armed. */
+  #checks(bar: (from: number, to: number) => string, at: (ms: number) => string) {
+    const { snap, frame } = this.#app;
+    const always = (snap?.state.invariants ?? []).filter((i) => i.class === 'always');
+    const since = always.map((i) => i.armed_since_ms).filter((ms) => ms !== undefined);
+    const armed = since.length ? Math.min(...since) : frame.now;
+    const broken = always.some((i) => !i.ok);
+    const kind = broken ? 'bad' : 'ok';
+    return html`<span class="bar-t chkbar" .style=${bar(0, Math.min(armed, frame.now))}></span>
+      ${
+        armed < frame.now
+          ? html`<span class="bar-t chkbar ${kind}" .style=${bar(armed, frame.now)}></span>
+              <span class="mk cm" .style=${at(armed)}>${sign(kind)}${
+                broken ? 'broken' : 'armed'
+              }</span>`
+          : nothing
+      }`;
+  }
+
+  #seek = (event: PointerEvent): void => {
+    const box = this.#tracks.value?.getBoundingClientRect();
+    if (!box) return;
+    const ms = ((event.clientX - box.left) / box.width) * this.#span;
+    // A first run has no future to go to; one that was played has.
+    if (ms > Math.max(this.#app.frame.now, this.#app.past.later?.end_ms ?? 0)) return;
+    this.#app.seek(ms).catch((error: unknown) => this.#app.say(error));
+  };
+
+  #keys = (event: KeyboardEvent): void => {
+    const move = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0;
+    if (!move) return;
+    event.preventDefault();
+    const work = move < 0 ? this.#app.back() : this.#app.step();
+    Promise.resolve(work).catch((error: unknown) => this.#app.say(error));
+  };
+}

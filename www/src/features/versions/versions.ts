@@ -1,0 +1,202 @@
+/**
+ * Where the versions of a key come from: left to right is who knew what, and an arrow goes from a
+ * version to the one that covers it. The engine says what covers what.
+ */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import type { Outcome, Version } from '../../engine/types';
+import type { App } from '../../state/app';
+import { CART } from '../../state/content/scenarios';
+import { clockText, count, seconds } from '../../state/text';
+import { clockColumns, content } from '../../ui/cards';
+import type { MakeView, View } from '../../ui/view';
+import { type Cell, cellsOf } from './graph';
+import styles from './versions.css?inline';
+
+/** One version that a client made, as the engine tells it. */
+interface Made {
+  op: string;
+  at_ms: number;
+  outcome: Outcome;
+  via: string | null;
+  context: string | null;
+  version: [Version];
+  /** Places in the list. */
+  covers: number[];
+  holders: { node: number; place: number | null; hint_for: number | null }[];
+}
+
+interface Lineage {
+  made: Made[];
+  earlier: number;
+}
+
+/** More of them are history that nobody scrolls to. */
+const COLUMNS = 12;
+/** What a card needs, and room for its arrow. */
+const WIDE_PX = 168;
+const NARROW_PX = 150;
+/** So many pixels to the left are a card that somebody may not know of. */
+const OLDER_PX = 12;
+
+class Versions implements View {
+  #app: App;
+  readonly styles = styles;
+  #box: Ref<HTMLElement> = createRef();
+  /** What the box showed last: something newer scrolls into sight. */
+  #shown = '';
+  #size = new ResizeObserver(() => this.#toNewest());
+  #watched: HTMLElement | null = null;
+  #hasOlder = false;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  get #isNarrow(): boolean {
+    return this.#app.width < 860;
+  }
+
+  rendered(): void {
+    const box = this.#box.value ?? null;
+    const newest = `${this.#key} ${this.#made.at(-1)?.op}`;
+    if (box !== this.#watched) {
+      this.#size.disconnect();
+      // It also tells once at the beginning.
+      if (box) this.#size.observe(box);
+      this.#watched = box;
+    } else if (newest !== this.#shown) this.#toNewest();
+    this.#shown = newest;
+  }
+
+  stop(): void {
+    this.#size.disconnect();
+  }
+
+  #toNewest(): void {
+    const box = this.#box.value;
+    if (box) box.scrollLeft = box.scrollWidth;
+    this.#look();
+  }
+
+  #look = (): void => {
+    const hasOlder = (this.#box.value?.scrollLeft ?? 0) > OLDER_PX;
+    if (hasOlder === this.#hasOlder) return;
+    this.#hasOlder = hasOlder;
+    this.#app.changed();
+  };
+
+  #back = (): void => {
+    const box = this.#box.value;
+    box?.scrollBy({ left: -box.clientWidth * 0.8 });
+  };
+
+  get #told(): Lineage | undefined {
+    return this.#app.snap?.answers?.lineage as Lineage | undefined;
+  }
+
+  get #made(): Made[] {
+    return this.#told?.made ?? [];
+  }
+
+  get #key(): string {
+    return this.#app.selection.key || CART;
+  }
+
+  questions() {
+    return { lineage: ['lineage', this.#key] as const };
+  }
+
+  template(): TemplateResult {
+    const made = this.#made;
+    const cells = cellsOf(made, COLUMNS);
+    const shown = cells.filter(Boolean).length;
+    const hidden = (this.#told?.earlier ?? 0) + made.length - shown;
+    return html`<section class="lineage" aria-label="Versions of ${this.#key}">
+      <div class="lead"><p>Versions of <code>${this.#key}</code>. <span class="long">An arrow goes
+        from a version to the one that covers it.</span> ${
+          hidden ? html`<b>${count(hidden, 'more version')}</b> not drawn.` : nothing
+        }</p>
+        ${
+          this.#hasOlder ? html`<button class="btn" @click=${this.#back}>‹ older</button>` : nothing
+        }
+      </div>
+      ${made.length ? this.#scrolled(made, cells) : html`<p class="none">No version yet</p>`}
+      </section>`;
+  }
+
+  /** The newest is in sight; what lies before it is a swipe, or a click, away. */
+  #scrolled(made: Made[], cells: (Cell | null)[]): TemplateResult {
+    return html`<div class="scrolled" tabindex="0" role="group" aria-label="From old to new"
+      ${ref(this.#box)} @scroll=${this.#look}>${this.#graph(made, cells)}</div>`;
+  }
+
+  #graph(made: Made[], cells: (Cell | null)[]): TemplateResult {
+    const used = Math.max(2, ...cells.map((cell) => (cell ? cell.column + 1 : 0)));
+    const rows = Math.max(1, ...cells.map((cell) => cell?.rows ?? 0));
+    const wide = 100 / used;
+    const x = ({ column }: Cell) => column * wide;
+    const y = ({ row, rows }: Cell) => ((row + 0.5) / rows) * 100;
+    const arrows = made.flatMap(({ covers }, i) =>
+      covers.map((old) => {
+        const [from, to] = [cells[old], cells[i]];
+        if (!from || !to) return nothing;
+        const [x1, x2] = [x(from) + wide * 0.86, x(to)];
+        const middle = (x1 + x2) / 2;
+        const path = `M${x1} ${y(from)}C${middle} ${y(from)} ${middle} ${y(to)} ${x2} ${y(to)}`;
+        return svg`<path d=${path} vector-effect="non-scaling-stroke" />`;
+      }),
+    );
+    const isCovered = (i: number) => made.some(({ covers }) => covers.includes(i));
+    const beside = (cell: Cell) =>
+      made.flatMap(({ version }, i) => (cells[i]?.column === cell.column ? version : []));
+    const least = used * (this.#isNarrow ? NARROW_PX : WIDE_PX);
+    // Three cards one above the other have as little room as two on a phone.
+    const isLow = this.#isNarrow || rows > 2;
+    const size = `min-width:${least}px;--rows:${rows}`;
+    return html`<div class="graph ${isLow ? 'low' : ''}" .style=${size}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
+      <ol>${made.map((one, i) => {
+        const cell = cells[i];
+        if (!cell) return nothing;
+        const at = `left:${x(cell)}%;width:${wide * 0.86}%;top:${y(cell)}%`;
+        const isAfter = one.covers.some((old) => cells[old]);
+        const card = this.#card(one, beside(cell), isLow, isCovered(i));
+        return html`<li class=${isAfter ? 'after' : ''} .style=${at}>${card}</li>`;
+      })}</ol></div>`;
+  }
+
+  #card(made: Made, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
+    const { op, at_ms, via, context, outcome } = made;
+    const [version] = made.version;
+    const show = () => this.#app.select({ tab: 'op', op, key: this.#key });
+    const value = isCovered ? html`<s>${content(version)}</s>` : content(version);
+    const from = context ? `, with ${context}` : ', blind';
+    return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
+      <span class="val">${value}</span>
+      ${this.#clock(version, beside, isLow)}
+      <span class="cf">${seconds(at_ms)} s: ${op} via ${via ?? 'nobody'}${from}${
+        outcome === 'ok' ? '' : `, ${outcome === 'pending' ? 'no answer yet' : outcome}`
+      }</span>
+      <span class="held">${this.#held(made)}</span></button>`;
+  }
+
+  /** Columns to compare; where the cards must be low, the same in letters. */
+  #clock(version: Version, beside: readonly Version[], isLow: boolean): TemplateResult {
+    const text = clockText(version.clock);
+    if (isLow) return html`<code>${text}</code>`;
+    return html`<span class="clock" role="img" aria-label="clock ${text}"
+      >${clockColumns(version, beside)}</span>`;
+  }
+
+  #held({ holders }: Made): string {
+    const name = (node: number) => this.#app.nodeName(node);
+    const told = holders.map(({ node, hint_for }) =>
+      hint_for === null ? name(node) : `${name(node)} (for ${name(hint_for)})`,
+    );
+    return told.length ? `held by ${told.join(', ')}` : 'no copy is left';
+  }
+}
+
+export const view: MakeView = (app) => new Versions(app);

@@ -1,0 +1,48 @@
+/** `<dynamo-playground>` with its attributes, for any page. */
+
+import { DynamoPlayground as Page } from './playground';
+import type { DynamoPlaygroundElement, Theme } from './public';
+import type { Wish } from './wish';
+
+export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
+  static override properties = { scenario: {}, lesson: {}, view: {}, theme: {} };
+  declare scenario: string | null;
+  declare lesson: string | null;
+  declare view: string | null;
+  declare theme: Theme | null;
+
+  #wasAsked = false;
+
+  /** Where it is the whole page its address asks as an attribute does: `?lesson=2`. */
+  override connectedCallback(): void {
+    const asked = new URLSearchParams(this.isWhole ? location.search : '');
+    for (const name of Object.keys(DynamoPlayground.properties)) {
+      const value = asked.get(name);
+      if (value !== null) this.setAttribute(name, value);
+    }
+    super.connectedCallback();
+  }
+
+  protected override wish(): Wish {
+    const { scenario, lesson, view } = this;
+    return { scenario, lesson, view };
+  }
+
+  protected override updated(changed: Map<PropertyKey, unknown>): void {
+    super.updated(changed);
+    if (changed.has('theme') && this.theme) this.setTheme(this.theme);
+    // What it was asked for first it shows as soon as it begins.
+    if (!this.#wasAsked) this.#wasAsked = true;
+    else {
+      // Only what is new: who asks for a scenario has done with the lesson.
+      const news = Object.entries(this.wish()).filter(([name]) => changed.has(name));
+      if (news.length > 0) void this.show(Object.fromEntries(news));
+    }
+  }
+}
+
+/** Two copies of this script may meet in one page. */
+export function define(): void {
+  if (customElements.get('dynamo-playground')) return;
+  customElements.define('dynamo-playground', DynamoPlayground);
+}

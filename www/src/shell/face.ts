@@ -1,0 +1,48 @@
+/** The face for automation: `document.querySelector('dynamo-playground').playground`. */
+
+import type { App } from '../state/app';
+import type { ScenarioJson } from '../state/content/scenarios';
+import type { Playground } from './public';
+
+/** `shown` is the run that the page shows: another one after the address has changed. */
+export function face(shown: () => App | undefined): Playground {
+  const current = (): App => {
+    const app = shown();
+    if (app) return app;
+    throw new Error('Put this element into a document first: its ring begins there.');
+  };
+  /** What is asked of a run that the page leaves meanwhile is asked of the next. */
+  const ask = async <T>(question: (app: App) => T | Promise<T>): Promise<T> => {
+    for (;;) {
+      const app = current();
+      try {
+        await app.ready;
+        const answer = await question(app);
+        if (app === current()) return answer;
+      } catch (error) {
+        if (app === current()) throw error;
+      }
+    }
+  };
+  /** An act is done once, to the run that stands there when it can be done. */
+  const act = async <T>(deed: (app: App) => T | Promise<T>): Promise<T> =>
+    deed(await ask((app) => app));
+  return {
+    get ready() {
+      const ready = ask(() => {});
+      // Whoever only looks at it has not asked to be told.
+      ready.catch(() => {});
+      return ready;
+    },
+    load: (scenario) => act((app) => app.load(scenario as ScenarioJson | string)),
+    command: (command) => act((app) => app.command(command)),
+    seek: (ms) => act((app) => app.seek(ms)),
+    run: () => act((app) => app.play()),
+    pause: () => act((app) => app.pause()),
+    next: () => act((app) => app.next()),
+    step: (kind) => act((app) => app.step(kind)),
+    state: () => ask((app) => app.state()),
+    digest: () => ask((app) => app.digest()),
+    scenario: () => ask((app) => app.scenario()),
+  };
+}

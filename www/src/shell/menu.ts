@@ -1,0 +1,208 @@
+/**
+ * The menu of scenarios: all of them in groups, each with the sentence of what to watch for, and
+ * a search. What it offers is loaded when it first opens.
+ */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { RingLink } from '../engine/link';
+import { begin, type Door } from '../features/editor/door';
+import { EXPERIMENTS, type ExperimentName } from '../features/experiments/experiments';
+import { fitting, lessonsPart } from '../features/lessons/way';
+import type { App } from '../state/app';
+import type { Group } from '../state/content/catalogue';
+import type { Lesson } from '../state/content/lessons';
+import type { Offer } from '../state/content/scenarios';
+import { knownRings } from '../state/rings';
+import { notLoaded } from '../state/text';
+import { sign } from '../ui/sign';
+import { VIEWS } from './views';
+
+type Catalogue = typeof import('../state/content/catalogue');
+
+/** Where else the menu leads. */
+interface Ways {
+  /** Makes this tab a node of the ring; without one, of a ring of its own. */
+  enter(link: RingLink | null): void;
+  experiment(name: ExperimentName): void;
+  own: Door;
+}
+
+export class ScenarioMenu {
+  #app: App;
+  #changed: () => void;
+  #ways: Ways;
+  #catalogue: Catalogue | null = null;
+  #trouble = '';
+  #search = '';
+  isOpen = false;
+
+  /** `changed` is told when the menu opened, closed, or has something else to show. */
+  constructor(app: App, changed: () => void, ways: Ways) {
+    this.#app = app;
+    this.#changed = changed;
+    this.#ways = ways;
+    app.addEventListener('lessons', this.toggle);
+    app.addEventListener('pasted', () => this.isOpen && this.close());
+  }
+
+  toggle = (): void => {
+    if (this.isOpen) this.close();
+    else void this.#open();
+  };
+
+  close = (): void => {
+    this.isOpen = false;
+    this.#changed();
+  };
+
+  async #open(): Promise<void> {
+    this.isOpen = true;
+    this.#search = '';
+    this.#trouble = '';
+    this.#changed();
+    if (this.#catalogue) return;
+    try {
+      this.#catalogue = await import('../state/content/catalogue');
+    } catch {
+      this.#trouble = notLoaded('The scenarios');
+    }
+    this.#changed();
+  }
+
+  /** What is open now, by its short name where the menu has it. */
+  name(): string {
+    const title = this.#app.source.title ?? '';
+    return this.#catalogue?.called(title) ?? title;
+  }
+
+  button(): TemplateResult {
+    return html`<button class="scenario" aria-haspopup="dialog" aria-expanded=${this.isOpen}
+      title="All scenarios" @click=${this.toggle}><span class="unseen">Scenario: </span
+      ><b>${this.name() || 'a scenario'}</b><i class="caret"></i></button>`;
+  }
+
+  template(): TemplateResult | typeof nothing {
+    if (!this.isOpen) return nothing;
+    return html`<section class="allkeys menu" role="dialog" aria-labelledby="menu-title"
+        tabindex="-1" @keydown=${this.#keys}>
+      <div class="menuhead"><h2 id="menu-title">Scenarios</h2>
+        <input type="search" aria-label="Search scenarios" placeholder="Search"
+          autocomplete="off" .value=${this.#search} @input=${this.#look} />
+        <button class="btn" @click=${this.close}>Close</button></div>
+      <div class="menulist">${this.#list()}</div></section>`;
+  }
+
+  #list(): TemplateResult {
+    const all = this.#catalogue;
+    if (this.#trouble) return html`<p class="why" role="alert">${sign('bad')}${this.#trouble}</p>`;
+    if (!all) return html`<p class="note" role="status">Loading…</p>`;
+    const found = (groups: readonly Group[]) =>
+      groups.flatMap((group) => all.found(group, this.#search) ?? []);
+    const [begin, behaviours, traces] = [[all.OPENING], all.BEHAVIOURS, all.TRACES].map(found);
+    const lessons = fitting(all.LESSONS, this.#search);
+    const many = [begin, behaviours, traces, lessons].flat().length + this.#fitting().length;
+    return html`${this.#part('To begin with', begin ?? [])}
+      ${this.#ways.own.rows(this.#search, this.close)}
+      ${lessonsPart(this.#app, lessons, this.#learn)}
+      ${this.#part('The nineteen behaviours of the paper', behaviours ?? [])}
+      ${this.#part('Infamous traces', traces ?? [])}
+      ${this.#experiments()} ${this.#search || !this.#app.isWhole ? nothing : this.#rings()}
+      <p class=${many ? 'unseen' : 'note'} role="status">${
+        this.#search && !many ? 'No scenario has all these words.' : ''
+      }</p>`;
+  }
+
+  #part(title: string, groups: readonly Group[]): TemplateResult | typeof nothing {
+    if (!groups.length) return nothing;
+    return html`<h3>${title}</h3>${groups.map((group) => this.#group(group))}`;
+  }
+
+  #group({ number, what, paper, offers }: Group): TemplateResult {
+    const head = html`<h4>${number ? html`<b>${number}</b>` : nothing}<span>${what}</span>${
+      paper ? html`<i>${paper}</i>` : nothing
+    }</h4>`;
+    return html`<section class="offers">${what ? head : nothing}
+      <ul>${offers.map((offer) => html`<li>${this.#offer(offer)}</li>`)}</ul></section>`;
+  }
+
+  #offer(offer: Offer): TemplateResult {
+    const isHere = this.#app.source.title === offer.title;
+    return html`<button class="offer" aria-current=${isHere ? 'true' : nothing}
+      @click=${() => this.#choose(offer)}><b>${offer.name}</b>${
+        offer.name === offer.title ? nothing : html`<span>${offer.title}</span>`
+      }</button>`;
+  }
+
+  /** Views that are asked for, of this very run, and experiments that are played aside. */
+  #fitting() {
+    const words = this.#search.toLowerCase().split(/\s+/).filter(Boolean);
+    const fits = (text: string) => words.every((word) => text.toLowerCase().includes(word));
+    const views = VIEWS.filter((row) => row.isAskedFor).map(({ id, name, title }) => ({
+      ...{ title: name, about: title },
+      open: () => {
+        this.#app.showView(id);
+        this.close();
+      },
+    }));
+    const played = EXPERIMENTS.map(({ name, title, about }) => ({
+      ...{ title, about },
+      open: () => this.#ways.experiment(name),
+    }));
+    return [...views, ...played].filter(({ title, about }) => fits(`${title} ${about}`));
+  }
+
+  #experiments(): TemplateResult | typeof nothing {
+    const fitting = this.#fitting();
+    if (!fitting.length) return nothing;
+    return html`<h3>Experiments</h3><section class="offers"><ul>${fitting.map(
+      ({ title, about, open }) => html`<li><button class="offer" @click=${open}
+        ><b>${title}</b><span>${about}</span></button></li>`,
+    )}</ul></section>`;
+  }
+
+  #rings(): TemplateResult {
+    const row = (text: string, link: RingLink | null) => {
+      const enter = () => this.#ways.enter(link);
+      return html`<li><button class="offer" @click=${enter}><b>${text}</b></button></li>`;
+    };
+    const known = knownRings().map((link) => row(`Ring ${link.ring}`, link));
+    const teach = () => {
+      this.close();
+      this.#app.dispatchEvent(new Event('class'));
+    };
+    return html`<h3>Join as a node</h3>
+      <section class="offers"><ul>${row('A new ring of tabs', null)} ${known}</ul></section>
+      <h3>With a class</h3><section class="offers"><ul><li><button class="offer" @click=${teach}
+        ><b>Open a class</b><span>Its phones vote, and follow what this page plays.</span></button>
+      </li></ul></section>`;
+  }
+
+  #learn = ({ scenario }: Lesson): void => {
+    this.#app.guide.open(scenario).catch((error: unknown) => this.#app.say(error));
+    this.close();
+  };
+
+  #choose(offer: Offer): void {
+    const work = begin(this.#app, offer.scenario, offer.id !== 'opening');
+    work.catch((error: unknown) => this.#app.say(error));
+    this.close();
+  }
+
+  #look = (event: Event): void => {
+    this.#search = (event.target as HTMLInputElement).value;
+    this.#changed();
+  };
+
+  /** Up and down go through the search and what it found. */
+  #keys = (event: KeyboardEvent): void => {
+    const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+    if (event.key === 'Escape') this.close();
+    else if (move) {
+      const panel = event.currentTarget as HTMLElement;
+      const stops = [...panel.querySelectorAll<HTMLElement>('input, .offer')];
+      const root = panel.getRootNode() as ShadowRoot;
+      stops[stops.indexOf(root.activeElement as HTMLElement) + move]?.focus();
+    } else return;
+    event.preventDefault();
+  };
+}

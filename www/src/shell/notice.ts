@@ -1,0 +1,16 @@
+/** What went wrong with an act, until somebody has read it. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../state/app';
+import { sign } from '../ui/sign';
+
+export function notice(app: App): TemplateResult | typeof nothing {
+  // A stopped engine says so once, in its own panel.
+  if (!app.notice || app.fatal) return nothing;
+  const close = () => {
+    app.notice = '';
+    app.changed();
+  };
+  return html`<p class="notice" role="alert">${sign('bad')}<span>${app.notice}</span>
+    <button class="btn" @click=${close}>Close</button></p>`;
+}

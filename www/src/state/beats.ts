@@ -1,0 +1,172 @@
+/**
+ * Next: the run goes on by one beat, slowly enough for the eye, and then time stands still. The
+ * engine says what a beat is; here it is played, selected and told.
+ */
+
+import type { BeatView } from '../engine/types';
+import type { App } from './app';
+import { Course, legsOf } from './course';
+import { foremost } from './telling';
+
+const NOTHING_TO_COME = 'Nothing more happens until you act.';
+/** While beats follow each other by themselves, a sentence stays so long, and by its length. */
+const READ_MS = 900;
+const LETTER_MS = 28;
+
+export class Beats {
+  /** Beats follow each other by themselves. */
+  isGoing = false;
+  /** How Play goes on: beat by beat, or at the fixed speed. */
+  isChosen = false;
+  #app: App;
+  #beat: BeatView | null = null;
+  #course: Course | null = null;
+  #asked: Promise<BeatView | null> | null = null;
+  #ended: (() => void) | null = null;
+  /** Where the beats began that were played; Back goes there. */
+  #starts: number[] = [];
+  /** What stands below the stage, and of which moment it speaks. */
+  #told = { text: '', at: Number.NaN };
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  /** A beat passes now, or is about to. */
+  get isPlaying(): boolean {
+    return this.#asked !== null || this.#beat !== null;
+  }
+
+  /** How long the silence was that passes now; 0 while there is none. */
+  get silence(): number {
+    return this.#course?.silence ?? 0;
+  }
+
+  /** The sentence of the beat at this moment; empty where none has been told. */
+  get text(): string {
+    if (this.#beat) return this.#tell(this.#beat);
+    return this.#told.at === this.#app.frame.now ? this.#told.text : '';
+  }
+
+  /**
+   * One beat further. While one passes it goes to its end instead. Fulfilled when time stands
+   * still again; false when nothing was to come.
+   */
+  async next(): Promise<boolean> {
+    // Who presses twice at once means the beat that is being looked for.
+    if (this.#asked) await this.#asked;
+    if (this.#beat) return this.#finish(this.#beat);
+    const app = this.#app;
+    this.#asked = app.player.pause().then(() => app.nextBeat());
+    const { source } = app;
+    app.changed();
+    const beat = await this.#asked.finally(() => {
+      this.#asked = null;
+    });
+    // Somebody has opened another run meanwhile.
+    if (source !== app.source) return true;
+    app.acted = true;
+    const { now } = app.frame;
+    if (!beat) {
+      this.#told = { text: NOTHING_TO_COME, at: now };
+      app.changed();
+      return false;
+    }
+    this.#starts = [...this.#starts.filter((start) => start < now), now];
+    this.#beat = beat;
+    this.#select(beat);
+    this.#course = new Course(now, legsOf(now, beat.to_ms, beat.messages));
+    await new Promise<void>((ended) => {
+      this.#ended = ended;
+      app.player.follow(this.#course, () => void this.#finish(beat));
+      app.changed();
+    });
+    return true;
+  }
+
+  /** To where the newest beat began; false where there is none to go back to. */
+  async back(): Promise<boolean> {
+    const app = this.#app;
+    this.stop();
+    const start = this.#starts.findLast((ms) => ms < app.frame.now);
+    if (start === undefined) return false;
+    this.#starts = this.#starts.filter((ms) => ms < start);
+    await app.player.pause();
+    await app.seek(start);
+    return true;
+  }
+
+  /** Beat after beat; where nothing is to come the ring lives on at the fixed speed. */
+  async go(): Promise<void> {
+    this.isGoing = true;
+    this.#app.changed();
+    while (this.isGoing) {
+      const isMore = await this.next();
+      if (!this.isGoing) return;
+      if (!isMore) {
+        this.isGoing = false;
+        this.#app.play();
+        return;
+      }
+      const letters = this.text.length;
+      await new Promise((wait) => setTimeout(wait, READ_MS + letters * LETTER_MS));
+    }
+  }
+
+  /** The beat under way ends here. */
+  interrupt(): void {
+    if (this.#beat) this.#end();
+  }
+
+  /** Time is somebody else's again: it stands still where it is, or is sent elsewhere. */
+  stop(): void {
+    this.isGoing = false;
+    this.#end();
+  }
+
+  /** Another run: nothing of it has been told. */
+  forget(): void {
+    this.stop();
+    this.#starts = [];
+    this.#told = { text: '', at: Number.NaN };
+    this.isChosen = this.#app.isScripted;
+  }
+
+  async #finish(beat: BeatView): Promise<boolean> {
+    const app = this.#app;
+    await app.player.pause();
+    if (this.#beat !== beat) return true;
+    // A guide may let time go no further.
+    const end = Math.min(beat.to_ms, app.run.limit);
+    if (app.frame.now < end) await app.goTo(end);
+    if (beat.about.node !== undefined) this.#select(beat);
+    await app.pull();
+    this.#told = { text: beat.text ?? this.#tell(beat), at: app.frame.now };
+    this.#end();
+    app.changed();
+    return true;
+  }
+
+  #end(): void {
+    const ended = this.#ended;
+    this.#beat = null;
+    this.#course = null;
+    this.#ended = null;
+    this.#app.player.follow(null);
+    ended?.();
+  }
+
+  /** What of the beat has happened so far, by the event that explains most. */
+  #tell({ events }: BeatView): string {
+    const told = this.#app.marks.filter((event) => events.includes(event.id));
+    // Once there is an answer, nobody asks any more who passed the request on.
+    const isAnswered = told.some(({ kind }) => kind === 'answer');
+    return foremost(told.filter(({ kind }) => !isAnswered || kind !== 'forward'))?.text ?? '';
+  }
+
+  #select({ about: { key, node = -1 } }: BeatView): void {
+    if (key !== undefined) this.#app.select({ tab: 'key', key });
+    // One that is about to join is not there yet.
+    else if (node >= 0 && node < this.#app.frame.nodes) this.#app.select({ tab: 'node', node });
+  }
+}

@@ -1,0 +1,56 @@
+/** What a scenario is to the page, and the ring that it opens on. */
+
+import story from '../../../content/lessons/00-a-cart-in-six-places.json';
+import type { Step } from './format';
+
+export interface ScenarioJson {
+  title?: string;
+  note?: string;
+  seed?: string | number;
+  config?: Record<string, unknown>;
+  guide?: Step[];
+  script?: { at_ms: number; [act: string]: unknown }[];
+  [field: string]: unknown;
+}
+
+/** A scenario on offer, by a short name and the sentence of what to watch for. */
+export interface Offer {
+  id: string;
+  name: string;
+  title: string;
+  scenario: ScenarioJson;
+}
+
+/** The cart that the desk offers, and that the story is about. */
+export const CART = 'cart:ann';
+
+/**
+ * The ring the page opens on. Its links are long (20 to 70 ms, across a continent), so that a
+ * message is seen to travel at 100 ms a second; the timeouts have grown with them.
+ */
+const OPENING: ScenarioJson = story;
+
+export const opening = (): Offer => {
+  const title = OPENING.title ?? '';
+  return { id: 'opening', name: title, title, scenario: OPENING };
+};
+
+/** How many writes a node may answer before its disk has them (§6.1); 0 where none. */
+export const writeBufferOf = ({ config }: ScenarioJson): number =>
+  Number(config?.write_buffer ?? 0);
+
+/** The key that a script's first request is about; empty where it has none. */
+export function firstKey({ script = [] }: ScenarioJson): string {
+  const asked = [...script].sort((one, other) => one.at_ms - other.at_ms);
+  for (const { put, get, delete: gone } of asked) {
+    const { key } = (put ?? get ?? gone ?? {}) as { key?: string };
+    if (key) return key;
+  }
+  return '';
+}
+
+/** The same scenario from another seed. */
+export const reseeded = (scenario: ScenarioJson, seed: string): ScenarioJson => ({
+  ...scenario,
+  seed,
+});

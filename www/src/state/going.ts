@@ -1,0 +1,84 @@
+/** Play in a lesson: from step to step by itself, up to the next question or task. */
+
+import type { App } from './app';
+import { verdictOf, wordsOf } from './content/format';
+
+/** So long somebody reads a word, and no sentence is shorter than this. */
+const WORD_MS = 400;
+const SENTENCE_MS = 2000;
+const ANSWER_FIRST = 'The question comes first: choose an answer, or “Not sure”.';
+
+export class Going {
+  isOn = false;
+  /** How long the reader has for what stands there, until the next step; 0 while none is due. */
+  wait_ms = 0;
+  #app: App;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The step that is being read, and since when. */
+  #read = { at: -1, since: 0 };
+
+  constructor(app: App) {
+    this.#app = app;
+    app.addEventListener('change', () => this.#look());
+  }
+
+  /** False where Play is the run's own: outside of a lesson, and in a task. */
+  start(): boolean {
+    const { guide } = this.#app;
+    if (!guide.isLesson || guide.phase === 'task') return false;
+    if (guide.phase === 'asked') {
+      this.#app.say(ANSWER_FIRST);
+      return true;
+    }
+    this.isOn = true;
+    if (guide.phase === 'playing') this.#app.play();
+    else this.#on();
+    return true;
+  }
+
+  stop(): void {
+    this.isOn = false;
+    this.#rest();
+  }
+
+  /** Does what the guide itself does to time, which is no reason to stop. */
+  through<T>(work: () => T): T {
+    const { isOn } = this;
+    const done = work();
+    this.isOn = isOn;
+    return done;
+  }
+
+  #look(): void {
+    const { isLesson, phase, at, isLast, step, trace } = this.#app.guide;
+    const isNew = at !== this.#read.at;
+    if (isNew) this.#read = { at, since: performance.now() };
+    if (phase !== 'asked' && this.#app.notice === ANSWER_FIRST) this.#app.notice = '';
+    if (!this.isOn) return;
+    const waits = phase === 'asked' || phase === 'task' || (phase === 'over' && isLast);
+    if (!isLesson || waits) {
+      this.stop();
+      this.#app.changed();
+      return;
+    }
+    if (phase !== 'over' || isNew) this.#rest();
+    if (phase !== 'over' || this.wait_ms || !step) return;
+    const verdict = verdictOf(step, trace);
+    // A sentence was read while its step played; an answer has only just come.
+    const read = verdict ? 0 : performance.now() - this.#read.since;
+    const words = wordsOf(verdict || step.say) * WORD_MS;
+    this.wait_ms = Math.round(Math.max(SENTENCE_MS, words - read));
+    this.#timer = setTimeout(() => this.#on(), this.wait_ms);
+    this.#app.changed();
+  }
+
+  #on(): void {
+    this.#rest();
+    this.#app.guide.next().catch((error: unknown) => this.#app.say(error));
+  }
+
+  #rest(): void {
+    clearTimeout(this.#timer);
+    this.wait_ms = 0;
+  }
+}

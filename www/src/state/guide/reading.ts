@@ -1,0 +1,73 @@
+/** What a guide wants of the page, and what its reader leaves behind. */
+
+import type { Goal, Look, Predicate } from '../content/format';
+import type { ScenarioJson } from '../content/scenarios';
+
+/** What a guide wants of the page. */
+export interface Run {
+  now(): number;
+  /** The scenario with every command so far. */
+  script(): string;
+  /** `source` is what the reader starts from who changes the settings. */
+  load(scenario: string, source: ScenarioJson): Promise<void>;
+  seek(ms: number): Promise<void>;
+  play(): void;
+  pause(): Promise<void>;
+  /** On to the goal at once, without showing the way there. */
+  finish(): Promise<void>;
+  /** Where time is to stop; null lets it go on. */
+  aim(goal: Goal | null): void;
+  /** Questions count from now on. */
+  begin(): Promise<unknown>;
+  /** Which of these are so now. */
+  holds(questions: readonly Predicate[]): Promise<boolean[]>;
+  /** So many steps of this lesson are done. */
+  keep(title: string, steps: number): void;
+  show(look: Look): void;
+  /** The reader has the run back, at the speed that it had. */
+  release(): void;
+  freshSeed(): Promise<string>;
+  changed(): void;
+  /** What the guide says now is worth a look, wherever the reader is. */
+  tell(): void;
+  /** What the reader had come to in this very run before the page was loaded again. */
+  recall(): Reading | null;
+}
+
+/**
+ * `ready` has not begun, `asked` and `task` wait for the reader, `playing` shows what happens, and
+ * `over` waits for Next.
+ */
+export type Phase = 'ready' | 'asked' | 'task' | 'playing' | 'over';
+
+/** What a step leaves behind, so that going back finds it as it was. */
+export interface Trace {
+  /** The run as the step began, and as it ended. */
+  before: string;
+  after: string;
+  start_ms: number;
+  /** Nothing while it is open. */
+  end_ms: number | null;
+  /** The choice that was made; -1 for none of them. */
+  bet: number | null;
+  /** The choice that came true; -1 where the run went another way. */
+  truth: number | null;
+  /** How many hands were up for each choice, where a speaker counted them. */
+  hands?: (number | null)[];
+  /** On how many fresh rings the task waits to be done again. */
+  again: number;
+}
+
+/** All that a reader has come to in a guide: with it another page goes on where this one was. */
+export interface Reading {
+  scenario: ScenarioJson;
+  at: number;
+  phase: Phase;
+  traces: Trace[];
+  /** Where to come back to after a fresh ring. */
+  home: { script: string; at_ms: number };
+  isFresh: boolean;
+  isHinted: boolean;
+  isMoving: boolean;
+  isPresented: boolean;
+}

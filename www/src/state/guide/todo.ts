@@ -1,0 +1,23 @@
+/** What the guide wants to be done, in one line. */
+
+import type { Step } from '../content/format';
+import type { Guide } from './guide';
+
+export const END = 'That was the whole story: every put was accepted, and nothing was lost.';
+const ANY_RING = 'Click a node and kill it, then put something in the cart';
+
+export const taskOf = (step: Step): string => step.do?.task ?? step.say;
+
+export function lineOf({ step, phase, isList, scenario }: Guide): string {
+  if (!step || phase === 'ready') return scenario.title ?? '';
+  if (isList) return phase === 'over' ? END : taskOf(step);
+  if (phase === 'task' && step.do) return step.do.task;
+  return phase === 'asked' && step.ask ? step.ask.question : step.say;
+}
+
+/** What to try first, and what comes next once that is begun. */
+export function toDo(guide: Guide): { texts: readonly string[]; half: string } {
+  const { isList, steps, at } = guide;
+  const texts = isList && guide.isOpen ? steps.map(taskOf) : [ANY_RING];
+  return { texts, half: isList && at > 0 ? lineOf(guide) : '' };
+}

@@ -1,0 +1,182 @@
+/**
+ * Nothing is lost: what was played stays in sight after somebody went back, and whoever acts in
+ * the past, or opens another run, can return to the one before.
+ */
+
+import type { Snapshot } from '../engine/protocol';
+import type { LogEvent } from '../engine/types';
+import type { App } from './app';
+import { type Branches, branchesOf, lineName } from './branches';
+import type { ScenarioJson } from './content/scenarios';
+import type { Reading } from './guide/reading';
+import { type KeptRun, Runs } from './runs';
+
+/** What has been played beyond the present, and happens again unless somebody acts. */
+export interface Later extends Pick<Snapshot, 'ops' | 'faults'> {
+  end_ms: number;
+  /** What the reader had come to by then. */
+  reading: Reading | null;
+}
+
+/** An act without what the log explains of it. */
+const inShort = (text: string): string =>
+  text.replace(/(\. |, with(out a| the) context).*$|\.$/, '');
+
+const newId = (): string => Math.random().toString(36).slice(2, 10);
+
+/** Told when another run takes a run's place: the browser's own Back leads to the one before. */
+export class Parted extends Event {
+  readonly from: string;
+  readonly to: string;
+
+  constructor(from: string, to: string) {
+    super('parted');
+    this.from = from;
+    this.to = to;
+  }
+}
+
+export class Past {
+  readonly runs = new Runs();
+  later: Later | null = null;
+  #app: App;
+  /** Of the run in view. */
+  #id = newId();
+  /** Where time stood before it moved. */
+  #before = 0;
+  /** Of which runs they were found: they change when somebody acts, and not with each frame. */
+  #branches: { left: readonly KeptRun[]; kept: string; found: Branches } | null = null;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  /** The runs that were left: other futures of this one, and all others. */
+  get branches(): Branches {
+    const { left, acts } = this.runs;
+    const { kept } = this.#app;
+    if (this.#branches?.left !== left || this.#branches.kept !== kept) {
+      this.#branches = { left, kept, found: branchesOf(left, kept, acts) };
+    }
+    return this.#branches.found;
+  }
+
+  /** Another run begins. */
+  forget(): void {
+    this.later = null;
+    this.#before = 0;
+  }
+
+  /** Time has moved to here. */
+  see(now: number): void {
+    const { snap } = this.#app;
+    if (snap && now < this.#before && this.#before > (this.later?.end_ms ?? 0)) {
+      const reading = structuredClone(this.#app.guide.reading);
+      this.later = { end_ms: this.#before, ops: snap.ops, faults: snap.faults, reading };
+    }
+    this.#before = now;
+    if (this.later && now >= this.later.end_ms) this.later = null;
+  }
+
+  /** What this tab showed before it was loaded again; false where it showed nothing. */
+  async recall(): Promise<boolean> {
+    const run = this.runs.recall();
+    this.#id = run?.id ?? this.#id;
+    if (run) await this.#app.turn(run);
+    return run !== null;
+  }
+
+  /** The run as it stands; nothing where nobody has done anything with it. */
+  get here(): KeptRun | null {
+    const { acted, link } = this.#app;
+    return link || !(acted || this.runs.left.length) ? null : this.#run();
+  }
+
+  #run(): KeptRun | null {
+    const { kept, given, frame, guide } = this.#app;
+    if (!kept) return null;
+    const end_ms = Math.max(frame.now, this.later?.end_ms ?? 0);
+    const reading = structuredClone(guide.reading);
+    const read = reading ? { reading } : {};
+    const name = this.#title();
+    return { id: this.#id, name, scenario: kept, given, at_ms: frame.now, end_ms, ...read };
+  }
+
+  /** For when this tab is loaded again, or comes back from a real ring. */
+  save = (): void => {
+    if (this.#app.link) return;
+    this.runs.save(this.here);
+    this.#app.run.save();
+  };
+
+  /** Somebody is about to act: what was to come is another future then. */
+  parting(): KeptRun | null {
+    const { later } = this;
+    const { frame } = this.#app;
+    const run = this.#run();
+    const isToCome =
+      later?.ops.some((op) => op.started_ms > frame.now) ||
+      later?.faults.some((fault) => fault.from_ms > frame.now || (fault.to_ms ?? 0) > frame.now);
+    if (!later || !run || !isToCome) return null;
+    return { ...run, at_ms: later.end_ms, ...(later.reading && { reading: later.reading }) };
+  }
+
+  /** The act is done. It has the words in which the log tells it. */
+  acted(old: KeptRun | null, words: string): void {
+    // A real ring has one past, and no script.
+    if (this.#app.link) return;
+    const { script = [] } = JSON.parse(this.#app.kept) as ScenarioJson;
+    const line = script.at(-1);
+    if (line) this.runs.tell(lineName(line), inShort(words));
+    this.later = null;
+    if (old) this.#leave(old);
+    this.#branches = null;
+    this.#app.changed();
+  }
+
+  /** Another run is about to take this one's place. */
+  leave(): void {
+    const run = this.#app.link ? null : this.#run();
+    if (run) this.#leave(run);
+  }
+
+  #leave(run: KeptRun, to = newId()): void {
+    this.runs.leave(run);
+    this.#app.dispatchEvent(new Parted(this.#id, to));
+    this.#id = to;
+  }
+
+  /** A run that was left comes back, at the moment where it had come to. */
+  async return(run: KeptRun): Promise<void> {
+    const shown = this.#run();
+    if (shown) this.#leave(shown, run.id);
+    this.runs.drop(run);
+    await this.#app.turn(run);
+  }
+
+  /** The browser's Back, or its Forward, leads to this run. */
+  async stepTo(id: unknown): Promise<void> {
+    const run = this.runs.left.find((one) => one.id === id);
+    const shown = this.#run();
+    if (!run || !shown) return;
+    this.runs.leave(shown);
+    this.runs.drop(run);
+    this.#id = run.id ?? newId();
+    await this.#app.turn(run);
+  }
+
+  /** An event by its number. What has left the log is there again at its moment. */
+  async event(id: number): Promise<LogEvent | null> {
+    const app = this.#app;
+    const known = await app.ask('event', { id });
+    if (known || app.link) return known;
+    const told = (await app.ask('why', { about: { event: id } })).sentences.at(-1);
+    if (told) await app.seek(told.at_ms);
+    return app.ask('event', { id });
+  }
+
+  #title(): string {
+    const { ring } = this.#app.snap ?? {};
+    return [ring?.title || 'A ring', ring?.seed].filter(Boolean).join(', ');
+  }
+}

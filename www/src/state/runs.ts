@@ -1,0 +1,126 @@
+/**
+ * The runs that this tab has left: an old future, another seed, another scenario. A run is its
+ * scenario and a moment, as it repeats; so each comes back whole, also after the page was loaded
+ * again.
+ */
+
+import type { Acts } from './branches';
+import type { ScenarioJson } from './content/scenarios';
+import type { Reading } from './guide/reading';
+
+export interface KeptRun {
+  /** By which the browser's history knows it. */
+  id?: string;
+  name: string;
+  /** With every command so far. */
+  scenario: string;
+  /** So many lines of its script came with it; the others are people's acts. */
+  given: number;
+  at_ms: number;
+  /** How far it has been played, where that is further. */
+  end_ms?: number;
+  /** What its reader had come to in its guide. */
+  reading?: Reading;
+}
+
+/** What the browser keeps for this tab. */
+interface Kept {
+  /** The run that was shown. */
+  shown: KeptRun | null;
+  left: KeptRun[];
+  acts?: Acts;
+}
+
+const STORED_AS = 'dynamo-playground.runs';
+const RUNS_MAX = 6;
+/** Browsers keep some five million letters for a site. */
+const LETTERS_MAX = 1_000_000;
+/** So many acts have a name in the page; a run that has more is named by what it was opened as. */
+const ACTS_MAX = 500;
+
+export class Runs {
+  /** The newest first. */
+  left: readonly KeptRun[] = [];
+  acts: Acts = {};
+  #store: Pick<Storage, 'getItem' | 'setItem'> | null;
+
+  constructor(store: Pick<Storage, 'getItem' | 'setItem'> | null = storage()) {
+    this.#store = store;
+  }
+
+  /** What one element of several shows is nothing that the tab should bring back. */
+  keepNothing(): void {
+    this.#store = null;
+  }
+
+  /** The run that this tab showed before it was loaded again. */
+  recall(): KeptRun | null {
+    try {
+      const kept = this.#store?.getItem(STORED_AS) ?? '{}';
+      const { shown, left, acts } = JSON.parse(kept) as Partial<Kept>;
+      this.acts = typeof acts === 'object' && acts ? acts : {};
+      this.left = (left ?? []).filter(isRun).slice(0, RUNS_MAX);
+      return isRun(shown) ? shown : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** A run that is left now. The same one, left again, takes its old place. */
+  leave(run: KeptRun): void {
+    const others = this.left.filter((one) => one.scenario !== run.scenario);
+    this.left = fitting([run, ...others]);
+  }
+
+  /** An act, by its line in the script, in the words in which people read it. */
+  tell(line: string, words: string): void {
+    const others = Object.entries(this.acts).filter(([one]) => one !== line);
+    this.acts = Object.fromEntries([...others, [line, words]].slice(-ACTS_MAX));
+  }
+
+  drop(run: KeptRun): void {
+    this.left = this.left.filter((one) => one !== run);
+  }
+
+  save(shown: KeptRun | null): void {
+    const [fits = null] = shown ? fitting([shown]) : [];
+    const kept: Kept = { shown: fits, left: [...this.left], acts: this.acts };
+    try {
+      this.#store?.setItem(STORED_AS, JSON.stringify(kept));
+    } catch {
+      // A browser may keep nothing: then a reload begins anew, as the runs stay in the page.
+    }
+  }
+}
+
+/** What the run was opened from: a new seed or other settings begin there. */
+export function sourceOf({ scenario, given }: KeptRun): ScenarioJson {
+  const source = JSON.parse(scenario) as ScenarioJson;
+  return { ...source, script: (source.script ?? []).slice(0, given) };
+}
+
+/** The newest of them, as far as there is room. */
+function fitting(runs: readonly KeptRun[]): KeptRun[] {
+  let letters = 0;
+  return runs.slice(0, RUNS_MAX).filter((run) => {
+    // What a reader has come to repeats the scenario for each step.
+    const repeats = run.reading ? 2 * run.reading.traces.length + 1 : 0;
+    letters += run.scenario.length * (1 + repeats);
+    return letters <= LETTERS_MAX;
+  });
+}
+
+function isRun(run: unknown): run is KeptRun {
+  const { name, scenario, given, at_ms } = (run ?? {}) as Partial<KeptRun>;
+  const isText = typeof name === 'string' && typeof scenario === 'string';
+  return isText && Number.isInteger(given) && Number.isFinite(at_ms);
+}
+
+/** Where a page may keep nothing, asking for the place throws. */
+function storage(): Storage | null {
+  try {
+    return globalThis.sessionStorage ?? null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,246 @@
+/**
+ * A run as a link: `#run=1.` and then scenario, commands, moment and selection, packed. All of it
+ * stands in the fragment, which no browser sends to a server.
+ */
+
+import { BUILD } from '../engine/report';
+import type { App } from './app';
+import { lineName } from './branches';
+import type { ScenarioJson } from './content/scenarios';
+import type { Reading } from './guide/reading';
+import type { KeptRun } from './runs';
+import type { Selection, Tab } from './selection';
+
+export interface Run {
+  /** With every command so far. */
+  scenario: ScenarioJson;
+  at_ms: number;
+  /** Of the run at that moment, by which whoever opens it knows that it is the same. */
+  digest: string;
+  /** Of the way in which it was computed. */
+  digest_version: number;
+  /** The page that made the link. */
+  build: string;
+  selection: Pick<Selection, 'tab' | 'node' | 'key' | 'op'>;
+  /** How many steps of its guide are done: for pages that do not know what a reading is. */
+  step?: number;
+  /** What the reader had come to in its guide. */
+  reading?: Reading;
+  /** The id of the view on the stage; none where it is the first. */
+  view?: string;
+  /** What that view was asked, in its own words. */
+  asked?: unknown;
+  /** So many lines of its script came with it; all, where it does not say. */
+  given?: number;
+  /** How far it has been played, where that is beyond its moment. */
+  end_ms?: number;
+  /** Other futures of the same ring. */
+  futures?: Future[];
+  /** What people did, in words, by the lines of the scripts. */
+  acts?: Record<string, string>;
+}
+
+/** A run that differs in what was done. */
+interface Future {
+  script: Script;
+  given: number;
+  at_ms: number;
+}
+
+type Script = NonNullable<ScenarioJson['script']>;
+
+const FORMAT = '1';
+/**
+ * Of the way in which the engine computes digests. It rises when the same run gets another digest:
+ * only digests of one version are compared. A link that names none has version 1.
+ */
+export const DIGEST_VERSION = 2;
+/** Characters. Some that links pass through take no more. */
+export const LINK_MAX = 64_000;
+/** Bytes of what a link packs: a few can be unpacked into very many. */
+const UNPACKED_MAX = 4_000_000;
+const TABS: readonly Tab[] = ['ring', 'node', 'key', 'op'];
+
+const notWhole = (why: string) => new Error(`This link to a run is not whole: ${why}`);
+
+/** Throws a sentence when the run is too long for a link. */
+export async function writeRun(run: Run): Promise<string> {
+  const link = `#run=${FORMAT}.${await pack(JSON.stringify(run))}`;
+  const { futures, reading, ...alone } = run;
+  if (link.length > LINK_MAX && (futures || reading)) return writeRun(alone);
+  if (link.length > LINK_MAX) {
+    const [found, most] = [link.length, LINK_MAX].map((n) => n.toLocaleString('en'));
+    throw new Error(`This run takes ${found} characters; a link has at most ${most}. Save it.`);
+  }
+  return link;
+}
+
+/** Deflated, and in letters that an address may have. */
+export async function pack(text: string): Promise<string> {
+  const packed = await through(new CompressionStream('deflate-raw'), text, Infinity);
+  const base64 = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(''));
+  return base64.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+}
+
+/** Throws a sentence when the fragment is no whole run of this format. */
+export async function readRun(fragment: string): Promise<Run> {
+  const [, format, packed = ''] = /^#run=(\d+)\.([\w-]*)$/.exec(fragment) ?? [];
+  if (!format) throw notWhole('after “run=” come a number, a full stop, letters and digits.');
+  if (format !== FORMAT) {
+    throw new Error(`This link to a run has format ${format}; this page reads format ${FORMAT}.`);
+  }
+  let run: unknown;
+  try {
+    const bytes = Uint8Array.from(atob(packed.replaceAll('-', '+').replaceAll('_', '/')), (it) =>
+      it.charCodeAt(0),
+    );
+    const inflated = await through(new DecompressionStream('deflate-raw'), bytes, UNPACKED_MAX);
+    run = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(inflated));
+  } catch {
+    throw notWhole('it was cut short, or changed on its way.');
+  }
+  return checked(run);
+}
+
+/** Throws as soon as more than `most` bytes come out. */
+async function through(
+  stream: CompressionStream | DecompressionStream,
+  what: BlobPart,
+  most: number,
+): Promise<Uint8Array> {
+  const out = new Blob([what]).stream().pipeThrough(stream);
+  const pieces: Uint8Array<ArrayBuffer>[] = [];
+  let length = 0;
+  for (const reader = out.getReader(); ; ) {
+    const { done, value } = await reader.read();
+    if (done) return new Uint8Array(await new Blob(pieces).arrayBuffer());
+    pieces.push(value);
+    length += value.length;
+    if (length > most) {
+      await reader.cancel();
+      throw new RangeError(`more than ${most} bytes`);
+    }
+  }
+}
+
+function checked(run: unknown): Run {
+  const {
+    scenario,
+    at_ms,
+    digest,
+    digest_version = 1,
+    build,
+    selection,
+    step = 0,
+    view,
+  } = (run ?? {}) as Partial<Run>;
+  const isMoment = typeof at_ms === 'number' && Number.isFinite(at_ms) && at_ms >= 0;
+  if (typeof scenario !== 'object' || !scenario) throw notWhole('it has no scenario.');
+  if (!isMoment) throw notWhole('its moment is to be a number of milliseconds, from 0 on.');
+  const { tab = 'ring', node = -1, key = '', op = '' } = selection ?? {};
+  const chosen = { tab: TABS.includes(tab) ? tab : 'ring', node: Number(node), key: `${key}` };
+  const selected = { ...chosen, op: `${op}` };
+  const made = { digest: `${digest}`, digest_version: Number(digest_version), build: `${build}` };
+  const done = Number.isInteger(step) && step > 0 ? { step } : {};
+  const { asked } = run as Partial<Run>;
+  const shown = view ? { view: `${view}`, ...(asked !== undefined && { asked }) } : {};
+  return { scenario, at_ms, ...made, selection: selected, ...done, ...shown, ...branched(run) };
+}
+
+/** Whole enough for a guide to go on from. */
+function isReading(reading: unknown): reading is Reading {
+  const { scenario, at = -1, phase, traces } = (reading ?? {}) as Partial<Reading>;
+  const steps = scenario?.guide?.length ?? 0;
+  return typeof phase === 'string' && Array.isArray(traces) && at >= 0 && at < steps;
+}
+
+/** What a link says of people's acts, and of other futures; nothing where it is older. */
+function branched(run: unknown): Pick<Run, 'given' | 'end_ms' | 'reading' | 'futures' | 'acts'> {
+  const { given, end_ms, reading, futures, acts } = run as Partial<Run>;
+  const isCount = (n: unknown): n is number => typeof n === 'number' && n >= 0 && n < Infinity;
+  const isFuture = (one: Partial<Future> | null) =>
+    Array.isArray(one?.script) && isCount(one.given) && isCount(one.at_ms);
+  const whole = Array.isArray(futures) ? futures.filter(isFuture) : [];
+  return {
+    ...(isReading(reading) && { reading }),
+    ...(isCount(given) && { given: Math.trunc(given) }),
+    ...(isCount(end_ms) && { end_ms }),
+    ...(whole.length && { futures: whole }),
+    ...(typeof acts === 'object' && acts && { acts }),
+  };
+}
+
+/**
+ * Whether the run is surely another than the link's: digests of two versions do not tell, and a run
+ * that nobody has played yet has none.
+ */
+export const isOther = (link: Run, digest: string): boolean =>
+  link.digest !== '' && link.digest_version === DIGEST_VERSION && link.digest !== digest;
+
+/** The run as it stands, paused. */
+export async function runOf(app: App): Promise<Run> {
+  await app.pause();
+  const { tab, node, key, op } = app.selection;
+  const scenario = JSON.parse(await app.scenario()) as ScenarioJson;
+  return {
+    scenario,
+    at_ms: app.frame.now,
+    digest: await app.digest(),
+    digest_version: DIGEST_VERSION,
+    build: BUILD,
+    selection: { tab, node, key, op },
+    ...(app.guide.isOpen && app.guide.at > 0 ? { step: app.guide.at } : {}),
+    ...(app.guide.reading && { reading: { ...app.guide.reading, isPresented: false } }),
+    ...(app.view ? { view: app.view, asked: app.asked[app.view] } : {}),
+    ...branchesOf(app, scenario),
+  };
+}
+
+/** What was done by people, what was played beyond the moment, and the futures that were left. */
+function branchesOf(app: App, { script = [] }: ScenarioJson): Partial<Run> {
+  const { later, branches, runs } = app.past;
+  const futures = branches.futures.map(({ run, to_ms }) => {
+    const { script: other = [] } = JSON.parse(run.scenario) as ScenarioJson;
+    return { script: other, given: run.given, at_ms: to_ms };
+  });
+  const lines = new Set([script, ...futures.map((one) => one.script)].flat().map(lineName));
+  const acts = Object.entries(runs.acts).filter(([line]) => lines.has(line));
+  return {
+    ...(app.given < script.length && { given: app.given }),
+    ...(later && { end_ms: later.end_ms }),
+    ...(futures.length && { futures, acts: Object.fromEntries(acts) }),
+  };
+}
+
+function runAt(
+  scenario: ScenarioJson,
+  { given = scenario.script?.length ?? 0, ...moment }: Partial<KeptRun> & { at_ms: number },
+): KeptRun {
+  const name = [scenario.title || 'A ring', scenario.seed].filter(Boolean).join(', ');
+  return { name, scenario: JSON.stringify(scenario), given, ...moment };
+}
+
+/** The run that a link leads to, paused at its moment. */
+export async function openRun(app: App, fragment: string): Promise<void> {
+  const link = await readRun(fragment);
+  const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
+  await app.turn(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
+    throw new Error(`The scenario of this link is refused: ${(error as Error).message}`);
+  });
+  if (!reading) await app.guide.arrive(link.step ?? 0);
+  for (const future of link.futures ?? []) {
+    const { script, ...rest } = future;
+    app.past.runs.leave(runAt({ ...scenario, script }, rest));
+  }
+  for (const [line, words] of Object.entries(link.acts ?? {})) app.past.runs.tell(line, `${words}`);
+  app.view = link.view ?? '';
+  if (link.asked !== undefined) app.asked = { ...app.asked, [app.view]: link.asked };
+  const { nodes = [] } = app.snap?.ring ?? {};
+  app.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
+  if (isOther(link, await app.digest())) {
+    app.say(
+      `This page (${BUILD}) plays the link’s run otherwise than the one that made it ` +
+        `(${build}): what it shows here may differ from what was meant.`,
+    );
+  }
+}

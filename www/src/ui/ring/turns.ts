@@ -1,0 +1,51 @@
+/** Where discs stand: evenly apart, or, where each node has one place on the ring, there. */
+
+import type { Ring } from '../../engine/types';
+
+/** In a larger ring places are too near to each other. */
+const NODES_MAX = 12;
+const ROUNDS = 40;
+
+/** In turns, by node; nothing where some node has several places. */
+export function turnsOf({ nodes, owners, partitions, ends }: Ring): number[] | null {
+  const { length } = nodes;
+  const owned = owners.filter((owner) => owner >= 0);
+  if (length > NODES_MAX || owned.length < 2 || new Set(owned).size < owned.length) return null;
+  const turns: (number | undefined)[] = Array.from({ length });
+  // A node's token is where its range ends.
+  owners.forEach((owner, i) => {
+    if (owner >= 0) turns[owner] = ends?.[i] ?? (i + 1) / partitions;
+  });
+  // Who comes or goes has none, and stands where there is most room.
+  for (let i = 0; i < length; i++)
+    turns[i] ??= roomiest(turns.filter((turn) => turn !== undefined));
+  return turns.map((turn = 0) => turn % 1);
+}
+
+function roomiest(taken: readonly number[]): number {
+  const sorted = [...taken].map((turn) => turn % 1).sort((one, other) => one - other);
+  let best = { from: 0, long: 0 };
+  sorted.forEach((from, i) => {
+    const long = (sorted[i + 1] ?? (sorted[0] ?? 0) + 1) - from;
+    if (long > best.long) best = { from, long };
+  });
+  return best.from + best.long / 2;
+}
+
+/** The same, each so far from the next that discs do not touch. */
+export function apart(turns: readonly number[], least: number): number[] {
+  const moved = [...turns];
+  const order = moved.map((_, i) => i).sort((a, b) => (turns[a] ?? 0) - (turns[b] ?? 0));
+  const gap = Math.min(least, 1 / turns.length);
+  for (let round = 0; round < ROUNDS; round++) {
+    order.forEach((node, i) => {
+      const next = order[(i + 1) % order.length] ?? node;
+      const beyond = i + 1 === order.length ? 1 : 0;
+      const short = gap - ((moved[next] ?? 0) + beyond - (moved[node] ?? 0));
+      if (short <= 0) return;
+      moved[node] = (moved[node] ?? 0) - short / 2;
+      moved[next] = (moved[next] ?? 0) + short / 2;
+    });
+  }
+  return moved;
+}

@@ -1,0 +1,55 @@
+/** What a view is: one way to look at a run, in the box above the client desk. */
+
+import type { nothing, TemplateResult } from 'lit';
+import type { Question } from '../engine/protocol';
+import type { App } from '../state/app';
+
+/**
+ * It draws from what the app knows (`frame`, `snap`, `marks`, `selection`) and keeps no model of
+ * the ring. One is made when its tab is chosen, and dropped when another tab is, unless it stays.
+ */
+export interface View {
+  /** What fills the box. Called again whenever something has changed. */
+  template(): TemplateResult;
+  /** After each render: its elements are in the page. */
+  rendered?(): void;
+  /** What it tells beside the stage, above what the inspector shows. */
+  aside?(): TemplateResult | typeof nothing;
+  /** Once for each frame of the screen, for what moves between two renders. */
+  draw?(realMs: number): void;
+  /**
+   * What it wants to know besides the app's own JSON, each question under a name of its own: a
+   * reader of the engine and its arguments. The answers stand in `app.snap.answers` under the same
+   * names. A real ring answers none.
+   */
+  questions?(): Record<string, Question>;
+  /** The theme has changed: colours are to be read anew. */
+  themed?(): void;
+  /** It is dropped: another view takes its place, or the page closes. */
+  stop?(): void;
+  /** It tells newcomers itself what to try, so the sentence below it does not. */
+  readonly tellsFirst?: boolean;
+  /** Styles of its own, as the text of a stylesheet. */
+  readonly styles?: string;
+}
+
+/** What a view's file exports as `view`. The host is the element, whose colours a canvas reads. */
+export type MakeView = (app: App, host: HTMLElement) => View;
+
+/** A row of the list. */
+export interface ViewRow {
+  /** Names the view in links. */
+  id: string;
+  /** The tab's text. */
+  name: string;
+  /** What the view shows, in a few words. */
+  title: string;
+  /** Whether a real ring can show it: there a node knows only itself and what it hears. */
+  isForReal: boolean;
+  /** It has a tab only while it is open: the menu leads there, and Esc away. */
+  isAskedFor?: boolean;
+  /** Its many elements take long to make, so they are kept while another view is open. */
+  stays?: boolean;
+  /** All but the first come when somebody looks at them. */
+  load(): Promise<{ view: MakeView }>;
+}
