@@ -30,6 +30,9 @@ export interface Way {
 /** The engine counts whole nanoseconds. */
 const HARDLY_MS = 1e-5;
 
+/** Browser tests set this flag, so that an animated step reaches its end in one frame. */
+const skipsAnimations = (): boolean => Reflect.get(globalThis, 'dynamoSkipAnimations') === true;
+
 export class Player {
   playing = false;
   #way: Way | null = null;
@@ -135,7 +138,7 @@ export class Player {
         this.#arrive();
         return;
       }
-      if (isThere) this.#due = this.#way.after(passed);
+      if (isThere) this.#due = this.#way.after(skipsAnimations() ? Infinity : passed);
     } else {
       const step = (passed * this.rate) / 1000;
       // Where the engine cannot keep up the picture runs late; it does not pile up a debt.
