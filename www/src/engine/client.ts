@@ -13,7 +13,7 @@ interface Waiting {
 }
 
 /** Some browsers throw, and others only tell that something went wrong. */
-const NO_WORKER =
+export const NO_WORKER =
   'The worker’s own script could not be loaded. In a frame with a sandbox it never can be: open ' +
   'the page in a tab of its own.';
 
@@ -123,15 +123,6 @@ export class Engine {
 
 const simWorker = (): Worker =>
   new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-
-/** One with a real node in it. */
-export function peerWorker(): Worker {
-  try {
-    return new Worker(new URL('./peer/worker.ts', import.meta.url), { type: 'module' });
-  } catch (error) {
-    throw new Error(NO_WORKER, { cause: error });
-  }
-}
 
 function deedOfCall<K extends CallName>(call: K, args: Calls[K]['in']): Deed {
   if (call === 'load') return { load: (args as Calls['load']['in']).scenario };

@@ -13,8 +13,7 @@ import init, {
   throughput,
   trySeed,
 } from '../../pkg/dynamo_swarm.js';
-import type { Asked } from '../features/futures/run';
-import type { Reply, SwarmCalls, SwarmRequest } from './protocol';
+import type { Asked, Reply, SwarmCalls, SwarmRequest } from './protocol';
 import { isTrap, trapText, unstartedText } from './trap';
 
 const started = init();

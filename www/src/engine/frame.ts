@@ -171,3 +171,12 @@ export class FrameView {
     return this.#dead(i, FrameLost.Reason);
   }
 }
+
+/** Gossip and probes. */
+export const isGossip = (kind: number): boolean => kind >= 10 && kind <= 14;
+
+/** Gossip, probes and anti-entropy, which go on at all times. */
+export const isBackground = (kind: number): boolean => isGossip(kind) || kind >= 25;
+
+/** Not a kind of the engine's: the legend's row for whatever was lost. */
+export const LOST_KIND = 99;

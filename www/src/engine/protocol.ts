@@ -1,8 +1,6 @@
 /** What the page and the worker say to each other: each call's arguments and its answer. */
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
-import type { Compared } from '../features/compare/ends';
-import type { Asked } from '../features/futures/run';
 import type { RingLink } from './link';
 import type { RealView } from './real';
 import type {
@@ -25,6 +23,7 @@ import type {
   StalePlayed,
   StepKind,
   Tried,
+  Version,
   Why,
   WorldState,
   Written,
@@ -211,3 +210,46 @@ export type Reply =
   | { id: number; ok: true; value: unknown }
   | { id: number; ok: false; error: string }
   | { id: number; fatal: Fatal };
+
+/** As the engine tells it. */
+export interface Compared {
+  parted?: { at_ms: number; only: readonly [Only | null, Only | null] };
+  ends: readonly [End, End];
+}
+
+/** The first event that one log alone tells of. */
+export interface Only {
+  at_ms: number;
+  text: string;
+  node: number | null;
+}
+
+export interface End {
+  /** The newest first. */
+  ops: readonly OpView[];
+  keys: readonly KeyView[];
+}
+
+/** What one question to many futures is made of, as the engine takes it. */
+export interface Asked {
+  scenario: string;
+  ask: string;
+  from_ms: number;
+  at_ms: number;
+}
+
+/** What the engine's reader `message` tells; nodes by their index, the kind in its own words. */
+export interface InHand {
+  id: number;
+  is: 'flying' | 'held' | 'lost';
+  from: number;
+  to: number;
+  kind: string;
+  /** Of those of its kind on the same way; a lost one has none. */
+  nth?: number;
+  sent_ms: number;
+  arrives_ms?: number;
+  held_ms?: number;
+  text?: string;
+  versions?: Version[];
+}

@@ -1,8 +1,5 @@
 /** What only a real node can tell: how it lives in this browser, and which ways lead to it. */
 
-import type { Standing } from './peer/life';
-import type { LinkView } from './peer/links';
-
 export interface RealView {
   ring: string;
   /** This tab's node. */
@@ -22,4 +19,14 @@ export interface RealView {
   refused: number;
   dropped: number;
   refusal: string;
+}
+
+export type Standing = 'asking' | 'joining' | 'member' | 'waiting' | 'left';
+
+export interface LinkView {
+  address: string;
+  state: 'open' | 'dialling' | 'no answer';
+  /** Whom it leads to, once that is known. */
+  node: number | null;
+  why: string;
 }

@@ -9,23 +9,23 @@ export function announce(app: App, element: HTMLElement): void {
     detail: DynamoPlaygroundEvents[K]['detail'],
   ) => void element.dispatchEvent(new CustomEvent(name, { detail }));
   let [before, trouble] = ['', ''];
-  app.addEventListener('opened', () => tell('ready', shownBy(app)));
-  app.addEventListener('change', () => {
+  app.ui.on('opened', () => tell('ready', shownBy(app)));
+  app.ui.on('change', () => {
     const shown = shownBy(app);
     // Not with every moment that passes: whoever wants to know the time asks for it.
     const now = JSON.stringify({ ...shown, at_ms: 0 });
     if (before && now !== before) tell('change', shown);
     before = now;
-    const message = app.fatal?.what ?? app.notice;
+    const message = app.run.fatal?.what ?? app.ui.notice;
     if (message && message !== trouble) tell('error', { message });
     trouble = message;
   });
 }
 
-const shownBy = ({ snap, source, frame, player, guide, view }: App): Shown => ({
-  title: snap?.ring.title || source.title || '',
-  at_ms: frame.now,
-  playing: player.playing,
+const shownBy = ({ run, playback, guide, ui }: App): Shown => ({
+  title: run.snap?.ring.title || run.source.title || '',
+  at_ms: run.frame.now,
+  playing: playback.player.playing,
   step: guide.isOpen ? guide.at : -1,
-  view: view || 'ring',
+  view: ui.view || 'ring',
 });

@@ -30,8 +30,8 @@ export class ViewBox {
   constructor(app: App, host: HTMLElement) {
     this.#app = app;
     this.#host = host;
-    app.drawers.add((realMs) => this.#view?.draw?.(realMs));
-    app.questions = () => this.#view?.questions?.() ?? {};
+    app.playback.drawers.add((realMs) => this.#view?.draw?.(realMs));
+    app.ui.questions = () => this.#view?.questions?.() ?? {};
   }
 
   /** The tabs; their arrows move as in any list of tabs. */
@@ -42,7 +42,7 @@ export class ViewBox {
       ${rows.map(
         (row) => html`<button role="tab" id="view-${row.id}" aria-controls="stage"
           aria-selected=${row === chosen} tabindex=${row === chosen ? 0 : -1} title=${row.title}
-          @click=${() => this.#app.showView(row.id)}>${row.name}</button>`,
+          @click=${() => this.#app.ui.showView(row.id)}>${row.name}</button>`,
       )}</div>
       <button class="more-views" title="More views" tabindex="-1" aria-hidden="true"
         ?hidden=${!this.#hasMore} @click=${this.#turn}>⋯</button>`;
@@ -87,7 +87,7 @@ export class ViewBox {
     }
     if (hasMore !== this.#hasMore) {
       this.#hasMore = hasMore;
-      this.#app.changed();
+      this.#app.ui.changed();
     }
     if (row !== this.#row) void this.#open(row);
     else this.#view?.rendered?.();
@@ -111,20 +111,21 @@ export class ViewBox {
   }
 
   #rows(): readonly ViewRow[] {
-    const { link, view } = this.#app;
+    const { link } = this.#app.run;
+    const { view } = this.#app.ui;
     return VIEWS.filter((row) => (row.isForReal || !link) && (!row.isAskedFor || row.id === view));
   }
 
   /** Leaves a view that somebody has asked for, to the one before; false where none is open. */
   leave(): boolean {
     if (!this.#chosen().isAskedFor) return false;
-    this.#app.showView(this.#before);
+    this.#app.ui.showView(this.#before);
     return true;
   }
 
   /** A link may name a view that this page does not have. */
   #chosen(): ViewRow {
-    return this.#rows().find((row) => row.id === this.#app.view) ?? VIEWS[0];
+    return this.#rows().find((row) => row.id === this.#app.ui.view) ?? VIEWS[0];
   }
 
   /** The view before stays until this one has come. */
@@ -140,10 +141,10 @@ export class ViewBox {
       this.#stays = row.stays ?? false;
       if (this.#stays) this.#staying.set(row, this.#view);
       this.#wear(this.#view.styles ?? '');
-      void this.#app.pull();
-      this.#app.changed();
+      void this.#app.session.pull();
+      this.#app.ui.changed();
     } catch {
-      this.#app.say(notLoaded(`The view “${row.name}”`));
+      this.#app.ui.say(notLoaded(`The view “${row.name}”`));
     }
   }
 
@@ -173,7 +174,7 @@ export class ViewBox {
     const next = rows[places[event.key] ?? -1];
     if (!next) return;
     event.preventDefault();
-    this.#app.showView(next.id);
+    this.#app.ui.showView(next.id);
     const list = event.currentTarget as HTMLElement;
     list.querySelector<HTMLElement>(`#view-${next.id}`)?.focus();
   };

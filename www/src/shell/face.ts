@@ -16,7 +16,7 @@ export function face(shown: () => App | undefined): Playground {
     for (;;) {
       const app = current();
       try {
-        await app.ready;
+        await app.session.ready;
         const answer = await question(app);
         if (app === current()) return answer;
       } catch (error) {
@@ -34,15 +34,15 @@ export function face(shown: () => App | undefined): Playground {
       ready.catch(() => {});
       return ready;
     },
-    load: (scenario) => act((app) => app.load(scenario as ScenarioJson | string)),
-    command: (command) => act((app) => app.command(command)),
-    seek: (ms) => act((app) => app.seek(ms)),
-    run: () => act((app) => app.play()),
-    pause: () => act((app) => app.pause()),
-    next: () => act((app) => app.next()),
-    step: (kind) => act((app) => app.step(kind)),
-    state: () => ask((app) => app.state()),
-    digest: () => ask((app) => app.digest()),
-    scenario: () => ask((app) => app.scenario()),
+    load: (scenario) => act((app) => app.actions.load(scenario as ScenarioJson | string)),
+    command: (command) => act((app) => app.actions.command(command)),
+    seek: (ms) => act((app) => app.playback.seek(ms)),
+    run: () => act((app) => app.playback.play()),
+    pause: () => act((app) => app.playback.pause()),
+    next: () => act((app) => app.playback.beats.next()),
+    step: (kind) => act((app) => app.playback.step(kind)),
+    state: () => ask((app) => app.session.ask('state', {})),
+    digest: () => ask((app) => app.session.ask('digest', {})),
+    scenario: () => ask((app) => app.session.ask('scenario', {})),
   };
 }

@@ -3,13 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { checksBox } from '../features/checks/checks';
 import { guidePanel, wayIn } from '../features/lessons/panel';
+import type { WithSpeaker } from '../features/lessons/speaker';
 import type { App } from '../state/app';
 import { lineOf } from '../state/guide/todo';
 import { seconds } from '../state/text';
 import { sign } from '../ui/sign';
 import { expectationsOf, found } from './expected';
 
-export function guide(app: App, name: string, withChecks: boolean): TemplateResult {
+export function guide(app: App & WithSpeaker, name: string, withChecks: boolean): TemplateResult {
   const { isLesson, isOpen, isList } = app.guide;
   // A lesson asks what will happen: what is known beforehand stays away from it.
   return html`${isLesson || (isOpen && isList) ? guidePanel(app) : watched(app, name)}
@@ -19,7 +20,7 @@ export function guide(app: App, name: string, withChecks: boolean): TemplateResu
 
 /** A run that goes by itself: what to watch for, more about it, and what is expected of it. */
 function watched(app: App, name: string): TemplateResult {
-  const { title = '', note } = app.source;
+  const { title = '', note } = app.run.source;
   // Without the menu's short name the sentence is all there is.
   const head = title && name !== title ? name : 'What to watch for';
   return html`<div><h2>${head}</h2><p>${title || 'It has no title.'}</p></div>
@@ -29,10 +30,10 @@ function watched(app: App, name: string): TemplateResult {
 
 /** What the scenario asks of its run; each line leads to the moment at which it was asked. */
 function expected(app: App): TemplateResult | typeof nothing {
-  const asked = app.snap?.state.expects ?? [];
+  const asked = app.run.snap?.state.expects ?? [];
   if (!asked.length) return nothing;
-  const told = expectationsOf(app.kept);
-  const go = (ms: number) => void app.seek(ms).catch((error: unknown) => app.say(error));
+  const told = expectationsOf(app.run.kept);
+  const go = (ms: number) => void app.playback.seek(ms).catch(app.ui.say);
   return html`<section><h3>What should come true</h3>
     <ul class="expects" aria-label="What should come true">${asked.map(
       ({ at_ms, ok, why }, i) => html`<li>${sign(ok ? 'ok' : 'bad')}<span
@@ -46,7 +47,7 @@ function expected(app: App): TemplateResult | typeof nothing {
 
 /** The one line of a folded guide. */
 export const lineNow = (app: App): string =>
-  app.guide.isOpen ? lineOf(app.guide) : (app.source.title ?? 'A scenario');
+  app.guide.isOpen ? lineOf(app.guide) : (app.run.source.title ?? 'A scenario');
 
 /** The guide folded to one line; the rest is a drawer. */
 export function strip(

@@ -26,7 +26,7 @@ export class LaterPanel {
   #trouble = '';
 
   /** `changed` is told when the panel opened, closed, or has something else to show. */
-  constructor(later: Later, changed: () => void) {
+  constructor(changed: () => void, later: Later) {
     this.#later = later;
     this.#changed = changed;
   }

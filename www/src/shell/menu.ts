@@ -41,8 +41,8 @@ export class ScenarioMenu {
     this.#app = app;
     this.#changed = changed;
     this.#ways = ways;
-    app.addEventListener('lessons', this.toggle);
-    app.addEventListener('pasted', () => this.isOpen && this.close());
+    app.ui.on('lessons', this.toggle);
+    app.ui.on('pasted', () => this.isOpen && this.close());
   }
 
   toggle = (): void => {
@@ -71,7 +71,7 @@ export class ScenarioMenu {
 
   /** What is open now, by its short name where the menu has it. */
   name(): string {
-    const title = this.#app.source.title ?? '';
+    const title = this.#app.run.source.title ?? '';
     return this.#catalogue?.called(title) ?? title;
   }
 
@@ -106,7 +106,7 @@ export class ScenarioMenu {
       ${lessonsPart(this.#app, lessons, this.#learn)}
       ${this.#part('The nineteen behaviours of the paper', behaviours ?? [])}
       ${this.#part('Infamous traces', traces ?? [])}
-      ${this.#experiments()} ${this.#search || !this.#app.isWhole ? nothing : this.#rings()}
+      ${this.#experiments()} ${this.#search || !this.#app.ui.isWhole ? nothing : this.#rings()}
       <p class=${many ? 'unseen' : 'note'} role="status">${
         this.#search && !many ? 'No scenario has all these words.' : ''
       }</p>`;
@@ -126,7 +126,7 @@ export class ScenarioMenu {
   }
 
   #offer(offer: Offer): TemplateResult {
-    const isHere = this.#app.source.title === offer.title;
+    const isHere = this.#app.run.source.title === offer.title;
     return html`<button class="offer" aria-current=${isHere ? 'true' : nothing}
       @click=${() => this.#choose(offer)}><b>${offer.name}</b>${
         offer.name === offer.title ? nothing : html`<span>${offer.title}</span>`
@@ -140,7 +140,7 @@ export class ScenarioMenu {
     const views = VIEWS.filter((row) => row.isAskedFor).map(({ id, name, title }) => ({
       ...{ title: name, about: title },
       open: () => {
-        this.#app.showView(id);
+        this.#app.ui.showView(id);
         this.close();
       },
     }));
@@ -168,7 +168,7 @@ export class ScenarioMenu {
     const known = knownRings().map((link) => row(`Ring ${link.ring}`, link));
     const teach = () => {
       this.close();
-      this.#app.dispatchEvent(new Event('class'));
+      this.#app.ui.emit('class');
     };
     return html`<h3>Join as a node</h3>
       <section class="offers"><ul>${row('A new ring of tabs', null)} ${known}</ul></section>
@@ -178,13 +178,13 @@ export class ScenarioMenu {
   }
 
   #learn = ({ scenario }: Lesson): void => {
-    this.#app.guide.open(scenario).catch((error: unknown) => this.#app.say(error));
+    this.#app.guide.open(scenario).catch(this.#app.ui.say);
     this.close();
   };
 
   #choose(offer: Offer): void {
     const work = begin(this.#app, offer.scenario, offer.id !== 'opening');
-    work.catch((error: unknown) => this.#app.say(error));
+    work.catch(this.#app.ui.say);
     this.close();
   }
 

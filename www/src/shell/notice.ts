@@ -6,11 +6,7 @@ import { sign } from '../ui/sign';
 
 export function notice(app: App): TemplateResult | typeof nothing {
   // A stopped engine says so once, in its own panel.
-  if (!app.notice || app.fatal) return nothing;
-  const close = () => {
-    app.notice = '';
-    app.changed();
-  };
-  return html`<p class="notice" role="alert">${sign('bad')}<span>${app.notice}</span>
-    <button class="btn" @click=${close}>Close</button></p>`;
+  if (!app.ui.notice || app.run.fatal) return nothing;
+  return html`<p class="notice" role="alert">${sign('bad')}<span>${app.ui.notice}</span>
+    <button class="btn" @click=${app.ui.dismissNotice}>Close</button></p>`;
 }

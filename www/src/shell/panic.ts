@@ -18,13 +18,13 @@ export class PanicPanel {
   }
 
   template(): TemplateResult | typeof nothing {
-    const report = this.#app.fatal;
+    const report = this.#app.run.fatal;
     if (!report) return nothing;
     if (this.#for !== report) {
       this.#for = report;
       this.#copied = '';
     }
-    if (this.#app.link && report.started) return ended(report);
+    if (this.#app.run.link && report.started) return ended(report);
     return report.started ? this.#stopped(report) : unstarted(report);
   }
 
@@ -34,7 +34,7 @@ export class PanicPanel {
       aria-describedby="panic-text" tabindex="-1">
       <h2 id="panic-title">${sign('bad')} The engine stopped at ${at} s</h2>
       <p id="panic-text">That is a bug in the program, not a fault in the ring. What you see behind
-        is the last good moment${this.#app.kept ? '; going back in time works' : ''}.</p>
+        is the last good moment${this.#app.run.kept ? '; going back in time works' : ''}.</p>
       <dl><dt>what</dt><dd><code>${report.what}</code></dd>
         <dt>after event</dt>
         <dd><code>${report.event}</code>${report.told && `, ${report.told}`}</dd>
@@ -56,10 +56,10 @@ export class PanicPanel {
   }
 
   #back(report: Report): TemplateResult {
-    if (!this.#app.kept) {
+    if (!this.#app.run.kept) {
       return html`<button class="btn" @click=${() => location.reload()}>Start again</button>`;
     }
-    const back = () => this.#app.recover();
+    const back = () => this.#app.actions.recover();
     const to = seconds(lastGoodSecond(report.at_ms));
     return html`<button class="btn" @click=${back}>Back to ${to} s</button>`;
   }
@@ -72,7 +72,7 @@ export class PanicPanel {
       // No clipboard over plain http, or not allowed: then the text itself is shown.
       this.#copied = 'no';
     }
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { StepKind, WorldState } from '../engine/types.js';
+import type { Theme } from '../ui/theme.js';
 
 /**
  * Every call is answered by the engine itself; a refusal rejects with the engine's sentence. While
@@ -33,7 +34,7 @@ export interface Playground {
   scenario(): Promise<string>;
 }
 
-export type Theme = 'dark' | 'light' | 'projector';
+export type { Theme };
 
 /** What the element shows, told when it changes. */
 export interface Shown {

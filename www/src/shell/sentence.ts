@@ -1,22 +1,10 @@
 /** The one sentence below the stage: what to try first, then what happens. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { standingOf } from '../features/tab-node/guide';
 import type { App } from '../state/app';
+import { toDo } from '../state/guide/todo';
+import { isFirst, toTry } from '../state/prompt';
 import { duration } from '../state/text';
-
-const FIRST_REAL = 'Put something here, and get it through another node.';
-
-/** Nobody has acted yet: the page says what to try. */
-export const isFirst = (app: App): boolean => !app.acted && !app.fatal && app.snap !== null;
-
-/** The guide's first task; in a real ring, how this node stands. */
-export function toTry(app: App): string {
-  const { link, real, progress } = app;
-  const [text = ''] = progress.texts;
-  if (!link) return /[.?]$/.test(text) ? text : `${text}.`;
-  return real && real.standing !== 'member' ? standingOf(app, real) : FIRST_REAL;
-}
 
 /** Silence passes quickly, and says how long it was. */
 const quiet = (ms: number): string => `… ${duration(Math.round(ms))} pass …`;
@@ -31,14 +19,14 @@ export function sentence(
   isTold: boolean,
   instead = '',
 ): TemplateResult {
-  const { snap, progress, isScripted } = app;
+  const { snap, isScripted } = app.run;
   // A phone's guide is a tab away: until something is put the sentence says what comes next.
   const isAway = isPhone && !isScripted && !snap?.ops.length;
-  const next = isAway ? progress.half : '';
+  const next = isAway ? toDo(app.guide).half : '';
   const first = !instead && isFirst(app);
-  const { silence, text } = app.beats;
+  const { silence, text } = app.playback.beats;
   return html`<p class="say" data-testid="sentence" ?hidden=${first && isTold}>
-    ${first ? toTry(app) : instead || text || next || app.sentence()}${
+    ${first ? toTry(app) : instead || text || next || app.playback.sentence()}${
       silence ? html`<small class="silence">${quiet(silence)}</small>` : nothing
     }</p>`;
 }

@@ -1,7 +1,6 @@
 /** The browser's own Back and Forward go from run to run. */
 
 import type { App } from '../state/app';
-import { Parted } from '../state/past';
 
 export class Steps {
   #app: () => App;
@@ -24,17 +23,16 @@ export class Steps {
   #hidden = (): void => this.#app().past.save();
 
   /** Another run has taken a run's place. */
-  parted = (event: Event): void => {
-    if (!(event instanceof Parted) || !this.#app().isWhole) return;
-    history.replaceState({ run: event.from }, '');
-    history.pushState({ run: event.to }, '');
+  parted = (from: string, to: string): void => {
+    if (!this.#app().ui.isWhole) return;
+    history.replaceState({ run: from }, '');
+    history.pushState({ run: to }, '');
   };
 
   /** Another address begins anew by itself. */
   #stepped = ({ state }: PopStateEvent): void => {
     const { run } = (state ?? {}) as { run?: string };
     const app = this.#app();
-    if (run && !app.link && app.isWhole)
-      app.past.stepTo(run).catch((error: unknown) => app.say(error));
+    if (run && !app.run.link && app.ui.isWhole) app.past.stepTo(run).catch(app.ui.say);
   };
 }

@@ -40,13 +40,13 @@ const RELOAD = html`<svg viewBox="0 0 16 16" aria-hidden="true">
 
 /** A ring of tabs, and a class, have their own names, and nothing else to choose. */
 function scenario(app: App, menu: Menu): TemplateResult {
-  const name = app.room?.title || (app.link ? `Ring ${app.link.ring}` : '');
+  const name = app.ui.room?.title || (app.run.link ? `Ring ${app.run.link.ring}` : '');
   return name ? html`<span class="scenario"><b>${name}</b></span>` : menu.button();
 }
 
 /** N, R and W as they are; what opens is all that a ring can be made with. */
 function numbers(app: App, settings: Panel): TemplateResult {
-  const ring = app.snap?.ring;
+  const ring = app.run.snap?.ring;
   const one = (name: 'n' | 'r' | 'w') =>
     html`<span class="k">${name.toUpperCase()}</span> <b>${ring?.[name] ?? ''}</b> `;
   return html`<button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
@@ -58,14 +58,14 @@ function numbers(app: App, settings: Panel): TemplateResult {
 export function setup(app: App, settings: Panel): TemplateResult {
   const reseed = async () => {
     try {
-      const seed = await app.freshSeed();
-      await app.load(reseeded(app.source, seed));
+      const seed = await app.session.ask('seed', {});
+      await app.actions.load(reseeded(app.run.source, seed));
     } catch (error) {
-      app.say(error);
+      app.ui.say(error);
     }
   };
   return html`<div class="setup">
-    <span class="seed"><span class="k">seed</span> <code>${app.snap?.ring.seed || 'none'}</code>
+    <span class="seed"><span class="k">seed</span> <code>${app.run.snap?.ring.seed || 'none'}</code>
       <button class="icon" aria-label="New seed" title="New seed" @click=${reseed}>${RELOAD}
       </button></span>
     ${numbers(app, settings)}
@@ -83,7 +83,7 @@ export const shareButton = (share: Panel, look: 'quiet' | 'btn'): TemplateResult
 
 /** A real ring's numbers are those that it was made with: nobody changes them from here. */
 function realSetup(app: App): TemplateResult {
-  const ring = app.snap?.ring;
+  const ring = app.run.snap?.ring;
   if (!ring) return html``;
   const one = (name: string, value: number) => html`<span class="k">${name}</span> <b>${value}</b>`;
   return html`<div class="setup"><span class="nrw">${one('N', ring.n)} ${one('R', ring.r)}
@@ -95,7 +95,7 @@ const figure = (kind: 'ok' | 'wait' | 'count', n: number, word: string): Templat
   html`${sign(kind)}<span class="n">${n}<span class="unseen"> ${word}</span></span>`;
 
 export function checksSummary(app: App): TemplateResult {
-  if (app.fatal) return html`Checks ${sign('bad')}<span class="n">stopped</span>`;
+  if (app.run.fatal) return html`Checks ${sign('bad')}<span class="n">stopped</span>`;
   const tally = tallyOf(app);
   if (tally.bad) return html`Checks ${sign('bad')}<span class="n">${tally.bad} broken</span>`;
   if (!tally.ok && !tally.wait) return html`Checks ${sign('off')}<span class="n">0 armed</span>`;
@@ -108,15 +108,15 @@ export function top(app: App, phone: boolean, actions: TopActions): TemplateResu
     <div class="bar" role="toolbar" aria-label="Scenario">
       <div class="brand">${MARK}${scenario(app, actions.menu)}</div>
       ${actions.tabs}
-      ${app.link ? realSetup(app) : phone ? '' : setup(app, actions.settings)}
+      ${app.run.link ? realSetup(app) : phone ? '' : setup(app, actions.settings)}
       <div class="acts">
         ${
-          app.link
+          app.run.link
             ? ''
             : html`<span class="quiet checks" role="group" aria-label="Checks"
                 >${checksSummary(app)}</span>${
                   actions.share ? shareButton(actions.share, 'quiet') : ''
-                }${phone || !app.isWhole ? '' : joinButton(actions)}`
+                }${phone || !app.ui.isWhole ? '' : joinButton(actions)}`
         }
         <button class="icon" aria-label="All keys" title="All keys"
           @click=${actions.toggleKeys}>?</button>

@@ -1,9 +1,9 @@
 /**
- * The views, in the order of their tabs. A new view is one file in this folder and one row here.
+ * The views, in the order of their tabs. A new view is a folder in features/ and one row here.
  * The first is the one that a page opens with.
  */
 
-import * as ring from '../features/ring/ring';
+import { Stage } from '../features/ring/stage';
 import type { ViewRow } from '../ui/view';
 
 export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
@@ -13,7 +13,7 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     title: 'The ring, and the messages on their way',
     isForReal: true,
     stays: true,
-    load: () => Promise.resolve(ring),
+    load: async () => ({ view: (app, host) => new Stage(app, host) }),
   },
   {
     id: 'sequence',
@@ -63,7 +63,10 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     title: 'This run beside another: other settings, or another future, with one time for both',
     isForReal: false,
     isAskedFor: true,
-    load: () => import('../features/compare/compare'),
+    load: async () => {
+      const { Compare } = await import('../features/compare/compare');
+      return { view: (app, host) => new Compare(app, (side) => new Stage(side, host, true)) };
+    },
   },
   {
     id: 'futures',

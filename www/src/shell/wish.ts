@@ -23,7 +23,7 @@ export async function grant(app: App, { scenario, lesson, view }: Wish): Promise
 }
 
 export function look(app: App, view: string): void {
-  if (VIEWS.some(({ id }) => id === view)) app.showView(view);
+  if (VIEWS.some(({ id }) => id === view)) app.ui.showView(view);
   else throw new Error(`view: found ${view}, allowed ${VIEWS.map(({ id }) => id).join(', ')}`);
 }
 
@@ -50,9 +50,9 @@ async function openScenario(app: App, wanted: string): Promise<void> {
 }
 
 async function openText(app: App, text: string): Promise<void> {
-  const told = await app.ask('check', { text });
+  const told = await app.session.ask('check', { text });
   // What has a mistake is refused with the sentence that says where.
-  if ('place' in told) return app.load(text);
+  if ('place' in told) return app.actions.load(text);
   await begin(app, JSON.parse(told.scenario) as ScenarioJson);
 }
 

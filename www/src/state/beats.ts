@@ -4,7 +4,7 @@
  */
 
 import type { BeatView } from '../engine/types';
-import type { App } from './app';
+import type { Stores } from './app';
 import { Course, legsOf } from './course';
 import { foremost } from './telling';
 
@@ -18,7 +18,7 @@ export class Beats {
   isGoing = false;
   /** How Play goes on: beat by beat, or at the fixed speed. */
   isChosen = false;
-  #app: App;
+  #app: Stores;
   #beat: BeatView | null = null;
   #course: Course | null = null;
   #asked: Promise<BeatView | null> | null = null;
@@ -28,7 +28,7 @@ export class Beats {
   /** What stands below the stage, and of which moment it speaks. */
   #told = { text: '', at: Number.NaN };
 
-  constructor(app: App) {
+  constructor(app: Stores) {
     this.#app = app;
   }
 
@@ -45,7 +45,7 @@ export class Beats {
   /** The sentence of the beat at this moment; empty where none has been told. */
   get text(): string {
     if (this.#beat) return this.#tell(this.#beat);
-    return this.#told.at === this.#app.frame.now ? this.#told.text : '';
+    return this.#told.at === this.#app.run.frame.now ? this.#told.text : '';
   }
 
   /**
@@ -57,19 +57,19 @@ export class Beats {
     if (this.#asked) await this.#asked;
     if (this.#beat) return this.#finish(this.#beat);
     const app = this.#app;
-    this.#asked = app.player.pause().then(() => app.nextBeat());
-    const { source } = app;
-    app.changed();
+    this.#asked = app.playback.player.pause().then(() => app.session.ask('beat', {}));
+    const { source } = app.run;
+    app.ui.changed();
     const beat = await this.#asked.finally(() => {
       this.#asked = null;
     });
     // Somebody has opened another run meanwhile.
-    if (source !== app.source) return true;
-    app.acted = true;
-    const { now } = app.frame;
+    if (source !== app.run.source) return true;
+    app.run.acted = true;
+    const { now } = app.run.frame;
     if (!beat) {
       this.#told = { text: NOTHING_TO_COME, at: now };
-      app.changed();
+      app.ui.changed();
       return false;
     }
     this.#starts = [...this.#starts.filter((start) => start < now), now];
@@ -78,8 +78,8 @@ export class Beats {
     this.#course = new Course(now, legsOf(now, beat.to_ms, beat.messages));
     await new Promise<void>((ended) => {
       this.#ended = ended;
-      app.player.follow(this.#course, () => void this.#finish(beat));
-      app.changed();
+      app.playback.player.follow(this.#course, () => void this.#finish(beat));
+      app.ui.changed();
     });
     return true;
   }
@@ -88,24 +88,24 @@ export class Beats {
   async back(): Promise<boolean> {
     const app = this.#app;
     this.stop();
-    const start = this.#starts.findLast((ms) => ms < app.frame.now);
+    const start = this.#starts.findLast((ms) => ms < app.run.frame.now);
     if (start === undefined) return false;
     this.#starts = this.#starts.filter((ms) => ms < start);
-    await app.player.pause();
-    await app.seek(start);
+    await app.playback.player.pause();
+    await app.playback.seek(start);
     return true;
   }
 
   /** Beat after beat; where nothing is to come the ring lives on at the fixed speed. */
   async go(): Promise<void> {
     this.isGoing = true;
-    this.#app.changed();
+    this.#app.ui.changed();
     while (this.isGoing) {
       const isMore = await this.next();
       if (!this.isGoing) return;
       if (!isMore) {
         this.isGoing = false;
-        this.#app.play();
+        this.#app.playback.play();
         return;
       }
       const letters = this.text.length;
@@ -129,21 +129,21 @@ export class Beats {
     this.stop();
     this.#starts = [];
     this.#told = { text: '', at: Number.NaN };
-    this.isChosen = this.#app.isScripted;
+    this.isChosen = this.#app.run.isScripted;
   }
 
   async #finish(beat: BeatView): Promise<boolean> {
     const app = this.#app;
-    await app.player.pause();
+    await app.playback.player.pause();
     if (this.#beat !== beat) return true;
     // A guide may let time go no further.
-    const end = Math.min(beat.to_ms, app.run.limit);
-    if (app.frame.now < end) await app.goTo(end);
+    const end = Math.min(beat.to_ms, app.playback.limit);
+    if (app.run.frame.now < end) await app.playback.goTo(end);
     if (beat.about.node !== undefined) this.#select(beat);
-    await app.pull();
-    this.#told = { text: beat.text ?? this.#tell(beat), at: app.frame.now };
+    await app.session.pull();
+    this.#told = { text: beat.text ?? this.#tell(beat), at: app.run.frame.now };
     this.#end();
-    app.changed();
+    app.ui.changed();
     return true;
   }
 
@@ -152,21 +152,22 @@ export class Beats {
     this.#beat = null;
     this.#course = null;
     this.#ended = null;
-    this.#app.player.follow(null);
+    this.#app.playback.player.follow(null);
     ended?.();
   }
 
   /** What of the beat has happened so far, by the event that explains most. */
   #tell({ events }: BeatView): string {
-    const told = this.#app.marks.filter((event) => events.includes(event.id));
+    const told = this.#app.run.marks.filter((event) => events.includes(event.id));
     // Once there is an answer, nobody asks any more who passed the request on.
     const isAnswered = told.some(({ kind }) => kind === 'answer');
     return foremost(told.filter(({ kind }) => !isAnswered || kind !== 'forward'))?.text ?? '';
   }
 
   #select({ about: { key, node = -1 } }: BeatView): void {
-    if (key !== undefined) this.#app.select({ tab: 'key', key });
+    if (key !== undefined) this.#app.ui.select({ tab: 'key', key });
     // One that is about to join is not there yet.
-    else if (node >= 0 && node < this.#app.frame.nodes) this.#app.select({ tab: 'node', node });
+    else if (node >= 0 && node < this.#app.run.frame.nodes)
+      this.#app.ui.select({ tab: 'node', node });
   }
 }

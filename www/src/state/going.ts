@@ -3,6 +3,8 @@
 import type { App } from './app';
 import { verdictOf, wordsOf } from './content/format';
 
+type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
+
 /** So long somebody reads a word, and no sentence is shorter than this. */
 const WORD_MS = 400;
 const SENTENCE_MS = 2000;
@@ -12,14 +14,15 @@ export class Going {
   isOn = false;
   /** How long the reader has for what stands there, until the next step; 0 while none is due. */
   wait_ms = 0;
-  #app: App;
+  #app: Deps;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The step that is being read, and since when. */
   #read = { at: -1, since: 0 };
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
-    app.addEventListener('change', () => this.#look());
+    app.ui.on('change', () => this.#look());
+    app.playback.on('pause', () => this.stop());
   }
 
   /** False where Play is the run's own: outside of a lesson, and in a task. */
@@ -27,11 +30,11 @@ export class Going {
     const { guide } = this.#app;
     if (!guide.isLesson || guide.phase === 'task') return false;
     if (guide.phase === 'asked') {
-      this.#app.say(ANSWER_FIRST);
+      this.#app.ui.say(ANSWER_FIRST);
       return true;
     }
     this.isOn = true;
-    if (guide.phase === 'playing') this.#app.play();
+    if (guide.phase === 'playing') this.#app.playback.play();
     else this.#on();
     return true;
   }
@@ -53,12 +56,12 @@ export class Going {
     const { isLesson, phase, at, isLast, step, trace } = this.#app.guide;
     const isNew = at !== this.#read.at;
     if (isNew) this.#read = { at, since: performance.now() };
-    if (phase !== 'asked' && this.#app.notice === ANSWER_FIRST) this.#app.notice = '';
+    if (phase !== 'asked' && this.#app.ui.notice === ANSWER_FIRST) this.#app.ui.notice = '';
     if (!this.isOn) return;
     const waits = phase === 'asked' || phase === 'task' || (phase === 'over' && isLast);
     if (!isLesson || waits) {
       this.stop();
-      this.#app.changed();
+      this.#app.ui.changed();
       return;
     }
     if (phase !== 'over' || isNew) this.#rest();
@@ -69,12 +72,12 @@ export class Going {
     const words = wordsOf(verdict || step.say) * WORD_MS;
     this.wait_ms = Math.round(Math.max(SENTENCE_MS, words - read));
     this.#timer = setTimeout(() => this.#on(), this.wait_ms);
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #on(): void {
     this.#rest();
-    this.#app.guide.next().catch((error: unknown) => this.#app.say(error));
+    this.#app.guide.next().catch(this.#app.ui.say);
   }
 
   #rest(): void {

@@ -1,124 +1,79 @@
-/** The page's run, as a guide moves it. */
+/** Adapts the stores to the interface through which a guide drives a run. */
 
-import { Speaker } from '../features/lessons/speaker';
-import type { App } from './app';
-import type { Goal, Look, Predicate } from './content/format';
-import type { ScenarioJson } from './content/scenarios';
-import { Going } from './going';
+import type { App, Stores } from './app';
+import type { Look } from './content/format';
 import { keepDone } from './guide/done';
-import { keepReading, readingOf } from './guide/kept';
-import type { Reading, Run } from './guide/reading';
+import { readingOf } from './guide/kept';
+import type { Run } from './guide/reading';
 
-export class PageRun implements Run {
-  readonly going: Going;
-  readonly speaker: Speaker;
-  #app: App;
-  /** What the next run that is opened brings along of its reader. */
-  offered: Reading | null = null;
-  /** A run is looked up once: whatever is opened later is new to its reader. */
-  #isRecalled = false;
-  #goal: Goal | null = null;
-  /** A node that is to be shown and has not come yet. */
-  #awaited: Look | null = null;
-  /** How fast time went before a guide said so. */
-  #rate: number | null = null;
+/** `late` returns the parts that are constructed after this adapter. */
+export function lessonRun(
+  { run, ui, session, playback }: Stores,
+  late: () => Pick<App, 'guide' | 'going' | 'actions'>,
+): Run {
+  /** Saved progress applies only to the first run after a reload. */
+  let mayRecall = ui.isWhole;
+  /** Set while the node to be shown has not joined yet. */
+  let awaited: Look | null = null;
+  /** The speed before the guide changed it. */
+  let userRate: number | null = null;
 
-  constructor(app: App) {
-    this.#app = app;
-    this.going = new Going(app);
-    this.speaker = new Speaker(app);
-    app.addEventListener('change', () => {
-      const look = this.#awaited;
-      if (look?.node && app.nodeIndex(look.node) >= 0) this.show({ ...look, speed_ms: undefined });
-    });
-  }
-
-  /** Time goes no further than here. */
-  get limit(): number {
-    return this.#goal?.at_ms ?? Infinity;
-  }
-
-  /** One slice of time, up to the goal at most. Whoever plays waits for no more than that. */
-  async tick(to: number): Promise<void> {
-    if (await this.#slice(to)) this.#app.guide.reached().catch((e: unknown) => this.#app.say(e));
-  }
-
-  /** Answers whether that has brought the run to the goal. */
-  async #slice(to: number): Promise<boolean> {
-    const goal = this.#goal;
-    const moved = await this.#app.tick(to, goal?.until && JSON.stringify(goal.until));
-    const isThere = moved.met || this.now() >= this.limit;
-    return goal !== null && goal === this.#goal && isThere;
-  }
-
-  async finish(): Promise<void> {
-    const app = this.#app;
-    const goal = this.#goal;
-    await app.player.pause();
-    while (goal && goal === this.#goal && !app.fatal) {
-      const isThere = await this.#slice(Math.min(app.frame.until, this.limit));
-      if (isThere) return app.guide.reached();
-    }
-  }
-
-  show(look: Look): void {
-    const app = this.#app;
+  function show(look: Look): void {
     const { node: name = '', key = '', op = '', speed_ms } = look;
     if (speed_ms !== undefined) {
-      this.#rate ??= app.player.rate;
-      app.setRate(speed_ms);
+      userRate ??= playback.player.rate;
+      playback.setRate(speed_ms);
     }
-    // What the page does not have yet is shown on the ring.
-    if (look.view) app.view = look.view;
-    const node = name ? app.nodeIndex(name) : -1;
-    this.#awaited = name && node < 0 ? look : null;
-    const tab = op ? 'op' : node >= 0 ? 'node' : key ? 'key' : 'ring';
-    app.select({ tab, node, key, op });
+    if (look.view) ui.view = look.view;
+    const node = name ? run.nodeIndex(name) : -1;
+    awaited = name && node < 0 ? { ...look, speed_ms: undefined } : null;
+    ui.select({ tab: op ? 'op' : node >= 0 ? 'node' : key ? 'key' : 'ring', node, key, op });
   }
 
-  release(): void {
-    if (this.#rate !== null) this.#app.setRate(this.#rate);
-    this.#rate = null;
-  }
+  ui.on('change', () => {
+    if (awaited?.node && run.nodeIndex(awaited.node) >= 0) show(awaited);
+  });
 
-  async load(scenario: string, source: ScenarioJson): Promise<void> {
-    await this.#app.load(scenario);
-    this.#app.source = source;
-  }
-
-  /** For when this tab is loaded again. */
-  save(): void {
-    if (this.#app.isWhole) keepReading(this.#app.guide.reading, this.#app.kept);
-  }
-
-  recall(): Reading | null {
-    const { offered } = this;
-    this.offered = null;
-    if (offered || this.#isRecalled || !this.#app.isWhole) return offered;
-    this.#isRecalled = true;
-    return readingOf(this.#app.kept);
-  }
-
-  now = () => this.#app.frame.now;
-  /** The scenario with every command so far. */
-  script = () => this.#app.kept;
-  seek = (ms: number) => this.#app.seek(ms);
-  play = () => this.#app.play();
-  pause = () => this.going.through(() => this.#app.pause());
-  freshSeed = () => this.#app.freshSeed();
-  changed = () => this.#app.changed();
-  keep = (title: string, steps: number): void => {
-    if (this.#app.isWhole) keepDone(title, steps);
+  return {
+    show,
+    now: () => run.frame.now,
+    script: () => run.kept,
+    seek: (ms) => playback.seek(ms),
+    play: () => playback.play(),
+    pause: () => late().going.through(() => playback.pause()),
+    freshSeed: () => session.ask('seed', {}),
+    holds: (all) => session.ask('holds', { questions: all.map((one) => JSON.stringify(one)) }),
+    changed: () => ui.changed(),
+    tell: () => ui.emit('step'),
+    aim(goal) {
+      playback.goal = goal;
+    },
+    begin() {
+      if (late().guide.isLesson) ui.emit('step');
+      return session.ask('begin', {});
+    },
+    async finish() {
+      const { goal } = playback;
+      await playback.player.pause();
+      while (goal && goal === playback.goal && !run.fatal) {
+        if (await playback.advance(playback.limit)) return late().guide.reached();
+      }
+    },
+    async load(scenario, source) {
+      await late().actions.load(scenario);
+      run.source = source;
+    },
+    release() {
+      if (userRate !== null) playback.setRate(userRate);
+      userRate = null;
+    },
+    keep(title, steps) {
+      if (ui.isWhole) keepDone(title, steps);
+    },
+    recall() {
+      const reading = mayRecall ? readingOf(run.kept) : null;
+      mayRecall = false;
+      return reading;
+    },
   };
-  begin(): Promise<null> {
-    if (this.#app.guide.isLesson) this.tell();
-    return this.#app.ask('begin', {});
-  }
-  tell = () => void this.#app.dispatchEvent(new Event('step'));
-  aim(goal: Goal | null): void {
-    this.#goal = goal;
-  }
-  holds(questions: readonly Predicate[]): Promise<boolean[]> {
-    return this.#app.ask('holds', { questions: questions.map((one) => JSON.stringify(one)) });
-  }
 }

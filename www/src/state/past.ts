@@ -4,12 +4,14 @@
  */
 
 import type { Snapshot } from '../engine/protocol';
-import type { LogEvent } from '../engine/types';
 import type { App } from './app';
 import { type Branches, branchesOf, lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
+import { keepReading } from './guide/kept';
 import type { Reading } from './guide/reading';
 import { type KeptRun, Runs } from './runs';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
 /** What has been played beyond the present, and happens again unless somebody acts. */
 export interface Later extends Pick<Snapshot, 'ops' | 'faults'> {
@@ -24,22 +26,13 @@ const inShort = (text: string): string =>
 
 const newId = (): string => Math.random().toString(36).slice(2, 10);
 
-/** Told when another run takes a run's place: the browser's own Back leads to the one before. */
-export class Parted extends Event {
-  readonly from: string;
-  readonly to: string;
-
-  constructor(from: string, to: string) {
-    super('parted');
-    this.from = from;
-    this.to = to;
-  }
-}
-
 export class Past {
   readonly runs = new Runs();
   later: Later | null = null;
-  #app: App;
+  /** Called with the ids of both runs when one replaces the other. */
+  onLeave: (from: string, to: string) => void = () => {};
+  #app: Deps;
+  #restore: (run: KeptRun) => Promise<void>;
   /** Of the run in view. */
   #id = newId();
   /** Where time stood before it moved. */
@@ -47,14 +40,17 @@ export class Past {
   /** Of which runs they were found: they change when somebody acts, and not with each frame. */
   #branches: { left: readonly KeptRun[]; kept: string; found: Branches } | null = null;
 
-  constructor(app: App) {
+  constructor(app: Deps, restore: (run: KeptRun) => Promise<void>) {
     this.#app = app;
+    this.#restore = restore;
+    if (!app.ui.isWhole) this.runs.keepNothing();
+    app.session.on('moved', () => this.#see(app.run.frame.now));
   }
 
   /** The runs that were left: other futures of this one, and all others. */
   get branches(): Branches {
     const { left, acts } = this.runs;
-    const { kept } = this.#app;
+    const { kept } = this.#app.run;
     if (this.#branches?.left !== left || this.#branches.kept !== kept) {
       this.#branches = { left, kept, found: branchesOf(left, kept, acts) };
     }
@@ -68,8 +64,8 @@ export class Past {
   }
 
   /** Time has moved to here. */
-  see(now: number): void {
-    const { snap } = this.#app;
+  #see(now: number): void {
+    const { snap } = this.#app.run;
     if (snap && now < this.#before && this.#before > (this.later?.end_ms ?? 0)) {
       const reading = structuredClone(this.#app.guide.reading);
       this.later = { end_ms: this.#before, ops: snap.ops, faults: snap.faults, reading };
@@ -82,18 +78,19 @@ export class Past {
   async recall(): Promise<boolean> {
     const run = this.runs.recall();
     this.#id = run?.id ?? this.#id;
-    if (run) await this.#app.turn(run);
+    if (run) await this.#restore(run);
     return run !== null;
   }
 
   /** The run as it stands; nothing where nobody has done anything with it. */
   get here(): KeptRun | null {
-    const { acted, link } = this.#app;
+    const { acted, link } = this.#app.run;
     return link || !(acted || this.runs.left.length) ? null : this.#run();
   }
 
   #run(): KeptRun | null {
-    const { kept, given, frame, guide } = this.#app;
+    const { kept, given, frame } = this.#app.run;
+    const { guide } = this.#app;
     if (!kept) return null;
     const end_ms = Math.max(frame.now, this.later?.end_ms ?? 0);
     const reading = structuredClone(guide.reading);
@@ -104,15 +101,15 @@ export class Past {
 
   /** For when this tab is loaded again, or comes back from a real ring. */
   save = (): void => {
-    if (this.#app.link) return;
+    if (this.#app.run.link) return;
     this.runs.save(this.here);
-    this.#app.run.save();
+    if (this.#app.ui.isWhole) keepReading(this.#app.guide.reading, this.#app.run.kept);
   };
 
   /** Somebody is about to act: what was to come is another future then. */
   parting(): KeptRun | null {
     const { later } = this;
-    const { frame } = this.#app;
+    const { frame } = this.#app.run;
     const run = this.#run();
     const isToCome =
       later?.ops.some((op) => op.started_ms > frame.now) ||
@@ -124,25 +121,25 @@ export class Past {
   /** The act is done. It has the words in which the log tells it. */
   acted(old: KeptRun | null, words: string): void {
     // A real ring has one past, and no script.
-    if (this.#app.link) return;
-    const { script = [] } = JSON.parse(this.#app.kept) as ScenarioJson;
+    if (this.#app.run.link) return;
+    const { script = [] } = JSON.parse(this.#app.run.kept) as ScenarioJson;
     const line = script.at(-1);
     if (line) this.runs.tell(lineName(line), inShort(words));
     this.later = null;
     if (old) this.#leave(old);
     this.#branches = null;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   /** Another run is about to take this one's place. */
   leave(): void {
-    const run = this.#app.link ? null : this.#run();
+    const run = this.#app.run.link ? null : this.#run();
     if (run) this.#leave(run);
   }
 
   #leave(run: KeptRun, to = newId()): void {
     this.runs.leave(run);
-    this.#app.dispatchEvent(new Parted(this.#id, to));
+    this.onLeave(this.#id, to);
     this.#id = to;
   }
 
@@ -151,7 +148,7 @@ export class Past {
     const shown = this.#run();
     if (shown) this.#leave(shown, run.id);
     this.runs.drop(run);
-    await this.#app.turn(run);
+    await this.#restore(run);
   }
 
   /** The browser's Back, or its Forward, leads to this run. */
@@ -162,21 +159,11 @@ export class Past {
     this.runs.leave(shown);
     this.runs.drop(run);
     this.#id = run.id ?? newId();
-    await this.#app.turn(run);
-  }
-
-  /** An event by its number. What has left the log is there again at its moment. */
-  async event(id: number): Promise<LogEvent | null> {
-    const app = this.#app;
-    const known = await app.ask('event', { id });
-    if (known || app.link) return known;
-    const told = (await app.ask('why', { about: { event: id } })).sentences.at(-1);
-    if (told) await app.seek(told.at_ms);
-    return app.ask('event', { id });
+    await this.#restore(run);
   }
 
   #title(): string {
-    const { ring } = this.#app.snap ?? {};
+    const { ring } = this.#app.run.snap ?? {};
     return [ring?.title || 'A ring', ring?.seed].filter(Boolean).join(', ');
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { FrameView } from '../engine/frame';
-import { isBackground } from '../ui/ring/crowd';
+import { isBackground } from '../engine/frame';
 
 /** Ten frames a second. */
 export const CALM_MS = 100;

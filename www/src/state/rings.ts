@@ -1,6 +1,7 @@
 /** The real rings that this browser is in, so that a tab finds its way back without the link. */
 
 import { type RingLink, readLink, writeLink } from '../engine/link';
+import type { App } from './app';
 
 const RINGS = 'dynamo.rings';
 const RINGS_MAX = 8;
@@ -53,3 +54,10 @@ export function formerName(ring: string): string {
 /** The whole address that makes another tab a node of this ring. */
 export const addressOf = (link: RingLink): string =>
   `${location.origin}${location.pathname}${location.search}${writeLink(link)}`;
+
+/** Ends the node of a class: nothing of it stays on this device. */
+export async function vanish(app: Pick<App, 'run' | 'session'>, fragment: string): Promise<void> {
+  await app.session.ask('close', { forgets: true }).catch(() => {});
+  forget(app.run.link?.ring ?? '');
+  location.hash = fragment;
+}

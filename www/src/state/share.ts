@@ -11,6 +11,8 @@ import type { Reading } from './guide/reading';
 import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
+
 export interface Run {
   /** With every command so far. */
   scenario: ScenarioJson;
@@ -178,26 +180,26 @@ export const isOther = (link: Run, digest: string): boolean =>
   link.digest !== '' && link.digest_version === DIGEST_VERSION && link.digest !== digest;
 
 /** The run as it stands, paused. */
-export async function runOf(app: App): Promise<Run> {
-  await app.pause();
-  const { tab, node, key, op } = app.selection;
-  const scenario = JSON.parse(await app.scenario()) as ScenarioJson;
+export async function runOf(app: Deps): Promise<Run> {
+  await app.playback.pause();
+  const { tab, node, key, op } = app.ui.selection;
+  const scenario = JSON.parse(await app.session.ask('scenario', {})) as ScenarioJson;
   return {
     scenario,
-    at_ms: app.frame.now,
-    digest: await app.digest(),
+    at_ms: app.run.frame.now,
+    digest: await app.session.ask('digest', {}),
     digest_version: DIGEST_VERSION,
     build: BUILD,
     selection: { tab, node, key, op },
     ...(app.guide.isOpen && app.guide.at > 0 ? { step: app.guide.at } : {}),
     ...(app.guide.reading && { reading: { ...app.guide.reading, isPresented: false } }),
-    ...(app.view ? { view: app.view, asked: app.asked[app.view] } : {}),
+    ...(app.ui.view ? { view: app.ui.view, asked: app.ui.asked[app.ui.view] } : {}),
     ...branchesOf(app, scenario),
   };
 }
 
 /** What was done by people, what was played beyond the moment, and the futures that were left. */
-function branchesOf(app: App, { script = [] }: ScenarioJson): Partial<Run> {
+function branchesOf(app: Deps, { script = [] }: ScenarioJson): Partial<Run> {
   const { later, branches, runs } = app.past;
   const futures = branches.futures.map(({ run, to_ms }) => {
     const { script: other = [] } = JSON.parse(run.scenario) as ScenarioJson;
@@ -206,7 +208,7 @@ function branchesOf(app: App, { script = [] }: ScenarioJson): Partial<Run> {
   const lines = new Set([script, ...futures.map((one) => one.script)].flat().map(lineName));
   const acts = Object.entries(runs.acts).filter(([line]) => lines.has(line));
   return {
-    ...(app.given < script.length && { given: app.given }),
+    ...(app.run.given < script.length && { given: app.run.given }),
     ...(later && { end_ms: later.end_ms }),
     ...(futures.length && { futures, acts: Object.fromEntries(acts) }),
   };
@@ -221,10 +223,10 @@ function runAt(
 }
 
 /** The run that a link leads to, paused at its moment. */
-export async function openRun(app: App, fragment: string): Promise<void> {
+export async function openRun(app: Deps, fragment: string): Promise<void> {
   const link = await readRun(fragment);
   const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
-  await app.turn(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
+  await app.actions.restore(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
     throw new Error(`The scenario of this link is refused: ${(error as Error).message}`);
   });
   if (!reading) await app.guide.arrive(link.step ?? 0);
@@ -233,12 +235,12 @@ export async function openRun(app: App, fragment: string): Promise<void> {
     app.past.runs.leave(runAt({ ...scenario, script }, rest));
   }
   for (const [line, words] of Object.entries(link.acts ?? {})) app.past.runs.tell(line, `${words}`);
-  app.view = link.view ?? '';
-  if (link.asked !== undefined) app.asked = { ...app.asked, [app.view]: link.asked };
-  const { nodes = [] } = app.snap?.ring ?? {};
-  app.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
-  if (isOther(link, await app.digest())) {
-    app.say(
+  app.ui.view = link.view ?? '';
+  if (link.asked !== undefined) app.ui.asked = { ...app.ui.asked, [app.ui.view]: link.asked };
+  const { nodes = [] } = app.run.snap?.ring ?? {};
+  app.ui.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
+  if (isOther(link, await app.session.ask('digest', {}))) {
+    app.ui.say(
       `This page (${BUILD}) plays the link’s run otherwise than the one that made it ` +
         `(${build}): what it shows here may differ from what was meant.`,
     );

@@ -2,14 +2,19 @@
 
 import type { App } from './app';
 
-/** What goes wrong on the way is a sentence on the page. */
-export const guard = (app: App, work: Promise<void>): void =>
-  void work.catch((error: unknown) => app.say(error));
+type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
+
+/** The Next button: stops autoplay, or advances the lesson, or else advances the run. */
+export async function pressNext(app: Deps): Promise<void> {
+  if (app.playback.beats.isGoing) await app.playback.pause();
+  else if (app.guide.isLesson) await onward(app);
+  else await app.playback.beats.next();
+}
 
 /** On; after the last step comes the next lesson. A lecture and the last lesson end at the list. */
-export async function onward(app: App): Promise<void> {
+export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
-  if (app.room?.next?.()) return;
+  if (app.ui.room?.next?.()) return;
   // A class has seen it done: a new ring is asked for with a button.
   if (guide.isAgain && guide.isPresented) return guide.skip();
   if (!guide.isLast || guide.phase !== 'over') return guide.next();
@@ -18,5 +23,5 @@ export async function onward(app: App): Promise<void> {
   const isEnd = !next || (guide.isPresented && next.number === LECTURE + 1);
   if (!isEnd) return guide.open(next.scenario);
   guide.present(false);
-  app.dispatchEvent(new Event('lessons'));
+  app.ui.emit('lessons');
 }

@@ -115,8 +115,6 @@ export const KINDS: readonly (readonly number[])[] = GLYPHS.flatMap((_, kind) =>
 
 export const LOST: Glyph = glyph('lost', 'bad', [{ paint: 'cross', d: 'M-7 -7L7 7M-7 7L7 -7' }]);
 
-/** Not a kind of the engine's: the legend's row for whatever was lost. */
-export const LOST_KIND = 99;
 export const HINT = 7;
 
 /** Kinds whose arrival means that something was stored. */

@@ -1,8 +1,7 @@
 /** Which key does what, and the page's few settings. */
 
 import { html, type TemplateResult } from 'lit';
-import { THEMES } from '../features/timeline/time';
-import type { Theme } from '../shell/public';
+import { THEMES, type Theme } from './theme';
 
 /** The last three act on what is there now; the others want a world that can be moved. */
 const KEYS: readonly [string, string][] = [

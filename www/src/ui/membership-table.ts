@@ -6,9 +6,11 @@ import type { WorldNode } from '../engine/types';
 import type { App } from '../state/app';
 import { headsOf, listOf, ROWS_MAX, table } from './table';
 
+type Deps = Pick<App, 'run'>;
+
 /** Of a wider matrix, which nobody reads, only those who are wrong are listed. */
-export function membershipTable(app: App): TemplateResult {
-  const nodes = Object.entries(app.snap?.state.nodes ?? {});
+export function membershipTable(app: Deps): TemplateResult {
+  const nodes = Object.entries(app.run.snap?.state.nodes ?? {});
   return nodes.length > MEMBERS_MAX ? wrongOnes(app) : matrix(nodes);
 }
 
@@ -43,13 +45,13 @@ function matrix(nodes: readonly Named[]): TemplateResult {
   </table>`;
 }
 
-function wrongOnes(app: App): TemplateResult {
-  const beliefs = app.snap?.beliefs ?? [];
+function wrongOnes(app: Deps): TemplateResult {
+  const beliefs = app.run.snap?.beliefs ?? [];
   const rows = beliefs.slice(0, ROWS_MAX).map((one) => {
-    const names = one.by.filter((by) => by.wrong).map((by) => app.nodeName(by.node));
+    const names = one.by.filter((by) => by.wrong).map((by) => app.run.nodeName(by.node));
     const more = one.wrong - names.length;
     return [
-      app.nodeName(one.about),
+      app.run.nodeName(one.about),
       one.truth,
       one.wrong,
       listOf(names) + (more > 0 ? ` and ${more} more` : ''),

@@ -3,22 +3,24 @@
 import type { App } from '../state/app';
 import { count } from '../state/text';
 
+type Deps = Pick<App, 'run'>;
+
 const STATES = ['up', 'crashed', 'paused', 'left', 'suspected'] as const;
 export type NodeLook = (typeof STATES)[number] | 'slow';
 
 export const stateWord = (code: number): (typeof STATES)[number] => STATES[code] ?? 'up';
 
 /** `Node C, up, 12 keys, 3 hints`, and what else is out of the ordinary. */
-export function nodeLabel(app: App, index: number): string {
-  const { frame } = app;
-  const name = app.nodeName(index);
-  if (app.link && name !== app.real?.name) {
+export function nodeLabel(app: Deps, index: number): string {
+  const { frame } = app.run;
+  const name = app.run.nodeName(index);
+  if (app.run.link && name !== app.run.real?.name) {
     // Of another real node nothing is known but what this one believes.
     const belief = stateWord(frame.nodeState(index)) === 'suspected' ? 'suspected' : 'believed up';
     return `Node ${name}, ${belief}`;
   }
   const parts = [
-    app.link ? `Node ${name}, this tab` : `Node ${name}`,
+    app.run.link ? `Node ${name}, this tab` : `Node ${name}`,
     stateWord(frame.nodeState(index)),
     count(frame.nodeKeys(index), 'key'),
     count(frame.nodeHints(index), 'hint'),
@@ -31,9 +33,9 @@ export function nodeLabel(app: App, index: number): string {
   return parts.join(', ');
 }
 
-export function lookOf(app: App, index: number): NodeLook {
-  const state = stateWord(app.frame.nodeState(index));
-  return state === 'up' && app.frame.nodeSlow(index) > 1 ? 'slow' : state;
+export function lookOf(app: Deps, index: number): NodeLook {
+  const state = stateWord(app.run.frame.nodeState(index));
+  return state === 'up' && app.run.frame.nodeSlow(index) > 1 ? 'slow' : state;
 }
 
 const LETTERS = Array.from('ABCDEFGHIJKLMNOPQRSTUVWXYZ');

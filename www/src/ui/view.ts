@@ -19,7 +19,7 @@ export interface View {
   draw?(realMs: number): void;
   /**
    * What it wants to know besides the app's own JSON, each question under a name of its own: a
-   * reader of the engine and its arguments. The answers stand in `app.snap.answers` under the same
+   * reader of the engine and its arguments. The answers stand in `run.snap.answers` under the same
    * names. A real ring answers none.
    */
   questions?(): Record<string, Question>;

@@ -6,6 +6,7 @@
 import { Peer } from '../../../pkg/dynamo_peer.js';
 import type { PeerOptions, Pumped } from '../../../shared/peer';
 import type { RingLink } from '../link';
+import type { Standing } from '../real';
 import type { Journal } from './journal';
 import { type Greeter, Links } from './links';
 import type { Claim } from './locks';
@@ -20,8 +21,6 @@ const ASK_AGAIN_MS = 350;
 const JOIN_MS = 5000;
 /** A journal may be twice as long, and is read whole into the memory of a tab. */
 const KEPT_MIB_MAX = 128;
-
-export type Standing = 'asking' | 'joining' | 'member' | 'waiting' | 'left';
 
 export interface LifeParts {
   link: RingLink;

@@ -6,6 +6,7 @@
 
 import { Channel, Peer, Socket } from '../../../pkg/dynamo_peer.js';
 import type { Dial } from '../../../shared/peer';
+import type { LinkView } from '../real';
 import type { Traffic } from './traffic';
 
 /** What of a node the links need. */
@@ -15,14 +16,6 @@ export interface Greeter {
   hello(): Uint8Array;
   greet(hello: Uint8Array): number;
   receive(packet: Uint8Array): void;
-}
-
-export interface LinkView {
-  address: string;
-  state: 'open' | 'dialling' | 'no answer';
-  /** Whom it leads to, once that is known. */
-  node: number | null;
-  why: string;
 }
 
 /** A message of the channel: what it is, who sent it (4 bytes), and the hello or the packet. */

@@ -10,6 +10,8 @@ import { duration, figure } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import styles from './charts.css?inline';
 
+type Deps = Pick<App, 'run' | 'guide'>;
+
 interface Slice {
   at_ms: number;
   reads: Latencies;
@@ -57,9 +59,9 @@ export function pathOf(values: readonly (number | null)[], { low, high } = scale
 
 class Charts implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
@@ -68,7 +70,7 @@ class Charts implements View {
   }
 
   template(): TemplateResult {
-    const course = this.#app.snap?.answers?.course as Course | undefined;
+    const course = this.#app.run.snap?.answers?.course as Course | undefined;
     return html`<section class="charts whole" aria-label="Charts" tabindex="0">${
       course?.slices.length
         ? (['writes', 'reads'] as const).map((kind) => this.#chart(course, kind))

@@ -9,6 +9,8 @@ import type { App } from '../../state/app';
 import { foremost } from '../../state/telling';
 import { type SignKind, sign } from '../../ui/sign';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
+
 interface Row {
   sign: SignKind;
   name: string;
@@ -40,7 +42,7 @@ const COUNTED: readonly [string, string][] = [
 ];
 
 /** An unarmed check of the second class waits for a heal, once there is something to heal. */
-function rowOf(app: App, one: Invariant, wounded: boolean): Row {
+function rowOf(app: Deps, one: Invariant, wounded: boolean): Row {
   const { broken } = one;
   const row = plainRow(one, wounded);
   if (!broken) return row;
@@ -48,14 +50,14 @@ function rowOf(app: App, one: Invariant, wounded: boolean): Row {
 }
 
 /** To a moment, with what happened then chosen: the stale read, the version that is gone. */
-async function goTo(app: App, ms: number): Promise<void> {
-  await app.seek(ms);
-  const then = app.marks.filter((event) => event.notable && Math.abs(event.at_ms - ms) < 1e-3);
+async function goTo(app: Deps, ms: number): Promise<void> {
+  await app.playback.seek(ms);
+  const then = app.run.marks.filter((event) => event.notable && Math.abs(event.at_ms - ms) < 1e-3);
   const event = foremost(then);
-  if (event?.op) app.select({ tab: 'op', op: event.op, key: event.key ?? '' });
-  else if (event?.key) app.select({ tab: 'key', key: event.key });
-  else if (event?.node !== undefined) app.select({ tab: 'node', node: event.node });
-  app.dispatchEvent(new Event('inspect'));
+  if (event?.op) app.ui.select({ tab: 'op', op: event.op, key: event.key ?? '' });
+  else if (event?.key) app.ui.select({ tab: 'key', key: event.key });
+  else if (event?.node !== undefined) app.ui.select({ tab: 'node', node: event.node });
+  app.ui.emit('inspect');
 }
 
 function plainRow(one: Invariant, wounded: boolean): Row {
@@ -71,9 +73,9 @@ function plainRow(one: Invariant, wounded: boolean): Row {
   return { sign: one.class === 'always' ? 'bad' : 'wait', name, detail };
 }
 
-function rows(app: App): Row[] {
-  const promised = (app.snap?.state.invariants ?? []).filter((i) => i.class !== 'not promised');
-  const wounded = (app.snap?.faults.length ?? 0) > 0;
+function rows(app: Deps): Row[] {
+  const promised = (app.run.snap?.state.invariants ?? []).filter((i) => i.class !== 'not promised');
+  const wounded = (app.run.snap?.faults.length ?? 0) > 0;
   return promised.map((one) => rowOf(app, one, wounded));
 }
 
@@ -84,10 +86,10 @@ export interface CheckTally {
   counted: number;
 }
 
-export function tallyOf(app: App): CheckTally {
+export function tallyOf(app: Deps): CheckTally {
   const all = rows(app);
   const of = (kind: SignKind) => all.filter((row) => row.sign === kind).length;
-  const counters = app.snap?.state.counters ?? {};
+  const counters = app.run.snap?.state.counters ?? {};
   const counted = COUNTED.reduce((sum, [name]) => sum + (counters[name] ?? 0), 0);
   return { ok: of('ok'), wait: of('wait'), bad: of('bad'), counted };
 }
@@ -98,10 +100,10 @@ const HEARD: Partial<Record<SignKind, string>> = {
   wait: 'waits, armed ',
 };
 
-export function checksBox(app: App): TemplateResult {
-  const counters = app.snap?.state.counters ?? {};
+export function checksBox(app: Deps): TemplateResult {
+  const counters = app.run.snap?.state.counters ?? {};
   const counted = COUNTED.filter(([name]) => name in counters);
-  const go = (work: Promise<void>) => work.catch((error: unknown) => app.say(error));
+  const go = (work: Promise<void>) => work.catch(app.ui.say);
   const row = (r: Row) => {
     const { show } = r;
     const name = show
@@ -112,7 +114,7 @@ export function checksBox(app: App): TemplateResult {
       <span class="d"><span class="unseen">${HEARD[r.sign] ?? ''}</span>${r.detail}</span></div>`;
   };
   const last = (name: string) => async () => {
-    const at_ms = await app.counted(name);
+    const at_ms = await app.session.ask('counted', { name });
     if (at_ms !== undefined) await goTo(app, at_ms);
   };
   return html`<section class="checksbox" aria-label="Checks">

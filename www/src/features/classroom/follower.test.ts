@@ -20,7 +20,7 @@ class SlowPage {
   frame = { now: 0 };
   player = { follow() {} };
   pause = answered;
-  digest = answered;
+  ask = answered;
   select() {}
   changed() {}
   say(error: unknown) {
@@ -29,7 +29,7 @@ class SlowPage {
   get kept() {
     return JSON.stringify(this.run);
   }
-  turn({ scenario, at_ms }: KeptRun) {
+  restore({ scenario, at_ms }: KeptRun) {
     this.run = JSON.parse(scenario);
     return this.goTo(at_ms);
   }
@@ -49,7 +49,8 @@ let follower: Follower;
 beforeEach(async () => {
   vi.useFakeTimers();
   page = new SlowPage();
-  follower = new Follower(page as unknown as App, () => {});
+  const app = { run: page, ui: page, session: page, playback: page, actions: page };
+  follower = new Follower(app as unknown as App, () => {});
   follower.begin();
   await follower.run({ link: 'first' });
   await vi.runAllTimersAsync();

@@ -9,13 +9,15 @@ import type { ScenarioJson } from '../../state/content/scenarios';
 import type { Way } from '../../state/player';
 import { type Run, readRun } from '../../state/share';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
 /** So long nothing new has come: the wall stands, and the digest counts. */
 const QUIET_MS = 300;
 
 export class Follower {
   /** A branch of one's own: the wall goes on without it. */
   isPrivate = false;
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #say: (at: FromSeat['at']) => void;
   #link = '';
   #run: Run | null = null;
@@ -28,7 +30,7 @@ export class Follower {
   #isBusy = true;
   #quiet: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(app: App, say: (at: FromSeat['at']) => void) {
+  constructor(app: Deps, say: (at: FromSeat['at']) => void) {
     this.#app = app;
     this.#say = say;
   }
@@ -66,8 +68,8 @@ export class Follower {
   /** From here on the run is the reader's. */
   leave(): void {
     this.isPrivate = true;
-    this.#app.player.follow(null);
-    this.#app.changed();
+    this.#app.playback.player.follow(null);
+    this.#app.ui.changed();
   }
 
   comeBack(): void {
@@ -83,7 +85,7 @@ export class Follower {
 
   /** Somebody has acted here, and not on the wall. */
   get isTouched(): boolean {
-    return this.#shown.link !== '' && !this.#isBusy && this.#app.kept !== this.#shown.kept;
+    return this.#shown.link !== '' && !this.#isBusy && this.#app.run.kept !== this.#shown.kept;
   }
 
   #due(): void {
@@ -101,7 +103,7 @@ export class Follower {
         await this.#keepUp();
       }
     } catch (error) {
-      this.#app.say(error);
+      this.#app.ui.say(error);
     } finally {
       this.#isBusy = false;
     }
@@ -117,7 +119,7 @@ export class Follower {
     const isPlayed = isNear && (!next || (await this.#act(next)));
     if (!isPlayed && !hasLeft()) await this.#open(run, lines);
     if (hasLeft()) return;
-    this.#shown = { link, lines: lines.length, kept: this.#app.kept };
+    this.#shown = { link, lines: lines.length, kept: this.#app.run.kept };
     // What came meanwhile is played first: the newest moment may lie after it.
     if (this.#go && this.#run === run && !this.#isDue) await this.#move(this.#go);
   }
@@ -126,10 +128,10 @@ export class Follower {
   async #act({ at_ms, ...act }: Line): Promise<boolean> {
     const app = this.#app;
     this.#stand();
-    await app.pause();
-    if (this.isPrivate || app.frame.now > Number(at_ms)) return false;
-    await app.command(act);
-    const { script = [] } = JSON.parse(app.kept) as ScenarioJson;
+    await app.playback.pause();
+    if (this.isPrivate || app.run.frame.now > Number(at_ms)) return false;
+    await app.actions.command(act);
+    const { script = [] } = JSON.parse(app.run.kept) as ScenarioJson;
     return script.at(-1)?.at_ms === at_ms;
   }
 
@@ -140,23 +142,23 @@ export class Follower {
     const whole = { ...scenario, script };
     const moment = Math.max(at_ms, ...lines.map((line) => Number(line.at_ms)));
     const run = { name: scenario.title ?? '', scenario: JSON.stringify(whole) };
-    await app.turn({ ...run, given: given ?? script.length, at_ms: moment });
-    const { nodes = [] } = app.snap?.ring ?? {};
-    app.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
+    await app.actions.restore({ ...run, given: given ?? script.length, at_ms: moment });
+    const { nodes = [] } = app.run.snap?.ring ?? {};
+    app.ui.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
   }
 
   #stand(): void {
-    this.#app.player.follow(null);
+    this.#app.playback.player.follow(null);
   }
 
   async #move({ to_ms, in_ms }: ToAll['go']): Promise<void> {
     const app = this.#app;
-    const { now } = app.frame;
+    const { now } = app.run.frame;
     this.#stand();
     if (in_ms > 0 && now < to_ms) {
-      app.player.follow(wayTo(now, to_ms, in_ms), () => this.#arrive(to_ms));
+      app.playback.player.follow(wayTo(now, to_ms, in_ms), () => this.#arrive(to_ms));
     } else {
-      await app.goTo(to_ms);
+      await app.playback.goTo(to_ms);
       this.#arrive(to_ms);
     }
   }
@@ -170,8 +172,8 @@ export class Follower {
     const app = this.#app;
     if (this.isPrivate || this.#go?.to_ms !== ms) return;
     // The way there ends a hair before or at it; all that happens at it belongs to it.
-    if (app.frame.now !== ms) await app.goTo(ms);
-    const digest = await app.digest();
+    if (app.run.frame.now !== ms) await app.playback.goTo(ms);
+    const digest = await app.session.ask('digest', {});
     if (this.#go?.to_ms === ms && !this.isPrivate) this.#say({ ms, digest });
   }
 }

@@ -6,6 +6,8 @@ import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { DIGEST_VERSION, pack } from '../../state/share';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
+
 /** While time moves the others are told so often where it is. */
 const STEP_MS = 400;
 /** The engine counts whole nanoseconds. All that happens at a moment is over one after it. */
@@ -14,7 +16,7 @@ const NEXT_MS = 1e-6;
 type Say = <K extends keyof FromWall>(field: K, value: FromWall[K]) => void;
 
 export class Mirror {
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #say: Say;
   readonly #timer: ReturnType<typeof setInterval>;
   #kept = '';
@@ -25,16 +27,16 @@ export class Mirror {
   #settled = -1;
   #isBusy = false;
 
-  constructor(app: App, say: Say) {
+  constructor(app: Deps, say: Say) {
     this.#app = app;
     this.#say = say;
-    this.#timer = setInterval(() => void this.look().catch((e) => app.say(e)), STEP_MS);
-    app.addEventListener('change', this.#changed);
+    this.#timer = setInterval(() => void this.look().catch(app.ui.say), STEP_MS);
+    app.ui.on('change', this.#changed);
   }
 
   stop(): void {
     clearInterval(this.#timer);
-    this.#app.removeEventListener('change', this.#changed);
+    this.#app.ui.off('change', this.#changed);
   }
 
   /** The room may have forgotten all: it is told anew. */
@@ -47,27 +49,28 @@ export class Mirror {
 
   /** An act is told at once: what it sets off is not to be seen here first. */
   #changed = (): void => {
-    if (this.#app.kept !== this.#kept) void this.look().catch((e) => this.#app.say(e));
+    if (this.#app.run.kept !== this.#kept) void this.look().catch(this.#app.ui.say);
   };
 
   async look(): Promise<void> {
     const app = this.#app;
-    if (this.#isBusy || !app.kept || app.fatal) return;
+    if (this.#isBusy || !app.run.kept || app.run.fatal) return;
     this.#isBusy = true;
     try {
-      if (app.kept !== this.#kept) await this.#tellRun();
-      const { now } = app.frame;
+      if (app.run.kept !== this.#kept) await this.#tellRun();
+      const { now } = app.run.frame;
       if (now !== this.#now) {
         this.#now = now;
-        this.#say('go', { to_ms: now, in_ms: app.player.playing ? STEP_MS : 0 });
-      } else if (now !== this.#settled && !app.player.playing) await this.#settle();
+        this.#say('go', { to_ms: now, in_ms: app.playback.player.playing ? STEP_MS : 0 });
+      } else if (now !== this.#settled && !app.playback.player.playing) await this.#settle();
     } finally {
       this.#isBusy = false;
     }
   }
 
   async #tellRun(): Promise<void> {
-    const { kept, given, frame, selection } = this.#app;
+    const { kept, given, frame } = this.#app.run;
+    const { selection } = this.#app.ui;
     const { script = [], guide, ...ring } = JSON.parse(kept) as ScenarioJson;
     const [name, lines] = [JSON.stringify(ring), script.map((line) => JSON.stringify(line))];
     const isLonger = this.#lines.every((line, i) => line === lines[i]);
@@ -91,12 +94,12 @@ export class Mirror {
   /** Time stands: all that happens at this moment happens, and the digests are compared. */
   async #settle(): Promise<void> {
     const app = this.#app;
-    const before = app.frame.now;
-    await app.goTo(before + NEXT_MS);
-    const { now } = app.frame;
+    const before = app.run.frame.now;
+    await app.playback.goTo(before + NEXT_MS);
+    const { now } = app.run.frame;
     [this.#now, this.#settled] = [now, now];
-    const digest = await app.digest();
-    if (app.frame.now !== now || app.player.playing) return;
+    const digest = await app.session.ask('digest', {});
+    if (app.run.frame.now !== now || app.playback.player.playing) return;
     this.#say('go', { to_ms: now, in_ms: 0 });
     this.#say('at', { ms: now, digest });
   }

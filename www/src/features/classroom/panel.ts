@@ -10,16 +10,18 @@ import { Follower } from './follower';
 import { linkAs, spaced } from './link';
 import { type Seat, takeSeat } from './seat';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
 /** Gives the page to the class that its address names. */
-export async function follow(app: App, root: ShadowRoot | null): Promise<void> {
+export async function follow(app: Deps, root: ShadowRoot | null): Promise<void> {
   const panel = new SeatPanel(app, takeSeat());
-  app.room = panel;
+  app.ui.room = panel;
   dress(root);
   await panel.begin();
 }
 
 class SeatPanel implements Classroom {
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #seat: Seat;
   readonly #follower: Follower;
   #drawn: Promise<void> = Promise.resolve();
@@ -28,11 +30,11 @@ class SeatPanel implements Classroom {
   #choice: number | null = null;
   #hands = false;
 
-  constructor(app: App, seat: Seat) {
+  constructor(app: Deps, seat: Seat) {
     this.#app = app;
     this.#seat = seat;
     this.#follower = new Follower(app, (at) => seat.say({ at }));
-    app.addEventListener('change', this.#touched);
+    app.ui.on('change', this.#touched);
   }
 
   get title(): string {
@@ -41,16 +43,16 @@ class SeatPanel implements Classroom {
 
   async begin(): Promise<void> {
     // Something is to be seen until the wall begins.
-    this.#drawn = this.#app.load(this.#app.source);
+    this.#drawn = this.#app.actions.load(this.#app.run.source);
     this.#seat.attend((told) => this.#heard(told));
-    this.#app.dispatchEvent(new Event('step'));
+    this.#app.ui.emit('step');
     await this.#drawn;
     this.#follower.begin();
   }
 
   /** The page shows something else: the seat waits for it to come back. */
   end(): void {
-    this.#app.removeEventListener('change', this.#touched);
+    this.#app.ui.off('change', this.#touched);
     this.#follower.stop();
     this.#seat.leave();
   }
@@ -66,10 +68,10 @@ class SeatPanel implements Classroom {
     if (told.hands !== undefined) this.#handsOff(told.hands);
     const follower = this.#follower;
     if (told.ring) void this.#enter(told.ring);
-    else if (told.run) follower.run(told.run).catch((error) => this.#app.say(error));
+    else if (told.run) follower.run(told.run).catch(this.#app.ui.say);
     else if (told.line) follower.line(told.line);
     else if (told.go) follower.go(told.go);
-    if (!told.go) this.#app.changed();
+    if (!told.go) this.#app.ui.changed();
   }
 
   /** From now on this page is a node of the class's ring. */
@@ -87,14 +89,14 @@ class SeatPanel implements Classroom {
     if (!isKnown) this.#choice = null;
     // A room that has begun anew has no votes.
     else if (this.#choice !== null) this.#vote(this.#choice);
-    this.#app.dispatchEvent(new Event('step'));
+    this.#app.ui.emit('step');
   }
 
   #vote(choice: number): void {
     if (!this.#ask || this.#isClosed) return;
     this.#choice = choice;
     this.#seat.say({ vote: { ask: this.#ask.id, choice } });
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #handsOff(isOff: boolean): void {

@@ -4,28 +4,30 @@ import type { ToSeat } from '../../../shared/room-texts';
 import type { OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
-import { vanish } from '../tab-node/deeds';
-import { FORMING, isForming } from '../tab-node/guide';
+import { FORMING, isForming } from '../../state/prompt';
+import { vanish } from '../../state/rings';
 import { GOODS } from './goods';
 import { spaced } from './link';
 import { type Seat, seatIn } from './seat';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
 export class RingSeat implements Classroom {
   readonly title: string;
   readonly shelf = GOODS;
   #isOff = false;
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #seat: Seat;
   /** Answered requests that the wall knows of. */
   readonly #told = new Set<string>();
   #down = '[]';
 
-  constructor(app: App, code: string) {
+  constructor(app: Deps, code: string) {
     this.#app = app;
     this.title = `Room ${spaced(code)}`;
     this.#seat = seatIn(code);
     this.#seat.attend(this.#heard);
-    app.addEventListener('change', this.#changed);
+    app.ui.on('change', this.#changed);
   }
 
   get off(): string {
@@ -34,22 +36,22 @@ export class RingSeat implements Classroom {
   }
 
   end(): void {
-    this.#app.removeEventListener('change', this.#changed);
+    this.#app.ui.off('change', this.#changed);
     this.#seat.leave();
   }
 
   #heard = (told: Partial<ToSeat>): void => {
     if (told.you) this.#down = '[]';
-    if (told.bye) this.#app.say(told.bye.why);
+    if (told.bye) this.#app.ui.say(told.bye.why);
     if (told.hands !== undefined) this.#isOff = told.hands;
     // The wall plays a run again: the ring is over.
     if (told.run) void vanish(this.#app, `#room=${this.#seat.code}`);
     if (this.#seat.isOver) void vanish(this.#app, '');
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #changed = (): void => {
-    const { snap, real } = this.#app;
+    const { snap, real } = this.#app.run;
     if (!snap || !real) return;
     const down = JSON.stringify(snap.state.nodes[real.name]?.suspects ?? []);
     if (down !== this.#down) this.#seat.say({ down: JSON.parse(down) });

@@ -9,15 +9,17 @@ import { BUILD } from '../../engine/report';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { KeyPress } from '../../state/keys';
+import { vanish } from '../../state/rings';
 import { DIGEST_VERSION, pack } from '../../state/share';
 import { count } from '../../state/text';
 import { Roving } from '../../ui/roving';
-import { vanish } from '../tab-node/deeds';
 import { spaced, WALL } from './link';
 import { circle, type Seats, wayIn } from './picture';
 import { type Act, recordOf, toldOf } from './record';
 import { RoomSocket } from './socket';
 import { openRoom, type Ticket } from './ticket';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session'>;
 
 const ACTS_MAX = 5000;
 /** Lines of what was asked last. */
@@ -27,7 +29,7 @@ const SHOWN_MS = 700;
 
 export class RingWall implements Classroom {
   readonly title: string;
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #ticket: Ticket;
   readonly #link: string;
   readonly #socket: RoomSocket;
@@ -48,15 +50,15 @@ export class RingWall implements Classroom {
   #isOff = false;
   #isClosed = false;
 
-  constructor(app: App, ticket: Ticket, link: string) {
+  constructor(app: Deps, ticket: Ticket, link: string) {
     this.#app = app;
     this.#ticket = ticket;
     this.title = `Room ${spaced(ticket.code)}`;
-    this.#roving = new Roving('data-seat', () => app.changed());
+    this.#roving = new Roving('data-seat', () => app.ui.changed());
     this.#socket = new RoomSocket(ticket.code, {
       hello: () => ({ key: ticket.key }),
       heard: this.#heard,
-      lost: () => app.changed(),
+      lost: () => app.ui.changed(),
       before: async () => void (await openRoom(ticket)),
     });
     this.#link = link;
@@ -79,8 +81,8 @@ export class RingWall implements Classroom {
       this.#note(seat, { line: line as Line, outcome });
     }
     if (told.passed) this.#pass(told.passed);
-    if (told.bye) this.#app.say(told.bye.why);
-    this.#app.changed();
+    if (told.bye) this.#app.ui.say(told.bye.why);
+    this.#app.ui.changed();
   };
 
   #come(here: Seats): void {
@@ -105,7 +107,7 @@ export class RingWall implements Classroom {
     clearTimeout(this.#clear);
     this.#clear = setTimeout(() => {
       this.#passed = [];
-      this.#app.changed();
+      this.#app.ui.changed();
     }, SHOWN_MS);
   }
 
@@ -115,12 +117,12 @@ export class RingWall implements Classroom {
     if (typing || key.toLowerCase() !== 'q') return null;
     return () => {
       this.#isCodeShown = !this.#isCodeShown;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
   }
 
   stage(): TemplateResult {
-    const { snap } = this.#app;
+    const { snap } = this.#app.run;
     const own = snap?.state.nodes[WALL]?.suspects ?? [];
     const down = new Map(this.#down).set(WALL, own);
     const nodes: Seats = [{ seat: WALL, state: 'here' }, ...this.#seats];
@@ -173,7 +175,7 @@ export class RingWall implements Classroom {
     const isHidden = asked.some((act) => toldOf(act, true) !== toldOf(act, false));
     const open = () => {
       this.#isOpen = !this.#isOpen;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<ol aria-label="What was asked last">${told.map(
       (text) => html`<li>${text}</li>`,
@@ -193,7 +195,7 @@ export class RingWall implements Classroom {
     };
     const turn = (field: 'hands' | 'door', is: boolean) => {
       this.#say(field, is);
-      this.#app.changed();
+      this.#app.ui.changed();
       return is;
     };
     return html`<div class="order" role="toolbar" aria-label="Class">
@@ -210,14 +212,14 @@ export class RingWall implements Classroom {
 
   #choose = (seat: string): void => {
     this.#chosen = seat === WALL ? '' : seat;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   /** The acts of the class, on a simulated network: the devices follow it as any run. */
   async #open(): Promise<void> {
     const scenario = recordOf(this.#acts, this.#ticket.code);
     if (!scenario) {
-      this.#app.say('Nobody has put or got anything yet.');
+      this.#app.ui.say('Nobody has put or got anything yet.');
       return;
     }
     const made = { digest: '', digest_version: DIGEST_VERSION, build: BUILD };

@@ -8,16 +8,18 @@ import { RingSeat } from './ring-seat';
 import { RingWall } from './ring-wall';
 import { openRoom } from './ticket';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
+
 export async function enter(
-  app: App,
+  app: Deps,
   link: RingLink,
   code: string,
   root: ShadowRoot | null,
 ): Promise<void> {
   dress(root);
   const isWall = link.as === WALL;
-  app.room = isWall
+  app.ui.room = isWall
     ? new RingWall(app, await openRoom(), writeLink(link))
     : new RingSeat(app, code);
-  app.changed();
+  app.ui.changed();
 }

@@ -15,23 +15,25 @@ import { circle, type Seats, wayIn } from './picture';
 import { RoomSocket } from './socket';
 import { keep, openRoom, type Ticket } from './ticket';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
+
 export async function openClass(
-  app: App,
+  app: Deps,
   root: ShadowRoot | null,
   isCodeShown: boolean,
 ): Promise<void> {
-  if (app.room) return;
+  if (app.ui.room) return;
   const ticket = await openRoom();
   dress(root);
   const left = () => {
-    app.room?.end();
-    app.room = null;
+    app.ui.room?.end();
+    app.ui.room = null;
     keep(null);
-    app.changed();
+    app.ui.changed();
   };
-  app.room = new Wall(app, ticket, left, isCodeShown);
+  app.ui.room = new Wall(app, ticket, left, isCodeShown);
   if (app.guide.isLesson) app.guide.present(true);
-  else app.changed();
+  else app.ui.changed();
 }
 
 /** Whoever is to come in has done so by then, or something is in the way. */
@@ -49,7 +51,7 @@ interface Vote {
 
 export class Wall implements Classroom {
   readonly title = '';
-  readonly #app: App;
+  readonly #app: Deps;
   readonly #ticket: Ticket;
   readonly #socket: RoomSocket;
   readonly #mirror: Mirror;
@@ -70,12 +72,12 @@ export class Wall implements Classroom {
   #door = false;
 
   /** `left` is told when the class is over. */
-  constructor(app: App, ticket: Ticket, left: () => void, isCodeShown: boolean) {
+  constructor(app: Deps, ticket: Ticket, left: () => void, isCodeShown: boolean) {
     this.#app = app;
     this.#isShown = isCodeShown;
     this.#ticket = ticket;
     this.#left = left;
-    this.#roving = new Roving('data-seat', () => app.changed());
+    this.#roving = new Roving('data-seat', () => app.ui.changed());
     this.#mirror = new Mirror(app, this.#say);
     this.#socket = new RoomSocket(ticket.code, {
       hello: () => ({ key: ticket.key }),
@@ -83,15 +85,15 @@ export class Wall implements Classroom {
       lost: this.#lost,
       before: async () => void (await openRoom(ticket)),
     });
-    app.addEventListener('change', this.#changed);
+    app.ui.on('change', this.#changed);
     setTimeout(() => {
       this.#isLate = true;
-      app.changed();
+      app.ui.changed();
     }, ALONE_MS);
   }
 
   end(): void {
-    this.#app.removeEventListener('change', this.#changed);
+    this.#app.ui.off('change', this.#changed);
     this.#mirror.stop();
     this.#socket.end();
   }
@@ -110,15 +112,15 @@ export class Wall implements Classroom {
     if (told.agree) this.#agree = told.agree;
     if (told.votes) this.#counted(told.votes);
     if (told.bye) this.#bye = told.bye.why;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #lost = (_: number, isOver: boolean): void => {
     this.#isLost = true;
     if (isOver) {
       this.#left();
-      this.#app.say(this.#bye);
-    } else this.#app.changed();
+      this.#app.ui.say(this.#bye);
+    } else this.#app.ui.changed();
   };
 
   #tellAll(): void {
@@ -171,7 +173,7 @@ export class Wall implements Classroom {
     }
     if (vote.isOpen) this.#close(vote);
     else guide.choose(mostChosen(vote.rounds.at(-1) ?? []));
-    this.#app.changed();
+    this.#app.ui.changed();
     return true;
   }
 
@@ -179,7 +181,7 @@ export class Wall implements Classroom {
     if (typing) return null;
     const act = (deed: () => void) => () => {
       deed();
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     const vote = this.#vote;
     const canAgain = vote && !vote.isOpen && this.#app.guide.phase === 'asked';
@@ -251,7 +253,7 @@ export class Wall implements Classroom {
     if (!this.#isLate || this.#seats.length) return this.#outOfStep();
     const other = () => {
       this.#at += 1;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<p class="trouble" role="alert">Nobody has come in yet. ${
       at.length > 1
@@ -278,7 +280,7 @@ export class Wall implements Classroom {
     const hands = () => {
       this.#hands = !this.#hands;
       this.#say('hands', this.#hands);
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<div class="order" role="toolbar" aria-label="Class">
       ${
@@ -296,7 +298,7 @@ export class Wall implements Classroom {
       <button class="btn" @click=${this.#left}>End the class</button></div>`;
   }
 
-  #lessons = (): void => void this.#app.dispatchEvent(new Event('lessons'));
+  #lessons = (): void => this.#app.ui.emit('lessons');
 
   /** This page becomes the first node of a real ring, and takes the others in. */
   #found = (): void => {
@@ -306,7 +308,7 @@ export class Wall implements Classroom {
 
   #choose = (seat: string): void => {
     this.#chosen = seat;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #turnCode = (): void => {
@@ -316,7 +318,7 @@ export class Wall implements Classroom {
   #turnDoor = (): void => {
     this.#door = !this.#door;
     this.#say('door', this.#door);
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 }
 

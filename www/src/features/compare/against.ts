@@ -4,6 +4,8 @@ import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { KeptRun } from '../../state/runs';
 
+type Deps = Pick<App, 'run' | 'ui' | 'past'>;
+
 type Config = Record<string, unknown>;
 
 /** What a link says of it. */
@@ -39,9 +41,9 @@ const FLAGS: readonly [string, string][] = [
   ['anti_entropy', 'anti-entropy'],
 ];
 
-export function choicesOf(app: App): Against[] {
-  const { config = {} } = app.source;
-  const { n = 3, r = 2, w = 2 } = app.snap?.ring ?? {};
+export function choicesOf(app: Deps): Against[] {
+  const { config = {} } = app.run.source;
+  const { n = 3, r = 2, w = 2 } = app.run.snap?.ring ?? {};
   const one = (name: string, value: unknown, names: [string, string]): Against => ({
     ...{ id: `${name}=${value}`, names },
     config: { [name]: value },
@@ -72,7 +74,7 @@ type Pair = [string, string];
 const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** What was asked for; the first that there is, where that is not there. */
-export function againstOf(app: App, given: unknown): Against {
+export function againstOf(app: Deps, given: unknown): Against {
   const { id, config } = (given ?? {}) as Partial<Words>;
   if (id === OWN && typeof config === 'object' && config) return ownOf(app, config);
   const choices = choicesOf(app);
@@ -82,9 +84,9 @@ export function againstOf(app: App, given: unknown): Against {
 }
 
 /** Settings from the form: those that differ, by their names in a scenario. */
-function ownOf(app: App, config: Config): Against {
-  const { n, r, w, quorum } = app.snap?.ring ?? {};
-  const now: Config = { ...{ n, r, w, quorum }, ...app.source.config };
+function ownOf(app: Deps, config: Config): Against {
+  const { n, r, w, quorum } = app.run.snap?.ring ?? {};
+  const now: Config = { ...{ n, r, w, quorum }, ...app.run.source.config };
   const told = (from: Config) =>
     Object.keys(config)
       .map((name) => `${name} ${wordOf(from[name])}`)
@@ -99,7 +101,13 @@ const wordOf = (value: unknown): string =>
       ? value
       : JSON.stringify(value);
 
-/** What the form has made of these settings; null leaves one to the engine. */
+/** Opens the comparison of the current settings with others. */
+export function compareWith(app: Deps, now: Config, other: Config): void {
+  app.ui.asked.compare = ownWords(now, other);
+  app.ui.showView('compare');
+}
+
+/** The settings that differ; null stands for the default. */
 export function ownWords(now: Config, other: Config): Words {
   const names = [...new Set([...Object.keys(now), ...Object.keys(other)])];
   const isOther = (name: string) => JSON.stringify(now[name]) !== JSON.stringify(other[name]);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import type { Compared } from '../../engine/protocol';
 import type { OpView } from '../../engine/types';
 import { type Against, otherOf, ownWords } from './against';
-import { alike, type Compared, differs, ending, rowsOf, seenAt } from './ends';
+import { alike, differs, ending, rowsOf, seenAt } from './ends';
 
 const RUN = { version: 1, config: { n: 3 }, guide: [], script: [{ at_ms: 1, heal: {} }] };
 const ACT = { at_ms: 9, crash: { node: 'B' } };

@@ -5,15 +5,17 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { Pool } from '../../engine/pool';
+import type { Compared, Only } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import { count, seconds, valueText } from '../../state/text';
-import type { MakeView, View } from '../../ui/view';
-import { Stage } from '../ring/stage';
+import type { View } from '../../ui/view';
 import { type Against, againstOf, alone, choicesOf, otherOf } from './against';
 import { axis } from './axis';
 import styles from './compare.css?inline';
-import { alike, type Compared, differs, ending, type Only, type Row, rowsOf, seenAt } from './ends';
+import { alike, differs, ending, type Row, rowsOf, seenAt } from './ends';
 import { Twin } from './twin';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
 
 const ID = 'compare';
 /** After the last act there is time for what it leads to. */
@@ -24,11 +26,13 @@ const SOON_MS = 1;
 const SEEN_S = 1.2;
 const ROWS_MAX = 5;
 
-class Compare implements View {
+type Ring = Required<Omit<View, 'aside' | 'styles'>>;
+
+export class Compare implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
   #twin: Twin;
-  #stages: readonly [Stage, Stage];
+  #stages: readonly [Ring, Ring];
   #pool = new Pool<number>();
   /** This run's scenario when the two were laid beside each other, and against what. */
   #first = { kept: '', id: '' };
@@ -41,13 +45,13 @@ class Compare implements View {
   /** Where they lie on each other: which of them is on top. */
   #top = 0;
 
-  constructor(app: App, host: HTMLElement) {
+  constructor(app: Deps, ringOf: (side: Deps) => Ring) {
     this.#app = app;
     this.#twin = new Twin(app);
-    this.#stages = [new Stage(app, host, true), new Stage(this.#twin, host, true)];
-    this.#twin.questions = () => this.#stages[1].questions();
+    this.#stages = [ringOf(app), ringOf(this.#twin.app)];
+    this.#twin.app.ui.questions = () => this.#stages[1].questions();
     // A phone shows what differs below, unless a guide leads there.
-    if (!app.guide.isOpen) app.dispatchEvent(new Event('inspect'));
+    if (!app.guide.isOpen) app.ui.emit('inspect');
   }
 
   questions = () => this.#stages[0].questions();
@@ -64,21 +68,21 @@ class Compare implements View {
 
   rendered(): void {
     for (const stage of this.#stages) stage.rendered();
-    if (!this.#app.player.playing || !this.#asked) this.#look();
+    if (!this.#app.playback.player.playing || !this.#asked) this.#look();
   }
 
   draw(realMs: number): void {
-    if (this.#app.kept) this.#twin.follow(this.#otherText(), this.#app.given, realMs);
+    if (this.#app.run.kept) this.#twin.follow(this.#otherText(), this.#app.run.given, realMs);
     for (const stage of this.#stages) stage.draw(realMs);
   }
 
   get #against(): Against {
-    return againstOf(this.#app, this.#app.asked[ID]);
+    return againstOf(this.#app, this.#app.ui.asked[ID]);
   }
 
   /** The other run's scenario, made anew when this one or the question changes. */
   #otherText(): string {
-    const { kept } = this.#app;
+    const { kept } = this.#app.run;
     const against = this.#against;
     const id = JSON.stringify([against.id, against.config]);
     if (this.#first.id !== id) this.#first = { kept, id };
@@ -89,7 +93,8 @@ class Compare implements View {
 
   /** Finds the first difference, and the ends; where an act has changed them, anew. */
   #look(): void {
-    const { kept, frame, past } = this.#app;
+    const { kept, frame } = this.#app.run;
+    const { past } = this.#app;
     if (!kept) return;
     const { script = [] } = JSON.parse(kept) as { script?: { at_ms: number }[] };
     const acts = script.map(({ at_ms }) => at_ms + AFTER_MS);
@@ -112,13 +117,14 @@ class Compare implements View {
         this.#shown = this.#first.id;
         // Who compares wants to see where the two part; a lesson leads there by itself.
         const at = this.#seenAt;
-        if (isNew && at !== undefined && !this.#app.guide.isLesson) await this.#app.seek(at);
+        if (isNew && at !== undefined && !this.#app.guide.isLesson)
+          await this.#app.playback.seek(at);
       })
       .then((trouble) => {
         if (asked !== this.#asked) return;
         this.#trouble = trouble;
         if (trouble) this.#found = null;
-        this.#app.changed();
+        this.#app.ui.changed();
       });
   }
 
@@ -147,7 +153,7 @@ class Compare implements View {
       ${
         this.#found
           ? axis({
-              ...{ found: this.#found, names, to_ms: this.#to, now_ms: this.#app.frame.now },
+              ...{ found: this.#found, names, to_ms: this.#to, now_ms: this.#app.run.frame.now },
               seek: (ms) => this.#seek(ms),
             })
           : nothing
@@ -158,8 +164,8 @@ class Compare implements View {
     const choices = choicesOf(this.#app);
     const all = choices.some(({ id }) => id === against.id) ? choices : [against, ...choices];
     const choose = (event: Event) => {
-      this.#app.asked[ID] = { id: (event.target as HTMLSelectElement).value };
-      this.#app.changed();
+      this.#app.ui.asked[ID] = { id: (event.target as HTMLSelectElement).value };
+      this.#app.ui.changed();
     };
     return html`<select aria-label="beside what" @change=${choose}>${all.map(
       ({ id, names }) =>
@@ -169,7 +175,7 @@ class Compare implements View {
 
   #turn(side: number): void {
     this.#top = side;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   /** The event that one of them alone has, and which of them: the earlier, where each has one. */
@@ -201,8 +207,8 @@ class Compare implements View {
   /** In the empty dial, while the moment is in sight. */
   #verdict(side: number): TemplateResult | typeof nothing {
     const at = this.#seenAt;
-    const { now } = this.#app.frame;
-    const seen = Math.max(SOON_MS, this.#app.player.rate * SEEN_S);
+    const { now } = this.#app.run.frame;
+    const seen = Math.max(SOON_MS, this.#app.playback.player.rate * SEEN_S);
     if (at === undefined || now < at - 1e-6 || now > at + seen) return nothing;
     const only = this.#found?.parted?.only[side];
     const isHere = only && only.at_ms <= at + SOON_MS;
@@ -253,7 +259,7 @@ class Compare implements View {
   // ── moving ──────────────────────────────────────────────────────────────────────────────────
 
   #seek(ms: number): void {
-    void this.#app.seek(ms).catch((error: unknown) => this.#app.say(error));
+    void this.#app.playback.seek(ms).catch(this.#app.ui.say);
   }
 
   /** The moments at which something differs, the first first. */
@@ -262,7 +268,7 @@ class Compare implements View {
     if (first === undefined || !this.#found) return;
     const rows = rowsOf(this.#found.ends).filter(differs);
     const moments = [first, ...rows.map((row: Row) => seenAt(row))].sort((a, b) => a - b);
-    const { now } = this.#app.frame;
+    const { now } = this.#app.run.frame;
     const next = isOn ? moments.find((ms) => ms > now + 1e-3) : undefined;
     this.#seek(next ?? first);
   }
@@ -272,17 +278,17 @@ class Compare implements View {
     const app = this.#app;
     const { config, run, names } = this.#against;
     const scenario = this.#otherText();
-    const { guide } = JSON.parse(app.kept) as { guide?: unknown };
+    const { guide } = JSON.parse(app.run.kept) as { guide?: unknown };
     const whole = run ? scenario : JSON.stringify({ ...JSON.parse(scenario), guide });
-    const given = run?.given ?? app.given;
-    const name = [app.snap?.ring.title || 'A ring', names[1]].join(', ');
-    const at_ms = app.frame.now;
+    const given = run?.given ?? app.run.given;
+    const name = [app.run.snap?.ring.title || 'A ring', names[1]].join(', ');
+    const at_ms = app.run.frame.now;
     try {
       if (run) app.past.runs.drop(run);
       await app.past.return({ name, scenario: config ? whole : scenario, given, at_ms });
-      app.showView('');
+      app.ui.showView('');
     } catch (error) {
-      app.say(error);
+      app.ui.say(error);
     }
   };
 
@@ -300,5 +306,3 @@ class Compare implements View {
 
 /** What an event is, without what explains it. */
 const short = (text: string): string => text.replace(/([.:;] |, having seen ).*$|\.$/, '');
-
-export const view: MakeView = (app, host) => new Compare(app, host);

@@ -1,26 +1,8 @@
 /** What two runs have come to: what differs in the end, and what is the same all the same. */
 
+import type { Compared } from '../../engine/protocol';
 import type { KeyView, OpView } from '../../engine/types';
 import { duration, valueText } from '../../state/text';
-
-/** As the engine tells it. */
-export interface Compared {
-  parted?: { at_ms: number; only: readonly [Only | null, Only | null] };
-  ends: readonly [End, End];
-}
-
-/** The first event that one log alone tells of. */
-export interface Only {
-  at_ms: number;
-  text: string;
-  node: number | null;
-}
-
-export interface End {
-  /** The newest first. */
-  ops: readonly OpView[];
-  keys: readonly KeyView[];
-}
 
 export interface Row {
   id: string;

@@ -1,88 +1,95 @@
-/** A second run beside the page's own: at its moment, and with all that is done to it. */
+/** The second run of a comparison. It follows the main run's time, commands and selection. */
 
-import { App } from '../../state/app';
+import { type App, createApp } from '../../state/app';
 import type { Selection } from '../../state/selection';
+import { UiState } from '../../state/ui-state';
 
-/** Between two answers that are asked for while time goes on. */
+/** The shortest interval between snapshots during play. */
 const PULL_MS = 120;
 
-export class Twin extends App {
-  #main: App;
-  #busy = false;
-  #isOver = false;
-  #pulledAt = 0;
-  /** The scenario that it plays, and the last one that was refused. */
-  #played = '';
-  refused = '';
+/** Forwards selections, errors and render requests to the main run's UI state. */
+class TwinUi extends UiState {
+  isClosed = false;
 
-  constructor(main: App) {
+  constructor(private readonly main: UiState) {
     super();
-    this.#main = main;
-    // Only the page's own run is there again when the page is loaded again.
-    this.past.save = () => {};
-    this.addEventListener('change', () => main.changed());
+    this.on('change', () => main.changed());
   }
 
-  /** Whoever chooses or acts here means both. */
   override select(change: Partial<Selection>): void {
-    this.#main.select(change);
+    this.main.select(change);
   }
 
-  override command(command: object | string): Promise<string> {
-    return this.#main.command(command);
+  /** Closing rejects the pending calls, which is not an error. */
+  override say = (error: unknown): void => {
+    if (!this.isClosed) this.main.say(error);
+  };
+}
+
+export class Twin {
+  /** What the second ring draws from. Its commands go to the main run, and so reach both. */
+  readonly app: App;
+  #own: ReturnType<typeof createApp>;
+  #ui: TwinUi;
+  #busy = false;
+  #pulledAt = 0;
+  /** The current scenario, and the last one that the engine rejected. */
+  #loaded = '';
+  #rejected = '';
+
+  constructor(private readonly main: Pick<App, 'run' | 'ui' | 'playback' | 'actions'>) {
+    this.#ui = new TwinUi(main.ui);
+    this.#own = createApp(this.#ui);
+    this.app = { ...this.#own, actions: main.actions };
   }
 
-  /** What was under way when somebody closed it is no trouble. */
-  override say(error: unknown): void {
-    if (!this.#isOver) this.#main.say(error);
+  stop(): void {
+    this.#ui.isClosed = true;
+    this.#own.actions.stop();
   }
 
-  override stop(): void {
-    this.#isOver = true;
-    super.stop();
-  }
-
-  /** On to where the other is, in as many steps as that takes. */
-  follow(scenario: string, given: number, real: number): void {
-    this.width = this.#main.width;
-    const main = this.#main;
-    this.player.rate = main.player.rate;
-    this.player.playing = main.player.playing;
-    if (this.#busy || this.fatal || scenario === this.refused) return;
-    const work = this.#next(scenario, given, real);
+  /** Takes one step towards the main run. Called on every animation frame. */
+  follow(scenario: string, given: number, realMs: number): void {
+    const { run, ui, playback } = this.#own;
+    const { player } = this.main.playback;
+    ui.width = this.main.ui.width;
+    playback.player.rate = player.rate;
+    playback.player.playing = player.playing;
+    if (this.#busy || run.fatal || scenario === this.#rejected) return;
+    const work = this.#next(scenario, given, realMs);
     if (!work) return;
     this.#busy = true;
     void work
       .catch((error: unknown) => {
-        this.refused = scenario;
-        this.say(error);
+        this.#rejected = scenario;
+        ui.say(error);
       })
       .finally(() => {
         this.#busy = false;
-        // While time stands nobody else asks for the next step.
-        if (!this.#isOver) main.player.wake();
+        // While paused, nothing else requests another frame.
+        if (!this.#ui.isClosed) player.wake();
       });
   }
 
-  #next(scenario: string, given: number, real: number): Promise<unknown> | null {
-    const { frame, selection, player } = this.#main;
-    const at_ms = frame.now;
-    if (scenario !== this.#played) {
-      this.#played = scenario;
-      return this.turn({ name: '', scenario, given, at_ms }).then(() => this.#choose());
+  #next(scenario: string, given: number, realMs: number): Promise<unknown> | null {
+    const { run, ui, playback, actions } = this.#own;
+    const at_ms = this.main.run.frame.now;
+    if (scenario !== this.#loaded) {
+      this.#loaded = scenario;
+      return actions.restore({ name: '', scenario, given, at_ms }).then(() => this.#refresh());
     }
-    if (this.frame.now > at_ms) return this.goTo(at_ms);
-    if (this.frame.now < at_ms) return player.playing ? this.tick(at_ms) : this.goTo(at_ms);
-    const isOther = selection !== this.selection;
-    const isOld = this.snap?.revision !== this.frame.revision || this.snap?.now !== at_ms;
-    if (!isOther && !(isOld && real - this.#pulledAt > PULL_MS)) return null;
-    this.#pulledAt = real;
-    return this.#choose();
+    if (run.frame.now < at_ms && playback.player.playing) return playback.advance(at_ms);
+    if (run.frame.now !== at_ms) return playback.goTo(at_ms);
+    const isStale = run.snap?.revision !== run.frame.revision || run.snap?.now !== at_ms;
+    const isDue = isStale && realMs - this.#pulledAt > PULL_MS;
+    if (ui.selection === this.main.ui.selection && !isDue) return null;
+    this.#pulledAt = realMs;
+    return this.#refresh();
   }
 
-  #choose(): Promise<void> {
-    this.selection = this.#main.selection;
-    this.acted = true;
-    return this.pull();
+  #refresh(): Promise<void> {
+    this.#ui.selection = this.main.ui.selection;
+    this.#own.run.acted = true;
+    return this.#own.session.pull();
   }
 }

@@ -11,6 +11,8 @@ import { notLoaded } from '../../state/text';
 import { keepOwn, markOf, newOwn, type Own, owned } from './own';
 import type { Writing } from './writing';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
+
 const BYTES_MAX = 10_000_000;
 /** A script begins so long before its first act: time to see the ring at rest. */
 const BEFORE_MS = 300;
@@ -21,23 +23,23 @@ const TAKES_TEXT = 'input:not([type=search]), textarea, [contenteditable=true]';
 const KINDS = '.json,.jsonc,.json5,.txt,application/json,text/plain';
 
 /** A scenario begins as its makers meant it: with its guide, or shortly before its first act. */
-export async function begin(app: App, scenario: ScenarioJson, isGuided = true): Promise<void> {
+export async function begin(app: Deps, scenario: ScenarioJson, isGuided = true): Promise<void> {
   if (scenario.guide && isGuided) return app.guide.open(scenario);
-  await app.load(scenario);
+  await app.actions.load(scenario);
   const acts = (scenario.script ?? []).map((entry) => entry.at_ms);
-  if (acts.length) await app.seek(Math.min(...acts) - BEFORE_MS);
-  app.go();
+  if (acts.length) await app.playback.seek(Math.min(...acts) - BEFORE_MS);
+  app.playback.go();
 }
 
 export class Door {
   /** The text that is open where the guide is. */
   writing: Writing | null = null;
-  #app: App;
+  #app: Deps;
   #host: HTMLElement;
   #changed: () => void;
 
   /** `changed` is told when there is something else to show. */
-  constructor(app: App, host: HTMLElement, changed: () => void) {
+  constructor(app: Deps, host: HTMLElement, changed: () => void) {
     this.#app = app;
     this.#host = host;
     this.#changed = changed;
@@ -81,17 +83,16 @@ export class Door {
         ? nothing
         : html`${row('Open a file…', 'Or drop it onto the page, or paste its text', this.#pick)}
           ${row('Write a scenario', 'Its text, beside the ring that it makes', this.write)}`
-    }${found.map((own) => row(own.title, '', () => this.#guard(this.#open(own))))}</ul></section>`;
+    }${found.map((own) => row(own.title, '', () => this.#app.ui.guard(this.#open(own))))}
+    </ul></section>`;
   }
-
-  #guard = (work: Promise<unknown>): void => {
-    work.catch((error: unknown) => this.#app.say(error));
-  };
 
   #pick = (): void => {
     const input = document.createElement('input');
     Object.assign(input, { type: 'file', accept: KINDS });
-    input.addEventListener('change', () => this.#guard(this.#read([...(input.files ?? [])])));
+    input.addEventListener('change', () =>
+      this.#app.ui.guard(this.#read([...(input.files ?? [])])),
+    );
     input.click();
   };
 
@@ -104,20 +105,20 @@ export class Door {
       }
       const bytes = new Uint8Array(await file.arrayBuffer());
       this.#demandWorld();
-      const text = await this.#app.ask('decode', { name, bytes });
+      const text = await this.#app.session.ask('decode', { name, bytes });
       await this.#open(newOwn(name.replace(/\.\w+$/, ''), text));
     }
   }
 
   #demandWorld(): void {
-    if (!this.#app.link) return;
+    if (!this.#app.run.link) return;
     throw new Error('A real ring plays no scenarios: go back to the simulation first.');
   }
 
   /** Plays it, or shows what hinders that. */
   async #open(own: Own): Promise<void> {
     this.#demandWorld();
-    const told = await this.#app.ask('check', { text: own.text });
+    const told = await this.#app.session.ask('check', { text: own.text });
     if (this.writing || 'place' in told) {
       keepOwn(own);
       return this.#write(own);
@@ -129,7 +130,7 @@ export class Door {
 
   /** The text of what is open now. */
   write = (): void => {
-    this.#guard(this.#write(null));
+    this.#app.ui.guard(this.#write(null));
   };
 
   async #write(own: Own | null): Promise<void> {
@@ -139,7 +140,7 @@ export class Door {
     });
     this.writing?.stop();
     this.writing = new Writing(this.#app, this.#host, own, this.#changed, this.close);
-    this.#app.dispatchEvent(new Event('step'));
+    this.#app.ui.emit('step');
     this.#changed();
   }
 
@@ -152,20 +153,20 @@ export class Door {
     if (!files.length) return;
     event.preventDefault();
     event.stopPropagation();
-    this.#guard(this.#read(files));
+    this.#app.ui.guard(this.#read(files));
   };
 
   /** Where nothing else takes it; a search for scenarios takes none either. */
   #pasted = (event: ClipboardEvent): void => {
     const path = event.composedPath();
-    const isHere = path[0] === document.body ? this.#app.isWhole : path.includes(this.#host);
+    const isHere = path[0] === document.body ? this.#app.ui.isWhole : path.includes(this.#host);
     const isField = path.some((at) => at instanceof Element && at.matches(TAKES_TEXT));
     if (event.defaultPrevented || isField || !isHere) return;
     const files = [...(event.clipboardData?.files ?? [])];
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (!files.length && !LIKE_JSON.test(text)) return;
     event.preventDefault();
-    this.#app.dispatchEvent(new Event('pasted'));
-    this.#guard(files.length ? this.#read(files) : this.#open(newOwn('My scenario', text)));
+    this.#app.ui.emit('pasted');
+    this.#app.ui.guard(files.length ? this.#read(files) : this.#open(newOwn('My scenario', text)));
   };
 }

@@ -17,11 +17,13 @@ import { keepOwn, markOf, newOwn, type Own, owned } from './own';
 import { laidOut, repairOf } from './text';
 import styles from './writing.css?inline';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
+
 /** Nobody is told of a mistake while still typing the word. */
 const WAIT_MS = 400;
 
 export class Writing {
-  #app: App;
+  #app: Deps;
   #own: Own;
   #changed: () => void;
   #close: () => void;
@@ -39,7 +41,7 @@ export class Writing {
 
   /** Without a text of one's own, that of the run in view. */
   constructor(
-    app: App,
+    app: Deps,
     host: HTMLElement,
     own: Own | null,
     changed: () => void,
@@ -56,8 +58,8 @@ export class Writing {
       state: EditorState.create({ doc: this.#own.text, extensions: this.#extensions() }),
     });
     this.#root?.adoptedStyleSheets.push(this.#sheet);
-    app.addEventListener('change', this.#moved);
-    app.addEventListener('opened', this.#opened);
+    app.ui.on('change', this.#moved);
+    app.ui.on('opened', this.#opened);
     window.addEventListener('pagehide', this.#keep);
     void this.#check();
     requestAnimationFrame(() => this.#view.focus());
@@ -65,8 +67,8 @@ export class Writing {
 
   stop(): void {
     this.#keep();
-    this.#app.removeEventListener('change', this.#moved);
-    this.#app.removeEventListener('opened', this.#opened);
+    this.#app.ui.off('change', this.#moved);
+    this.#app.ui.off('opened', this.#opened);
     window.removeEventListener('pagehide', this.#keep);
     this.#view.destroy();
     if (!this.#root) return;
@@ -127,7 +129,7 @@ export class Writing {
     this.#keep();
     const text = this.#text;
     try {
-      const told = await this.#app.ask('check', { text });
+      const told = await this.#app.session.ask('check', { text });
       // Whoever has typed on is told of the newer text.
       if (text !== this.#text) return;
       this.#mistake = 'place' in told ? told : null;
@@ -140,7 +142,7 @@ export class Writing {
       }
       this.#changed();
     } catch (error) {
-      this.#app.say(error);
+      this.#app.ui.say(error);
     }
   }
 
@@ -149,31 +151,31 @@ export class Writing {
     const app = this.#app;
     const plays = markOf(source);
     const { title = '', script = [], until_ms } = source;
-    const shown = JSON.parse(app.kept) as ScenarioJson;
+    const shown = JSON.parse(app.run.kept) as ScenarioJson;
     if (plays === markOf(shown)) return;
     // What somebody has done with the ring is a run of its own.
-    const hasActs = (shown.script ?? []).length > app.given;
+    const hasActs = (shown.script ?? []).length > app.run.given;
     if (!this.#hasLeft || hasActs) app.past.leave();
     this.#hasLeft = true;
     this.#own = { ...this.#own, title: title || this.#own.title, plays };
     keepOwn(this.#own);
-    const at_ms = Math.min(app.frame.now, Number(until_ms));
+    const at_ms = Math.min(app.run.frame.now, Number(until_ms));
     this.#isOpening = true;
     try {
-      await app.turn({ name: this.#own.title, scenario, given: script.length, at_ms });
+      await app.actions.restore({ name: this.#own.title, scenario, given: script.length, at_ms });
     } finally {
       this.#isOpening = false;
     }
   }
 
   #show(change: Partial<Shown>): void {
-    this.#view.dispatch({ effects: tell.of({ ...change, now: this.#app.frame.now }) });
+    this.#view.dispatch({ effects: tell.of({ ...change, now: this.#app.run.frame.now }) });
   }
 
   /** Time has moved on; it is drawn anew only where that passes an entry of the script. */
   #moved = (): void => {
     const { entries, now } = this.#view.state.field(shown);
-    const to = this.#app.frame.now;
+    const to = this.#app.run.frame.now;
     const [low, high] = [Math.min(now, to), Math.max(now, to)];
     if (entries.some(({ entry }) => entry.at_ms > low && entry.at_ms <= high)) this.#show({});
   };
@@ -198,10 +200,10 @@ export class Writing {
 
   #replay = (): void => {
     const replay = async () => {
-      await this.#app.seek(0);
-      this.#app.go();
+      await this.#app.playback.seek(0);
+      this.#app.playback.go();
     };
-    replay().catch((error: unknown) => this.#app.say(error));
+    replay().catch(this.#app.ui.say);
   };
 
   #save = (): void => {
@@ -243,7 +245,7 @@ export class Writing {
 }
 
 /** As its author typed it, where nobody has acted since; else as the engine has it. */
-function ownOf({ kept }: App): Own {
+function ownOf({ run: { kept } }: Deps): Own {
   const scenario = JSON.parse(kept) as ScenarioJson;
   const mark = markOf(scenario);
   const typed = owned().find(({ plays }) => plays === mark);

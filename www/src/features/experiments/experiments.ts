@@ -9,6 +9,8 @@ import { notLoaded } from '../../state/text';
 import { sign } from '../../ui/sign';
 import type { Experiment } from './experiment';
 
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
+
 export type ExperimentName = 'staleness' | 'gossip' | 'paper' | 'growth' | 'seeds';
 
 /** What the menu says of each. */
@@ -41,14 +43,14 @@ export const EXPERIMENTS: readonly { name: ExperimentName; title: string; about:
 ];
 
 export class ExperimentPanel {
-  #app: App;
+  #app: Deps;
   #changed: () => void;
   #open: Experiment | null = null;
   #trouble = '';
   isOpen = false;
 
   /** `changed` is told when the panel opened, closed, or has something else to show. */
-  constructor(app: App, changed: () => void) {
+  constructor(app: Deps, changed: () => void) {
     this.#app = app;
     this.#changed = changed;
   }

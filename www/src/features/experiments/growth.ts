@@ -13,6 +13,8 @@ import type { Experiment } from './experiment';
 import { Runs } from './runs';
 import { pictures } from './saved';
 
+type Deps = Pick<App, 'ui'>;
+
 const SIZES: readonly number[] = Array.from({ length: 10 }, (_, i) => 3 * (i + 1));
 /** From here on nearly all requests pay for the way through a node that is no home of the key. */
 const BEND = 12;
@@ -30,10 +32,10 @@ const found = new Map<number, Growth>();
 
 export class GrowthExperiment implements Experiment {
   readonly title = 'Throughput against machines';
-  #app: App;
+  #app: Deps;
   #runs: Runs<number>;
 
-  constructor(app: App, changed: () => void) {
+  constructor(app: Deps, changed: () => void) {
     this.#app = app;
     this.#runs = new Runs(changed);
     this.#play();
@@ -66,7 +68,7 @@ export class GrowthExperiment implements Experiment {
     const straight = points.filter((point) => point.x >= BEND);
     const of = straight.length < STRAIGHT_MIN ? null : lineThrough(straight);
     const [three] = rows;
-    const isNarrow = this.#app.isPhone;
+    const isNarrow = this.#app.ui.isPhone;
     return chart({
       label: 'Answers a second against machines; the table below has the figures',
       points,

@@ -13,6 +13,8 @@ import { sign } from '../../ui/sign';
 import { headsOf } from '../../ui/table';
 import type { Experiment } from './experiment';
 
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
+
 const RUNS = 100;
 const SEED_MAX = 1_000_000;
 /** More rows than this nobody goes through. */
@@ -21,7 +23,7 @@ const HEADS = ['Seed', 'What happened', 'At, in s', 'Look'];
 
 export class SeedsExperiment implements Experiment {
   readonly title = `Try ${RUNS} seeds`;
-  #app: App;
+  #app: Deps;
   #changed: () => void;
   #close: () => void;
   #pool = new Pool<number>();
@@ -33,11 +35,11 @@ export class SeedsExperiment implements Experiment {
   readonly #scenario: string;
 
   /** `close` is called when a run is opened in the page. */
-  constructor(app: App, changed: () => void, close: () => void) {
+  constructor(app: Deps, changed: () => void, close: () => void) {
     this.#app = app;
     this.#changed = changed;
     this.#close = close;
-    this.#scenario = JSON.stringify(app.source);
+    this.#scenario = JSON.stringify(app.run.source);
   }
 
   stop(): void {
@@ -115,12 +117,12 @@ export class SeedsExperiment implements Experiment {
         seed: run.seed,
       });
       this.#close();
-      await this.#app.pause();
-      await this.#app.load(scenario);
-      await this.#app.seek(at);
-      if (!run.broken && run.first) this.#app.select({ tab: 'op', op: run.first.op });
+      await this.#app.playback.pause();
+      await this.#app.actions.load(scenario);
+      await this.#app.playback.seek(at);
+      if (!run.broken && run.first) this.#app.ui.select({ tab: 'op', op: run.first.op });
     } catch (error) {
-      this.#app.say(error);
+      this.#app.ui.say(error);
     } finally {
       engine.stop();
     }

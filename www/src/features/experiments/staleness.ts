@@ -16,6 +16,8 @@ import { pictures } from './saved';
 import { type Counted, interval, more, type Times, times } from './shares';
 import { stalePlot } from './stale-plot';
 
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
+
 const N = 3;
 const SETTINGS = [
   { r: 1, w: 1, text: 'a get waits for one, a put for one' },
@@ -57,7 +59,7 @@ const found = new Map<string, Found>();
 
 export class StalenessExperiment implements Experiment {
   readonly title = 'How stale is a get?';
-  #app: App;
+  #app: Deps;
   #changed: () => void;
   #close: () => void;
   #runs: Runs<Task>;
@@ -68,7 +70,7 @@ export class StalenessExperiment implements Experiment {
   #trouble = '';
 
   /** `close` is called when a get is opened in the page. */
-  constructor(app: App, changed: () => void, close: () => void) {
+  constructor(app: Deps, changed: () => void, close: () => void) {
     this.#app = app;
     this.#changed = changed;
     this.#close = close;
@@ -192,7 +194,7 @@ export class StalenessExperiment implements Experiment {
   }
 
   #isOwn({ r, w }: Setting): boolean {
-    const config = this.#app.source.config ?? {};
+    const config = this.#app.run.source.config ?? {};
     return (config.n ?? N) === N && (config.r ?? 2) === r && (config.w ?? 2) === w;
   }
 
@@ -281,12 +283,12 @@ export class StalenessExperiment implements Experiment {
       const scenario = await engine.call('staleRun', asked);
       if (!scenario) throw new Error('No such get was found again.');
       this.#close();
-      await this.#app.pause();
-      await this.#app.load(scenario);
-      await this.#app.seek(JSON.parse(scenario).script.at(-1).at_ms);
-      this.#app.select({ tab: 'op', op: 'stale' });
+      await this.#app.playback.pause();
+      await this.#app.actions.load(scenario);
+      await this.#app.playback.seek(JSON.parse(scenario).script.at(-1).at_ms);
+      this.#app.ui.select({ tab: 'op', op: 'stale' });
     } catch (error) {
-      this.#app.say(error);
+      this.#app.ui.say(error);
     } finally {
       engine.stop();
     }

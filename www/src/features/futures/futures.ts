@@ -17,6 +17,8 @@ import { firstWords, type Plan, sentencesAt, WAITS_MS, type Words, wordsOf } fro
 import { askedFrom, chanceOf, expectsOf, future, type Here, hereOf, planOf } from './run';
 import { type Known, nextIndex, noiseOf, stepsOf } from './turning';
 
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'past'>;
+
 const ID = 'futures';
 const RUNS = 400;
 /** So many are played between two answers to the page. */
@@ -38,7 +40,7 @@ interface Moment {
 
 class Futures implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
   #pool = new Pool<number>();
   readonly #first: Words;
   /** What has been asked; another question, moment or run is asked anew. */
@@ -58,18 +60,18 @@ class Futures implements View {
   #size = new ResizeObserver(([box]) => {
     const { width = 0, height = 0 } = box?.contentRect ?? {};
     this.#box = { width, height };
-    this.#app.changed();
+    this.#app.ui.changed();
   });
   #watched: Element | null = null;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
-    this.#first = firstWords(expectsOf(hereOf(app)), app.selection.key || CART);
-    void app.pause();
+    this.#first = firstWords(expectsOf(hereOf(app)), app.ui.selection.key || CART);
+    void app.playback.pause();
   }
 
   get #words(): Words {
-    return wordsOf(this.#app.asked[ID], this.#first);
+    return wordsOf(this.#app.ui.asked[ID], this.#first);
   }
 
   stop(): void {
@@ -85,7 +87,8 @@ class Futures implements View {
       if (drawing) this.#size.observe(drawing);
       this.#watched = drawing;
     }
-    const { player, frame, kept, snap } = this.#app;
+    const { player } = this.#app.playback;
+    const { frame, kept, snap } = this.#app.run;
     if (player.playing || snap?.now !== frame.now) return;
     const asked = JSON.stringify([kept, frame.now, this.#words]);
     if (asked === this.#asked) return;
@@ -113,12 +116,12 @@ class Futures implements View {
       const holds = await engine.call('futures', { ...asked, first, count: AT_ONCE });
       if (isOther()) return;
       for (const [i, one] of holds.entries()) this.#answers.set(first + i, one);
-      app.changed();
+      app.ui.changed();
     });
     if (isOther()) return;
     this.#trouble = trouble;
     this.#chosen = this.#rarer()[0] ?? 1;
-    app.changed();
+    app.ui.changed();
     if (!trouble && this.#moments.length > 1) await this.#look(here, isOther);
   }
 
@@ -137,14 +140,14 @@ class Futures implements View {
         const holds = await engine.call('futures', asked);
         if (isOther()) return;
         known.set(index, holds.filter(Boolean).length);
-        this.#app.changed();
+        this.#app.ui.changed();
       }
     });
     if (isOther()) return;
     this.#isLooking = false;
     // An act may need one that is left out with the others: then there is no such past to ask.
     if (trouble) this.#known = new Map();
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #told(answer: boolean): number[] {
@@ -168,25 +171,25 @@ class Futures implements View {
     const run = { name, scenario: JSON.stringify(scenario), given, at_ms: plan.at_ms };
     try {
       await app.past.return(run);
-      app.showView('');
-      if (plan.op) app.select({ tab: 'op', op: plan.op, key: this.#words.key });
+      app.ui.showView('');
+      if (plan.op) app.ui.select({ tab: 'op', op: plan.op, key: this.#words.key });
     } catch (error) {
-      app.say(error);
+      app.ui.say(error);
     }
   };
 
   // ── the question ────────────────────────────────────────────────────────────────────────────
 
   #change(words: Partial<Words>): void {
-    this.#app.asked[ID] = { ...this.#words, ...words };
-    this.#app.changed();
+    this.#app.ui.asked[ID] = { ...this.#words, ...words };
+    this.#app.ui.changed();
   }
 
   #question(): TemplateResult {
     const { what, key, wait_ms } = this.#words;
     const sentences = sentencesAt(expectsOf(this.#here ?? hereOf(this.#app)));
     const chosen = sentences.find(({ id }) => id === what) ?? sentences[0];
-    const used = this.#app.snap?.ops.map((op) => op.key) ?? [];
+    const used = this.#app.run.snap?.ops.map((op) => op.key) ?? [];
     const keys = [...new Set([key, CART, ...used])];
     const pick = (
       label: string,
@@ -245,7 +248,7 @@ class Futures implements View {
 
   #status(): string {
     const played = this.#answers.size;
-    const from = `from ${seconds(this.#here?.now_ms ?? this.#app.frame.now)} s on`;
+    const from = `from ${seconds(this.#here?.now_ms ?? this.#app.run.frame.now)} s on`;
     if (played < RUNS) return this.#trouble ? '' : `Playing ${RUNS} futures ${from}…`;
     return `${RUNS} futures ${from}: what has happened stays, and chance is drawn anew in each.`;
   }
@@ -297,8 +300,8 @@ class Futures implements View {
   #past(here: Here, right: number, height: number) {
     const [x0, x1] = [30, right - 42];
     const x = (ms: number) => x0 + (here.now_ms ? ms / here.now_ms : 1) * (x1 - x0);
-    const faults = this.#app.snap?.faults.filter((fault) => fault.from_ms <= here.now_ms) ?? [];
-    const puts = this.#app.snap?.ops.filter((op) => op.started_ms <= here.now_ms) ?? [];
+    const faults = this.#app.run.snap?.faults.filter((fault) => fault.from_ms <= here.now_ms) ?? [];
+    const puts = this.#app.run.snap?.ops.filter((op) => op.started_ms <= here.now_ms) ?? [];
     const [top, bottom] = [LINE_Y + 118, height - 26];
     return svg`<g aria-hidden="true">
       <path class="sofar" d="M${x0} ${LINE_Y}H${x1}" />
@@ -393,7 +396,7 @@ class Futures implements View {
   #choose(number: number): void {
     if (number === this.#chosen) return;
     this.#chosen = number;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #click = (event: Event): void => {
@@ -410,7 +413,7 @@ class Futures implements View {
   #toTurn = (): void => {
     const turn = this.#turn();
     const { moment } = turn ?? {};
-    if (moment) void this.#app.seek(moment.at_ms - BEFORE_MS).catch((e) => this.#app.say(e));
+    if (moment) void this.#app.playback.seek(moment.at_ms - BEFORE_MS).catch(this.#app.ui.say);
   };
 
   #keys = (event: KeyboardEvent): void => {
@@ -450,9 +453,9 @@ const LINE_Y = HEAD_PX + 6;
 const BEFORE_MS = 1;
 
 /** The beginning, each moment at which something worth a sentence happened, and now. */
-function momentsOf(app: App, now: number): Moment[] {
+function momentsOf(app: Deps, now: number): Moment[] {
   const moments: Moment[] = [{ at_ms: 0, text: 'The beginning.' }];
-  for (const { notable, at_ms, text } of app.marks) {
+  for (const { notable, at_ms, text } of app.run.marks) {
     if (!notable || at_ms > now) continue;
     const last = moments.at(-1);
     // Of what happened at once the first has led to the others.

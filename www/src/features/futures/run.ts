@@ -1,8 +1,11 @@
 /** A run with a question at its end: as its futures are asked it, and as one of them is opened. */
 
+import type { Asked } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { type Line, type Plan, type Standing, seenBy, sentencesAt, type Words } from './questions';
+
+type Deps = Pick<App, 'run'>;
 
 /** As the engine has it where a scenario is silent. */
 const TIMEOUT_MS = 1000;
@@ -16,20 +19,12 @@ export interface Here {
   now_ms: number;
 }
 
-/** What one question to many futures is made of, as the engine takes it. */
-export interface Asked {
-  scenario: string;
-  ask: string;
-  from_ms: number;
-  at_ms: number;
-}
-
-export function hereOf(app: App): Here {
-  const { script = [], ...scenario } = JSON.parse(app.kept) as ScenarioJson;
-  const now_ms = app.frame.now;
+export function hereOf(app: Deps): Here {
+  const { script = [], ...scenario } = JSON.parse(app.run.kept) as ScenarioJson;
+  const now_ms = app.run.frame.now;
   // What people did later is another future, as when somebody acts now.
-  const left = script.filter((line, i) => i < app.given || line.at_ms <= now_ms);
-  return { scenario, script: left, given: app.given, now_ms };
+  const left = script.filter((line, i) => i < app.run.given || line.at_ms <= now_ms);
+  return { scenario, script: left, given: app.run.given, now_ms };
 }
 
 export const expectsOf = ({ script, now_ms }: Here): Line[] =>
@@ -39,8 +34,8 @@ export const expectsOf = ({ script, now_ms }: Here): Line[] =>
 export const fromOf = (ms: number): number => (Math.floor(ms * 1000) + 1) / 1000;
 
 /** The plan of a question, for clients that have seen what was answered up to `ms`. */
-export function planOf(app: App, here: Here, words: Words, ms = here.now_ms): Plan {
-  const { ops = [], state } = app.snap ?? {};
+export function planOf(app: Deps, here: Here, words: Words, ms = here.now_ms): Plan {
+  const { ops = [], state } = app.run.snap ?? {};
   const taken = new Set(
     [
       ...Object.keys(state?.ops ?? {}),

@@ -6,18 +6,21 @@ import type { App } from '../../state/app';
 import { seconds } from '../../state/text';
 import { why } from './why';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
 const SHOWN = 40;
 
 export class EventList {
-  #app: App;
+  #app: Deps;
   #all = false;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
   template(title: string, filter: (event: LogEvent) => boolean): TemplateResult {
-    const { snap, marks, selection } = this.#app;
+    const { snap, marks } = this.#app.run;
+    const { selection } = this.#app.ui;
     // A request or a key has its own traffic among the marks; a node's is in the log's newest part.
     const own = selection.tab === 'op' || selection.tab === 'key';
     const everything = own ? marks : (snap?.recent ?? []);
@@ -29,7 +32,7 @@ export class EventList {
     }
     const toggle = (e: Event) => {
       this.#all = (e.target as HTMLInputElement).checked;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<section class="log" aria-label="Events">
       <h3>${title}<label class="check"><input type="checkbox" .checked=${this.#all}
@@ -46,7 +49,7 @@ export class EventList {
 
   #row(event: LogEvent, chosen: boolean): TemplateResult {
     const { cause } = event;
-    const show = (id: number) => void this.#app.showEvent(id);
+    const show = (id: number) => void this.#app.actions.showEvent(id);
     return html`<li class="ev ${event.notable ? 'told' : ''} ${chosen ? 'at' : ''}">
       <time>${seconds(event.at_ms)}</time>
       <span>${event.text}

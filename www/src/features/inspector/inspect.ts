@@ -7,14 +7,16 @@ import { count, seconds } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { hintRows, row, storedRows } from './node-tab';
 
-const suspicionOf = (app: App, name: string): boolean =>
-  (app.real && app.snap?.state.nodes[app.real.name]?.suspects?.includes(name)) ?? false;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
-export function realRing(app: App): TemplateResult {
-  const ring = app.snap?.ring;
+const suspicionOf = (app: Deps, name: string): boolean =>
+  (app.run.real && app.run.snap?.state.nodes[app.run.real.name]?.suspects?.includes(name)) ?? false;
+
+export function realRing(app: Deps): TemplateResult {
+  const ring = app.run.snap?.ring;
   const nodes = ring?.nodes ?? [];
-  const me = app.real?.name;
-  return html`<div><h2>Ring ${app.link?.ring}</h2>
+  const me = app.run.real?.name;
+  return html`<div><h2>Ring ${app.run.link?.ring}</h2>
       ${
         ring &&
         html`<p class="isub">N ${ring.n}, R ${ring.r}, W ${ring.w},
@@ -30,19 +32,19 @@ export function realRing(app: App): TemplateResult {
               ? html`${sign('wait')}suspected`
               : html`${sign('ok')}believed up`;
         return html`<li class="rr two"><button class="link"
-            @click=${() => app.select({ tab: 'node', node: index })}>${name}</button>
+            @click=${() => app.ui.select({ tab: 'node', node: index })}>${name}</button>
           <span class="what">${words}</span></li>`;
       })}</ul>
       ${nodes.length ? nothing : html`<p class="note">It knows nobody yet.</p>`}</section>`;
 }
 
-export function realNode(app: App): TemplateResult {
-  const view = app.snap?.node;
+export function realNode(app: Deps): TemplateResult {
+  const view = app.run.snap?.node;
   if (!view) return html`<p class="note">No node is chosen. Click one on the ring.</p>`;
-  return view.name === app.real?.name ? thisNode(app, view) : otherNode(app, view);
+  return view.name === app.run.real?.name ? thisNode(app, view) : otherNode(app, view);
 }
 
-function thisNode(app: App, view: NodeView): TemplateResult {
+function thisNode(app: Deps, view: NodeView): TemplateResult {
   const suspects = view.suspects.map(
     (one) => html`<span>${one.node}: ${one.why}, since ${seconds(one.since_ms)} s</span>`,
   );
@@ -53,10 +55,10 @@ function thisNode(app: App, view: NodeView): TemplateResult {
     ${hintRows(app, view)} ${storedRows(app, view)}`;
 }
 
-function otherNode(app: App, view: NodeView): TemplateResult {
-  const me = app.real?.name ?? '';
-  const hints = app.snap?.state.nodes[me]?.hints.filter((hint) => hint.for === view.name) ?? [];
-  const address = app.snap?.ring.nodes[view.index]?.address;
+function otherNode(app: Deps, view: NodeView): TemplateResult {
+  const me = app.run.real?.name ?? '';
+  const hints = app.run.snap?.state.nodes[me]?.hints.filter((hint) => hint.for === view.name) ?? [];
+  const address = app.run.snap?.ring.nodes[view.index]?.address;
   const way = address ? html`<code>${address}</code>` : 'a channel between tabs';
   const belief = suspicionOf(app, view.name)
     ? html`${sign('wait')}suspects it`
@@ -71,8 +73,8 @@ function otherNode(app: App, view: NodeView): TemplateResult {
 }
 
 /** Suspicion alone takes nobody out of the ring: that is for people to say (§4.8.1). */
-function removal(app: App, name: string): TemplateResult {
-  const remove = () => app.remove(name).catch((error: unknown) => app.say(error));
+function removal(app: Deps, name: string): TemplateResult {
+  const remove = () => app.session.move('remove', { name }).catch(app.ui.say);
   return html`<div class="acts2"><button class="btn" @click=${remove}
       >Take ${name} out of the ring</button></div>
     <p class="note">If it will not come back: the others then take over what it owns.</p>`;

@@ -6,16 +6,17 @@ import type { App } from '../../state/app';
 import type { Tab } from '../../state/selection';
 import { bytes, count } from '../../state/text';
 import { keyRows } from '../../ui/keyhelp';
-import type { Desk } from '../requests/desk';
 import { EventList } from './events';
 import { realNode, realRing } from './inspect';
-import { keyTab } from './key-tab';
+import { keyTab, type Merge } from './key-tab';
 import { Leaver } from './leave';
 import { loadRows } from './load';
 import { messageCard } from './message';
 import { changeWords, nodeTab, row } from './node-tab';
 import { opTab } from './op-tab';
 import { answer } from './why';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const TABS: readonly [Tab, string][] = [
   ['ring', 'This ring'],
@@ -35,8 +36,8 @@ const defined = (term: string, words: string): TemplateResult =>
   html`<div><dt>${term}</dt><dd>${words}</dd></div>`;
 
 /** Who came and who left: a history that every member has (§4.8.1). */
-function changes(app: App): TemplateResult | typeof nothing {
-  const list = app.snap?.ring.changes ?? [];
+function changes(app: Deps): TemplateResult | typeof nothing {
+  const list = app.run.snap?.ring.changes ?? [];
   if (!list.length) return nothing;
   return html`<section><h3>Who came and went</h3>
     <ol aria-label="Who came and went">${list.map(
@@ -45,8 +46,8 @@ function changes(app: App): TemplateResult | typeof nothing {
 }
 
 /** What anti-entropy has cost and found, once it has compared something. */
-function mended(app: App): TemplateResult | typeof nothing {
-  const counters = app.snap?.state.counters ?? {};
+function mended(app: Deps): TemplateResult | typeof nothing {
+  const counters = app.run.snap?.state.counters ?? {};
   const of = (name: string) => counters[name] ?? 0;
   if (!of('merkle_hashes_exchanged')) return nothing;
   const sent = bytes(of('merkle_bytes_sent'));
@@ -59,26 +60,26 @@ function mended(app: App): TemplateResult | typeof nothing {
 }
 
 export class Inspector {
-  #app: App;
-  #desk: Desk;
+  #app: Deps;
+  #merge: Merge;
   #events: EventList;
   #leaver: Leaver;
 
-  constructor(app: App, desk: Desk) {
+  constructor(app: Deps, merge: Merge) {
     this.#app = app;
-    this.#desk = desk;
+    this.#merge = merge;
     this.#events = new EventList(app);
     this.#leaver = new Leaver(app);
   }
 
   template(): TemplateResult {
-    const { tab } = this.#app.selection;
+    const { tab } = this.#app.ui.selection;
     if (tab !== 'node') this.#leaver.close();
     return html`<div class="itabs" role="tablist" aria-label="Inspect" @keydown=${this.#keys}>
         ${TABS.map(
           ([id, text]) => html`<button role="tab" id="tab-${id}" aria-selected=${tab === id}
             aria-controls="inspected" tabindex=${tab === id ? 0 : -1}
-            @click=${() => this.#app.select({ tab: id })}>${text}</button>`,
+            @click=${() => this.#app.ui.select({ tab: id })}>${text}</button>`,
         )}
       </div>
  ${answer(this.#app)} ${messageCard(this.#app)}
@@ -88,20 +89,20 @@ export class Inspector {
   }
 
   #body(): TemplateResult {
-    switch (this.#app.selection.tab) {
+    switch (this.#app.ui.selection.tab) {
       case 'ring':
         return this.#ring();
       case 'node':
-        return this.#app.link ? realNode(this.#app) : nodeTab(this.#app, this.#leaver);
+        return this.#app.run.link ? realNode(this.#app) : nodeTab(this.#app, this.#leaver);
       case 'key':
-        return keyTab(this.#app, this.#desk);
+        return keyTab(this.#app, this.#merge);
       case 'op':
         return opTab(this.#app);
     }
   }
 
   #log(): TemplateResult {
-    const { tab, node, key, op } = this.#app.selection;
+    const { tab, node, key, op } = this.#app.ui.selection;
     const filters: Record<Tab, [string, (event: LogEvent) => boolean]> = {
       ring: ['What happened', () => true],
       node: ['What happened to it', (e) => e.node === node || e.peer === node],
@@ -112,8 +113,8 @@ export class Inspector {
   }
 
   #ring(): TemplateResult {
-    if (this.#app.link) return realRing(this.#app);
-    const ring = this.#app.snap?.ring;
+    if (this.#app.run.link) return realRing(this.#app);
+    const ring = this.#app.run.snap?.ring;
     const value = (of: 'n' | 'r' | 'w') => `${of.toUpperCase()} ${ring?.[of] ?? ''}`;
     return html`<div><h2>This ring</h2>
         <p class="isub">Click a node, a key or an operation to look into it.</p></div>
@@ -128,12 +129,12 @@ export class Inspector {
   }
 
   #keys = (event: KeyboardEvent): void => {
-    const here = TABS.findIndex(([id]) => id === this.#app.selection.tab);
+    const here = TABS.findIndex(([id]) => id === this.#app.ui.selection.tab);
     const move = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     if (!move) return;
     const next = TABS[(here + move + TABS.length) % TABS.length];
     if (!next) return;
-    this.#app.select({ tab: next[0] });
+    this.#app.ui.select({ tab: next[0] });
     const list = event.currentTarget as HTMLElement;
     queueMicrotask(() => list.querySelector<HTMLElement>(`#tab-${next[0]}`)?.focus());
     event.preventDefault();

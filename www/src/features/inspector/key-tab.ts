@@ -1,7 +1,7 @@
 /** A key: where it lies, who holds what, and its versions side by side. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { KeyView, Version } from '../../engine/types';
+import type { KeyView, OpView, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { clockText, count } from '../../state/text';
 import { alive, history, type Versioning } from '../../state/versions';
@@ -10,10 +10,11 @@ import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS, HINT } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
 import { sign } from '../../ui/sign';
-import type { Desk } from '../requests/desk';
 import { hintWhy } from './node-tab';
 import { why } from './why';
 import { outside } from './whynot';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 /** Siblings under one clock of the record are one chip. */
 const distinct = (versions: readonly Version[]): Version[] =>
@@ -23,30 +24,30 @@ const distinct = (versions: readonly Version[]): Version[] =>
   );
 
 /** One line for a node: its replica, its hints for others, and whether it is there to be asked. */
-function row(app: App, view: KeyView, node: number): TemplateResult {
+function row(app: Deps, view: KeyView, node: number): TemplateResult {
   const glyph = GLYPHS[HINT];
-  const n = app.snap?.ring.n ?? 0;
+  const n = app.run.snap?.ring.n ?? 0;
   const place = view.walk.find((step) => step.node === node && step.place)?.place;
   const mine = view.holders.filter((holder) => holder.node === node);
   const replica = mine.find((holder) => holder.kind === 'replica');
   const hints = mine.filter((holder) => holder.kind === 'hint');
-  const isOther = app.link !== null && app.nodeName(node) !== app.real?.name;
-  const state = stateWord(app.frame.nodeState(node));
+  const isOther = app.run.link !== null && app.run.nodeName(node) !== app.run.real?.name;
+  const state = stateWord(app.run.frame.nodeState(node));
   const number =
     place === undefined
       ? html`<span></span>`
       : html`<span class="num ${place > n ? 'stand' : ''}">${place}</span>`;
-  const onDisk = mine.length && !app.link ? 'on disk,' : '';
-  return html`<div class="rr">${number}<b>${app.nodeName(node)}</b><span class="what">
+  const onDisk = mine.length && !app.run.link ? 'on disk,' : '';
+  return html`<div class="rr">${number}<b>${app.run.nodeName(node)}</b><span class="what">
     ${distinct(replica?.versions ?? []).map(marked)}
     ${replica && replica.versions.length > 1 ? count(replica.versions.length, 'sibling') : nothing}
     ${hints.map((hint) => {
-      const owner = hint.hint_for === undefined ? '' : app.nodeName(hint.hint_for);
+      const owner = hint.hint_for === undefined ? '' : app.run.nodeName(hint.hint_for);
       return html`${glyph ? inlineGlyph(glyph, { letter: owner }) : nothing}
         ${hint.versions.map(marked)} for ${owner}, at rest ${hintWhy(app, node, owner, view.key)}`;
     })}
     ${mine.length ? nothing : isOther ? 'its own affair' : 'nothing'}
-    ${state === 'up' ? nothing : html`${onDisk} ${sign(app.link ? 'wait' : 'bad')} ${state}`}
+    ${state === 'up' ? nothing : html`${onDisk} ${sign(app.run.link ? 'wait' : 'bad')} ${state}`}
   </span></div>`;
 }
 
@@ -70,25 +71,28 @@ const TOMBSTONE =
 /** More than these few nobody reads; the log has the rest. */
 const PAST_MAX = 4;
 
-export function keyTab(app: App, desk: Desk): TemplateResult {
-  const view = app.snap?.key;
-  const ring = app.snap?.ring;
+/** Prepares a put that reconciles the siblings returned by a get. */
+export type Merge = (get: OpView) => void;
+
+export function keyTab(app: Deps, merge: Merge): TemplateResult {
+  const view = app.run.snap?.key;
+  const ring = app.run.snap?.ring;
   if (!view || !ring)
     return html`<p class="note">No key is chosen. Put one, or click its diamond.</p>`;
   return html`<div><div class="ih">${inlineDiamond()}<h2><code>${view.key}</code></h2></div>
       <p class="isub">partition ${view.partition} of ${ring.partitions}, at
         <code>${view.position.slice(0, 8)}…</code></p></div>
-    <section><h3>What ${app.link ? `${app.real?.name} holds` : 'each one holds'}</h3>
+    <section><h3>What ${app.run.link ? `${app.run.real?.name} holds` : 'each one holds'}</h3>
       ${nodesOf(view).map((node) => row(app, view, node))}</section>
-    ${versionsOf(app, view)} ${mergeOf(app, view, desk)}
-    ${app.link ? nothing : outside(view, ring)}`;
+    ${versionsOf(app, view)} ${mergeOf(app, view, merge)}
+    ${app.run.link ? nothing : outside(view, ring)}`;
 }
 
-function versionsOf(app: App, view: KeyView): TemplateResult | typeof nothing {
+function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
   const versions = alive(view);
-  const ops = app.snap?.ops ?? [];
+  const ops = app.run.snap?.ops ?? [];
   if (!versions.length) return nothing;
-  const { versioning } = app;
+  const { versioning } = app.run;
   const compares = versioning === 'vector-clock';
   const past = history(view, ops, PAST_MAX, versioning);
   const title = versions.length > 1 ? count(versions.length, 'sibling') : 'Newest version';
@@ -101,11 +105,11 @@ function versionsOf(app: App, view: KeyView): TemplateResult | typeof nothing {
     }</p></section>`;
 }
 
-function mergeOf(app: App, view: KeyView, desk: Desk): TemplateResult | typeof nothing {
-  const get = app.snap?.ops.find(
+function mergeOf(app: Deps, view: KeyView, merge: Merge): TemplateResult | typeof nothing {
+  const get = app.run.snap?.ops.find(
     (op) => op.key === view.key && op.kind === 'get' && op.outcome === 'ok',
   );
   if (!get || get.versions.length < 2 || alive(view).length < 2) return nothing;
   return html`<div class="acts2"><button class="btn"
-    @click=${() => desk.merge(get)}>Merge…</button></div>`;
+    @click=${() => merge(get)}>Merge…</button></div>`;
 }

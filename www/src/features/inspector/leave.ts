@@ -6,13 +6,15 @@ import { Planner } from '../../state/planner';
 import { planned } from '../../ui/moves';
 import { stateWord } from '../../ui/names';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
+
 export class Leaver {
-  #app: App;
+  #app: Deps;
   #planner: Planner;
   /** Whose plan is open. */
   #node = '';
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
     this.#planner = new Planner(app);
   }
@@ -22,7 +24,7 @@ export class Leaver {
       const isOpen = this.#node === name;
       this.close();
       if (!isOpen) this.#node = name;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<button class="btn" aria-expanded=${this.#node === name} @click=${toggle}
       >Leave the ring…</button>`;
@@ -36,8 +38,8 @@ export class Leaver {
       this.close();
       return nothing;
     }
-    const { ring } = this.#app.snap ?? {};
-    const isLeft = (index: number) => stateWord(this.#app.frame.nodeState(index)) === 'left';
+    const { ring } = this.#app.run.snap ?? {};
+    const isLeft = (index: number) => stateWord(this.#app.run.frame.nodeState(index)) === 'left';
     if (ring && ring.nodes.filter((_, index) => !isLeft(index)).length < 2) {
       return html`<p class="note">${name} is alone and stays: nobody would have what it holds.</p>`;
     }
@@ -45,7 +47,7 @@ export class Leaver {
     this.#planner.look(leave);
     const go = () => {
       this.close();
-      void this.#app.act(leave);
+      void this.#app.actions.act(leave);
     };
     return html`<section aria-label="Leave">${planned(this.#planner, 'leave-plan')}
       <div class="acts2"><button class="go" aria-describedby="leave-plan" @click=${go}

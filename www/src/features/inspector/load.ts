@@ -7,6 +7,8 @@ import { milliseconds, seconds } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { why } from './why';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
 const COLUMNS: readonly [string, (of: Latencies) => string][] = [
   ['answers', (of) => String(of.count)],
   ['mean', (of) => milliseconds(of.mean_ms)],
@@ -42,19 +44,19 @@ function versions(load: LoadView): string {
 }
 
 /** The newest that were not served, each a way to its own page. */
-function failures(app: App): TemplateResult | typeof nothing {
-  const failed = app.snap?.failed ?? [];
+function failures(app: Deps): TemplateResult | typeof nothing {
+  const failed = app.run.snap?.failed ?? [];
   if (!failed.length) return nothing;
   return html`<ul class="failed" aria-label="Not served">${failed.map(
     (op) => html`<li><time>${seconds(op.started_ms)}</time> <span><button class="link"
-      @click=${() => app.select({ tab: 'op', op: op.id })}>${op.id}</button> ${op.kind}
+      @click=${() => app.ui.select({ tab: 'op', op: op.id })}>${op.id}</button> ${op.kind}
       ${sign('bad')} ${op.definite ? 'refused' : 'no answer'}
       ${why(app, { op: op.id }, `did ${op.id} end so`)}</span></li>`,
   )}</ul>`;
 }
 
-export function loadRows(app: App): TemplateResult | typeof nothing {
-  const load = app.snap?.state.load;
+export function loadRows(app: Deps): TemplateResult | typeof nothing {
+  const load = app.run.snap?.state.load;
   if (!load) return nothing;
   const heads = COLUMNS.map(([name]) => html`<th scope="col" role="columnheader">${name}</th>`);
   return html`<section><h3>Load so far</h3>

@@ -12,6 +12,8 @@ import { sign } from '../../ui/sign';
 import type { Leaver } from './leave';
 import { why } from './why';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
 const KEYS_SHOWN = 12;
 const PHIS_SHOWN = 12;
 const SLOWER = 20;
@@ -19,10 +21,10 @@ const SLOWER = 20;
 export const row = (name: string, what: unknown) =>
   html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
 
-function actions(app: App, view: NodeView, leaver: Leaver): TemplateResult {
+function actions(app: Deps, view: NodeView, leaver: Leaver): TemplateResult {
   const { name, state } = view;
   const button = (text: string, command: object) =>
-    html`<button class="btn" @click=${() => app.act(command)}>${text}</button>`;
+    html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
   if (state === 'left') return html``;
   if (state === 'crashed') {
     const heal = button('Disk well', { disk: { node: name, is: 'well' } });
@@ -40,10 +42,10 @@ function actions(app: App, view: NodeView, leaver: Leaver): TemplateResult {
 }
 
 /** What befalls a node less often: its disk, its pace. */
-function rarer(app: App, { name, index, disk }: NodeView): TemplateResult {
+function rarer(app: Deps, { name, index, disk }: NodeView): TemplateResult {
   const button = (text: string, command: object) =>
-    html`<button class="btn" @click=${() => app.act(command)}>${text}</button>`;
-  const isSlow = app.frame.nodeSlow(index) > 1;
+    html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
+  const isSlow = app.run.frame.nodeSlow(index) > 1;
   return html`<details class="rarer"><summary>Rarer faults</summary><div class="acts2">
     ${button('Kill amid a flush', { crash: { node: name, disk: 'torn' } })}
     ${
@@ -70,8 +72,8 @@ function stateWords(view: NodeView): unknown {
 }
 
 /** What a crash would take with it. */
-function bufferRow(app: App, { buffered = 0 }: NodeView): TemplateResult | typeof nothing {
-  const max = writeBufferOf(app.source);
+function bufferRow(app: Deps, { buffered = 0 }: NodeView): TemplateResult | typeof nothing {
+  const max = writeBufferOf(app.run.source);
   if (!max) return nothing;
   const share = Math.min(100, (buffered / max) * 100);
   return row(
@@ -82,12 +84,12 @@ function bufferRow(app: App, { buffered = 0 }: NodeView): TemplateResult | typeo
   );
 }
 
-export function storedRows(app: App, view: NodeView): TemplateResult {
+export function storedRows(app: Deps, view: NodeView): TemplateResult {
   const more = view.keys.length - KEYS_SHOWN;
   return html`<section><h3>Stores ${count(view.keys.length, 'key')}</h3>
     ${view.keys.slice(0, KEYS_SHOWN).map(
       (entry) => html`<div class="rr two"><button class="link"
-        @click=${() => app.select({ tab: 'key', key: entry.key })}>${entry.key}</button>
+        @click=${() => app.ui.select({ tab: 'key', key: entry.key })}>${entry.key}</button>
         <span class="what">${entry.versions.map(valued)}${
           entry.versions.length > 1 ? 'siblings' : nothing
         }</span></div>`,
@@ -95,12 +97,12 @@ export function storedRows(app: App, view: NodeView): TemplateResult {
     ${more > 0 ? html`<p class="note">and ${more} more</p>` : nothing}</section>`;
 }
 
-export function hintWhy(app: App, holder: number, target: string, key: string) {
-  const hint = { holder, target: app.nodeIndex(target), key };
+export function hintWhy(app: Deps, holder: number, target: string, key: string) {
+  const hint = { holder, target: app.run.nodeIndex(target), key };
   return why(app, { hint }, `is there a hint for ${target}`);
 }
 
-export function hintRows(app: App, view: NodeView): TemplateResult | typeof nothing {
+export function hintRows(app: Deps, view: NodeView): TemplateResult | typeof nothing {
   const glyph = GLYPHS[HINT];
   if (!view.hints.length || !glyph) return nothing;
   return html`<section><h3>Holds ${count(view.hints.length, 'hint')}</h3>
@@ -134,16 +136,16 @@ function yieldsRow({ yields }: NodeView): TemplateResult | typeof nothing {
 }
 
 /** Where tokens are not partitions (strategy 2), tokens are what is counted. */
-function owned(app: App, view: NodeView): string {
-  const ring = app.snap?.ring;
+function owned(app: Deps, view: NodeView): string {
+  const ring = app.run.snap?.ring;
   const zone = ring?.nodes[view.index]?.zone;
   const tokens = count(view.partitions, ring?.strategy === 2 ? 'token' : 'partition');
   return zone ? `${tokens}, in zone ${zone}` : tokens;
 }
 
 /** Two nodes with the same root hold the same records (§4.7). */
-function merkleRow(app: App, view: NodeView): TemplateResult | typeof nothing {
-  const root = app.snap?.state.nodes[view.name]?.merkle_root;
+function merkleRow(app: Deps, view: NodeView): TemplateResult | typeof nothing {
+  const root = app.run.snap?.state.nodes[view.name]?.merkle_root;
   if (!root || !view.keys.length) return nothing;
   return html`<section><h3>Anti-entropy</h3>${row('Merkle root', html`<code>${root}</code>`)}
     </section>`;
@@ -163,20 +165,20 @@ function historyRows(view: NodeView): TemplateResult | typeof nothing {
   )}</section>`;
 }
 
-function believes(app: App, who: string, whom: string, short?: string) {
-  const belief = { node: app.nodeIndex(who), whom: app.nodeIndex(whom) };
+function believes(app: Deps, who: string, whom: string, short?: string) {
+  const belief = { node: app.run.nodeIndex(who), whom: app.run.nodeIndex(whom) };
   return why(app, { belief }, `does ${who} suspect ${whom}`, short);
 }
 
 /** Who suspects it, as one list to read, and then why each does. */
-function suspectors(app: App, { name, suspected_by: by }: NodeView) {
+function suspectors(app: Deps, { name, suspected_by: by }: NodeView) {
   if (!by.length) return 'nobody';
   const asks = by.map((who) => believes(app, who, name, by.length > 1 ? `Why ${who}?` : 'Why?'));
   return html`<span>${by.join(', ')}</span> <span class="asks">${asks}</span>`;
 }
 
-export function nodeTab(app: App, leaver: Leaver): TemplateResult {
-  const view = app.snap?.node;
+export function nodeTab(app: Deps, leaver: Leaver): TemplateResult {
+  const view = app.run.snap?.node;
   if (!view) return html`<p class="note">No node is chosen. Click one on the ring.</p>`;
   const suspects = view.suspects.map(
     (s) => html`<span>${s.node}: ${s.why}, since ${seconds(s.since_ms)} s

@@ -7,11 +7,13 @@ import { duration, seconds, valueText } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
+import { outcome } from '../../ui/outcome';
 import { sign } from '../../ui/sign';
-import { outcome } from '../requests/desk';
 import { why } from './why';
 
-function details(app: App, op: OpView): TemplateResult {
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
+
+function details(app: Deps, op: OpView): TemplateResult {
   const row = (name: string, what: unknown) =>
     html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
   const kind = op.definite ? 'It never took effect.' : 'It may have taken effect.';
@@ -25,16 +27,17 @@ function details(app: App, op: OpView): TemplateResult {
   </section>`;
 }
 
-export function opTab(app: App): TemplateResult {
-  const ops = app.snap?.ops ?? [];
-  const known = [...ops, ...(app.snap?.failed ?? [])];
-  const op = known.find((o) => o.id === app.selection.op) ?? ops[0] ?? known[0];
+export function opTab(app: Deps): TemplateResult {
+  const ops = app.run.snap?.ops ?? [];
+  const known = [...ops, ...(app.run.snap?.failed ?? [])];
+  const op = known.find((o) => o.id === app.ui.selection.op) ?? ops[0] ?? known[0];
   if (!op) return html`<p class="note">No put or get yet. Send one from the desk.</p>`;
   const glyph = GLYPHS[op.kind === 'get' ? 3 : 0];
-  const compares = app.versioning === 'vector-clock';
+  const compares = app.run.versioning === 'vector-clock';
   return html`<div><div class="ih">${glyph ? inlineGlyph(glyph) : nothing}
         <h2>${op.id}, ${op.kind}</h2></div>
-      <p class="isub"><button class="link" @click=${() => app.select({ tab: 'key', key: op.key })}>
+      <p class="isub"><button class="link"
+        @click=${() => app.ui.select({ tab: 'key', key: op.key })}>
         <code>${op.key}</code></button></p></div>
     ${details(app, op)}
     <section><h3>Who answered</h3>
@@ -58,6 +61,6 @@ export function opTab(app: App): TemplateResult {
     <section><h3>Others</h3><div class="acts2">
       ${ops.slice(0, 12).map(
         (o) => html`<button class="btn" aria-pressed=${o.id === op.id}
-          @click=${() => app.select({ op: o.id })}>${o.id}</button>`,
+          @click=${() => app.ui.select({ op: o.id })}>${o.id}</button>`,
       )}</div></section>`;
 }

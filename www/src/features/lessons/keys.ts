@@ -2,17 +2,21 @@
 
 import type { App } from '../../state/app';
 import type { KeyPress } from '../../state/keys';
-import { guard, onward } from '../../state/ways';
+import { onward } from '../../state/ways';
+import type { WithSpeaker } from './speaker';
+
+type Deps = Pick<App, 'ui' | 'playback' | 'guide'> & WithSpeaker;
 
 /** What a key does in the class or the lesson that is open, or nothing. */
-export function lessonDeed(press: KeyPress, app: App): (() => void) | null {
-  const { guide, room } = app;
+export function lessonDeed(press: KeyPress, app: Deps): (() => void) | null {
+  const { guide } = app;
+  const { room } = app.ui;
   const { key, typing, onButton } = press;
   const ours = room?.deed?.(press);
   if (ours) return ours;
   if (!guide.isLesson || typing) return null;
-  const next = () => guard(app, onward(app));
-  const back = () => guard(app, guide.back());
+  const next = () => app.ui.guard(onward(app));
+  const back = () => app.ui.guard(guide.back());
   if (guide.isPresented) {
     const deed = wallDeed(press, app, next, back);
     if (deed) return deed;
@@ -23,7 +27,7 @@ export function lessonDeed(press: KeyPress, app: App): (() => void) | null {
   if (key === ' ' && !onButton && guide.phase !== 'task') return next;
   if (key === 'Backspace') return back;
   if (/^\d$/.test(key)) return () => guide.choose(Number(key) - 1);
-  if (key.toLowerCase() === 'r') return () => guard(app, guide.again());
+  if (key.toLowerCase() === 'r') return () => app.ui.guard(guide.again());
   if (key.toLowerCase() === 'h') return () => guide.hint();
   return null;
 }
@@ -31,7 +35,7 @@ export function lessonDeed(press: KeyPress, app: App): (() => void) | null {
 /** On a wall: what clickers send, and what speakers are used to. */
 function wallDeed(
   { key, onButton }: KeyPress,
-  { guide, run: { speaker } }: App,
+  { guide, speaker }: Deps,
   next: () => void,
   back: () => void,
 ): (() => void) | null {

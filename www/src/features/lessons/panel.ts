@@ -6,35 +6,38 @@ import type { App } from '../../state/app';
 import { isTimed, paperLink, type Step, tied, verdictOf } from '../../state/content/format';
 import type { Guide } from '../../state/guide/guide';
 import { END, taskOf } from '../../state/guide/todo';
-import { guard, onward } from '../../state/ways';
+import { onward } from '../../state/ways';
 import { reveal } from '../../ui/reveal';
 import { sign } from '../../ui/sign';
+import type { WithSpeaker } from './speaker';
+
+type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
 
 /** One line leads into a guide that has not begun, and back to one that was left. */
-export function wayIn(app: App): TemplateResult | typeof nothing {
+export function wayIn(app: Deps): TemplateResult | typeof nothing {
   const { left, isOpen, isList, phase, steps } = app.guide;
-  const all = html`<p><button class="btn" @click=${() => app.dispatchEvent(new Event('lessons'))}
+  const all = html`<p><button class="btn" @click=${() => app.ui.emit('lessons')}
     >All lessons</button></p>`;
   // A list of tasks begins by itself.
   if (isOpen && !isList && phase === 'ready') {
-    const begin = () => guard(app, app.guide.start());
+    const begin = () => app.ui.guard(app.guide.start());
     return html`<p><button class="btn" @click=${begin}>Lead me through it</button>
       in ${steps.length} steps</p>${all}`;
   }
   if (isOpen) return nothing;
   if (!left) return all;
-  const back = () => guard(app, app.guide.comeBack());
+  const back = () => app.ui.guard(app.guide.comeBack());
   return html`<p><button class="btn" @click=${back}>Back to step ${left.at + 1}</button>
     of “${left.scenario.title}”</p>${all}`;
 }
 
-export function guidePanel(app: App): TemplateResult {
+export function guidePanel(app: Deps): TemplateResult {
   return app.guide.isList ? list(app) : lesson(app);
 }
 
 // ── a list of tasks ───────────────────────────────────────────────────────────────────────────
 
-function list(app: App): TemplateResult {
+function list(app: Deps): TemplateResult {
   const { guide } = app;
   const done = guide.phase === 'over' ? guide.steps.length : guide.at;
   return html`<div><h2>Six nodes, no master</h2><p>${guide.steps[0]?.say}</p></div>
@@ -46,19 +49,19 @@ function list(app: App): TemplateResult {
           ${i === done && step.do ? html`<small>${step.do.hint}</small>` : nothing}</span></li>`;
     })}</ol>
     ${done === guide.steps.length ? html`<p>${END}</p>` : nothing}
-    <p><button class="btn" @click=${() => app.dispatchEvent(new Event('lessons'))}
+    <p><button class="btn" @click=${() => app.ui.emit('lessons')}
       >All lessons</button></p>`;
 }
 
 // ── a lesson ──────────────────────────────────────────────────────────────────────────────────
 
-function lesson(app: App): TemplateResult {
+function lesson(app: Deps): TemplateResult {
   const { guide } = app;
   const { step, steps, at, phase, scenario } = guide;
   if (!step) return html``;
   // For a task the class needs all that the page has.
   const isWall = guide.isPresented && phase !== 'task';
-  const { speaker } = app.run;
+  const { speaker } = app;
   const wall = speaker.isDark ? 'wall dark' : 'wall';
   const look = isWall ? wall : guide.isPresented ? 'shown' : '';
   return html`<section class="lesson ${look}" aria-label="Lesson">
@@ -69,25 +72,25 @@ function lesson(app: App): TemplateResult {
     ${speaker.told ? html`<p class="aside" role="status">${speaker.told}</p>` : nothing}
     ${at === 0 ? html`<h2>${scenario.title}</h2>` : nothing}
     <p class="told" role="status">${tied(step.say)} ${section(step)}</p>
-    ${question(app, step)} ${task(guide, step)} ${app.room?.votes?.() ?? nothing}
+    ${question(app, step)} ${task(guide, step)} ${app.ui.room?.votes?.() ?? nothing}
     ${guide.isLast && phase === 'over' ? html`<p>${scenario.note}</p>` : nothing}
     ${ways(app)}</section>`;
 }
 
 /** On a wall it is there for who points at the text, or goes there by keyboard. */
-function head(app: App, where: string): TemplateResult {
-  const { guide, run } = app;
+function head(app: Deps, where: string): TemplateResult {
+  const { guide } = app;
   const print = async () => (await import('./handout')).openHandout(guide.scenario);
   const present = (event: Event) => {
     // Or Space, which goes on, would press it again.
     (event.currentTarget as HTMLElement).blur();
     guide.present(!guide.isPresented);
   };
-  const teach = () => void app.dispatchEvent(new Event('class'));
-  const lead = app.room ? nothing : html`<button class="link" @click=${teach}>Class</button>`;
+  const teach = () => app.ui.emit('class');
+  const lead = app.ui.room ? nothing : html`<button class="link" @click=${teach}>Class</button>`;
   const others = guide.isPresented
-    ? html`<button class="link" @click=${() => run.speaker.open()}>Speaker’s window</button>`
-    : html`<button class="link" @click=${() => guard(app, print())}>Print</button>
+    ? html`<button class="link" @click=${() => app.speaker.open()}>Speaker’s window</button>`
+    : html`<button class="link" @click=${() => app.ui.guard(print())}>Print</button>
       <button class="link" @click=${() => guide.close()}>Close</button>`;
   return html`<div class="lhead"><span>${where}</span>
     <button class="link" @click=${present}
@@ -101,7 +104,7 @@ const section = ({ paper }: Step): TemplateResult | typeof nothing =>
         title="Section ${paper} of the paper">§${paper}</a>`
     : nothing;
 
-function question({ guide, room }: App, step: Step): TemplateResult | typeof nothing {
+function question({ guide, ui: { room } }: Deps, step: Step): TemplateResult | typeof nothing {
   const { ask } = step;
   const { bet = null, truth = null, hands } = guide.trace ?? {};
   if (!ask) return nothing;
@@ -155,10 +158,10 @@ const done = ({ isAgain, isPresented }: Guide): string =>
     : 'Done.';
 
 /** Back, again, on: always in the same places, so that the hand finds them. */
-function ways(app: App): TemplateResult {
+function ways(app: Deps): TemplateResult {
   const { guide } = app;
   const { phase, at, isAgain, isLast, trace, step } = guide;
-  const isWaiting = (phase === 'asked' && !app.room) || phase === 'task';
+  const isWaiting = (phase === 'asked' && !app.ui.room) || phase === 'task';
   const canRepeat = (step?.at_ms ?? step?.until) !== undefined;
   const isLost = trace?.truth === -1;
   // On the way to a step nothing plays yet that has an end.
@@ -166,14 +169,15 @@ function ways(app: App): TemplateResult {
   const hasEnd = plays && !(step.ask && (trace?.bet ?? null) === null);
   const next = hasEnd ? 'To the end' : isAgain ? 'New ring' : 'Next';
   const isEnd = isLast && phase === 'over';
-  const { wait_ms } = app.run.going;
-  const on = () => guard(app, onward(app));
-  const skip = () => guard(app, guide.skip());
+  const { wait_ms } = app.going;
+  const on = () => app.ui.guard(onward(app));
+  const skip = () => app.ui.guard(guide.skip());
   return html`<div class="ways">
-    <button class="btn" ?disabled=${at === 0} @click=${() => guard(app, guide.back())}>Back</button>
+    <button class="btn" ?disabled=${at === 0} @click=${() => app.ui.guard(guide.back())}
+      >Back</button>
     ${
       canRepeat && phase !== 'asked' && !isAgain
-        ? html`<button class="btn" @click=${() => guard(app, guide.again())}
+        ? html`<button class="btn" @click=${() => app.ui.guard(guide.again())}
           >${isLost || phase === 'task' ? 'This step again' : 'See it again'}</button>`
         : nothing
     }

@@ -4,16 +4,19 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { type Step, verdictOf } from '../../state/content/format';
 import { LECTURE, LESSONS, lessonAfter } from '../../state/content/lessons';
-import { guard, onward } from '../../state/ways';
+import { onward } from '../../state/ways';
 import { lessonDeed } from './keys';
+import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
+
+type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
 
 const MINUTE_MS = 60_000;
 /** The clock of a talk needs no seconds. */
 const CLOCK_MS = 5000;
 
 /** Fills the window, keeps it up to date, and answers with what ends that. */
-export function fill(tab: Window, app: App): () => void {
+export function fill(tab: Window, app: Deps): () => void {
   const { document } = tab;
   // What was filled before the wall was loaded again knows when the talk began.
   const begun = Number(document.documentElement?.dataset.begun) || Date.now();
@@ -32,19 +35,19 @@ export function fill(tab: Window, app: App): () => void {
     render(page, document.body, { creationScope: document });
   };
   const timer = setInterval(draw, CLOCK_MS);
-  app.addEventListener('change', draw);
+  app.ui.on('change', draw);
   document.addEventListener('keydown', (event) => pressed(event, app));
   draw();
   return () => {
     clearInterval(timer);
-    app.removeEventListener('change', draw);
+    app.ui.off('change', draw);
     isAlone = true;
     if (!tab.closed) draw();
   };
 }
 
 /** The same keys as on the wall. */
-function pressed(event: KeyboardEvent, app: App): void {
+function pressed(event: KeyboardEvent, app: Deps): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const at = event.target as Element;
   const { key, code, shiftKey: shift } = event;
@@ -60,7 +63,7 @@ const alone = (): TemplateResult =>
   html`<main><p role="status" class="now">The wall was closed or loaded again.</p>
     <p>Press S on the wall, and this window follows it again.</p></main>`;
 
-function speakerPage(app: App, passed: number): TemplateResult {
+function speakerPage(app: Deps, passed: number): TemplateResult {
   const { guide } = app;
   const { step, steps, at, scenario } = guide;
   if (!step) return alone();
@@ -79,7 +82,7 @@ function speakerPage(app: App, passed: number): TemplateResult {
     ${controls(app)}</main>`;
 }
 
-function question(app: App, step: Step): TemplateResult | typeof nothing {
+function question(app: Deps, step: Step): TemplateResult | typeof nothing {
   const { ask } = step;
   const { guide } = app;
   const { trace } = guide;
@@ -99,20 +102,20 @@ function question(app: App, step: Step): TemplateResult | typeof nothing {
 }
 
 /** How many hands were up: the wall shows it together with the answer. */
-function count(app: App, choice: number, event: Event): void {
+function count(app: Deps, choice: number, event: Event): void {
   const { trace } = app.guide;
   const { value } = event.target as HTMLInputElement;
   if (!trace) return;
   const hands = [...(trace.hands ?? [])];
   hands[choice] = value === '' ? null : Math.max(0, Math.round(Number(value)) || 0);
   trace.hands = Array.from(hands, (one) => one ?? null);
-  app.changed();
+  app.ui.changed();
 }
 
 const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
   task ? html`<h2>${task.task}</h2><p class="answer"><b>Hint.</b> ${task.hint}</p>` : nothing;
 
-function next({ guide }: App): TemplateResult {
+function next({ guide }: Deps): TemplateResult {
   const { steps, at, scenario } = guide;
   const step = steps[at + 1];
   if (!step) {
@@ -124,21 +127,21 @@ function next({ guide }: App): TemplateResult {
   return html`<p>${step.say}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
 }
 
-function controls(app: App): TemplateResult {
-  const { guide, run } = app;
+function controls(app: Deps): TemplateResult {
+  const { guide } = app;
   const isWaiting = guide.phase === 'asked' || guide.phase === 'task';
-  const on = () => guard(app, onward(app));
-  const play = () => (run.going.isOn ? guard(app, app.pause()) : void run.going.start());
+  const on = () => app.ui.guard(onward(app));
+  const play = () => (app.going.isOn ? app.ui.guard(app.playback.pause()) : void app.going.start());
   return html`<footer>
-    <button ?disabled=${guide.at === 0} @click=${() => guard(app, guide.back())}>Back</button>
-    <button @click=${() => guard(app, guide.again())}>Again</button>
+    <button ?disabled=${guide.at === 0} @click=${() => app.ui.guard(guide.back())}>Back</button>
+    <button @click=${() => app.ui.guard(guide.again())}>Again</button>
     ${
       guide.isAgain
-        ? html`<button @click=${() => guard(app, guide.next())}>New ring</button>`
+        ? html`<button @click=${() => app.ui.guard(guide.next())}>New ring</button>`
         : nothing
     }
-    <button aria-pressed=${run.going.isOn} @click=${play}>Play</button>
-    <button aria-pressed=${run.speaker.isDark} @click=${() => run.speaker.darken()}
+    <button aria-pressed=${app.going.isOn} @click=${play}>Play</button>
+    <button aria-pressed=${app.speaker.isDark} @click=${() => app.speaker.darken()}
       >Dark wall</button>
     <button class="next" aria-disabled=${isWaiting} @click=${on}
       >${guide.phase === 'playing' ? 'To the end' : 'Next'}</button></footer>

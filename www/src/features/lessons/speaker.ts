@@ -6,6 +6,8 @@
 import type { App } from '../../state/app';
 import { notLoaded } from '../../state/text';
 
+type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'>;
+
 /** The browser finds the same window by it, also after the wall was loaded again. */
 const NAME = 'dynamo-speaker';
 const SIZE = 'popup,width=760,height=620';
@@ -13,12 +15,16 @@ const BLOCKED = 'The browser blocked the speaker’s window. Allow windows for t
 const CLOSED = 'The speaker’s window is closed. S opens it again.';
 const WATCH_MS = 500;
 
+export interface WithSpeaker {
+  speaker: Speaker;
+}
+
 export class Speaker {
   /** What the wall has to say of it; mostly nothing. */
   told = '';
   /** For a while the class is to look at the speaker. */
   isDark = false;
-  #app: App;
+  #app: Deps;
   #tab: Window | null = null;
   /** There was a wall when somebody looked last. */
   #isUp = false;
@@ -26,9 +32,9 @@ export class Speaker {
   /** Ends what fills the window. */
   #leave: () => void = () => {};
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
-    app.addEventListener('change', () => {
+    app.ui.on('change', () => {
       if (this.#isUp && !app.guide.isPresented) this.close();
       this.#isUp = app.guide.isPresented;
     });
@@ -64,13 +70,13 @@ export class Speaker {
 
   darken(isDark = !this.isDark): void {
     this.isDark = isDark;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   async #fill(tab: Window): Promise<void> {
     try {
       const { fill } = await import('./speaker-page');
-      if (tab === this.#tab) this.#leave = fill(tab, this.#app);
+      if (tab === this.#tab) this.#leave = fill(tab, { ...this.#app, speaker: this });
     } catch {
       this.close();
       this.#tell(notLoaded('The speaker’s window'));
@@ -97,6 +103,6 @@ export class Speaker {
 
   #tell(text: string): void {
     this.told = text;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 }

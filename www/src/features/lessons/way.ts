@@ -7,6 +7,8 @@ import type { Lesson } from '../../state/content/lessons';
 import { stepsDone } from '../../state/guide/done';
 import { sign } from '../../ui/sign';
 
+type Deps = Pick<App, 'guide'>;
+
 /** Those that have all these words somewhere. */
 export function fitting(lessons: readonly Lesson[], search: string): readonly Lesson[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
@@ -17,7 +19,7 @@ export function fitting(lessons: readonly Lesson[], search: string): readonly Le
 }
 
 export function lessonsPart(
-  app: App,
+  app: Deps,
   lessons: readonly Lesson[],
   choose: (lesson: Lesson) => void,
 ): TemplateResult | typeof nothing {
@@ -40,7 +42,7 @@ export function lessonsPart(
     </section>`;
 }
 
-function row(app: App, lesson: Lesson, choose: (lesson: Lesson) => void): TemplateResult {
+function row(app: Deps, lesson: Lesson, choose: (lesson: Lesson) => void): TemplateResult {
   const { number, title, note, minutes, steps, papers } = lesson;
   const done = stepsDone(title);
   const isHere = app.guide.isOpen && app.guide.scenario.title === title;

@@ -8,11 +8,13 @@ import type { WorldState } from '../../engine/types';
 import type { App } from '../../state/app';
 import { belief, type Named } from '../../ui/membership-table';
 
+type Deps = Pick<App, 'run' | 'ui'>;
+
 /** Nobody reads more names, and the answer would be long. */
 const NODES_MAX = 100;
 
 /** What to ask the engine for; nothing where no node is chosen, or too many would answer. */
-export const asksWho = ({ selection, snap }: App): boolean =>
+export const asksWho = ({ ui: { selection }, run: { snap } }: Deps): boolean =>
   selection.node >= 0 && (snap?.ring.nodes.length ?? 0) <= NODES_MAX;
 
 export interface Heard {
@@ -38,14 +40,14 @@ export function heardOf(
     });
 }
 
-export function heard(app: App): TemplateResult | null {
-  const state = app.snap?.answers?.whole as WorldState | undefined;
+export function heard(app: Deps): TemplateResult | null {
+  const state = app.run.snap?.answers?.whole as WorldState | undefined;
   const nodes = Object.entries(state?.nodes ?? {});
-  const { node } = app.selection;
-  const about = nodes.find(([name]) => name === app.nodeName(node));
+  const { node } = app.ui.selection;
+  const about = nodes.find(([name]) => name === app.run.nodeName(node));
   if (!about) return null;
-  const news = app.marks.filter(({ kind, peer }) => kind === 'joined' && peer === node);
-  const told = new Map(news.map((event) => [app.nodeName(event.node ?? -1), event.at_ms]));
+  const news = app.run.marks.filter(({ kind, peer }) => kind === 'joined' && peer === node);
+  const told = new Map(news.map((event) => [app.run.nodeName(event.node ?? -1), event.at_ms]));
   const all = heardOf(nodes, about, told);
   const knowing = all.filter(({ knows }) => knows).length;
   return html`<div class="heard"><h2>${knowing} of ${all.length} nodes know ${about[0]}</h2>

@@ -15,6 +15,8 @@ import { asksWho, heard } from './heard';
 import styles from './membership.css?inline';
 import { spread, spreadOf } from './spread';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session'>;
+
 /** Between two rounds of gossip, where a scenario says nothing else. */
 const ROUND_MS = 1_000;
 
@@ -47,25 +49,25 @@ const pip = (what: string): TemplateResult =>
 
 class Membership implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
   questions(): Record<string, Question> {
-    if (this.#app.frame.nodes <= MEMBERS_MAX) return { ages: ['ages'] };
+    if (this.#app.run.frame.nodes <= MEMBERS_MAX) return { ages: ['ages'] };
     // What is known of a large ring leaves out whom each node knows.
     return asksWho(this.#app) ? { whole: ['state'] } : {};
   }
 
   /** For each node, how many milliseconds ago it heard of each other. */
   get #ages(): (number | null)[][] {
-    return (this.#app.snap?.answers?.ages as (number | null)[][] | undefined) ?? [];
+    return (this.#app.run.snap?.answers?.ages as (number | null)[][] | undefined) ?? [];
   }
 
   template(): TemplateResult {
-    const nodes = Object.entries(this.#app.snap?.state.nodes ?? {});
+    const nodes = Object.entries(this.#app.run.snap?.state.nodes ?? {});
     return html`<section class="members whole" aria-label="Membership" tabindex="0">${
       nodes.length > MEMBERS_MAX
         ? html`${heard(this.#app)} <div class="foot">${this.#spread(nodes)}</div>
@@ -96,10 +98,10 @@ class Membership implements View {
 
   #spread(nodes: readonly Named[]) {
     const app = this.#app;
-    const round = Number(app.source.config?.gossip_interval_ms ?? ROUND_MS);
-    const news = spreadOf(app.marks, round, (node) => app.nodeName(node));
+    const round = Number(app.run.source.config?.gossip_interval_ms ?? ROUND_MS);
+    const news = spreadOf(app.run.marks, round, (node) => app.run.nodeName(node));
     const others = nodes.filter(
-      ([name, { state }]) => state !== 'left' && app.nodeIndex(name) !== news?.about,
+      ([name, { state }]) => state !== 'left' && app.run.nodeIndex(name) !== news?.about,
     );
     return spread(news, others.length);
   }
@@ -116,13 +118,13 @@ class Membership implements View {
       return html`<td><span class="unseen">${runs ? 'itself' : 'does not run'}</span></td>`;
     }
     const app = this.#app;
-    const [node, whom] = [app.nodeIndex(name), app.nodeIndex(about)];
+    const [node, whom] = [app.run.nodeIndex(name), app.run.nodeIndex(about)];
     const age = this.#ages[node]?.[whom];
     const heard = typeof age === 'number' ? `${(age / 1000).toFixed(1)} s` : '';
     const small = phi === undefined ? heard : `φ ${phi.toFixed(1)}`;
     const ask = () => {
-      app.select({ tab: 'node', node });
-      void app.askWhy({ belief: { node, whom } }, `does ${name} believe ${about} ${text}`);
+      app.ui.select({ tab: 'node', node });
+      void app.session.askWhy({ belief: { node, whom } }, `does ${name} believe ${about} ${text}`);
     };
     return html`<td class=${wrong ? 'off' : ''}><button type="button" @click=${ask}
       aria-label="${name} believes ${about} ${text}${wrong ? ', wrong' : ''}${

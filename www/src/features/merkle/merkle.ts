@@ -12,6 +12,8 @@ import { valued } from '../../ui/cards';
 import type { MakeView, View } from '../../ui/view';
 import styles from './merkle.css?inline';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session'>;
+
 interface Side {
   node: number;
   keys: number;
@@ -68,25 +70,25 @@ export function verdict({ sides, compared, differing }: Trees): string {
 
 class Merkle implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
   /** So many levels are shown; all of them unless somebody goes down step by step. */
   #depth = Number.POSITIVE_INFINITY;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
   get #key(): string {
-    return this.#app.selection.key || CART;
+    return this.#app.ui.selection.key || CART;
   }
 
   questions() {
-    const { node } = this.#app.selection;
+    const { node } = this.#app.ui.selection;
     return { trees: ['trees', this.#key, node < 0 ? undefined : node] as const };
   }
 
   template(): TemplateResult {
-    const trees = this.#app.snap?.answers?.trees as Trees | null | undefined;
+    const trees = this.#app.run.snap?.answers?.trees as Trees | null | undefined;
     return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0">${
       trees
         ? this.#both(trees)
@@ -110,14 +112,14 @@ class Merkle implements View {
   }
 
   async #next(): Promise<void> {
-    const key = await this.#app.ask('difference', { key: this.#key });
-    if (key === undefined) this.#app.say('No key differs: all its homes hold the same.');
-    else this.#app.select({ tab: 'key', key });
+    const key = await this.#app.session.ask('difference', { key: this.#key });
+    if (key === undefined) this.#app.ui.say('No key differs: all its homes hold the same.');
+    else this.#app.ui.select({ tab: 'key', key });
   }
 
   #head({ node, keys }: Side): TemplateResult {
-    const name = this.#app.nodeName(node);
-    const state = this.#app.snap?.state.nodes[name]?.state ?? 'up';
+    const name = this.#app.run.nodeName(node);
+    const state = this.#app.run.snap?.state.nodes[name]?.state ?? 'up';
     return html`<p class="who"><b>${name}</b> <small>${count(keys, 'key')}${
       state === 'up' ? '' : ` on disk, ${state}`
     }</small></p>`;
@@ -127,7 +129,7 @@ class Merkle implements View {
     if (levels === 1) return nothing;
     const go = (depth: number) => () => {
       this.#depth = depth;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return this.#depth > levels
       ? html`<button class="btn" type="button" @click=${go(1)}>Step by step</button>`
@@ -148,13 +150,13 @@ class Merkle implements View {
   }
 
   #keys({ keys, sides }: Trees): TemplateResult {
-    const [left, right] = sides.map(({ node }) => this.#app.nodeName(node));
+    const [left, right] = sides.map(({ node }) => this.#app.run.nodeName(node));
     return html`<table><caption class="unseen">Keys on this leaf that differ</caption>
       <thead class="unseen"><tr><th>${left}</th><th>key</th><th>${right}</th></tr></thead>
       <tbody>${keys.map(({ key, versions }) => {
         const held = (of: Version[]) =>
           html`<td>${of.length ? of.map(valued) : html`<em>has none</em>`}</td>`;
-        const show = () => this.#app.select({ tab: 'key', key });
+        const show = () => this.#app.ui.select({ tab: 'key', key });
         return html`<tr>${held(versions[0])}
           <th scope="row"><button type="button" @click=${show}>${key}</button></th>
           ${held(versions[1])}</tr>`;

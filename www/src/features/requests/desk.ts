@@ -5,11 +5,12 @@ import { guard } from 'lit/directives/guard.js';
 import type { OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
-import { count, duration, merged } from '../../state/text';
+import { merged } from '../../state/text';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
-import { tallyWords } from '../../ui/ring/extras';
-import { sign } from '../../ui/sign';
+import { outcome } from '../../ui/outcome';
+
+type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
 
 const PUT = 0;
 const GET = 3;
@@ -18,7 +19,7 @@ const ANY = '(any)';
 const WORDS = { put: 'Put', get: 'Get', delete: 'Delete' };
 
 export class Desk {
-  #app: App;
+  #app: Deps;
   #op: OpView['kind'] = 'put';
   #key = CART;
   #value = 'milk';
@@ -27,7 +28,7 @@ export class Desk {
   /** A context that people chose; null while the desk offers one. */
   #chosen: string | null = null;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
@@ -41,11 +42,11 @@ export class Desk {
     this.#key = op.key;
     this.#value = merged(op.versions);
     this.#chosen = op.id;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   template(): TemplateResult {
-    const { off } = this.#app.room ?? {};
+    const { off } = this.#app.ui.room ?? {};
     if (off) return html`<p class="desk" role="status">${off}</p>`;
     return html`<form class="desk" aria-label="Client desk" @submit=${this.#submit}>
       <div class="compose">
@@ -55,10 +56,10 @@ export class Desk {
           this.#key = v;
           this.#chosen = null;
           // The ring shows where it would lie, before anything is sent.
-          if (!this.#app.link) this.#app.select({ key: v });
+          if (!this.#app.run.link) this.#app.ui.select({ key: v });
         })}
         ${this.#op === 'put' ? this.#text('value', this.#value, (v) => (this.#value = v)) : nothing}
-        ${this.#app.link ? nothing : this.#viaField()}
+        ${this.#app.run.link ? nothing : this.#viaField()}
         ${this.#op === 'get' ? nothing : this.#contextField()}
         <button class="go">Send</button>
       </div>
@@ -69,7 +70,7 @@ export class Desk {
   #choice(op: OpView['kind']): TemplateResult {
     const choose = () => {
       this.#op = op;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<button type="button" aria-pressed=${this.#op === op} @click=${choose}
       >${WORDS[op]}</button>`;
@@ -78,7 +79,7 @@ export class Desk {
   #text(name: 'key' | 'value', value: string, set: (value: string) => void): TemplateResult {
     const input = (e: Event) => {
       set((e.target as HTMLInputElement).value);
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<label class="f ${name}"><span>${name}</span>
       <input .value=${value} autocomplete="off" spellcheck="false" ?required=${name === 'key'}
@@ -87,7 +88,7 @@ export class Desk {
 
   /** In a class one tap is enough. */
   #shelf(): TemplateResult | typeof nothing {
-    const { shelf } = this.#app.room ?? {};
+    const { shelf } = this.#app.ui.room ?? {};
     if (!shelf) return nothing;
     const put = (value: string) => () => {
       this.#value = value;
@@ -98,12 +99,12 @@ export class Desk {
   }
 
   #viaField(): TemplateResult {
-    const nodes = this.#app.snap?.ring.nodes ?? [];
+    const nodes = this.#app.run.snap?.ring.nodes ?? [];
     if (!nodes.some((n) => n.name === this.#via)) this.#via = '';
     const choose = (e: Event) => {
       this.#via = (e.target as HTMLSelectElement).value;
       this.#chosen = null;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<label class="f via"><span>via</span>
       <select title="The node that the client talks to; any that is up, unless you choose one"
@@ -125,7 +126,7 @@ export class Desk {
       <select title="What the client has seen of this key: what is sent replaces just that"
         @change=${(e: Event) => {
           this.#chosen = (e.target as HTMLSelectElement).value;
-          this.#app.changed();
+          this.#app.ui.changed();
         }}>
       <option value="" .selected=${!context}>none</option>
       ${known.map(({ id }) => html`<option value=${id} .selected=${id === context}>${id}</option>`)}
@@ -134,7 +135,7 @@ export class Desk {
 
   /** Answered operations on this key, newest first: their answers carried a context. */
   #known(): OpView[] {
-    const ops = this.#app.snap?.ops ?? [];
+    const ops = this.#app.run.snap?.ops ?? [];
     return ops.filter((op) => op.key === this.#key && op.outcome === 'ok');
   }
 
@@ -150,14 +151,14 @@ export class Desk {
   /** Was it told to a client on the other side, after the network was cut? */
   #beyondCut(op: OpView): boolean {
     const app = this.#app;
-    const here = app.nodeIndex(this.#via);
-    const there = app.nodeIndex(op.via ?? '');
-    const apart = (app.snap?.ring.cuts ?? []).some(
+    const here = app.run.nodeIndex(this.#via);
+    const there = app.run.nodeIndex(op.via ?? '');
+    const apart = (app.run.snap?.ring.cuts ?? []).some(
       (cut) =>
         (cut.from.includes(here) && cut.to.includes(there)) ||
         (cut.to.includes(here) && cut.from.includes(there)),
     );
-    return apart && op.started_ms >= app.cutSince();
+    return apart && op.started_ms >= app.run.cutSince();
   }
 
   #submit = (event: Event): void => {
@@ -166,21 +167,21 @@ export class Desk {
     const context = this.#op === 'get' ? '' : this.#context();
     const value = this.#op === 'put' ? { value: this.#value } : {};
     // In a real ring the client talks to its own tab's node.
-    const via = this.#app.link ? '' : this.#via;
+    const via = this.#app.run.link ? '' : this.#via;
     void this.#send({ key: this.#key, ...value, ...(via && { via }), ...(context && { context }) });
     this.#chosen = null;
   };
 
   async #send(request: { key: string }): Promise<void> {
     const app = this.#app;
-    const before = app.selection;
-    const op = await app.act({ [this.#op]: request });
+    const before = app.ui.selection;
+    const op = await app.actions.act({ [this.#op]: request });
     // Whoever has chosen something else meanwhile goes on looking at that.
-    if (op && app.selection === before) app.select({ tab: 'key', key: request.key, op });
+    if (op && app.ui.selection === before) app.ui.select({ tab: 'key', key: request.key, op });
   }
 
   #answers(): TemplateResult {
-    const ops = this.#app.snap?.ops.slice(0, 2) ?? [];
+    const ops = this.#app.run.snap?.ops.slice(0, 2) ?? [];
     if (!ops.length) {
       return html`<ol class="answers" aria-label="Answers">
         <li class="none">No answers yet</li></ol>`;
@@ -191,7 +192,7 @@ export class Desk {
 
   #answer(op: OpView): TemplateResult {
     const glyph = GLYPHS[op.kind === 'get' ? GET : PUT];
-    const show = () => this.#app.select({ tab: 'op', op: op.id, key: op.key });
+    const show = () => this.#app.ui.select({ tab: 'op', op: op.id, key: op.key });
     const siblings = op.kind === 'get' && op.outcome === 'ok' && op.versions.length > 1;
     const why = op.error ? `: ${op.error}` : '';
     return html`<li class=${op.outcome === 'pending' ? 'now' : ''}>
@@ -206,22 +207,5 @@ export class Desk {
 
   #mergeButton(op: OpView): TemplateResult {
     return html`<button type="button" class="btn" @click=${() => this.merge(op)}>Merge</button>`;
-  }
-}
-
-export function outcome(op: OpView): TemplateResult {
-  const living = op.versions.filter((version) => !version.deleted).length;
-  const time = op.latency_ms === undefined ? '' : `, ${duration(op.latency_ms)}`;
-  switch (op.outcome) {
-    case 'pending':
-      return html`${tallyWords(op)}`;
-    case 'ok':
-      if (op.kind !== 'get') return html`${sign('ok')}accepted${time}`;
-      if (op.stale) return html`${sign('old')}${living ? 'old version' : 'misses a put'}${time}`;
-      return html`${sign('ok')}${count(living, 'version')}${living > 1 ? '' : time}`;
-    case 'refused':
-      return html`${sign('bad')}refused${time}`;
-    case 'timeout':
-      return html`${sign('bad')}no answer${time}`;
   }
 }

@@ -1,14 +1,19 @@
 /** The stage's corners: the key's list, the legend of signs seen so far, what beliefs mean. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
+import { LOST_KIND } from '../../engine/frame';
 import type { Belief, Holder, KeyView, Walk } from '../../engine/types';
 import type { App } from '../../state/app';
 import { clockText, figure } from '../../state/text';
 import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
-import { glyphOf, KINDS, LOST_KIND } from '../../ui/glyphs';
+import { glyphOf, KINDS } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
 import { beliefSign, isCrowd } from '../../ui/ring/beliefs';
-import { cellOf, type Geometry, middleOf, polar } from '../../ui/ring/geometry';
+import { type Crowd, RANKS } from '../../ui/ring/crowd';
+import { WRITTEN_FROM } from '../../ui/ring/flows';
+import { cellOf, type Geometry, hasWords, middleOf, polar } from '../../ui/ring/geometry';
+
+type Deps = Pick<App, 'run' | 'ui'>;
 
 function holds(holder: Holder | undefined): string {
   const [one] = holder?.versions ?? [];
@@ -46,8 +51,8 @@ export function runsOf(walk: readonly Walk[]): Run[] {
 }
 
 /** Each reason once, with how often. */
-function skipped(app: App, run: Run): TemplateResult {
-  const names = [...new Set(run.map((step) => app.nodeName(step.node)))];
+function skipped(app: Deps, run: Run): TemplateResult {
+  const names = [...new Set(run.map((step) => app.run.nodeName(step.node)))];
   const reasons = new Map<string, number>();
   for (const { skipped: why = '' } of run) {
     const reason = why.startsWith('already')
@@ -62,18 +67,18 @@ function skipped(app: App, run: Run): TemplateResult {
 }
 
 export function keyList(
-  app: App,
+  app: Deps,
   view: KeyView,
   side: 'left' | 'right',
   isShort: boolean,
 ): TemplateResult {
-  const n = app.snap?.ring.n ?? 0;
+  const n = app.run.snap?.ring.n ?? 0;
   return html`<div class="plist ${side}">
     <div class="ph">${inlineDiamond()}<code>${view.key}</code></div>
     ${runsOf(view.walk).map((run) => {
       const [step] = run;
       if (run.length > 1) return skipped(app, run);
-      const name = app.nodeName(step.node);
+      const name = app.run.nodeName(step.node);
       if (step.skipped !== undefined) {
         return html`<div class="pr skip"><span class="n"></span><b>${name}</b>
           <span class="w">skipped: ${step.skipped}</span></div>`;
@@ -88,34 +93,37 @@ export function keyList(
 }
 
 /** What is worth saying of a place: that it is down, for whom it stands in, or what it holds. */
-function wordsFor(app: App, view: KeyView, node: number, stands: boolean) {
+function wordsFor(app: Deps, view: KeyView, node: number, stands: boolean) {
   const mine = view.holders.filter((h) => h.node === node);
   const hint = mine.find((h) => h.kind === 'hint');
-  const state = stateWord(app.frame.nodeState(node));
+  const state = stateWord(app.run.frame.nodeState(node));
   if (state !== 'up') return { text: state, told: true };
   if (stands) {
-    const owner = hint?.hint_for === undefined ? '' : ` for ${app.nodeName(hint.hint_for)}`;
+    const owner = hint?.hint_for === undefined ? '' : ` for ${app.run.nodeName(hint.hint_for)}`;
     return { text: `stands in${owner}`, told: true };
   }
   const replica = mine.find((h) => h.kind === 'replica');
   // What another real node holds only it can tell.
-  if (app.link && app.nodeName(node) !== app.real?.name) return { text: '', told: false };
+  if (app.run.link && app.run.nodeName(node) !== app.run.real?.name)
+    return { text: '', told: false };
   return { text: holds(replica), told: false };
 }
 
 /** A line for each kind and its answers: a click hides them together. */
-export function legend(app: App): TemplateResult | typeof nothing {
-  const rows = [...KINDS, [LOST_KIND]].filter((kinds) => kinds.some((kind) => app.seen.has(kind)));
+export function legend(app: Deps): TemplateResult | typeof nothing {
+  const rows = [...KINDS, [LOST_KIND]].filter((kinds) =>
+    kinds.some((kind) => app.run.seen.has(kind)),
+  );
   if (!rows.length) return nothing;
-  const letter = app.nodeName(0);
+  const letter = app.run.nodeName(0);
   return html`<ul class="legend" aria-label="Messages seen so far">
     ${rows.map((kinds) => {
-      const isShown = kinds.some((kind) => !app.hidden.has(kind));
+      const isShown = kinds.some((kind) => !app.ui.hidden.has(kind));
       const toggle = () => {
-        for (const kind of kinds) isShown ? app.hidden.add(kind) : app.hidden.delete(kind);
-        app.changed();
+        for (const kind of kinds) isShown ? app.ui.hidden.add(kind) : app.ui.hidden.delete(kind);
+        app.ui.changed();
       };
-      const signs = kinds.filter((kind) => app.seen.has(kind));
+      const signs = kinds.filter((kind) => app.run.seen.has(kind));
       return html`<li><button aria-pressed=${isShown} title="Show or hide" @click=${toggle}
         ><span class="signs">${signs.map((kind) => inlineGlyph(glyphOf(kind), { letter }))}</span
         ><span>${glyphOf(kinds[0] ?? LOST_KIND).name}</span></button></li>`;
@@ -126,12 +134,12 @@ export function legend(app: App): TemplateResult | typeof nothing {
 /** More than these nobody counts. */
 const MANY = 12;
 
-export function beliefKey(app: App): TemplateResult | typeof nothing {
-  const wrong = app.snap?.beliefs ?? [];
+export function beliefKey(app: Deps): TemplateResult | typeof nothing {
+  const wrong = app.run.snap?.beliefs ?? [];
   const about = wrong[0];
   if (!about) return nothing;
   const many = wrong.length > MANY ? `${figure(wrong.length)} nodes` : 'a node';
-  const who = wrong.length === 1 ? app.nodeName(about.about) : many;
+  const who = wrong.length === 1 ? app.run.nodeName(about.about) : many;
   const row = (words: string, inner: unknown) => html`<li><span>${words}</span>
     <svg class="gl" viewBox="-11 -11 22 22" aria-hidden="true">${inner}</svg></li>`;
   const ringed = (belief: string) => svg`<circle class="wrong" r="8.6" />${beliefSign(belief, 5)}`;
@@ -146,12 +154,27 @@ export function beliefKey(app: App): TemplateResult | typeof nothing {
         (!isWrong && isRight(one, belief)),
     );
   return html`<ul class="lens" aria-label="Beliefs">
-    <li class="bt">What ${app.real?.name ?? 'the others'} believe${
-      app.real ? 's' : ''
+    <li class="bt">What ${app.run.real?.name ?? 'the others'} believe${
+      app.run.real ? 's' : ''
     } of ${who}</li>
     ${any('up', false) ? row('up', beliefSign('up', 5)) : nothing}
     ${any('suspect', false) ? row('suspects it', beliefSign('suspect', 5)) : nothing}
     ${any('up', true) ? row('up: wrong', ringed('up')) : nothing}
     ${any('suspect', true) ? row('suspects it: wrong', ringed('suspect')) : nothing}
   </ul>`;
+}
+
+/** Says that what is drawn is no longer one sign a message. */
+export function flowsNote(
+  { from, merged, inFlight }: Crowd,
+  g: Geometry,
+): TemplateResult | typeof nothing {
+  if (from === RANKS) return nothing;
+  const how = merged < inFlight ? figure(merged) : 'drawn';
+  const written = hasWords(g)
+    ? `, written on the largest of each kind from ${WRITTEN_FROM} on`
+    : '';
+  return html`<p class="flows"><b>${figure(inFlight)} messages<span class="long"> in
+      flight</span></b> ${how} as flows<span class="long">: a width is a
+        count${written}</span></p>`;
 }

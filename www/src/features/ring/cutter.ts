@@ -3,13 +3,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 
+type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
+
 export class Cutter {
   isOpen = false;
-  #app: App;
+  #app: Deps;
   #side = new Set<number>();
   #oneWay = false;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
@@ -20,15 +22,15 @@ export class Cutter {
 
   /** A cut between two sides, by names, as the scenario format has it. */
   cut(from: readonly number[], to: readonly number[], oneWay: boolean): Promise<string> {
-    const names = (side: readonly number[]) => side.map((i) => this.#app.nodeName(i));
-    return this.#app.act({ cut: { from: names(from), to: names(to), one_way: oneWay } });
+    const names = (side: readonly number[]) => side.map((i) => this.#app.run.nodeName(i));
+    return this.#app.actions.act({ cut: { from: names(from), to: names(to), one_way: oneWay } });
   }
 
   #form(): TemplateResult {
-    const nodes = this.#app.snap?.ring.nodes ?? [];
+    const nodes = this.#app.run.snap?.ring.nodes ?? [];
     const toggle = (i: number) => {
       if (!this.#side.delete(i)) this.#side.add(i);
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     const ready = this.#side.size > 0 && this.#side.size < nodes.length;
     return html`<form class="cutter" aria-label="Cut the network"
@@ -38,7 +40,7 @@ export class Cutter {
           void this.cut([...this.#side], to, this.#oneWay);
           this.isOpen = false;
           this.#side.clear();
-          this.#app.changed();
+          this.#app.ui.changed();
         }}>
       <h2>Cut these from the rest</h2>
       <div class="sides" role="group" aria-label="One side">

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { FrameView } from '../../engine/frame';
+import type { InHand } from '../../engine/protocol';
 import { flight, measure, type Point, split } from '../../ui/ring/geometry';
-import { allSeen, commandOf, type InHand, messageAt } from './hand';
+import { allSeen, commandOf, messageAt } from './hand';
 
 const told: InHand = {
   ...{ id: 7, is: 'flying', from: 0, to: 1, kind: 'put', nth: 2, sent_ms: 100 },

@@ -6,29 +6,14 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { FrameView } from '../../engine/frame';
-import type { Question } from '../../engine/protocol';
-import type { Version } from '../../engine/types';
+import { isBackground, LOST_KIND } from '../../engine/frame';
+import type { InHand, Question } from '../../engine/protocol';
 import type { App } from '../../state/app';
-import { glyphOf, LOST_KIND } from '../../ui/glyphs';
-import { isBackground } from '../../ui/ring/crowd';
+import { glyphOf } from '../../ui/glyphs';
 import { flight, type Geometry, nodeAt, type Point, split } from '../../ui/ring/geometry';
 import type { Box } from '../../ui/ring/words';
 
-/** What the engine's reader `message` tells; nodes by their index, the kind in its own words. */
-export interface InHand {
-  id: number;
-  is: 'flying' | 'held' | 'lost';
-  from: number;
-  to: number;
-  kind: string;
-  /** Of those of its kind on the same way; a lost one has none. */
-  nth?: number;
-  sent_ms: number;
-  arrives_ms?: number;
-  held_ms?: number;
-  text?: string;
-  versions?: Version[];
-}
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
 
 export type Deed = 'drop' | 'hold' | 'deliver' | 'duplicate';
 
@@ -119,20 +104,20 @@ const STOPS_MAX = 40;
 const ACTS = { width: 148, height: 116, far: 40 };
 
 export class Hand {
-  #app: App;
+  #app: Deps;
   /** A message that was chosen by pointer has the focus next: its keys act at once. */
   #focus = -1;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
   get #chosen(): number {
-    return this.#app.selection.message;
+    return this.#app.ui.selection.message;
   }
 
   get #told(): InHand | null {
-    const told = this.#app.snap?.answers?.message as InHand | null | undefined;
+    const told = this.#app.run.snap?.answers?.message as InHand | null | undefined;
     return told && told.id === this.#chosen ? told : null;
   }
 
@@ -143,14 +128,16 @@ export class Hand {
   /** Whoever takes a message in the hand has time to look at it: the run stands. */
   choose(id: number): void {
     this.#focus = id;
-    this.#app.select({ message: id });
-    void this.#app.pause().catch((error: unknown) => this.#app.say(error));
-    this.#app.dispatchEvent(new Event('inspect'));
+    this.#app.ui.select({ message: id });
+    void this.#app.playback.pause().catch(this.#app.ui.say);
+    this.#app.ui.emit('inspect');
   }
 
   /** What is drawn now; of the lost ones those of the last second on the screen. */
   #seen(): Seen[] {
-    const { frame, hidden, player } = this.#app;
+    const { frame } = this.#app.run;
+    const { hidden } = this.#app.ui;
+    const { player } = this.#app.playback;
     return allSeen(frame, hidden, frame.now - player.rate);
   }
 
@@ -161,8 +148,9 @@ export class Hand {
   /** Those that the keyboard can reach: requests, whatever is held, and the chosen one. */
   things(g: Geometry, isStop: (place: number) => boolean) {
     const isReached = ({ id, kind, is }: Seen) =>
-      id === this.#chosen || (!this.#app.player.playing && (!isBackground(kind) || is === 'held'));
-    const name = (node: number) => this.#app.nodeName(node);
+      id === this.#chosen ||
+      (!this.#app.playback.player.playing && (!isBackground(kind) || is === 'held'));
+    const name = (node: number) => this.#app.run.nodeName(node);
     return repeat(
       this.#seen().filter(isReached).slice(0, STOPS_MAX),
       ({ id }) => id,
@@ -208,15 +196,17 @@ export class Hand {
 
   async act(deed: Deed, id = this.#chosen): Promise<void> {
     const app = this.#app;
-    if (id !== this.#chosen) app.select({ message: id });
+    if (id !== this.#chosen) app.ui.select({ message: id });
     // Which one it is by number is true for one moment only.
-    await app.pause();
+    await app.playback.pause();
     const told = this.#told;
-    const names = app.snap?.ring.nodes.map((node) => node.name) ?? [];
+    const names = app.run.snap?.ring.nodes.map((node) => node.name) ?? [];
     const command = told && commandOf(told, deed, names);
-    if (command) await app.act(command);
+    if (command) await app.actions.act(command);
     else
-      app.say(told ? 'This message is lost: nobody can do anything with it.' : 'It has arrived.');
+      app.ui.say(
+        told ? 'This message is lost: nobody can do anything with it.' : 'It has arrived.',
+      );
   }
 
   /** Where the acts stand: off its way, and towards the middle, as the discs are outside. */

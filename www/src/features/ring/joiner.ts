@@ -6,8 +6,10 @@ import { Planner } from '../../state/planner';
 import { planned } from '../../ui/moves';
 import { freeName } from '../../ui/names';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
+
 export class Joiner {
-  #app: App;
+  #app: Deps;
   #isOpen = false;
   #planner: Planner;
   /** As typed; null where the panel offers one. */
@@ -17,7 +19,7 @@ export class Joiner {
   /** Empty: the newcomer itself, which knows the seeds alone. */
   #via: string | null = null;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
     this.#planner = new Planner(app);
   }
@@ -68,7 +70,7 @@ export class Joiner {
 
   /** In a ring that names its zones a newcomer is in one of them. */
   #zones(): string[] {
-    const zones = this.#app.snap?.ring.nodes.map((node) => node.zone) ?? [];
+    const zones = this.#app.run.snap?.ring.nodes.map((node) => node.zone) ?? [];
     return [...new Set(zones.filter(Boolean))];
   }
 
@@ -85,12 +87,12 @@ export class Joiner {
   }
 
   #members(): string[] {
-    const nodes = Object.entries(this.#app.snap?.state.nodes ?? {});
+    const nodes = Object.entries(this.#app.run.snap?.state.nodes ?? {});
     return nodes.filter(([, node]) => node.state === 'up').map(([name]) => name);
   }
 
   #named(): string {
-    return this.#name ?? freeName(this.#app.snap?.ring.nodes.map((node) => node.name) ?? []);
+    return this.#name ?? freeName(this.#app.run.snap?.ring.nodes.map((node) => node.name) ?? []);
   }
 
   #told(): string {
@@ -102,7 +104,7 @@ export class Joiner {
   #take(set: (value: string) => void) {
     return (event: Event) => {
       set((event.target as HTMLInputElement | HTMLSelectElement).value);
-      this.#app.changed();
+      this.#app.ui.changed();
     };
   }
 
@@ -128,11 +130,11 @@ export class Joiner {
   async #join(): Promise<void> {
     const app = this.#app;
     const command = this.#command();
-    await app.act(command);
-    if (app.notice) return;
+    await app.actions.act(command);
+    if (app.ui.notice) return;
     this.isOpen = false;
     this.#name = null;
     this.#weight = '1';
-    app.select({ tab: 'node', node: app.nodeIndex(command.join.name) });
+    app.ui.select({ tab: 'node', node: app.run.nodeIndex(command.join.name) });
   }
 }

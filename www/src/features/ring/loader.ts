@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 
+type Deps = Pick<App, 'ui' | 'actions'>;
+
 /** As typed. */
 const DEFAULTS = {
   clients: '10',
@@ -21,13 +23,13 @@ const given = (text: string, factor = 1): unknown =>
 
 export class Loader {
   isOpen = false;
-  #app: App;
+  #app: Deps;
   #typed = { ...DEFAULTS };
   /** At a rate, whoever still waits; or each client after its answer. */
   #isOpenLoad = true;
   #isCart = false;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
@@ -60,7 +62,7 @@ export class Loader {
   #pace(): TemplateResult {
     const choose = (event: Event) => {
       this.#isOpenLoad = (event.target as HTMLSelectElement).value === 'open';
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<label class="f"><span>how</span><select @change=${choose}>
       <option value="open" .selected=${this.#isOpenLoad}>at a rate, whoever waits</option>
@@ -101,10 +103,10 @@ export class Loader {
 
   async #start(): Promise<void> {
     const app = this.#app;
-    await app.act(this.#command());
+    await app.actions.act(this.#command());
     // A refusal leaves what was typed.
-    if (app.notice) return;
+    if (app.ui.notice) return;
     this.isOpen = false;
-    app.select({ tab: 'ring' });
+    app.ui.select({ tab: 'ring' });
   }
 }

@@ -6,10 +6,10 @@ import { keyed } from 'lit/directives/keyed.js';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { Question } from '../../engine/protocol';
 import type { Belief, KeyView, Ring } from '../../engine/types';
-import { isFirst, toTry } from '../../shell/sentence';
 import type { App } from '../../state/app';
+import { isFirst, toTry } from '../../state/prompt';
 import { reused } from '../../state/same';
-import { clockText, figure } from '../../state/text';
+import { clockText } from '../../state/text';
 import { alive } from '../../state/versions';
 import { lookOf, nodeLabel } from '../../ui/names';
 import { drawBeliefs } from '../../ui/ring/beliefs';
@@ -28,10 +28,8 @@ import {
   type Stack,
   stacksOf,
 } from '../../ui/ring/extras';
-import { WRITTEN_FROM } from '../../ui/ring/flows';
 import {
   type Geometry,
-  hasWords,
   hitRadius,
   measure,
   nearestNode,
@@ -49,9 +47,11 @@ import { turnsOf } from '../../ui/ring/turns';
 import type { Box } from '../../ui/ring/words';
 import { drawZones, zoneBoxes } from '../../ui/ring/zones';
 import type { View } from '../../ui/view';
-import { beliefKey, keyList, legend, listSide } from './corners';
+import { beliefKey, flowsNote, keyList, legend, listSide } from './corners';
 import { Hand } from './hand';
 import { Tools } from './tools';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
 
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
@@ -69,7 +69,7 @@ const isAbout = (node: number) => (belief: Belief) => belief.about === node;
 export class Stage implements View {
   readonly tools: Tools;
   #hand: Hand;
-  #app: App;
+  #app: Deps;
   #isBare: boolean;
   #host: HTMLElement;
   #view: Ref<HTMLElement> = createRef();
@@ -87,7 +87,7 @@ export class Stage implements View {
   #coarse = matchMedia('(pointer: coarse)');
 
   /** A bare one is the ring alone: what stands in its corners takes no room. */
-  constructor(app: App, host: HTMLElement, isBare = false) {
+  constructor(app: Deps, host: HTMLElement, isBare = false) {
     this.#app = app;
     this.#host = host;
     this.#isBare = isBare;
@@ -101,7 +101,7 @@ export class Stage implements View {
     if (this.#view.value) this.#hand.rendered(this.#view.value);
     const canvas = this.#canvas.value;
     if (!canvas || !this.#view.value || this.#painter) return;
-    const failed = (why: Error) => this.#app.say(why);
+    const failed = (why: Error) => this.#app.ui.say(why);
     this.#painter = new Painter(canvas, readPalette(this.#host), failed);
     this.#watch.observe(this.#view.value);
   }
@@ -118,41 +118,41 @@ export class Stage implements View {
 
   themed(): void {
     this.#painter?.repaint(readPalette(this.#host));
-    this.#app.player.wake();
+    this.#app.playback.player.wake();
   }
 
   get #tight(): boolean {
     const { width, height } = this.#box;
     // Beside a ring that is as high as a low stage there is room all the same.
     const hasCorners = width - height >= CORNERS_PX && height >= LISTS_PX;
-    return !this.#app.isPhone && !this.#isBare && width < TIGHT_PX && !hasCorners;
+    return !this.#app.ui.isPhone && !this.#isBare && width < TIGHT_PX && !hasCorners;
   }
 
   /** The corners are there, and narrow: what stands in them is shorter. */
   get #narrow(): boolean {
-    return !this.#app.isPhone && !this.#tight && this.#box.width < TIGHT_PX;
+    return !this.#app.ui.isPhone && !this.#tight && this.#box.width < TIGHT_PX;
   }
 
   /** Newcomers read in the empty middle what to try, where that has room for words. */
   get tellsFirst(): boolean {
-    return !this.#app.isPhone;
+    return !this.#app.ui.isPhone;
   }
 
   /** Where it has no room here the guide has it. */
   get #hasLegend(): boolean {
-    return !this.#app.isPhone && this.#box.width >= NARROW_PX;
+    return !this.#app.ui.isPhone && this.#box.width >= NARROW_PX;
   }
 
   #measure(): void {
     const view = this.#view.value;
     if (!view) return;
     this.#box = { width: view.clientWidth, height: view.clientHeight };
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #geometry(): Geometry {
-    const ring = this.#app.snap?.ring;
-    const box = { ...this.#box, phone: this.#app.isPhone, inset: this.#tight ? 78 : 0 };
+    const ring = this.#app.run.snap?.ring;
+    const box = { ...this.#box, phone: this.#app.ui.isPhone, inset: this.#tight ? 78 : 0 };
     const turns = ring ? turnsOf(ring) : null;
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
     const measured = measure(box, nodes, partitions, ring?.ends, turns);
@@ -161,19 +161,19 @@ export class Stage implements View {
   }
 
   draw(real: number): void {
-    const { frame, snap } = this.#app;
+    const { frame, snap } = this.#app.run;
     if (!snap || !this.#painter) return;
     // Once for each of the screen's frames, as it remembers: what is drawn and written only reads.
     const geometry = this.#geometry();
     const hasNews = this.#crowd.look(frame, {
       geometry,
-      hidden: this.#app.hidden,
-      playing: this.#app.player.playing,
+      hidden: this.#app.ui.hidden,
+      playing: this.#app.playback.player.playing,
       reduced: this.#reduced.matches,
       real,
     });
     // While time stands still nothing else has the page written anew.
-    if (hasNews) this.#app.changed();
+    if (hasNews) this.#app.ui.changed();
     const acts = this.#hand.box(geometry, this.#reduced.matches);
     if (this.#view.value) this.#hand.draw(this.#view.value, geometry, this.#reduced.matches);
     const told = {
@@ -192,9 +192,10 @@ export class Stage implements View {
   // ── drawing ─────────────────────────────────────────────────────────────────────────────────
 
   template(): TemplateResult {
-    const { snap, selection } = this.#app;
+    const { snap } = this.#app.run;
+    const { selection } = this.#app.ui;
     const view = snap?.key && selection.key === snap.key.key ? snap.key : null;
-    const isReal = this.#app.link !== null;
+    const isReal = this.#app.run.link !== null;
     const look = this.#tight ? 'tight' : this.#narrow ? 'narrow' : '';
     const isShort = this.#box.width < TIGHT_PX;
     return html`<div class="view ${look}" ${ref(this.#view)}
@@ -204,7 +205,7 @@ export class Stage implements View {
         ${snap ? this.#ring() : nothing}
         ${isFirst(this.#app) && this.tellsFirst ? this.#first() : nothing}
         ${view ? keyList(this.#app, view, listSide(this.#geometry(), view), isShort) : nothing}
-        ${this.#hasLegend ? legend(this.#app) : nothing} ${this.#flowsNote()}
+        ${this.#hasLegend ? legend(this.#app) : nothing} ${flowsNote(this.#crowd, this.#geometry())}
         <div class="br">${beliefKey(this.#app)} ${isReal ? nothing : this.tools.buttons()}</div>
         ${isReal ? nothing : this.tools.panel()}
         ${this.#hand.acts(this.#geometry(), this.#reduced.matches)}
@@ -217,26 +218,14 @@ export class Stage implements View {
     return html`<p class="first" .style=${size}>${toTry(this.#app)}</p>`;
   }
 
-  /** Says that what is drawn is no longer one sign a message. */
-  #flowsNote(): TemplateResult | typeof nothing {
-    const { from, merged, inFlight } = this.#crowd;
-    if (from === RANKS) return nothing;
-    const how = merged < inFlight ? figure(merged) : 'drawn';
-    const written = hasWords(this.#geometry())
-      ? `, written on the largest of each kind from ${WRITTEN_FROM} on`
-      : '';
-    return html`<p class="flows"><b>${figure(inFlight)} messages<span class="long"> in
-      flight</span></b> ${how} as flows<span class="long">: a width is a
-        count${written}</span></p>`;
-  }
-
   #ring(): TemplateResult {
-    const { snap, selection } = this.#app;
+    const { snap } = this.#app.run;
+    const { selection } = this.#app.ui;
     if (!snap) return html``;
     const g = this.#geometry();
     const { ring } = snap;
     const view = snap.key && selection.key === snap.key.key ? snap.key : null;
-    const tally = this.#app.pending();
+    const tally = this.#app.run.pending();
     const focusNode = selection.tab === 'node' ? selection.node : -1;
     const label = `Ring of ${ring.nodes.length} nodes, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.#coarse.matches);
@@ -244,17 +233,17 @@ export class Stage implements View {
     const taken = zoneBoxes(g, ring);
     const stacks = this.#stacks();
     // Above and below, a coordinator's tally has the place beside the disc.
-    const coordinator = this.#app.nodeIndex(tally?.coordinator ?? '');
+    const coordinator = this.#app.run.nodeIndex(tally?.coordinator ?? '');
     const keys = this.#keyNames();
     const before = ring.nodes.length + keys.length;
-    const isReal = this.#app.link !== null;
+    const isReal = this.#app.run.link !== null;
     return html`<svg class="ring" viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label=${label} @keydown=${this.#keys} @click=${this.#click}
         @focusin=${this.#focused}>
       ${this.#rim(g, ring, {
         walk: view?.walk ?? NO_WALK,
         node: view ? -1 : focusNode,
-        planned: this.#app.planned,
+        planned: this.#app.ui.planned,
         zeroTaken:
           snap.beliefs.some((b) => b.about === 0) ||
           (isNarrow(g, stacks.length) && stacks.some((stack) => stack.holder === 0)),
@@ -276,7 +265,7 @@ export class Stage implements View {
       ${keys.map((key, i) =>
         drawKey(g, {
           key,
-          angle: this.#app.spots.get(key)?.angle ?? 0,
+          angle: this.#app.run.spots.get(key)?.angle ?? 0,
           hit: reach(g, this.#coarse.matches),
           selected: key === selection.key,
           stop: this.#stop === ring.nodes.length + i,
@@ -288,7 +277,7 @@ export class Stage implements View {
   }
 
   #beliefs(g: Geometry, beliefs: readonly Belief[], holders: ReadonlySet<number>) {
-    const drawn = () => drawBeliefs(g, beliefs, holders, (i) => this.#app.nodeName(i));
+    const drawn = () => drawBeliefs(g, beliefs, holders, (i) => this.#app.run.nodeName(i));
     return guard([g, beliefs, [...holders].join()], drawn);
   }
 
@@ -301,7 +290,7 @@ export class Stage implements View {
     others: readonly Box[],
   ): readonly Chip[] {
     const chips = view && !g.phone && !g.dots ? this.#chips(view, coordinator, rows) : [];
-    const beliefs = this.#app.snap?.beliefs ?? [];
+    const beliefs = this.#app.run.snap?.beliefs ?? [];
     const laid = layChips(g, chips, rows, (node) => beliefs.some(isAbout(node)));
     this.#taken = [...others, ...laid.map(({ box }) => box)];
     return laid;
@@ -310,7 +299,7 @@ export class Stage implements View {
   /** Siblings only: while all agree, a chip at each would say the same three times. */
   #chips(view: KeyView, coordinator: number, rows: Rows): Chips[] {
     if (alive(view).length < 2) return [];
-    const isOutward = this.#app.snap?.beliefs.some(isAbout(coordinator));
+    const isOutward = this.#app.run.snap?.beliefs.some(isAbout(coordinator));
     if (coordinator >= 0 && !isOutward)
       rows.set(coordinator, Math.max(2, rows.get(coordinator) ?? 0));
     return view.holders
@@ -331,39 +320,41 @@ export class Stage implements View {
     const node = this.#node(index, hit);
     const draw = g.dots ? drawDot : drawNode;
     const drawn = () => draw(g, { ...node, label: nodeLabel(this.#app, index) });
-    return guard([g, ...Object.values(node), ...this.#app.frame.nodeData(index)], drawn);
+    return guard([g, ...Object.values(node), ...this.#app.run.frame.nodeData(index)], drawn);
   }
 
   #node(index: number, hit: number): Omit<NodeDrawing, 'label'> {
-    const { snap, selection, frame } = this.#app;
+    const { snap, frame } = this.#app.run;
+    const { selection } = this.#app.ui;
     const view = snap?.key && selection.key === snap.key.key ? snap.key : null;
     const step = view?.walk.find((w) => w.node === index && w.place);
     return {
       index,
       hit,
-      name: this.#app.nodeName(index),
+      name: this.#app.run.nodeName(index),
       look: lookOf(this.#app, index),
       diskLost: frame.nodeDiskLost(index),
       queue: frame.nodeQueue(index),
       away: view !== null && !step,
       selected: selection.node === index && selection.tab === 'node',
       stop: this.#stop === index,
-      note: this.#app.real?.name === this.#app.nodeName(index) ? 'this tab' : '',
+      note: this.#app.run.real?.name === this.#app.run.nodeName(index) ? 'this tab' : '',
       place: step?.place ?? 0,
       stand: (step?.place ?? 0) > (snap?.ring.n ?? 0),
     };
   }
 
   #stacks(): Stack[] {
-    const nodes = Object.entries(this.#app.snap?.state.nodes ?? {});
+    const nodes = Object.entries(this.#app.run.snap?.state.nodes ?? {});
     return nodes.flatMap(([name, node]) => {
       const owners = node.hints.map((hint) => hint.for);
-      return owners.length ? stacksOf(this.#app.nodeIndex(name), owners) : [];
+      return owners.length ? stacksOf(this.#app.run.nodeIndex(name), owners) : [];
     });
   }
 
   #keyNames(): string[] {
-    const { spots, selection, snap } = this.#app;
+    const { spots, snap } = this.#app.run;
+    const { selection } = this.#app.ui;
     const used = new Set(snap?.ops.map((op) => op.key));
     const names = [...used].filter((key) => spots.has(key) && key !== selection.key);
     names.sort((a, b) => (spots.get(a)?.angle ?? 0) - (spots.get(b)?.angle ?? 0));
@@ -390,7 +381,7 @@ export class Stage implements View {
     const target = event.target as Element;
     if (event.button !== 0 || !target.classList?.contains('dial')) return;
     // Nobody can cut a real network from here.
-    if (this.#app.link) return;
+    if (this.#app.run.link) return;
     const a = this.#point(event);
     this.#drag = { a, b: a };
     this.#view.value?.setPointerCapture(event.pointerId);
@@ -399,7 +390,7 @@ export class Stage implements View {
   #move = (event: PointerEvent): void => {
     if (!this.#drag) return;
     this.#drag = { a: this.#drag.a, b: this.#point(event) };
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #up = (event: PointerEvent): void => {
@@ -413,12 +404,12 @@ export class Stage implements View {
     const [left, right] = sides(g, drag.a, b);
     if (length > g.s * 0.35 && left.length && right.length)
       void this.tools.cutter.cut(left, right, false);
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #cancel = (): void => {
     this.#drag = null;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #click = (event: MouseEvent): void => {
@@ -439,13 +430,13 @@ export class Stage implements View {
     }
     const node = g.dots ? nearestNode(g, at, reach(g, this.#coarse.matches)) : -1;
     const things = this.#things();
-    if (node < 0) this.#app.unselect();
+    if (node < 0) this.#app.ui.unselect();
     else this.#choose(things.find((thing) => thing.dataset.node === String(node)) ?? null);
   }
 
   /** Among flows nobody means one message. */
   #messageAt(g: Geometry, at: Point): number {
-    if (this.#app.link || this.#crowd.from < RANKS) return -1;
+    if (this.#app.run.link || this.#crowd.from < RANKS) return -1;
     const within = Math.max(16, reach(g, this.#coarse.matches));
     return this.#hand.at(g, at, within, this.#reduced.matches);
   }
@@ -457,9 +448,9 @@ export class Stage implements View {
       this.#hand.choose(Number(message));
       return;
     }
-    if (key !== undefined) this.#app.select({ tab: 'key', key });
-    else this.#app.select({ tab: 'node', node: Number(node) });
-    this.#app.dispatchEvent(new Event('inspect'));
+    if (key !== undefined) this.#app.ui.select({ tab: 'key', key });
+    else this.#app.ui.select({ tab: 'node', node: Number(node) });
+    this.#app.ui.emit('inspect');
   }
 
   // ── keyboard: one Tab stop, arrows move round the ring and on through its keys ──────────────
@@ -469,7 +460,7 @@ export class Stage implements View {
     const stop = thing ? this.#things().indexOf(thing) : -1;
     if (stop < 0 || stop === this.#stop) return;
     this.#stop = stop;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #things(): SVGGElement[] {

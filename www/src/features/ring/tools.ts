@@ -6,13 +6,15 @@ import { Cutter } from './cutter';
 import { Joiner } from './joiner';
 import { Loader } from './loader';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
+
 export class Tools {
   readonly cutter: Cutter;
-  #app: App;
+  #app: Deps;
   #joiner: Joiner;
   #loader: Loader;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
     this.cutter = new Cutter(app);
     this.#joiner = new Joiner(app);
@@ -36,13 +38,13 @@ export class Tools {
           @click=${() => this.#show(panel.isOpen ? '' : look)}>${names[look]}</button>`,
         )}
         <button class="quiet heal" ?disabled=${!this.#wounded()}
-          @click=${() => void this.#app.act({ heal: {} })}>Heal all</button>
+          @click=${() => void this.#app.actions.act({ heal: {} })}>Heal all</button>
       </div>`;
   }
 
   #show(look: string): void {
     for (const [other, panel] of this.#panels()) panel.isOpen = other === look;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   /** The open panel; Escape leads back to the button that opened it. */
@@ -60,7 +62,7 @@ export class Tools {
   };
 
   #wounded(): boolean {
-    const { frame, snap } = this.#app;
+    const { frame, snap } = this.#app.run;
     return (snap?.faults ?? []).some(({ to_ms = Infinity }) => to_ms > frame.now);
   }
 }

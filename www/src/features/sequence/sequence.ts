@@ -30,6 +30,8 @@ import { piecesOf, yOf } from './scale';
 import styles from './sequence.css?inline';
 import { busy, type Hop, lanes, type Sequence } from './story';
 
+type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
+
 const LANE_PX = 44;
 const TOP = 60;
 const PHONE_PX = 560;
@@ -43,7 +45,7 @@ interface Moving {
 
 class SequenceView implements View {
   readonly styles = styles;
-  #app: App;
+  #app: Deps;
   #box: Ref<HTMLElement> = createRef();
   #watch = new ResizeObserver(() => this.#measure());
   #size = { width: 0, height: 0 };
@@ -53,13 +55,13 @@ class SequenceView implements View {
   /** The height of the present, as it was drawn last. */
   #drawn = '';
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
-    this.#roving = new Roving('data-thing', () => app.changed());
+    this.#roving = new Roving('data-thing', () => app.ui.changed());
   }
 
   questions(): Record<string, Question> {
-    return { sequence: ['sequence', this.#app.selection.op] };
+    return { sequence: ['sequence', this.#app.ui.selection.op] };
   }
 
   stop(): void {
@@ -80,7 +82,7 @@ class SequenceView implements View {
     if (!box || (box.clientWidth === this.#size.width && box.clientHeight === this.#size.height))
       return;
     this.#size = { width: box.clientWidth, height: box.clientHeight };
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   /** Between two renders only the present moves, and what is on its way. */
@@ -88,7 +90,7 @@ class SequenceView implements View {
     const box = this.#box.value;
     const plan = this.#plan;
     if (!box || !plan) return;
-    const { now } = this.#app.frame;
+    const { now } = this.#app.run.frame;
     const y = yOf(plan.pieces, now).toFixed(1);
     const drawn = `${y} ${now > this.#end(plan)}`;
     if (drawn === this.#drawn) return;
@@ -111,7 +113,7 @@ class SequenceView implements View {
   #end = (plan: Plan): number => plan.pieces.at(-1)?.to ?? 0;
 
   template(): TemplateResult {
-    const told = this.#app.snap?.answers?.sequence as Sequence | null | undefined;
+    const told = this.#app.run.snap?.answers?.sequence as Sequence | null | undefined;
     return html`<div class="view" ${ref(this.#box)}>
       ${told && this.#size.width ? this.#drawing(told) : nothing}
       ${told === null ? this.#empty() : nothing}</div>`;
@@ -125,7 +127,7 @@ class SequenceView implements View {
     const { width, height } = this.#size;
     const phone = width < PHONE_PX;
     const client = phone ? 58 : 96;
-    const names = this.#app.snap?.ring.nodes.map(({ name }) => name) ?? [];
+    const names = this.#app.run.snap?.ring.nodes.map(({ name }) => name) ?? [];
     const room = width - client - (phone ? 24 : 64);
     const shown = lanes(told, names, Math.floor(room / LANE_PX));
     const apart = Math.min(170, room / Math.max(1, shown.length));
@@ -135,7 +137,7 @@ class SequenceView implements View {
       top: TOP,
       client,
       lanes: new Map(shown.map((node, i) => [node, client + (i + 1) * apart])),
-      pieces: piecesOf(busy(told, this.#app.frame.now), TOP + 22, height - 26),
+      pieces: piecesOf(busy(told, this.#app.run.frame.now), TOP + 22, height - 26),
       phone,
     };
   }
@@ -145,7 +147,7 @@ class SequenceView implements View {
     this.#plan = plan;
     const { op, hops, notes } = told;
     const { width, height } = plan;
-    const names = this.#app.snap?.ring.nodes.map(({ name }) => name) ?? [];
+    const names = this.#app.run.snap?.ring.nodes.map(({ name }) => name) ?? [];
     const via = names.indexOf(op.via ?? '');
     const drawn = hops.filter(({ from, to }) => plan.lanes.has(from) && plan.lanes.has(to));
     const lines = drawn.map((hop) => lineOf(plan, hop));
@@ -190,13 +192,13 @@ class SequenceView implements View {
     const box = { width: plan.width, height: plan.height, phone: plan.phone, inset: 0 };
     const g: Geometry = { ...measure(box, 1, 1), disc };
     const thing = `node-${node}`;
-    const selected = app.selection.tab === 'node' && app.selection.node === node;
+    const selected = app.ui.selection.tab === 'node' && app.ui.selection.node === node;
     const body = nodeBody(g, {
       index: node,
-      name: app.nodeName(node),
+      name: app.run.nodeName(node),
       label: '',
       look,
-      diskLost: app.frame.nodeDiskLost(node),
+      diskLost: app.run.frame.nodeDiskLost(node),
       away: false,
       selected,
       stop: false,
@@ -218,7 +220,7 @@ class SequenceView implements View {
 
   #way(line: Line, hop: Hop) {
     const thing = `hop-${hop.id}`;
-    const isChosen = this.#app.selection.event?.id === hop.id;
+    const isChosen = this.#app.ui.selection.event?.id === hop.id;
     const ends = { due: 'on its way', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
     return svg`<g class="hop ${isChosen ? 'sel' : ''}" role="button" data-thing=${thing}
       tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
@@ -230,7 +232,7 @@ class SequenceView implements View {
     const glyph = glyphOf(hop.kind);
     const turn = (Math.atan2(line.y2 - line.y1, line.x2 - line.x1) * 180) / Math.PI;
     const letter = hop.for === undefined ? '' : (names[hop.for] ?? '');
-    const isChosen = this.#app.selection.event?.id === hop.id;
+    const isChosen = this.#app.ui.selection.event?.id === hop.id;
     const at = along(line, rest);
     const name = nameOf(hop, names);
     return svg`<g data-sign class="hop ${isChosen ? 'sel' : ''}" data-of="hop-${hop.id}">
@@ -242,16 +244,16 @@ class SequenceView implements View {
   #choose(thing: string): void {
     const [kind, id] = thing.split('-');
     const app = this.#app;
-    if (kind === 'node') app.select({ tab: 'node', node: Number(id) });
-    else void app.showEvent(Number(id));
-    app.dispatchEvent(new Event('inspect'));
+    if (kind === 'node') app.ui.select({ tab: 'node', node: Number(id) });
+    else void app.actions.showEvent(Number(id));
+    app.ui.emit('inspect');
   }
 
   #click = (event: MouseEvent): void => {
     const thing = (event.target as Element).closest<SVGElement>('[data-thing], [data-of]');
     const name = thing?.dataset.thing ?? thing?.dataset.of;
     if (name) this.#choose(name);
-    else this.#app.unselect();
+    else this.#app.ui.unselect();
   };
 
   #keys = (event: KeyboardEvent): void => {

@@ -5,12 +5,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
 import { count } from '../../state/text';
 import { sign } from '../../ui/sign';
-import { ownWords } from '../compare/against';
 import {
   BUFFER_FLUSH,
   COORDINATION,
+  type Config,
   DETECTOR,
   type Draft,
   DURABLE_REPLICA,
@@ -26,6 +27,8 @@ import {
   VERSIONING,
   WRITE_BUFFER,
 } from './settings';
+
+type Deps = Pick<App, 'run' | 'actions'>;
 
 const STRATEGIES: readonly [string, string][] = [
   ['1', '1: random tokens cut the ring'],
@@ -57,10 +60,13 @@ const DETECTORS: readonly [string, string][] = [
   ['local', 'local: own requests alone'],
 ];
 
+type OnCompare = (current: Config, changed: Config) => void;
+
 export class SettingsForm {
-  #app: App;
+  #app: Deps;
   #changed: () => void;
   #close: () => void;
+  #onCompare: OnCompare;
   #draft: Draft;
   /** As the ring is. */
   readonly #before: Draft;
@@ -68,12 +74,13 @@ export class SettingsForm {
   #refusal: Refusal | null = null;
 
   /** For the ring that is shown. `changed` is told when there is something else to show. */
-  constructor(app: App, changed: () => void, close: () => void) {
+  constructor(app: Deps, changed: () => void, close: () => void, onCompare: OnCompare) {
+    this.#onCompare = onCompare;
     this.#app = app;
     this.#changed = changed;
     this.#close = close;
-    const { n = '', r = '', w = '', nodes = [] } = app.snap?.ring ?? {};
-    this.#draft = draftOf(app.source, {
+    const { n = '', r = '', w = '', nodes = [] } = app.run.snap?.ring ?? {};
+    this.#draft = draftOf(app.run.source, {
       nodes: String(nodes.length),
       n: String(n),
       r: String(r),
@@ -84,7 +91,7 @@ export class SettingsForm {
 
   template(): TemplateResult {
     const draft = this.#draft;
-    const entries = this.#app.source.script?.length ?? 0;
+    const entries = this.#app.run.source.script?.length ?? 0;
     return html`<form novalidate @submit=${this.#submit}>
       <fieldset class="quads"><legend>Nodes and quorum</legend>
         ${this.#number('nodes', 'nodes')} ${this.#number('n', 'N', 'copies of every key')}
@@ -218,24 +225,23 @@ export class SettingsForm {
 
   /** This ring goes on, and one with the changed settings beside it. */
   #compare = (): void => {
-    const { source, asked } = this.#app;
+    const { source } = this.#app.run;
     const [now = {}, other = {}] = [this.#before, this.#draft].map(
       (draft) => scenarioOf(source, draft, true).config,
     );
-    asked.compare = ownWords(now, other);
-    this.#app.showView('compare');
+    this.#onCompare(now, other);
     this.#close();
   };
 
   #submit = (event: Event): void => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
-    void this.#start(scenarioOf(this.#app.source, this.#draft, this.#keepsScript), form);
+    void this.#start(scenarioOf(this.#app.run.source, this.#draft, this.#keepsScript), form);
   };
 
-  async #start(scenario: App['source'], form: HTMLFormElement): Promise<void> {
+  async #start(scenario: ScenarioJson, form: HTMLFormElement): Promise<void> {
     try {
-      await this.#app.load(scenario);
+      await this.#app.actions.load(scenario);
       this.#close();
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);

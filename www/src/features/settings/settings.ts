@@ -11,7 +11,7 @@ export type Path = string;
 /** As typed; an empty text leaves the setting to the engine. */
 export type Draft = Record<Path, string>;
 
-type Config = Record<string, unknown>;
+export type Config = Record<string, unknown>;
 
 /** How silence is told from failure; three ways out of three settings. */
 export type Detector = 'stale' | 'phi' | 'local';

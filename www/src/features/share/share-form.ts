@@ -12,11 +12,13 @@ import { save, saveJson } from '../../ui/save';
 import { sign } from '../../ui/sign';
 import { csvOf, rowsOf } from './logfile';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
+
 /** What people act with is no part of what they look at. */
 const NOT_IN_PICTURE = '.desk, .tools, .hand, .notice';
 
 export class ShareForm {
-  #app: App;
+  #app: Deps;
   #page: ParentNode;
   #changed: () => void;
   #close: () => void;
@@ -25,7 +27,7 @@ export class ShareForm {
   #trouble = '';
   #copied: 'link' | 'embed' | 'no' | '' = '';
 
-  constructor(app: App, page: ParentNode, changed: () => void, close: () => void) {
+  constructor(app: Deps, page: ParentNode, changed: () => void, close: () => void) {
     this.#app = app;
     this.#page = page;
     this.#changed = changed;
@@ -33,15 +35,15 @@ export class ShareForm {
     void this.#make(app);
   }
 
-  async #make(app: App): Promise<void> {
-    const { playing } = app.player;
+  async #make(app: Deps): Promise<void> {
+    const { playing } = app.playback.player;
     try {
       this.#run = await runOf(app);
       // The link keeps its moment, and the ring goes on.
-      if (playing) app.play();
+      if (playing) app.playback.play();
       const link = await writeRun(this.#run);
       // The address around one element of several leads to none of them.
-      this.#address = app.isWhole ? new URL(link, location.href).href : link;
+      this.#address = app.ui.isWhole ? new URL(link, location.href).href : link;
     } catch (error) {
       this.#trouble = error instanceof Error ? error.message : String(error);
     }
@@ -71,7 +73,7 @@ export class ShareForm {
   #embed(): string {
     const address = this.#address.replaceAll('&', '&amp;');
     const look = 'title="Dynamo playground" width="100%" height="640" loading="lazy"';
-    return this.#app.isWhole
+    return this.#app.ui.isWhole
       ? `<iframe src="${address}" ${look}></iframe>`
       : `<dynamo-playground scenario="${address}"></dynamo-playground>`;
   }
@@ -101,7 +103,7 @@ export class ShareForm {
   }
 
   async #log() {
-    return rowsOf(await this.#app.ask('log', {}), (node) => this.#app.nodeName(node));
+    return rowsOf(await this.#app.session.ask('log', {}), (node) => this.#app.run.nodeName(node));
   }
 
   async #do(act: () => Promise<void>): Promise<void> {

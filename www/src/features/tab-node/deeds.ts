@@ -5,24 +5,19 @@ import type { App } from '../../state/app';
 import { forget } from '../../state/rings';
 import type { RealDeeds } from './guide';
 
-/** Ends the node of a class: nothing of it stays on this device. */
-export async function vanish(app: App, fragment: string): Promise<void> {
-  await app.close(true).catch(() => {});
-  forget(app.link?.ring ?? '');
-  location.hash = fragment;
-}
+type Deps = Pick<App, 'run' | 'ui' | 'session'>;
 
-export function deedsIn(app: App, goTo: (fragment: string) => void): RealDeeds {
+export function deedsIn(app: Deps, goTo: (fragment: string) => void): RealDeeds {
   const back = () => goTo('');
-  const guard = (work: Promise<unknown>) => work.catch((error: unknown) => app.say(error));
+  const guard = (work: Promise<unknown>) => work.catch(app.ui.say);
   return {
     back,
-    asAnother: () => goTo(app.link ? writeLink(app.link) : ''),
-    close: () => void guard(app.close().then(back)),
+    asAnother: () => goTo(app.run.link ? writeLink(app.run.link) : ''),
+    close: () => void guard(app.session.ask('close', { forgets: false }).then(back)),
     leave: () => {
-      const ring = app.link?.ring ?? '';
+      const ring = app.run.link?.ring ?? '';
       return guard(
-        app.leave().then(() => {
+        app.session.move('leave', {}).then(() => {
           forget(ring);
           back();
         }),

@@ -3,9 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RealView } from '../../engine/real';
 import type { App } from '../../state/app';
+import { standingOf } from '../../state/prompt';
 import { addressOf } from '../../state/rings';
 import { count } from '../../state/text';
 import { sign } from '../../ui/sign';
+
+type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
 export interface RealDeeds {
   /** Ends this node here; it stays a member, and is itself again when the ring is opened again. */
@@ -19,7 +22,7 @@ export interface RealDeeds {
 }
 
 export class RealGuide {
-  #app: App;
+  #app: Deps;
   #deeds: RealDeeds;
   #copied: 'yes' | 'no' | '' = '';
   #isLeaving = false;
@@ -28,18 +31,18 @@ export class RealGuide {
   /** Why this tab is no node of the ring. */
   #refusal = '';
 
-  constructor(app: App, deeds: RealDeeds) {
+  constructor(app: Deps, deeds: RealDeeds) {
     this.#app = app;
     this.#deeds = deeds;
   }
 
   refuse(error: unknown): void {
     this.#refusal = error instanceof Error ? error.message : String(error);
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   template(): TemplateResult {
-    const { real } = this.#app;
+    const { real } = this.#app.run;
     if (this.#refusal) return this.#refused();
     if (!real) return html`<div><h2>A real ring</h2><p>The node is starting.</p></div>`;
     return html`<div><h2>This tab is node ${real.name}</h2>
@@ -51,7 +54,7 @@ export class RealGuide {
   }
 
   #refused(): TemplateResult {
-    const { link } = this.#app;
+    const { link } = this.#app.run;
     return html`<div><h2>This tab is no node</h2><p>${this.#refusal}</p></div>
       <div class="acts2">
         ${
@@ -63,7 +66,7 @@ export class RealGuide {
   }
 
   #invite(): TemplateResult {
-    const { link } = this.#app;
+    const { link } = this.#app.run;
     if (!link) return html``;
     const address = addressOf(link);
     return html`<section><h3>Invite</h3>
@@ -90,22 +93,22 @@ export class RealGuide {
       // No clipboard without a secure context, or not allowed: the field has it.
       this.#copied = 'no';
     }
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   async #leave(): Promise<void> {
     this.#isGoing = true;
-    this.#app.changed();
+    this.#app.ui.changed();
     await this.#deeds.leave();
     this.#isGoing = false;
     this.#isLeaving = false;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   #end(real: RealView): TemplateResult {
     const ask = (is: boolean) => () => {
       this.#isLeaving = is;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     if (this.#isGoing) {
       return html`<section><h3>Leaving</h3><p class="note" role="status">The others take over what
@@ -124,44 +127,6 @@ export class RealGuide {
         <button class="btn" @click=${ask(true)}>Leave the ring…</button></div>
       <p class="note">A closed node stays a member. Opened again it has what it had, and is handed
         what it missed.</p></section>`;
-  }
-}
-
-/** What a put is told while it would be refused for that. */
-export const FORMING = 'The ring is forming: in a few seconds each key has its nodes.';
-
-/** There are nodes enough for R and W, and not yet for each key. */
-export function isForming({ snap }: App): boolean {
-  const { r = 1, w = 1, nodes = [], homes_min = Infinity } = snap?.ring ?? {};
-  const need = Math.max(r, w);
-  return nodes.length >= need && homes_min < need;
-}
-
-/** Where it stands: no member yet, alone, or one of several. */
-export function standingOf(app: App, real: RealView): string {
-  const { snap, link } = app;
-  switch (real.standing) {
-    case 'asking':
-      return link?.via
-        ? 'It dials the node that the link names.'
-        : 'It asks whether anybody is there.';
-    case 'joining':
-      return 'A member has answered and takes it into the ring.';
-    case 'waiting':
-      return 'Nobody answers, and other nodes of this ring have journals here: open one of them.';
-    case 'left':
-      return 'It has left the ring.';
-    case 'member': {
-      const others = Math.max(0, (snap?.ring.nodes.length ?? 1) - 1);
-      const suspected = snap?.state.nodes[real.name]?.suspects?.length ?? 0;
-      const there = others - suspected + 1;
-      const { r = 1, w = 1 } = snap?.ring ?? {};
-      const who = others ? `It is a member, with ${count(others, 'other')}` : 'It is alone';
-      const doubt = suspected ? `, and suspects ${suspected} of them` : '';
-      if (isForming(app)) return `${who}${doubt}. ${FORMING}`;
-      if (there >= Math.max(r, w)) return `${who}${doubt}.`;
-      return `${who}${doubt}. R is ${r} and W is ${w}: that needs another tab.`;
-    }
   }
 }
 
@@ -201,12 +166,12 @@ function lifeHere(real: RealView): TemplateResult {
 const kib = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${Math.round(bytes / 1024).toLocaleString('en')} KiB`;
 
-const nameOf = (app: App, id: number): string =>
-  app.snap?.ring.nodes.find((node) => node.id === id)?.name ?? 'a node';
+const nameOf = (app: Deps, id: number): string =>
+  app.run.snap?.ring.nodes.find((node) => node.id === id)?.name ?? 'a node';
 
 const STATES = { open: 'ok', dialling: 'wait', 'no answer': 'bad' } as const;
 
-function linksOf(app: App, real: RealView): TemplateResult | typeof nothing {
+function linksOf(app: Deps, real: RealView): TemplateResult | typeof nothing {
   const refused = real.refused > 0 || real.dropped > 0;
   if (real.links.length === 0 && !refused) return nothing;
   return html`<section><h3>Ways</h3>

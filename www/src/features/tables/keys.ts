@@ -7,6 +7,8 @@ import { clockText, valueText } from '../../state/text';
 import { nameOf } from '../../state/versions';
 import { listOf, ROWS_MAX, table } from '../../ui/table';
 
+type Deps = Pick<App, 'run' | 'ui'>;
+
 const HEADS = ['Key', 'Partition', 'Preference list', 'Value', 'Clock', 'Held by', 'As hint by'];
 
 interface Held {
@@ -14,10 +16,10 @@ interface Held {
   by: string[];
 }
 
-export function keyTable(app: App): TemplateResult {
+export function keyTable(app: Deps): TemplateResult {
   const keys = keysOf(app);
   const shown = keys.slice(0, ROWS_MAX);
-  app.wanted = shown.filter((key) => !app.spots.has(key));
+  app.ui.wanted = shown.filter((key) => !app.run.spots.has(key));
   const rows = shown.flatMap((key) => rowsOf(app, key));
   return table(
     `Keys, a row for each version`,
@@ -27,17 +29,17 @@ export function keyTable(app: App): TemplateResult {
   );
 }
 
-function keysOf(app: App): string[] {
-  const nodes = Object.values(app.snap?.state.nodes ?? {});
+function keysOf(app: Deps): string[] {
+  const nodes = Object.values(app.run.snap?.state.nodes ?? {});
   const stored = nodes.flatMap((node) => Object.keys(node.keys));
   const hinted = nodes.flatMap((node) => node.hints.map((hint) => hint.key));
   return [...new Set([...stored, ...hinted])].sort();
 }
 
-function rowsOf(app: App, key: string): unknown[][] {
+function rowsOf(app: Deps, key: string): unknown[][] {
   const held = new Map<string, Held>();
   const hints: string[] = [];
-  for (const [holder, node] of Object.entries(app.snap?.state.nodes ?? {})) {
+  for (const [holder, node] of Object.entries(app.run.snap?.state.nodes ?? {})) {
     for (const version of node.keys[key] ?? []) {
       const name = nameOf(version);
       const one = held.get(name) ?? { version, by: [] };
@@ -46,8 +48,8 @@ function rowsOf(app: App, key: string): unknown[][] {
     }
     for (const hint of node.hints) if (hint.key === key) hints.push(`${holder} for ${hint.for}`);
   }
-  const spot = app.spots.get(key);
-  const list = spot?.list.map((node) => app.nodeName(node)) ?? [];
+  const spot = app.run.spots.get(key);
+  const list = spot?.list.map((node) => app.run.nodeName(node)) ?? [];
   const where = [key, spot?.partition ?? '', listOf(list, '')];
   const apart = listOf([...new Set(hints)], 'nobody');
   if (!held.size) return [[...where, 'only a hint', '', 'nobody', apart]];

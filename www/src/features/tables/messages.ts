@@ -10,10 +10,10 @@ import { ROWS_MAX, table } from '../../ui/table';
 const HEADS = ['Message', 'From', 'To', 'For', 'Request', 'Sent', 'Then'];
 const WHY = ['lost on the way', 'stopped by a cut', 'nobody is there'];
 
-export function messageTable(app: App): TemplateResult {
-  const { frame, snap } = app;
+export function messageTable(app: Pick<App, 'run'>): TemplateResult {
+  const { frame, snap } = app.run;
   const request = (op: number) => (snap ? opName(wordsOf(snap), op) : '');
-  const name = (node: number) => app.nodeName(node);
+  const name = (node: number) => app.run.nodeName(node);
   const rows: unknown[][] = [];
   for (let i = 0; i < frame.messages && rows.length < ROWS_MAX; i++) {
     rows.push([

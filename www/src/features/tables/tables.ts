@@ -12,17 +12,19 @@ import { keyTable } from './keys';
 import { messageTable } from './messages';
 import { ringTable } from './ring';
 
+type Deps = Pick<App, 'run' | 'ui' | 'session'>;
+
 const PAUSE_MS = 1000;
 
 class Tables implements View {
-  #app: App;
+  #app: Deps;
   #made: TemplateResult | null = null;
   /** When the newest came to stand in the page; infinitely late while it is on its way there. */
   #writtenAt = Number.NEGATIVE_INFINITY;
   #madeOf = '';
   #timer = 0;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
@@ -42,8 +44,8 @@ class Tables implements View {
   }
 
   #fresh(): TemplateResult {
-    const { frame, snap } = this.#app;
-    const of = `${frame.now} ${frame.nextEvent} ${snap?.revision} ${this.#app.spots.size}`;
+    const { frame, snap } = this.#app.run;
+    const of = `${frame.now} ${frame.nextEvent} ${snap?.revision} ${this.#app.run.spots.size}`;
     const wait = this.#writtenAt + PAUSE_MS - performance.now();
     if (this.#made && (of === this.#madeOf || wait > 0)) {
       // What changed meanwhile is written when its second is over, also when time stands still.
@@ -53,11 +55,11 @@ class Tables implements View {
     this.#writtenAt = Number.POSITIVE_INFINITY;
     this.#madeOf = of;
     // A real node knows of no message but its own, and of nobody's belief but its own.
-    this.#made = this.#app.link
+    this.#made = this.#app.run.link
       ? html`${ringTable(this.#app)} ${keyTable(this.#app)}`
       : html`${ringTable(this.#app)} ${keyTable(this.#app)} ${messageTable(this.#app)}
           ${membershipTable(this.#app)}`;
-    if (this.#app.wanted.length) void this.#app.pull();
+    if (this.#app.ui.wanted.length) void this.#app.session.pull();
     return this.#made;
   }
 
@@ -65,7 +67,7 @@ class Tables implements View {
     if (this.#timer) return;
     this.#timer = window.setTimeout(() => {
       this.#timer = 0;
-      this.#app.changed();
+      this.#app.ui.changed();
     }, wait);
   }
 }

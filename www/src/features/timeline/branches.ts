@@ -6,15 +6,17 @@ import type { Branch } from '../../state/branches';
 import type { KeptRun } from '../../state/runs';
 import { seconds } from '../../state/text';
 
+type Deps = Pick<App, 'ui' | 'past'>;
+
 /** From here on a lane has more room for its name on the left. */
 const LATE = 0.6;
 
 /** `span` is how much time the lanes above show. */
-export function branches(app: App, span: number): TemplateResult | typeof nothing {
+export function branches(app: Deps, span: number): TemplateResult | typeof nothing {
   const { past } = app;
   if (!rowsOf(app)) return nothing;
   const { futures, others } = past.branches;
-  const back = (run: KeptRun) => past.return(run).catch((error: unknown) => app.say(error));
+  const back = (run: KeptRun) => past.return(run).catch(app.ui.say);
   return html`<div class="runs" role="group" aria-label="Runs before">${futures.map(
     (one, i) => html`<div class="rn" aria-hidden="true">${i ? nothing : 'branches'}</div>
       ${lane(one, span, () => back(one.run))}`,
@@ -40,7 +42,7 @@ function lane({ from_ms, to_ms, name }: Branch, span: number, back: () => void):
 }
 
 /** How many rows they take. */
-export function rowsOf(app: App): number {
+export function rowsOf(app: Deps): number {
   const { futures, others } = app.past.branches;
   return futures.length + (others.length ? 1 : 0);
 }

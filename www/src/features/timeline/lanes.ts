@@ -19,12 +19,6 @@ export function spanOf(now: number): number {
   return span;
 }
 
-/** Axis marks: about eight of them, at whole seconds. */
-export function ticksOf(span: number): number[] {
-  const step = span / 8;
-  return Array.from({ length: 7 }, (_, i) => (i + 1) * step);
-}
-
 /** What still lasts goes on until now. */
 export const faultBars = (faults: readonly Fault[], now: number): Bar[] =>
   faults.map(({ from_ms, to_ms = now, text }) => ({

@@ -3,18 +3,20 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { OpView, StepKind } from '../../engine/types';
-import type { Theme } from '../../shell/public';
 import type { App } from '../../state/app';
 import type { Later } from '../../state/past';
 import { rateToSlider, sliderToRate } from '../../state/player';
 import { duration, seconds } from '../../state/text';
+import { pressNext } from '../../state/ways';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
 import { icon, sign } from '../../ui/sign';
+import { THEMES, type Theme } from '../../ui/theme';
+import { ticksOf } from '../../ui/ticks';
 import { branches } from './branches';
-import { clientMarks, faultBars, gossipTicks, loadBars, named, spanOf, ticksOf } from './lanes';
+import { clientMarks, faultBars, gossipTicks, loadBars, named, spanOf } from './lanes';
 
-export const THEMES: readonly Theme[] = ['dark', 'light', 'projector'];
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'past' | 'guide' | 'going'>;
 
 const LANES = ['clients', 'faults', 'checks', 'gossip'];
 /** Before there is a lane to measure. */
@@ -37,7 +39,7 @@ const pointer = (kind: OpView['kind']) => {
 };
 
 export class TimeBar {
-  #app: App;
+  #app: Deps;
   #clock: Ref<HTMLElement> = createRef();
   #head: Ref<HTMLElement> = createRef();
   #tracks: Ref<HTMLElement> = createRef();
@@ -55,15 +57,15 @@ export class TimeBar {
   #toldAt = 0;
   #grownAt = 0;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
-    app.drawers.add((real) => this.#draw(real));
+    app.playback.drawers.add((real) => this.#draw(real));
   }
 
   /** Clock and playhead move outside of the page's own renders. */
   #draw(real: number): void {
-    const { now } = this.#app.frame;
-    if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.isCalm) return;
+    const { now } = this.#app.run.frame;
+    if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.playback.isCalm) return;
     this.#place(this.#span ? Math.min(1, now / this.#span) : 0);
     this.#tell(now, real);
     this.#grow(now);
@@ -81,7 +83,7 @@ export class TimeBar {
 
   #tell(now: number, real: number): void {
     const clock = this.#clock.value;
-    const isSoon = this.#app.player.playing && real - this.#toldAt < CLOCK_MS;
+    const isSoon = this.#app.playback.player.playing && real - this.#toldAt < CLOCK_MS;
     if (!clock || now === this.#told || isSoon) return;
     clock.textContent = seconds(now);
     this.#told = now;
@@ -93,15 +95,15 @@ export class TimeBar {
     const gap = Math.abs(now - this.#drawnAt) > this.#span / 250;
     const real = performance.now();
     const fits = spanOf(Math.max(now, this.#reach)) === this.#span;
-    if (!this.#app.snap || (!gap && fits) || real - this.#grownAt < 80) return;
+    if (!this.#app.run.snap || (!gap && fits) || real - this.#grownAt < 80) return;
     this.#grownAt = real;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   template(theme: Theme, setTheme: (theme: Theme) => void): TemplateResult {
     return html`<section class="time" aria-label="Time">
       <div class="transport" role="toolbar" aria-label="Transport">
-        ${this.#buttons()} ${this.#app.isPhone ? nothing : this.steps()}
+        ${this.#buttons()} ${this.#app.ui.isPhone ? nothing : this.steps()}
         <span class="clock-now" role="timer" aria-label="Virtual time"
           ><span ${ref(this.#clock)}>0.000</span><small> s</small></span>
         ${this.#speed()} ${this.#themes(theme, setTheme)}
@@ -126,35 +128,35 @@ export class TimeBar {
 
   #resized(width: number): void {
     this.#wide = width || LANE_PX;
-    this.#app.changed();
+    this.#app.ui.changed();
   }
 
   toggle(): void {
     const app = this.#app;
-    if (this.#isPlaying) void app.pause();
-    else if (!app.run.going.start()) app.go();
+    if (this.#isPlaying) void app.playback.pause();
+    else if (!app.going.start()) app.playback.go();
   }
 
   /** By itself: one beat that somebody asked for ends by itself, and is no playing. */
   get #isPlaying(): boolean {
-    const { player, beats, run } = this.#app;
-    return run.going.isOn || beats.isGoing || (player.playing && !beats.isPlaying);
+    const { player, beats } = this.#app.playback;
+    return this.#app.going.isOn || beats.isGoing || (player.playing && !beats.isPlaying);
   }
 
   /** To where the newest beat began, or else to the event before. */
   async #back(): Promise<void> {
-    if (!(await this.#app.beats.back())) await this.#app.back();
+    if (!(await this.#app.playback.beats.back())) await this.#app.playback.back();
   }
 
   faster(factor: number): void {
-    const place = rateToSlider(this.#app.player.rate) + Math.log10(factor) / 5;
-    this.#app.setRate(sliderToRate(place));
+    const place = rateToSlider(this.#app.playback.player.rate) + Math.log10(factor) / 5;
+    this.#app.playback.setRate(sliderToRate(place));
   }
 
   #buttons(): TemplateResult {
     const app = this.#app;
     const playing = this.#isPlaying;
-    const guard = (work: Promise<unknown>) => work.catch((error: unknown) => app.say(error));
+    const { guard } = app.ui;
     const button = (
       name: string,
       image: Parameters<typeof icon>[0],
@@ -162,21 +164,21 @@ export class TimeBar {
       look = '',
     ) =>
       html`<button class="icon ${look}" aria-label=${name} @click=${act}>${icon(image)}</button>`;
-    return html`${button('To the start', 'start', () => guard(app.seek(0)))}
+    return html`${button('To the start', 'start', () => guard(app.playback.seek(0)))}
       ${button('Step back', 'back', () => guard(this.#back()))}
-      <button class="nextb" aria-busy=${app.beats.isPlaying}
-        title="One beat further: Page Down" @click=${() => guard(app.pressNext())}>Next</button>
+      <button class="nextb" aria-busy=${app.playback.beats.isPlaying}
+        title="One beat further: Page Down" @click=${() => guard(pressNext(app))}>Next</button>
       ${button(
         playing ? 'Pause' : 'Play',
         playing ? 'pause' : 'play',
         () => this.toggle(),
         'playb',
       )}
-      ${this.#app.isPhone ? nothing : this.#stepOn()}`;
+      ${this.#app.ui.isPhone ? nothing : this.#stepOn()}`;
   }
 
   #stepOn(look = 'icon'): TemplateResult {
-    const step = () => void this.#app.step().catch((error: unknown) => this.#app.say(error));
+    const step = () => void this.#app.playback.step().catch(this.#app.ui.say);
     return html`<button class=${look} aria-label="Step on" @click=${step}>${icon('step')}</button>`;
   }
 
@@ -188,32 +190,33 @@ export class TimeBar {
   /** Beside the transport. */
   steps(): TemplateResult {
     const choose = (kind: StepKind) => {
-      this.#app.stepBy = kind;
-      this.#app.changed();
+      this.#app.playback.stepBy = kind;
+      this.#app.ui.changed();
     };
     return html`<span class="seg step" role="group" aria-label="Step by">
       ${STEPS.map(
         (kind) =>
-          html`<button aria-pressed=${this.#app.stepBy === kind} @click=${() => choose(kind)}
+          html`<button aria-pressed=${this.#app.playback.stepBy === kind}
+            @click=${() => choose(kind)}
             >${kind}</button>`,
       )}</span>`;
   }
 
   #pace(): TemplateResult {
-    const { beats } = this.#app;
+    const { beats } = this.#app.playback;
     const byBeats = () => {
       beats.isChosen = !beats.isChosen;
-      this.#app.changed();
+      this.#app.ui.changed();
     };
     return html`<button class="quiet pace" aria-pressed=${beats.isChosen} @click=${byBeats}
       title="Play goes from beat to beat, each as slowly as the eye needs">by beats</button>`;
   }
 
   #speed(): TemplateResult {
-    const { rate } = this.#app.player;
+    const { rate } = this.#app.playback.player;
     const scale = duration(rate);
     const set = (e: Event) =>
-      this.#app.setRate(sliderToRate(Number((e.target as HTMLInputElement).value) / 1000));
+      this.#app.playback.setRate(sliderToRate(Number((e.target as HTMLInputElement).value) / 1000));
     return html`${this.#pace()}<label class="speed"><span><span class="long">1 s on screen =</span
         ><span class="short">1 s =</span> <b>${scale}</b></span>
       <input type="range" min="0" max="1000" step="1" aria-label="Speed"
@@ -232,7 +235,7 @@ export class TimeBar {
   // ── the scrubber ────────────────────────────────────────────────────────────────────────────
 
   #lanes(): TemplateResult {
-    const { snap, marks, frame } = this.#app;
+    const { snap, marks, frame } = this.#app.run;
     const { later } = this.#app.past;
     const { futures } = this.#app.past.branches;
     // Each future is on the axis as far as it was played.
@@ -248,7 +251,7 @@ export class TimeBar {
     const clients = clientMarks(past, span, this.#wide / LETTER_PX);
     // What has only just begun is named on the left, or the playhead would stand in its name.
     const flips = (ms: number, i: number) =>
-      !this.#app.isPhone &&
+      !this.#app.ui.isPhone &&
       ms > frame.now - span * 0.035 &&
       ms - (clients[i - 1]?.at ?? -span) > span / 12;
     return html`<div class="lanes">
@@ -293,7 +296,7 @@ export class TimeBar {
     at: (ms: number) => string,
     bar: (from: number, to: number) => string,
   ): TemplateResult {
-    const { now } = this.#app.frame;
+    const { now } = this.#app.run.frame;
     const asked = clientMarks(
       ops.filter((op) => op.started_ms > now),
       this.#span,
@@ -311,7 +314,7 @@ export class TimeBar {
 
   /** Grey until the first check is armed. */
   #checks(bar: (from: number, to: number) => string, at: (ms: number) => string) {
-    const { snap, frame } = this.#app;
+    const { snap, frame } = this.#app.run;
     const always = (snap?.state.invariants ?? []).filter((i) => i.class === 'always');
     const since = always.map((i) => i.armed_since_ms).filter((ms) => ms !== undefined);
     const armed = since.length ? Math.min(...since) : frame.now;
@@ -333,15 +336,15 @@ export class TimeBar {
     if (!box) return;
     const ms = ((event.clientX - box.left) / box.width) * this.#span;
     // A first run has no future to go to; one that was played has.
-    if (ms > Math.max(this.#app.frame.now, this.#app.past.later?.end_ms ?? 0)) return;
-    this.#app.seek(ms).catch((error: unknown) => this.#app.say(error));
+    if (ms > Math.max(this.#app.run.frame.now, this.#app.past.later?.end_ms ?? 0)) return;
+    this.#app.playback.seek(ms).catch(this.#app.ui.say);
   };
 
   #keys = (event: KeyboardEvent): void => {
     const move = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0;
     if (!move) return;
     event.preventDefault();
-    const work = move < 0 ? this.#app.back() : this.#app.step();
-    Promise.resolve(work).catch((error: unknown) => this.#app.say(error));
+    const work = move < 0 ? this.#app.playback.back() : this.#app.playback.step();
+    Promise.resolve(work).catch(this.#app.ui.say);
   };
 }

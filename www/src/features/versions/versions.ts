@@ -14,6 +14,8 @@ import type { MakeView, View } from '../../ui/view';
 import { type Cell, cellsOf } from './graph';
 import styles from './versions.css?inline';
 
+type Deps = Pick<App, 'run' | 'ui'>;
+
 /** One version that a client made, as the engine tells it. */
 interface Made {
   op: string;
@@ -41,7 +43,7 @@ const NARROW_PX = 150;
 const OLDER_PX = 12;
 
 class Versions implements View {
-  #app: App;
+  #app: Deps;
   readonly styles = styles;
   #box: Ref<HTMLElement> = createRef();
   /** What the box showed last: something newer scrolls into sight. */
@@ -50,12 +52,12 @@ class Versions implements View {
   #watched: HTMLElement | null = null;
   #hasOlder = false;
 
-  constructor(app: App) {
+  constructor(app: Deps) {
     this.#app = app;
   }
 
   get #isNarrow(): boolean {
-    return this.#app.width < 860;
+    return this.#app.ui.width < 860;
   }
 
   rendered(): void {
@@ -84,7 +86,7 @@ class Versions implements View {
     const hasOlder = (this.#box.value?.scrollLeft ?? 0) > OLDER_PX;
     if (hasOlder === this.#hasOlder) return;
     this.#hasOlder = hasOlder;
-    this.#app.changed();
+    this.#app.ui.changed();
   };
 
   #back = (): void => {
@@ -93,7 +95,7 @@ class Versions implements View {
   };
 
   get #told(): Lineage | undefined {
-    return this.#app.snap?.answers?.lineage as Lineage | undefined;
+    return this.#app.run.snap?.answers?.lineage as Lineage | undefined;
   }
 
   get #made(): Made[] {
@@ -101,7 +103,7 @@ class Versions implements View {
   }
 
   get #key(): string {
-    return this.#app.selection.key || CART;
+    return this.#app.ui.selection.key || CART;
   }
 
   questions() {
@@ -170,7 +172,7 @@ class Versions implements View {
   #card(made: Made, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
     const { op, at_ms, via, context, outcome } = made;
     const [version] = made.version;
-    const show = () => this.#app.select({ tab: 'op', op, key: this.#key });
+    const show = () => this.#app.ui.select({ tab: 'op', op, key: this.#key });
     const value = isCovered ? html`<s>${content(version)}</s>` : content(version);
     const from = context ? `, with ${context}` : ', blind';
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
@@ -191,7 +193,7 @@ class Versions implements View {
   }
 
   #held({ holders }: Made): string {
-    const name = (node: number) => this.#app.nodeName(node);
+    const name = (node: number) => this.#app.run.nodeName(node);
     const told = holders.map(({ node, hint_for }) =>
       hint_for === null ? name(node) : `${name(node)} (for ${name(hint_for)})`,
     );

@@ -105,9 +105,9 @@ export class Guide {
    * The page has opened something by itself, and somebody may want to move it: a list of tasks
    * begins at once, any other guide when the reader says so.
    */
-  async opened(scenario: ScenarioJson, at = 0): Promise<void> {
+  async opened(scenario: ScenarioJson, at = 0, saved?: Reading): Promise<void> {
     if (this.#isLoading) return;
-    const reading = this.#run.recall();
+    const reading = saved ?? this.#run.recall();
     if (reading) return this.#resume(reading);
     const isKnown = scenario.title === this.scenario.title;
     // Another ring for the same guide is an experiment of the reader's: the guide waits.

@@ -4,6 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { OpView } from '../../engine/types';
 import { drawGlyph } from '../glyph-svg';
 import { GLYPHS, type Glyph, HINT } from '../glyphs';
+import { tallyWords } from '../outcome';
 import { type Geometry, innermost, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';
 import type { Box } from './words';
 
@@ -243,9 +244,6 @@ function boxes(op: OpView, x: number, y: number): SVGTemplateResult[] {
       ${got ? svg`<path class="gotc" transform="translate(${left} ${y})" d=${TICK} />` : nothing}`;
   });
 }
-
-export const tallyWords = (op: OpView): string =>
-  `${op.got} of ${op.kind === 'get' ? 'R' : 'W'} ${op.need}`;
 
 /** One box for each answer that R or W wants, ticked as they come, and the count in words. */
 export function drawTally(

@@ -3,9 +3,9 @@
  * One of them is the hero, larger and named; all others are quiet.
  */
 
-import { FrameView } from '../../engine/frame';
-import { type Family, glyphOf, LOST_KIND, STORES } from '../glyphs';
-import { isBackground, isGossip, RANKS, rankOf } from './crowd';
+import { FrameView, isBackground, isGossip, LOST_KIND } from '../../engine/frame';
+import { type Family, glyphOf, STORES } from '../glyphs';
+import { RANKS, rankOf } from './crowd';
 import { type Flow, flowsOf, layersOf, partOf, ribbon } from './flows';
 import { type Curve, flight, type Geometry, hasWords, nodeAt, split } from './geometry';
 import { type Context, GlyphPainter } from './glyph-canvas';

@@ -8,6 +8,8 @@ import type { App } from '../../state/app';
 import type { Geometry } from './geometry';
 import type { Box } from './words';
 
+type Deps = Pick<App, 'run' | 'ui' | 'playback'>;
+
 export interface Scene {
   geometry: Geometry;
   /** Pixels of the canvas to one of the page. */
@@ -55,9 +57,10 @@ export function wordsOf(snap: Snapshot): Words {
   return words;
 }
 
-export function sceneOf(app: App, snap: Snapshot, told: Told): Scene {
-  const { rate, playing } = app.player;
-  const { acted, hidden, selection } = app;
+export function sceneOf(app: Deps, snap: Snapshot, told: Told): Scene {
+  const { rate, playing } = app.playback.player;
+  const { acted } = app.run;
+  const { hidden, selection } = app.ui;
   const chosen = selection.message;
   return { ...told, ...wordsOf(snap), rate, playing, acted, chosen, hidden: [...hidden] };
 }

@@ -1,0 +1,117 @@
+/** Arranges the parts for the element's width: columns, a folded guide, or a bottom sheet. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { checksBox } from '../features/checks/checks';
+import { legend } from '../features/ring/corners';
+import { rowsOf } from '../features/timeline/branches';
+import { keyPanel, type Settings, settingsRows } from '../ui/keyhelp';
+import { guide, lineNow, strip } from './guide';
+import { notice } from './notice';
+import type { Parts } from './parts';
+import { sentence } from './sentence';
+import { Sheet } from './sheet';
+import { setup, shareButton, top } from './top';
+
+export class Layout {
+  #sheet = new Sheet(() => this.render());
+  #isDrawerOpen = false;
+
+  constructor(
+    private readonly parts: Parts,
+    private readonly render: () => void,
+  ) {
+    const { ui } = parts.app;
+    ui.on('step', () => this.#sheet.choose('guide'));
+    ui.on('inspect', () => this.#sheet.choose('insp'));
+    ui.on('told', () => this.#sheet.choose('insp'));
+  }
+
+  /** Whether the view tabs and Share fit into the top bar. */
+  get #isRoomy(): boolean {
+    return this.parts.app.ui.width >= 900;
+  }
+
+  template(preferences: Settings): TemplateResult {
+    const { app, views, desk, time, door, panic, live } = this.parts;
+    const { settings, share, menu, experiments, enter, toggleKeys, areKeysShown } = this.parts;
+    const { isPhone, width, room } = app.ui;
+    const { fatal, link } = app.run;
+    const needsGuide = app.guide.isLesson || room?.title || door.writing;
+    const isWide = width >= 1200 || (needsGuide && !isPhone);
+    return html`<div class="app ${fatal ? 'stopped' : ''} ${link ? 'real' : ''}
+      ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
+      ${top(app, isPhone, {
+        toggleKeys,
+        settings,
+        share: this.#isRoomy ? share : null,
+        menu,
+        tabs: this.#isRoomy ? views.tabs() : nothing,
+        enter,
+      })}
+      ${isWide ? this.#wideGuide() : nothing} ${isWide || isPhone ? nothing : this.#foldedGuide()}
+      ${this.#isRoomy ? nothing : html`<nav aria-label="Views">${views.tabs()}</nav>`}
+      <main class="stage" id="stage" aria-label="Stage">
+        ${views.template()}
+        ${sentence(app, isPhone, views.tellsFirst, door.writing?.sentence)}
+        ${isPhone ? nothing : desk.template()} ${notice(app)} ${room?.stage?.()}
+        ${panic.template()}
+      </main>
+      ${isPhone ? this.#bottomSheet(preferences) : this.#aside()}
+      ${link ? nothing : time.template(preferences.theme, preferences.setTheme)}
+      ${settings.template()} ${share.template()} ${menu.template()} ${experiments.template()}
+      ${areKeysShown ? keyPanel(preferences, toggleKeys, link !== null) : nothing}
+      <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
+    </div>`;
+  }
+
+  /** A real node's status, the editor and a classroom each replace the guide. */
+  #guide(withChecks: boolean): TemplateResult {
+    const { app, real, door, menu } = this.parts;
+    const usual = () => app.ui.room?.guide?.() ?? guide(app, menu.name(), withChecks);
+    return real?.template() ?? door.writing?.template(usual) ?? usual();
+  }
+
+  #wideGuide(): TemplateResult {
+    return html`<aside class="guide" aria-label="Guide" tabindex="0">${this.#guide(true)}</aside>`;
+  }
+
+  #foldedGuide(): TemplateResult {
+    const { app, real } = this.parts;
+    const toggle = () => {
+      this.#isDrawerOpen = !this.#isDrawerOpen;
+      this.render();
+    };
+    const line = real ? `This tab is node ${app.run.real?.name ?? '…'}` : lineNow(app);
+    const drawer = () => html`${this.#guide(true)} ${this.#overflow()}`;
+    return strip(line, this.#isDrawerOpen, toggle, drawer);
+  }
+
+  #aside(): TemplateResult {
+    return html`<aside class="insp" aria-label="Inspector">${this.parts.views.aside()}
+      ${this.parts.inspector.template()}</aside>`;
+  }
+
+  /** What does not fit into the top bar and the stage of a narrow page. */
+  #overflow(): TemplateResult {
+    const { app, real, settings, share } = this.parts;
+    const button = this.#isRoomy ? nothing : html`<p>${shareButton(share, 'btn')}</p>`;
+    const needsLegend = app.ui.width < 860 && app.run.seen.size > 0;
+    return html`${real ? nothing : section('This run', [setup(app, settings), button])}
+      ${needsLegend ? section('Messages seen so far', legend(app)) : nothing}`;
+  }
+
+  #bottomSheet(preferences: Settings): TemplateResult {
+    const { app, real, time, desk } = this.parts;
+    return this.#sheet.template({
+      guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(false)}
+        ${this.#overflow()} ${real ? nothing : section('Step by', time.stepping())}
+        ${section('Page', settingsRows(preferences))}</aside>`,
+      desk: () => desk.template(),
+      insp: () => this.#aside(),
+      ...(real ? {} : { checks: () => checksBox(app) }),
+    });
+  }
+}
+
+const section = (title: string, body: unknown): TemplateResult =>
+  html`<section class="more"><h3>${title}</h3>${body}</section>`;

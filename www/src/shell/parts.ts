@@ -1,0 +1,169 @@
+/** The features of one session, wired to each other. A layout only arranges their templates. */
+
+import type { LitElement } from 'lit';
+import { newSecret, type RingLink, writeLink } from '../engine/link';
+import { teach } from '../features/classroom/entry';
+import { Door } from '../features/editor/door';
+import { ExperimentPanel } from '../features/experiments/experiments';
+import { Inspector } from '../features/inspector/inspector';
+import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
+import { Desk } from '../features/requests/desk';
+import { deedsIn } from '../features/tab-node/deeds';
+import { RealGuide } from '../features/tab-node/guide';
+import { TimeBar } from '../features/timeline/time';
+import type { App } from '../state/app';
+import { reveal } from '../ui/reveal';
+import { ViewBox } from './box';
+import { LaterPanel } from './later';
+import { LiveRegion } from './live';
+import { ScenarioMenu } from './menu';
+import { Panels } from './panels';
+import { PanicPanel } from './panic';
+
+export class Parts {
+  readonly app: App & WithSpeaker;
+  readonly views: ViewBox;
+  readonly desk: Desk;
+  readonly inspector: Inspector;
+  readonly time: TimeBar;
+  readonly live: LiveRegion;
+  readonly panic: PanicPanel;
+  readonly settings: LaterPanel;
+  readonly share: LaterPanel;
+  readonly menu: ScenarioMenu;
+  readonly door: Door;
+  readonly experiments: ExperimentPanel;
+  readonly real: RealGuide | null;
+  readonly panels = new Panels(
+    [
+      { panel: () => this.settings, first: '.setpanel', opener: 'button.nrw' },
+      { panel: () => this.share, first: '.sharepanel', opener: 'button.share' },
+      { panel: () => this.menu, first: '.menu input', opener: 'button.scenario' },
+      { panel: () => this.experiments, first: '.experiment', opener: 'button.scenario' },
+    ],
+    (selector) => this.#focusAfterRender(selector),
+  );
+  areKeysShown = false;
+  #wasFatal = false;
+
+  /** `navigate` goes to a URL fragment, which starts a new session. */
+  constructor(
+    app: App,
+    private readonly host: LitElement,
+    private readonly navigate: (fragment: string) => void,
+  ) {
+    const render = () => host.requestUpdate();
+    const changed = () => {
+      render();
+      this.panels.changed();
+    };
+    this.app = { ...app, speaker: new Speaker(app) };
+    this.real = app.run.link && new RealGuide(app, deedsIn(app, navigate));
+    this.desk = new Desk(app);
+    this.views = new ViewBox(app, host);
+    this.inspector = new Inspector(app, (get) => this.desk.merge(get));
+    this.time = new TimeBar(app);
+    this.panic = new PanicPanel(app);
+    this.settings = new LaterPanel(changed, {
+      title: 'Settings of the ring',
+      what: 'The settings',
+      look: 'setpanel',
+      load: async (close) => {
+        const [{ SettingsForm }, { compareWith }] = await Promise.all([
+          import('../features/settings/settings-form'),
+          import('../features/compare/against'),
+        ]);
+        return new SettingsForm(app, changed, close, (now, other) => compareWith(app, now, other));
+      },
+    });
+    this.share = new LaterPanel(changed, {
+      title: 'Share',
+      what: 'What shares a run',
+      look: 'sharepanel',
+      load: async (close) => {
+        const { ShareForm } = await import('../features/share/share-form');
+        return new ShareForm(app, host.renderRoot, changed, close);
+      },
+    });
+    this.experiments = new ExperimentPanel(app, changed);
+    this.door = new Door(app, host, render);
+    this.menu = new ScenarioMenu(app, changed, {
+      own: this.door,
+      enter: this.enter,
+      experiment: (name) => void this.experiments.open(name),
+    });
+    this.live = new LiveRegion(render);
+    this.#listen();
+  }
+
+  #listen(): void {
+    const { app, host, live } = this;
+    const scrollToTop = () => {
+      for (const pane of host.renderRoot.querySelectorAll('.guide, .pane')) pane.scrollTop = 0;
+    };
+    app.ui.on('change', this.#changed);
+    app.ui.on('step', scrollToTop);
+    app.ui.on('class', () => teach(app, host.shadowRoot));
+    app.ui.on('told', () => {
+      void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
+      live.say(app.ui.why?.sentences[0]?.text ?? 'Nothing has led to it yet.');
+    });
+    app.ui.on('opened', () => {
+      if (this.door.writing) return;
+      scrollToTop();
+      live.say(`${app.run.snap?.ring.title || 'A scenario'} is open.`);
+    });
+  }
+
+  #changed = (): void => {
+    this.live.hear(this.app.run.marks, this.app.run.frame.nextEvent);
+    this.host.requestUpdate();
+  };
+
+  rendered(): void {
+    this.views.rendered();
+    this.time.attach();
+    this.live.written();
+    const isFatal = this.app.run.fatal !== null;
+    // The crash panel replaces the ring, so it takes the focus.
+    if (isFatal && !this.#wasFatal) this.#focusAfterRender('.panic[tabindex]');
+    this.#wasFatal = isFatal;
+  }
+
+  stop(): void {
+    this.app.ui.off('change', this.#changed);
+    this.app.ui.room?.end();
+    this.live.stop();
+    this.experiments.close();
+    this.views.stop();
+    this.door.stop();
+    this.time.detach();
+    this.app.actions.stop();
+  }
+
+  /** Joins a known ring, or founds a new one. */
+  enter = (known: RingLink | null): void => {
+    const enter = async () => {
+      const ring = known?.ring ?? (await this.app.session.ask('seed', {}));
+      this.navigate(writeLink(known ?? { ring, secret: newSecret(), via: '' }));
+    };
+    this.app.ui.guard(enter());
+  };
+
+  toggleKeys = (): void => {
+    this.areKeysShown = !this.areKeysShown;
+    this.host.requestUpdate();
+    this.#focusAfterRender(this.areKeysShown ? '.allkeys' : '[aria-label="All keys"]');
+  };
+
+  /** Escape: closes the topmost panel or view, or else clears the selection. */
+  dismiss = (): void => {
+    if (this.areKeysShown) this.toggleKeys();
+    else if (!this.panels.close() && !this.views.leave()) this.app.ui.unselect();
+  };
+
+  #focusAfterRender(selector: string): void {
+    const { updateComplete, renderRoot } = this.host;
+    void updateComplete.then(() => renderRoot.querySelector<HTMLElement>(selector)?.focus());
+  }
+}

@@ -1,0 +1,139 @@
+/** Operations that span several stores: opening a run and issuing commands. */
+
+import type { Moved } from '../engine/protocol';
+import { lastGoodSecond } from '../engine/report';
+import type { App, Stores } from './app';
+import { firstKey, type ScenarioJson } from './content/scenarios';
+import type { Reading } from './guide/reading';
+import { type KeptRun, sourceOf } from './runs';
+import { NOTHING } from './selection';
+
+const asJson = (value: object | string): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
+
+export class Actions {
+  constructor(private readonly app: Stores & Pick<App, 'guide' | 'past'>) {}
+
+  /** Opens a scenario at time 0. If it is invalid, the current run is unaffected. */
+  load(scenario: ScenarioJson | string): Promise<void> {
+    const { run, session, playback, guide, past } = this.app;
+    const text = asJson(scenario);
+    return playback.whilePaused(async () => {
+      const moved = await session.ask('load', { scenario: text });
+      // A lesson loads many runs and keeps its own history of them.
+      if (text !== run.kept && !guide.isLesson) past.leave();
+      // The engine's copy is strict JSON; the user's may have comments.
+      await this.#opened(JSON.parse(moved.scenario ?? text) as ScenarioJson, moved);
+    });
+  }
+
+  /** Reopens a saved run at its saved time. */
+  restore(saved: KeptRun): Promise<void> {
+    const { run, session, playback } = this.app;
+    const { scenario, given, at_ms, end_ms = at_ms } = saved;
+    return playback.whilePaused(async () => {
+      // Run to the furthest point first, so that the timeline shows all of it.
+      const moved = await session.ask('turn', { scenario, given, at_ms: end_ms });
+      await this.#opened(sourceOf(saved), moved, saved.reading);
+      await (end_ms > at_ms ? session.move('seek', { ms: at_ms }) : session.pull());
+      run.acted = (JSON.parse(run.kept) as ScenarioJson).script?.length !== 0;
+    });
+  }
+
+  /** Joins the real ring, under the preferred name if possible. Returns the node's name. */
+  async join(prefer: string): Promise<string> {
+    const { run, ui, session, playback } = this.app;
+    if (!run.link) throw new Error('There is no ring to join.');
+    const moved = await session.ask('join', { link: run.link, prefer });
+    this.#reset();
+    session.take(moved);
+    // A real ring runs in real time.
+    playback.player.rate = 1000;
+    await session.pull();
+    ui.emit('opened');
+    playback.play();
+    return moved.name;
+  }
+
+  /** After a crash, replays the run in a new engine up to the last good second. */
+  recover(): void {
+    const { run, session, playback } = this.app;
+    const { fatal, kept, source } = run;
+    if (!fatal || !kept) return;
+    session.reconnect();
+    const replay = async () => {
+      await this.load(kept);
+      // A new seed or setting still starts from the scenario as it was opened.
+      run.source = source;
+      await playback.seek(lastGoodSecond(fatal.at_ms));
+    };
+    session.open(replay());
+  }
+
+  /** Issues a command, which in the past starts a branch. Returns the name of its operation. */
+  async command(command: object | string): Promise<string> {
+    const { run, session, playback, guide, past } = this.app;
+    playback.beats.interrupt();
+    const abandoned = past.parting();
+    const { nextEvent } = run.frame;
+    const moved = await session.ask('command', { json: asJson(command) });
+    run.acted = true;
+    session.take(moved);
+    guide.acted();
+    await session.pull();
+    const event = run.marks.find(({ id, notable }) => id >= nextEvent && notable);
+    past.acted(abandoned, event?.text ?? 'your act');
+    return moved.name;
+  }
+
+  /** Like `command`, but shows an error as the notice instead of throwing it. */
+  async act(command: object): Promise<string> {
+    try {
+      this.app.ui.notice = '';
+      return await this.command(command);
+    } catch (error) {
+      this.app.ui.say(error);
+      return '';
+    }
+  }
+
+  /** Selects an event, seeking back to it if it has dropped out of the log. */
+  async showEvent(id: number): Promise<void> {
+    const { run, ui, session, playback } = this.app;
+    let event = await session.ask('event', { id });
+    if (!event && !run.link) {
+      const last = (await session.ask('why', { about: { event: id } })).sentences.at(-1);
+      if (last) await playback.seek(last.at_ms);
+      event = await session.ask('event', { id });
+    }
+    if (event) ui.select({ event });
+  }
+
+  /** Saves the run for a reload and shuts the engine down. */
+  stop(): void {
+    this.app.past.save();
+    this.app.playback.player.stop();
+    this.app.session.stop();
+  }
+
+  async #opened(source: ScenarioJson, moved: Moved, reading?: Reading): Promise<void> {
+    const { run, ui, session, guide } = this.app;
+    run.source = source;
+    this.#reset();
+    run.acted = run.isScripted;
+    session.take(moved);
+    const key = firstKey(source);
+    if (key) ui.selection = { ...NOTHING, tab: 'key', key };
+    await session.pull();
+    await guide.opened(run.source, 0, reading);
+    ui.emit('opened');
+  }
+
+  #reset(): void {
+    const { run, ui, playback, past } = this.app;
+    run.reset();
+    ui.reset();
+    playback.beats.forget();
+    past.forget();
+  }
+}

@@ -1,0 +1,168 @@
+/** Controls virtual time: play, pause, step and seek, and when the next frame is drawn. */
+
+import type { StepKind } from '../engine/types';
+import { Beats } from './beats';
+import type { Goal } from './content/format';
+import { Emitter } from './emitter';
+import { Player } from './player';
+import { CALM_MS, restMs } from './rest';
+import type { RunStore } from './run-store';
+import type { Session } from './session';
+import { telling } from './telling';
+import type { UiState } from './ui-state';
+
+/** Events within this many seconds on screen compete for one caption. */
+const CAPTION_S = 0.6;
+
+export class Playback extends Emitter<'pause' | 'goal'> {
+  readonly player: Player;
+  readonly beats: Beats;
+  /** Called on every animation frame, in no particular order. */
+  readonly drawers = new Set<(realMs: number) => void>();
+  stepBy: StepKind = 'event';
+  /** Where the current lesson step ends. Reaching it during play emits `goal`. */
+  goal: Goal | null = null;
+  #changedAt = 0;
+
+  constructor(
+    private readonly run: RunStore,
+    private readonly ui: UiState,
+    private readonly session: Session,
+  ) {
+    super();
+    this.beats = new Beats({ run, ui, session, playback: this });
+    this.player = new Player({
+      now: () => run.frame.now,
+      until: () => this.limit,
+      tick: async (to) => {
+        if (await this.advance(to)) this.emit('goal');
+      },
+      draw: (realMs) => {
+        session.refresh(realMs);
+        for (const draw of this.drawers) draw(realMs);
+      },
+      restMs: () => this.#restMs(),
+    });
+    ui.on('change', () => {
+      this.#changedAt = performance.now();
+      // During play the next frame is already scheduled.
+      if (!this.player.playing) this.player.wake();
+    });
+    session.on('crashed', () => void this.player.pause());
+    session.on('moved', () => {
+      if (run.frame.now < run.frame.until || !this.player.playing) return;
+      this.player.playing = false;
+      ui.changed();
+    });
+  }
+
+  /** The time at which play stops: the goal's, or the end of the scenario. */
+  get limit(): number {
+    return Math.min(this.run.frame.until, this.goal?.at_ms ?? Infinity);
+  }
+
+  /** Whether time is running with only background traffic in flight. */
+  get isCalm(): boolean {
+    return this.#restMs() === CALM_MS;
+  }
+
+  /** Plays at the fixed speed. */
+  play(): void {
+    if (this.run.fatal) return;
+    this.beats.stop();
+    this.player.play();
+    this.ui.changed();
+  }
+
+  /** Plays in the chosen mode: step by step, or at the fixed speed. */
+  go(): void {
+    if (this.beats.isChosen) this.ui.guard(this.beats.go());
+    else this.play();
+  }
+
+  async pause(): Promise<void> {
+    this.emit('pause');
+    await this.#halt();
+    await this.session.pull();
+  }
+
+  setRate(rate: number): void {
+    this.player.rate = rate;
+    this.beats.isChosen = false;
+    this.ui.changed();
+  }
+
+  /** Returns false if there was nothing left to step to. */
+  async step(by: StepKind = this.stepBy): Promise<boolean> {
+    await this.#halt();
+    return (await this.session.move('step', { by })).moved;
+  }
+
+  async back(): Promise<void> {
+    await this.#halt();
+    await this.session.move('back', {});
+  }
+
+  /** Jumps to the previous or the next notable event. */
+  async marker(direction: -1 | 1): Promise<void> {
+    await this.#halt();
+    await this.session.pull();
+    const { frame, marks } = this.run;
+    if (direction < 0) {
+      const previous = marks.findLast((event) => event.notable && event.at_ms < frame.now - 1e-6);
+      return this.seek(previous?.at_ms ?? 0);
+    }
+    await this.session.move('next', { from: frame.nextEvent });
+  }
+
+  seek(ms: number): Promise<void> {
+    this.beats.stop();
+    return this.goTo(ms);
+  }
+
+  /** Seeks without cancelling the step that Next is animating. */
+  goTo(ms: number): Promise<void> {
+    return this.whilePaused(() => this.session.move('seek', { ms: Math.max(0, ms) }));
+  }
+
+  /** Runs one time slice towards `to`. Returns whether it reached the goal. */
+  async advance(to: number): Promise<boolean> {
+    const { goal } = this;
+    const until = goal?.until && JSON.stringify(goal.until);
+    const moved = await this.session.ask('tick', { to, until });
+    this.session.take(moved);
+    if (!goal || goal !== this.goal) return false;
+    return moved.met || this.run.frame.now >= (goal.at_ms ?? Infinity);
+  }
+
+  /** Suspends play during `work`, and resumes it even if the work fails. */
+  async whilePaused(work: () => Promise<unknown>): Promise<void> {
+    const { playing } = this.player;
+    await this.player.pause();
+    try {
+      await work();
+    } finally {
+      if (playing && !this.run.fatal) this.player.play();
+    }
+  }
+
+  /** The caption: the text of the most significant recent event. */
+  sentence(): string {
+    const windowMs = Math.max(20, Math.min(2000, this.player.rate * CAPTION_S));
+    return this.beats.text || (telling(this.run.marks, windowMs)?.text ?? '');
+  }
+
+  #halt(): Promise<void> {
+    this.beats.stop();
+    return this.player.pause();
+  }
+
+  #restMs(): number {
+    return restMs({
+      playing: this.player.playing,
+      waiting: this.session.isBehind,
+      sinceChangeMs: performance.now() - this.#changedAt,
+      frame: this.run.frame,
+    });
+  }
+}

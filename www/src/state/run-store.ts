@@ -1,0 +1,107 @@
+/** The page's only model of a run: the engine's latest frame and snapshot. It does no I/O. */
+
+import { FrameView, LOST_KIND } from '../engine/frame';
+import type { RingLink } from '../engine/link';
+import { MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/protocol';
+import type { RealView } from '../engine/real';
+import type { Report } from '../engine/report';
+import type { LogEvent, OpView } from '../engine/types';
+import { opening, type ScenarioJson } from './content/scenarios';
+import { reused } from './same';
+import type { Versioning } from './versions';
+
+/** The store as features see it: they cannot assign to it or feed it. */
+export type RunView = Readonly<Omit<RunStore, 'reset' | 'takeFrame' | 'takeSnapshot'>>;
+
+export class RunStore {
+  readonly frame = new FrameView();
+  snap: Snapshot | null = null;
+  /** The events on the timeline, oldest first. */
+  marks: LogEvent[] = [];
+  /** The id of the first event that has not been fetched. */
+  marksFrom = 0;
+  /** Increases on every load and rewind, which make pending snapshots obsolete. */
+  epoch = 0;
+  /** The message kinds seen so far. */
+  readonly seen = new Set<number>();
+  /** Ring positions by key. */
+  readonly spots = new Map<string, Spot>();
+  /** The scenario as it was opened. */
+  source: ScenarioJson = opening().scenario;
+  /** The scenario's JSON with every command so far: enough to replay the run. */
+  kept = '';
+  /** How many script entries came with the scenario; the rest are the user's commands. */
+  given = 0;
+  /** Whether the user or a script has done anything yet. */
+  acted = false;
+  /** The crash report, once the engine has failed. */
+  fatal: Report | null = null;
+
+  /** With a `link`, this tab is a node of that real ring and nothing is simulated. */
+  constructor(readonly link: RingLink | null = null) {}
+
+  reset(): void {
+    this.seen.clear();
+    this.spots.clear();
+    this.marks = [];
+    this.marksFrom = 0;
+    this.epoch += 1;
+    this.acted = false;
+  }
+
+  takeFrame(moved: Moved): void {
+    const { frame } = this;
+    frame.take(moved.frame);
+    this.kept = moved.scenario ?? this.kept;
+    this.given = moved.given ?? this.given;
+    if (frame.nextEvent < this.marksFrom) {
+      // Time was rewound: drop the events that now lie in the future.
+      this.marks = this.marks.filter((event) => event.id < frame.nextEvent);
+      this.marksFrom = frame.nextEvent;
+      this.epoch += 1;
+    }
+    for (let i = 0; i < frame.messages; i++) this.seen.add(frame.kind(i));
+    if (frame.lost > 0) this.seen.add(LOST_KIND);
+  }
+
+  takeSnapshot(snap: Snapshot): void {
+    snap.ring = reused(this.snap?.ring, snap.ring);
+    snap.key = reused(this.snap?.key, snap.key);
+    this.snap = snap;
+    for (const [key, spot] of Object.entries(snap.spots)) this.spots.set(key, spot);
+    this.marks = [...this.marks, ...snap.marks].slice(-MARKS_MAX);
+    this.marksFrom = snap.marksTo;
+  }
+
+  get isScripted(): boolean {
+    return (this.source.script?.length ?? 0) > 0;
+  }
+
+  get versioning(): Versioning {
+    if (this.link) return 'dotted';
+    return (this.source.config?.versioning as Versioning | undefined) ?? 'vector-clock';
+  }
+
+  /** The status of this tab's node; null in a simulation. */
+  get real(): RealView | null {
+    return this.snap?.real ?? null;
+  }
+
+  nodeName(index: number): string {
+    return this.snap?.ring.nodes[index]?.name ?? '';
+  }
+
+  nodeIndex(name: string): number {
+    return this.snap?.ring.nodes.findIndex((n) => n.name === name) ?? -1;
+  }
+
+  /** The newest operation that is waiting for its quorum. */
+  pending(): OpView | null {
+    return this.snap?.ops.find((op) => op.outcome === 'pending' && op.coordinator) ?? null;
+  }
+
+  /** When the latest network partition began. */
+  cutSince(): number {
+    return this.snap?.faults.findLast((fault) => fault.kind === 'cut')?.from_ms ?? 0;
+  }
+}

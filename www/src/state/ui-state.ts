@@ -1,0 +1,101 @@
+/** What the user is looking at: the selection, the view and the error notice. */
+
+import type { Question } from '../engine/protocol';
+import type { About, Why } from '../engine/types';
+import type { Classroom } from './classroom';
+import { Emitter } from './emitter';
+import { NOTHING, type Selection } from './selection';
+import { notLoaded } from './text';
+
+/** How Chromium, Firefox and Safari report a failed `import()`. */
+const IMPORT_FAILED = /dynamically imported module|Importing a module script failed/;
+
+type UiEvent =
+  | 'change' // Something needs rendering.
+  | 'select' // The selection changed.
+  | 'opened' // A run was opened.
+  | 'told' // An answer to "Why?" arrived.
+  | 'pasted' // A scenario was pasted.
+  | 'step' // Show the guide.
+  | 'inspect' // Show the inspector.
+  | 'lessons' // Show the list of lessons.
+  | 'class'; // Open a classroom.
+
+export class UiState extends Emitter<UiEvent> {
+  selection: Selection = { ...NOTHING };
+  /** The open explanation and its subject. */
+  why: (Why & { about: About; what: string }) | null = null;
+  notice = '';
+  /** The id of the current view; empty for the default one. */
+  view = '';
+  /** Each view's parameters, by view id. Shared links include them. */
+  asked: Record<string, unknown> = {};
+  /** The current view's engine queries, sent with every snapshot request. */
+  questions: () => Record<string, Question> = () => ({});
+  /** Extra keys whose ring positions a view needs. */
+  wanted: string[] = [];
+  /** Message kinds switched off in the legend. */
+  readonly hidden = new Set<number>();
+  /** Partitions that the previewed join or leave would move. */
+  planned: ReadonlySet<number> = new Set();
+  room: Classroom | null = null;
+  /** The element's width in pixels, which decides the layout. */
+  width = 0;
+
+  /** `isWhole`: the element is the whole page, so it owns the URL, history and storage. */
+  constructor(readonly isWhole = false) {
+    super();
+  }
+
+  /** `page.css` has the same breakpoint. */
+  get isPhone(): boolean {
+    return this.width < 720;
+  }
+
+  /** Drops everything that refers to the previous run. */
+  reset(): void {
+    this.hidden.clear();
+    this.wanted = [];
+    this.selection = { ...NOTHING };
+    this.why = null;
+    this.notice = '';
+  }
+
+  changed(): void {
+    this.emit('change');
+  }
+
+  select(change: Partial<Selection>): void {
+    this.selection = { ...this.selection, event: null, message: -1, ...change };
+    // An explanation stays open while the user follows its events.
+    if (!('event' in change)) this.why = null;
+    this.emit('select');
+    this.changed();
+  }
+
+  unselect(): void {
+    this.select(NOTHING);
+  }
+
+  showView(id: string): void {
+    this.view = id;
+    this.changed();
+  }
+
+  closeWhy(): void {
+    this.why = null;
+    this.changed();
+  }
+
+  /** Shows an error or a message as the notice. */
+  say = (error: unknown): void => {
+    const text = error instanceof Error ? error.message : String(error);
+    this.notice = IMPORT_FAILED.test(text) ? notLoaded('A part of the page') : text;
+    this.changed();
+  };
+
+  dismissNotice = (): void => this.say('');
+
+  /** Lets work finish in the background, and shows its error if it fails. */
+  guard = (work: Promise<unknown>): void => void work.catch(this.say);
+}

@@ -1,0 +1,4 @@
+/** The colour themes that tokens.css defines. */
+
+export const THEMES = ['dark', 'light', 'projector'] as const;
+export type Theme = (typeof THEMES)[number];
