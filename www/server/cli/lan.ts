@@ -16,11 +16,10 @@ import { packetReader } from '../classroom/room-reader.ts';
 import { Rooms, roomsFace } from '../classroom/rooms.ts';
 import { type Asked, Refusal } from '../http/answer.ts';
 import { isAllowed, LOOPBACK } from '../http/origins.ts';
+import { lanAddresses } from './lan-addresses.ts';
 
 const PORTS_TRIED = 20;
 const EVERYWHERE = '0.0.0.0';
-/** Networks inside this machine: no phone is there. */
-const INSIDE = /^(docker|br-|veth|virbr|vbox|vmnet|utun|tun|tap)/;
 
 export interface Lan {
   server: Server;
@@ -73,11 +72,5 @@ async function listen(server: Server, host: string, port: number): Promise<void>
 
 function addressesAt(port: number, host: string): string[] {
   if (host !== EVERYWHERE) return [`${host}:${port}`];
-  const all = Object.entries(networkInterfaces()).flatMap(([name, ways = []]) =>
-    ways
-      .filter(({ family, internal }) => family === 'IPv4' && !internal)
-      .map(({ address }) => ({ address, isInside: INSIDE.test(name) })),
-  );
-  const likeliest = all.sort((one, other) => Number(one.isInside) - Number(other.isInside));
-  return likeliest.map(({ address }) => `${address}:${port}`);
+  return lanAddresses(networkInterfaces()).map((address) => `${address}:${port}`);
 }

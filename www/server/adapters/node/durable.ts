@@ -18,10 +18,11 @@ export function syncFolder(folder: string): void {
 export function makeFolder(folder: string): void {
   const first = mkdirSync(folder, { recursive: true });
   if (first === undefined) return;
-  const last = dirname(resolve(first));
-  for (let above = dirname(resolve(folder)); ; above = dirname(above)) {
-    syncFolder(above);
-    if (above === last) return;
+  // Windows reports `first` with a \\?\ prefix, which no ancestor equals: stop at the root too.
+  const existing = dirname(resolve(first));
+  for (let path = resolve(folder); path !== existing && path !== dirname(path); ) {
+    path = dirname(path);
+    syncFolder(path);
   }
 }
 

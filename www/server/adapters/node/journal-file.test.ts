@@ -59,7 +59,8 @@ test('a replaced journal is exactly what it was replaced with, and grows from th
   await journal.close();
 });
 
-test('only the owner may read a journal', async () => {
+// Windows has no permission bits.
+test.skipIf(process.platform === 'win32')('only the owner may read a journal', async () => {
   const journal = new JournalFile(folder);
   await journal.load();
   await journal.append(bytes('x'), true);

@@ -58,7 +58,7 @@ export class JournalFile implements Journal {
   }
 
   async #rescued(): Promise<Uint8Array> {
-    const bytes = await readAll(this.#opened(), this.#length);
+    const bytes = await readAll(await this.#reopen(), this.#length);
     await this.#replace(bytes);
     return bytes;
   }
@@ -110,8 +110,9 @@ export class JournalFile implements Journal {
   }
 
   async close(): Promise<void> {
-    await this.#file?.close();
+    const file = this.#file;
     this.#file = null;
+    await file?.close();
   }
 
   /** Whoever looks, at whatever moment, finds the old journal or the new one, whole. */
@@ -120,18 +121,26 @@ export class JournalFile implements Journal {
     try {
       await writeAll(fresh, bytes, 0);
       await fresh.sync();
+      // Windows refuses to rename over an open file.
+      await this.close();
       await rename(this.#beside, this.#path);
-      // Until its folder is durable, the name may lead back to the old file.
-      this.#isDoubtful = true;
-      syncFolder(this.#folder);
-      this.#isDoubtful = false;
     } catch (thrown) {
       await fresh.close().catch(() => undefined);
+      // If this fails too, the next `load` opens the journal.
+      await this.#reopen().catch(() => undefined);
       throw thrown;
     }
-    await this.#file?.close();
     this.#file = fresh;
     this.#length = bytes.length;
+    // Until its folder is durable, the name may lead back to the old file.
+    this.#isDoubtful = true;
+    syncFolder(this.#folder);
+    this.#isDoubtful = false;
+  }
+
+  async #reopen(): Promise<Opened> {
+    this.#file ??= await this.#open(this.#path, 'r+', OWN);
+    return this.#file;
   }
 
   #opened(): Opened {

@@ -49,3 +49,19 @@ onLinux('a killed process holds no lock, also when its parent never asks for it'
   await expect.poll(() => stat()[2], patiently).toBe('Z');
   lockFolder(folder)();
 });
+
+test('without /proc, a lock is stale if it is older than the process with its id', () => {
+  const HOUR = 3_600_000;
+  const leave = (lockedAt?: number) =>
+    writeFileSync(
+      join(folder, 'lock'),
+      JSON.stringify({ pid: process.pid, started: '', lockedAt }),
+    );
+  for (const lockedAt of [Date.now() + HOUR, undefined]) {
+    leave(lockedAt);
+    expect(() => lockFolder(folder)).toThrow('held by the running process');
+  }
+  leave(Date.now() - HOUR);
+  lockFolder(folder)();
+  expect(readdirSync(folder)).toEqual([]);
+}, 60_000);

@@ -4,18 +4,22 @@ import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from './durable.ts';
 import { Mistake } from './mistake.ts';
+import { processStartTime } from './process-start.ts';
 
 interface Holder {
   pid: number;
   /** When the process started: numbers of processes come again. Empty where it is not told. */
   started: string;
+  /** When the lock was taken, in Unix milliseconds. Absent in locks of earlier releases. */
+  lockedAt?: number;
 }
 
 /** Takes a folder for this process, or throws who has it. Gives the way to let go of it. */
 export function lockFolder(folder: string): () => void {
   makeFolder(folder);
   const path = join(folder, 'lock');
-  const mine = JSON.stringify({ pid: process.pid, started: statusOf(process.pid).started });
+  const { started } = statusOf(process.pid);
+  const mine = JSON.stringify({ pid: process.pid, started, lockedAt: Date.now() });
   for (let tries = 0; tries < 3; tries++) {
     if (hasMade(path, mine)) return () => letGo(path, mine);
     const found = textOf(path);
@@ -39,11 +43,17 @@ function statusOf(pid: number): { started: string; hasEnded: boolean } {
   return { started: fields[19] ?? '', hasEnded: fields[0] === 'Z' };
 }
 
-function isAlive({ pid, started }: Holder): boolean {
+function isAlive({ pid, started, lockedAt }: Holder): boolean {
   try {
     process.kill(pid, 0);
   } catch (thrown) {
     if ((thrown as NodeJS.ErrnoException).code === 'ESRCH') return false;
+  }
+  if (started === '') {
+    // No /proc. A process that started after the lock was taken only reuses the holder's id.
+    // When in doubt the lock counts as held, because two writers would corrupt the journal.
+    const startedAt = processStartTime(pid);
+    return startedAt === undefined || lockedAt === undefined || startedAt <= lockedAt;
   }
   // A process keeps its number until its parent asks how it ended. In a container none may ask.
   const status = statusOf(pid);

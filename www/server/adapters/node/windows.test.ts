@@ -1,0 +1,93 @@
+/** Storage under the rules of Windows, imitated so that these tests run on every system. */
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { type FileHandle, open, rename } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve, win32 } from 'node:path';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { makeFolder } from './durable';
+import { JournalFile } from './journal-file';
+import { processStartTime } from './process-start';
+
+const { spyingOn } = vi.hoisted(() => ({
+  spyingOn: (real: Record<string, () => unknown>, ...names: string[]) => ({
+    ...real,
+    ...Object.fromEntries(names.map((name) => [name, vi.fn(real[name])])),
+  }),
+}));
+vi.mock('node:child_process', async (real) => spyingOn(await real(), 'execFileSync'));
+vi.mock('node:fs', async (real) => spyingOn(await real(), 'mkdirSync'));
+vi.mock('node:fs/promises', async (real) => spyingOn(await real(), 'rename'));
+vi.mock('node:path', async (real) => spyingOn(await real(), 'dirname', 'resolve'));
+
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'dynamo windows-'));
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  return () => {
+    platform.mockRestore();
+    vi.resetAllMocks();
+    rmSync(folder, { recursive: true });
+  };
+});
+
+test('creating a folder terminates although mkdir returns an extended-length path', () => {
+  vi.mocked(mkdirSync).mockReturnValue('\\\\?\\C:\\Users\\Ann\\.dynamo');
+  vi.mocked(resolve).mockImplementation(win32.resolve);
+  let calls = 0;
+  vi.mocked(dirname).mockImplementation((path) => {
+    if (++calls > 100) throw new Error('endless loop');
+    return win32.dirname(path);
+  });
+  expect(() => makeFolder('C:\\Users\\Ann\\.dynamo\\A')).not.toThrow();
+  expect(mkdirSync).toHaveBeenCalledOnce();
+});
+
+/** Returns a journal that holds "old", on a disk that refuses to rename over an open file. */
+async function openJournal() {
+  const paths = new Map<FileHandle, string>();
+  vi.mocked(rename).mockImplementation(async (from, to) => {
+    for (const [file, path] of paths) if (path === to && file.fd >= 0) throw new Error('EPERM');
+    renameSync(from, to);
+    for (const [file, path] of paths) if (path === from) paths.set(file, String(to));
+  });
+  const journal = new JournalFile(folder, async (path, flags, mode) => {
+    const file = await open(path, flags, mode);
+    paths.set(file, path);
+    return file;
+  });
+  await journal.load();
+  await journal.append(Buffer.from('old'), false);
+  return journal;
+}
+
+const stored = () => readFileSync(join(folder, 'journal'), 'utf8');
+
+test('a journal can be compacted repeatedly', async () => {
+  const journal = await openJournal();
+  await journal.append(Buffer.from('first'), true);
+  await journal.append(Buffer.from('second'), true);
+  await journal.append(Buffer.from(' and more'), false);
+  await journal.close();
+  expect(stored()).toBe('second and more');
+});
+
+test('the old journal stays in use when a virus scanner blocks the rename', async () => {
+  const journal = await openJournal();
+  vi.mocked(rename).mockRejectedValueOnce(new Error('EBUSY'));
+  await expect(journal.append(Buffer.from('new'), true)).rejects.toThrow('EBUSY');
+  await journal.append(Buffer.from('er'), false);
+  expect(stored()).toBe('older');
+  await journal.append(Buffer.from('new'), true);
+  await journal.close();
+  expect(stored()).toBe('new');
+});
+
+test('a start time is read from PowerShell, and is unknown if it prints none', () => {
+  vi.mocked(execFileSync).mockReturnValueOnce('2026-03-04T05:06:07.1234560Z\r\n');
+  expect(processStartTime(42)).toBe(Date.UTC(2026, 2, 4, 5, 6, 7, 123));
+  vi.mocked(execFileSync).mockReturnValueOnce('\r\n');
+  expect(processStartTime(42)).toBeUndefined();
+});
