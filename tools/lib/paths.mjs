@@ -1,8 +1,14 @@
 // Where things stand in the repository.
 
+import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/[/\\]$/, '');
+/** With forward slashes on Windows too, because paths are compared with vite's module ids. */
+export const root = fileURLToPath(new URL('../..', import.meta.url))
+  .replaceAll(sep, '/')
+  .replace(/\/$/, '');
+/** The file extension of a native program. */
+export const exe = process.platform === 'win32' ? '.exe' : '';
 export const inRoot = (path) => `${root}/${path}`;
 
 export const pkg = inRoot('www/pkg');

@@ -1,10 +1,14 @@
+// @ts-check
 // Starting other programs: streamed to the terminal, or captured.
+//
+// No shell is involved, so arguments need no quoting. Only `tool` may use a package: the other
+// functions also run in a bare clone, before `npm ci`.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { inRoot, root } from './paths.mjs';
+import { delimiter, join, win32 } from 'node:path';
+import { root } from './paths.mjs';
 import { Trouble } from './trouble.mjs';
 
 const windows = process.platform === 'win32';
@@ -12,15 +16,28 @@ const windows = process.platform === 'win32';
 /** So nice is what works while somebody uses something else. */
 const BEHIND = 10;
 
+/**
+ * Returns the program and arguments to spawn. On Windows `npm` is a batch file, which only a shell
+ * can start, so Node runs the script behind it.
+ * @param {string} command
+ * @param {string[]} args
+ * @param {Pick<NodeJS.Process, 'platform' | 'env' | 'execPath'>} host
+ * @returns {[string, string[]]}
+ */
+export function invocation(command, args, { platform, env, execPath } = process) {
+  if (command !== 'npm' || platform !== 'win32') return [command, args];
+  const bundled = win32.join(execPath, '../node_modules/npm/bin/npm-cli.js');
+  const script = env.npm_execpath?.endsWith('npm-cli.js') ? env.npm_execpath : bundled;
+  return [execPath, [script, ...args]];
+}
+
 /** Runs a program with our terminal; resolves with its exit status. */
 export function status(command, args, { env = {}, cwd = root, isBehind = false } = {}) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
+    const child = spawn(...invocation(command, args), {
       cwd,
       env: { ...process.env, ...env },
       stdio: 'inherit',
-      // npm and npx are scripts on Windows, which only its shell can start.
-      shell: windows,
     });
     if (isBehind && child.pid) setPriority(child.pid, BEHIND);
     child.on('error', reject);
@@ -31,11 +48,10 @@ export function status(command, args, { env = {}, cwd = root, isBehind = false }
 /** Runs a program with our terminal and keeps what it printed: `{ code, out }`. */
 export function tee(command, args, { env = {}, cwd = root } = {}) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
+    const child = spawn(...invocation(command, args), {
       cwd,
       env: { ...process.env, ...env },
       stdio: ['inherit', 'pipe', 'inherit'],
-      shell: windows,
     });
     let out = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
@@ -53,20 +69,26 @@ export async function must(command, args, sorry, options = {}) {
   if (code !== 0) throw new Trouble(sorry ?? `${command} ${args.join(' ')} failed (${code}).`);
 }
 
-/** Runs a tool of node_modules; npx takes half a second more, and fetches what is not there. */
-export function tool(name, args, { env = {} } = {}) {
-  const PATH = `${inRoot('node_modules/.bin')}${delimiter}${process.env.PATH}`;
-  return status(name, args, { env: { ...env, PATH } });
+/**
+ * Runs a program from node_modules/.bin and resolves with its exit status. On Windows these are
+ * batch files, and tinyexec quotes their arguments.
+ * @param {string} name
+ * @param {string[]} args
+ * @returns {Promise<number>}
+ */
+export async function tool(name, args, { env = {} } = {}) {
+  const { x } = await import('tinyexec');
+  const { exitCode } = await x(name, args, { nodeOptions: { cwd: root, env, stdio: 'inherit' } });
+  return exitCode ?? 1;
 }
 
 /** Runs a program quietly: `{ ok, out }`. A program that is not there is not ok. */
 export function capture(command, args, { env = {}, cwd = root } = {}) {
-  const done = spawnSync(command, args, {
+  const done = spawnSync(...invocation(command, args), {
     cwd,
     env: { ...process.env, ...env },
     encoding: 'utf8',
     maxBuffer: 64 * 1024 * 1024,
-    shell: windows,
   });
   return { ok: done.status === 0, out: done.stdout ?? '', err: done.stderr ?? '' };
 }

@@ -1,14 +1,18 @@
 // Where cargo builds.
 
+import { exe } from './paths.mjs';
 import { capture } from './process.mjs';
 
-export function targetFolder() {
+export function cargoMetadata() {
   const { out } = capture('cargo', ['metadata', '--format-version', '1', '--no-deps', '--offline']);
-  return JSON.parse(out).target_directory;
+  return JSON.parse(out);
+}
+
+export function targetFolder() {
+  return cargoMetadata().target_directory;
 }
 
 /** The command line, as `cargo build --release` leaves it. */
 export function program() {
-  const ending = process.platform === 'win32' ? '.exe' : '';
-  return `${targetFolder()}/release/dynamo-playground${ending}`;
+  return `${targetFolder()}/release/dynamo-playground${exe}`;
 }

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { cargoTools } from '../lib/paths.mjs';
+import { cargoTools, exe } from '../lib/paths.mjs';
 import { isProgram, must, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { consent } from './consent.mjs';
@@ -21,14 +21,14 @@ const FAST = {
 
 /** Where such a program is: on PATH, or among our own; undefined when it is not here. */
 export function findCargoTool(name) {
-  const own = `${cargoTools}/bin/${name}`;
+  const own = `${cargoTools}/bin/${name}${exe}`;
   return which(name) ?? (isProgram(own) ? own : undefined);
 }
 
 /** Its path, after installing it where that is agreed to; undefined where it is not. */
 export async function provisionCargoTool(name) {
   const version = VERSIONS[name];
-  const there = installed(name) === version ? `${cargoTools}/bin/${name}` : which(name);
+  const there = installed(name) === version ? `${cargoTools}/bin/${name}${exe}` : which(name);
   if (there) return there;
   if (!(await consent(`${name} ${version} is not here. Install it under target/tools now?`))) {
     return undefined;
@@ -40,7 +40,7 @@ export async function provisionCargoTool(name) {
   await must('cargo', args, `${name} ${version} could not be installed (cargo install).`, {
     env: { ...FAST, CARGO_TARGET_DIR: `${cargoTools}/build` },
   });
-  return `${root}/bin/${name}`;
+  return `${root}/bin/${name}${exe}`;
 }
 
 const cargoHome = () => process.env.CARGO_HOME ?? join(homedir(), '.cargo');

@@ -1,14 +1,23 @@
+// @ts-check
 // Node itself. Imported before anything else, so it keeps to what old versions understand.
 
-const MAJOR = 20;
-const MINOR = 19;
+const RECOMMENDED = 24;
+
+/**
+ * Whether vite runs on this version. `engines` in package.json states the same range.
+ * @param {string} version
+ * @returns {boolean}
+ */
+export function isSupported(version) {
+  const [major, minor] = version.split('.').map(Number);
+  return major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
+}
 
 export function demandNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > MAJOR || (major === MAJOR && minor >= MINOR)) return;
+  if (isSupported(process.versions.node)) return;
   console.error(
-    `✕ Node ${MAJOR}.${MINOR} or newer is needed; this is ${process.versions.node}. ` +
-      `Install it with:\n\n    ${installLine()}\n`,
+    `✕ Node ${process.versions.node} is not supported: use 22.12 or newer, or Node 20 from ` +
+      `20.19. Install a current version with:\n\n    ${installLine()}\n`,
   );
   process.exit(1);
 }
@@ -16,5 +25,5 @@ export function demandNode() {
 function installLine() {
   if (process.platform === 'darwin') return 'brew install node';
   if (process.platform === 'win32') return 'winget install OpenJS.NodeJS.LTS';
-  return 'npx --yes n 20   # or your distribution’s package of Node 20';
+  return `npx --yes n ${RECOMMENDED}   # or your distribution’s package of Node ${RECOMMENDED}`;
 }

@@ -34,11 +34,16 @@ function lookInCargoHome() {
 }
 
 async function installRustup() {
+  if (process.platform === 'win32') {
+    throw new Trouble(
+      'cargo was not found. Install Rust, and the Visual Studio C++ Build Tools that it asks ' +
+        'for, with:\n\n    winget install Rustlang.Rustup\n',
+    );
+  }
   const arguments_ = `-y --profile minimal --default-toolchain ${pinned()}`;
   const line = `curl --proto '=https' --tlsv1.2 -sSf ${RUSTUP_SCRIPT} | sh -s -- ${arguments_}`;
   console.log('Rust is needed and cargo was not found.');
-  const agreed =
-    process.platform !== 'win32' && (await consent(`Install Rust ${pinned()} through rustup now?`));
+  const agreed = await consent(`Install Rust ${pinned()} through rustup now?`);
   if (!agreed) throw new Trouble(`cargo was not found. Install it with:\n\n    ${line}\n`);
 
   const script = await fetchRustupScript();
@@ -84,7 +89,7 @@ async function installToolchain() {
   );
 }
 
-/** rustfmt and clippy, which only `verify` and `fix` need. */
+/** rustfmt and clippy, which a minimal toolchain lacks. */
 export async function provisionLints() {
   if (!which('rustup')) return;
   for (const component of ['rustfmt', 'clippy']) {

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { capture, invocation, tool } from '../../tools/lib/process.mjs';
+import { isSupported } from '../../tools/provision/node.mjs';
+
+const AWKWARD = ['C:\\My Files\\', 'flags = ["-C", "a"]', 'two\nlines', '%PATH% & $HOME', ''];
+
+test('arguments arrive unchanged when the platform is Windows', () => {
+  const runner = new URL('../../tools/lib/process.mjs', import.meta.url).href;
+  const script = `
+    Object.defineProperty(process, 'platform', { value: 'win32' });
+    const { capture, status, tee } = await import(${JSON.stringify(runner)});
+    const args = ['-p', 'JSON.stringify(process.argv.slice(1))', ...${JSON.stringify(AWKWARD)}];
+    await status(process.execPath, args);
+    await tee(process.execPath, args);
+    process.stdout.write(capture(process.execPath, args).out);
+  `;
+  const { out, err } = capture(process.execPath, ['--input-type=module', '-e', script]);
+  assert.equal(out, `${JSON.stringify(AWKWARD)}\n`.repeat(3), err);
+});
+
+test('on Windows npm is started through Node, not as a batch file', () => {
+  const execPath = 'C:\\Program Files\\nodejs\\node.exe';
+  const npm = (env) => invocation('npm', ['ci'], { platform: 'win32', execPath, env });
+  const bundled = 'C:\\Program Files\\nodejs\\node_modules\\npm\\bin\\npm-cli.js';
+  assert.deepEqual(npm({}), [execPath, [bundled, 'ci']]);
+  assert.deepEqual(npm({ npm_execpath: 'D:\\yarn.js' }), [execPath, [bundled, 'ci']]);
+  assert.deepEqual(npm({ npm_execpath: 'D:\\npm-cli.js' }), [execPath, ['D:\\npm-cli.js', 'ci']]);
+});
+
+test('a tool reports its exit status, and one that is killed has failed', async () => {
+  const env = { CODE: '3' };
+  assert.equal(await tool('node', ['-e', 'process.exit(+process.env.CODE)'], { env }), 3);
+  assert.equal(await tool('node', ['-e', 'process.kill(process.pid, "SIGKILL")']), 1);
+});
+
+test('only versions of Node on which vite runs are accepted', () => {
+  const good = ['20.19.0', '22.12.0', '24.0.0', '26.10.0'];
+  const bad = ['18.20.8', '20.18.3', '21.7.3', '22.11.0'];
+  assert.deepEqual([...good, ...bad].filter(isSupported), good);
+});
