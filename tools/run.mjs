@@ -9,7 +9,7 @@ import { demandNode } from './provision/node.mjs';
 
 const TASKS = {
   start: 'build what is missing and serve the page on 127.0.0.1 (--port N)',
-  test: 'run every test, or some parts: tools rust instructions engines …',
+  test: 'run the quick tier, or: all, rest, or parts such as rust wasm e2e',
   edge: 'a ring of three nodes on workerd (--port N, --data FOLDER)',
   node: 'a node of a real ring, or a simulated world, under Node (--help)',
   soak: 'what takes long, outside CI: swarm, saboteurs, mutants, ring, class',
@@ -19,7 +19,7 @@ const TASKS = {
   prepare: 'npm asks for it: builds what the package carries, when it is to be packed',
   bench: 'the two standard workloads natively and as wasm under Node (--json, --runs N)',
   instructions: 'instructions per message, held against what is committed (--update)',
-  verify: 'every check there is; changes no file under version control',
+  verify: 'all tests and lints, then the audits of dependencies',
   fix: 'repair what a tool can repair: formats, lints',
 };
 

@@ -1,6 +1,5 @@
 /** A class: one wall and its phones play the same run, behind the server that a lecture has. */
 
-import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, expect, type Page, test } from '@playwright/test';
@@ -17,10 +16,7 @@ let url: string;
 
 test.beforeAll(async () => {
   const { serveLan } = await import(pathToFileURL(await bundleLan()).href);
-  const folders = ['target/e2e-site', 'dist'].map(
-    (one) => new URL(`../../${one}`, import.meta.url),
-  );
-  const site = folders.map((one) => fileURLToPath(one)).find((one) => existsSync(one));
+  const site = fileURLToPath(new URL('../../dist', import.meta.url));
   const lan = await serveLan(site, 4300, '127.0.0.1');
   server = lan.server;
   url = `http://127.0.0.1:${lan.port}/`;

@@ -9,7 +9,7 @@ import { writeOffline } from '../../www/publish';
 import { serveSite } from '../../www/server/adapters/node/site';
 import { Playground } from './page';
 
-const BUILT = fileURLToPath(new URL('../../target/e2e-site', import.meta.url));
+const BUILT = fileURLToPath(new URL('../../dist', import.meta.url));
 const PATH = '/courses/dynamo/';
 
 // Elsewhere the page's own tests want the network, and nothing that is kept.

@@ -5,9 +5,11 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const port = Number(process.env.E2E_PORT ?? 4173);
 // A page that is served already, such as `npm start`'s: then nothing is built.
 const served = process.env.E2E_URL;
-const vite = (task: string): string =>
-  `vite ${task} www -c www/vite.config.ts --outDir ../target/e2e-site`;
-const build = `${vite('build')} --logLevel warn`;
+const vite = (task: string): string => `vite ${task} www -c www/vite.config.ts --logLevel warn`;
+const preview = `${vite('preview')} --port ${port} --strictPort`;
+// Set by `npm test`, which has built dist/ with the release modules. When Playwright is called
+// directly, dist/ is built here from whatever modules are in www/pkg.
+const tier = process.env.E2E_TIER;
 // `npm test` finds a Chromium and names it here; without it Playwright takes its own.
 const chromium = process.env.CHROME_PATH;
 // Set where a Firefox is. Playwright's own is a Firefox that nobody has, so it is the system's.
@@ -45,6 +47,11 @@ const IN_FIREFOX =
   process.env.E2E_FIREFOX === 'all'
     ? /(?<!axe|thirteen|touch)\.spec\.ts$/
     : RESTING_ON_IT.map((name) => `**/${name}.spec.ts`);
+
+/** The quick tier runs these files in Chromium. */
+const QUICK = ['golden', 'story', 'keyboard', 'inspect', 'tabs-kept'].map(
+  (name) => `**/${name}.spec.ts`,
+);
 
 export default defineConfig({
   testDir: '.',
@@ -87,6 +94,8 @@ export default defineConfig({
       : []),
     {
       name: 'chromium',
+      ...(tier === 'quick' && { testMatch: QUICK }),
+      ...(tier === 'rest' && { testIgnore: QUICK }),
       use: {
         ...devices['Desktop Chrome'],
         viewport: { width: 1440, height: 900 },
@@ -97,12 +106,11 @@ export default defineConfig({
       },
     },
   ],
-  // The built page, not the development server: what is tested is what is published.
   ...(served
     ? {}
     : {
         webServer: {
-          command: `${build} && ${vite('preview')} --port ${port} --strictPort`,
+          command: tier ? preview : `${vite('build')} && ${preview}`,
           cwd: root,
           url: `http://127.0.0.1:${port}/`,
           timeout: 120_000,

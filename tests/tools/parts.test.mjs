@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 import { runParts } from '../../tools/lib/parts.mjs';
-import { playUntil } from '../../tools/lib/testing.mjs';
 import { Trouble } from '../../tools/lib/trouble.mjs';
 
 /** Runs parts with their printing kept back; gives the status and the names that ran. */
@@ -51,14 +50,4 @@ test('nothing runs after a needed part that failed', async () => {
 test('a bug in a part is not taken for a failure of what it checks', async () => {
   const bug = async () => undefined.x;
   await assert.rejects(run([['a', bug]]), TypeError);
-});
-
-test('after its time no piece of the browser tests begins, and a failure stays one', async (t) => {
-  const told = t.mock.method(console, 'log', () => {});
-  const played = [];
-  const play = async (piece) => played.push(piece) && (played.length === 2 ? 1 : 0);
-  assert.equal(await playUntil(4, play, () => played.length), 1);
-  assert.equal(played.length, 4);
-  assert.deepEqual(played[0], ['--project=chromium', '--shard=1/4']);
-  assert.match(told.mock.calls[0].arguments[0], /not played.*firefox shard=1\/2;/);
 });

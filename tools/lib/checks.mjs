@@ -1,5 +1,8 @@
-// The checks that have a writing twin: `verify` looks, `fix` mends.
+// @ts-check
+// Static checks: formatting, lints and types. `npm run fix` applies what the tools can repair.
 
+import { provisionLints } from '../provision/rust.mjs';
+import { filesUnder } from './files.mjs';
 import { wasmTarget } from './paths.mjs';
 import { status, tool } from './process.mjs';
 
@@ -7,14 +10,41 @@ const DENY = ['--', '-D', 'warnings'];
 // The module and the programs of its tests; there is no command line.
 const WASM = ['--target', wasmTarget, '--lib', '--tests'];
 const MEND = ['--fix', '--allow-dirty', '--allow-staged'];
-const HOST = ['--workspace', '--all-targets'];
+const HOST = ['--workspace', '--all-targets', '--features', 'saboteurs'];
 
-export const LOOK = [
-  ['rustfmt', () => status('cargo', ['fmt', '--all', '--check'])],
-  ['clippy', () => status('cargo', ['clippy', ...HOST, ...DENY])],
-  ['clippy wasm32', () => status('cargo', ['clippy', ...WASM, ...DENY])],
-  ['biome', () => tool('biome', ['check', '--error-on-warnings', '.'])],
-];
+/** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
+export async function lint() {
+  await provisionLints();
+  const rustfmt = await status('cargo', ['fmt', '--all', '--check']);
+  return (await tool('biome', ['check', '--error-on-warnings', '.'])) || rustfmt;
+}
+
+/** @returns {Promise<number>} The exit status of clippy for this machine and for wasm. */
+export async function clippy() {
+  await provisionLints();
+  const host = await status('cargo', ['clippy', ...HOST, ...DENY]);
+  return (await status('cargo', ['clippy', ...WASM, ...DENY])) || host;
+}
+
+/** @returns {Promise<number>} The exit status of rustdoc, with warnings as errors. */
+export function rustdoc() {
+  // The program has the library's name and would overwrite its pages.
+  const args = ['doc', '--lib', '--no-deps', '--document-private-items'];
+  return status('cargo', args, { env: { RUSTDOCFLAGS: '-D warnings' } });
+}
+
+/** @returns {Promise<number>} The exit status of tsc over every project. */
+export async function typecheck() {
+  const projects = ['www', 'tools', 'tests/e2e']
+    .flatMap((folder) => filesUnder(folder, '/tsconfig.json'))
+    .filter((path) => !path.includes('/node_modules/'));
+  let failed = 0;
+  for (const project of projects) {
+    failed = (await tool('tsc', ['--noEmit', '-p', project])) || failed;
+  }
+  if (failed === 0) console.log(`✓ types of ${projects.length} projects`);
+  return failed;
+}
 
 export const FIX = [
   ['clippy', () => status('cargo', ['clippy', ...MEND, ...HOST])],

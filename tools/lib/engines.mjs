@@ -6,7 +6,7 @@
 import { findChromium, findFirefox } from '../provision/browser.mjs';
 import { demandCargoTool, findCargoTool } from '../provision/cargotools.mjs';
 import { provisionRunner } from '../provision/runner.mjs';
-import { heading } from './parts.mjs';
+import { heading, skip } from './parts.mjs';
 import { wasmTarget } from './paths.mjs';
 import { isProgram, tee, which } from './process.mjs';
 import { Trouble } from './trouble.mjs';
@@ -63,10 +63,10 @@ export async function engines(args) {
   for (const name of only) {
     const found = find(ENGINES[name]);
     if (found.missing) {
-      const isRequired = REQUIRED.includes(name);
-      if (isRequired) failed = 1;
-      const verdict = isRequired ? '✕ required in CI, but' : '– skipped:';
-      lines.push(`${verdict} ${name}: ${found.missing}`);
+      if (REQUIRED.includes(name)) {
+        failed = 1;
+        lines.push(`✕ required in CI, but ${name}: ${found.missing}`);
+      } else skip(`${name}: ${found.missing}`);
       continue;
     }
     heading(`engine ${name}`);

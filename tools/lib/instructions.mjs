@@ -3,6 +3,7 @@
 // makes no difference, and one figure holds for all.
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { skip } from './parts.mjs';
 import { inRoot } from './paths.mjs';
 import { capture, must, which } from './process.mjs';
 import { program } from './target.mjs';
@@ -19,16 +20,22 @@ const WORKLOADS = [
   { workload: 'w2', nodes: 50 },
 ];
 
+/** Builds the release program, if valgrind is there to count its instructions. */
+export async function buildForCounting() {
+  if (!which('valgrind')) return;
+  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+}
+
 /** A part of the tests: prints a line for each workload, and answers with an exit status. */
 export async function instructions(args) {
   const other = args.find((arg) => arg !== '--update');
   if (other) throw new Trouble(`instructions: found ${other}, allowed --update`, 2);
   if (!which('valgrind')) {
     if (process.env.CI) throw new Trouble('CI counts instructions, and valgrind was not found.');
-    console.log('– skipped: valgrind counts the instructions, and was not found');
+    skip('valgrind counts the instructions, and was not found');
     return 0;
   }
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await buildForCounting();
   const counted = Object.fromEntries(
     WORKLOADS.map(({ workload, nodes }) => [`${workload}-${nodes}`, count(workload, nodes)]),
   );

@@ -1,3 +1,4 @@
+// @ts-check
 // The built page in dist/.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +10,8 @@ import { Trouble } from './trouble.mjs';
 import { ensureWasm } from './wasm.mjs';
 
 const STAMP = inRoot('target/page.stamp');
-const INPUTS = ['www', 'package-lock.json'];
+// dist/ counts too, because other commands write it.
+const INPUTS = ['www', 'package-lock.json', 'dist'];
 
 /** `url` is where it will be, for previews of its links. */
 export async function buildPage(url) {

@@ -1,7 +1,20 @@
+// @ts-check
 // Runs named parts one after another and says at the end how each did and how long it took. It goes
 // on after a failure, unless nothing that follows could work: a part with `{ needed: true }`.
 
 import { Trouble } from './trouble.mjs';
+
+/** @type {string[]} */
+const omissions = [];
+
+/**
+ * Reports a check that cannot run on this machine, now and again in the summary.
+ * @param {string} reason
+ */
+export function skip(reason) {
+  omissions.push(reason);
+  console.log(`– skipped: ${reason}`);
+}
 
 /** `parts` are `[name, work, options]`; the work gives an exit status, or nothing for success. */
 export async function runParts(parts) {
@@ -21,6 +34,7 @@ export async function runParts(parts) {
   const skipped = parts.slice(rows.length).map(([name]) => name);
   const total = rows.reduce((sum, row) => sum + row.seconds, 0);
   console.log(`  ${'in all'.padEnd(24)} ${duration(total).padStart(12)}`);
+  for (const reason of omissions.splice(0)) console.log(`– skipped: ${reason}`);
   if (failed.length > 0) console.error(`\n✕ failed: ${failed.join(', ')}`);
   if (skipped.length > 0) console.error(`  not run, because that failed: ${skipped.join(', ')}`);
   return failed.length === 0 ? 0 : 1;

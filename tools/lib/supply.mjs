@@ -4,6 +4,7 @@
 // it is no failure: the code did not change.
 
 import { pathWith, provisionCargoTool, VERSIONS } from '../provision/cargotools.mjs';
+import { skip } from './parts.mjs';
 import { capture, status } from './process.mjs';
 import { Trouble } from './trouble.mjs';
 
@@ -12,13 +13,13 @@ const KEPT = ['bans', 'licenses', 'sources'];
 export async function cargoDeny() {
   if (!(await provisionCargoTool('cargo-deny'))) {
     const line = `cargo install cargo-deny --version ${VERSIONS['cargo-deny']} --locked`;
-    console.log(`– skipped: cargo-deny is not here. Install it with\n\n    ${line}\n`);
+    skip(`cargo-deny is not installed (${line})`);
     return 0;
   }
   const env = { PATH: pathWith() };
   const kept = await status('cargo', ['deny', '--locked', 'check', ...KEPT], { env });
   if (!capture('cargo', ['deny', 'fetch', 'db'], { env }).ok) {
-    console.log('– skipped: the database of advisories (RustSec) cannot be reached from here.');
+    skip('the database of advisories (RustSec) cannot be reached from here.');
     return kept;
   }
   const known = await status('cargo', ['deny', 'check', '--disable-fetch', 'advisories'], { env });

@@ -1,25 +1,27 @@
+// @ts-check
 // The wasm modules and their JavaScript faces in www/pkg, built only when their sources changed.
 // Three, from one crate: whoever plays the simulation does not wait for what real rings need, or
 // hostile runs.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { writeEach } from './each.mjs';
 import { fingerprint } from './files.mjs';
 import { writeNames } from './names.mjs';
-import { inRoot, modules, pkg, wasmFile, wasmTarget } from './paths.mjs';
+import { exe, inRoot, modules, pkg, wasmFile, wasmTarget } from './paths.mjs';
 import { must } from './process.mjs';
 import { checkModule } from './smoke.mjs';
 import { targetFolder } from './target.mjs';
 
-const INPUTS = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml', 'tools/bindgen'];
+const SOURCES = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml'];
+const RECIPE = ['bindgen', 'lib/names.mjs', 'lib/paths.mjs', 'lib/wasm.mjs'];
+const INPUTS = [...SOURCES, ...RECIPE.map((path) => `tools/${path}`)];
 
 // Beside the package, not in it: what is in www/pkg is what a page may load.
 const STAMP = inRoot('target/wasm.stamp');
 
 /**
- * Builds what is stale. `optimised` is for what readers load: three modules, each linked as a
- * whole and gone over by wasm-opt. For those who develop, and for tests, one quick module has the
- * faces of all three.
+ * Builds what is stale. `optimised` selects the release modules, which users load and tests check.
+ * Otherwise one quickly compiled module stands in for all three.
  */
 export async function ensureWasm({ optimised = false } = {}) {
   const inputs = fingerprint(INPUTS);
@@ -28,8 +30,7 @@ export async function ensureWasm({ optimised = false } = {}) {
   if (isFresh && (there.optimised || !optimised)) return writeEach();
   // Gone until what stands there has been seen to start.
   rmSync(STAMP, { force: true });
-  await build(optimised ? modules : [QUICK], modules);
-  if (optimised) for (const one of modules) await optimise(one);
+  await (optimised ? buildRelease() : build(QUICK, modules));
   await finish({ inputs, optimised }, modules);
 }
 
@@ -53,10 +54,10 @@ export async function ensureWorld() {
   }
   const [world] = modules;
   const inputs = fingerprint(INPUTS);
-  await build([FIRST], [world]);
+  await build(FIRST, [world]);
   await checkModule(world);
   return async () => {
-    await build([QUICK], modules, { isBehind: true });
+    await build(QUICK, modules, { isBehind: true });
     await finish({ inputs, optimised: false }, modules);
   };
 }
@@ -65,33 +66,69 @@ function readStamp() {
   return existsSync(STAMP) ? JSON.parse(readFileSync(STAMP, 'utf8')) : undefined;
 }
 
+/** @typedef {{ name: string, feature: string, profile: string }} Module */
+/** @typedef {{ feature: string, profile: string, folder?: string, rustc?: string[] }} Build */
+
 /**
- * Compiles `builds`, and writes the modules `faces` from them: each of its own, or all of one.
- * Behind a page that is open it is silent, and leaves the cores to it.
+ * Compiles one development build and writes it under the name of each of `outputs`.
+ * @param {Build} one
+ * @param {Module[]} outputs
  */
-async function build(builds, faces, { isBehind = false } = {}) {
-  const target = targetFolder();
-  const how = isBehind ? ['--quiet'] : [];
-  if (!isBehind)
-    console.log(`Building the ${builds.length > 1 ? 'wasm modules' : 'wasm module'} …`);
-  // Different folders have different locks, so the builds share the cores. The modules need them
-  // anyhow: all would be written under one name.
-  await Promise.all([
-    ...builds.map((one) =>
-      must('cargo', [...how, ...building(one, target)], 'A wasm module does not build.', {
-        env: envOf(one, target),
-        isBehind,
-      }),
-    ),
-    must('cargo', [...how, 'build', '-p', 'bindgen'], 'tools/bindgen does not build; see above.'),
-  ]);
-  mkdirSync(pkg, { recursive: true });
-  const bindgen = `${target}/debug/bindgen${process.platform === 'win32' ? '.exe' : ''}`;
-  for (const one of faces) {
-    const file = moduleOf(builds.includes(one) ? one : builds[0], target);
-    await must(bindgen, [file, pkg, one.name], 'A JavaScript face could not be generated.');
-  }
+async function build(one, outputs, { isBehind = false } = {}) {
+  if (!isBehind) console.log('Building the wasm module …');
+  const [file, bind] = await Promise.all([compile(one, isBehind), buildBindgen(isBehind)]);
+  for (const output of outputs) await bind(file, output);
   writeNames();
+}
+
+/**
+ * Modules of one profile share a target folder, so their dependencies are compiled once. They take
+ * turns in it, and wasm-opt works on one while cargo compiles the next.
+ */
+async function buildRelease() {
+  console.log('Building the release wasm modules …');
+  const bindgen = buildBindgen(false);
+  /** @type {Record<string, Promise<string>>} */
+  const lastOfProfile = {};
+  const builds = modules.map(async (one) => {
+    const compiled = Promise.resolve(lastOfProfile[one.profile]).then(async () => {
+      const file = await compile(one, false);
+      // The next module overwrites cargo's output.
+      const copy = file.replace(/wasm$/, `${one.feature}.wasm`);
+      copyFileSync(file, copy);
+      return copy;
+    });
+    lastOfProfile[one.profile] = compiled;
+    const [file, bind] = await Promise.all([compiled, bindgen]);
+    await bind(file, one);
+    await optimise(one);
+  });
+  await Promise.all(builds);
+  writeNames();
+}
+
+/**
+ * @param {Build} one
+ * @param {boolean} isBehind Compile silently and at low priority, because the page is open.
+ * @returns {Promise<string>} The path of the compiled module.
+ */
+async function compile(one, isBehind) {
+  const target = targetFolder();
+  const args = [...(isBehind ? ['--quiet'] : []), ...building(one, target)];
+  await must('cargo', args, 'A wasm module does not build.', { env: envOf(one, target), isBehind });
+  return moduleOf(one, target);
+}
+
+/**
+ * @param {boolean} isQuiet
+ * @returns {Promise<(file: string, output: Module) => Promise<void>>} Writes a module to www/pkg.
+ */
+async function buildBindgen(isQuiet) {
+  const args = [...(isQuiet ? ['--quiet'] : []), 'build', '-p', 'bindgen'];
+  await must('cargo', args, 'tools/bindgen does not build; see above.');
+  mkdirSync(pkg, { recursive: true });
+  const program = `${targetFolder()}/debug/bindgen${exe}`;
+  return (file, { name }) => must(program, [file, pkg, name], `bindgen failed on ${name}.`);
 }
 
 const QUICK = { feature: 'world,peer,swarm', profile: 'wasm-quick', folder: 'world-peer-swarm' };
@@ -99,7 +136,7 @@ const QUICK = { feature: 'world,peer,swarm', profile: 'wasm-quick', folder: 'wor
 // same folder, so what it is built on is compiled once.
 const FIRST = { ...QUICK, feature: 'world', rustc: ['-C', 'opt-level=0'] };
 
-const folderOf = ({ feature, folder = feature }, target) => `${target}/${folder}`;
+const folderOf = ({ profile, folder = `release-${profile}` }, target) => `${target}/${folder}`;
 const moduleOf = (one, target) =>
   `${folderOf(one, target)}/${wasmTarget}/${one.profile}/dynamo_playground.wasm`;
 
@@ -118,21 +155,14 @@ function building(one, target) {
   const what = ['--lib', '--no-default-features', '--features', one.feature];
   const where = ['--target', wasmTarget, '--target-dir', folderOf(one, target)];
   const rustc = one.rustc ? ['--', ...one.rustc] : [];
-  const command = COMMANDS[one.profile] ?? ['build'];
+  // Cargo skips link-time optimisation if it also builds an rlib.
+  const command = ['rustc', '--crate-type', 'cdylib'];
+  if (one.feature === 'swarm') command.push('--config', SIMD);
   return [...command, '--profile', one.profile, ...what, ...where, ...rustc];
 }
 
+// SIMD halves the time of a run with a thousand nodes. Only experiments need it.
 const SIMD = `target.${wasmTarget}.rustflags = ["-C", "target-feature=+simd128"]`;
-
-// How a profile is compiled where it is not plainly built.
-const COMMANDS = {
-  'wasm-quick': ['rustc', '--crate-type', 'cdylib'],
-  // Rows of heartbeats are taken four at once: a ring of a thousand nodes is played in half the
-  // time. Every browser since March 2023 can. The other modules open in older ones too.
-  // And what is a library for Rust as well is compiled without looking across crates, whatever the
-  // profile says: here it is none.
-  'wasm-fast': ['rustc', '--crate-type', 'cdylib', '--config', SIMD],
-};
 
 // What has one caller is not put into it: a whole node in one function has more locals than any
 // engine finds registers for, and gossip then takes two fifths longer.
@@ -144,9 +174,7 @@ const LOW_END = '--low-memory-unused';
 /** npm's wasm-opt, never the system's: an old one writes a module that throws when it starts. */
 async function optimise(one) {
   console.log(`Optimising ${one.name} …`);
-  // The module of experiments is just as large as it may be.
-  const level = one.profile === 'wasm-fast' ? ['-Oz', '--converge'] : ['-O2'];
-  const how = [...level, NO_GIANTS, LOW_END, '--strip-debug', '--strip-producers'];
+  const how = ['-O2', NO_GIANTS, LOW_END, '--strip-debug', '--strip-producers'];
   await wasmOpt(wasmFile(one), how);
 }
 

@@ -1,38 +1,20 @@
-// Every test, or some parts: `npm test -- rust wasm`. What follows `--` or begins with a dash goes
-// to the runner of a part that is asked for alone: `npm test -- e2e --grep hint`.
+// @ts-check
+// `npm test` runs the quick tier, `npm test -- all` everything, `npm test -- rust wasm` some parts.
+// Further arguments go to the runner of a single part: `npm test -- e2e --grep hint`.
 
 import { runParts } from '../lib/parts.mjs';
-import { EXTRA, PARTS } from '../lib/testing.mjs';
-import { Trouble } from '../lib/trouble.mjs';
-import { ensureWasm } from '../lib/wasm.mjs';
-import { provisionBuild, provisionCargo } from '../provision/all.mjs';
+import { plan, stepsOf } from '../testing/plan.mjs';
+import { SUITES } from '../testing/suites.mjs';
 
-const ALL = { ...PARTS, ...EXTRA };
-/** These need no npm package. */
-const RUST_ALONE = ['rust', 'swarm', 'saboteurs', 'instructions', 'engines', 'wasm-pack'];
-/** The others play the built module. */
-const WITHOUT_MODULE = ['tools', ...RUST_ALONE];
-
+/** @param {string[]} args */
 export default async function test(args) {
-  const names = args.filter((one) => Object.hasOwn(ALL, one));
-  const rest = args.filter((one) => !names.includes(one) && one !== '--yes');
-  const stranger = rest.find((one) => !one.startsWith('-'));
-  if (names.length === 0 && stranger) {
-    const allowed = Object.keys(ALL).join(', ');
-    throw new Trouble(`test: found ${stranger}, allowed ${allowed}`, 2);
+  const chosen = plan(args, SUITES);
+  const status = await runParts(stepsOf(chosen));
+  if (chosen.tier === 'quick') {
+    console.log('\nThis was the quick tier. `npm test -- all` adds:');
+    for (const [name, { rest }] of Object.entries(SUITES)) {
+      if (rest) console.log(`  ${name.padEnd(14)}${rest}`);
+    }
   }
-  if (names.length !== 1 && rest.length > 0) {
-    throw new Trouble(`test: ${rest.join(' ')} goes to one part: name exactly one`, 2);
-  }
-  const chosen = names.length > 0 ? names : Object.keys(PARTS);
-  const parts = chosen.map((name) => [name, () => ALL[name](rest)]);
-  const isNative = (name) => WITHOUT_MODULE.includes(name);
-  const needsModule = !chosen.every(isNative);
-  const isRustAlone = chosen.every((name) => RUST_ALONE.includes(name));
-  return runParts([
-    ['provision', isRustAlone ? provisionCargo : provisionBuild, { needed: true }],
-    ...parts.filter(([name]) => isNative(name)),
-    ...(needsModule ? [['wasm module', () => ensureWasm(), { needed: true }]] : []),
-    ...parts.filter(([name]) => !isNative(name)),
-  ]);
+  return status;
 }

@@ -51,7 +51,8 @@ export class Program {
   /** SIGKILL, to all of its group. */
   async kill() {
     if (this.ended) return;
-    process.kill(-this.child.pid, 'SIGKILL');
+    // Windows has no process groups.
+    process.kill(process.platform === 'win32' ? this.child.pid : -this.child.pid, 'SIGKILL');
     await this.over;
   }
 

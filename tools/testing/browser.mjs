@@ -1,0 +1,43 @@
+// @ts-check
+// The Playwright tests, against the site in dist/.
+
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { skip } from '../lib/parts.mjs';
+import { tool } from '../lib/process.mjs';
+import { Trouble } from '../lib/trouble.mjs';
+import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs';
+
+/**
+ * @param {string[]} args
+ * @param {import('./plan.mjs').Tier} tier
+ */
+export async function e2e(args, tier) {
+  const env = {
+    CHROME_PATH: await provisionChromium(),
+    FIREFOX_PATH: tier === 'quick' ? '' : await firefox(),
+    E2E_PORT: String(await freePort()),
+    E2E_TIER: tier,
+  };
+  const config = ['--config', 'tests/e2e/playwright.config.ts'];
+  return tool('playwright', ['test', ...config, ...args], { env });
+}
+
+/** @returns {Promise<string>} Firefox's path. It may be empty, except in CI. */
+async function firefox() {
+  const path = await findPlayableFirefox();
+  const missing = 'no Firefox was found that Playwright can drive';
+  if (path) console.log(`Browser: ${path}`);
+  else if (process.env.CI) throw new Trouble(`CI requires Firefox, but ${missing}.`);
+  else skip(missing);
+  return path ?? '';
+}
+
+/** @returns {Promise<number>} */
+async function freePort() {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
+  await once(probe.close(), 'close');
+  return port;
+}
