@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from './accessible';
-import { type Face, Playground } from './page';
+import { animations, type Face, Playground } from './page';
 
 /** Siblings, a crashed node, a suspicion and a hint: as much as the stage can show at once. */
 const FULL = {
@@ -84,6 +84,7 @@ for (const width of [1440, 390]) {
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide).toBeLessThanOrEqual(width);
     expect(await violations(page), 'menu').toEqual([]);
+    await animations(page, 'hold');
     await offer.press('Enter');
     const lesson = page.getByRole('region', { name: 'Lesson' });
     await expect(lesson).toContainText('so every get sees the last put');

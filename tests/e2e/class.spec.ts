@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { bundleLan } from '../../tools/lib/edge.mjs';
 import { violations } from './accessible';
-import { face } from './page';
+import { animations, face } from './page';
 
 const LESSON = /dies at checkout/;
 /** A class begins with several pages at once, and a small machine takes its time. */
@@ -29,7 +29,11 @@ test.afterAll(() => {
 async function openWall(page: Page): Promise<string> {
   await page.goto(url);
   await page.getByRole('button', { name: 'All lessons' }).click();
+  await animations(page, 'skip');
   await page.getByRole('button', { name: LESSON }).click();
+  const lesson = page.getByRole('region', { name: 'Lesson' });
+  await expect(lesson.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
+  await animations(page, 'play');
   await page.getByRole('button', { name: 'Class', exact: true }).click();
   const code = await page.locator('.wayin .code').textContent();
   return `${url}#room=${code?.replace(' ', '')}`;
@@ -62,11 +66,8 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   const first = await openPhone(browser, link);
   await expect(first.getByText('You are K1.')).toBeVisible(soon);
 
-  // To the end of the first step, and on to the question of the second.
-  while (await page.getByText('Step 1 of 6').count()) {
-    await page.keyboard.press('PageDown');
-    await page.waitForTimeout(1_000);
-  }
+  // On to the question of the second step.
+  await page.keyboard.press('PageDown');
   const answers = first.getByRole('list', { name: 'Answers to choose from' });
   await expect(answers.getByRole('button')).toHaveCount(4, soon);
   await answers.getByRole('button', { name: 'Three' }).click();
@@ -78,7 +79,6 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('button', { name: /Two.*1 votes/ })).toBeVisible(soon);
-  await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('button', { name: /this happened/ })).toBeVisible(soon);
   await agree([page, first]);

@@ -1,19 +1,16 @@
 /** The guided story by Next and the pointer alone: on a laptop, on a wall, on a phone. */
 
-import { expect, type Page, type TestInfo, test } from '@playwright/test';
-import { Playground } from './page';
+import { expect, type Page, test } from '@playwright/test';
+import { animations, Playground } from './page';
 
 class Reader {
   readonly ring: Playground;
   #page: Page;
-  #info: TestInfo;
   #isPhone: boolean;
-  #pictures = 0;
 
-  constructor(ring: Playground, info: TestInfo) {
+  constructor(ring: Playground) {
     this.ring = ring;
     this.#page = ring.page;
-    this.#info = info;
     this.#isPhone = (ring.page.viewportSize()?.width ?? 0) < 720;
   }
 
@@ -28,7 +25,6 @@ class Reader {
     for (let i = 0; i < most; i++) {
       await next.click();
       await expect(next).toHaveAttribute('aria-busy', 'false', { timeout: 20_000 });
-      await this.picture();
       if (words.test(await this.ring.sentence.innerText())) return;
     }
     throw new Error(`${most} beats, and none said ${words}`);
@@ -72,13 +68,6 @@ class Reader {
     if (!this.#isPhone && (this.#page.viewportSize()?.width ?? 0) < 1200) return;
     await this.#to('Guide');
     await expect(this.ring.tasks.filter({ hasText: ', done' })).toHaveCount(tasks);
-    await this.picture();
-  }
-
-  async picture(): Promise<void> {
-    this.#pictures += 1;
-    const name = `${String(this.#pictures).padStart(2, '0')}.png`;
-    await this.#page.screenshot({ path: this.#info.outputPath(name) });
   }
 }
 
@@ -86,12 +75,10 @@ for (const [width, height] of [
   [1280, 720],
   [390, 844],
 ] as const) {
-  test(`at ${width} by ${height} the guided story needs Next and the pointer`, async ({
-    page,
-  }, info) => {
+  test(`at ${width} by ${height} the guided story needs Next and the pointer`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const reader = new Reader(await Playground.open(page), info);
-    await reader.picture();
+    const reader = new Reader(await Playground.open(page));
+    await animations(page, 'skip');
     await reader.act('C', 'Kill C');
     await reader.put('milk');
     await reader.next(/hint|stands in|keeps/);

@@ -1,6 +1,7 @@
 /** Lessons as their readers take them: read, bet, watch, and do what is asked. */
 
 import { expect, test } from '@playwright/test';
+import { animations } from './page';
 import { Reader } from './reader';
 
 test('lesson 1 by pointer: who keeps a cart, and four puts that nobody passes on', async ({
@@ -106,6 +107,7 @@ test('Play goes from step to step, stops at a question, and a reload changes not
   page,
 }) => {
   const lesson = await Reader.open(page, 'Nobody is in charge');
+  await animations(page, 'play');
   const transport = page.getByRole('toolbar', { name: 'Transport' });
   await transport.getByRole('button', { name: 'Play' }).click();
   // The reader has time for the second step, and then for the question as long as it takes.
@@ -116,6 +118,7 @@ test('Play goes from step to step, stops at a question, and a reload changes not
   await transport.getByRole('button', { name: 'Play' }).click();
   await expect(page.getByRole('alert')).toContainText('The question comes first');
 
+  await animations(page, 'hold');
   await lesson.answer('It keeps the milk itself.', /D passed the put on\./);
   await expect(page.getByRole('alert')).toHaveCount(0);
   const moment = transport.getByRole('timer');

@@ -1,6 +1,14 @@
 /** The page as a person finds it: by role and name. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { AnimationMode } from '../../www/src/state/animations';
+
+/** Sets how the steps of a run or a lesson are animated, from now on and after a reload. */
+export async function animations(page: Page, mode: AnimationMode): Promise<void> {
+  const script = `globalThis.dynamoAnimations = '${mode}'`;
+  await page.addInitScript(script);
+  await page.evaluate(script);
+}
 
 /** The automation face, as a test's own code in the page sees it. */
 export interface Face {

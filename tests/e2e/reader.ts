@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { Playground } from './page';
+import { animations, Playground } from './page';
 
 interface Asked {
   question: string;
@@ -48,9 +48,10 @@ export class Reader {
     this.panel = this.page.getByRole('region', { name: 'Lesson' });
   }
 
-  /** Opens a lesson from the guide, as somebody does who has seen the story. */
+  /** Opens a lesson from the guide. Its steps are held, so none ends just before a key press. */
   static async open(page: Page, title: string, address = '/'): Promise<Reader> {
     const reader = new Reader(await Playground.open(page, address));
+    await animations(page, 'hold');
     await reader.choose(title);
     return reader;
   }
@@ -76,8 +77,10 @@ export class Reader {
 
   async next(): Promise<void> {
     await this.over();
+    const [, number] = /Step (\d+) of/.exec((await this.panel.textContent()) ?? '') ?? [];
     if (this.#isTyping) await this.page.keyboard.press('PageDown');
     else await this.nextButton.click();
+    await this.step(Number(number) + 1);
   }
 
   /** The lesson waits for its reader. */
@@ -132,6 +135,7 @@ export class Reader {
     await this.look('question');
     if (this.#isTyping) await this.page.keyboard.press(`${number}`);
     else await choice.click();
+    await expect(this.ring.button('To the end')).toBeVisible();
     await this.finish();
     await this.told(right);
   }

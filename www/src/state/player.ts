@@ -3,6 +3,8 @@
  * it does so, and whether the tab is seen, decides when things are drawn and never what happens.
  */
 
+import { animationMode } from './animations';
+
 export interface World {
   now(): number;
   until(): number;
@@ -29,9 +31,6 @@ export interface Way {
 
 /** The engine counts whole nanoseconds. */
 const HARDLY_MS = 1e-5;
-
-/** Browser tests set this flag, so that an animated step reaches its end in one frame. */
-const skipsAnimations = (): boolean => Reflect.get(globalThis, 'dynamoSkipAnimations') === true;
 
 export class Player {
   playing = false;
@@ -132,13 +131,13 @@ export class Player {
     const now = this.#world.now();
     if (this.#way) {
       // A way waits for the engine: each of its moments is to be seen.
-      if (this.#busy) return;
+      if (this.#busy || animationMode() === 'hold') return;
       const isThere = now >= this.#due - HARDLY_MS;
       if ((isThere && this.#way.isOver) || now >= this.#world.until()) {
         this.#arrive();
         return;
       }
-      if (isThere) this.#due = this.#way.after(skipsAnimations() ? Infinity : passed);
+      if (isThere) this.#due = this.#way.after(animationMode() === 'skip' ? Infinity : passed);
     } else {
       const step = (passed * this.rate) / 1000;
       // Where the engine cannot keep up the picture runs late; it does not pile up a debt.

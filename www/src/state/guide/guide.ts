@@ -4,6 +4,7 @@
  * else; whatever the reader does meanwhile is allowed.
  */
 
+import { animationMode } from '../animations';
 import {
   isList,
   isTimed,
@@ -390,9 +391,9 @@ export class Guide {
     const sight = until && at_ms === undefined ? { at_ms: this.#run.now() + SIGHT_MS } : { at_ms };
     this.phase = 'playing';
     this.#run.aim({ until, ...sight });
-    this.#run.play();
+    if (animationMode() !== 'hold') this.#run.play();
     this.#run.changed();
-    if (this.#isHurried) void this.#run.finish();
+    if (this.#isHurried || animationMode() === 'skip') void this.#run.finish();
   }
 
   #finish(): void {
