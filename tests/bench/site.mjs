@@ -7,6 +7,13 @@ import { provisionChromium } from '../../tools/provision/browser.mjs';
 
 export const VIEWPORT = { width: 1440, height: 900 };
 
+export async function launchChromium() {
+  return chromium.launch({
+    executablePath: (await provisionChromium()) || undefined,
+    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+  });
+}
+
 /** Calls `work` with a browser and the page's address, and ends both. */
 export async function withSite(work) {
   const outDir = inRoot('target/bench-site');
@@ -17,10 +24,7 @@ export async function withSite(work) {
   };
   await build({ ...config, build: { outDir } });
   const server = await preview({ ...config, build: { outDir }, preview: { port: 0 } });
-  const browser = await chromium.launch({
-    executablePath: (await provisionChromium()) || undefined,
-    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
-  });
+  const browser = await launchChromium();
   try {
     return await work(browser, server.resolvedUrls.local[0]);
   } finally {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { judge } from '../../tools/lib/sizes.mjs';
+import { judge, loadsLater } from '../../tools/lib/sizes.mjs';
 
 const limit = { what: 'wasm', ending: '.wasm', packing: 'brotli', limit: 2048 };
 const file = (path, brotli) => ({ path, brotli });
@@ -17,10 +17,19 @@ test('where each file has the limit to itself, the heaviest decides', () => {
 });
 
 test('what is loaded later is weighed apart from what is loaded first', () => {
-  const files = [file('dist/assets/index.wasm', 2000), file('dist/assets/later-menu.wasm', 2049)];
-  const later = /later-/;
-  assert.equal(judge({ ...limit, but: later }, files).isKept, true);
-  assert.equal(judge({ ...limit, only: later }, files).isKept, false);
+  const files = [
+    { ...file('index.wasm', 2000), isLater: false },
+    { ...file('menu.wasm', 2049), isLater: true },
+  ];
+  assert.equal(judge({ ...limit, isLater: false }, files).isKept, true);
+  assert.equal(judge({ ...limit, isLater: true }, files).isKept, false);
+});
+
+test('a preloaded chunk counts as first load, whatever its name', () => {
+  const html = '<link rel="modulepreload" href="./assets/later-lit.js">';
+  const names = ['worker.js', 'later-lit.js', 'later-menu.js'];
+  const later = names.filter((name) => loadsLater(`dist/assets/${name}`, html));
+  assert.deepEqual(later, ['later-menu.js']);
 });
 
 test('one byte more breaks the limit', () => {

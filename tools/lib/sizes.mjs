@@ -8,14 +8,19 @@ import { inRoot } from './paths.mjs';
 const KIB = 1024;
 const LATER = /(^|\/)(later-[^/]*|offline\.js)$/;
 // These caps catch accidents. The real budget is the load time: `npm run bench -- load`.
-// Every script counts as first load, workers included, unless the build names it later-*.
 export const LIMITS = [
   { what: 'each wasm module', ending: '.wasm', packing: 'brotli', limit: 512 * KIB, each: true },
-  { what: 'first-load JavaScript', ending: '.js', but: LATER, packing: 'gzip', limit: 150 * KIB },
+  {
+    what: 'first-load JavaScript',
+    ending: '.js',
+    isLater: false,
+    packing: 'gzip',
+    limit: 150 * KIB,
+  },
   {
     what: 'each script loaded later',
     ending: '.js',
-    only: LATER,
+    isLater: true,
     packing: 'gzip',
     limit: 200 * KIB,
     each: true,
@@ -24,7 +29,11 @@ export const LIMITS = [
 
 /** Prints a table of dist/ and gives the exit status: 1 when a limit is broken. */
 export function reportSizes() {
-  const files = filesUnder('dist').map(weigh);
+  const html = readFileSync(inRoot('dist/index.html'), 'utf8');
+  const files = filesUnder('dist').map((path) => ({
+    ...weigh(path),
+    isLater: loadsLater(path, html),
+  }));
   console.log(`\n${'KiB'.padStart(54)}${'gzip'.padStart(9)}${'brotli'.padStart(9)}`);
   for (const { path, raw, gzip, brotli } of files) {
     console.log(`${path.padEnd(45)}${[raw, gzip, brotli].map(kib).join('')}`);
@@ -35,10 +44,21 @@ export function reportSizes() {
   return verdicts.every(({ isKept }) => isKept) ? 0 : 1;
 }
 
+/**
+ * The build names every shared chunk later-*, including those that the page preloads. Workers count
+ * as first load unless they have that name.
+ * @param {string} path
+ * @param {string} html The text of index.html.
+ */
+export function loadsLater(path, html) {
+  return LATER.test(path) && !html.includes(path.replace('dist/', './'));
+}
+
 /** Nothing to weigh is a failure too: a limit on a file that is not there guards nothing. */
-export function judge({ what, ending, but, only, packing, limit, each = false }, files) {
-  const isMeant = (path) => path.endsWith(ending) && !but?.test(path) && (only?.test(path) ?? true);
-  const chosen = files.filter(({ path }) => isMeant(path));
+export function judge({ what, ending, isLater, packing, limit, each = false }, files) {
+  const chosen = files.filter(
+    (file) => file.path.endsWith(ending) && (isLater === undefined || file.isLater === isLater),
+  );
   const weights = chosen.map((file) => file[packing]);
   const size = each ? Math.max(...weights, 0) : weights.reduce((sum, one) => sum + one, 0);
   const isKept = chosen.length > 0 && size <= limit;

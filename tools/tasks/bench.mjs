@@ -1,11 +1,13 @@
 // The two standard workloads natively and as wasm under Node, and the ratio of the two. With
 // `frames`, what a frame costs the page; with `page`, what the page takes at rest; with `growth`,
 // how cost grows with nodes and keys; with `ring`, what a real ring answers; with
-// `peers`, what programs of others take for the two.
+// `peers`, what programs of others take for the two; with `load`, how long a first visit takes.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { readFlags } from '../lib/flags.mjs';
+import { ensurePage } from '../lib/page.mjs';
 import { pkg, wasmFile } from '../lib/paths.mjs';
 import { capture, must } from '../lib/process.mjs';
 import { program } from '../lib/target.mjs';
@@ -28,6 +30,7 @@ const RATIO_MAX = 1.6;
 
 export default async function bench(args) {
   if (args[0] === 'frames') return frames(args.slice(1));
+  if (args[0] === 'load') return load(args.slice(1));
   if (args[0] === 'page') return page(args.slice(1));
   if (args[0] === 'growth') return growth(args.slice(1));
   if (args[0] === 'ring') return ring(args.slice(1));
@@ -68,6 +71,24 @@ async function frames(args) {
   const rows = await measureFrames();
   console.log(isJson ? JSON.stringify({ frames: rows }) : tableOf(rows));
   return 0;
+}
+
+/**
+ * A first visit at 1.6 Mbit/s: `bench load [--json]`. Fails if the visit with brotli is too slow.
+ * @param {string[]} args
+ */
+async function load(args) {
+  const { json } = readFlags(args, { json: { type: 'boolean' } });
+  await provisionBuild();
+  await ensurePage();
+  const { BUDGET, measureLoad } = await import('../../tests/bench/load.mjs');
+  const rows = await measureLoad();
+  if (json) console.log(JSON.stringify({ load: rows }));
+  else console.table(rows);
+  const [brotli] = rows;
+  const missed = Object.entries(BUDGET).filter(([key, most]) => brotli[key] > most);
+  for (const [key, most] of missed) console.error(`✕ ${key}: ${brotli[key]}, at most ${most}`);
+  return missed.length > 0 ? 1 : 0;
 }
 
 /** What the page takes while hardly anything happens: `bench page [--json]`. */
