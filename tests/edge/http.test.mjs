@@ -152,3 +152,38 @@ test('who asks before it sends a body is told whether to', async (t) => {
     assert.match(await ask(2_000_000, BEARER), /^HTTP\/1.1 413/);
   }
 });
+
+for (const host of ['Node', 'workerd']) {
+  test(`${host}: a delete removes all siblings, or only those in its context`, async (t) => {
+    const client = new Client((await HOSTS[host](t)).url);
+    const { context } = await client.put('k', 'milk');
+    await client.put('k', 'eggs');
+    assert.equal((await client.delete('k', { context })).status, 204);
+    const left = await client.get('k');
+    assert.match(left.text, /eggs/);
+    assert.doesNotMatch(left.text, /milk/);
+    await client.put('k', 'tea');
+    const deleted = await client.delete('k');
+    assert.equal(deleted.status, 204);
+    const { status, headers } = await client.get('k');
+    assert.deepEqual([status, headers.get('X-Dynamo-Deleted')], [404, 'true']);
+    await client.put('k', 'again', { context: deleted.context });
+    assert.equal((await client.get('k')).text, 'again');
+  });
+
+  test(`${host}: the bounds in the OpenAPI description are the enforced ones`, async (t) => {
+    const client = new Client((await HOSTS[host](t)).url);
+    const { paths } = await (await fetch(new URL('/openapi.json', client.url))).json();
+    const item = paths['/rings/{ring}/keys/{key}'];
+    const schema = ({ parameters }, name) => parameters.find((one) => one.name === name).schema;
+    const status = async (path) => (await client.ask('DELETE', `/keys/${path}`)).status;
+    for (const name of ['r', 'w', 'timeout_ms']) {
+      const { maximum } = schema(item.delete, name);
+      assert.equal(await status(`k?${name}=${maximum}`), 204, name);
+      assert.equal(await status(`k?${name}=${maximum + 1}`), 400, name);
+    }
+    const { maxLength } = schema(item, 'key');
+    assert.equal(await status('k'.repeat(maxLength)), 204);
+    assert.equal(await status('k'.repeat(maxLength + 1)), 413);
+  });
+}

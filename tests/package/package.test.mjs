@@ -67,7 +67,7 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   assert.match(broken.stderr, /^script\[0\]\.expect failed at 9 ms, .* 0 hints, wanted 7/);
   const stranger = run('npx', ['dynamo-playground', 'walk'], folder, { ok: false });
   assert.deepEqual([stranger.status, stranger.stdout], [2, '']);
-  assert.match(stranger.stderr, /found walk, allowed run, node/);
+  assert.match(stranger.stderr, /found walk, allowed serve, run, node/);
 
   // What a page elsewhere loads is there, by this name.
   const program = join(folder, 'node_modules/dynamo-playground/lib/command.mjs');
@@ -80,10 +80,11 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   assert.match(await answer.text(), /^export \* from '\.\/assets\/element-/);
   assert.match(await (await fetch(page)).text(), /<dynamo-playground page>/);
 
-  // No sources, no tests, and one package beside it.
+  // No sources, no tests, and only the servers' dependencies.
   const lock = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
   const packages = Object.keys(lock.packages).filter(Boolean).sort();
-  assert.deepEqual(packages, ['node_modules/dynamo-playground', 'node_modules/ws']);
+  const names = packages.map((path) => path.replace('node_modules/', ''));
+  assert.deepEqual(names, ['@hono/node-server', 'dynamo-playground', 'hono', 'ws']);
 });
 
 test('a bundler takes the element along, with its workers and modules', () => {

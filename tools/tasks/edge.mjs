@@ -37,11 +37,14 @@ export default async function edge(args) {
   const flags = readFlags(args, FLAGS);
   const { data } = flags;
   const port = portOf(flags.port);
+  const file = `${data}/secret`;
+  const hasJournals = existsSync(`${data}/objects`);
+  const secret = chooseSecret(file, hasJournals);
   await provisionBuild();
   await ensureWasm();
   const script = await bundleWorker();
   mkdirSync(data, { recursive: true });
-  const secret = keptSecret(`${data}/secret`);
+  if (!hasJournals) storeSecret(file, secret);
   const ADDRESS = `http://127.0.0.1:${port}`;
   const names = { RING, NODES: NODES.join(','), ADDRESS, ORIGINS };
   // This machine counts no CPU time.
@@ -53,26 +56,50 @@ export default async function edge(args) {
     process.once(signal, () => runtime.dispose().then(() => process.exit(0)));
   }
   endWithParent();
-  await founded(ADDRESS, secret);
+  await founded(ADDRESS, secret).catch(async (error) => {
+    await runtime.dispose();
+    throw error;
+  });
+  // Existing journals have now accepted the secret.
+  storeSecret(file, secret);
   tell(ADDRESS, data, secret);
 }
 
-/** Given in DYNAMO_SECRET, or kept in a file that is made when there is none. */
-function keptSecret(file) {
-  const { DYNAMO_SECRET: given } = process.env;
+/**
+ * Returns the stored secret, else `DYNAMO_SECRET`, else a new one.
+ * @param {string} file
+ * @param {boolean} hasJournals
+ * @returns {string}
+ */
+function chooseSecret(file, hasJournals) {
+  const given = process.env.DYNAMO_SECRET?.trim().toLowerCase();
   if (given !== undefined && !/^[0-9a-f]{32}$/.test(given)) {
-    const found = `found ${given.length} characters`;
-    throw new Trouble(`DYNAMO_SECRET: ${found}, allowed 32 hex digits (0-9 a-f)`, 2);
+    const found = given.length === 32 ? 'another character' : `${given.length} characters`;
+    throw new Trouble(`DYNAMO_SECRET: found ${found}, allowed 32 hex digits (0-9, a-f, A-F)`, 2);
   }
-  if (given === undefined && existsSync(file)) return readFileSync(file, 'utf8').trim();
-  const secret = given ?? randomBytes(16).toString('hex');
+  if (existsSync(file)) {
+    const stored = readFileSync(file, 'utf8').trim().toLowerCase();
+    if (!given || given === stored) return stored;
+    const advice = 'Unset the variable, or move the file away if it is the wrong one.';
+    throw new Trouble(`DYNAMO_SECRET differs from the secret stored in ${file}. ${advice}`, 2);
+  }
+  if (given || !hasJournals) return given ?? randomBytes(16).toString('hex');
+  throw new Trouble(`${file} is missing. Restore it, or set DYNAMO_SECRET to the secret.`, 2);
+}
+
+/**
+ * Writes the secret durably, unless the file exists.
+ * @param {string} file
+ * @param {string} secret
+ */
+function storeSecret(file, secret) {
+  if (existsSync(file)) return;
   const beside = `${file}.new`;
   writeFileSync(beside, `${secret}\n`, { mode: 0o600 });
   // Durable before anything is stored under it: without it, nobody could read that again.
   sync(beside);
   renameSync(beside, file);
   for (const folder of [dirname(file), dirname(dirname(file))]) sync(folder);
-  return secret;
 }
 
 function sync(path) {

@@ -59,6 +59,7 @@ export interface Pumped {
 }
 
 export interface Ring {
+  n: number;
   nodes: { name: string; index: number; id: number; address: string }[];
   /** This node's index; none while it is in no ring. */
   self: number | null;

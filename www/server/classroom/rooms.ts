@@ -1,6 +1,6 @@
 /** All rooms of one host: their codes, and who may look for one. */
 
-import { type Asked, answered, json, Refusal, readBody, wrongMethod } from '../http/answer.ts';
+import { answered, json, Refusal, readBody, wrongMethod } from '../http/answer.ts';
 import { Buckets } from '../http/rate.ts';
 import { Room, random } from './room.ts';
 import { type PacketReader, RoomRing } from './room-ring.ts';
@@ -84,14 +84,14 @@ export function placeIn(pathname: string): { code: string; isRing: boolean } | n
 export interface RoomsParts {
   rooms: Rooms;
   /** Throws a refusal when this one may open no room. */
-  checkWall(request: Asked, address: string): void;
+  checkWall(request: Request, address: string): void;
   /** Where devices find this host, when it knows. */
   at(): readonly string[];
 }
 
 /** `POST /rooms`; all else that begins so wants a socket. */
 export function roomsFace({ rooms, checkWall, at }: RoomsParts) {
-  return (request: Asked, address: string): Promise<Response> =>
+  return (request: Request, address = ''): Promise<Response> =>
     answered(request, async () => {
       const { pathname } = new URL(request.url);
       if (placeIn(pathname)) {

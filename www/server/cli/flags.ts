@@ -1,6 +1,6 @@
 /** The flags of a node under Node, read and checked. What is wrong is told with what is allowed. */
 
-import { parseArgs } from 'node:util';
+import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { Mistake } from '../adapters/node/mistake.ts';
 
 export interface Address {
@@ -20,7 +20,8 @@ export interface NodeFlags {
   ring: string;
   name: string;
   listen: Address;
-  join: Address[];
+  /** The seeds: each as it was typed, and its WebSocket URL. */
+  join: { name: string; address: string }[];
   origins: string[];
   secretFile?: string;
   data: string;
@@ -38,20 +39,20 @@ export const usage = (
   called: string,
 ) => `A node of a real ring, or a whole simulated world, under Node.
 
-  ${called} --ring RING --name NAME --listen HOST:PORT [--join HOST:PORT]
+  ${called} --ring RING --name NAME --listen HOST:PORT [--join ADDRESS]
   ${called} --world --listen HOST:PORT
 
   --ring RING          the ring's name: a-z, 0-9 and -, at most 32
   --name NAME          this node's name in it: letters, digits, _ and -, at most 16
   --listen HOST:PORT   where it serves HTTP and sockets (port 0: any that is free)
-  --join HOST:PORT     a node of the ring to join through; may be given more than once.
-                       Without it the node founds the ring
+  --join ADDRESS       a node to join through: HOST:PORT, or a URL (https, wss, http, ws).
+                       May be repeated. Without it the node founds the ring
   --secret-file FILE   holds the ring's secret, 32 hex digits; or the variable DYNAMO_SECRET.
                        Without either a founder makes one and keeps it in its folder
   --data DIR           its folder, made when missing (default: .dynamo/RING/NAME)
   --n N --r R --w W    copies of each key, and answers that a get and a put wait for;
                        the same for every node of the ring (default: 3, 2, 2)
-  --advertise URL      where others reach it (default: ws:// and the address it listens on)
+  --advertise URL      where others reach it, such as https://HOST (default: its --listen address)
   --origin ORIGIN      a page that may speak to it, beside those of this machine
   --lan                allows --listen on something else than loopback
   --world              serve POST /run instead: a scenario in, its result out
@@ -80,7 +81,7 @@ const RING = /^[a-z0-9-]{1,32}$/;
 const NAME = /^[A-Za-z0-9_-]{1,16}$/;
 
 export function readFlags(args: string[]): WorldFlags | NodeFlags {
-  const values = parsed(args);
+  const { values } = parseFlags({ args, options: OPTIONS });
   const listen = address('listen', required('listen', values.listen, 'HOST:PORT'));
   if (!values.lan && !isLoopback(listen.host)) {
     throw bad('listen', listen.host, 'a loopback address; --lan opens it to the network');
@@ -102,11 +103,12 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   if (!RING.test(ring)) throw bad('ring', ring, 'a-z, 0-9 and -, 1 to 32 of them');
   const name = required('name', values.name, 'a name');
   if (!NAME.test(name)) throw bad('name', name, 'letters, digits, _ and -, 1 to 16 of them');
-  const { advertise, data = `.dynamo/${ring}/${name}` } = values;
-  if (advertise !== undefined && !/^wss?:\/\/\S+$/.test(advertise)) {
-    throw bad('advertise', advertise, 'ws://… or wss://…');
-  }
-  const join = (values.join ?? []).map((text) => address('join', text));
+  const { data = `.dynamo/${ring}/${name}` } = values;
+  const advertise = values.advertise === undefined ? undefined : advertised(values.advertise, ring);
+  const join = (values.join ?? []).map((text) => ({
+    name: text,
+    address: socketUrl('join', text, ring),
+  }));
   const config: Record<string, number> = {};
   for (const flag of ['n', 'r', 'w'] as const) {
     const found = values[flag];
@@ -117,9 +119,10 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   return { kind: 'node', ring, name, listen, join, origins, secretFile, data, advertise, config };
 }
 
-function parsed(args: string[]) {
+/** Like `parseArgs`, but throws a `BadFlag`. */
+export function parseFlags<T extends ParseArgsConfig>(config: T): ReturnType<typeof parseArgs<T>> {
   try {
-    return parseArgs({ args, options: OPTIONS, strict: true }).values;
+    return parseArgs(config);
   } catch (thrown) {
     throw new BadFlag(thrown instanceof Error ? thrown.message : String(thrown));
   }
@@ -139,8 +142,29 @@ export function address(flag: string, text: string): Address {
   const port = Number(found?.[2] ?? -1);
   const allowed = 'HOST:PORT, the port from 0 to 65535';
   if (!found?.[1] || port < 0 || port > 65_535) throw bad(flag, text, allowed);
-  if (flag === 'join' && port === 0) throw bad(flag, text, 'a port from 1 to 65535');
   return { host: found[1], port };
+}
+
+/** Returns the ring's WebSocket URL, given `HOST:PORT` or the URL of a server, ring or socket. */
+export function socketUrl(flag: string, text: string, ring: string): string {
+  const isHostPort = /^[^/]+:\d+$/.test(text);
+  const full = isHostPort ? `${text.endsWith(':443') ? 'wss' : 'ws'}://${text}` : text;
+  const url = /^(http|ws)s?:\/\/\S+$/i.test(full) && URL.canParse(full) ? new URL(full) : null;
+  if (!url || url.port === '0' || url.hash) {
+    // The fragment of a page's link holds the secret.
+    const found = text.replace(/#.*/s, '#…');
+    throw bad(flag, found, 'HOST:PORT (port 1 to 65535), or an https, wss, http or ws URL');
+  }
+  const [, prefix, named = ring] =
+    /^(.*?)(?:\/rings\/([^/]+)(?:\/socket)?)?\/?$/.exec(url.pathname) ?? [];
+  if (named !== ring) throw bad(flag, `a URL of the ring ${named}`, `one of the ring ${ring}`);
+  url.pathname = `${prefix}/rings/${ring}/socket`;
+  return url.href.replace(/^http/, 'ws');
+}
+
+/** A WebSocket URL with a path is used unchanged: a proxy may map any path to the socket. */
+function advertised(text: string, ring: string): string {
+  return /^wss?:\/\/[^\s/]+\/\S+$/.test(text) ? text : socketUrl('advertise', text, ring);
 }
 
 export function isLoopback(host: string): boolean {

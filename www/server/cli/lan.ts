@@ -14,7 +14,7 @@ import { acceptRooms } from '../adapters/node/room-sockets.ts';
 import { serveSite } from '../adapters/node/site.ts';
 import { packetReader } from '../classroom/room-reader.ts';
 import { Rooms, roomsFace } from '../classroom/rooms.ts';
-import { type Asked, Refusal } from '../http/answer.ts';
+import { Refusal } from '../http/answer.ts';
 import { isAllowed, LOOPBACK } from '../http/origins.ts';
 import { lanAddresses } from './lan-addresses.ts';
 
@@ -46,7 +46,7 @@ export async function serveLan(folder: string, port: number, host = EVERYWHERE):
 }
 
 /** From a page of this machine, on this machine. */
-function checkWall(request: Asked, address: string): void {
+function checkWall(request: Request, address: string): void {
   const isHere = /^(::ffff:)?127\.|^::1$/.test(address);
   const { host, protocol } = new URL(request.url);
   // A name that leads here by somebody else's will is no page of ours.
@@ -55,7 +55,7 @@ function checkWall(request: Asked, address: string): void {
   throw new Refusal(403, `a room is opened from ${address || 'elsewhere'}, ${allowed}`);
 }
 
-const isOurs = (request: Asked) => isAllowed(request.headers.get('Origin'), LOOPBACK);
+const isOurs = (request: Request) => isAllowed(request.headers.get('Origin'), LOOPBACK);
 
 async function listen(server: Server, host: string, port: number): Promise<void> {
   for (let tried = 0; ; tried++) {

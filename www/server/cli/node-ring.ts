@@ -1,18 +1,18 @@
 /** One node of a real ring under Node: its journal is a file, its links are WebSockets. */
 
-import { join } from 'node:path';
+import { existsSync, rmSync } from 'node:fs';
 import type { PeerClass } from '../../shared/peer.ts';
+import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
 import { lockFolder } from '../adapters/node/lock.ts';
 import { acceptSockets, dial } from '../adapters/node/sockets.ts';
-import { answered } from '../http/answer.ts';
-import { ringFace } from '../http/http.ts';
+import { ringApi } from '../http/api.ts';
 import { LOOPBACK } from '../http/origins.ts';
 import { notYet, PeerHost } from '../transport/peerhost.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
 import { listening } from './node-listen.ts';
-import { keepSecret, keptSecret, readSecret } from './node-secret.ts';
+import { nodeSecret } from './node-secret.ts';
 
 /** A journal may be twice as long, and is read whole: the module can have 4 GiB in all. */
 const KEPT_MIB_MAX = 512;
@@ -23,21 +23,19 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const { ring, name, data } = flags;
   const letGo = lockFolder(data);
   process.once('exit', letGo);
-  const { secret, file } = secretOf(flags);
+  const { secret, file, isStored } = nodeSecret(flags);
   const origins = [...LOOPBACK, ...flags.origins];
   const journal = new JournalFile(data);
   let host: PeerHost | undefined;
   let isNew = false;
-  let face: ReturnType<typeof ringFace> | undefined;
-  const server = httpServer((request, address) => {
-    if (!host) return answered(request, () => Promise.reject(notYet('the node is starting')));
-    face ??= ringFace({ node: host, origins });
-    return face(request, address);
-  });
+  const node = () => {
+    if (host) return host;
+    throw notYet('the node is starting');
+  };
+  const server = httpServer(ringApi({ ring, secret, origins, node }));
   // Its own address may end in a port that is only known now, and belongs to what it tells others.
   const at = await listening(server, flags.listen);
-  const place = `/rings/${ring}/socket`;
-  const address = flags.advertise ?? `ws://${at}${place}`;
+  const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
   const found = flags.join.length === 0;
   const config = flags.config;
   const kept = { kept_mib_max: KEPT_MIB_MAX };
@@ -46,14 +44,15 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     ring,
     make: (bytes) => {
       isNew = bytes.length === 0;
-      return made(Peer, options, bytes);
+      const peer = made(Peer, options, bytes);
+      // Store the secret after the journal has accepted it, and before the first append.
+      if (!isStored && !existsSync(file)) writeWhole(file, `${secret}\n`, 0o600);
+      return peer;
     },
     route: (packet) => Peer.route(packet),
     journal,
     connect: dial,
-    targets: flags.join.map(({ host, port }) => {
-      return { address: `ws://${host}:${port}${place}`, name: `${host}:${port}` };
-    }),
+    targets: flags.join,
     onTrap: (thrown) => {
       console.error('The module stopped, and this process with it:', thrown);
       process.exit(70);
@@ -69,7 +68,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   acceptSockets({ server, host: () => running, origins });
   // Whoever reads that it is there may end it at once.
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end(0));
-  tell(flags, at, file);
+  tell(flags, at, address, file);
 
   async function end(status: number): Promise<void> {
     server.close();
@@ -82,6 +81,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);
+    // No ring accepted the secret that this run copied from DYNAMO_SECRET: it may be mistyped.
+    if (isBlank && !isStored) rmSync(file, { force: true });
     await journal.close();
     process.exit(status);
   }
@@ -96,28 +97,19 @@ function made(Peer: PeerClass, options: string, bytes: Uint8Array) {
   }
 }
 
-/** Given, or kept by a founder in its folder. What is printed later leads to `file`. */
-function secretOf(flags: NodeFlags): { secret: string; file: string } {
-  const file = join(flags.data, 'secret');
-  const given = readSecret(flags.secretFile);
-  if (given !== undefined) {
-    if (flags.secretFile !== undefined) return { secret: given, file: flags.secretFile };
-    keepSecret(file, given);
-    return { secret: given, file };
-  }
-  if (flags.join.length === 0) return { secret: keptSecret(file), file };
-  const why = 'the founder keeps it in its folder, in the file "secret"';
-  throw new BadFlag(`--secret-file: found nothing, allowed the ring’s secret: ${why}`);
-}
-
-function tell({ ring, name, join: joined }: NodeFlags, at: string, file: string): void {
-  const through = joined.map(({ host, port }) => `${host}:${port}`).join(', ');
+function tell(
+  { ring, name, join: joined }: NodeFlags,
+  at: string,
+  address: string,
+  file: string,
+): void {
+  const through = joined.map((seed) => seed.name).join(', ');
   const how = through ? `joins ${ring} through ${through}` : `founds ${ring}, or is in it already`;
   const header = `-H "Authorization: Bearer $(cat ${file})"`;
   const key = `http://${at}/rings/${ring}/keys/greeting`;
   console.log(`Node ${name} at http://${at} ${how}. Its secret is in ${file}. Try:`);
   console.log(`  curl ${header} -X PUT -d hello ${key}`);
   console.log(`  curl ${header} ${key}`);
-  const fragment = `#ring=${ring}.SECRET&via=ws://${at}/rings/${ring}/socket`;
+  const fragment = `#ring=${ring}.SECRET&via=${address}`;
   console.log(`A tab of the page joins it at ${fragment}`);
 }

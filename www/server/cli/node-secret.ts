@@ -1,45 +1,51 @@
-/** Where a ring's secret comes from, and where a founder keeps it. */
+/** Finds a ring's secret: in `--secret-file`, in `DYNAMO_SECRET`, or in the node's folder. */
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { writeWhole } from '../adapters/node/durable.ts';
+import { join } from 'node:path';
+import { secretError } from '../../shared/secret.ts';
 import { textOf } from '../http/text.ts';
-import { BadFlag } from './flags.ts';
+import { BadFlag, type NodeFlags } from './flags.ts';
 
-const SECRET = /^[0-9a-f]{32}$/;
-
-/** From the file, else from `DYNAMO_SECRET`; nothing when neither is given. */
+/** Reads the secret from `file` if given, else from `DYNAMO_SECRET` if set. */
 export function readSecret(file: string | undefined): string | undefined {
-  if (file !== undefined) return checked(`--secret-file ${file}`, contents(file));
+  if (file !== undefined) return fromFile(`--secret-file ${file}`, file);
   const { DYNAMO_SECRET: given } = process.env;
-  return given === undefined ? undefined : checked('DYNAMO_SECRET', given);
+  return given === undefined ? undefined : parse('DYNAMO_SECRET', given);
 }
 
-/** The secret kept in `file`, made when there is none yet. Only its owner may read it. */
-export function keptSecret(file: string): string {
-  if (existsSync(file)) return checked(file, contents(file));
-  const secret = randomBytes(16).toString('hex');
-  keepSecret(file, secret);
-  return secret;
-}
-
-/** Durable before the first answer: without it, all that was put under it would be lost. */
-export function keepSecret(file: string, secret: string): void {
-  writeWhole(file, `${secret}\n`, 0o600);
-}
-
-function contents(file: string): string {
-  try {
-    return textOf(readFileSync(file));
-  } catch (thrown) {
-    const why = thrown instanceof Error ? thrown.message : String(thrown);
-    throw new BadFlag(`--secret-file: ${why}`);
+/** Returns a node's secret and the file that holds it, or should. Writes nothing. */
+export function nodeSecret(flags: NodeFlags): { secret: string; file: string; isStored: boolean } {
+  const given = readSecret(flags.secretFile);
+  if (given && flags.secretFile) return { secret: given, file: flags.secretFile, isStored: true };
+  const file = join(flags.data, 'secret');
+  if (existsSync(file)) {
+    const secret = fromFile(file, file);
+    if (!given || given === secret) return { secret, file, isStored: true };
+    throw new BadFlag(
+      `DYNAMO_SECRET differs from the secret stored in ${file}. Unset the variable to use the ` +
+        'stored secret, or move the file away if it is the wrong one.',
+    );
   }
+  if (!given && flags.join.length > 0) {
+    const where = 'the founder stores it in its folder, in the file "secret"';
+    throw new BadFlag(`--secret-file: found nothing, allowed the ring’s secret: ${where}`);
+  }
+  return { secret: given ?? randomBytes(16).toString('hex'), file, isStored: false };
 }
 
-function checked(where: string, text: string): string {
-  const secret = text.trim();
-  // What was found is a secret, or nearly one: it is not printed.
-  if (SECRET.test(secret)) return secret;
-  throw new BadFlag(`${where}: found ${secret.length} characters, allowed 32 hex digits (0-9 a-f)`);
+function fromFile(source: string, file: string): string {
+  let text: string;
+  try {
+    text = textOf(readFileSync(file));
+  } catch (error) {
+    throw new BadFlag(`--secret-file: ${(error as Error).message}`);
+  }
+  return parse(source, text);
+}
+
+function parse(source: string, text: string): string {
+  const error = secretError(text.trim());
+  if (error) throw new BadFlag(`${source}: ${error}`);
+  return text.trim().toLowerCase();
 }

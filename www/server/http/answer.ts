@@ -1,20 +1,6 @@
-/** What every face of an edge host needs: answers, and a body that is read only so far. */
+/** Responses, errors, bounded reading of request bodies, and authentication. */
 
-/** What a face reads of a request. A runtime's own `Request` has it all. */
-export interface Asked {
-  readonly method: string;
-  readonly url: string;
-  readonly headers: Headers;
-  /** Tells that the client has gone. */
-  readonly signal: AbortSignal;
-  readonly body: { getReader(): Reader } | null;
-  readonly bodyUsed: boolean;
-}
-
-interface Reader {
-  read(): Promise<{ done?: boolean; value?: Uint8Array }>;
-  cancel(): Promise<unknown>;
-}
+import { isTrap } from '../../shared/trap.ts';
 
 /** An answer in place of the one that was asked for. */
 export class Refusal extends Error {
@@ -52,25 +38,32 @@ export function text(line: string, status = 200): Response {
   });
 }
 
-/** Runs a face; what it throws as a [`Refusal`] is the answer. */
-export async function answered(request: Asked, work: () => Promise<Response>): Promise<Response> {
-  try {
-    return await work();
-  } catch (thrown) {
-    if (!(thrown instanceof Refusal)) throw thrown;
-    await drain(request);
-    return thrown.answer();
-  }
+/** Runs a handler and turns a thrown `Refusal` into its response. */
+export function answered(request: Request, work: () => Promise<Response>): Promise<Response> {
+  return work().catch((error: unknown) => errorResponse(request, error));
+}
+
+/** Returns the response for a `Refusal`, and rethrows any other error. */
+export async function errorResponse(request: Request, error: unknown): Promise<Response> {
+  if (!(error instanceof Refusal)) throw error;
+  await drain(request);
+  return error.answer();
+}
+
+/** Rethrows the module's validation error as status 400. */
+export function badRequest(error: unknown): never {
+  if (error instanceof Refusal || isTrap(error)) throw error;
+  throw new Refusal(400, error instanceof Error ? error.message : String(error));
 }
 
 /** A connection with unread bytes is closed, under a client that meant to use it again. */
 const DRAINED_BYTES_MAX = 1 << 16;
 
-async function drain(request: Asked): Promise<void> {
+async function drain(request: Request): Promise<void> {
   // Who asks beforehand whether to send a body is told by the answer that nobody wants it.
   if (request.headers.has('Expect')) return;
   const length = Number(request.headers.get('Content-Length') ?? DRAINED_BYTES_MAX + 1);
-  if (!request.body || request.bodyUsed || !(length <= DRAINED_BYTES_MAX)) return;
+  if (request.bodyUsed || !(length <= DRAINED_BYTES_MAX)) return;
   await readBody(request, DRAINED_BYTES_MAX, '').catch(() => undefined);
 }
 
@@ -83,7 +76,7 @@ export function wrongMethod(found: string, allowed: string): Refusal {
  * `instead` says what to do with more.
  */
 export async function readBody(
-  request: Asked,
+  request: Request,
   bytesMax: number,
   instead: string,
 ): Promise<Uint8Array> {
@@ -92,6 +85,8 @@ export async function readBody(
   };
   const told = Number(request.headers.get('Content-Length') ?? 0);
   if (told > bytesMax) throw tooLong(String(told));
+  // The runtime enforces a declared length, and this is much faster than a stream.
+  if (told > 0) return new Uint8Array(await request.arrayBuffer().catch(brokenOff));
   if (!request.body) return new Uint8Array();
   const reader = request.body.getReader();
   const chunks: Uint8Array[] = [];
@@ -123,23 +118,20 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   return whole;
 }
 
-/** The secret of `Authorization: Bearer`, or nothing. */
-export function bearer(request: Asked): string | null {
-  const found = /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '');
-  return found?.[1] ?? null;
-}
-
 /** Equal texts, in a time that depends on their lengths only. */
 export function isSame(one: string, other: string): boolean {
-  const [a, b] = [new TextEncoder().encode(one), new TextEncoder().encode(other)];
-  let difference = a.length ^ b.length;
-  for (let i = 0; i < a.length; i++) difference |= (a[i] ?? 0) ^ (b[i % b.length] ?? 0);
+  let difference = one.length ^ other.length;
+  for (let i = 0; i < one.length; i++) {
+    difference |= one.charCodeAt(i) ^ other.charCodeAt(i % other.length);
+  }
   return difference === 0;
 }
 
-/** Nothing that looks like a secret, or another than the one that is kept here. */
-export function noSecret(request: Asked): Refusal {
-  const found = bearer(request) === null ? 'no secret' : 'another secret than the one kept here';
+/** Throws status 401 unless the request's bearer token is `secret`, in either case. */
+export function checkSecret(request: Request, secret: string): void {
+  const token = /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '')?.[1];
+  if (token && isSame(token.toLowerCase(), secret.toLowerCase())) return;
+  const found = token ? 'another secret than the one kept here' : 'no secret';
   const why = `Authorization: found ${found}, allowed Bearer and the secret, 32 hex digits`;
-  return new Refusal(401, why, { 'WWW-Authenticate': 'Bearer' });
+  throw new Refusal(401, why, { 'WWW-Authenticate': 'Bearer' });
 }

@@ -4,7 +4,7 @@
  * on it.
  */
 
-import { type Asked, Refusal } from './answer.ts';
+import { Refusal } from './answer.ts';
 
 const CONTEXT = 'X-Dynamo-Context says which versions a write replaces, and nothing else does';
 
@@ -31,7 +31,7 @@ export function checkWrite(headers: Headers): void {
 }
 
 /** The answer to a read whose client has named versions that it knows, or wants. */
-export function conditional(request: Asked, found: Response): Response {
+export function conditional(request: Request, found: Response): Response {
   const tag = found.headers.get('ETag');
   // Conditions are about one value: siblings, and nothing, are told whatever was asked.
   if (found.status !== 200 || tag === null) return found;

@@ -2,7 +2,7 @@
 
 import { Refusal } from './answer.ts';
 
-const BYTES_MAX = 1024;
+export const KEY_BYTES_MAX = 1024;
 /** Clients and proxies take them for the way to another folder, also when written %2E. */
 const DOTS = 'the keys . and .. go into the query: /rings/RING/keys?key=..';
 
@@ -16,8 +16,8 @@ export function keyOf(segment: string | undefined, search: string): Uint8Array {
   // In a query a plus is a space.
   const bytes = decoded(segment ?? named?.replaceAll('+', ' ') ?? '');
   if (bytes.length === 0) throw new Refusal(400, `key: found nothing, allowed a key; ${DOTS}`);
-  if (bytes.length <= BYTES_MAX) return bytes;
-  throw new Refusal(413, `key: found ${bytes.length} bytes, allowed 1 to ${BYTES_MAX}`);
+  if (bytes.length <= KEY_BYTES_MAX) return bytes;
+  throw new Refusal(413, `key: found ${bytes.length} bytes, allowed 1 to ${KEY_BYTES_MAX}`);
 }
 
 const PERCENT = 0x25;

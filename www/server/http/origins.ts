@@ -1,9 +1,11 @@
 /** Which pages may speak to a host: an allow-list, for requests and for sockets alike. */
 
-import { type Asked, Refusal } from './answer.ts';
+import { Refusal } from './answer.ts';
 
 /** Pages served from this machine, on any port. */
 export const LOOPBACK = ['http://127.0.0.1:*', 'http://localhost:*', 'http://[::1]:*'];
+/** In an allow-list, stands for the origin of the request's own URL. */
+export const SAME_ORIGIN = 'self';
 
 const EXPOSED = 'X-Dynamo-Context, X-Dynamo-Deleted, ETag, Retry-After';
 const PREFLIGHT_SECONDS = 600;
@@ -20,14 +22,19 @@ export function isAllowed(origin: string | null, allowed: readonly string[]): bo
   });
 }
 
-export function checkOrigin(request: Asked, allowed: readonly string[]): void {
+function isRequestAllowed({ headers, url }: Request, allowed: readonly string[]): boolean {
+  const resolved = allowed.map((one) => (one === SAME_ORIGIN ? new URL(url).origin : one));
+  return isAllowed(headers.get('Origin'), resolved);
+}
+
+export function checkOrigin(request: Request, allowed: readonly string[]): void {
   const origin = request.headers.get('Origin');
-  if (isAllowed(origin, allowed)) return;
+  if (origin === null || isRequestAllowed(request, allowed)) return;
   throw new Refusal(403, `Origin: found ${origin}, which is not on this host’s list`);
 }
 
 /** The answer to a page's question beforehand, or to a plain `OPTIONS`. */
-export function preflight(request: Asked, allow: string): Response {
+export function preflight(request: Request, allow: string): Response {
   const asked = request.headers.get('Access-Control-Request-Headers');
   const headers = new Headers({ Allow: allow });
   if (request.headers.has('Origin')) {
@@ -39,9 +46,9 @@ export function preflight(request: Asked, allow: string): Response {
 }
 
 /** Lets the page that asked read the answer, its metadata named header by header: never `*`. */
-export function shared(request: Asked, response: Response, allowed: readonly string[]): Response {
+export function shared(request: Request, response: Response, allowed: readonly string[]): Response {
   const origin = request.headers.get('Origin');
-  if (origin === null || !isAllowed(origin, allowed)) return response;
+  if (origin === null || !isRequestAllowed(request, allowed)) return response;
   const names = [...response.headers.keys()].filter((name) => name.startsWith('x-dynamo-meta-'));
   response.headers.set('Access-Control-Allow-Origin', origin);
   response.headers.set('Access-Control-Expose-Headers', [EXPOSED, ...names].join(', '));

@@ -3,11 +3,11 @@ import { afterEach, beforeAll, expect, test } from 'vitest';
 import { initSync, Peer as Untyped } from '../../pkg/dynamo_peer.js';
 import type { PeerClass } from '../../shared/peer';
 import { joined } from '../http/answer';
-import type { How } from '../http/http';
+import type { RequestOptions } from '../http/service';
 import { type Journal, PeerHost } from './peerhost';
 
 const Peer = Untyped as unknown as PeerClass;
-const HOW: How = { context: '', r: 0, w: 0, timeoutMs: 0 };
+const HOW: RequestOptions = { context: '', r: 0, w: 0, timeoutMs: 0 };
 const SECRET = '00112233445566778899aabbccddeeff';
 const bytes = (text: string) => new TextEncoder().encode(text);
 let host: PeerHost | undefined;
@@ -118,7 +118,7 @@ test('a failed append is an indefinite failure, and the node starts from its jou
   journal.appends.at(-1)?.fail(new Error('the disk is full'));
   expect(await put).toMatchObject({ outcome: 'failed', definite: false });
   expect(await node.get(bytes('kept'), HOW)).toMatchObject({ outcome: 'failed', definite: true });
-  expect(() => node.admits(SECRET)).toThrow('starting again');
+  expect(() => node.view()).toThrow('starting again');
   journal.isFree = true;
   await soon(() => node.isMember());
   const got = await node.get(bytes('kept'), HOW);

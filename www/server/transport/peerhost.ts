@@ -1,24 +1,20 @@
 /**
- * Drives one `Peer`: brings it packets, requests and the time, and does what it asks for. What it
- * wants written is appended; what waits for that, it gives out once it has been told that the
- * append is durable. One append is under way at a time, and all that came meanwhile is in the next.
+ * A node on a server. Connects the shared `Driver` to WebSocket links, turns client requests into
+ * promises, and restarts the node from its journal after a failed append.
  */
 
-import type { Append, Dial, Peer, PeerClass, Reply } from '../../shared/peer.ts';
+import { Driver, type JournalWriter } from '../../shared/driver.ts';
+import type { Dial, Peer, PeerClass, Reply } from '../../shared/peer.ts';
 import { isTrap } from '../../shared/trap.ts';
 import { Refusal } from '../http/answer.ts';
-import type { How, RingNode } from '../http/http.ts';
+import type { RequestOptions, RingNode } from '../http/service.ts';
 import type { Target } from './dialler.ts';
 import { type Connect, Links } from './links.ts';
 
-export interface Journal {
+export interface Journal extends JournalWriter {
   load(): Promise<Uint8Array>;
   /** What follows the first `length` bytes was torn, and is cut off. */
   cut(length: number): Promise<void>;
-  /** Resolves when the bytes are durable. `replace`: the journal shall be exactly these. */
-  append(bytes: Uint8Array, replace: boolean): Promise<void>;
-  /** Whether the next appends may find no room; left out where nobody can tell. */
-  isFull?(): boolean;
   /** Keeps the journal as it is now, for people to look at, and tells where. */
   setAside?(): Promise<string>;
 }
@@ -52,16 +48,15 @@ type Waiting = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTi
 export class PeerHost implements RingNode {
   readonly ring: string;
   readonly links: Links;
+  n = 0;
   readonly #options: HostOptions;
   readonly #waiting = new Map<number, Waiting>();
   #peer: Peer | null = null;
-  #timer: ReturnType<typeof setTimeout> | null = null;
+  #driver: Driver | null = null;
   #dials: readonly Dial[] | null = null;
-  #appending: Promise<void> | null = null;
-  /** Until somebody is asked again to take this node into the ring. */
-  #seeking: ReturnType<typeof setTimeout> | null = null;
+  /** True from a new link until the node is a member. */
+  #isJoining = false;
   #isStopped = false;
-  #isPumpDue = false;
   readonly #told = new Set<string>();
 
   private constructor(options: HostOptions) {
@@ -74,7 +69,10 @@ export class PeerHost implements RingNode {
       greet: (bytes: Uint8Array) => this.#call((peer) => peer.greet(bytes)),
       route: options.route,
       receive: (packet: Uint8Array) => this.#call((peer) => peer.receive(packet)),
-      linked: (node: number) => this.#seek(node),
+      linked: (node: number) => {
+        this.#isJoining = !this.isMember();
+        if (this.#isJoining) this.#driver?.join(node);
+      },
       alien: (address: string, why: string) => {
         const how = this.isMember() ? 'has no link to' : 'cannot join through';
         this.#tellOnce(`${how} ${address}: ${why}`);
@@ -95,52 +93,47 @@ export class PeerHost implements RingNode {
     return host;
   }
 
-  admits(secret: string): boolean {
-    return this.#asked().admits(secret);
-  }
-
   isMember(): boolean {
     return this.#peer?.isMember() ?? false;
   }
 
   /** Whether an append, or an answer to a request, is still to come. */
   isBusy(): boolean {
-    return this.#appending !== null || this.#waiting.size > 0;
+    return this.#driver?.isAppending || this.#waiting.size > 0;
   }
 
-  put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: How) {
+  put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
     const text = JSON.stringify(metadata);
     return this.#request((peer) => peer.put(key, value, text, how.context, how.w), how);
   }
 
-  delete(key: Uint8Array, how: How) {
+  delete(key: Uint8Array, how: RequestOptions) {
     return this.#request((peer) => peer.delete(key, how.context, how.w), how);
   }
 
-  get(key: Uint8Array, how: How) {
+  get(key: Uint8Array, how: RequestOptions) {
     return this.#request((peer) => peer.get(key, how.r), how);
   }
 
-  view(): unknown {
-    return { ...viewOf(this.#asked()), transport: this.links.view() };
+  view(): object {
+    return { ...viewOf(this.#living()), transport: this.links.view() };
   }
 
   /** Stops everything that goes on by itself. What is being written is waited for. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#halt();
-    await this.#appending?.catch(() => undefined);
-    this.#answerAll('the node is going away');
-    this.#peer?.free();
-    this.#peer = null;
+    const stopped = this.#driver?.stop();
+    this.#discard('the node is going away');
+    await stopped;
   }
 
-  #halt(): void {
-    for (const timer of [this.#timer, this.#seeking]) if (timer) clearTimeout(timer);
-    this.#timer = null;
-    this.#seeking = null;
-    this.#dials = null;
+  /** Drops the node and its links, and fails the pending requests with `error`. */
+  #discard(error: string): void {
     this.links.close();
+    this.#dials = null;
+    for (const request of [...this.#waiting.keys()]) this.#answer(failed(request, error, false));
+    this.#peer?.free();
+    this.#peer = null;
   }
 
   async #begin(): Promise<void> {
@@ -156,10 +149,24 @@ export class PeerHost implements RingNode {
     const damagedAt = peer.journalDamagedAt();
     if (damagedAt !== undefined) await this.#tellDamage(damagedAt, bytes.length);
     this.#peer = peer;
-    this.#guarded(() => {
-      peer.wake();
-      this.#pump(peer);
+    this.n = peer.ring().n;
+    this.#driver = new Driver({
+      peer,
+      journal,
+      transport: {
+        send: (to, packet) => this.links.send(to, packet),
+        dial: (members) => this.#want(members),
+      },
+      seeds: () => (this.#isJoining ? this.links.nodes() : []),
+      joinRetryMs: AGAIN_MS,
+      defer: afterArrivals,
+      onReply: (reply) => this.#answer(reply),
+      afterTurn: () => {
+        this.#isJoining &&= !peer.isMember();
+      },
+      onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),
     });
+    this.#driver.start();
   }
 
   async #tellDamage(at: number, length: number): Promise<void> {
@@ -171,56 +178,29 @@ export class PeerHost implements RingNode {
 
   #living(): Peer {
     if (this.#peer) return this.#peer;
-    throw new Error(STARTING);
-  }
-
-  /** For somebody who asks over HTTP, and may ask again. */
-  #asked(): Peer {
-    if (this.#peer) return this.#peer;
     throw notYet(STARTING);
   }
 
   /** Every call of the node goes through here, for what it changed is to be acted on. */
   #call<T>(work: (peer: Peer) => T): T {
-    const peer = this.#living();
-    const result = this.#guarded(() => work(peer));
-    this.#pumpSoon(peer);
-    return result;
-  }
-
-  #guarded<T>(work: () => T): T {
     try {
-      return work();
-    } catch (thrown) {
-      if (isTrap(thrown)) this.#options.onTrap(thrown);
-      throw thrown;
+      const result = work(this.#living());
+      this.#driver?.schedule();
+      return result;
+    } catch (error) {
+      if (isTrap(error)) this.#options.onTrap(error);
+      throw error;
     }
   }
 
-  /** One append, and one packet for each node, for all that has arrived together. */
-  #pumpSoon(peer: Peer): void {
-    if (this.#isPumpDue) return;
-    this.#isPumpDue = true;
-    afterArrivals(() => {
-      this.#isPumpDue = false;
-      if (this.#peer === peer) this.#guarded(() => this.#pump(peer));
-    });
-  }
-
-  #request(ask: (peer: Peer) => number, how: How): Promise<Reply> {
+  #request(submit: (peer: Peer) => number, how: RequestOptions): Promise<Reply> {
     const refused = this.#refusal();
     if (refused) return Promise.resolve(refused);
-    return new Promise((resolve, reject) => {
-      try {
-        this.#call((peer) => {
-          const request = ask(peer);
-          const ms = how.timeoutMs || PATIENCE_MS;
-          const late = () => this.#answer(failed(request, `no answer within ${ms} ms`, false));
-          this.#waiting.set(request, { resolve, timer: setTimeout(late, ms) });
-        });
-      } catch (thrown) {
-        reject(thrown);
-      }
+    return new Promise((resolve) => {
+      const request = this.#call(submit);
+      const ms = how.timeoutMs || PATIENCE_MS;
+      const expire = () => this.#answer(failed(request, `no answer within ${ms} ms`, false));
+      this.#waiting.set(request, { resolve, timer: setTimeout(expire, ms) });
     });
   }
 
@@ -231,30 +211,6 @@ export class PeerHost implements RingNode {
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
   }
 
-  #pump(peer: Peer): void {
-    const { append, packets, replies, wakeInMs, dials } = peer.pump();
-    // The disk works while the rest is done.
-    if (append) this.#append(peer, append);
-    for (const { to, bytes } of packets) this.links.send(to, bytes);
-    for (const reply of replies) this.#answer(reply);
-    this.#want(dials);
-    this.#arm(wakeInMs);
-  }
-
-  #arm(ms: number | null): void {
-    if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = null;
-    if (ms === null || this.#isStopped) return;
-    const wake = () => {
-      this.#timer = null;
-      if (!this.#peer || this.#isStopped) return;
-      // A node wakes at least as often as it gossips.
-      this.#feelDisk(this.#peer);
-      this.#call((peer) => peer.wake());
-    };
-    this.#timer = setTimeout(() => afterArrivals(wake), Math.max(0, Math.ceil(ms)));
-  }
-
   #want(dials: readonly Dial[]): void {
     // The node gives the same list until there is another.
     if (dials === this.#dials) return;
@@ -262,35 +218,10 @@ export class PeerHost implements RingNode {
     this.links.want([...this.#options.targets, ...dials]);
   }
 
-  #append(peer: Peer, { batch, bytes, replace }: Append): void {
-    const done = this.#options.journal.append(bytes, replace);
-    this.#appending = done;
-    done.then(
-      () => {
-        this.#appending = null;
-        if (this.#peer !== peer) return;
-        this.#feelDisk(peer);
-        this.#call((one) => one.durable(batch));
-      },
-      (error: unknown) => {
-        this.#appending = null;
-        if (this.#peer === peer && !this.#isStopped) this.#startAgain(error);
-      },
-    );
-  }
-
-  #feelDisk(peer: Peer): void {
-    const { journal } = this.#options;
-    if (journal.isFull) peer.disk(journal.isFull());
-  }
-
   /** An append failed for good: what this node believes is no longer what it has written. */
   #startAgain(error: unknown): void {
     this.#options.log(`the journal could not be written, so the node starts again: ${error}`);
-    this.#answerAll('the journal could not be written');
-    this.#peer?.free();
-    this.#peer = null;
-    this.#halt();
+    this.#discard('the journal could not be written');
     const again = () => {
       if (this.#isStopped) return;
       this.#begin().catch((thrown: unknown) => {
@@ -309,29 +240,10 @@ export class PeerHost implements RingNode {
     waiting.resolve(reply);
   }
 
-  #answerAll(error: string): void {
-    for (const request of [...this.#waiting.keys()]) this.#answer(failed(request, error, false));
-  }
-
   #tellOnce(line: string): void {
     if (this.#told.has(line) || this.#told.size >= TOLD_MAX) return;
     this.#told.add(line);
     this.#options.log(line);
-  }
-
-  /**
-   * A node in no ring yet asks everybody it meets to take it in, and again until one has: some may
-   * be in no ring either.
-   */
-  #seek(via: number | undefined): void {
-    if (this.#seeking) clearTimeout(this.#seeking);
-    this.#seeking = null;
-    if (this.#isStopped || !this.#peer || this.#peer.isMember()) return;
-    if (via !== undefined) this.#call((peer) => peer.join(via));
-    this.#seeking = setTimeout(() => {
-      const nodes = this.links.nodes();
-      this.#seek(nodes[Math.floor(Math.random() * nodes.length)]);
-    }, AGAIN_MS);
   }
 }
 
@@ -361,8 +273,7 @@ function viewOf(peer: Peer) {
  */
 function afterArrivals(then: () => void): void {
   const { setImmediate } = globalThis as { setImmediate?: (then: () => void) => void };
-  if (setImmediate) setImmediate(then);
-  else then();
+  (setImmediate ?? queueMicrotask)(then);
 }
 
 /** Nothing was done, and a moment later it would have been. */

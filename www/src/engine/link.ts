@@ -17,7 +17,7 @@ export interface RingLink {
   without: string[];
 }
 
-const RING = /^([a-z0-9-]{1,32})\.([0-9a-f]{32})$/;
+const RING = /^([a-z0-9-]{1,32})\.([0-9a-fA-F]{32})$/;
 const NAME = /^[A-Za-z0-9_-]{1,16}$/;
 
 /** Nothing when the fragment names no ring; throws a sentence when it names one badly. */
@@ -40,7 +40,8 @@ export function readLink(fragment: string): RingLink | null {
     throw new Error('This link is not whole: after “as=” it needs 1 to 16 letters or digits.');
   }
   const without = (fields.get('without') ?? '').split(',').filter(Boolean);
-  return { ring, secret, via, as, without, ...(fields.has('founds') && { founds: true }) };
+  const founds = fields.has('founds') && { founds: true };
+  return { ring, secret: secret.toLowerCase(), via, as, without, ...founds };
 }
 
 /** What one hands on: the ring, never who oneself is. */

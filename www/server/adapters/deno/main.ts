@@ -5,8 +5,8 @@
  */
 
 import { initSync, Sim } from '../../../pkg/dynamo_playground.js';
+import { worldApi } from '../../http/api.ts';
 import { LOOPBACK } from '../../http/origins.ts';
-import { worldFace } from '../../http/world.ts';
 
 /** As much of Deno's own face as is used here. */
 declare const Deno: {
@@ -27,7 +27,7 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 }
 const bytes = Deno.readFileSync(new URL('../../../pkg/dynamo_playground_bg.wasm', import.meta.url));
 initSync({ module: bytes });
-const face = worldFace({
+const face = worldApi({
   build: (scenario) => new Sim(scenario),
   onTrap: (thrown) => {
     console.error('The module stopped, and this process with it:', thrown);
@@ -37,4 +37,4 @@ const face = worldFace({
 });
 const onListen = (at: { port: number }) =>
   console.log(`A simulated world is at http://127.0.0.1:${at.port}`);
-Deno.serve({ hostname: '127.0.0.1', port, onListen }, face);
+Deno.serve({ hostname: '127.0.0.1', port, onListen }, (request) => face(request));

@@ -56,7 +56,11 @@ export const dial: Connect = (target, failed, links) => {
     setImmediate(failed);
     return;
   }
-  const early = () => failed();
+  const early = (error: NodeJS.ErrnoException) => {
+    const reason = configurationError(error);
+    if (reason) links.turnedAway(target, reason);
+    failed();
+  };
   socket.once('error', early);
   socket.once('unexpected-response', (request, { statusCode }) => {
     request.destroy();
@@ -69,6 +73,15 @@ export const dial: Connect = (target, failed, links) => {
     attach(socket, links, links.add(wireOf(socket), target));
   });
 };
+
+/** Explains a connection error that retrying will not fix. A node that is down is not one. */
+function configurationError({ code = '', message }: NodeJS.ErrnoException): string | null {
+  if (code === 'ENOTFOUND') return 'the host name does not resolve';
+  if (/^EPROTO$|^ERR_SSL/.test(code)) return 'the TLS handshake failed; does this port serve TLS?';
+  if (!/CERT|SIGNATURE/.test(code)) return null;
+  const advice = 'to trust a private authority, set NODE_EXTRA_CA_CERTS';
+  return `its TLS certificate was rejected (${message}); ${advice}`;
+}
 
 function attach(socket: WebSocket, links: Links, link: Link | null): void {
   socket.on('error', (error: Error & { code?: string }) => {

@@ -1,8 +1,8 @@
-/** What a deployment is told in its variables, and which object a request is for. */
+/** A deployment's variables and Durable Object bindings. */
 
-import { json, Refusal, text, wrongMethod } from '../../http/answer.ts';
-import { openapi } from '../../http/openapi.ts';
-import { preflight, shared } from '../../http/origins.ts';
+import { secretError } from '../../../shared/secret.ts';
+import { Refusal } from '../../http/answer.ts';
+import { SAME_ORIGIN } from '../../http/origins.ts';
 
 export interface Env {
   WORLD: DurableObjectNamespace;
@@ -27,29 +27,37 @@ export interface Env {
   RUN_MS?: string;
   /** How soon a node that ended while the ring was awake is back; 20 s, when it is not said. */
   ALARM_MS?: string;
+  /** The most data that one node stores, in MiB. */
+  STORE_MIB?: string;
 }
 
 /** What only siblings say to each other: how long the ring stays awake, and who dials. */
 export const AWAKE_PATH = '/stay-awake';
 export const SIBLING = 'X-Dynamo-Sibling';
 
-const WHAT =
-  'Dynamo Playground: /rings/RING/keys/KEY by any of its nodes, /nodes/NAME/rings/… by that ' +
-  'one, and POST /run for a simulated world.';
-const SECRET = /^[0-9a-f]{32}$/;
 const AWAKE_MS = 60_000;
 const ALARM_MS = 20_000;
 const RUN_MS = 20_000;
+/** One node of this size fits an isolate's 128 MB at start-up. Objects may share an isolate. */
+const STORE_MIB = 16;
 
 /** Refuses every request to a deployment that must not serve yet. */
 export function checkReady(env: Env): void {
-  if (SECRET.test(env.DYNAMO_SECRET ?? '')) return;
-  const why = 'this deployment has no secret, so it serves nothing';
-  const mend = 'openssl rand -hex 16 | npx wrangler secret put DYNAMO_SECRET';
-  throw new Refusal(503, `${why}: ${mend}`);
+  const error = secretError(secret(env));
+  if (!error) return;
+  const cause = secret(env) ? `DYNAMO_SECRET: ${error}` : 'this deployment has no secret';
+  const advice = 'save 32 hex digits in a file, then: npx wrangler secret put DYNAMO_SECRET < FILE';
+  throw new Refusal(503, `${cause}; ${advice}`);
 }
 
-export const origins = (env: Env): string[] => listed(env.ORIGINS);
+/** The deployment's own page is always allowed, also when a proxy serves it at `ADDRESS`. */
+export function origins({ ADDRESS = '', ORIGINS }: Env): string[] {
+  const own = URL.canParse(ADDRESS) ? [new URL(ADDRESS).origin] : [];
+  return [SAME_ORIGIN, ...own, ...listed(ORIGINS)];
+}
+
+export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
+export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
 export const nodes = (env: Env): string[] => listed(env.NODES);
 export const awakeMs = (env: Env): number => Number(env.AWAKE_MS) || AWAKE_MS;
 export const runMs = (env: Env): number => Number(env.RUN_MS) || RUN_MS;
@@ -77,48 +85,4 @@ export function nameOf(env: Env, id: DurableObjectId): string | undefined {
 export function addressOf(env: Env, name: string): string {
   const base = env.ADDRESS || 'http://edge.invalid';
   return `${base.replace(/^http/, 'ws').replace(/\/$/, '')}/nodes/${name}/rings/${env.RING}/socket`;
-}
-
-/** What needs no node, and no secret. */
-const PAGES: Record<string, () => Response> = {
-  '/': () => text(WHAT),
-  '/openapi.json': () => json(openapi(['ring', 'nodes', 'world'])),
-};
-const PAGE_METHODS = 'GET, HEAD, OPTIONS';
-
-/**
- * `/nodes/NAME/rings/…` is for that node, `/rings/…` for any: each can coordinate.
- */
-export async function route(request: Request, env: Env): Promise<Response> {
-  const url = new URL(request.url);
-  const page = PAGES[url.pathname];
-  if (page) {
-    if (request.method === 'OPTIONS') return preflight(request, PAGE_METHODS);
-    if (!/^(GET|HEAD)$/.test(request.method)) throw wrongMethod(request.method, PAGE_METHODS);
-    return shared(request, page(), origins(env));
-  }
-  if (url.pathname === '/run') {
-    return env.WORLD.getByName('world').fetch(request);
-  }
-  if (/^\/rooms(\/|$)/.test(url.pathname)) return env.ROOMS.getByName('rooms').fetch(request);
-  const all = nodes(env);
-  const [, given, rest = url.pathname] = /^\/nodes\/([^/]+)(\/.*)$/.exec(url.pathname) ?? [];
-  if (!rest.startsWith('/rings/')) {
-    const allowed = '/, /run, /rooms, /rings/… and /nodes/NAME/rings/…';
-    throw new Refusal(404, `path: found ${url.pathname}, allowed ${allowed}`);
-  }
-  if (given !== undefined && !all.includes(given)) {
-    throw new Refusal(404, `node: found ${given}, allowed ${all.join(', ')}`);
-  }
-  const name = given ?? all[Math.floor(Math.random() * all.length)] ?? '';
-  url.pathname = rest;
-  const passed = new Request(url, request);
-  passed.headers.delete(SIBLING);
-  try {
-    return await objectOf(env, name).fetch(passed);
-  } catch (thrown) {
-    console.error(`${name}: ${thrown}`);
-    const more = { definite: false, needed: 0, reached: 0 };
-    throw new Refusal(504, 'the node ended before it answered', {}, more);
-  }
 }

@@ -11,9 +11,9 @@ import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
 import type { PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
-import { isSame, Refusal } from '../../http/answer.ts';
-import { type RingNode, ringFace } from '../../http/http.ts';
-import { isAllowed } from '../../http/origins.ts';
+import { answered, Refusal } from '../../http/answer.ts';
+import { ringApi } from '../../http/api.ts';
+import { checkOrigin } from '../../http/origins.ts';
 import type { Link } from '../../transport/links.ts';
 import { PeerHost } from '../../transport/peerhost.ts';
 import {
@@ -27,6 +27,8 @@ import {
   objectOf,
   origins,
   SIBLING,
+  secret,
+  storeMib,
 } from './env.ts';
 import { JournalTable } from './journal.ts';
 import { bytesOf, close, dial, wireOf } from './sockets.ts';
@@ -37,8 +39,6 @@ const TOLD_MS = 5_000;
 const AT_LEAST_MS = 10_000;
 /** A request that wakes the ring waits so long for the others. */
 const GATHER_MS = 1_000;
-/** An object has 128 MB of memory, and at a start reads its journal, which may be twice as long. */
-const KEPT_MIB_MAX = 16;
 /** Sockets of clients and of nodes elsewhere; while one is open the ring stays awake. */
 const GUEST = 'guest';
 
@@ -46,7 +46,7 @@ export class NodeObject extends DurableObject<Env> {
   /** None while the deployment does not list this node: then the object is a journal, no more. */
   readonly #name: string | undefined;
   readonly #siblings: string[];
-  readonly #face: ReturnType<typeof ringFace>;
+  readonly #face: ReturnType<typeof ringApi>;
   readonly #links = new WeakMap<WebSocket, Link>();
   #host: PeerHost | null = null;
   #starting: Promise<PeerHost> | null = null;
@@ -59,8 +59,11 @@ export class NodeObject extends DurableObject<Env> {
     super(ctx, env);
     this.#name = nameOf(env, ctx.id);
     this.#siblings = nodes(env).filter((name) => name !== this.#name);
-    this.#face = ringFace({
-      node: this.#asNode(),
+    this.#face = ringApi({
+      ring: env.RING,
+      secret: secret(env),
+      node: () => this.#wake(),
+      runtimeStatus: () => ({ awake: { since_ms: this.#startedAt, until_ms: this.#awakeUntil } }),
       origins: origins(env),
       hasDecodedHeaders: true,
     });
@@ -72,14 +75,16 @@ export class NodeObject extends DurableObject<Env> {
 
   override async fetch(request: Request): Promise<Response> {
     const { pathname, searchParams } = new URL(request.url);
-    // Only from a sibling: the worker lets nothing through but what begins with /rings/.
+    // Only from a sibling: the gateway does not forward this path.
     if (pathname === AWAKE_PATH) {
       this.#stay(Number(searchParams.get('until')));
       const host = await this.#started();
       return Response.json({ isMember: host.isMember() });
     }
     const isSocket = pathname === `/rings/${this.env.RING}/socket`;
-    if (isSocket && request.headers.get('Upgrade') === 'websocket') return this.#accept(request);
+    if (isSocket && request.headers.get('Upgrade') === 'websocket') {
+      return answered(request, () => this.#accept(request));
+    }
     return this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
   }
 
@@ -106,32 +111,16 @@ export class NodeObject extends DurableObject<Env> {
     if (isAwake()) await this.ctx.storage.setAlarm(Date.now() + alarmMs(this.env));
   }
 
-  /** The node as the face calls it: a request wakes the ring, and is made once it is awake. */
-  #asNode(): RingNode {
-    const awake = async () => {
-      this.#stir();
-      const host = await this.#started();
-      await this.#gathered(host);
-      return host;
-    };
-    return {
-      ring: this.env.RING,
-      admits: (secret) => isSame(secret, this.env.DYNAMO_SECRET ?? ''),
-      put: async (...request) => (await awake()).put(...request),
-      delete: async (...request) => (await awake()).delete(...request),
-      get: async (...request) => (await awake()).get(...request),
-      view: async () => {
-        const host = await awake();
-        const awakeness = { since_ms: this.#startedAt, until_ms: this.#awakeUntil };
-        return { ...(host.view() as object), awake: awakeness };
-      },
-    };
+  /** Wakes the whole ring and returns this node. */
+  async #wake(): Promise<PeerHost> {
+    this.#stir();
+    const host = await this.#started();
+    await this.#gathered(host);
+    return host;
   }
 
   async #accept(request: Request): Promise<Response> {
-    if (!isAllowed(request.headers.get('Origin'), origins(this.env))) {
-      return new Refusal(403, 'Origin: this page is not on the list').answer();
-    }
+    checkOrigin(request, origins(this.env));
     const host = await this.#started();
     const { 0: theirs, 1: ours } = new WebSocketPair();
     this.ctx.acceptWebSocket(ours, request.headers.has(SIBLING) ? [] : [GUEST]);
@@ -161,11 +150,11 @@ export class NodeObject extends DurableObject<Env> {
     const Peer = ownModule();
     const options = {
       ring: env.RING,
-      secret: env.DYNAMO_SECRET,
+      secret: secret(env),
       name,
       address: env.ADDRESS ? addressOf(env, name) : undefined,
       config: JSON.parse(env.CONFIG || '{}'),
-      kept_mib_max: KEPT_MIB_MAX,
+      kept_mib_max: storeMib(env),
     };
     const host = await PeerHost.start({
       ring: env.RING,

@@ -7,9 +7,9 @@ import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
 import type { Voice } from '../../classroom/room.ts';
 import { packetReader } from '../../classroom/room-reader.ts';
 import { type OpenRoom, placeIn, Rooms, roomsFace } from '../../classroom/rooms.ts';
-import { bearer, isSame, noSecret, Refusal } from '../../http/answer.ts';
-import { isAllowed } from '../../http/origins.ts';
-import { type Env, origins } from './env.ts';
+import { answered, checkSecret, Refusal } from '../../http/answer.ts';
+import { checkOrigin } from '../../http/origins.ts';
+import { type Env, origins, secret } from './env.ts';
 import { bytesOf, close, wireOf } from './sockets.ts';
 
 export class RoomsObject extends DurableObject<Env> {
@@ -21,22 +21,22 @@ export class RoomsObject extends DurableObject<Env> {
     const peer = instance();
     peer.initSync({ module });
     this.#rooms = new Rooms(packetReader(peer));
-    const checkWall = (request: Request) => {
-      if (!isSame(bearer(request) ?? '', env.DYNAMO_SECRET ?? '')) throw noSecret(request);
-    };
+    const checkWall = (request: Request) => checkSecret(request, secret(env));
     this.#face = roomsFace({ rooms: this.#rooms, checkWall, at: () => [] });
   }
 
-  override async fetch(request: Request): Promise<Response> {
+  override fetch(request: Request): Promise<Response> {
+    return answered(request, () => this.#serve(request));
+  }
+
+  async #serve(request: Request): Promise<Response> {
     const address = request.headers.get('CF-Connecting-IP') ?? '';
-    const { pathname, origin } = new URL(request.url);
+    const { pathname } = new URL(request.url);
     const place = placeIn(pathname);
     if (!place || request.headers.get('Upgrade') !== 'websocket') {
       return this.#face(request, address);
     }
-    if (!isAllowed(request.headers.get('Origin'), [origin, ...origins(this.env)])) {
-      return new Refusal(403, 'Origin: this page is not on the list').answer();
-    }
+    checkOrigin(request, origins(this.env));
     const found = this.#rooms.find(place.code, address);
     if (found === 'too many wrong codes') {
       return new Refusal(429, found, { 'Retry-After': '3' }).answer();

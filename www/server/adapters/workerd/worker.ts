@@ -3,19 +3,21 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_playground_bg.wasm';
 import { instance } from '../../../pkg/dynamo_playground_each.js';
-import { answered, isSame } from '../../http/answer.ts';
-import { type WorldOptions, worldFace } from '../../http/world.ts';
-import { checkReady, type Env, origins, route, runMs } from './env.ts';
+import { answered } from '../../http/answer.ts';
+import { worldApi } from '../../http/api.ts';
+import type { WorldOptions } from '../../http/routes/run.ts';
+import { checkReady, type Env, origins, runMs, secret } from './env.ts';
+import { route } from './gateway.ts';
 
 export { NodeObject } from './node-object.ts';
 export { RoomsObject } from './rooms-object.ts';
 
 /** One object that runs whole simulated worlds. */
 export class WorldObject extends DurableObject<Env> {
-  readonly #face = worldFace({
+  readonly #face = worldApi({
     build: ownModule(),
     onTrap: () => this.ctx.abort('the module stopped'),
-    admits: (secret) => isSame(secret, this.env.DYNAMO_SECRET ?? ''),
+    secret: secret(this.env),
     origins: origins(this.env),
     wallMsMax: runMs(this.env),
   });

@@ -1,10 +1,8 @@
-/**
- * One node's life in this worker: messages in, the journal, messages out. Everything that came
- * since the last turn is handed to the node before its writes are made durable: one flush for all.
- */
+/** A tab's node: decides whether to found or join the ring, then runs the shared `Driver`. */
 
 import { Peer } from '../../../pkg/dynamo_peer.js';
-import type { PeerOptions, Pumped } from '../../../shared/peer';
+import { Driver } from '../../../shared/driver';
+import type { PeerOptions } from '../../../shared/peer';
 import type { RingLink } from '../link';
 import type { Standing } from '../real';
 import type { Journal } from './journal';
@@ -45,16 +43,10 @@ export class Life {
   peer: ShownPeer;
   #parts: LifeParts;
   #turns = new MessageChannel();
-  #isDue = false;
-  /** The node is to be woken; what has arrived is heard first, or nodes would seem silent. */
-  #isTimeUp = false;
-  #timer = 0;
   #isOver = false;
-  /** Nothing of the node is made durable before it is known whether it founds or joins. */
-  #isHeld = true;
-  #tries = 0;
-  #triedAt = 0;
-  #commit: Promise<void> | null = null;
+  /** Null until the node founds or joins, so that nothing is written before that decision. */
+  #driver: Driver | null = null;
+  #truncated: Promise<void> | null = null;
 
   constructor(parts: LifeParts) {
     this.#parts = parts;
@@ -62,10 +54,10 @@ export class Life {
     this.peer = this.#make(false);
     this.journalBytes = this.peer.journalKept();
     if (this.journalBytes < parts.journal.bytes.length) {
-      this.#commit = Promise.resolve(parts.journal.cut(this.journalBytes));
+      this.#truncated = Promise.resolve(parts.journal.cut(this.journalBytes));
     }
     this.links = new Links(this.peer as Greeter, this.traffic, () => this.due());
-    this.#turns.port2.onmessage = () => this.#turn();
+    this.#turns.port2.onmessage = () => this.#takeGreetings();
   }
 
   #make(found: boolean): ShownPeer {
@@ -78,20 +70,20 @@ export class Life {
   /** Goes on as what it was, or finds the ring; founds it when nobody is there. */
   async begin(): Promise<void> {
     const { link } = this.#parts;
-    await this.#commit;
+    await this.#truncated;
     if (link.founds && !this.peer.isMember()) this.#found();
     this.links.open(link.ring, link.secret);
     if (link.via) this.links.invite(link.via);
     this.links.ask();
-    if (this.peer.isMember()) return this.#release('member');
-    if (link.via) return this.#joinWhoever();
+    if (this.peer.isMember()) return this.#run('member');
+    if (link.via) return this.#run('asking');
     const founding = await this.#parts.founding();
     try {
-      if (await this.#hears()) return this.#joinWhoever();
+      if (await this.#hears()) return this.#run('asking');
       // With journals of others here the ring is there, and asleep: a second one is not wanted.
-      if (this.#parts.hasOthers || !founding) return this.#joinWhoever('waiting');
+      if (this.#parts.hasOthers || !founding) return this.#run('waiting');
       this.#found();
-      this.#release('member');
+      this.#run('member');
       this.links.ask();
     } finally {
       founding?.release();
@@ -114,57 +106,56 @@ export class Life {
     return this.links.members().length > 0;
   }
 
-  #joinWhoever(standing: Standing = 'asking'): void {
-    this.#release(standing);
-    this.#seek();
-  }
-
-  /** As soon as a member is there, it is asked to take this node in; after a while another is. */
-  #seek(): void {
-    const ways = this.links.members();
-    const via = ways[this.#tries % ways.length];
-    const isAsked = this.standing === 'joining' && performance.now() - this.#triedAt < JOIN_MS;
-    if (this.peer.isMember() || via === undefined || isAsked) return;
-    this.standing = 'joining';
-    this.#tries += 1;
-    this.#triedAt = performance.now();
-    this.peer.join(via);
-    this.due();
-  }
-
-  #release(standing: Standing): void {
-    this.standing = standing;
-    this.#isHeld = false;
-    this.due();
-  }
-
-  // ── turns ───────────────────────────────────────────────────────────────────────────────────
-
-  /** One turn soon, however many ask for it: what waits in the queues before it goes along. */
-  due(): void {
-    if (this.#isDue || this.#isOver) return;
-    this.#isDue = true;
-    this.#turns.port1.postMessage(null);
-  }
-
-  #turn(): void {
-    this.#isDue = false;
+  #run(standing: Standing): void {
     if (this.#isOver) return;
+    const { journal } = this.#parts;
+    this.standing = standing;
+    this.#driver = new Driver({
+      peer: this.peer,
+      journal: {
+        append: (bytes, replace) => {
+          this.journalBytes = bytes.length + (replace ? 0 : this.journalBytes);
+          return replace ? journal.replace(bytes) : journal.append(bytes);
+        },
+      },
+      transport: this.links,
+      seeds: () => (this.standing === 'left' ? [] : this.links.members()),
+      joinRetryMs: JOIN_MS,
+      defer: (turn) => {
+        this.#turns.port2.onmessage = turn;
+        this.#turns.port1.postMessage(null);
+      },
+      onReply: (reply) => this.requests.answer(reply, performance.now()),
+      afterTurn: () => this.#updateStanding(),
+      onFailure: (error) => this.#die(error),
+    });
+    this.#driver.start();
+  }
+
+  /** Schedules the handling of new input. */
+  due(): void {
+    if (this.#driver) this.#driver.schedule();
+    else this.#turns.port1.postMessage(null);
+  }
+
+  #takeGreetings(): void {
     try {
       this.links.take();
-      if (this.#isHeld) return;
-      if (this.#isTimeUp) this.peer.wake();
-      this.#isTimeUp = false;
-      if (this.standing !== 'left') this.#standAnew();
-      this.pump();
     } catch (error) {
       this.#die(error);
     }
   }
 
-  #standAnew(): void {
-    if (!this.peer.isMember()) this.#seek();
-    else if (this.standing !== 'member') this.#becameMember();
+  #updateStanding(): void {
+    this.revision += 1;
+    if (this.standing === 'left') return;
+    if (!this.peer.isMember()) {
+      if (this.links.members().length > 0) this.standing = 'joining';
+    } else if (this.standing !== 'member') {
+      this.standing = 'member';
+      // Announce the membership, so that other tabs can join through this one.
+      this.links.ask();
+    }
   }
 
   /** Tells the ring that this node leaves it; its data goes to the others while it still runs. */
@@ -172,62 +163,6 @@ export class Life {
     if (this.peer.isMember()) this.peer.leave(this.peer.node());
     this.standing = 'left';
     this.due();
-  }
-
-  #becameMember(): void {
-    this.standing = 'member';
-    // The others are told anew, so that who comes after may be taken in through this one too.
-    this.links.ask();
-  }
-
-  /** Fetches what the node wants, until it wants nothing more at this moment. */
-  pump(): void {
-    if (this.#isHeld) return;
-    this.revision += 1;
-    let wants: Pumped;
-    do {
-      wants = this.peer.pump();
-      for (const { to, bytes } of wants.packets) {
-        this.traffic.sent(bytes);
-        this.links.send(to, bytes);
-      }
-      for (const reply of wants.replies) this.requests.answer(reply, performance.now());
-      this.links.dial(wants.dials);
-    } while (wants.append && this.#append(wants.append));
-    this.links.flush();
-    this.#wakeIn(wants.wakeInMs);
-  }
-
-  /** True when it is durable already. */
-  #append({ batch, bytes, replace }: NonNullable<Pumped['append']>): boolean {
-    const { journal } = this.#parts;
-    this.journalBytes = bytes.length + (replace ? 0 : this.journalBytes);
-    const done = replace ? journal.replace(bytes) : journal.append(bytes);
-    if (!done) {
-      this.peer.durable(batch);
-      return true;
-    }
-    this.#commit = done.then(
-      () => {
-        if (this.#isOver) return;
-        this.peer.durable(batch);
-        this.due();
-      },
-      (error: unknown) => this.#die(error),
-    );
-    return false;
-  }
-
-  #wakeIn(ms: number | null): void {
-    clearTimeout(this.#timer);
-    if (ms === null) return;
-    this.#timer = self.setTimeout(
-      () => {
-        this.#isTimeUp = true;
-        this.due();
-      },
-      Math.max(0, Math.ceil(ms)),
-    );
   }
 
   #die(error: unknown): void {
@@ -243,11 +178,10 @@ export class Life {
   async end(): Promise<void> {
     if (this.#isOver) return;
     this.#isOver = true;
-    clearTimeout(this.#timer);
     this.#turns.port1.close();
     this.links.close();
     // What is under way is finished: half an append would be cut off, and it may be whole.
-    await this.#commit?.catch(() => {});
+    await Promise.allSettled([this.#driver?.stop(), this.#truncated]);
     this.#parts.journal.close();
   }
 }

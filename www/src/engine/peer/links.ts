@@ -216,6 +216,7 @@ export class Links {
 
   /** Takes one packet; what goes to tabs leaves together, with `flush`. */
   send(to: number, packet: Uint8Array): void {
+    this.#traffic.sent(packet);
     const links = [...this.#links.values()].filter((link) => link.node !== null);
     const direct = links.find((link) => link.node === to);
     if (direct) {

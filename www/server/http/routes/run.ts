@@ -3,21 +3,12 @@
  * same object that the command line's `run --json` prints.
  */
 
-import { isTrap } from '../../shared/trap.ts';
-import {
-  type Asked,
-  answered,
-  bearer,
-  json,
-  noSecret,
-  Refusal,
-  readBody,
-  text,
-  wrongMethod,
-} from './answer.ts';
-import { openapi } from './openapi.ts';
-import { checkOrigin, preflight, shared } from './origins.ts';
-import { textOf } from './text.ts';
+import { isTrap } from '../../../shared/trap.ts';
+import { badRequest, json, Refusal, readBody } from '../answer.ts';
+import { asJson, failed } from '../openapi.ts';
+import type { Route } from '../route.ts';
+import type { RouterOptions } from '../router.ts';
+import { textOf } from '../text.ts';
 
 /** What is asked of the module's class. */
 export interface World {
@@ -27,14 +18,11 @@ export interface World {
   free(): void;
 }
 
-export interface WorldOptions {
+export interface WorldOptions extends RouterOptions {
   /** A world from a scenario's text; throws a sentence when the scenario is bad. */
   build: (scenario: string) => World;
   /** Told of a trap: the module is of no more use, and its host must start it anew. */
   onTrap: (thrown: unknown) => void;
-  /** Who may ask; left out, anybody who reaches the host. */
-  admits?: (secret: string) => boolean;
-  origins: readonly string[];
   bodyBytesMax?: number;
   wallMsMax?: number;
   /** Worlds at a time; one more is told to come again. */
@@ -46,55 +34,41 @@ const WALL_MS_MAX = 60_000;
 const RUNS_MAX = 2;
 /** As nginx has it; nobody reads it. */
 const GONE = 499;
-/** Between slices others are served, and the clock of an edge runtime goes on. */
+/** Other requests are served between slices. */
 const SLICE_EVENTS = 2_000;
+/** Cloudflare freezes the clock while code runs. A slice that seems to take no time costs this. */
+const ASSUMED_SLICE_MS = 4;
 /** Where a frame's header has the present and the end of a scenario. */
 const NOW = 1;
 const UNTIL = 11;
-const WHAT =
-  'Dynamo Playground: a simulated world. POST a scenario’s JSON to /run and get its result.';
 
-const METHODS: Record<string, string> = {
-  '/': 'GET, HEAD, OPTIONS',
-  '/openapi.json': 'GET, HEAD, OPTIONS',
-  '/run': 'POST, OPTIONS',
+export const run: Route<WorldOptions & { running: number }> = {
+  path: '/run',
+  post: {
+    summary: 'Run a scenario',
+    requestBody: { content: asJson({ type: 'object' }) },
+    responses: {
+      200: { description: 'The result, as run --json prints it', content: asJson({}) },
+      413: failed('The scenario is too long'),
+    },
+    async handle({ request }, worlds) {
+      const { bodyBytesMax = BODY_BYTES_MAX, wallMsMax = WALL_MS_MAX, runsMax = RUNS_MAX } = worlds;
+      if (worlds.running >= runsMax) {
+        throw new Refusal(429, `${runsMax} worlds are running already`, { 'Retry-After': '1' });
+      }
+      worlds.running += 1;
+      try {
+        const body = await readBody(request, bodyBytesMax, 'try a smaller scenario');
+        return await play(worlds.build, decoded(body), wallMsMax, request.signal);
+      } catch (error) {
+        if (isTrap(error)) worlds.onTrap(error);
+        throw error;
+      } finally {
+        worlds.running -= 1;
+      }
+    },
+  },
 };
-
-export function worldFace(options: WorldOptions): (request: Asked) => Promise<Response> {
-  const { bodyBytesMax = BODY_BYTES_MAX, wallMsMax = WALL_MS_MAX, runsMax = RUNS_MAX } = options;
-  let runs = 0;
-
-  async function run(request: Asked): Promise<Response> {
-    if (options.admits && !options.admits(bearer(request) ?? '')) throw noSecret(request);
-    if (runs >= runsMax) {
-      throw new Refusal(429, `${runsMax} worlds are running already`, { 'Retry-After': '1' });
-    }
-    runs += 1;
-    try {
-      const body = await readBody(request, bodyBytesMax, 'try a smaller scenario');
-      return await play(options.build, decoded(body), wallMsMax, request.signal);
-    } catch (thrown) {
-      if (isTrap(thrown)) options.onTrap(thrown);
-      throw thrown;
-    } finally {
-      runs -= 1;
-    }
-  }
-
-  async function route(request: Asked): Promise<Response> {
-    const { pathname } = new URL(request.url);
-    const methods = METHODS[pathname];
-    if (!methods) throw new Refusal(404, `path: found ${pathname}, allowed / and /run`);
-    checkOrigin(request, options.origins);
-    if (request.method === 'OPTIONS') return preflight(request, methods);
-    if (!methods.split(', ').includes(request.method)) throw wrongMethod(request.method, methods);
-    if (pathname === '/openapi.json') return json(openapi(['world']));
-    return pathname === '/' ? text(WHAT) : run(request);
-  }
-
-  return async (request) =>
-    shared(request, await answered(request, () => route(request)), options.origins);
-}
 
 /**
  * Two worlds that wait for timers keep Node among its timers: each is due again when the other's
@@ -114,12 +88,16 @@ async function play(
   const world = built(build, scenario);
   try {
     const until = world.frame()[UNTIL] ?? 0;
-    const began = performance.now();
+    let previous = performance.now();
+    let spentMs = 0;
     while (!world.advance(until, SLICE_EVENTS)) {
       await othersTurn();
       // Nobody waits for the result any more.
       if (signal.aborted) throw new Refusal(GONE, 'the client has gone');
-      if (performance.now() - began < wallMsMax) continue;
+      const now = performance.now();
+      spentMs += now - previous || ASSUMED_SLICE_MS;
+      previous = now;
+      if (spentMs < wallMsMax) continue;
       const at = Math.floor(world.frame()[NOW] ?? 0);
       const limit = `${wallMsMax / 1000} s of wall time were over`;
       throw new Refusal(
@@ -137,8 +115,7 @@ function built(build: WorldOptions['build'], scenario: string): World {
   try {
     return build(scenario);
   } catch (thrown) {
-    if (isTrap(thrown)) throw thrown;
-    throw new Refusal(400, thrown instanceof Error ? thrown.message : String(thrown));
+    return badRequest(thrown);
   }
 }
 

@@ -1,16 +1,39 @@
 /** Plays a scenario as the program in Rust does: the same words, digest and exit status. */
 
 import { readFileSync } from 'node:fs';
-import { initSync as initWorld, Sim } from '../../pkg/dynamo_playground.js';
-import { initSync, Run } from '../../pkg/dynamo_swarm.js';
-import { isTrap } from '../../shared/trap.ts';
-import { readModule } from '../adapters/node/modules.ts';
+import { initSync as initWorld, Sim } from '../../../pkg/dynamo_playground.js';
+import { initSync, Run } from '../../../pkg/dynamo_swarm.js';
+import { isTrap } from '../../../shared/trap.ts';
+import { readModule } from '../../adapters/node/modules.ts';
+import { BadFlag, parseFlags } from '../flags.ts';
 
 const SLICE_EVENTS = 1_000_000;
 const [FAILED, BAD_INPUT] = [1, 2];
 
+export const usage = (invocation: string): string => `Runs a scenario and prints its result.
+
+  ${invocation} FILE [--json]
+
+  FILE     the scenario, or - for standard input
+  --json   print the result as JSON
+
+Exit status:
+  0  every expectation and invariant held
+  1  one failed; standard error says which, when and why
+  2  the input was invalid; standard error says where`;
+
+export function main(args: string[]): void {
+  const options = { json: { type: 'boolean' } } as const;
+  const { values, positionals } = parseFlags({ args, options, allowPositionals: true });
+  const [file] = positionals;
+  if (file === undefined || positionals.length > 1) {
+    throw new BadFlag(`run: found ${positionals.length} files, allowed one`);
+  }
+  process.exitCode = run(file, values.json === true);
+}
+
 /** Gives the exit status. */
-export function run(file: string, isJson: boolean): number {
+function run(file: string, isJson: boolean): number {
   initSync({ module: readModule('dynamo_swarm') });
   let run: Run;
   try {

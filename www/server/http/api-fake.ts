@@ -2,8 +2,9 @@
 
 import { assertDescribed } from '../../../tests/edge/support/described.mjs';
 import type { Reply, Version } from '../../shared/peer';
-import { type FaceOptions, type How, type RingNode, ringFace } from './http';
+import { RING_ROUTES, ringApi } from './api';
 import { openapi } from './openapi';
+import type { RequestOptions, RingNode, RingService } from './service';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
 export const KNOWN = { Authorization: `Bearer ${SECRET}` };
@@ -15,7 +16,7 @@ export const VIEW = {
   counts: {},
   transport: {},
 };
-export const API = openapi(['ring']);
+export const API = openapi(RING_ROUTES);
 /** What of the description has been seen. */
 export const seen = new Set<string | null>();
 export const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
@@ -23,7 +24,7 @@ export const bytes = (text: string) => new TextEncoder().encode(text);
 
 /** Answers every call with the same reply, and keeps what it was asked. */
 export class Fake implements RingNode {
-  readonly ring = 'ducks';
+  readonly n = 3;
   readonly asked: unknown[] = [];
   readonly reply: Partial<Reply> | Error;
 
@@ -31,19 +32,20 @@ export class Fake implements RingNode {
     this.reply = reply;
   }
 
-  admits(secret: string): boolean {
-    return secret === SECRET;
-  }
-
-  async put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: How) {
+  async put(
+    key: Uint8Array,
+    value: Uint8Array,
+    metadata: Record<string, string>,
+    how: RequestOptions,
+  ) {
     return this.#answer('put', text(key), text(value), metadata, how);
   }
 
-  async delete(key: Uint8Array, how: How) {
+  async delete(key: Uint8Array, how: RequestOptions) {
     return this.#answer('delete', text(key), how);
   }
 
-  async get(key: Uint8Array, how: How) {
+  async get(key: Uint8Array, how: RequestOptions) {
     return this.#answer('get', text(key), how);
   }
 
@@ -77,10 +79,16 @@ export async function ask(
   reply: Partial<Reply> | Error,
   path: string,
   init: RequestInit = {},
-  options: Partial<FaceOptions> = {},
+  options: Partial<RingService> = {},
 ) {
   const node = new Fake(reply);
-  const face = ringFace({ node, origins: ['http://localhost:*'], ...options });
+  const face = ringApi({
+    ring: 'ducks',
+    secret: SECRET,
+    node: () => node,
+    origins: ['http://localhost:*'],
+    ...options,
+  });
   const headers = { ...KNOWN, ...(init.headers as Record<string, string>) };
   const request = new Request(`http://h${path}`, { ...init, headers });
   const response = await face(request, '127.0.0.1');

@@ -1,24 +1,20 @@
 /** A node of a real ring, or a whole simulated world, as its flags say. */
 
-import { initSync as initPeer, Peer } from '../../pkg/dynamo_peer.js';
-import { initSync as initWorld, Sim } from '../../pkg/dynamo_playground.js';
-import type { PeerClass } from '../../shared/peer.ts';
-import { httpServer } from '../adapters/node/http.ts';
-import { readModule } from '../adapters/node/modules.ts';
-import { isSame } from '../http/answer.ts';
-import { LOOPBACK } from '../http/origins.ts';
-import { worldFace } from '../http/world.ts';
-import { readFlags, usage, type WorldFlags } from './flags.ts';
-import { listening } from './node-listen.ts';
-import { serveNode } from './node-ring.ts';
-import { readSecret } from './node-secret.ts';
+import { initSync as initPeer, Peer } from '../../../pkg/dynamo_peer.js';
+import { initSync as initWorld, Sim } from '../../../pkg/dynamo_playground.js';
+import type { PeerClass } from '../../../shared/peer.ts';
+import { httpServer } from '../../adapters/node/http.ts';
+import { readModule } from '../../adapters/node/modules.ts';
+import { worldApi } from '../../http/api.ts';
+import { LOOPBACK } from '../../http/origins.ts';
+import { readFlags, type WorldFlags } from '../flags.ts';
+import { listening } from '../node-listen.ts';
+import { serveNode } from '../node-ring.ts';
+import { readSecret } from '../node-secret.ts';
 
-/** `called` is the command that people typed before `args`. */
-export async function startNode(args: string[], called: string): Promise<void> {
-  if (args.includes('--help') || args.includes('-h')) {
-    console.log(usage(called));
-    return;
-  }
+export { usage } from '../flags.ts';
+
+export async function main(args: string[]): Promise<void> {
   const flags = readFlags(args);
   if (flags.kind === 'world') return serveWorld(flags);
   initPeer({ module: readModule('dynamo_peer') });
@@ -29,13 +25,13 @@ export async function startNode(args: string[], called: string): Promise<void> {
 async function serveWorld(flags: WorldFlags): Promise<void> {
   initWorld({ module: readModule('dynamo_playground') });
   const secret = readSecret(flags.secretFile);
-  const face = worldFace({
+  const face = worldApi({
     build: (scenario) => new Sim(scenario),
     onTrap: (thrown) => {
       console.error('The module stopped, and this process with it:', thrown);
       setTimeout(() => process.exit(70), 100);
     },
-    admits: secret ? (given) => isSame(given, secret) : undefined,
+    secret,
     origins: [...LOOPBACK, ...flags.origins],
   });
   const server = httpServer(face);

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { type World, type WorldOptions, worldFace } from './world';
+import { worldApi } from '../api';
+import type { World, WorldOptions } from './run';
 
 /** A world that needs so many slices. */
 function world(slices: number): World & { freed: boolean } {
@@ -21,7 +22,7 @@ function world(slices: number): World & { freed: boolean } {
 }
 
 function face(options: Partial<WorldOptions>) {
-  return worldFace({
+  return worldApi({
     build: () => world(1),
     onTrap: () => undefined,
     origins: ['http://127.0.0.1:*', 'https://play.example'],
@@ -38,6 +39,14 @@ test('a world that takes too long is ended, freed, and says how far it came', as
   const { error } = (await response.json()) as { error: string };
   expect(error).toMatch(/^0\.02 s of wall time were over when the world stood at 123 of 1000 ms/);
   expect(endless.freed).toBe(true);
+});
+
+test('the time limit also ends a run when the clock is frozen', async ({ onTestFinished }) => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(7);
+  onTestFinished(() => clock.mockRestore());
+  const run = (slices: number) => face({ build: () => world(slices), wallMsMax: 100 })(post());
+  expect((await run(5)).status).toBe(200);
+  expect((await run(500)).status).toBe(503);
 });
 
 test('a trap is told to the host, which must start the module anew', async () => {

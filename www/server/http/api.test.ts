@@ -1,8 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { described } from '../../../tests/edge/support/described.mjs';
 import type { Reply } from '../../shared/peer';
-import { type FaceOptions, ringFace } from './http';
-import { API, ask, bytes, Fake, got, KNOWN, SECRET, seen, VIEW, version } from './http-fake';
+import { ringApi } from './api';
+import { API, ask, bytes, Fake, got, KNOWN, SECRET, seen, VIEW, version } from './api-fake';
+import type { RingService } from './service';
 
 afterAll(() => {
   const keys = described(API).filter((one) => one.includes('{key}'));
@@ -10,6 +11,7 @@ afterAll(() => {
 });
 
 const KEY = '/rings/ducks/keys/cart:ann';
+const CONTEXT = { 'X-Dynamo-Context': 'c1' };
 const PUT = { method: 'PUT', body: 'milk' };
 
 test('a put is 204 with the new context, and all that was said reaches the node', async () => {
@@ -39,6 +41,13 @@ test('a delete is 204 with the new context', async () => {
   expect(status).toBe(204);
   expect(headers.get('X-Dynamo-Context')).toBe('c3');
   expect(node.asked).toEqual([['delete', 'cart:ann', { context: 'c1', r: 0, w: 0, timeoutMs: 0 }]]);
+});
+
+test('a delete without a context writes nothing if its read fails', async () => {
+  const timeout = { outcome: 'failed', error: 'timeout', definite: false } as const;
+  const { node, status } = await ask(timeout, `${KEY}?r=3`, { method: 'DELETE' });
+  expect(status).toBe(503);
+  expect(node.asked).toEqual([['get', 'cart:ann', { context: '', r: 3, w: 0, timeoutMs: 0 }]]);
 });
 
 test('one version is 200: its bytes, its type, its metadata, and no page of ours', async () => {
@@ -120,14 +129,14 @@ test('what the node finds too large is 413, and a quorum that cannot be is 400',
   expect((await ask({ ...failed, reason: 'overloaded' }, KEY, PUT)).status).toBe(503);
 });
 
-test('a delete for which a full disk has no room is told how it finds some', async () => {
+test('a delete for which a full disk has no room explains why', async () => {
   const full = { outcome: 'failed', reason: 'disk full', error: 'full', definite: true } as const;
   const error = async (method: string) => {
-    const { status, response } = await ask(full, KEY, { method });
+    const { status, response } = await ask(full, KEY, { method, headers: CONTEXT });
     expect(status).toBe(503);
     return (await response.json()).error;
   };
-  expect(await error('DELETE')).toMatch(/get the key first, and delete with the context/);
+  expect(await error('DELETE')).toMatch(/supersedes no stored version/);
   expect(await error('PUT')).toBe('full');
 });
 
@@ -150,7 +159,7 @@ test('a value that is too long is 413 and never reaches the node', async () => {
 });
 
 test('numbers of the query out of range, and names unknown to it, are 400', async () => {
-  for (const query of ['r=0', 'w=256', 'w=two', 'r=1.5', 'timeout_ms=60001', 'R=2', 'r=-1']) {
+  for (const query of ['r=0', 'w=4', 'w=two', 'r=1.5', 'timeout_ms=60001', 'R=2', 'r=-1']) {
     const { status, node } = await ask({}, `${KEY}?${query}`);
     expect(status, query).toBe(400);
     expect(node.asked).toEqual([]);
@@ -165,6 +174,7 @@ test('a key is percent-encoded bytes, and what is no key is 400', async () => {
   };
   expect(await key('a%2Fb%20c')).toBe('a/b c');
   expect(await key('%C3%A4')).toBe('ä');
+  expect(await key('a%0Ab')).toBe('a\nb');
   expect(await key('ä')).toBe('ä');
   expect(await key('a+b%25')).toBe('a+b%');
   expect(await key('%F0%9F%A6%86')).toBe('🦆');
@@ -227,7 +237,14 @@ test('requests beyond the rate are 429 with Retry-After, and time mends it', asy
   let now = 0;
   const node = new Fake(got(version('x')));
   const rate = { perSecond: 2, burst: 3 };
-  const face = ringFace({ node, origins: [], rate, now: () => now });
+  const face = ringApi({
+    ring: 'ducks',
+    secret: SECRET,
+    node: () => node,
+    origins: [],
+    rate,
+    now: () => now,
+  });
   const get = (address: string) => face(new Request(`http://h${KEY}`, { headers: KNOWN }), address);
   for (let i = 0; i < 3; i++) expect((await get('a')).status).toBe(200);
   const refused = await get('a');
@@ -409,7 +426,7 @@ test('each method has all the answers that are described', async () => {
       reply: Partial<Reply>,
       path = KEY,
       headers = {},
-      options: Partial<FaceOptions> = {},
+      options: Partial<RingService> = {},
     ) => (await ask(reply, path, { method, headers }, options)).status;
     expect(await status({}, `${KEY}?r=0`)).toBe(400);
     expect(await status({}, KEY, { Authorization: '' })).toBe(401);
@@ -418,7 +435,7 @@ test('each method has all the answers that are described', async () => {
     expect(await status({}, long)).toBe(413);
     expect(await status({}, KEY, {}, { rate: { perSecond: 1, burst: 0 } })).toBe(429);
     expect(await status({ ...failed, definite: true })).toBe(503);
-    expect(await status({ ...failed, definite: false })).toBe(504);
+    expect(await status({ ...failed, definite: false }, KEY, CONTEXT)).toBe(504);
     const isRead = method === 'GET' || method === 'HEAD';
     if (!isRead) {
       expect(await status({}, KEY, { 'Content-Encoding': 'gzip' })).toBe(415);

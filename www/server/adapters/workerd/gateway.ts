@@ -1,0 +1,69 @@
+/** Routes each request of a deployment to the Durable Object that serves it. */
+
+import { Refusal } from '../../http/answer.ts';
+import { RING_ROUTES, WORLD_ROUTES } from '../../http/api.ts';
+import { openapi, parameter } from '../../http/openapi.ts';
+import { router } from '../../http/router.ts';
+import { aboutRoutes } from '../../http/routes/about.ts';
+import { type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
+
+const SUMMARY =
+  '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run for a ' +
+  'simulated world.';
+const PATHS = '/, /run, /rooms, /rings/… and /nodes/NAME/rings/…';
+const NAMED_NODE_ROUTES = RING_ROUTES.map((route) => ({
+  ...route,
+  path: `/nodes/{node}${route.path}`,
+  parameters: [parameter('path', 'node', 'The node to ask'), ...(route.parameters ?? [])],
+}));
+const ROUTES = [...RING_ROUTES, ...NAMED_NODE_ROUTES, ...WORLD_ROUTES];
+
+export async function route(request: Request, env: Env): Promise<Response> {
+  const url = new URL(request.url);
+  if (WORLD_ROUTES.some(({ path }) => path === url.pathname)) return toWorld(request, env);
+  if (/^\/rooms(\/|$)/.test(url.pathname)) return env.ROOMS.getByName('rooms').fetch(request);
+  const [, name, rest = url.pathname] = /^\/nodes\/([^/]+)(\/.*)$/.exec(url.pathname) ?? [];
+  if (rest.startsWith('/rings/') || RING_ROUTES.some(({ path }) => path === rest)) {
+    url.pathname = rest;
+    return toNode(new Request(url, request), env, name);
+  }
+  const about = aboutRoutes(SUMMARY, (own) => openapi([...own, ...ROUTES], configuredN(env)));
+  return router(about, { origins: origins(env) }, PATHS)(request);
+}
+
+/** Reads N from `CONFIG`, so that a request without the secret does not wake the ring. */
+function configuredN(env: Env): number | undefined {
+  try {
+    return JSON.parse(env.CONFIG || '{}').n;
+  } catch {
+    // The nodes report an invalid CONFIG when they start.
+    return undefined;
+  }
+}
+
+async function toWorld(request: Request, env: Env): Promise<Response> {
+  try {
+    return await env.WORLD.getByName('world').fetch(request);
+  } catch (error) {
+    console.error(`world: ${error}`);
+    const cause = 'probably at the platform’s CPU or memory limit';
+    throw new Refusal(503, `the simulation was terminated, ${cause}; try a smaller scenario`);
+  }
+}
+
+/** Picks a node at random unless one is requested: any node can coordinate. */
+async function toNode(request: Request, env: Env, requested?: string): Promise<Response> {
+  const all = nodes(env);
+  if (requested !== undefined && !all.includes(requested)) {
+    throw new Refusal(404, `node: found ${requested}, allowed ${all.join(', ')}`);
+  }
+  const name = requested ?? all[Math.floor(Math.random() * all.length)] ?? '';
+  request.headers.delete(SIBLING);
+  try {
+    return await objectOf(env, name).fetch(request);
+  } catch (error) {
+    console.error(`${name}: ${error}`);
+    const details = { definite: false, needed: 0, reached: 0 };
+    throw new Refusal(504, 'the node ended before it answered', {}, details);
+  }
+}

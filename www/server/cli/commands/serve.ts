@@ -1,0 +1,33 @@
+/** `dynamo-playground serve`: serves the built page. */
+
+import { createServer } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import { refuseNoise } from '../../adapters/node/noise.ts';
+import { serveSite } from '../../adapters/node/site.ts';
+import { BadFlag, parseFlags } from '../flags.ts';
+import { listening } from '../node-listen.ts';
+
+const DEFAULT_PORT = 5173;
+
+export const usage = (invocation: string): string => `Serves the page on this machine.
+
+  ${invocation} [--port N]
+
+  --port N   default: ${DEFAULT_PORT}, or any free port if that one is in use`;
+
+export async function main(args: string[]): Promise<void> {
+  const requested = parseFlags({ args, options: { port: { type: 'string' } } }).values.port;
+  const port = Number(requested ?? DEFAULT_PORT);
+  if (!/^\d{1,5}$/.test(requested ?? '0') || port > 65_535) {
+    throw new BadFlag(`--port: found ${requested}, allowed 0 to 65535`);
+  }
+  // The path is relative to the bundle in lib/.
+  const server = createServer(serveSite(fileURLToPath(new URL('../dist', import.meta.url))));
+  refuseNoise(server);
+  const host = '127.0.0.1';
+  const at = await listening(server, { host, port }, '--port').catch((error: unknown) => {
+    if (requested !== undefined) throw error;
+    return listening(server, { host, port: 0 }, '--port');
+  });
+  console.log(`\n  The playground is at  http://${at}/\n  Stop it with Ctrl+C.\n`);
+}

@@ -1,0 +1,88 @@
+/** Serves a route table, with the rate limit, origin check and authentication of every API. */
+
+import { Hono } from 'hono';
+import { checkSecret, errorResponse, Refusal, wrongMethod } from './answer.ts';
+import { checkOrigin, preflight, shared } from './origins.ts';
+import { Buckets, type Rate } from './rate.ts';
+import { type Handler, METHODS, type Route } from './route.ts';
+
+export interface RouterOptions {
+  origins: readonly string[];
+  /** Without a secret, every route is public. */
+  secret?: string;
+  /** The only accepted value of the path parameter `{ring}`. */
+  ring?: string;
+  /** The limit per client address, if any. */
+  rate?: Rate;
+  now?: () => number;
+}
+
+type Env = { Bindings: { url: URL; address: string } };
+
+/** `validPaths` is the hint in the error for an unknown path. */
+export function router<Service extends RouterOptions>(
+  routes: readonly Route<NoInfer<Service>>[],
+  service: Service,
+  validPaths: string,
+): Handler {
+  const { origins, secret, ring, rate, now } = service;
+  const buckets = rate && new Buckets(rate, now);
+  // Match the encoded path: a key may contain any byte.
+  const app = new Hono<Env>({ getPath: (_, options) => options?.env?.url.pathname ?? '/' });
+
+  app.use(async (context, next) => {
+    await next();
+    shared(context.req.raw, context.res, origins);
+    if (context.req.method === 'HEAD') await setContentLength(context.res);
+  });
+  app.use(({ req, env }, next) => {
+    const seconds = buckets?.take(env.address);
+    if (seconds) {
+      const error = `requests: more than ${rate?.perSecond} a second from one address`;
+      throw new Refusal(429, error, { 'Retry-After': String(seconds) });
+    }
+    checkOrigin(req.raw, origins);
+    return next();
+  });
+
+  for (const route of routes) {
+    const pattern = route.pattern ?? route.path.replace(/\{(\w+)\}/g, ':$1');
+    const allowed: string[] = [];
+    for (const method of METHODS) {
+      const operation = route[method];
+      if (!operation) continue;
+      allowed.push(method === 'get' ? 'GET, HEAD' : method.toUpperCase());
+      app.on(method, pattern, ({ req, env }) => {
+        if (secret !== undefined && !route.isPublic) checkSecret(req.raw, secret);
+        const params: Record<string, string> = req.param();
+        if (params.ring !== undefined && params.ring !== ring) {
+          throw new Refusal(404, `ring: found ${params.ring}, allowed ${ring}`);
+        }
+        return operation.handle({ request: req.raw, url: env.url, params }, service);
+      });
+    }
+    const allow = [...allowed, 'OPTIONS'].join(', ');
+    app.all(pattern, ({ req }) => {
+      if (req.method === 'OPTIONS') return preflight(req.raw, allow);
+      throw wrongMethod(req.method, allow);
+    });
+  }
+
+  app.all('*', ({ req }) => {
+    // The runtime's adapter takes upgrade requests before they get here.
+    if (ring !== undefined && req.path === `/rings/${ring}/socket`) {
+      throw new Refusal(426, 'this path requires a WebSocket', { Upgrade: 'websocket' });
+    }
+    throw new Refusal(404, `path: found ${req.path}, allowed ${validPaths}`);
+  });
+  app.onError((error, { req }) => errorResponse(req.raw, error));
+  return async (request, address = '') =>
+    app.fetch(request, { url: new URL(request.url), address });
+}
+
+/** A response to `HEAD` states the length of the body that `GET` would return. */
+async function setContentLength(response: Response): Promise<void> {
+  if (!response.body) return;
+  const { byteLength } = await response.arrayBuffer();
+  response.headers.set('Content-Length', String(byteLength));
+}

@@ -1,0 +1,180 @@
+/** `GET`, `PUT` and `DELETE` of one key. */
+
+import type { Reply } from '../../../shared/peer.ts';
+import { prefersJson } from '../accept.ts';
+import { badRequest, json, Refusal, readBody } from '../answer.ts';
+import { checkWrite, conditional } from '../conditions.ts';
+import { KEY_BYTES_MAX, keyOf } from '../key.ts';
+import { metadataOf } from '../metadata.ts';
+import { asJson, failed, header, NODE_ERRORS, parameter, RING, range, ref } from '../openapi.ts';
+import type { Call, Operation, Route } from '../route.ts';
+import type { RequestOptions, RingService } from '../service.ts';
+import { nothing, versionsAnswer } from '../versions.ts';
+
+/** The limit for a value and its metadata together. */
+const VALUE_BYTES_MAX = 1 << 20;
+const TIMEOUT_MS_MAX = 60_000;
+const SPLIT_ADVICE = 'put it under several keys';
+const DISK_FULL = 'the disk is full, and this delete supersedes no stored version';
+/** Failure reasons that are the client's error, so that a retry cannot help. */
+const CLIENT_ERRORS: Record<string, number> = { 'too large': 413, 'bad quorum': 400 };
+
+const KEY = parameter('path', 'key', `1 to ${KEY_BYTES_MAX} bytes, percent-encoded`, {
+  type: 'string',
+  minLength: 1,
+  maxLength: KEY_BYTES_MAX,
+});
+const R = parameter('query', 'r', 'Replicas that must reply to the read, at most N', range);
+const W = parameter('query', 'w', 'Replicas that must acknowledge the write, at most N', range);
+const TIMEOUT = parameter('query', 'timeout_ms', 'How long to wait', range(TIMEOUT_MS_MAX));
+const CONTEXT = parameter('header', 'X-Dynamo-Context', 'The versions that this write supersedes');
+
+const CONTEXT_HEADER = header('X-Dynamo-Context');
+const VALUE_HEADERS = { ...CONTEXT_HEADER, ...header('ETag') };
+const ERRORS = { ...NODE_ERRORS, 413: failed('The key, the value or the metadata is too long') };
+const WRITE_RESPONSES = {
+  204: { description: 'W replicas acknowledged the write', headers: CONTEXT_HEADER },
+  ...ERRORS,
+  415: failed('The body has a Content-Encoding', header('Accept-Encoding')),
+};
+
+const get: Operation<RingService> = {
+  summary: 'Get a value',
+  parameters: [
+    R,
+    TIMEOUT,
+    parameter('header', 'If-None-Match', 'Return 304 if the value has one of these tags'),
+    parameter('header', 'If-Match', 'Return 412 if the value has none of these tags'),
+  ],
+  responses: {
+    200: { description: 'The value', headers: VALUE_HEADERS, content: { '*/*': {} } },
+    300: {
+      description: 'Siblings',
+      headers: CONTEXT_HEADER,
+      content: { 'multipart/mixed': {}, ...asJson(ref('Siblings')) },
+    },
+    304: { description: 'The value has a tag in If-None-Match', headers: VALUE_HEADERS },
+    ...ERRORS,
+    404: failed('The key has no value. Without X-Dynamo-Deleted, the URL is wrong', {
+      ...header('X-Dynamo-Context', false),
+      ...header('X-Dynamo-Deleted', false),
+    }),
+    412: failed('The value has no tag in If-Match', header('ETag')),
+  },
+  async handle(call, service) {
+    const { node, key, options } = await parse(call, service);
+    const reply = await node.get(key, options).catch(badRequest);
+    if (reply.outcome === 'failed') return failure(reply);
+    const { versions = [], tag = '', context } = reply;
+    const isJson = versions.length > 1 && prefersJson(call.request.headers.get('Accept'));
+    const response =
+      versions.length > 0
+        ? await versionsAnswer(versions, tag, isJson)
+        : nothing(context !== undefined);
+    if (context) response.headers.set('X-Dynamo-Context', context);
+    return conditional(call.request, response);
+  },
+};
+
+const put: Operation<RingService> = {
+  summary: 'Put a value',
+  description: 'Content-Type and X-Dynamo-Meta-NAME headers are stored with the value.',
+  parameters: [W, TIMEOUT, CONTEXT],
+  requestBody: { content: { '*/*': {} } },
+  responses: WRITE_RESPONSES,
+  async handle(call, service) {
+    const { request } = call;
+    checkWrite(request.headers);
+    const metadata = metadataOf(request.headers, service.hasDecodedHeaders ?? false);
+    const value = await readBody(request, VALUE_BYTES_MAX, SPLIT_ADVICE);
+    checkSize(value, metadata);
+    // Only now: a node that was woken before a slow upload could be asleep again.
+    const { node, key, options } = await parse(call, service);
+    return writeResponse(await node.put(key, value, metadata, options).catch(badRequest));
+  },
+};
+
+const remove: Operation<RingService> = {
+  summary: 'Delete a value',
+  description: 'Without a context, the node reads the key and deletes the versions that it finds.',
+  parameters: [R, W, TIMEOUT, CONTEXT],
+  responses: WRITE_RESPONSES,
+  async handle(call, service) {
+    checkWrite(call.request.headers);
+    const { node, key, options } = await parse(call, service);
+    let { context, timeoutMs } = options;
+    if (!context) {
+      const deadline = performance.now() + timeoutMs;
+      const read = await node.get(key, options).catch(badRequest);
+      // Even a timeout is definite here, because nothing has been written.
+      if (read.outcome === 'failed') return failure({ ...read, definite: true });
+      context = read.context ?? '';
+      timeoutMs &&= Math.max(1, Math.ceil(deadline - performance.now()));
+    }
+    const reply = await node.delete(key, { ...options, context, timeoutMs }).catch(badRequest);
+    return writeResponse(reply.reason === 'disk full' ? { ...reply, error: DISK_FULL } : reply);
+  },
+};
+
+const operations = { get, put, delete: remove };
+
+export const keyInPath: Route<RingService> = {
+  path: '/rings/{ring}/keys/{key}',
+  // An empty key or an unescaped slash gets its own error message.
+  pattern: '/rings/:ring/keys/*',
+  parameters: [RING, KEY],
+  ...operations,
+};
+
+/** Also names the keys `.` and `..`, which clients remove from a path. */
+export const keyInQuery: Route<RingService> = {
+  path: '/rings/{ring}/keys',
+  parameters: [RING, { ...KEY, in: 'query' }],
+  ...operations,
+};
+
+async function parse({ request, url }: Call, service: RingService) {
+  const key = keyOf(/^\/rings\/[^/]+\/keys\/(.*)/.exec(url.pathname)?.[1], url.search);
+  const query = url.searchParams;
+  for (const name of query.keys()) {
+    if (['key', 'r', 'w', 'timeout_ms'].includes(name)) continue;
+    throw new Refusal(400, `query: found ${name}, allowed key, r, w and timeout_ms`);
+  }
+  const node = await service.node();
+  const options: RequestOptions = {
+    context: request.headers.get('X-Dynamo-Context') ?? '',
+    r: integerIn(query, 'r', node.n),
+    w: integerIn(query, 'w', node.n),
+    timeoutMs: integerIn(query, 'timeout_ms', TIMEOUT_MS_MAX),
+  };
+  return { node, key, options };
+}
+
+/** Returns 0 if the parameter is absent or empty. */
+function integerIn(query: URLSearchParams, name: string, max: number): number {
+  const found = query.get(name);
+  if (!found) return 0;
+  const number = /^\d{1,9}$/.test(found) ? Number(found) : 0;
+  if (number >= 1 && number <= max) return number;
+  throw new Refusal(400, `${name}: found ${found}, allowed 1 to ${max}`);
+}
+
+function checkSize(value: Uint8Array, metadata: Record<string, string>): void {
+  const texts = new TextEncoder().encode(Object.entries(metadata).flat().join(''));
+  const found = value.length + texts.length;
+  if (found <= VALUE_BYTES_MAX) return;
+  const limit = `allowed ${VALUE_BYTES_MAX}; ${SPLIT_ADVICE}`;
+  throw new Refusal(413, `value: found ${found} bytes with its metadata, ${limit}`);
+}
+
+function writeResponse(reply: Reply): Response {
+  if (reply.outcome === 'failed') return failure(reply);
+  return new Response(null, { status: 204, headers: { 'X-Dynamo-Context': reply.context ?? '' } });
+}
+
+/** A definite failure had no effect; an indefinite one may have had. */
+function failure(reply: Reply): Response {
+  const { error = 'failed', reason = '', definite = false, needed = 0, reached = 0 } = reply;
+  const status = CLIENT_ERRORS[reason] ?? (definite ? 503 : 504);
+  return json({ error, definite, needed, reached }, status);
+}

@@ -1,0 +1,38 @@
+/** What the routes of a ring need from the node and from the runtime. */
+
+import type { Reply } from '../../shared/peer.ts';
+import type { RouterOptions } from './router.ts';
+
+/** A request's context, quorums and timeout. Zero selects the ring's default. */
+export interface RequestOptions {
+  context: string;
+  r: number;
+  w: number;
+  timeoutMs: number;
+}
+
+/** A running node. Its methods reject an invalid request with a message for the client. */
+export interface RingNode {
+  /** The ring's replication factor. */
+  readonly n: number;
+  put(
+    key: Uint8Array,
+    value: Uint8Array,
+    metadata: Record<string, string>,
+    options: RequestOptions,
+  ): Promise<Reply>;
+  delete(key: Uint8Array, options: RequestOptions): Promise<Reply>;
+  get(key: Uint8Array, options: RequestOptions): Promise<Reply>;
+  view(): object;
+}
+
+export interface RingService extends RouterOptions {
+  ring: string;
+  secret: string;
+  /** Returns the node, waking it if necessary. Throws a `Refusal` if it is unavailable. */
+  node(): RingNode | Promise<RingNode>;
+  /** Fields that the runtime adds to the node's status. */
+  runtimeStatus?(): object;
+  /** Whether the runtime decodes headers as UTF-8 instead of Latin-1. */
+  hasDecodedHeaders?: boolean;
+}
