@@ -53,7 +53,14 @@ class Socket {
     t.after(() => this.socket.terminate());
   }
 
-  async hello() {
+  opened() {
+    return until(() => this.socket.readyState === WebSocket.OPEN, WAIT_MS, 'an open socket');
+  }
+
+  /** Sends the hello of `me` and returns the reply. */
+  async hello(me = peer(SECRET)) {
+    await this.opened();
+    this.send(me.hello());
     await until(() => this.messages.length > 0 || this.closed, WAIT_MS, 'a greeting');
     return this.messages[0];
   }
@@ -75,8 +82,7 @@ const peer = (secret, name = 'X') =>
 async function greeted(t, at) {
   const socket = new Socket(t, at);
   const me = peer(SECRET);
-  const them = me.greet(await socket.hello());
-  socket.send(me.hello());
+  const them = me.greet(await socket.hello(me));
   me.join(them);
   return { socket, packets: pumped(me) };
 }
@@ -114,14 +120,17 @@ for (const [where, serve] of Object.entries(HOSTS)) {
     assert.ok(packets.length > 0, 'there is a packet that would be taken from a friend');
     const wrong = new Socket(t, at);
     const stranger = peer(OTHER, 'Y');
-    await assert.rejects(async () => stranger.greet(await wrong.hello()), /secret/);
+    await wrong.opened();
     wrong.send(stranger.hello());
     for (const packet of packets) wrong.send(packet);
     assert.equal(await wrong.end(), 4401);
     const silent = new Socket(t, at);
-    await silent.hello();
+    await silent.opened();
     for (const packet of packets) silent.send(packet);
     assert.equal(await silent.end(), 4401, 'a packet is no greeting');
+    const received = Buffer.concat([...wrong.messages, ...silent.messages]);
+    assert.ok(!received.includes(SECRET, 'hex'), 'the node disclosed its secret');
+    assert.match(received.toString(), /secret/);
     const { counts, transport } = await client.view();
     assert.equal(counts.taken, before);
     assert.ok(transport.sockets_refused >= 2);

@@ -4,7 +4,7 @@ import { Hono } from 'hono';
 import { checkSecret, errorResponse, Refusal, wrongMethod } from './answer.ts';
 import { checkOrigin, preflight, shared } from './origins.ts';
 import { Buckets, type Rate } from './rate.ts';
-import { type Handler, METHODS, type Route } from './route.ts';
+import { type Handler, METHODS, type Operation, type Route } from './route.ts';
 
 export interface RouterOptions {
   origins: readonly string[];
@@ -30,52 +30,64 @@ export function router<Service extends RouterOptions>(
   // Match the encoded path: a key may contain any byte.
   const app = new Hono<Env>({ getPath: (_, options) => options?.env?.url.pathname ?? '/' });
 
-  app.use(async (context, next) => {
-    await next();
-    shared(context.req.raw, context.res, origins);
-    if (context.req.method === 'HEAD') await setContentLength(context.res);
-  });
-  app.use(({ req, env }, next) => {
-    const seconds = buckets?.take(env.address);
-    if (seconds) {
-      const error = `requests: more than ${rate?.perSecond} a second from one address`;
-      throw new Refusal(429, error, { 'Retry-After': String(seconds) });
+  /** Applies the checks and the headers that all paths share. */
+  async function serve(
+    request: Request,
+    { address }: Env['Bindings'],
+    handle: () => Response | Promise<Response>,
+  ): Promise<Response> {
+    let response: Response;
+    try {
+      const seconds = buckets?.take(address);
+      if (seconds) {
+        const error = `requests: more than ${rate?.perSecond} a second from one address`;
+        throw new Refusal(429, error, { 'Retry-After': String(seconds) });
+      }
+      checkOrigin(request, origins);
+      response = await handle();
+    } catch (error) {
+      response = await errorResponse(request, error);
     }
-    checkOrigin(req.raw, origins);
-    return next();
-  });
+    if (request.method === 'HEAD') await setContentLength(response);
+    return shared(request, response, origins);
+  }
 
   for (const route of routes) {
     const pattern = route.pattern ?? route.path.replace(/\{(\w+)\}/g, ':$1');
-    const allowed: string[] = [];
+    const operations = new Map<string, Operation<Service>>();
     for (const method of METHODS) {
       const operation = route[method];
       if (!operation) continue;
-      allowed.push(method === 'get' ? 'GET, HEAD' : method.toUpperCase());
-      app.on(method, pattern, ({ req, env }) => {
+      operations.set(method.toUpperCase(), operation);
+      if (method === 'get') operations.set('HEAD', operation);
+    }
+    const allow = [...operations.keys(), 'OPTIONS'].join(', ');
+    app.all(pattern, ({ req, env }) =>
+      serve(req.raw, env, () => {
+        if (req.method === 'OPTIONS') return preflight(req.raw, allow);
+        const operation = operations.get(req.method);
+        if (!operation) throw wrongMethod(req.method, allow);
         if (secret !== undefined && !route.isPublic) checkSecret(req.raw, secret);
         const params: Record<string, string> = req.param();
         if (params.ring !== undefined && params.ring !== ring) {
           throw new Refusal(404, `ring: found ${params.ring}, allowed ${ring}`);
         }
         return operation.handle({ request: req.raw, url: env.url, params }, service);
-      });
-    }
-    const allow = [...allowed, 'OPTIONS'].join(', ');
-    app.all(pattern, ({ req }) => {
-      if (req.method === 'OPTIONS') return preflight(req.raw, allow);
-      throw wrongMethod(req.method, allow);
-    });
+      }),
+    );
   }
 
-  app.all('*', ({ req }) => {
-    // The runtime's adapter takes upgrade requests before they get here.
-    if (ring !== undefined && req.path === `/rings/${ring}/socket`) {
-      throw new Refusal(426, 'this path requires a WebSocket', { Upgrade: 'websocket' });
-    }
-    throw new Refusal(404, `path: found ${req.path}, allowed ${validPaths}`);
-  });
-  app.onError((error, { req }) => errorResponse(req.raw, error));
+  app.notFound(({ req, env }) =>
+    serve(req.raw, env, () => {
+      // The runtime's adapter takes upgrade requests before they get here.
+      if (ring !== undefined && req.path === `/rings/${ring}/socket`) {
+        throw new Refusal(426, 'this path requires a WebSocket', { Upgrade: 'websocket' });
+      }
+      throw new Refusal(404, `path: found ${req.path}, allowed ${validPaths}`);
+    }),
+  );
+  // The runtime's adapter reports bugs and traps.
+  app.onError((error) => Promise.reject(error));
   return async (request, address = '') =>
     app.fetch(request, { url: new URL(request.url), address });
 }

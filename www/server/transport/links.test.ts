@@ -59,10 +59,14 @@ function linked(node: number, target: Target | null = null, life: Life | null = 
   return { wire, link };
 }
 
-test('both sides say first who they are', () => {
-  const wire = new FakeWire();
-  links.add(wire);
-  expect(wire.sent[0]).toEqual(bytes(7, ME));
+test('the caller sends its hello first, and the server only in reply to a valid one', () => {
+  const [outgoing, incoming] = [new FakeWire(), new FakeWire()];
+  links.add(outgoing, { address: 'ws://b', name: 'B' });
+  expect(outgoing.sent[0]).toEqual(bytes(7, ME));
+  const link = links.add(incoming) as Link;
+  expect(incoming.sent).toEqual([]);
+  links.message(link, bytes(7, 2));
+  expect(incoming.sent[0]).toEqual(bytes(7, ME));
 });
 
 test('nothing passes a socket that has not greeted, and a wrong greeting ends it', () => {
@@ -196,8 +200,8 @@ test('a socket to oneself is none, and of two processes of one name the older st
   vi.advanceTimersByTime(1_000);
   const wire = new FakeWire();
   const link = links.add(wire) as Link;
-  const own = lifeIn(wire.sent[1] ?? bytes()) as Life;
   links.message(link, bytes(7, ME));
+  const own = lifeIn(wire.sent[1] ?? bytes()) as Life;
   links.message(link, answerOf(own));
   expect(wire.closed).toBe(CLOSE.refused);
   expect(linked(ME, null, { ms: 999, id: 2 }).wire.closed).toBe(CLOSE.taken);

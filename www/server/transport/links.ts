@@ -4,6 +4,7 @@
  * is dropped and counted. Nothing here reads what a packet says.
  */
 
+import { encodeRejection, throwIfRejection } from '../../shared/rejection.ts';
 import { Buckets } from '../http/rate.ts';
 import { Budget } from './budget.ts';
 import { Dialler, type Target } from './dialler.ts';
@@ -144,9 +145,14 @@ export class Links {
     const link = new Link(wire, target, { ms: Date.now() - this.#begunAt, id: this.#id });
     this.#all.add(link);
     link.timer = setTimeout(() => this.#refuse(link, CLOSE.noGreeting, 'no greeting'), GREETING_MS);
-    wire.send(this.#owner.hello());
-    wire.send(answerOf(link.own));
+    // The hello contains the secret, so a caller must prove that it knows the secret first.
+    if (target) this.#sendHello(link);
     return link;
+  }
+
+  #sendHello({ wire, own }: Link): void {
+    wire.send(this.#owner.hello());
+    wire.send(answerOf(own));
   }
 
   /** Somebody was there, and would not open a socket. */
@@ -234,16 +240,19 @@ export class Links {
   #greet(link: Link, bytes: Uint8Array): void {
     const me = this.#owner.node();
     try {
+      if (link.target) throwIfRejection(bytes);
       link.claim = this.#owner.greet(bytes);
     } catch (thrown) {
       const { name, message } = thrown as Error;
       if (name !== ONESELF) {
         if (link.target) this.#owner.alien(link.target.address, message);
+        else link.wire.send(encodeRejection(message));
         this.#refuse(link, CLOSE.refused, message);
         return;
       }
       link.claim = me;
     }
+    if (!link.target) this.#sendHello(link);
     const others = this.#byNode.get(link.claim) ?? [];
     // Tabs say nothing of their process: the newest socket is the one that counts.
     if (link.claim !== me && !others.some(({ life }) => life)) {

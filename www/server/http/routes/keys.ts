@@ -14,6 +14,7 @@ import { nothing, versionsAnswer } from '../versions.ts';
 /** The limit for a value and its metadata together. */
 const VALUE_BYTES_MAX = 1 << 20;
 const TIMEOUT_MS_MAX = 60_000;
+const UTF8 = new TextEncoder();
 const SPLIT_ADVICE = 'put it under several keys';
 const DISK_FULL = 'the disk is full, and this delete supersedes no stored version';
 /** Failure reasons that are the client's error, so that a retry cannot help. */
@@ -160,8 +161,8 @@ function integerIn(query: URLSearchParams, name: string, max: number): number {
 }
 
 function checkSize(value: Uint8Array, metadata: Record<string, string>): void {
-  const texts = new TextEncoder().encode(Object.entries(metadata).flat().join(''));
-  const found = value.length + texts.length;
+  let found = value.length;
+  for (const [name, text] of Object.entries(metadata)) found += UTF8.encode(name + text).length;
   if (found <= VALUE_BYTES_MAX) return;
   const limit = `allowed ${VALUE_BYTES_MAX}; ${SPLIT_ADVICE}`;
   throw new Refusal(413, `value: found ${found} bytes with its metadata, ${limit}`);

@@ -6,6 +6,7 @@
 
 import { Channel, Peer, Socket } from '../../../pkg/dynamo_peer.js';
 import type { Dial } from '../../../shared/peer';
+import { throwIfRejection } from '../../../shared/rejection';
 import type { LinkView } from '../real';
 import type { Traffic } from './traffic';
 
@@ -164,6 +165,7 @@ export class Links {
 
   #greet(hello: Uint8Array): number | null {
     try {
+      throwIfRejection(hello);
       return this.#peer.greet(hello);
     } catch (error) {
       this.#refusals += 1;
