@@ -1,5 +1,5 @@
-// The worker as it is, and three things more: an object can be told to end where it stands, or that
-// its disk fails from now on, and it tells the test when an alarm has come.
+// The worker with test hooks: an object can abort, fail its flushes, count its journal's rows, and
+// report its alarms.
 
 import type { Env } from '../../../www/server/adapters/workerd/env.ts';
 import { NodeObject as Base } from '../../../www/server/adapters/workerd/worker.ts';
@@ -10,6 +10,9 @@ export class NodeObject extends Base {
   override async fetch(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
     if (pathname === '/rings/edge/abort') this.ctx.abort('the test says so');
+    if (pathname === '/rings/edge/rows') {
+      return Response.json(this.ctx.storage.sql.exec('SELECT count(*) AS n FROM journal').one().n);
+    }
     if (pathname !== '/rings/edge/fail') return super.fetch(request);
     const sync = () => Promise.reject(new Error('the test says so'));
     Object.defineProperty(this.ctx.storage, 'sync', { value: sync });

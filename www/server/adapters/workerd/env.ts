@@ -9,7 +9,7 @@ export interface Env {
   NODE: DurableObjectNamespace;
   /** Of classes: one object has all rooms. */
   ROOMS: DurableObjectNamespace;
-  /** `wrangler secret put DYNAMO_SECRET`: 32 hex digits. Without it nothing is served. */
+  /** `wrangler secret put DYNAMO_SECRET`: 32 hex digits. Without it the API returns 503. */
   DYNAMO_SECRET?: string;
   /** The ring's name. */
   RING: string;

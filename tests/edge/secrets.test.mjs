@@ -1,0 +1,95 @@
+// No start-up or deployment step loses a ring's secret.
+
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { inRoot } from '../../tools/lib/paths.mjs';
+import { Member, nodeProgram } from './support/members.mjs';
+import { folder, Program } from './support/programs.mjs';
+import { Client, freePort, SECRET } from './support/ring.mjs';
+
+const WRONG = 'f'.repeat(32);
+const ALONE = ['--n', '1', '--r', '1', '--w', '1'];
+const read = (file) => readFileSync(file, 'utf8').trim();
+
+const LAUNCHERS = {
+  async Node(data, port) {
+    const flags = ['--ring', 'edge', '--name', 'A', '--listen', `127.0.0.1:${port}`];
+    return { args: [await nodeProgram(), ...flags, '--data', data, ...ALONE], members: 1 };
+  },
+  workerd(data, port) {
+    return {
+      args: [inRoot('tools/run.mjs'), 'edge', '--port', `${port}`, '--data', data],
+      members: 3,
+    };
+  },
+};
+
+for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
+  test(`${runtime}: case does not matter in a secret, and a wrong one is not stored`, async (t) => {
+    const [data, port] = [folder(t), await freePort()];
+    const file = `${data}/secret`;
+    const { args, members } = await launcher(data, port);
+    const start = (DYNAMO_SECRET) => new Program(t, process.execPath, args, { DYNAMO_SECRET });
+    const refused = async (secret, message) => {
+      const program = start(secret);
+      await program.said(message, 120_000);
+      assert.notEqual((await program.over).code, 0);
+    };
+    const client = new Client(`http://127.0.0.1:${port}/rings/edge`, SECRET.toUpperCase());
+
+    const first = start(SECRET.toUpperCase());
+    await first.said(/Try:/, 120_000);
+    await client.whole(members);
+    assert.equal((await client.put('k', 'milk')).status, 204);
+    await first.stop();
+
+    await refused(WRONG, /DYNAMO_SECRET differs from the secret stored in/);
+    await refused('g'.repeat(32), /found another character/);
+    assert.equal(read(file), SECRET);
+
+    rmSync(file);
+    await refused(WRONG, /journal belongs to another/);
+    await refused(undefined, /journal belongs to another|secret is missing/);
+    assert.ok(!existsSync(file), 'a secret that does not open the journal was stored');
+
+    await start(SECRET).said(/Try:/, 120_000);
+    await client.whole(members);
+    assert.equal((await client.get('k')).text, 'milk');
+    assert.equal(read(file), SECRET);
+  });
+}
+
+test('a node joins after a mistyped secret, and restarts with the stored one', async (t) => {
+  const options = { data: folder(t), flags: ALONE };
+  const a = new Member(t, 'A', { ...options, port: await freePort() });
+  await a.start();
+  const b = new Member(t, 'B', { ...options, port: await freePort(), join: a.port });
+  const args = [await nodeProgram(), ...b.args];
+  for (const DYNAMO_SECRET of [WRONG, SECRET, undefined]) {
+    const program = new Program(t, process.execPath, args, { DYNAMO_SECRET });
+    if (DYNAMO_SECRET === WRONG) await program.said(/cannot join through .*secret/);
+    else await b.client.whole(2);
+    await program.stop();
+  }
+});
+
+test('the documented Cloudflare steps log in first and keep the secret', async (t) => {
+  const [, steps] = /## Deploy\n.*?```sh\n(.*?)```/s.exec(read(inRoot('docs/cloudflare.md')));
+  const clone = folder(t);
+  mkdirSync(`${clone}/www/edge`, { recursive: true });
+  const mock = (name, body) =>
+    writeFileSync(`${clone}/${name}`, `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+  mock('npm', 'true');
+  mock('npx', `echo "$2" >> "$CLONE/calls"; [ "$2" != secret ] || cat >> "$CLONE/uploaded"`);
+  for (let run = 0; run < 2; run++) {
+    const env = { CLONE: clone, PATH: `${clone}:${process.env.PATH}` };
+    const shell = new Program(t, 'sh', ['-ec', `cd "$CLONE"\n${steps}`], env);
+    assert.equal((await shell.over).code, 0, shell.out);
+  }
+  assert.match(read(`${clone}/calls`), /^login\ndeploy\nsecret\n/);
+  const file = `${clone}/.dynamo/cloudflare-secret`;
+  assert.match(read(file), /^[0-9a-f]{32}$/);
+  assert.equal(statSync(file).mode & 0o777, 0o600);
+  assert.deepEqual(read(`${clone}/uploaded`).split('\n'), [read(file), read(file)]);
+});
