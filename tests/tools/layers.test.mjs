@@ -1,0 +1,72 @@
+// The page obeys the import rules in .biome.json, and those rules reject what they should.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import { test } from 'node:test';
+import { inRoot, root } from '../../tools/lib/paths.mjs';
+
+/** From the bottom up. A folder may import only earlier ones, which rules out cycles. */
+const BELOW_FEATURES = [
+  'engine',
+  'engine/peer',
+  'state/content',
+  'state/guide',
+  'state',
+  'ui',
+  'ui/ring',
+];
+const FOLDERS = [...BELOW_FEATURES, 'features/one', 'features/other', 'shell'];
+const FORMS = [
+  (path) => `import { a } from '${path}';`,
+  (path) => `import type { A } from '${path}';`,
+  (path) => `export { a } from '${path}';`,
+  (path) => `await import('${path}');`,
+  (path) => `import css from '${path}.css?inline';`,
+];
+
+function lint(cwd) {
+  const biome = inRoot('node_modules/@biomejs/biome/bin/biome');
+  const flags = ['--vcs-enabled=false', '--reporter=github', '--max-diagnostics=none'];
+  const args = [biome, 'lint', '--only=style/noRestrictedImports', ...flags, 'www/src'];
+  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+}
+
+test('every import in the page points down the layers', () => {
+  const { status, stdout, stderr } = lint(root);
+  assert.equal(status, 0, stdout + stderr);
+});
+
+test('every folder of the page has a place in the layers', () => {
+  const folders = readdirSync(inRoot('www/src'), { recursive: true }).map((path) =>
+    posix.dirname(path.replaceAll('\\', '/')),
+  );
+  const isKnown = (folder) => FOLDERS.includes(folder) || /^(\.|features(\/[^/]+)?)$/.test(folder);
+  assert.deepEqual(
+    folders.filter((folder) => !isKnown(folder)),
+    [],
+  );
+});
+
+test('every planted upward or cross-feature import is rejected', (t) => {
+  const copy = mkdtempSync(join(tmpdir(), 'layers-'));
+  t.after(() => rmSync(copy, { recursive: true }));
+  cpSync(inRoot('.biome.json'), join(copy, '.biome.json'));
+  const planted = FOLDERS.flatMap((from, i) =>
+    FOLDERS.slice(i + 1).flatMap((to) => {
+      const path = posix.relative(from, `${to}/file`).replace(/^\w/, './$&');
+      return FORMS.map((form) => ({ from, code: form(path) }));
+    }),
+  );
+  for (const [i, { from, code }] of planted.entries()) {
+    mkdirSync(join(copy, 'www/src', from), { recursive: true });
+    writeFileSync(join(copy, 'www/src', from, `planted-${i}.ts`), code);
+  }
+  const { stdout } = lint(copy);
+  assert.deepEqual(
+    planted.filter((_, i) => !stdout.includes(`planted-${i}.ts`)),
+    [],
+  );
+});
