@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { openApp } from './test-engine';
+
+test('play continues after a seek, and stops after a single step', async () => {
+  const { run, playback } = await openApp();
+  playback.play();
+  await playback.seek(1500);
+  expect([run.frame.now, playback.player.playing]).toEqual([1500, true]);
+  await playback.step();
+  expect(playback.player.playing).toBe(false);
+});
+
+test('play stops at the end of the scenario', async () => {
+  const { run, playback } = await openApp();
+  playback.play();
+  while (run.frame.now < 10_000) await playback.advance(playback.limit);
+  expect(playback.player.playing).toBe(false);
+});
+
+test('a goal limits time and is reported only when it is reached', async () => {
+  const { run, playback } = await openApp();
+  playback.goal = { at_ms: 50 };
+  expect(await playback.advance(20)).toBe(false);
+  expect(await playback.advance(playback.limit)).toBe(true);
+  expect(run.frame.now).toBe(50);
+});
+
+test('the previous marker is the latest notable event', async () => {
+  const { run, playback } = await openApp();
+  await playback.seek(2100);
+  await playback.marker(-1);
+  expect(run.frame.now).toBe(2000);
+});
