@@ -11,7 +11,7 @@ import { ensureWasm } from './wasm.mjs';
 
 const STAMP = inRoot('target/page.stamp');
 // dist/ counts too, because other commands write it.
-const INPUTS = ['www', 'package-lock.json', 'dist'];
+const INPUTS = ['www', 'src/sim/scenario/schema.json', 'package-lock.json', 'dist'];
 
 /** `url` is where it will be, for previews of its links. */
 export async function buildPage(url) {

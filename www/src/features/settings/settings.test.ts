@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { FIELDS } from './fields';
 import { draftOf, refusalOf, scenarioOf } from './settings';
 
 const SCENARIO = {
@@ -108,4 +109,17 @@ test('a refusal is told at the field that it names, else as a whole', () => {
   expect(refusalOf(q).path).toBe('partitioning.partitions');
   const other = 'script[3].crash.node: found "F", allowed A, B, C';
   expect(refusalOf(other)).toEqual({ path: '', text: other });
+});
+
+test('types, choices and bounds come from the schema, in the units of the form', () => {
+  const field = (path: string) => FIELDS.find((one) => one.path === path);
+  expect(field('nodes')?.bounds).toBe('1 to 10000');
+  expect(field('partitioning.partitions')?.bounds).toBe('1 to 4096');
+  expect(field('suspect_after_ms')?.bounds).toBe('0.001 to 3600');
+  expect(field('read_repair')?.isFlag).toBe(true);
+  expect(field('quorum')?.choices.map(({ value }) => value)).toEqual([
+    'sloppy',
+    'strict',
+    'primaries',
+  ]);
 });

@@ -1,0 +1,152 @@
+/**
+ * The fields of the settings form. The scenario schema supplies their names, types, choices and
+ * bounds; a row here adds the label and says when the field applies.
+ */
+
+import { $defs } from '../../../../src/sim/scenario/schema.json';
+
+const CONFIG = $defs.ConfigForm.properties;
+const PARTITIONING = $defs.PartitioningForm.properties;
+
+/** A setting's place in a scenario's `config`. `detector` exists only in the form. */
+export type Path = keyof typeof CONFIG | `partitioning.${keyof typeof PARTITIONING}` | 'detector';
+/** The form's values as typed. An empty value stands for the engine's default. */
+export type Draft = Partial<Record<Path, string>>;
+
+interface Row {
+  help?: string;
+  /** A field that does not apply is hidden and left out of the scenario. */
+  when?: (draft: Draft) => boolean;
+  /** The value to show if the scenario has none. */
+  preset?: string;
+  /** Scenario units per form unit: 1000 shows milliseconds as seconds. */
+  scale?: number;
+  /** The labels of its choices, by value. */
+  labels?: Record<string, string>;
+}
+
+interface Schema {
+  type?: string | string[];
+  enum?: (string | null)[];
+  minimum?: number;
+  maximum?: number;
+  anyOf?: Schema[];
+}
+
+export type Field = ReturnType<typeof field>;
+
+function field(path: Path, label: string, row: Row = {}) {
+  const { scale = 1, labels = {}, when = () => true } = row;
+  const [name = '', inner] = path.split('.');
+  let schema = ((inner ? PARTITIONING : CONFIG) as Record<string, Schema>)[inner ?? name] ?? {};
+  while (schema.anyOf?.[0]) schema = schema.anyOf[0];
+  const { type, minimum = 0, maximum } = schema;
+  const values = schema.enum?.filter((value) => value !== null) ?? Object.keys(labels);
+  const choices = values.map((value) => ({ value, label: labels[value] ?? value }));
+  const bounds = maximum === undefined ? '' : `${minimum / scale} to ${maximum / scale}`;
+  return { ...row, path, label, scale, when, choices, bounds, isFlag: type?.includes('boolean') };
+}
+
+const is =
+  (path: Path, ...values: string[]) =>
+  (draft: Draft) =>
+    values.includes(draft[path] ?? '');
+const isBuffered = (draft: Draft) => Number(draft.write_buffer || 0) !== 0;
+const STRATEGY = 'partitioning.strategy';
+const ON = { preset: 'true' };
+
+/** The fields by the legend of their group, in the form's order. */
+export const GROUPS: Record<string, Field[]> = {
+  'Nodes and quorum': [
+    field('nodes', 'nodes'),
+    field('n', 'N', { help: 'copies of every key' }),
+    field('r', 'R', { help: 'answers a get waits for' }),
+    field('w', 'W', { help: 'answers a put waits for' }),
+  ],
+  Quorum: [
+    field('quorum', 'who counts', {
+      preset: 'sloppy',
+      labels: {
+        sloppy: 'sloppy: the first N that are up',
+        strict: 'strict: the first N alone count',
+        primaries: 'primaries: no stand-ins at all',
+      },
+    }),
+  ],
+  Clients: [
+    field('coordination', 'ask', {
+      preset: 'server',
+      labels: { server: 'server: any node that is up', client: 'client: a home, by its own view' },
+    }),
+    field('client_poll_ms', 'poll every, s', {
+      help: 'for the view of a node',
+      scale: 1000,
+      when: is('coordination', 'client'),
+    }),
+  ],
+  Partitioning: [
+    field(STRATEGY, 'strategy', {
+      preset: '3',
+      labels: {
+        '1': '1: random tokens cut the ring',
+        '2': '2: random tokens, equal parts',
+        '3': '3: equal parts, a token each',
+      },
+    }),
+    field('partitioning.tokens_per_node', 'tokens each', { when: is(STRATEGY, '1', '2') }),
+    field('partitioning.partitions', 'partitions', { when: is(STRATEGY, '2', '3') }),
+  ],
+  Versions: [
+    field('versioning', 'versioning', {
+      preset: 'vector-clock',
+      labels: {
+        'vector-clock': 'a clock for each version',
+        'record-clock': 'a clock for each record',
+        dotted: 'dotted clocks',
+        'last-write-wins': 'last write wins',
+      },
+    }),
+    field('clock_entries_max', 'clock up to', {
+      when: is('versioning', 'vector-clock', 'record-clock'),
+    }),
+  ],
+  'Failure detection': [
+    field('detector', 'how', {
+      labels: {
+        stale: 'gossip: a heartbeat too old',
+        phi: 'gossip: by phi',
+        local: 'local: own requests alone',
+      },
+    }),
+    field('suspect_after_ms', 'after, in s', { scale: 1000, when: is('detector', 'stale') }),
+    field('suspect_phi', 'phi from', { when: is('detector', 'phi') }),
+  ],
+  Repair: [
+    field('read_repair', 'read repair', ON),
+    field('hinted_handoff', 'hinted handoff', ON),
+    field('anti_entropy', 'anti-entropy', ON),
+    field('anti_entropy_interval_ms', 'every, in s', {
+      scale: 1000,
+      when: is('anti_entropy', 'true'),
+    }),
+    field('admission_control', 'yields to clients', ON),
+    field('admission_p99_ms', 'above, in ms', {
+      help: 'the 99th percentile of a minute',
+      when: is('admission_control', 'true'),
+    }),
+  ],
+  Machines: [
+    field('service_ms', 'work, in ms', { help: 'on each message and request' }),
+    field('queue_max', 'queue up to', { help: 'what comes then is lost or refused' }),
+  ],
+  Disks: [
+    field('write_buffer', 'write buffer', { help: 'answered before the disk has them' }),
+    field('write_buffer_flush_ms', 'flush, in ms', {
+      help: 'after the first of them came',
+      when: isBuffered,
+    }),
+    field('durable_replica', 'one replica writes to its disk first', { when: isBuffered }),
+  ],
+};
+
+export const FIELDS = Object.values(GROUPS).flat();
