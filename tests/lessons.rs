@@ -1,6 +1,6 @@
 //! Every lesson is played as its reader plays it. Each question has one true answer, the one that
 //! its text calls right. A task ends by its solution, on other rings too; it does not end by
-//! itself, and random acts rarely end it. `tests/solutions.json` has solutions and right answers.
+//! itself, and random acts rarely end it. `tests/solutions/` has solutions and right answers.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "lessons/visitor.rs"]
@@ -129,7 +129,7 @@ fn complaints(name: &str, lesson: &Value, solutions: &Value) -> Vec<String> {
     let mut timeline = run(lesson, &config, &acts, None).expect("the lesson is good");
     for (place, step) in lesson["guide"].as_array().expect("a guide").iter().enumerate() {
         let number = (place + 1).to_string();
-        let own = solutions[name][&number].as_array().cloned().unwrap_or_default();
+        let own = solutions["tasks"][&number].as_array().cloned().unwrap_or_default();
         if let Some(with) = step["with"].as_object() {
             with.iter().for_each(|(field, value)| config[field] = value.clone());
             now_ms = 0.0;
@@ -158,7 +158,7 @@ fn complaints(name: &str, lesson: &Value, solutions: &Value) -> Vec<String> {
             };
             let true_ones: Vec<usize> =
                 (1..).zip(choices).filter(|(_, choice)| holds(choice)).map(|(at, _)| at).collect();
-            let right = solutions["asks"][name][&number].as_u64().unwrap_or(0) as usize;
+            let right = solutions["answers"][&number].as_u64().unwrap_or(0) as usize;
             if true_ones != [right] {
                 complain(format!("the answers {true_ones:?} are true, the text means {right}"));
             }
@@ -170,41 +170,15 @@ fn complaints(name: &str, lesson: &Value, solutions: &Value) -> Vec<String> {
 
 fn assert_sound(path: &Path) {
     let name = path.file_stem().expect("a name").to_string_lossy();
-    let solutions = read(&tests().join("solutions.json"));
+    let solutions = read(&tests().join(format!("solutions/{name}.json")));
     let found = complaints(&name, &read(path), &solutions);
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-macro_rules! lessons {
-    ($($test:ident: $file:literal,)+) => {
-        const FILES: &[&str] = &[$($file),+];
-        $(#[test]
-        fn $test() {
-            assert_sound(&tests().join("../www/content/lessons").join($file));
-        })+
-    };
-}
-
-lessons! {
-    a_cart_in_six_places: "00-a-cart-in-six-places.json",
-    who_keeps_my_cart: "01-who-keeps-my-cart.json",
-    a_node_dies_at_checkout: "02-a-node-dies-at-checkout.json",
-    the_hint_goes_home: "03-the-hint-goes-home.json",
-    what_n_r_w_cost: "04-what-n-r-w-cost.json",
-    an_old_cart: "05-an-old-cart.json",
-    the_eggs_come_back: "06-the-eggs-come-back.json",
-    the_last_ticket: "07-the-last-ticket.json",
-    the_copy_that_slept: "08-the-copy-that-slept.json",
-    one_machine_more: "09-one-machine-more.json",
-    how_news_travels: "10-how-news-travels.json",
-    who_believes_what: "11-who-believes-what.json",
-    the_slowest_customer: "12-the-slowest-customer.json",
-    two_people_one_cart: "13-two-people-one-cart.json",
-}
-
 /// The files of a folder that are scenarios, in the order of names.
 fn files(folder: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(tests().join(folder)).expect("a readable folder");
+    let entries =
+        fs::read_dir(tests().join("../www/content").join(folder)).expect("a readable folder");
     let paths = entries.map(|entry| entry.expect("a readable entry").path());
     let mut paths: Vec<PathBuf> =
         paths.filter(|path| path.extension().is_some_and(|kind| kind == "json")).collect();
@@ -213,25 +187,27 @@ fn files(folder: &str) -> Vec<PathBuf> {
 }
 
 #[test]
-fn every_file_of_the_folder_is_played() {
-    let names = files("../www/content/lessons");
-    let names: Vec<_> = names.iter().map(|path| path.file_name().expect("a name")).collect();
-    assert_eq!(names, FILES);
+fn every_lesson_agrees_with_its_solution() {
+    let lessons = files("lessons");
+    assert!(lessons.len() >= 14, "{lessons:?}");
+    std::thread::scope(|scope| {
+        for path in &lessons {
+            scope.spawn(|| assert_sound(path));
+        }
+    });
 }
 
 #[test]
 fn the_scenarios_with_a_guide_tell_what_happens_in_them() {
-    let narrated: Vec<PathBuf> = files("../www/content/scenarios")
-        .into_iter()
-        .filter(|path| read(path).get("guide").is_some())
-        .collect();
+    let narrated: Vec<PathBuf> =
+        files("scenarios").into_iter().filter(|path| read(path).get("guide").is_some()).collect();
     assert!(narrated.len() >= 11, "{narrated:?}");
     narrated.iter().for_each(|path| assert_sound(path));
 }
 
 #[test]
 fn a_guide_changes_nothing_that_happens() {
-    let lesson = read(&tests().join("../www/content/lessons").join(FILES[1]));
+    let lesson = read(&files("lessons")[1]);
     let mut bare = lesson.clone();
     bare.as_object_mut().expect("an object").remove("guide");
     let digest = |scenario: &Value| {

@@ -108,103 +108,22 @@ fn a_world_that_goes_on_from_a_checkpoint_ends_like_one_that_never_stopped() {
     }
 }
 
-/// What a scenario is about, and its place in the text once the mechanism is gone.
-const WITHOUT: &[(&str, &str, &str)] = &[
-    ("another-future", r#"{ "at_ms": 2000, "chance": "6" },"#, ""),
-    ("anti-entropy", r#""anti_entropy": true"#, r#""anti_entropy": false"#),
-    ("any-entry", r#""context": "c", "#, ""),
-    ("background-yields", r#""admission_control": true"#, r#""admission_control": false"#),
-    (
-        "blind-puts",
-        r#"1000, "put": { "as": "bob", "#,
-        r#"1500, "put": { "as": "bob", "context": "ann", "#,
-    ),
-    (
-        "cart-returns",
-        r#""value": "eggs, jam, milk", "context": "cart""#,
-        r#""value": "eggs, jam, milk", "context": "takes-out""#,
-    ),
-    ("clients-choose", r#""coordination": "client""#, r#""coordination": "server""#),
-    (
-        "divided-ring",
-        r#""name": "P", "member": false, "seed_node": false"#,
-        r#""name": "P", "member": false, "seed_node": true"#,
-    ),
-    ("doomstone", r#""crash": { "node": "F" }"#, r#""restart": { "node": "B" }"#),
-    ("durable-replica", r#""durable_replica": true"#, r#""durable_replica": false"#),
-    ("every-healthy-node", r#""n": 5"#, r#""n": 3"#),
-    ("failing-disk", r#""is": "failing""#, r#""is": "well""#),
-    ("figure-3", r#""context": "D2", "via": "A""#, r#""context": "D3", "via": "A""#),
-    ("full-disk", r#""is": "full""#, r#""is": "well""#),
-    ("handoff-off", r#""hinted_handoff": false"#, r#""hinted_handoff": true"#),
-    ("held-message", r#""do": "hold""#, r#""do": "drop""#),
-    ("hint-dies", r#""disk": "lose""#, r#""disk": "keep""#),
-    ("join-leave", r#""leave": { "node": "C" }"#, r#""crash": { "node": "C" }"#),
-    // A message may be later than what is remembered: D11.
-    ("late-message", r#""reap_after_ms": 3000"#, r#""reap_after_ms": 1000"#),
-    ("local-detection", r#""failure_detection": "local""#, r#""failure_detection": "gossip""#),
-    ("long-tail", r#""factor": 20"#, r#""factor": 1"#),
-    ("lost-disk", r#""disk": "lose""#, r#""disk": "keep""#),
-    ("lww-slow-clock", r#""versioning": "last-write-wins""#, r#""versioning": "dotted""#),
-    ("merkle-descent", r#""anti_entropy": true"#, r#""anti_entropy": false"#),
-    ("ninety-nine-dotted", r#""versioning": "dotted""#, r#""versioning": "record-clock""#),
-    (
-        "ninety-nine-record-clock",
-        r#""versioning": "record-clock""#,
-        r#""versioning": "vector-clock""#,
-    ),
-    ("ninety-nine-vector-clock", r#""versioning": "vector-clock""#, r#""versioning": "dotted""#),
-    ("old-disk", r#""disk": "old""#, r#""disk": "keep""#),
-    ("one-way-cut", r#""one_way": true"#, r#""one_way": false"#),
-    ("paused-node", r#""resume": { "node": "C" }"#, r#""resume": { "node": "D" }"#),
-    ("preference-list", r#""n": 3"#, r#""n": 4"#),
-    (
-        "read-repair",
-        r#""hinted_handoff": false"#,
-        r#""hinted_handoff": false, "read_repair": false"#,
-    ),
-    ("refused", r#""n": 3, "r": 2, "w": 2"#, r#""n": 3, "r": 1, "w": 1"#),
-    ("rough-network", r#""loss": 0.1, "duplicate": 0.2"#, r#""loss": 0, "duplicate": 0"#),
-    ("rumour", r#""nodes": 100"#, r#""nodes": 100, "failure_detection": "local""#),
-    ("sibling-explosion", r#""versioning": "record-clock""#, r#""versioning": "dotted""#),
-    ("skewed-clocks", r#""context": "first", "#, ""),
-    ("sloppy-stale-read", r#""quorum": "sloppy""#, r#""quorum": "strict""#),
-    ("slow-copy", r#""put_ms""#, r#""get_ms""#),
-    ("slow-node", r#""factor": 100"#, r#""factor": 1"#),
-    ("stale-read", r#""r": 1, "w": 1"#, r#""r": 2, "w": 2"#),
-    ("story", r#""nodes": 6"#, r#""nodes": 6, "hinted_handoff": false"#),
-    ("strategy-1", r#""strategy": 1, "tokens_per_node": 8"#, r#""strategy": 3"#),
-    (
-        "strategy-2",
-        r#""strategy": 2, "tokens_per_node": 8, "partitions": 60"#,
-        r#""strategy": 1, "tokens_per_node": 8"#,
-    ),
-    ("strategy-3", r#""strategy": 3, "partitions": 60"#, r#""strategy": 1, "tokens_per_node": 8"#),
-    ("tokens-by-capacity", r#""weight": 4"#, r#""weight": 1"#),
-    (
-        "tombstone",
-        r#""delete": { "as": "d1", "key": "cart:ann", "context": "p1", "via": "B" }"#,
-        r#""get": { "as": "d1", "key": "cart:ann", "via": "B" }"#,
-    ),
-    ("truncated-clock", r#""clock_entries_max": 3"#, r#""clock_entries_max": 4"#),
-    ("two-administrators", r#""seed_node": true"#, r#""seed_node": false"#),
-    ("two-of-three-down", r#""quorum": "sloppy""#, r#""quorum": "strict""#),
-    ("w-one", r#""r": 1, "w": 1"#, r#""r": 1, "w": 2"#),
-    ("write-buffer", r#""write_buffer": 1000"#, r#""write_buffer": 0"#),
-    ("zone-loss", r#""name": "F", "zone": "north""#, r#""name": "F", "zone": "west""#),
-];
-
+/// `breaks` in a scenario's solution is an edit that removes the mechanism which it demonstrates.
 #[test]
 fn a_scenario_whose_mechanism_is_taken_away_fails() {
-    let holds = |(name, with, without): &&(&str, &str, &str)| {
-        let text = text_of(name);
-        assert!(text.contains(with), "{name} has no {with} any more");
-        complaints(name, &text.replace(with, without)).is_empty()
-    };
-    let indifferent: Vec<&str> = WITHOUT.iter().filter(holds).map(|(name, ..)| *name).collect();
-    assert_eq!(indifferent, [""; 0], "they hold without what they are about");
-    let names: Vec<String> = texts().into_iter().map(|(name, _)| name).collect();
-    assert_eq!(names, WITHOUT.iter().map(|(name, ..)| *name).collect::<Vec<_>>());
+    for (name, text) in texts() {
+        let path = format!("{}/tests/solutions/{name}.json", env!("CARGO_MANIFEST_DIR"));
+        let solution = std::fs::read_to_string(&path).unwrap_or_else(|why| panic!("{path}: {why}"));
+        let solution: Value = serde_json::from_str(&solution).expect("a solution is JSON");
+        let [from, to] = ["replace", "with"].map(|field| {
+            solution["breaks"][field]
+                .as_str()
+                .unwrap_or_else(|| panic!("{path}: no breaks.{field}"))
+        });
+        assert!(text.contains(from), "{name} does not contain {from}");
+        let failures = complaints(&name, &text.replace(from, to));
+        assert!(!failures.is_empty(), "{name} passes without its mechanism");
+    }
 }
 
 #[test]
@@ -253,11 +172,11 @@ fn groups(shows: &Value) -> impl Iterator<Item = &Value> {
 }
 
 #[test]
-fn the_index_names_every_scenario_and_no_other() {
+fn every_scenario_in_the_catalogue_exists() {
     let shows = shows();
     let named: BTreeSet<String> = groups(&shows).flat_map(scenarios_of).collect();
     let files: BTreeSet<String> = texts().into_iter().map(|(name, _)| name).collect();
-    assert_eq!(named, files, "www/content/catalogue.json says what a scenario shows");
+    assert!(named.is_subset(&files), "no file for {:?}", &named - &files);
 }
 
 #[test]

@@ -1,7 +1,8 @@
 /** What each lesson asks to be done, as a person does it: by what the page shows. */
 
 import { expect } from '@playwright/test';
-import type { Reader } from './reader';
+import type { Face } from './page';
+import { type Reader, solutionOf } from './reader';
 
 type Act = (reader: Reader) => Promise<void>;
 
@@ -41,6 +42,21 @@ async function join({ page, ring }: Reader, name: string, via: string): Promise<
   await page.getByLabel('who is told').selectOption(via);
   await ring.button('Join').click();
   await expect(ring.node(name)).toBeVisible();
+}
+
+/** For a lesson without an entry in `ACTS`: runs its solutions through the scripting API. */
+export function bySolution(file: string): Act {
+  const tasks = Object.values(solutionOf(file).tasks ?? {});
+  return ({ page }) =>
+    page.locator('dynamo-playground').evaluate(async (element, script) => {
+      const { playground } = element as unknown as { playground: Face };
+      for (const { at_ms, ...command } of script) {
+        await playground.pause();
+        await playground.seek(at_ms);
+        await playground.command(command);
+      }
+      await playground.run();
+    }, tasks.shift() ?? []);
 }
 
 /** By the number of the lesson. */

@@ -29,8 +29,11 @@ export const LESSONS: readonly Lesson[] = readdirSync(
     ...json(`../../www/content/lessons/${name}`),
   }));
 
-/** The choice that comes true, by lesson and step; the Rust tests hold it against the engine. */
-const RIGHT: Record<string, Record<string, number>> = json('../solutions.json').asks;
+/** A lesson's right answers and task solutions, by step. The Rust tests verify them. */
+export const solutionOf = (
+  file: string,
+): { answers?: Record<string, number>; tasks?: Record<string, { at_ms: number }[]> } =>
+  json(`../solutions/${file}.json`);
 
 export class Reader {
   readonly page: Page;
@@ -113,7 +116,7 @@ export class Reader {
       await this.step(i + 1);
       await this.told(say);
       this.#isTyping = this.hands === 'both' ? i % 2 > 0 : this.hands === 'keys';
-      if (ask) await this.#bet(ask, RIGHT[file]?.[i + 1] ?? 0);
+      if (ask) await this.#bet(ask, solutionOf(file).answers?.[i + 1] ?? 0);
       else if (task) await this.#work(task.task, act);
       else if (ends.at_ms || ends.until) await this.finish();
       await this.look(`${i + 1}`);

@@ -99,13 +99,15 @@ export class ScenarioMenu {
     const found = (groups: readonly Group[]) =>
       groups.flatMap((group) => all.found(group, this.#search) ?? []);
     const [begin, behaviours, traces] = [[all.OPENING], all.BEHAVIOURS, all.TRACES].map(found);
+    const others = found([all.OTHERS]);
     const lessons = fitting(all.LESSONS, this.#search);
-    const many = [begin, behaviours, traces, lessons].flat().length + this.#fitting().length;
+    const many =
+      [begin, behaviours, traces, others, lessons].flat().length + this.#fitting().length;
     return html`${this.#part('To begin with', begin ?? [])}
       ${this.#ways.own.rows(this.#search, this.close)}
       ${lessonsPart(this.#app, lessons, this.#learn)}
       ${this.#part('The nineteen behaviours of the paper', behaviours ?? [])}
-      ${this.#part('Infamous traces', traces ?? [])}
+      ${this.#part('Infamous traces', traces ?? [])} ${this.#part('More scenarios', others)}
       ${this.#experiments()} ${this.#search || !this.#app.ui.isWhole ? nothing : this.#rings()}
       <p class=${many ? 'unseen' : 'note'} role="status">${
         this.#search && !many ? 'No scenario has all these words.' : ''

@@ -17,8 +17,10 @@ test('a handout asks what the lesson asks, and has what happens at its foot', ()
   expect(page).not.toContain('<b>A</b>');
 });
 
-test('there are thirteen lessons in order, each with a question for a title', () => {
-  expect(LESSONS.map(({ number }) => number)).toEqual(Array.from({ length: 13 }, (_, i) => i + 1));
+test('lessons are numbered like their files, each with a question for a title', () => {
+  const files = Object.keys(import.meta.glob('../../../content/lessons/*.json')).sort();
+  const numbers = files.map((file) => Number(/\/(\d+)-/.exec(file)?.[1]));
+  expect([0, ...LESSONS.map(({ number }) => number)]).toEqual(numbers);
   for (const { title, note, minutes } of LESSONS) {
     expect(title).toContain('?');
     expect(note).toContain('The paper, section');

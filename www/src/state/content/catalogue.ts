@@ -1,8 +1,9 @@
 /**
- * All that the menu offers: the scenarios of the test suite, and what each of them shows. Loaded
+ * All that the menu offers: the scenarios in www/content, and what each of them shows. Loaded
  * with the menu, not with the page.
  */
 
+import index from '../../../content/catalogue.json';
 import { type Offer, opening, type ScenarioJson } from './scenarios';
 
 export interface Group {
@@ -27,13 +28,6 @@ const files = import.meta.glob<ScenarioJson>('../../../content/scenarios/*.json'
   eager: true,
   import: 'default',
 });
-
-const index = Object.values(
-  import.meta.glob<{ behaviours: Shows[]; traces: Shows[] }>('../../../content/catalogue.json', {
-    eager: true,
-    import: 'default',
-  }),
-)[0];
 
 const OFFERS = new Map(
   Object.entries(files).map(([path, scenario]) => {
@@ -61,8 +55,15 @@ const groupOf = ({ scenarios, ...rest }: Shows): Group => ({
 
 export const OPENING: Group = { what: '', offers: [opening()] };
 /** The nineteen of the paper, in its order. */
-export const BEHAVIOURS: readonly Group[] = (index?.behaviours ?? []).map(groupOf);
-export const TRACES: readonly Group[] = (index?.traces ?? []).map(groupOf);
+export const BEHAVIOURS: readonly Group[] = index.behaviours.map(groupOf);
+export const TRACES: readonly Group[] = index.traces.map(groupOf);
+
+const grouped = new Set([...BEHAVIOURS, ...TRACES].flatMap((group) => group.offers));
+/** The scenarios that catalogue.json puts in no group. */
+export const OTHERS: Group = {
+  what: '',
+  offers: [...OFFERS.values()].filter((offer) => !grouped.has(offer)),
+};
 
 /** A group with those of its offers that have all these words somewhere; none when none has. */
 export function found(group: Group, search: string): Group | null {
