@@ -49,7 +49,7 @@ const IN_FIREFOX =
     : RESTING_ON_IT.map((name) => `**/${name}.spec.ts`);
 
 /** The quick tier runs these files in Chromium. */
-const QUICK = ['golden', 'story', 'keyboard', 'inspect', 'tabs-kept'].map(
+const QUICK = ['golden', 'story', 'keyboard', 'inspect', 'tabs-kept', 'released-links'].map(
   (name) => `**/${name}.spec.ts`,
 );
 

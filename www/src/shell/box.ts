@@ -5,6 +5,7 @@ import { cache } from 'lit/directives/cache.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { App } from '../state/app';
 import { notLoaded } from '../state/text';
+import { adopt } from '../ui/adopt';
 import { reveal } from '../ui/reveal';
 import type { View, ViewRow } from '../ui/view';
 import { VIEWS } from './views';
@@ -21,7 +22,7 @@ export class ViewBox {
   #row: ViewRow | null = null;
   /** Where whoever leaves a view that was asked for comes back to. */
   #before = '';
-  #sheet: CSSStyleSheet | null = null;
+  #removeStyles = () => {};
   /** The tab that was brought into sight, and how much room there was. */
   #inSight = '';
   /** Some tabs have no room. */
@@ -106,7 +107,7 @@ export class ViewBox {
 
   #close(): void {
     if (!this.#stays) this.#view?.stop?.();
-    this.#wear('');
+    this.#removeStyles();
     this.#view = null;
   }
 
@@ -140,26 +141,12 @@ export class ViewBox {
       this.#view = this.#staying.get(row) ?? make(this.#app, this.#host);
       this.#stays = row.stays ?? false;
       if (this.#stays) this.#staying.set(row, this.#view);
-      this.#wear(this.#view.styles ?? '');
+      this.#removeStyles = adopt(this.#host.shadowRoot, this.#view.styles ?? '');
       void this.#app.session.pull();
       this.#app.ui.changed();
     } catch {
       this.#app.ui.say(notLoaded(`The view “${row.name}”`));
     }
-  }
-
-  /** A view's own styles are there as long as it is. */
-  #wear(styles: string): void {
-    const root = this.#host.shadowRoot;
-    if (!root) return;
-    const others = root.adoptedStyleSheets.filter((sheet) => sheet !== this.#sheet);
-    this.#sheet = null;
-    if (styles) {
-      this.#sheet = new CSSStyleSheet();
-      this.#sheet.replaceSync(styles);
-      others.push(this.#sheet);
-    }
-    root.adoptedStyleSheets = others;
   }
 
   #keys = (event: KeyboardEvent): void => {

@@ -3,7 +3,7 @@
  * the keyboard, and exposes the scripting API as `playground`.
  */
 
-import { LitElement, nothing, type TemplateResult } from 'lit';
+import { LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
 import { type RingLink, readLink } from '../engine/link';
 import { goOn, joinClass, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
@@ -21,11 +21,11 @@ import { Layout } from './layout';
 import { Parts } from './parts';
 import type { Playground, Theme } from './public';
 import { Steps } from './steps';
-import { sheets } from './styles';
+import styles from './styles.css?inline';
 import { grant, type Wish } from './wish';
 
 export class DynamoPlayground extends LitElement {
-  static override styles = sheets;
+  static override styles = [unsafeCSS(styles)];
 
   /** The same one for as long as the page lives, whatever it opens. */
   readonly playground: Playground = face(() => {

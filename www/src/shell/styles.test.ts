@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 
-const sheets = import.meta.glob<string>(['../*/**/*.css', '!**/speaker.css'], {
+// The speaker's window and a classroom always fill their window.
+const sheets = import.meta.glob<string>(['../*/**/*.css', '!**/{speaker,class}.css'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -8,6 +9,7 @@ const sheets = import.meta.glob<string>(['../*/**/*.css', '!**/speaker.css'], {
 
 test('styles ask how large the element is, and not the window', () => {
   expect(Object.keys(sheets).length).toBeGreaterThan(20);
+  expect(Object.values(sheets)).not.toContain('');
   // `@container page (…)` and the units cqw and cqh do.
   const ofWindow = /@media[^{]*(width|height)|\d(d|s|l)?v(w|h|min|max)\b/;
   const found = Object.entries(sheets).filter(([, text]) => ofWindow.test(text));

@@ -10,6 +10,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Mistake } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { adopt } from '../../ui/adopt';
 import { save } from '../../ui/save';
 import { sign } from '../../ui/sign';
 import { coloured, margin, mistakes, type Shown, shown, tell } from './marks';
@@ -28,7 +29,7 @@ export class Writing {
   #changed: () => void;
   #close: () => void;
   #view: EditorView;
-  #sheet = new CSSStyleSheet();
+  #removeStyles: () => void;
   #root: ShadowRoot | null;
   #mistake: Mistake | null = null;
   /** Instead of the text, what its readers see in its place. */
@@ -52,12 +53,11 @@ export class Writing {
     this.#close = close;
     this.#own = own ?? ownOf(app);
     this.#root = host.shadowRoot;
-    this.#sheet.replaceSync(styles);
     this.#view = new EditorView({
       ...(this.#root && { root: this.#root }),
       state: EditorState.create({ doc: this.#own.text, extensions: this.#extensions() }),
     });
-    this.#root?.adoptedStyleSheets.push(this.#sheet);
+    this.#removeStyles = adopt(this.#root, styles);
     app.ui.on('change', this.#moved);
     app.ui.on('opened', this.#opened);
     window.addEventListener('pagehide', this.#keep);
@@ -71,9 +71,7 @@ export class Writing {
     this.#app.ui.off('opened', this.#opened);
     window.removeEventListener('pagehide', this.#keep);
     this.#view.destroy();
-    if (!this.#root) return;
-    const others = this.#root.adoptedStyleSheets.filter((sheet) => sheet !== this.#sheet);
-    this.#root.adoptedStyleSheets = others;
+    this.#removeStyles();
   }
 
   #extensions() {
