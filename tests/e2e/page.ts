@@ -1,7 +1,7 @@
 /** The page as a person finds it: by role and name. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { AnimationMode } from '../../www/src/state/animations';
+import type { AnimationMode } from '../../www/src/state/guide/animations';
 
 /** Sets how the steps of a run or a lesson are animated, from now on and after a reload. */
 export async function animations(page: Page, mode: AnimationMode): Promise<void> {

@@ -3,7 +3,7 @@
  * it does so, and whether the tab is seen, decides when things are drawn and never what happens.
  */
 
-import { animationMode } from './animations';
+import { animationMode } from './guide/animations';
 
 export interface World {
   now(): number;

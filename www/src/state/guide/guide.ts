@@ -4,7 +4,6 @@
  * else; whatever the reader does meanwhile is allowed.
  */
 
-import { animationMode } from '../animations';
 import {
   isList,
   isTimed,
@@ -16,6 +15,7 @@ import {
   under,
 } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
+import { animationMode } from './animations';
 import type { Phase, Reading, Run, Trace } from './reading';
 
 /** Between two looks whether a step has begun or ended. */
