@@ -1,20 +1,19 @@
 //! `run FILE.json`: plays a scenario and says what came of it.
 //!
 //! Exit status: 0 when all that was expected came true, 1 when something did not, 2 when the input
-//! was bad.
+//! was bad or the run needs too much memory.
 
-use std::io::{self, BufWriter, ErrorKind, IsTerminal, Read, Write};
+use std::io::{self, BufWriter, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::{Duration, Instant as RealInstant};
 
 use clap::{Parser, Subcommand};
 use dynamo_playground::sim::experiment::staleness::ENVIRONMENTS;
 use dynamo_playground::sim::experiment::{self, Table};
-use dynamo_playground::sim::report::{self, Report};
+use dynamo_playground::sim::report::{self, Report, Verdict};
 use dynamo_playground::sim::scenario::{BadInput, Scenario, bytes};
 use dynamo_playground::sim::world::World;
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use progress::Progress;
 
 /// Amazon's Dynamo (SOSP 2007) as a playground: whole rings in virtual time.
 #[derive(Parser)]
@@ -22,6 +21,10 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 struct Arguments {
     #[command(subcommand)]
     verb: Verb,
+    /// Stop with status 2 above this much memory [default: 3/4 of what is available].
+    #[arg(long, global = true, value_name = "MIB")]
+    #[arg(value_parser = clap::value_parser!(u32).range(16..))]
+    max_memory: Option<u32>,
 }
 
 #[derive(Subcommand)]
@@ -31,7 +34,7 @@ enum Verb {
 Exit status:
   0  every expect and every invariant held
   1  one did not: which, when and why is on standard error
-  2  the input was bad: path, found and allowed are on standard error
+  2  the input was bad, or the run needs too much memory: see standard error
 
 Examples:
   dynamo-playground run www/content/scenarios/story.json
@@ -115,13 +118,17 @@ enum Experiment {
 mod bench;
 mod experiments;
 mod futures;
+mod memory;
+mod progress;
 mod swarm;
 
 const FAILED: u8 = 1;
 const BAD_INPUT: u8 = 2;
 
 pub fn main() -> ExitCode {
-    match Arguments::parse().verb {
+    let Arguments { verb, max_memory } = Arguments::parse();
+    memory::limit(max_memory);
+    match verb {
         Verb::Bench(arguments) => bench::bench(&arguments),
         Verb::Swarm(arguments) => swarm::swarm(&arguments),
         Verb::Futures(arguments) => futures::futures(&arguments),
@@ -184,12 +191,11 @@ fn run(file: &Path, json: bool, paranoid: bool) -> ExitCode {
             return ExitCode::from(BAD_INPUT);
         }
     };
-    let world = play(&scenario, paranoid);
+    let (world, verdict) = play(&scenario, paranoid);
     if let Err(error) = print(&world, &scenario, json) {
         say(&format!("the result could not be written: {error}"));
         return ExitCode::from(FAILED);
     }
-    let verdict = report::verdict(&world, &scenario);
     verdict.complaints.iter().for_each(|complaint| say(complaint));
     if verdict.is_ok() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) }
 }
@@ -207,61 +213,22 @@ fn read(file: &Path) -> Result<String, BadInput> {
     bytes::decode(&name, &read)
 }
 
-/// Plays to the end, in slices, so that a person can be shown how far it is.
-fn play(scenario: &Scenario, is_paranoid: bool) -> World {
-    const SLICE: u64 = 50_000;
+/// Runs to the end in slices, and reports progress after each.
+fn play(scenario: &Scenario, is_paranoid: bool) -> (World, Verdict) {
+    const SLICE: u64 = 20_000;
     let setup = scenario.setup();
     let until = setup.until;
+    let progress = Progress::new(until.0);
     let mut world = World::without_log(setup);
     if is_paranoid {
         world = world.paranoid();
     }
-    let mut progress = Progress::new(until.as_ms_f64());
-    let until_ms = until.as_ms_f64();
     while !world.run_to(until, SLICE) {
-        let (now_ms, events) = (world.now().as_ms_f64(), world.events());
-        progress.show(now_ms, || format!("{now_ms:.0} of {until_ms:.0} ms, {events} events"));
+        progress.set(world.now().0, report::progress(&world));
     }
-    progress.end();
-    world
-}
-
-/// A bar on standard error, where that is a terminal and the run takes long enough to wonder.
-struct Progress {
-    started: RealInstant,
-    /// What is done when all is.
-    all: f64,
-    bar: Option<ProgressBar>,
-}
-
-const PATIENCE: Duration = Duration::from_millis(700);
-
-impl Progress {
-    #[expect(clippy::disallowed_methods, reason = "a person waits in real time; no world sees it")]
-    fn new(all: f64) -> Progress {
-        Progress { started: RealInstant::now(), all, bar: None }
-    }
-
-    fn show(&mut self, done: f64, told: impl FnOnce() -> String) {
-        if self.started.elapsed() < PATIENCE || !io::stderr().is_terminal() {
-            return;
-        }
-        let all = self.all;
-        let bar = self.bar.get_or_insert_with(|| {
-            let target = ProgressDrawTarget::stderr_with_hz(10);
-            let style = ProgressStyle::with_template("{bar:40} {msg}, {eta} left")
-                .expect("the template is fixed");
-            ProgressBar::with_draw_target(Some(all as u64), target).with_style(style)
-        });
-        bar.set_position(done as u64);
-        bar.set_message(told());
-    }
-
-    fn end(self) {
-        if let Some(bar) = self.bar {
-            bar.finish_and_clear();
-        }
-    }
+    progress.set(until.0, "checking the result".into());
+    let verdict = report::verdict(&world, scenario);
+    (world, verdict)
 }
 
 fn print(world: &World, scenario: &Scenario, json: bool) -> io::Result<()> {

@@ -366,3 +366,26 @@ fn a_very_deep_predicate_is_refused_and_not_a_crash() {
     let refused = refusal(&scenario("", &format!(r#"{{ "at_ms": 1, "expect": {deep} }}"#)));
     assert!(refused.found.contains("recursion limit"), "{refused}");
 }
+
+#[test]
+fn the_nearest_name_is_suggested() {
+    let suggestion = |config: &str, script: &str| {
+        let allowed = refusal(&scenario(config, script)).allowed.clone();
+        allowed.split_once("Did you mean ").map(|(_, name)| name.replace(['"', '?'], ""))
+    };
+    for (config, script, meant) in [
+        ("", r#"{ "at_ms": 1, "kill": { "node": "A" } }"#, Some("crash")),
+        ("", r#"{ "at_ms": 1, "set": {} }"#, Some("put")),
+        ("", r#"{ "at_ms": 1, "crahs": {} }"#, Some("crash")),
+        ("", r#"{ "at": 1, "heal": {} }"#, Some("at_ms")),
+        (r#""N": 3"#, "", Some("n")),
+        (r#""readRepair": true"#, "", Some("read_repair")),
+        (r#""gossip_ms": 1"#, "", Some("gossip_interval_ms")),
+        (r#""quorum": "slopy""#, "", Some("sloppy")),
+        (r#""quorum": 2"#, "", None),
+        (r#""kill": 1"#, "", None),
+        (r#""x": 1"#, "", None),
+    ] {
+        assert_eq!(suggestion(config, script).as_deref(), meant, "{config}{script}");
+    }
+}

@@ -1,7 +1,7 @@
 //! The command line as a person and a program meet it: output, exit status, standard error.
 #![cfg(not(target_arch = "wasm32"))]
 
-use std::io::Write;
+use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
@@ -347,4 +347,45 @@ fn the_bench_measures_real_rings_and_refuses_what_is_none() {
     let output = run(&["bench", "--workload", "w1", "--nodes", "0"]);
     assert_eq!((output.status.code(), out(&output)), (Some(2), ""));
     assert!(err(&output).contains("config.nodes: found 0, allowed"), "{}", err(&output));
+}
+
+#[test]
+fn a_schema_field_does_not_change_the_run() {
+    let with = run_text(r#"{ "$schema": "s.json", "version": 1, "until_ms": 999 }"#, &["run", "-"]);
+    let without = run_text(r#"{ "version": 1, "until_ms": 999 }"#, &["run", "-"]);
+    assert_eq!((with.status.code(), out(&with)), (Some(0), out(&without)));
+}
+
+const TOO_LARGE: &str = "tests/limits/too-large.json";
+const FUTURES: [&str; 4] =
+    ["futures", "--from-ms=1", "--at-ms=600000", r#"--ask={ "converged": {} }"#];
+
+#[test]
+fn a_run_above_the_memory_limit_exits_2_with_advice() {
+    for verb in [&["run"][..], &["replay"], &FUTURES] {
+        let output = run(&[verb, &[TOO_LARGE, "--max-memory", "32"]].concat());
+        assert_eq!(output.status.code(), Some(2), "{verb:?}");
+        assert_eq!(err(&output).matches("needs more than 32 MiB. Use fewer").count(), 1);
+    }
+    assert_eq!(run(&["run", STORY, "--max-memory", "32"]).status.code(), Some(0));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_failed_allocation_exits_2_with_advice() {
+    let program = env!("CARGO_BIN_EXE_dynamo-playground");
+    let script = ["-c", r#"ulimit -v 200000; exec "$0" run "$1""#, program, TOO_LARGE];
+    let output = Command::new("sh").args(script).output().expect("the shell runs");
+    assert_eq!((output.status.code(), out(&output)), (Some(2), ""));
+    assert!(err(&output).contains("the operating system's memory limit"), "{}", err(&output));
+}
+
+#[test]
+fn a_long_run_reports_progress_without_a_terminal() {
+    let mut command = command(&["run", "tests/limits/very-long.json"]);
+    let mut child = command.stderr(Stdio::piped()).spawn().expect("the binary runs");
+    let line = BufReader::new(child.stderr.take().expect("it is piped")).lines().next();
+    child.kill().and_then(|()| child.wait()).expect("it ends");
+    let line = line.expect("a line").expect("text");
+    assert!(line.starts_with("running for ") && line.contains(" of 36000000 ms, "), "{line}");
 }

@@ -73,7 +73,7 @@ fn no_line_is_wider_than_100_columns() {
 }
 
 #[test]
-fn unsafe_stands_nowhere_but_in_the_facade() {
+fn unsafe_stands_nowhere_but_in_the_facade_and_the_allocator() {
     assert_none(words::unsafe_outside_wasm(&rust_sources()));
 }
 

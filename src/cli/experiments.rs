@@ -18,16 +18,17 @@ const PUTS_AT_A_TIME: u32 = 2_500;
 /// What the work makes of each task, in their order, whoever did it.
 fn each<T: Sync, R: Send>(tasks: &[T], what: &str, work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let next = AtomicUsize::new(0);
-    let done = Mutex::new((Vec::new(), Progress::new(tasks.len() as f64)));
+    let done = Mutex::new(Vec::new());
+    let progress = Progress::new(tasks.len() as u64);
     let lane = || {
         while let Some((at, task)) =
             tasks.iter().enumerate().nth(next.fetch_add(1, Ordering::Relaxed))
         {
             let result = work(task);
             let mut done = done.lock().expect("nobody holds it when it panics");
-            done.0.push((at, result));
-            let count = done.0.len();
-            done.1.show(count as f64, || format!("{count} of {} {what}", tasks.len()));
+            done.push((at, result));
+            let count = done.len();
+            progress.set(count as u64, format!("{count} of {} {what}", tasks.len()));
         }
     };
     thread::scope(|scope| {
@@ -35,8 +36,7 @@ fn each<T: Sync, R: Send>(tasks: &[T], what: &str, work: impl Fn(&T) -> R + Sync
         (1..lanes).for_each(|_| drop(scope.spawn(lane)));
         lane();
     });
-    let (mut results, progress) = done.into_inner().expect("the workers are done");
-    progress.end();
+    let mut results = done.into_inner().expect("the workers are done");
     results.sort_unstable_by_key(|&(at, _)| at);
     results.into_iter().map(|(_, result)| result).collect()
 }

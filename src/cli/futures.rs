@@ -12,7 +12,7 @@ use dynamo_playground::base::time::Instant;
 use dynamo_playground::sim::futures::Futures;
 use serde_json::json;
 
-use super::{BAD_INPUT, read, say, write_all, written};
+use super::{BAD_INPUT, Progress, read, say, write_all, written};
 
 #[derive(Args)]
 #[command(after_help = "\
@@ -54,8 +54,9 @@ fn ms(text: &str) -> Result<Instant, String> {
 pub fn futures(arguments: &FuturesArguments) -> ExitCode {
     let FuturesArguments { file, from_ms, runs, ask, at_ms, json } = arguments;
     let begin = |text: &str| Futures::new(text, ask, *from_ms, *at_ms);
-    let (text, first) = match read(file).and_then(|text| Ok((begin(&text)?, text))) {
-        Ok((first, text)) => (text, first),
+    let start = |text: String| Ok((Progress::new(u64::from(*runs)), begin(&text)?, text));
+    let (progress, first, text) = match read(file).and_then(start) {
+        Ok(started) => started,
         Err(refusal) => {
             say(&refusal.to_string());
             return ExitCode::from(BAD_INPUT);
@@ -69,6 +70,7 @@ pub fn futures(arguments: &FuturesArguments) -> ExitCode {
             if number > *runs {
                 return;
             }
+            progress.set(u64::from(number - 1), format!("future {number} of {runs}"));
             if futures.holds(number) {
                 holding.lock().expect("nobody holds it when it panics").push(number);
             }
@@ -81,6 +83,7 @@ pub fn futures(arguments: &FuturesArguments) -> ExitCode {
         }
         work(&first);
     });
+    drop(progress);
     let mut holding = holding.into_inner().expect("the workers are done");
     holding.sort_unstable();
     written(write_all(told(&holding, arguments, *json).as_bytes()))

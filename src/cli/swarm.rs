@@ -18,7 +18,7 @@ use dynamo_playground::sim::swarm::{draw, judge, shrink};
 use dynamo_playground::sim::words;
 use dynamo_playground::sim::world::World;
 
-use super::{BAD_INPUT, FAILED, read, say, write_all, written};
+use super::{BAD_INPUT, FAILED, Progress, read, say, write_all, written};
 
 /// The most seeds in one call.
 const SEEDS_MAX: u64 = 10_000_000;
@@ -81,6 +81,8 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
     let jobs = jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     let (next, summary) = (AtomicU64::new(seeds.start), Mutex::new(Summary::default()));
     let started = RealInstant::now();
+    let count = seeds.end - seeds.start;
+    let progress = Progress::new(count);
     let work = || {
         loop {
             let is_late = seconds.is_some_and(|most| started.elapsed().as_secs() >= most);
@@ -88,17 +90,20 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
             if !seeds.contains(&seed) {
                 return;
             }
+            let done = seed - seeds.start;
+            progress.set(done, format!("seed {} of {count}", done + 1));
             let verdict = try_seed(seed, *events, *paranoid);
             if let Some(broken) = &verdict.broken {
-                say(&format!("seed {seed} breaks {}: {}", broken.check, broken.why));
-                say(&format!("  under {}", draw::knobs(seed)));
-                say(&format!("  with {}", verdict.classes.join(", ")));
-                say(&format!("  again: dynamo-playground replay {seed} --until-break"));
+                progress.say(&format!("seed {seed} breaks {}: {}", broken.check, broken.why));
+                progress.say(&format!("  under {}", draw::knobs(seed)));
+                progress.say(&format!("  with {}", verdict.classes.join(", ")));
+                progress.say(&format!("  again: dynamo-playground replay {seed} --until-break"));
             }
             summary.lock().expect("no run holds it when it panics").add(verdict);
         }
     };
     thread::scope(|scope| (0..jobs).for_each(|_| _ = scope.spawn(work)));
+    drop(progress);
     let summary = summary.into_inner().expect("no run holds it when it panics");
     let took = started.elapsed();
     let text = match json {

@@ -4,7 +4,7 @@
 use wasm_bindgen::prelude::*;
 
 use crate::sim::report::{self, Report};
-use crate::sim::scenario::Scenario;
+use crate::sim::scenario::{Scenario, bytes};
 use crate::sim::world::World;
 use crate::wasm::said;
 
@@ -25,6 +25,16 @@ impl Run {
         Ok(Run { scenario, world })
     }
 
+    /// Decodes the file `name` as UTF-8 or UTF-16, or throws.
+    pub fn decode(name: &str, bytes: &[u8]) -> Result<String, JsError> {
+        bytes::decode(name, bytes).map_err(said)
+    }
+
+    /// Describes how far the run is.
+    pub fn progress(&self) -> String {
+        report::progress(&self.world)
+    }
+
     /// Plays so many events at most; true at the end.
     pub fn play(&mut self, events: u32) -> bool {
         let until = self.world.setup().until;
@@ -39,6 +49,12 @@ impl Run {
     /// The same for programs.
     pub fn json(&self) -> String {
         Report::new(&self.world).to_json()
+    }
+
+    /// Returns the JSON result as a line of UTF-8, which may be longer than a JavaScript string.
+    #[wasm_bindgen(js_name = jsonLine)]
+    pub fn json_line(&self) -> Vec<u8> {
+        (self.json() + "\n").into_bytes()
     }
 
     /// What did not hold; nothing when all is well.

@@ -7,7 +7,7 @@ const PURE: [&str; 4] = ["src/base", "src/data", "src/protocol", "src/node"];
 const IMPURE: [&str; 4] = ["HashMap", "HashSet", "SystemTime", "Instant::now"];
 
 pub fn unsafe_outside_wasm(sources: &[Source]) -> Vec<String> {
-    let outside = |source: &&Source| !is_in(source, &["src/wasm"]);
+    let outside = |source: &&Source| !is_in(source, &["src/wasm", "src/cli/memory"]);
     sources.iter().filter(outside).flat_map(|source| places(source, &["unsafe"])).collect()
 }
 

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::suggest::did_you_mean;
 use crate::sim::json::Json;
 
 /// Why a scenario, or a command, was refused. Nothing was built. Boxed, because it is the rare
@@ -189,20 +190,13 @@ pub fn shown(json: &Json) -> String {
     }
 }
 
-/// A field that is not `known` here, with what the contract has and this build has not told apart
-/// from what nobody ever heard of.
+/// Refuses a field that is not `known`, and suggests the nearest one that is.
 pub fn unknown_field(field: &str, known: &[&str]) -> BadInput {
     let mut allowed = match known {
         [] => "no field".to_owned(),
         fields => joined(fields, ", "),
     };
-    let not_built = [("strategy", "tokens_per_node")];
-    let is_in_contract = |&(sibling, fields): &(&str, &str)| {
-        known.contains(&sibling) && fields.split(' ').any(|name| name == field)
-    };
-    if not_built.iter().any(is_in_contract) {
-        allowed.push_str(&format!(" ({field} is not built yet)"));
-    }
+    allowed += &did_you_mean(field, known);
     let path = if is_plain(field) { field.to_owned() } else { format!("[{}]", quoted(field)) };
     BadInput::new(&path, format!("an unknown field {}", quoted(field)), allowed)
 }
@@ -247,11 +241,9 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_field_is_refused_with_those_there_are_and_those_that_come() {
+    fn an_unknown_field_is_refused_with_those_there_are() {
         let refusal = unknown_field("x", &["y", "z"]).under("a");
         assert_eq!(refusal.to_string(), "a.x: found an unknown field \"x\", allowed y, z");
-        let refusal = unknown_field("tokens_per_node", &["strategy"]);
-        assert_eq!(refusal.allowed, "strategy (tokens_per_node is not built yet)");
         assert_eq!(unknown_field("a b", &[]).under("heal").path, "heal[\"a b\"]");
     }
 

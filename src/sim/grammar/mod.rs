@@ -7,5 +7,6 @@ pub mod names;
 pub mod questions;
 pub mod resolver;
 pub mod scalar;
+mod suggest;
 pub mod terms;
 pub mod word;

@@ -2,6 +2,7 @@
 
 use super::bad_input::{BadInput, plain, quote};
 use super::form::refused;
+use super::suggest::did_you_mean;
 use crate::sim::json::Json;
 
 /// An enum written as a word.
@@ -16,7 +17,8 @@ pub trait Word: Copy + 'static {
 /// Which of the words it is; or says which there are.
 pub fn index_in(json: &Json, words: &[&str]) -> Result<usize, BadInput> {
     let found = json.as_str().and_then(|text| words.iter().position(|&word| word == text));
-    found.map_or_else(|| refused(json, either(words)), Ok)
+    let allowed = || either(words) + &did_you_mean(json.as_str().unwrap_or_default(), words);
+    found.map_or_else(|| refused(json, allowed()), Ok)
 }
 
 fn either(words: &[&str]) -> String {

@@ -5,4 +5,4 @@ mod json;
 mod text;
 
 pub use json::{Report, ends, outcome_word, phis, state_word, text as bytes, versions};
-pub use text::{Verdict, text, verdict};
+pub use text::{Verdict, progress, text, verdict};

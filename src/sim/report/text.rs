@@ -56,6 +56,12 @@ fn is_broken(check: &Check) -> bool {
     check.class == CheckClass::Always && !check.ok
 }
 
+/// Describes how far a run is.
+pub fn progress(world: &World) -> String {
+    let [now, until] = [world.now(), world.setup().until].map(|at| at.as_ms_f64() as u64);
+    format!("{now} of {until} ms, {} events", world.events())
+}
+
 /// The whole report as text.
 pub fn text(world: &World, scenario: &Scenario) -> String {
     let mut out = String::new();

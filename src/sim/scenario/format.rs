@@ -37,6 +37,8 @@ object! {
         until_ms: Moment,
         /// What to look at, to ask and to do, step by step. It does not change the run.
         guide: Option<GuideForm> = default,
+        /// Where an editor finds this JSON Schema. The simulator ignores it.
+        schema as "$schema": Option<String> = default,
     }
 }
 

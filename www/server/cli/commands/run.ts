@@ -1,62 +1,115 @@
-/** Plays a scenario as the program in Rust does: the same words, digest and exit status. */
+/** Runs a scenario with the same output, digest and exit status as the native command line. */
 
 import { readFileSync } from 'node:fs';
-import { initSync as initWorld, Sim } from '../../../pkg/dynamo_playground.js';
+import { totalmem } from 'node:os';
+import { setFlagsFromString } from 'node:v8';
 import { initSync, Run } from '../../../pkg/dynamo_swarm.js';
 import { isTrap } from '../../../shared/trap.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 
-const SLICE_EVENTS = 1_000_000;
+const SLICE_EVENTS = 10_000;
 const [FAILED, BAD_INPUT] = [1, 2];
+const MIB = 2 ** 20;
+const PAGES_PER_MIB = 16;
+/** All that a 32-bit WebAssembly module can address. */
+const WASM_MIB = 4096;
+const CLEAR_LINE = process.stderr.isTTY ? '\r\x1b[2K' : '';
+const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 700 : 10_000;
 
 export const usage = (invocation: string): string => `Runs a scenario and prints its result.
 
-  ${invocation} FILE [--json]
+  ${invocation} FILE [--json] [--max-memory MIB]
 
-  FILE     the scenario, or - for standard input
-  --json   print the result as JSON
+  FILE           the scenario, or - for standard input
+  --json         print the result as JSON
+  --max-memory   stop above this many MiB (default: 3/4 of the machine's, at most ${WASM_MIB})
 
 Exit status:
   0  every expectation and invariant held
   1  one failed; standard error says which, when and why
-  2  the input was invalid; standard error says where`;
+  2  the input was invalid, or the run needs too much memory; see standard error`;
 
 export function main(args: string[]): void {
-  const options = { json: { type: 'boolean' } } as const;
+  const options = { json: { type: 'boolean' }, 'max-memory': { type: 'string' } } as const;
   const { values, positionals } = parseFlags({ args, options, allowPositionals: true });
   const [file] = positionals;
   if (file === undefined || positionals.length > 1) {
     throw new BadFlag(`run: found ${positionals.length} files, allowed one`);
   }
-  process.exitCode = run(file, values.json === true);
+  const mib = values['max-memory'] ?? defaultMiB();
+  if (!Number.isInteger(Number(mib)) || Number(mib) < 16) {
+    throw new BadFlag(`--max-memory: found ${mib}, allowed a whole number of MiB, at least 16`);
+  }
+  process.exitCode = run(file, values.json === true, Number(mib));
 }
 
-/** Gives the exit status. */
-function run(file: string, isJson: boolean): number {
-  initSync({ module: readModule('dynamo_swarm') });
-  let run: Run;
+/** Returns the exit status. */
+function run(file: string, isJson: boolean, maxMiB: number): number {
+  setFlagsFromString(`--wasm-max-mem-pages=${Math.min(maxMiB, WASM_MIB) * PAGES_PER_MIB}`);
+  // A closed standard error must not change the exit status.
+  process.stderr.on('error', () => {});
+  const module = readModule('dynamo_swarm');
+  // The module's panic hook writes to the console. A failed allocation traps without a panic.
+  const { error } = console;
+  let panic = '';
+  console.error = (message: string) => {
+    panic = message;
+  };
+  let memory: WebAssembly.Memory | undefined;
   try {
-    run = new Run(read(file));
+    ({ memory } = initSync({ module }));
+    return finish(new Run(read(file)), isJson);
   } catch (thrown) {
-    if (isTrap(thrown)) throw thrown;
-    console.error(wordsOf(thrown));
+    if (panic) say(`the simulator ${panic.split('\n\nStack:')[0]}`);
+    else say(isTrap(thrown) ? outOfMemory(memory) : messageOf(thrown));
     return BAD_INPUT;
+  } finally {
+    console.error = error;
   }
-  while (!run.play(SLICE_EVENTS));
-  let status = 0;
+}
+
+/** Three quarters of the memory of the machine, or of the container. */
+function defaultMiB(): number {
+  const bytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  return Math.floor((bytes * 0.75) / MIB);
+}
+
+function outOfMemory(memory: WebAssembly.Memory | undefined): string {
+  if (!memory) {
+    return (
+      'out of memory: Node could not reserve address space for WebAssembly. Raise ulimit -v, ' +
+      'or set NODE_OPTIONS=--disable-wasm-trap-handler.'
+    );
+  }
+  return (
+    `out of memory: the run needs more than ${Math.floor(memory.buffer.byteLength / MIB)} MiB. ` +
+    'Use fewer nodes or keys, smaller values or a shorter run, or raise --max-memory. ' +
+    `Only the native command line can use more than ${WASM_MIB} MiB.`
+  );
+}
+
+/** Runs to the end, prints the result and returns the exit status. */
+function finish(run: Run, isJson: boolean): number {
+  let shownAt = performance.now();
+  while (!run.play(SLICE_EVENTS)) {
+    if (performance.now() - shownAt < PROGRESS_INTERVAL_MS) continue;
+    shownAt = performance.now();
+    const line = `running for ${Math.floor(shownAt / 1000)} s: ${run.progress()}`;
+    process.stderr.write(CLEAR_LINE ? CLEAR_LINE + line : `${line}\n`);
+  }
+  const result = isJson ? run.jsonLine() : run.text();
+  const complaints = run.complaints();
+  process.stderr.write(CLEAR_LINE);
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    // Whoever reads has had enough, as `head` has: that is no failure of the run.
+    // A reader such as `head` may close the pipe early.
     if (error.code === 'EPIPE') return;
-    console.error(`the result could not be written: ${error.message}`);
+    say(`the result could not be written: ${error.message}`);
     process.exitCode = FAILED;
   });
-  process.stdout.write(isJson ? `${run.json()}\n` : run.text());
-  for (const complaint of run.complaints()) {
-    console.error(complaint);
-    status = FAILED;
-  }
-  return status;
+  process.stdout.write(result);
+  complaints.forEach(say);
+  return complaints.length > 0 ? FAILED : 0;
 }
 
 function read(file: string): string {
@@ -65,13 +118,15 @@ function read(file: string): string {
   try {
     bytes = readFileSync(file === '-' ? 0 : file);
   } catch (thrown) {
-    // Node puts a code before the words, and the call behind them.
-    const found = wordsOf(thrown).replace(/^\w+: |, \w+( '.*')?$/gs, '');
+    // Strip the error code and the system call that Node adds.
+    const found = messageOf(thrown).replace(/^\w+: |, \w+( '.*')?$/gs, '');
     throw new Error(`${name}: found ${found}, allowed a readable file, or - for standard input`);
   }
-  // The one reader of files is in the module of the page.
-  initWorld({ module: readModule('dynamo_playground') });
-  return Sim.decode(name, bytes);
+  return Run.decode(name, bytes);
 }
 
-const wordsOf = (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown));
+function say(line: string): void {
+  process.stderr.write(`${CLEAR_LINE}${line}\n`);
+}
+
+const messageOf = (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown));

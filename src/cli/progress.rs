@@ -1,0 +1,72 @@
+//! Progress of long runs on standard error: a bar on a terminal, otherwise an occasional line.
+
+use std::io::{self, IsTerminal};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+
+use super::say;
+
+/// Shorter runs show nothing.
+const BAR_DELAY: Duration = Duration::from_millis(700);
+const BAR_INTERVAL: Duration = Duration::from_millis(200);
+const LINE_INTERVAL: Duration = Duration::from_secs(10);
+
+/// Reports progress until it is dropped. It has its own thread, so a long step does not silence it.
+pub struct Progress {
+    bar: ProgressBar,
+    stop: Sender<()>,
+    reporter: Option<JoinHandle<()>>,
+}
+
+impl Progress {
+    pub fn new(total: u64) -> Progress {
+        let style = ProgressStyle::with_template("{bar:30} {msg}, {eta} left");
+        let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden())
+            .with_style(style.expect("the template is fixed"))
+            .with_message("starting");
+        let ((stop, stopped), shared) = (mpsc::channel(), bar.clone());
+        // If no thread can be started, the run continues without progress.
+        let reporter = thread::Builder::new().spawn(move || report(&shared, &stopped)).ok();
+        Progress { bar, stop, reporter }
+    }
+
+    /// Prints a line above the bar.
+    pub fn say(&self, line: &str) {
+        self.bar.suspend(|| say(line));
+    }
+
+    pub fn set(&self, done: u64, description: String) {
+        self.bar.set_position(done);
+        self.bar.set_message(description);
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        let _ = self.stop.send(());
+        let _ = self.reporter.take().map(JoinHandle::join);
+        self.bar.finish_and_clear();
+    }
+}
+
+fn report(bar: &ProgressBar, stopped: &Receiver<()>) {
+    let is_running_after = |time| stopped.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
+    if ProgressDrawTarget::stderr().is_hidden() {
+        while is_running_after(LINE_INTERVAL) {
+            say(&format!("running for {} s: {}", bar.elapsed().as_secs(), bar.message()));
+        }
+    } else if is_running_after(BAR_DELAY) {
+        bar.set_draw_target(ProgressDrawTarget::stderr_with_hz(10));
+        while is_running_after(BAR_INTERVAL) {
+            bar.tick();
+        }
+    }
+}
+
+/// Returns the control sequence that erases a bar, or nothing if standard error is no terminal.
+pub fn clear_line() -> &'static str {
+    if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" }
+}
