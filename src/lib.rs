@@ -4,9 +4,11 @@
 //! wants done. That one value runs in simulated worlds, in browser tabs and at the edge.
 //! `docs/architecture.md` has the layers: a module uses only those below it.
 
+pub mod api;
 pub mod base;
 pub mod data;
 pub mod host;
+pub mod inspect;
 pub mod node;
 pub mod protocol;
 pub mod sim;

@@ -389,3 +389,16 @@ fn the_nearest_name_is_suggested() {
         assert_eq!(suggestion(config, script).as_deref(), meant, "{config}{script}");
     }
 }
+
+#[test]
+fn a_number_out_of_range_comes_with_the_nearest_allowed_value() {
+    for (config, script, nearest) in [
+        (r#""w": 4"#, "", Some("3")),
+        (r#""gossip_interval_ms": -1"#, "", Some("1")),
+        ("", r#"{ "at_ms": 1, "get": { "key": "k", "r": 5 } }"#, Some("3")),
+        (r#""w": 1.5"#, "", None),
+        (r#""w": "four""#, "", None),
+    ] {
+        assert_eq!(refusal(&scenario(config, script)).nearest(), nearest, "{config}{script}");
+    }
+}

@@ -1,8 +1,9 @@
 //! How much a ring serves, by the number of its machines: so many clients that each waits for its
 //! answer, and machines that take time for every message and request.
 
+use crate::api;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 use crate::sim::scenario::{BadInput, Scenario};
 use crate::sim::world::World;
 
@@ -78,16 +79,21 @@ impl Growth {
         self.ops_per_second / f64::from(self.machines)
     }
 
+    pub fn view(&self) -> api::Growth {
+        api::Growth {
+            machines: self.machines,
+            clients: self.clients,
+            ops_per_second: self.ops_per_second,
+            mean_ms: self.mean_ms,
+            p999_ms: self.p999_ms,
+            inputs_per_op: self.inputs_per_op,
+            busy: self.busy,
+            per_machine: self.per_machine(),
+        }
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self) -> Json {
-        object(vec![
-            ("machines", self.machines.into()),
-            ("clients", self.clients.into()),
-            ("ops_per_second", self.ops_per_second.into()),
-            ("per_machine", self.per_machine().into()),
-            ("mean_ms", self.mean_ms.into()),
-            ("p999_ms", self.p999_ms.into()),
-            ("inputs_per_op", self.inputs_per_op.into()),
-            ("busy", self.busy.into()),
-        ])
+        Json::of(&self.view())
     }
 }

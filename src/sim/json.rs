@@ -1,12 +1,10 @@
-//! One JSON value: what a scenario is read into, and what results and views are written from.
-//!
-//! The parser and the writer are `serde_json`'s. The value is not: there an object is a hash table
-//! that keeps an order, which is more code in the module than everything here. These objects are
-//! lists of fields in their order, and numbers are written as they were read.
-
-use std::char::REPLACEMENT_CHARACTER;
+//! The JSON value that scenarios are parsed into. An object is a list of fields in their order.
+//! `serde_json` does the parsing and writing.
 
 use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde_json::Value;
+
+use crate::api::Entries;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Json {
@@ -23,6 +21,26 @@ pub enum Json {
 }
 
 impl Json {
+    /// Converts a value of an [`api`](crate::api) type.
+    pub(crate) fn of(value: &impl Serialize) -> Json {
+        Json::from_value(serde_json::to_value(value).expect("API types have text for keys"))
+    }
+
+    fn from_value(value: Value) -> Json {
+        match value {
+            Value::Null => Json::Null,
+            Value::Bool(value) => value.into(),
+            Value::Number(x) if x.is_u64() => x.as_u64().into(),
+            Value::Number(x) if x.is_i64() => x.as_i64().into(),
+            Value::Number(x) => x.as_f64().into(),
+            Value::String(text) => text.into(),
+            Value::Array(list) => list.into_iter().map(Json::from_value).collect(),
+            Value::Object(fields) => {
+                Json::Object(fields.into_iter().map(|(k, v)| (k, Json::from_value(v))).collect())
+            }
+        }
+    }
+
     pub fn is_null(&self) -> bool {
         matches!(self, Json::Null)
     }
@@ -83,17 +101,7 @@ pub fn object(fields: Vec<(&str, Json)>) -> Json {
 /// An object of what goes by these keys. Bytes that are no text may read alike: then the last of
 /// them counts.
 pub fn by_key<'k>(entries: impl Iterator<Item = (&'k [u8], Json)>) -> Json {
-    let mut object = Json::Object(Vec::new());
-    for (key, json) in entries {
-        let name = String::from_utf8_lossy(key);
-        match &mut object {
-            Json::Object(fields) if !name.chars().any(|c| c == REPLACEMENT_CHARACTER) => {
-                fields.push((name.into_owned(), json));
-            }
-            object => object.set(&name, json),
-        }
-    }
-    object
+    Json::Object(Entries::by_key(entries).0)
 }
 
 impl Serialize for Json {

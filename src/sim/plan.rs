@@ -6,11 +6,12 @@
 
 use std::rc::Rc;
 
+use crate::api;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::map::Map;
 use crate::data::view::View;
 use crate::protocol::membership::with_share;
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 use crate::sim::world::World;
 
 /// One partition that somebody new is to keep a copy of.
@@ -83,23 +84,25 @@ impl Plan {
         self.moves.iter().map(|planned| planned.bytes).sum()
     }
 
-    /// As the page shows it. `name` says what nodes are called.
-    pub fn to_json<'n>(&self, name: &dyn Fn(NodeId) -> &'n str) -> Json {
-        let planned = |planned: &PlannedMove| {
-            object(vec![
-                ("partition", planned.partition.0.into()),
-                ("from", name(planned.from).into()),
-                ("to", name(planned.to).into()),
-                ("keys", planned.keys.into()),
-                ("bytes", planned.bytes.into()),
-            ])
+    pub fn view<'n>(&self, name: &dyn Fn(NodeId) -> &'n str) -> api::Plan {
+        let planned = |planned: &PlannedMove| api::Move {
+            partition: planned.partition.0,
+            from: name(planned.from).into(),
+            to: name(planned.to).into(),
+            keys: planned.keys,
+            bytes: planned.bytes,
         };
-        object(vec![
-            ("digest", format!("{:016x}", self.digest).into()),
-            ("moves", self.moves.iter().map(planned).collect()),
-            ("keys", self.keys().into()),
-            ("bytes", self.bytes().into()),
-        ])
+        api::Plan {
+            digest: format!("{:016x}", self.digest),
+            moves: self.moves.iter().map(planned).collect(),
+            keys: self.keys(),
+            bytes: self.bytes(),
+        }
+    }
+
+    /// [`Self::view`] as untyped JSON.
+    pub fn to_json<'n>(&self, name: &dyn Fn(NodeId) -> &'n str) -> Json {
+        Json::of(&self.view(name))
     }
 }
 

@@ -2,19 +2,18 @@
 
 use wasm_bindgen::prelude::*;
 
+use crate::api;
 use crate::base::time::Span;
 use crate::sim::experiment::compared::{self, Compared};
 use crate::sim::experiment::gossip;
 use crate::sim::experiment::staleness::wars::{Model, percentile};
 use crate::sim::experiment::staleness::{Case, Environment, N_MAX};
-use crate::sim::json::{Json, object};
 use crate::wasm::{said, to_js};
 
-/// A part of one of the paper's figures: `[{ series, at, measured, published? }, …]`, empty past
-/// the last.
-#[wasm_bindgen]
+/// Measures one part of a figure of the paper. Returns no points past the last part.
+#[wasm_bindgen(unchecked_return_type = "PaperPoint[]")]
 pub fn compared(name: &str, part: u32) -> Result<JsValue, JsError> {
-    to_js(&compared::part(name, part as usize).iter().map(Compared::to_json).collect::<Json>())
+    to_js(&compared::part(name, part as usize).iter().map(Compared::view).collect::<Vec<_>>())
 }
 
 fn case(network: &str, n: u32, r: u32, w: u32) -> Result<Case, JsError> {
@@ -25,9 +24,8 @@ fn case(network: &str, n: u32, r: u32, w: u32) -> Result<Case, JsError> {
     Ok(Case { environment, n, r, w })
 }
 
-/// Plays so many puts, each with a get some time after its answer: `{ gets: [[how many began after
-/// so many steps, how many of them missed the put], …], get_ms: […], put_ms: […] }`.
-#[wasm_bindgen]
+/// Runs `puts` writes, each followed by a delayed read.
+#[wasm_bindgen(unchecked_return_type = "StalePlayed")]
 pub fn staleness(
     network: &str,
     n: u32,
@@ -38,13 +36,9 @@ pub fn staleness(
 ) -> Result<JsValue, JsError> {
     let case = case(network, n, r, w)?;
     let played = case.play(&case.environment.moments(), puts, seed);
-    let times =
-        |times: &[Span]| times.iter().map(|time| Json::from(time.as_ms_f64())).collect::<Json>();
-    to_js(&object(vec![
-        ("gets", played.gets.iter().map(|both| both.iter().copied().collect::<Json>()).collect()),
-        ("get_ms", times(&played.get_times)),
-        ("put_ms", times(&played.put_times)),
-    ]))
+    let ms = |times: &[Span]| times.iter().map(|time| time.as_ms_f64()).collect();
+    let (get_ms, put_ms) = (ms(&played.get_times), ms(&played.put_times));
+    to_js(&api::StalePlayed { gets: played.gets, get_ms, put_ms })
 }
 
 /// A scenario in which a get so long after the answer to a put misses it; nothing where none was
@@ -60,10 +54,8 @@ pub fn stale_run(
     Ok(case(network, n, r, w)?.example(Span::from_ms_f64(after_ms)))
 }
 
-/// What the model WARS says of such puts and gets, from so many trials: `{ step_ms, stale: [the
-/// chance after each quarter of a step], get_p999_ms, put_p999_ms, fresh_after_ms, published?: {
-/// get_p999_ms, put_p999_ms, fresh_after_ms } }`.
-#[wasm_bindgen(js_name = stalenessModel)]
+/// Predicts the same measurements with the WARS model.
+#[wasm_bindgen(js_name = stalenessModel, unchecked_return_type = "StaleModel")]
 pub fn staleness_model(
     network: &str,
     n: u32,
@@ -75,18 +67,17 @@ pub fn staleness_model(
     let model = Model::of(&case, trials);
     let step = case.environment.step;
     let last = 4 * (case.environment.moments().len() as u64 - 1);
-    let rare = |times: &[Span]| percentile(times, 999).as_ms_f64().into();
-    let mut fields = vec![
-        ("step_ms", step.as_ms_f64().into()),
-        ("stale", (0..=last).map(|at| model.stale(Span(at * step.0 / 4))).collect()),
-        ("get_p999_ms", rare(&model.get_times)),
-        ("put_p999_ms", rare(&model.put_times)),
-        ("fresh_after_ms", rare(&model.fresh_after)),
-    ];
-    if let Some(published) = case.published() {
-        fields.push(("published", published.to_json()));
-    }
-    to_js(&object(fields))
+    let rare = |times: &[Span]| percentile(times, 999).as_ms_f64();
+    to_js(&api::StaleModel {
+        step_ms: step.as_ms_f64(),
+        stale: (0..=last).map(|at| model.stale(Span(at * step.0 / 4))).collect(),
+        figures: api::StaleFigures {
+            get_p999_ms: rare(&model.get_times),
+            put_p999_ms: rare(&model.put_times),
+            fresh_after_ms: rare(&model.fresh_after),
+        },
+        published: case.published().map(|published| published.view()),
+    })
 }
 
 /// Of so many heartbeats in a ring of so many nodes: the rounds of gossip until everybody has each.

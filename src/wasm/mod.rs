@@ -1,10 +1,8 @@
-//! L6: the module's face to JavaScript. Narrow, and pulled from outside: Rust never calls into
+//! L7: the module's face to JavaScript. Narrow, and pulled from outside: Rust never calls into
 //! JavaScript with what happens.
 //!
-//! What only fills JSON and numbers, such as [`beliefs`], [`frame`] and [`views`], is plain Rust
-//! and is tested natively; the rest knows bindgen.
+//! Results are [`api`](crate::api) types, built by [`inspect`](crate::inspect).
 
-pub mod beliefs;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod bench;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
@@ -14,20 +12,14 @@ mod clock;
 pub mod frame;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 mod inbox;
-#[cfg(any(not(target_arch = "wasm32"), feature = "world"))]
-pub mod lineage;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod measured;
-#[cfg(any(not(target_arch = "wasm32"), feature = "world"))]
-pub mod message;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 pub mod peer;
 #[cfg(any(not(target_arch = "wasm32"), feature = "peer"))]
 pub mod peer_views;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod run;
-#[cfg(any(not(target_arch = "wasm32"), feature = "world"))]
-pub mod sequence;
 #[cfg(all(target_arch = "wasm32", feature = "world"))]
 pub mod sim;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
@@ -38,8 +30,9 @@ pub mod swarm;
 mod tests;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 pub mod traffic;
-pub mod trees;
-pub mod views;
+mod untyped;
+
+pub use untyped::{beliefs, lineage, message, sequence, trees, views};
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::{JsError, JsValue};
@@ -52,7 +45,8 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 /// A value as plain JavaScript.
 #[cfg(target_arch = "wasm32")]
 fn to_js(value: &impl serde::Serialize) -> Result<JsValue, JsError> {
-    value.serialize(&serde_wasm_bindgen::Serializer::json_compatible()).map_err(said)
+    let serializer = serde_wasm_bindgen::Serializer::json_compatible();
+    value.serialize(&serializer.serialize_bytes_as_arrays(false)).map_err(said)
 }
 
 /// An error with these words.

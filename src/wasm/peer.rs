@@ -4,24 +4,21 @@
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
 use std::arch::wasm32::memory_size;
-use std::cell::RefCell;
 use std::rc::Rc;
 
-use js_sys::{Array, Object, Uint8Array};
+use js_sys::{Array, Object};
 use wasm_bindgen::prelude::*;
 
+use crate::api::{self, Bytes};
 use crate::base::blob::Key;
-use crate::base::digest::Digest;
 use crate::base::id::NodeId;
-use crate::data::version::{Clock, Content, Version};
+use crate::data::version::{Clock, Content};
 use crate::data::view::View;
 use crate::host::{Founding, Host, Refused, Start, packed};
-use crate::protocol::message::{ClientReply, Failure, FailureReason, Op, Put, Reply};
-use crate::sim::op::of_failure;
+use crate::inspect::peer::PeerView;
+use crate::protocol::message::{Op, Put};
 use crate::sim::scenario::peer::PeerOptions;
-use crate::sim::words::Names;
 use crate::wasm::clock;
-use crate::wasm::peer_views::PeerView;
 use crate::wasm::{said, to_js};
 use crate::wire::{self, Secret};
 
@@ -185,55 +182,76 @@ impl Peer {
         self.host.durable(batch);
     }
 
-    /// What is wanted now: `{ append, packets, replies, wakeInMs, dials }`.
+    /// Returns the work that the driver must do next.
+    #[wasm_bindgen(unchecked_return_type = "Pumped")]
     pub fn pump(&mut self) -> Object {
         self.make_room();
-        let append = self.host.next_append().map(|append| {
-            object(&[
-                ("batch", append.batch.into()),
-                ("bytes", Uint8Array::from(append.bytes.as_slice()).into()),
-                ("replace", append.replace.into()),
-            ])
-        });
+        let append = self.host.next_append();
         let leaving = self.host.take_ready();
-        let replies: Array = leaving.replies.iter().map(|reply| self.reply(reply)).collect();
-        let wake_in = self
-            .host
-            .next_wakeup()
-            .map_or(JsValue::NULL, |at| (at - clock::now().monotonic).as_ms_f64().into());
-        object(&[
-            ("append", append.map_or(JsValue::NULL, JsValue::from)),
-            ("packets", packets(packed(leaving.frames)).into()),
-            ("replies", replies.into()),
-            ("wakeInMs", wake_in),
-            ("dials", self.dials().into()),
-        ])
+        let packets = packed(leaving.frames);
+        let packets =
+            packets.iter().map(|(to, bytes)| api::Packet { to: to.0, bytes: Bytes(bytes) });
+        let wake_in = self.host.next_wakeup().map(|at| at - clock::now().monotonic);
+        let replies = leaving.replies.iter().map(|reply| PeerView::new(&self.host).reply(reply));
+        let effects: Object = to_object(&api::Effects {
+            append: append.as_ref().map(|append| api::Append {
+                batch: append.batch,
+                bytes: Bytes(&append.bytes),
+                replace: append.replace,
+            }),
+            packets: packets.collect(),
+            replies: replies.collect(),
+            wake_in_ms: wake_in.map(|span| span.as_ms_f64()),
+        });
+        effects.unchecked_ref::<Pumped>().set_dials(&self.dials());
+        effects
     }
 
     /// The ring as this node knows it, in the shape of `Sim.ring`; an index is a place in its list.
+    #[wasm_bindgen(unchecked_return_type = "PeerRing")]
     pub fn ring(&self) -> Result<JsValue, JsError> {
-        to_js(&PeerView::new(&self.host).ring())
+        to_js(&PeerView::new(&self.host).ring_view())
     }
 
     /// What this node is, holds and believes; of another, what this one believes.
-    #[wasm_bindgen(js_name = nodeView)]
+    #[wasm_bindgen(js_name = nodeView, unchecked_return_type = "NodeView")]
     pub fn node_view(&self, index: u32) -> Result<JsValue, JsError> {
-        let view = PeerView::new(&self.host).node(index as usize);
+        let view = PeerView::new(&self.host).node_view(index as usize);
         to_js(&view.ok_or_else(|| JsError::new(&format!("node: found {index}, which is nobody")))?)
     }
 
-    #[wasm_bindgen(js_name = keyView)]
+    #[wasm_bindgen(js_name = keyView, unchecked_return_type = "KeyView")]
     pub fn key_view(&self, key: &str) -> Result<JsValue, JsError> {
-        to_js(&PeerView::new(&self.host).key(key))
+        self.key_history(key, Vec::new(), Vec::new())
     }
 
+    /// Like `keyView`, and finds out which of a client's writes of the key are superseded. Takes
+    /// their names and the contexts that they returned, oldest first.
+    #[wasm_bindgen(js_name = keyHistory, unchecked_return_type = "KeyView")]
+    pub fn key_history(
+        &self,
+        key: &str,
+        names: Vec<String>,
+        contexts: Vec<String>,
+    ) -> Result<JsValue, JsError> {
+        let mut writes = Vec::new();
+        for (name, text) in names.into_iter().zip(contexts) {
+            let context =
+                wire::context_from_text(&text, &Key::new(key.as_bytes())).map_err(said)?;
+            writes.push((name, context.clock));
+        }
+        to_js(&PeerView::new(&self.host).key_view(key, &writes))
+    }
+
+    #[wasm_bindgen(unchecked_return_type = "PeerState")]
     pub fn state(&self) -> Result<JsValue, JsError> {
-        to_js(&PeerView::new(&self.host).state(clock::now().monotonic))
+        to_js(&PeerView::new(&self.host).state_view(clock::now().monotonic))
     }
 
     /// What happened here, in sentences: from this id on, oldest first.
+    #[wasm_bindgen(unchecked_return_type = "LogEvent[]")]
     pub fn events(&self, from_id: f64, max: u32) -> Result<JsValue, JsError> {
-        to_js(&PeerView::new(&self.host).events(from_id.max(0.0) as u64, max as usize))
+        to_js(&PeerView::new(&self.host).log(from_id.max(0.0) as u64, max as usize))
     }
 
     /// The present as numbers; the layout is that of the module `frame`.
@@ -244,19 +262,19 @@ impl Peer {
     }
 
     /// What was taken and what was not, by reason.
+    #[wasm_bindgen(unchecked_return_type = "FrameCounts")]
     pub fn counts(&self) -> Object {
         let counts = self.host.counts();
-        let number = |count: u64| JsValue::from(count as f64);
-        object(&[
-            ("taken", number(counts.taken)),
-            ("mangled", number(counts.mangled)),
-            ("alien", number(counts.alien)),
-            ("for_others", number(counts.for_others)),
-            ("overflowed", number(counts.overflowed)),
-            ("sent", number(counts.sent)),
-            ("too_long", number(counts.too_long)),
-            ("unwelcome", number(counts.unwelcome)),
-        ])
+        to_object(&api::FrameCounts {
+            taken: counts.taken,
+            mangled: counts.mangled,
+            alien: counts.alien,
+            for_others: counts.for_others,
+            overflowed: counts.overflowed,
+            sent: counts.sent,
+            too_long: counts.too_long,
+            unwelcome: counts.unwelcome,
+        })
     }
 }
 
@@ -306,91 +324,15 @@ impl Peer {
             return dialled.clone();
         }
         let others = view.joined().filter(|member| member.node != self.host.id());
-        let reached = others.filter(|member| !member.address.is_empty()).map(|member| {
-            object(&[
-                ("node", member.node.0.into()),
-                ("name", (&*member.name).into()),
-                ("address", (&*member.address).into()),
-            ])
+        let reached = others.filter(|member| !member.address.is_empty()).map(|member| api::Dial {
+            node: member.node.0,
+            name: &member.name,
+            address: &member.address,
         });
-        let dialled: Array = reached.collect();
+        let dialled: Array = to_object(&reached.collect::<Vec<_>>());
         self.dialled = Some((view.clone(), dialled.clone()));
         dialled
     }
-
-    fn reply(&self, reply: &ClientReply) -> JsValue {
-        let mut fields = vec![("request", JsValue::from(reply.request as f64))];
-        match &*reply.reply {
-            Reply::Put { version, coordinator, context } => {
-                fields.push(("outcome", name("put")));
-                fields.push(("context", wire::context_to_text(context).into()));
-                fields.push(("coordinator", PeerView::new(&self.host).name(*coordinator).into()));
-                fields.push(("versions", self.versions(std::slice::from_ref(version)).into()));
-            }
-            Reply::Got { siblings, context } => {
-                let versions = siblings.as_ref().map_or(&[][..], |held| held.versions());
-                fields.push(("outcome", name("got")));
-                // A key that was never there has no past to speak of; a deleted one has.
-                if !context.clock.entries().is_empty() {
-                    fields.push(("context", wire::context_to_text(context).into()));
-                }
-                fields.push(("versions", self.versions(versions).into()));
-                fields.push(("tag", tag_of(versions).into()));
-            }
-            Reply::Failed(failure) => {
-                let Failure { reason, needed, reached } = *failure;
-                fields.push(("outcome", name("failed")));
-                fields.push(("reason", word(reason).into()));
-                let config = &self.host.start().config;
-                fields.push(("error", of_failure(failure, config).into()));
-                fields.push(("definite", failure.is_definite().into()));
-                fields.push(("needed", needed.into()));
-                fields.push(("reached", reached.into()));
-            }
-            Reply::View(_) => fields.push(("outcome", name("view"))),
-        }
-        object(&fields).into()
-    }
-
-    fn versions(&self, versions: &[Version]) -> Array {
-        let names = PeerView::new(&self.host);
-        let shown = |version: &Version| {
-            let Content { value, metadata, is_tombstone } = &*version.content;
-            let texts = Fields::default();
-            metadata.iter().for_each(|(name, text)| texts.put(&name.into(), &text.into()));
-            object(&[
-                ("value", Uint8Array::from(&value[..]).into()),
-                ("metadata", texts.into()),
-                ("deleted", (*is_tombstone).into()),
-                ("clock", clock_of(&version.clock, &names).into()),
-            ])
-        };
-        versions.iter().map(shown).collect()
-    }
-}
-
-fn packets(packets: Vec<(NodeId, Vec<u8>)>) -> Array {
-    let packet = |(to, bytes): (NodeId, Vec<u8>)| {
-        let bytes = Uint8Array::from(bytes.as_slice()).into();
-        object(&[("to", to.0.into()), ("bytes", bytes)])
-    };
-    packets.into_iter().map(packet).collect()
-}
-
-/// A name of exactly these versions: their clocks, values and metadata. The same on every node.
-fn tag_of(versions: &[Version]) -> String {
-    let mut digest = Digest::default();
-    versions.iter().for_each(|version| digest.word(version.hash()));
-    format!("{:016x}", digest.value())
-}
-
-/// Counters by the names of actors.
-fn clock_of(clock: &Clock, names: &PeerView<'_>) -> Fields {
-    let shown = Fields::default();
-    for (actor, counter) in clock.counters() {
-        shown.put(&names.actor_name(actor).into(), &(counter as f64).into());
-    }
-    shown
 }
 
 /// An object of texts as metadata: sorted by name, as it is kept.
@@ -411,54 +353,16 @@ fn texts(metadata: &str) -> Result<Vec<(String, String)>, JsError> {
     Ok(texts)
 }
 
-fn word(reason: FailureReason) -> &'static str {
-    match reason {
-        FailureReason::TooFewHealthy => "too few healthy",
-        FailureReason::Overloaded => "overloaded",
-        FailureReason::TooManySiblings => "too many siblings",
-        FailureReason::DiskFull => "disk full",
-        FailureReason::BadQuorum => "bad quorum",
-        FailureReason::TooLarge => "too large",
-        FailureReason::NotAMember => "not a member",
-        FailureReason::Timeout => "timeout",
-    }
-}
-
 #[wasm_bindgen]
 extern "C" {
-    /// An object that is being filled.
-    #[wasm_bindgen(extends = Object)]
-    type Fields;
+    /// The result of `pump`. `dials` is attached, not serialised: drivers compare it by identity.
+    type Pumped;
 
-    #[wasm_bindgen(method, indexing_setter)]
-    fn put(this: &Fields, name: &JsValue, value: &JsValue);
+    #[wasm_bindgen(method, setter)]
+    fn set_dials(this: &Pumped, dials: &Array);
 }
 
-impl Default for Fields {
-    fn default() -> Fields {
-        Object::new().unchecked_into()
-    }
-}
-
-fn object(fields: &[(&'static str, JsValue)]) -> Object {
-    let object = Fields::default();
-    fields.iter().for_each(|(field, value)| object.put(&name(field), value));
-    object.into()
-}
-
-thread_local! {
-    static NAMES: RefCell<Vec<(&'static str, JsValue)>> = const { RefCell::new(Vec::new()) };
-}
-
-/// A text of this file as a JavaScript string, which is made once: a node that answers thousands
-/// of requests a second would spend more time on its fields' names than on its keys.
-fn name(text: &'static str) -> JsValue {
-    NAMES.with_borrow_mut(|names| {
-        if let Some((_, made)) = names.iter().find(|(known, _)| *known == text) {
-            return made.clone();
-        }
-        let made = JsValue::from(text);
-        names.push((text, made.clone()));
-        made
-    })
+/// Converts a struct or a list whose integers are all safe in JavaScript.
+fn to_object<T: JsCast>(value: &impl serde::Serialize) -> T {
+    to_js(value).expect("counters stay below 2^53").unchecked_into()
 }

@@ -5,11 +5,11 @@ use wasm_bindgen::prelude::*;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
+use crate::inspect::{beliefs, lineage, message, sequence, trees, views};
 use crate::sim::expect::Since;
 use crate::sim::faults::faults;
 use crate::sim::goal::{Reached, play_until};
 use crate::sim::grammar::bad_input::quoted;
-use crate::sim::json::Json;
 use crate::sim::op::Outcome;
 use crate::sim::report::Report;
 use crate::sim::scenario::{Scenario, bytes, place};
@@ -17,7 +17,7 @@ use crate::sim::timeline::{StepKind, Timeline, beats};
 use crate::sim::why::About;
 use crate::sim::world::World;
 use crate::sim::world::answer::evaluate;
-use crate::wasm::{beliefs, frame, lineage, message, said, sequence, to_js, trees, views};
+use crate::wasm::{frame, said, to_js};
 
 /// A simulated world with its timeline. Times are milliseconds of virtual time.
 #[wasm_bindgen]
@@ -44,8 +44,9 @@ impl Sim {
     }
 
     /// What is wrong with the text of a scenario, and where; see the module `place`.
+    #[wasm_bindgen(unchecked_return_type = "ScenarioCheck")]
     pub fn check(scenario: &str) -> Result<JsValue, JsError> {
-        to_js(&place::told(scenario))
+        to_js(&place::check(scenario))
     }
 
     /// Another run takes this one's place: as far as both are alike, nothing is played again. The
@@ -131,11 +132,11 @@ impl Sim {
         Ok(name.unwrap_or_default())
     }
 
-    /// What a join or a leave, given as in a script, would move were it given now:
-    /// `{ digest, moves: [{ partition, from, to, keys, bytes }], keys, bytes }`.
+    /// Returns what a `join` or `leave` command would move if it ran now.
+    #[wasm_bindgen(unchecked_return_type = "Plan")]
     pub fn plan(&self, json: &str) -> Result<JsValue, JsError> {
         let (plan, setup) = self.timeline.plan(json).map_err(said)?;
-        to_js(&plan.to_json(&|node| setup.name(node)))
+        to_js(&plan.view(&|node| setup.name(node)))
     }
 
     /// The present as numbers; the layout is that of the module `frame`.
@@ -154,33 +155,39 @@ impl Sim {
     ///
     /// It comes over as one text: name by name, a ring of a thousand nodes that each know a
     /// thousand others would take a second.
+    #[wasm_bindgen(unchecked_return_type = "WorldState")]
     pub fn state(&self) -> Result<JsValue, JsError> {
         let json = Report::new(self.world()).to_json();
         js_sys::JSON::parse(&json).map_err(|_| JsError::new("the report is no JSON"))
     }
 
     /// The same, but not what each node believes of the others.
+    #[wasm_bindgen(unchecked_return_type = "WorldState")]
     pub fn glance(&self) -> Result<JsValue, JsError> {
         to_js(&Report::new(self.world()).at_a_glance())
     }
 
+    #[wasm_bindgen(unchecked_return_type = "Ring")]
     pub fn ring(&self) -> Result<JsValue, JsError> {
         let setup = self.timeline.scenario().setup();
         let end_ms = setup.script.last().map_or(0.0, |entry| entry.at.as_ms_f64());
         to_js(&views::ring(self.world(), setup.until.as_ms_f64(), end_ms))
     }
 
+    #[wasm_bindgen(unchecked_return_type = "KeyView")]
     pub fn key(&self, name: &str) -> Result<JsValue, JsError> {
         to_js(&views::key(self.world(), name))
     }
 
     /// Where the versions of a key come from; see the module `lineage`.
+    #[wasm_bindgen(unchecked_return_type = "Lineage")]
     pub fn lineage(&self, key: &str) -> Result<JsValue, JsError> {
         to_js(&lineage::lineage(self.world(), key))
     }
 
     /// The Merkle trees of two homes of a key, this node among them if it is one; see the module
     /// `trees`.
+    #[wasm_bindgen(unchecked_return_type = "Trees | null")]
     pub fn trees(&self, key: &str, node: Option<u32>) -> Result<JsValue, JsError> {
         to_js(&trees::trees(self.world(), key, node.map(NodeId)))
     }
@@ -191,6 +198,7 @@ impl Sim {
         trees::next_difference(self.world(), key)
     }
 
+    #[wasm_bindgen(unchecked_return_type = "NodeView")]
     pub fn node(&self, index: u32) -> Result<JsValue, JsError> {
         let count = self.world().node_count();
         if index as usize >= count {
@@ -200,6 +208,7 @@ impl Sim {
         to_js(&views::node(self.world(), NodeId(index)))
     }
 
+    #[wasm_bindgen(unchecked_return_type = "OpView")]
     pub fn op(&self, name: &str) -> Result<JsValue, JsError> {
         let world = self.world();
         let Some(op) = world.op(name) else {
@@ -209,24 +218,25 @@ impl Sim {
     }
 
     /// A message by the event with which it was sent; null once it has arrived.
+    #[wasm_bindgen(unchecked_return_type = "MessageView | null")]
     pub fn message(&self, id: f64) -> Result<JsValue, JsError> {
         to_js(&message::message(self.world(), id.max(0.0) as u64))
     }
 
     /// An operation's messages, by its name; the newest operation's, where none has that name.
+    #[wasm_bindgen(unchecked_return_type = "Sequence | null")]
     pub fn sequence(&self, name: &str) -> Result<JsValue, JsError> {
         to_js(&sequence::sequence(self.world(), name))
     }
 
     /// The newest fifty, newest first.
+    #[wasm_bindgen(unchecked_return_type = "OpView[]")]
     pub fn ops(&self) -> Result<JsValue, JsError> {
-        let world = self.world();
-        let newest = world.ops().iter().rev().take(50);
-        to_js(&newest.map(|op| views::op(world, op)).collect::<Json>())
+        to_js(&views::ops(self.world()))
     }
 
     /// The newest operations of loads that were refused or had no answer in time, newest first.
-    #[wasm_bindgen(js_name = failedLoadOps)]
+    #[wasm_bindgen(js_name = failedLoadOps, unchecked_return_type = "OpView[]")]
     pub fn failed_load_ops(&self) -> Result<JsValue, JsError> {
         const SHOWN: usize = 5;
         let world = self.world();
@@ -234,38 +244,44 @@ impl Sim {
             .load()
             .newest()
             .filter(|op| matches!(op.outcome, Outcome::Refused(_) | Outcome::Timeout(_)));
-        to_js(&failed.take(SHOWN).map(|op| views::op(world, op)).collect::<Json>())
+        to_js(&failed.take(SHOWN).map(|op| views::op(world, op)).collect::<Vec<_>>())
     }
 
+    #[wasm_bindgen(unchecked_return_type = "Belief[]")]
     pub fn beliefs(&self) -> Result<JsValue, JsError> {
         to_js(&beliefs::beliefs(self.world()))
     }
 
     /// How long the answers to loads took over time; see the module `course` of the loads.
+    #[wasm_bindgen(unchecked_return_type = "LatencySeries")]
     pub fn course(&self) -> Result<JsValue, JsError> {
-        to_js(&self.world().load().course.to_json())
+        to_js(&self.world().load().course.view())
     }
 
     /// How long ago each node last heard of each other; see the module `beliefs`.
+    #[wasm_bindgen(unchecked_return_type = "(number | null)[][]")]
     pub fn ages(&self) -> Result<JsValue, JsError> {
         to_js(&beliefs::ages(self.world()))
     }
 
     /// What is broken or was up to now, in the order in which it began.
+    #[wasm_bindgen(unchecked_return_type = "Fault[]")]
     pub fn faults(&self) -> Result<JsValue, JsError> {
         let setup = self.timeline.scenario().setup();
         let faults = faults(&setup, self.world().now());
-        to_js(&faults.iter().map(|one| views::fault(&setup, one)).collect::<Json>())
+        to_js(&faults.iter().map(|one| views::fault(&setup, one)).collect::<Vec<_>>())
     }
 
     /// Events of the log from this id on that are still in its window, oldest first.
+    #[wasm_bindgen(unchecked_return_type = "LogEvent[]")]
     pub fn events(&self, from_id: f64, max: u32) -> Result<JsValue, JsError> {
         let world = self.world();
         let events = world.log().since(from_id.max(0.0) as u64).take(max as usize);
-        to_js(&events.map(|event| views::event(world, event)).collect::<Json>())
+        to_js(&events.map(|event| views::event(world, event)).collect::<Vec<_>>())
     }
 
     /// What a timeline shows of the events from this id on, the newest of them.
+    #[wasm_bindgen(unchecked_return_type = "LogEvent[]")]
     pub fn marks(&self, from_id: f64, max: u32) -> Result<JsValue, JsError> {
         to_js(&views::marks(self.world(), from_id.max(0.0) as u64, max as usize))
     }
@@ -276,22 +292,21 @@ impl Sim {
         self.timeline.last_counted(name).map(Instant::as_ms_f64)
     }
 
-    /// The next beat: `{ from_ms, to_ms, about, text, events, messages: [[sent_ms, ended_ms]] }`,
-    /// `about` being `{ key }`, `{ node }` or `{}`; null when nothing is to come by itself.
+    /// Returns the next step, or null if nothing happens until someone acts.
+    #[wasm_bindgen(unchecked_return_type = "BeatView | null")]
     pub fn beat(&self) -> Result<JsValue, JsError> {
         let beat = beats::next(self.world());
-        to_js(&Json::from(beat.as_ref().map(views::beat)))
+        to_js(&beat.as_ref().map(views::beat))
     }
 
-    /// Why an event happened: `{ sentences: [{ event, at_ms, text }], cut_short }`, oldest first,
-    /// at most five. No sentences where the log's window has nothing of it any more.
-    #[wasm_bindgen(js_name = whyEvent)]
+    /// Explains an event in up to five sentences, or in none if it has left the log.
+    #[wasm_bindgen(js_name = whyEvent, unchecked_return_type = "Why")]
     pub fn why_event(&self, id: f64) -> Result<JsValue, JsError> {
         self.why(&About::Event(id.max(0.0) as u64))
     }
 
     /// Why an operation ended as it did, or has not.
-    #[wasm_bindgen(js_name = whyOp)]
+    #[wasm_bindgen(js_name = whyOp, unchecked_return_type = "Why")]
     pub fn why_op(&self, name: &str) -> Result<JsValue, JsError> {
         match self.world().op_number(name) {
             Some(op) => self.why(&About::Op(op)),
@@ -300,20 +315,20 @@ impl Sim {
     }
 
     /// Why a node holds a hint for another.
-    #[wasm_bindgen(js_name = whyHint)]
+    #[wasm_bindgen(js_name = whyHint, unchecked_return_type = "Why")]
     pub fn why_hint(&self, holder: u32, target: u32, key: &str) -> Result<JsValue, JsError> {
         let (holder, target) = (NodeId(holder), NodeId(target));
         self.why(&About::Hint { holder, target, key: Key::new(key.as_bytes()) })
     }
 
     /// Why a node believes of another what it does.
-    #[wasm_bindgen(js_name = whyBelief)]
+    #[wasm_bindgen(js_name = whyBelief, unchecked_return_type = "Why")]
     pub fn why_belief(&self, node: u32, whom: u32) -> Result<JsValue, JsError> {
         self.why(&About::Belief { node: NodeId(node), whom: NodeId(whom) })
     }
 
     /// Why a key has the versions it has.
-    #[wasm_bindgen(js_name = whyKey)]
+    #[wasm_bindgen(js_name = whyKey, unchecked_return_type = "Why")]
     pub fn why_key(&self, key: &str) -> Result<JsValue, JsError> {
         self.why(&About::Key(Key::new(key.as_bytes())))
     }

@@ -3,6 +3,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { modules, pkg } from './paths.mjs';
+import { writeTypes } from './types.mjs';
 
 const [world] = modules;
 const CODE = /^export const Frame\w+ = Object\.freeze\(\{$.*?^\}\);$/gms;
@@ -14,4 +15,5 @@ export function writeNames() {
     readFileSync(`${pkg}/${world.name}.${ending}`, 'utf8').match(found).join('\n');
   writeFileSync(`${pkg}/frame.js`, `${named('js', CODE)}\n`);
   writeFileSync(`${pkg}/frame.d.ts`, `${named('d.ts', TYPES)}\n`);
+  writeTypes(readFileSync(`${pkg}/${world.name}.d.ts`, 'utf8'));
 }

@@ -30,7 +30,7 @@ export async function buildCommand() {
   });
   const how = ['--ignoreConfig', '--strict', '--target', 'es2022', '--lib', 'es2023,dom'];
   const what = ['--declaration', '--emitDeclarationOnly', '--moduleResolution', 'bundler'];
-  const where = ['--module', 'esnext', '--rootDir', 'www/src', '--outDir', 'lib/types'];
+  const where = ['--module', 'esnext', '--rootDir', 'www', '--outDir', 'lib/types'];
   if ((await tool('tsc', [...how, ...what, ...where, 'www/src/shell/public.ts'])) !== 0) {
     throw new Trouble('The types of the element could not be written; see above.');
   }

@@ -13,7 +13,7 @@ import { checkModule } from './smoke.mjs';
 import { targetFolder } from './target.mjs';
 
 const SOURCES = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml'];
-const RECIPE = ['bindgen', 'lib/names.mjs', 'lib/paths.mjs', 'lib/wasm.mjs'];
+const RECIPE = ['bindgen', 'lib/names.mjs', 'lib/paths.mjs', 'lib/types.mjs', 'lib/wasm.mjs'];
 const INPUTS = [...SOURCES, ...RECIPE.map((path) => `tools/${path}`)];
 
 // Beside the package, not in it: what is in www/pkg is what a page may load.

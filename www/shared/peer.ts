@@ -1,5 +1,16 @@
 /** The module's class `Peer`, as its hosts use it: one node of a real ring. */
 
+import type { FrameCounts, NodeView, PeerRing, Pumped } from './generated/api.ts';
+
+export type {
+  Append,
+  Dial,
+  PeerRing as Ring,
+  Pumped,
+  RawVersion as Version,
+  Reply,
+} from './generated/api.ts';
+
 export interface PeerOptions {
   ring: string;
   /** 32 hex digits. */
@@ -13,57 +24,6 @@ export interface PeerOptions {
   found?: boolean;
   /** About how much the node may keep: so much that its runtime can read it all at a start. */
   kept_mib_max?: number;
-}
-
-export interface Version {
-  value: Uint8Array;
-  metadata: Record<string, string>;
-  deleted: boolean;
-  clock: Record<string, number>;
-}
-
-export interface Reply {
-  request: number;
-  outcome: 'put' | 'got' | 'failed';
-  context?: string;
-  coordinator?: string;
-  versions?: Version[];
-  /** Names exactly these versions, on every node. */
-  tag?: string;
-  error?: string;
-  reason?: string;
-  definite?: boolean;
-  needed?: number;
-  reached?: number;
-}
-
-export interface Append {
-  batch: number;
-  bytes: Uint8Array;
-  /** The journal shall be exactly these bytes. */
-  replace: boolean;
-}
-
-export interface Dial {
-  node: number;
-  name: string;
-  address: string;
-}
-
-export interface Pumped {
-  append: Append | null;
-  packets: { to: number; bytes: Uint8Array }[];
-  replies: Reply[];
-  wakeInMs: number | null;
-  dials: Dial[];
-}
-
-export interface Ring {
-  n: number;
-  nodes: { name: string; index: number; id: number; address: string }[];
-  /** This node's index; none while it is in no ring. */
-  self: number | null;
-  [more: string]: unknown;
 }
 
 export interface Peer {
@@ -90,13 +50,13 @@ export interface Peer {
   disk(isFull: boolean): void;
   durable(batch: number): void;
   pump(): Pumped;
-  ring(): Ring;
+  ring(): PeerRing;
   /** Of another node: what this one believes. */
-  nodeView(index: number): { state: string };
+  nodeView(index: number): Pick<NodeView, 'state'>;
   /** The present as numbers; the layout is the module's `frame`. */
   frame(): ArrayLike<number>;
   /** Frames taken, and those that were not, by reason. */
-  counts(): Record<string, number>;
+  counts(): FrameCounts;
   free(): void;
 }
 

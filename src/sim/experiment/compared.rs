@@ -1,7 +1,8 @@
 //! The paper's own figures as points for a plot: what is measured, beside what the paper has.
 
+use crate::api;
 use crate::sim::experiment::{coordination, divergence, partitioning, write_buffer};
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 
 /// How many random rings a point of Figure 8 is the mean of, at most.
 const RINGS: u32 = 300;
@@ -15,14 +16,14 @@ pub struct Compared {
 }
 
 impl Compared {
+    pub fn view(&self) -> api::PaperPoint {
+        let Compared { series, measured, published, .. } = *self;
+        api::PaperPoint { series, at: self.at.clone(), measured, published }
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self) -> Json {
-        let mut fields = vec![
-            ("series", self.series.into()),
-            ("at", self.at.as_str().into()),
-            ("measured", self.measured.into()),
-        ];
-        fields.extend(self.published.map(|published| ("published", published.into())));
-        object(fields)
+        Json::of(&self.view())
     }
 }
 

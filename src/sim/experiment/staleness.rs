@@ -10,12 +10,13 @@ pub mod wars;
 
 use std::rc::Rc;
 
+use crate::api;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Content, Dot, Value};
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 use crate::sim::op::{OpRecord, Outcome};
 use crate::sim::scenario::Scenario;
 use crate::sim::setup::Setup;
@@ -49,12 +50,17 @@ pub struct Published {
 }
 
 impl Published {
+    pub fn view(&self) -> api::StaleFigures {
+        api::StaleFigures {
+            get_p999_ms: self.get,
+            put_p999_ms: self.put,
+            fresh_after_ms: self.fresh_after,
+        }
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self) -> Json {
-        object(vec![
-            ("get_p999_ms", self.get.into()),
-            ("put_p999_ms", self.put.into()),
-            ("fresh_after_ms", self.fresh_after.into()),
-        ])
+        Json::of(&self.view())
     }
 }
 

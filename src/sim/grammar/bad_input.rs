@@ -8,7 +8,13 @@ use crate::sim::json::Json;
 /// Why a scenario, or a command, was refused. Nothing was built. Boxed, because it is the rare
 /// end of very many calls.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadInput(Box<Refusal>);
+pub struct BadInput(Box<Details>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Details {
+    refusal: Refusal,
+    nearest: Option<String>,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
@@ -24,28 +30,40 @@ impl std::ops::Deref for BadInput {
     type Target = Refusal;
 
     fn deref(&self) -> &Refusal {
-        &self.0
+        &self.0.refusal
     }
 }
 
 impl BadInput {
     pub fn new(path: &str, found: impl Into<String>, allowed: impl Into<String>) -> BadInput {
         let (path, found, allowed) = (path.into(), found.into(), allowed.into());
-        BadInput(Box::new(Refusal { path, found, allowed, byte: None }))
+        let refusal = Refusal { path, found, allowed, byte: None };
+        BadInput(Box::new(Details { refusal, nearest: None }))
+    }
+
+    /// Records the nearest allowed value, for an editor to offer.
+    pub fn with_nearest(mut self, nearest: f64) -> BadInput {
+        self.0.nearest = Some(plain(nearest));
+        self
+    }
+
+    /// Returns the nearest allowed value, if a number was out of range.
+    pub fn nearest(&self) -> Option<&str> {
+        self.0.nearest.as_deref()
     }
 
     /// The same, of what is no JSON from this byte on.
     pub fn at_byte(mut self, byte: usize) -> BadInput {
-        self.0.byte = Some(byte);
+        self.0.refusal.byte = Some(byte);
         self
     }
 
     /// The same refusal, seen from one level further out.
     pub fn under(mut self, outer: &str) -> BadInput {
         if !self.path.is_empty() && !self.path.starts_with('[') {
-            self.0.path.insert(0, '.');
+            self.0.refusal.path.insert(0, '.');
         }
-        self.0.path.insert_str(0, outer);
+        self.0.refusal.path.insert_str(0, outer);
         self
     }
 
@@ -58,15 +76,15 @@ impl BadInput {
     pub fn within(mut self, index: usize) -> BadInput {
         let entry = format!("script[{index}]");
         if let Some(inner) = self.path.strip_prefix(&entry) {
-            self.0.path = inner.trim_start_matches('.').to_owned();
+            self.0.refusal.path = inner.trim_start_matches('.').to_owned();
         }
         self
     }
 
     /// The same refusal, with more that would have been allowed.
     pub fn or(mut self, more: &str) -> BadInput {
-        self.0.allowed.push_str(", or ");
-        self.0.allowed.push_str(more);
+        self.0.refusal.allowed.push_str(", or ");
+        self.0.refusal.allowed.push_str(more);
         self
     }
 }

@@ -83,7 +83,7 @@ impl Resolver<'_> {
         match given {
             Some(given) if given.0 as usize > self.n => {
                 let allowed = format!("1 to {} (N is {})", self.n, self.n);
-                Err(BadInput::new(field, given.0.to_string(), allowed))
+                Err(BadInput::new(field, given.0.to_string(), allowed).with_nearest(self.n as f64))
             }
             given => Ok(given.map(|given| given.0 as u32)),
         }

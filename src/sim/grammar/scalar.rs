@@ -67,8 +67,12 @@ fn range(kind: &str, low: f64, high: f64) -> String {
 
 /// A number from `low` to `high`; `kind` is how that is said.
 pub fn number(json: &Json, kind: &str, low: f64, high: f64) -> Result<f64, BadInput> {
-    let found = json.as_f64().filter(|x| (low..=high).contains(x));
-    found.map_or_else(|| refused(json, range(kind, low, high)), Ok)
+    let refuse = || refused(json, range(kind, low, high));
+    match json.as_f64() {
+        Some(x) if (low..=high).contains(&x) => Ok(x),
+        Some(x) => refuse().map_err(|error| error.with_nearest(x.max(low).min(high))),
+        None => refuse(),
+    }
 }
 
 /// The same without a fraction; JavaScript and others may well write 7.0 for 7.

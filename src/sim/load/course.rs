@@ -1,10 +1,11 @@
 //! How long answers took over time (§6.1 shows it for a month): the time of the loads in slices,
 //! each with its own mean and percentiles.
 
+use crate::api;
 use crate::base::histogram::Histogram;
 use crate::base::queue::Queue;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 
 /// The first load is cut into so many: with fewer answers in each, the slowest of a hundred and of
 /// a thousand are the same.
@@ -33,15 +34,15 @@ impl Summary {
         }
     }
 
+    pub fn view(&self) -> api::Latencies {
+        let [mean_ms, p99_ms, p999_ms, max_ms] =
+            [self.mean, self.p99, self.p999, self.max].map(|span| span.map(Span::as_ms_f64));
+        api::Latencies { count: self.count, mean_ms, p99_ms, p999_ms, max_ms }
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self) -> Json {
-        let ms = |span: Option<Span>| span.map(Span::as_ms_f64).into();
-        object(vec![
-            ("count", self.count.into()),
-            ("mean_ms", ms(self.mean)),
-            ("p99_ms", ms(self.p99)),
-            ("p999_ms", ms(self.p999)),
-            ("max_ms", ms(self.max)),
-        ])
+        Json::of(&self.view())
     }
 }
 
@@ -53,12 +54,9 @@ struct Slice<T> {
 }
 
 impl Slice<Summary> {
-    fn to_json(&self) -> Json {
-        object(vec![
-            ("at_ms", self.began.as_ms_f64().into()),
-            ("reads", self.reads.to_json()),
-            ("writes", self.writes.to_json()),
-        ])
+    fn view(&self) -> api::LatencySlice {
+        let at_ms = self.began.as_ms_f64();
+        api::LatencySlice { at_ms, reads: self.reads.view(), writes: self.writes.view() }
     }
 }
 
@@ -100,16 +98,15 @@ impl Course {
         kind.add(took);
     }
 
-    /// `{ width_ms, slices: [{ at_ms, reads, writes }] }`, the last slice as far as it is.
+    pub fn view(&self) -> api::LatencySeries {
+        let current = (self.width > Span::ZERO).then(|| self.now.summed_up());
+        let slices = self.past.iter().chain(&current).map(Slice::view).collect();
+        api::LatencySeries { width_ms: self.width.as_ms_f64(), slices }
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self) -> Json {
-        let slices = self.past.iter().map(Slice::to_json).chain([self.now.summed_up().to_json()]);
-        object(vec![
-            ("width_ms", self.width.as_ms_f64().into()),
-            (
-                "slices",
-                if self.width == Span::ZERO { Json::List(vec![]) } else { slices.collect() },
-            ),
-        ])
+        Json::of(&self.view())
     }
 }
 

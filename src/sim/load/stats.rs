@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::api;
 use crate::base::blob::Key;
 use crate::base::histogram::Histogram;
 use crate::base::map::Map;
 use crate::base::queue::Queue;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::{Json, object};
+use crate::sim::json::Json;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::load::cart::CartWatch;
 use crate::sim::load::course::{Course, Summary};
@@ -84,22 +85,23 @@ impl LoadStats {
         self.recent.iter().rev().map(|record| &**record)
     }
 
-    /// As every result shows it; nothing before the first load.
+    pub fn view(&self, now: Instant) -> Option<api::LoadView> {
+        self.period.map(|_| api::LoadView {
+            reads: Summary::of(&self.reads).view(),
+            writes: Summary::of(&self.writes).view(),
+            refused: self.refused,
+            timed_out: self.timed_out,
+            dropped: self.dropped,
+            ops_per_second: self.per_second(now),
+            versions: self.versions.to_vec(),
+            own_writes_missed: self.own_writes_missed,
+            items_returned: self.items_returned,
+            items_lost: self.items_lost,
+        })
+    }
+
+    /// [`Self::view`] as untyped JSON.
     pub fn to_json(&self, now: Instant) -> Json {
-        if self.period.is_none() {
-            return Json::Null;
-        }
-        object(vec![
-            ("reads", Summary::of(&self.reads).to_json()),
-            ("writes", Summary::of(&self.writes).to_json()),
-            ("refused", self.refused.into()),
-            ("timed_out", self.timed_out.into()),
-            ("dropped", self.dropped.into()),
-            ("ops_per_second", self.per_second(now).into()),
-            ("versions", self.versions.iter().copied().collect()),
-            ("own_writes_missed", self.own_writes_missed.into()),
-            ("items_returned", self.items_returned.into()),
-            ("items_lost", self.items_lost.into()),
-        ])
+        Json::of(&self.view(now))
     }
 }

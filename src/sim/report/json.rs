@@ -1,17 +1,18 @@
 //! The result as one JSON object, written node by node and operation by operation: a large one
 //! never stands in memory twice.
 
-use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde::ser::{Serialize, Serializer};
 
-use crate::base::blob::{Key, Position};
+use super::describe;
+use crate::api::{self, Decimal, Entries, LazyEntries};
+use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::order::{sort_by, sort_by_key};
 use crate::base::pool::Pooled;
 use crate::base::time::Span;
-use crate::data::partitioning::Ends;
 use crate::data::ring::Ring;
-use crate::data::version::{Actor, Content, Siblings, Version};
-use crate::sim::json::{Json, by_key, object};
+use crate::data::version::{Siblings, Version};
+use crate::sim::json::Json;
 use crate::sim::machine::MachineState;
 use crate::sim::op::{Acknowledged, OpRecord, Outcome};
 use crate::sim::oracle::{Check, CheckClass};
@@ -70,117 +71,72 @@ impl<'w> Report<'w> {
 impl Serialize for Report<'_> {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let world = self.world;
-        let expects = world.expects().iter().map(|expected| {
-            object(vec![
-                ("at_ms", number(expected.at.as_ms_f64())),
-                ("ok", expected.ok.into()),
-                ("why", expected.why.as_str().into()),
-            ])
+        let expects = world.expects().iter().map(|expected| api::Expectation {
+            at_ms: Decimal(expected.at.as_ms_f64()),
+            ok: expected.ok,
+            why: &expected.why,
         });
-        let counters = world.counters().iter().map(|(name, count)| (name, count.into())).collect();
-        let mut map = to.serialize_map(None)?;
-        map.serialize_entry("digest", &Json::from(format!("{:016x}", world.digest())))?;
-        map.serialize_entry("now_ms", &number(world.now().as_ms_f64()))?;
-        map.serialize_entry("events", &Json::from(world.events()))?;
-        map.serialize_entry("ops", &Entries(world.ops().len(), |index| self.op(index)))?;
-        let node = |index| {
-            let node = NodeId(index as u32);
-            (self.name(node), NodeReport { report: self, node })
-        };
-        map.serialize_entry("nodes", &Entries(world.node_count(), node))?;
-        map.serialize_entry("counters", &object(counters))?;
-        if world.load().period.is_some() {
-            map.serialize_entry("load", &world.load().to_json(world.now()))?;
-        }
-        if !world.idle().is_empty() {
-            let idle = world.idle().iter().map(|idle| {
-                let at_ms = number(idle.at.as_ms_f64());
-                object(vec![("at_ms", at_ms), ("why", idle.why.as_str().into())])
-            });
-            map.serialize_entry("without_effect", &idle.collect::<Json>())?;
-        }
+        let ignored = world.idle().iter().map(|idle| api::IgnoredCommand {
+            at_ms: Decimal(idle.at.as_ms_f64()),
+            why: &idle.why,
+        });
         let checks = world.checks();
-        map.serialize_entry("invariants", &checks.iter().map(invariant).collect::<Json>())?;
-        map.serialize_entry("expects", &expects.collect::<Json>())?;
-        map.end()
-    }
-}
-
-/// A map whose entries are made one by one, and gone again when they are written.
-struct Entries<F>(usize, F);
-
-impl<'r, V: Serialize, F: Fn(usize) -> (&'r str, V)> Serialize for Entries<F> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        let Entries(count, entry) = self;
-        to.collect_map((0..*count).map(entry))
-    }
-}
-
-/// What one node is, holds and believes.
-struct NodeReport<'r, 'w> {
-    report: &'r Report<'w>,
-    node: NodeId,
-}
-
-impl Serialize for NodeReport<'_, '_> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        let &NodeReport { report, node } = self;
-        let world = report.world;
-        let replicas = world.replicas(node).into_iter();
-        let keys = replicas.map(|(key, held)| (key.bytes(), versions(world, held.versions())));
-        let mut map = to.serialize_map(None)?;
-        map.serialize_entry("state", state_word(world.machine_state(node)))?;
-        map.serialize_entry("keys", &by_key(keys))?;
-        map.serialize_entry("hints", &report.hints(node))?;
-        if report.has_beliefs {
-            map.serialize_entry("members", &report.in_order_of_names(&world.members(node)))?;
-            map.serialize_entry("suspects", &report.in_order_of_names(&world.suspects(node)))?;
+        api::WorldState {
+            digest: format!("{:016x}", world.digest()),
+            now_ms: Decimal(world.now().as_ms_f64()),
+            events: world.events(),
+            ops: LazyEntries { len: world.ops().len(), entry: &|index| self.op(index) },
+            nodes: LazyEntries { len: world.node_count(), entry: &|index| self.node(index) },
+            counters: Entries(world.counters().iter().map(|(name, n)| (name.into(), n)).collect()),
+            load: world.load().view(world.now()),
+            without_effect: (!world.idle().is_empty()).then(|| ignored.collect()),
+            invariants: checks.iter().map(invariant).collect(),
+            expects: expects.collect(),
         }
-        map.serialize_entry("partitions", &report.tokens_of(node))?;
-        map.serialize_entry("merkle_root", &format!("{:016x}", world.merkle_root(node)))?;
-        if world.setup().service > Span::ZERO {
-            map.serialize_entry("queue", &world.machine(node).inbox.len())?;
-        }
-        if report.has_beliefs && world.setup().config.suspect_phi.is_some() {
-            map.serialize_entry("phi", &phis(world, node))?;
-        }
-        map.end()
+        .serialize(to)
     }
 }
 
 impl<'w> Report<'w> {
-    fn op(&self, index: usize) -> (&'w str, Json) {
-        let op = &self.world.ops()[index];
-        let mut fields =
-            vec![("outcome", outcome_word(&op.outcome).into()), ("key", text(op.key.bytes()))];
-        if let Some(coordinator) = op.coordinator {
-            fields.push(("coordinator", self.name(coordinator).into()));
-        }
-        fields.push(("started_ms", op.started.as_ms_f64().into()));
-        if let Some(finished) = op.finished {
-            fields.push(("latency_ms", (finished - op.started).as_ms_f64().into()));
-        }
-        if op.outcome == Outcome::Ok {
-            fields.push(("versions", versions(self.world, &op.versions)));
-        }
-        fields.push(("replicas", self.replicas_of(op)));
-        if let Outcome::Refused(error) | Outcome::Timeout(error) = &op.outcome {
-            fields.push(("error", error.as_str().into()));
-            fields.push(("definite", matches!(op.outcome, Outcome::Refused(_)).into()));
-        }
-        (&op.name, object(fields))
+    fn node(&self, index: usize) -> (&'w str, api::WorldNode<'w>) {
+        let (world, node) = (self.world, NodeId(index as u32));
+        let replicas = world.replicas(node).into_iter();
+        let keys =
+            replicas.map(|(key, held)| (key.bytes(), describe::versions(world, held.versions())));
+        let has_phi = self.has_beliefs && world.setup().config.suspect_phi.is_some();
+        let view = api::WorldNode {
+            state: world.machine_state(node).into(),
+            keys: Entries::by_key(keys),
+            hints: self.hints(node),
+            members: self.has_beliefs.then(|| self.in_order_of_names(&world.members(node))),
+            suspects: self.has_beliefs.then(|| self.in_order_of_names(&world.suspects(node))),
+            partitions: self.tokens_of(node),
+            merkle_root: Some(format!("{:016x}", world.merkle_root(node))),
+            queue: (world.setup().service > Span::ZERO).then(|| world.machine(node).inbox.len()),
+            phi: has_phi.then(|| describe::phis(world, node)),
+        };
+        (self.name(node), view)
     }
 
-    fn replicas_of(&self, op: &OpRecord) -> Json {
-        let replica = |acknowledged: Acknowledged| {
-            let replica = acknowledged.replica;
-            let mut fields = vec![("node", self.name(replica.node).into())];
-            if let Some(whom) = replica.stands_in_for {
-                fields.push(("stands_in_for", self.name(whom).into()));
-            }
-            object(fields)
+    fn op(&self, index: usize) -> (&'w str, api::WorldOp<'w>) {
+        let (world, op) = (self.world, &self.world.ops()[index]);
+        let replica = |Acknowledged { replica, .. }| api::WorldReplica {
+            node: self.name(replica.node),
+            stands_in_for: replica.stands_in_for.map(|node| self.name(node)),
         };
-        in_list_order(self.world, op).into_iter().map(replica).collect()
+        let (error, definite) = describe::failure(&op.outcome).unzip();
+        let view = api::WorldOp {
+            outcome: (&op.outcome).into(),
+            key: op.key.bytes().into(),
+            coordinator: op.coordinator.map(|node| self.name(node)),
+            started_ms: Some(op.started.as_ms_f64()),
+            latency_ms: op.finished.map(|finished| (finished - op.started).as_ms_f64()),
+            versions: (op.outcome == Outcome::Ok).then(|| describe::versions(world, &op.versions)),
+            replicas: Some(in_list_order(world, op).into_iter().map(replica).collect()),
+            error,
+            definite,
+        };
+        (&op.name, view)
     }
 
     /// The tokens that a node owns, as it knows the ring while it runs: of rings that never heard
@@ -193,11 +149,12 @@ impl<'w> Report<'w> {
         }
     }
 
-    fn hints(&self, node: NodeId) -> Json {
+    fn hints(&self, node: NodeId) -> Vec<api::WorldHint<'w>> {
         let mut hints = self.world.hints(node);
         sort_by_key(&mut hints, |(target, ..)| self.ranks[target.index()]);
-        let hint = |(target, key, _): (NodeId, &Key, &Pooled<Siblings>)| {
-            object(vec![("for", self.name(target).into()), ("key", text(key.bytes()))])
+        let hint = |(target, key, _): (NodeId, &Key, &Pooled<Siblings>)| api::WorldHint {
+            target: self.name(target),
+            key: key.bytes().into(),
         };
         hints.into_iter().map(hint).collect()
     }
@@ -231,22 +188,7 @@ pub fn in_list_order(world: &World, op: &OpRecord) -> Vec<Acknowledged> {
 /// Versions as every result shows them: value or that it is deleted, clock, and metadata where
 /// there is some.
 pub fn versions(names: &dyn Names, versions: &[Version]) -> Json {
-    let shown = |version: &Version| {
-        let Content { value, metadata, is_tombstone } = &*version.content;
-        let actor = |(actor, counter): (Actor, u64)| (names.actor_name(actor), counter.into());
-        let clock = version.clock.counters().map(actor).collect();
-        let content = match is_tombstone {
-            true => ("deleted", true.into()),
-            false => ("value", text(value)),
-        };
-        let mut fields = vec![content, ("clock", Json::Object(clock))];
-        if !metadata.is_empty() {
-            let texts = metadata.iter().map(|(name, text)| (name.as_str(), text.as_str().into()));
-            fields.push(("metadata", object(texts.collect())));
-        }
-        object(fields)
-    };
-    versions.iter().map(shown).collect()
+    Json::of(&describe::versions(names, versions))
 }
 
 pub fn state_word(state: MachineState) -> &'static str {
@@ -258,29 +200,20 @@ pub fn state_word(state: MachineState) -> &'static str {
     }
 }
 
-fn invariant(check: &Check) -> Json {
-    let mut fields = vec![
-        ("name", check.name.into()),
-        ("class", class_word(check.class).into()),
-        ("paper", check.paper.into()),
-        ("ok", check.ok.into()),
-    ];
-    // An invariant that was never put to the test has no moment: it has proved nothing.
-    if let Some(since) = check.armed_since {
-        fields.push(("armed_since_ms", number(since.as_ms_f64())));
+fn invariant(check: &Check) -> api::Invariant<'_> {
+    api::Invariant {
+        name: check.name,
+        class: class_word(check.class),
+        paper: check.paper,
+        ok: check.ok,
+        armed_since_ms: check.armed_since.map(|since| Decimal(since.as_ms_f64())),
+        count: check.count,
+        broken: check.broken.as_ref().map(|broken| api::Violation {
+            at_ms: Decimal(broken.at.as_ms_f64()),
+            event: broken.event,
+            what: &broken.what,
+        }),
     }
-    if let Some(count) = check.count {
-        fields.push(("count", count.into()));
-    }
-    if let Some(broken) = &check.broken {
-        let how = vec![
-            ("at_ms", number(broken.at.as_ms_f64())),
-            ("event", broken.event.into()),
-            ("what", broken.what.as_str().into()),
-        ];
-        fields.push(("broken", object(how)));
-    }
-    object(fields)
 }
 
 pub fn class_word(class: CheckClass) -> &'static str {
@@ -293,31 +226,15 @@ pub fn class_word(class: CheckClass) -> &'static str {
 
 /// How suspicious a node finds the silence of each other: none by what it believes of the dead.
 pub fn phis(world: &World, node: NodeId) -> Json {
-    let view = world.view(node);
-    let phis = view.into_iter().flat_map(|view| view.phis(world.now()));
-    by_key(phis.map(|(other, phi)| {
-        (world.setup().name(other).as_bytes(), number(f64::from(phi) / 1_000.0))
-    }))
+    Json::of(&describe::phis(world, node))
 }
 
 /// Bytes as the format has them: text, or base64 where they are none.
 pub fn text(bytes: &[u8]) -> Json {
-    use base64ct::{Base64, Encoding as _};
-    match std::str::from_utf8(bytes) {
-        Ok(text) => text.into(),
-        Err(_) => object(vec![("base64", Base64::encode_string(bytes).into())]),
-    }
-}
-
-/// Whole milliseconds without a point, as people write them in scenarios.
-fn number(ms: f64) -> Json {
-    if ms.fract() == 0.0 { (ms as u64).into() } else { ms.into() }
+    Json::of(&api::Value::from(bytes))
 }
 
 /// Where each partition ends, as fractions of the circle; nothing where they are of one size.
 pub fn ends(ring: &Ring) -> Json {
-    match ring.ends() {
-        Ends::Equal(_) => Json::Null,
-        Ends::At(ends) => ends.iter().map(|&end| Position(u128::from(end) << 64).turn()).collect(),
-    }
+    Json::of(&describe::ends(ring))
 }

@@ -1,6 +1,7 @@
 //! What a run came to: as JSON for programs (§6 of the design), as text for people.
 
 mod blame;
+pub(crate) mod describe;
 mod json;
 mod text;
 

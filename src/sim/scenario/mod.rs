@@ -339,17 +339,19 @@ fn few_tokens(setup: &Setup) -> Result<(), BadInput> {
 
 /// When each entry happens: each has a moment and one action.
 fn moments(entries: &[EntryForm], until: Instant) -> Result<Vec<Instant>, BadInput> {
-    let moment = |(line, entry): (usize, &EntryForm)| {
-        let path = format!("script[{line}]");
-        entry.exactly_one().map_err(|refusal| refusal.under(&path))?;
-        let allowed = || format!("a number from 0 to {until} (until_ms)");
-        let at_ms = format!("{path}.at_ms");
-        let given = entry.at_ms.ok_or_else(|| BadInput::new(&at_ms, "nothing", allowed()))?;
-        match Instant::from_ms_f64(given.0) {
-            at if at <= until => Ok(at),
-            _ => Err(BadInput::new(&at_ms, plain(given.0), allowed())),
-        }
-    };
+    let moment =
+        |(line, entry): (usize, &EntryForm)| {
+            let path = format!("script[{line}]");
+            entry.exactly_one().map_err(|refusal| refusal.under(&path))?;
+            let allowed = || format!("a number from 0 to {until} (until_ms)");
+            let at_ms = format!("{path}.at_ms");
+            let given = entry.at_ms.ok_or_else(|| BadInput::new(&at_ms, "nothing", allowed()))?;
+            match Instant::from_ms_f64(given.0) {
+                at if at <= until => Ok(at),
+                _ => Err(BadInput::new(&at_ms, plain(given.0), allowed())
+                    .with_nearest(until.as_ms_f64())),
+            }
+        };
     entries.iter().enumerate().map(moment).collect()
 }
 

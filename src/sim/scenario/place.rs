@@ -5,12 +5,16 @@ use std::ops::Range;
 use super::hand::strict;
 use super::text::push_name;
 use super::{BadInput, Scenario};
-use crate::sim::json::{Json, object};
+use crate::api::{ScenarioCheck, ScenarioError, ValidScenario};
+use crate::sim::json::Json;
 
-/// For whoever writes a scenario: the whole of it as strict JSON, and from where to where each
-/// entry of its script goes; or else the first mistake, and its place. Places are counted as
-/// JavaScript counts them.
+/// [`check`] as untyped JSON.
 pub fn told(written: &str) -> Json {
+    Json::of(&check(written))
+}
+
+/// Parses a scenario for the editor, and locates its script entries or its first error.
+pub fn check(written: &str) -> ScenarioCheck {
     let text = strict(written);
     // Places are asked for from the first to the last.
     let (mut at, mut units) = (0, 0usize);
@@ -19,9 +23,9 @@ pub fn told(written: &str) -> Json {
             units += usize::from(sign & 0xc0 != 0x80) + usize::from(sign >= 0xf0);
         }
         at = byte;
-        Json::from(units)
+        units
     };
-    let mut place = |bytes: Range<usize>| Json::List(vec![unit(bytes.start), unit(bytes.end)]);
+    let mut place = |bytes: Range<usize>| [unit(bytes.start), unit(bytes.end)];
     match Scenario::parse(written) {
         Ok(scenario) => {
             let mut lines = Vec::new();
@@ -30,14 +34,15 @@ pub fn told(written: &str) -> Json {
                     lines.push(place(bytes));
                 }
             });
-            object(vec![("scenario", scenario.to_json().into()), ("lines", Json::List(lines))])
+            ScenarioCheck::Valid(ValidScenario { scenario: scenario.to_json(), lines })
         }
-        Err(refusal) => object(vec![
-            ("path", refusal.path.as_str().into()),
-            ("found", refusal.found.as_str().into()),
-            ("allowed", refusal.allowed.as_str().into()),
-            ("place", place(place_of(&refusal, &text))),
-        ]),
+        Err(refusal) => ScenarioCheck::Invalid(ScenarioError {
+            path: refusal.path.clone(),
+            found: refusal.found.clone(),
+            allowed: refusal.allowed.clone(),
+            place: place(place_of(&refusal, &text)),
+            nearest: refusal.nearest().map(str::to_owned),
+        }),
     }
 }
 

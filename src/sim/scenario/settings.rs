@@ -124,11 +124,12 @@ pub fn config(
         limits: default.limits,
     };
     let config = config.checked().map_err(|refused| {
-        let allowed = match refused.field {
-            "r" | "w" => format!("{} (N is {n})", refused.allowed),
-            _ => refused.allowed,
-        };
-        BadInput::new(&format!("config.{}", refused.field), refused.found, allowed)
+        let error =
+            |allowed| BadInput::new(&format!("config.{}", refused.field), refused.found, allowed);
+        match refused.field {
+            "r" | "w" => error(format!("{} (N is {n})", refused.allowed)).with_nearest(n as f64),
+            _ => error(refused.allowed),
+        }
     })?;
     Ok((config, partitioning(form, nodes, salt)?))
 }

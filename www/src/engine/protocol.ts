@@ -7,26 +7,26 @@ import type {
   About,
   BeatView,
   Belief,
+  Comparison,
   Fault,
   Growth,
   KeyView,
   LoadAct,
   LogEvent,
-  Mistake,
   NodeView,
   OpView,
   PaperPoint,
   Plan,
   Ring,
+  ScenarioError,
   StaleCase,
   StaleModel,
   StalePlayed,
   StepKind,
   Tried,
-  Version,
+  ValidScenario,
   Why,
   WorldState,
-  Written,
 } from './types';
 
 /** What a call that moves the world answers: where it stands now. */
@@ -61,7 +61,7 @@ export interface Ask {
   spots: string[];
   /** Marks are events with this id or a later one. */
   marksFrom: number;
-  /** By names that the view has chosen. */
+  /** By the name of their reader. */
   questions: Record<string, Question>;
 }
 
@@ -102,7 +102,7 @@ export interface Snapshot {
   node: NodeView | null;
   spots: Record<string, Spot>;
   /** To the view's questions, under the same names. */
-  answers?: Record<string, unknown>;
+  answers?: { [R in Reader]?: ReturnType<Sim[R]> };
   /** Where the ring is a real one: what only its own node can tell. */
   real?: RealView;
 }
@@ -113,7 +113,7 @@ export interface SimCalls extends Shared {
   /** The text of a file, whatever people's programs saved it as. */
   decode: { in: { name: string; bytes: Uint8Array }; out: string };
   /** What is to be known of the text of a scenario without playing it. */
-  check: { in: { text: string }; out: Written | Mistake };
+  check: { in: { text: string }; out: ValidScenario | ScenarioError };
   step: { in: { by: StepKind }; out: Moved };
   back: { in: Record<never, never>; out: Moved };
   /** On, event by event, to the next one that is worth a sentence. */
@@ -164,7 +164,7 @@ export interface SwarmCalls {
    */
   futures: { in: Asked & { first: number; count: number }; out: boolean[] };
   /** Two scenarios up to one moment: where they part, and what each has come to. */
-  compareRuns: { in: { one: string; other: string; to_ms: number }; out: Compared };
+  compareRuns: { in: { one: string; other: string; to_ms: number }; out: Comparison };
   /** Plays a ring of so many machines; it takes seconds. */
   throughput: { in: { machines: number }; out: Growth };
   /** Plays so many puts, each with a get some time after its answer. */
@@ -211,45 +211,10 @@ export type Reply =
   | { id: number; ok: false; error: string }
   | { id: number; fatal: Fatal };
 
-/** As the engine tells it. */
-export interface Compared {
-  parted?: { at_ms: number; only: readonly [Only | null, Only | null] };
-  ends: readonly [End, End];
-}
-
-/** The first event that one log alone tells of. */
-export interface Only {
-  at_ms: number;
-  text: string;
-  node: number | null;
-}
-
-export interface End {
-  /** The newest first. */
-  ops: readonly OpView[];
-  keys: readonly KeyView[];
-}
-
 /** What one question to many futures is made of, as the engine takes it. */
 export interface Asked {
   scenario: string;
   ask: string;
   from_ms: number;
   at_ms: number;
-}
-
-/** What the engine's reader `message` tells; nodes by their index, the kind in its own words. */
-export interface InHand {
-  id: number;
-  is: 'flying' | 'held' | 'lost';
-  from: number;
-  to: number;
-  kind: string;
-  /** Of those of its kind on the same way; a lost one has none. */
-  nth?: number;
-  sent_ms: number;
-  arrives_ms?: number;
-  held_ms?: number;
-  text?: string;
-  versions?: Version[];
 }

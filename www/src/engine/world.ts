@@ -16,7 +16,7 @@ import {
   type Spot,
 } from './protocol';
 import { isTrap, trapText, unstartedText } from './trap';
-import type { About, KeyView, LoadAct, LogEvent, Ring, Why } from './types';
+import type { About, LoadAct, Why } from './types';
 
 const SLICE_MS = 100;
 const SLICE_EVENTS = 4000;
@@ -87,7 +87,7 @@ function tick(to: number, until = ''): Moved {
 function back(): Moved {
   const here = now();
   const next = own.frame[FrameHead.NextEvent] ?? 0;
-  const window = world().events(Math.max(0, next - 400), 400) as LogEvent[];
+  const window = world().events(Math.max(0, next - 400), 400);
   let target = 0;
   for (const event of window) if (event.at_ms < here - 1e-9) target = Math.max(target, event.at_ms);
   world().seek(target);
@@ -112,7 +112,7 @@ function readScript(): string {
 function next(from: number): Moved {
   for (let i = 0; i < MARKER_EVENTS && world().step('event'); i++) {
     const head = world().frame();
-    const news = world().events(from, CHUNK) as LogEvent[];
+    const news = world().events(from, CHUNK);
     if (news.some((event) => event.notable)) return look();
     from = head[FrameHead.NextEvent] ?? from;
   }
@@ -124,10 +124,10 @@ function snapshot(ask: Ask): Snapshot {
   const head = w.frame();
   const next = head[FrameHead.NextEvent] ?? 0;
   const isPast = ({ at_ms }: { at_ms: number }) => at_ms <= (head[FrameHead.Now] ?? 0);
-  const ring = w.ring() as Ring;
+  const ring = w.ring();
   const spots: Record<string, Spot> = {};
   for (const key of ask.spots) {
-    const view = w.key(key) as KeyView;
+    const view = w.key(key);
     const listed = view.walk.filter((step) => step.place !== undefined && step.place <= ring.n);
     const list = listed.map((step) => step.node);
     spots[key] = { angle: view.angle, partition: view.partition, first: list[0] ?? -1, list };
@@ -153,7 +153,7 @@ function snapshot(ask: Ask): Snapshot {
   };
 }
 
-function answersOf(questions: Ask['questions']): Record<string, unknown> {
+function answersOf(questions: Ask['questions']): Snapshot['answers'] {
   const w = world();
   const told = Object.entries(questions).map(([name, [reader, ...args]]) => {
     const read = w[reader] as (...args: unknown[]) => unknown;
@@ -190,14 +190,17 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   },
   turn,
   counted: (a) => world().lastCounted(a.name),
-  log: () => world().events(0, 2 ** 32 - 1) as LogEvent[],
+  log: () => world().events(0, 2 ** 32 - 1),
   difference: (a) => world().nextDifference(a.key),
   beat: () => world().beat(),
   command: (a) => command(a.json),
   plan: (a) => world().plan(a.json),
   why: (a) => why(a.about),
   snapshot,
-  event: (a) => (world().events(a.id, 1) as LogEvent[]).find((e) => e.id === a.id) ?? null,
+  event: (a) =>
+    world()
+      .events(a.id, 1)
+      .find((e) => e.id === a.id) ?? null,
   state: () => world().state(),
   digest: () => world().digest(),
   scenario: () => world().scenario(),

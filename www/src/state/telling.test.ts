@@ -27,7 +27,7 @@ test('what lies further back is no longer this moment', () => {
 
 test('of several as good the newest is told, and two siblings are more than an answer', () => {
   expect(foremost([event(1, 0, 'suspect'), event(2, 0, 'suspect')])?.id).toBe(2);
-  const siblings = event(3, 0, 'answer', 'g1 returns 2 versions: neither covers the other.');
+  const siblings = { ...event(3, 0, 'answer'), siblings: 2 };
   expect(foremost([siblings, event(4, 0, 'suspect')])?.id).toBe(3);
 });
 

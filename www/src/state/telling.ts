@@ -22,7 +22,7 @@ const BETWEEN = 3;
 
 const rank = (event: LogEvent): number => {
   // Siblings are what the story is about; any other answer is a formality.
-  if (event.kind === 'answer' && /versions:/.test(event.text)) return 8;
+  if (event.siblings) return 8;
   return RANK[event.kind] ?? BETWEEN;
 };
 

@@ -2,6 +2,7 @@
 
 import type { About, LogEvent, NodeView } from '../engine/types';
 import type { Selection } from './selection';
+import { valueText } from './text';
 
 /** What an inspector shows, as far as a question needs it. */
 export interface Shown {
@@ -40,7 +41,9 @@ export function aboutOf(shown: Shown): About | null {
 function ofNode({ node, nodeIndex }: Shown): About | null {
   if (!node) return null;
   const [hint] = node.hints;
-  if (hint) return { hint: { holder: node.index, target: nodeIndex(hint.for), key: hint.key } };
+  if (hint) {
+    return { hint: { holder: node.index, target: nodeIndex(hint.for), key: valueText(hint.key) } };
+  }
   const [suspicion] = node.suspects;
   if (suspicion) return { belief: { node: node.index, whom: nodeIndex(suspicion.node) } };
   const [by] = node.suspected_by;

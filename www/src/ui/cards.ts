@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView, Version } from '../engine/types';
 import { clockText, valueText } from '../state/text';
-import { type Covered, generations, makerOf, type Versioning } from '../state/versions';
+import { type Covered, makerOf, type Versioning } from '../state/versions';
 import { sign } from './sign';
 
 const BAR_PX = 26;
@@ -64,12 +64,11 @@ export function cards(
 
 /** What was there before: a line each, struck through, with an arrow to what covers it. */
 export function covered(
-  past: readonly Covered[],
+  all: readonly Covered[][],
   alive: number,
   versioning: Versioning,
 ): TemplateResult {
   const word = versioning === 'last-write-wins' ? 'overwritten' : 'covered';
-  const all = generations(past, versioning);
   return html`<ol class="past">
     ${all.map((siblings, i) => {
       const many = siblings.length > 1 ? (siblings.length > 2 ? 'all ' : 'both ') : '';

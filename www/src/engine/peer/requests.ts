@@ -86,6 +86,14 @@ export class Requests {
     return this.#all.map((one) => one.view).reverse();
   }
 
+  /** Returns the names and contexts of the acknowledged writes of a key, oldest first. */
+  writesOf(key: string): [names: string[], contexts: string[]] {
+    const writes = this.#all.filter(
+      ({ view }) => view.key === key && view.kind !== 'get' && view.outcome === 'ok',
+    );
+    return [writes.map(({ view }) => view.id), writes.map(({ context }) => context)];
+  }
+
   get total(): number {
     return this.#total;
   }

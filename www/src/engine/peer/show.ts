@@ -1,39 +1,14 @@
 /** What a node shows, in the shapes that the page reads. It is this node's belief throughout. */
 
+import type { Peer } from '../../../pkg/dynamo_peer.js';
 import { FrameHead } from '../../../pkg/frame.js';
-import type { Peer as PeerBase } from '../../../shared/peer';
 import { type Ask, MARKS_MAX, type Snapshot, type Spot } from '../protocol';
 import type { RealView } from '../real';
-import type { Belief, KeyView, LogEvent, NodeView, Ring, WorldState } from '../types';
+import type { Belief, KeyView, PeerRing, WorldState } from '../types';
 import type { Requests } from './requests';
 import type { Traffic } from './traffic';
 
-/** The class of the module, with what only the page reads. */
-export interface ShownPeer extends Omit<PeerBase, 'ring'> {
-  ring(): ShownRing;
-  state(): OwnState;
-  nodeView(index: number): NodeView;
-  keyView(key: string): KeyView;
-  events(from: number, max: number): LogEvent[];
-  frame(): Float64Array;
-  leave(node: number): void;
-  nodeNamed(name: string): number;
-}
-
-interface ShownRing extends Ring {
-  /** This node's index; none while it is no member. */
-  self: number | null;
-}
-
-interface OwnState {
-  keys: WorldState['nodes'][string]['keys'];
-  hints: { for: string; key: string }[];
-  members: string[];
-  suspects: string[];
-  partitions: number;
-  /** Of how many partitions it has, or will have, the records. */
-  homes: number;
-}
+export type ShownPeer = Peer;
 
 const RECENT = 80;
 const STRIDE = 8;
@@ -84,8 +59,8 @@ export function snapshotOf(
     faults: [],
     loads: [],
     failed: [],
-    key: ask.key ? keyOf(peer, ask.key) : null,
-    node: ask.node >= 0 && ask.node < ring.nodes.length ? nodeOf(peer, ask.node) : null,
+    key: ask.key ? peer.keyHistory(ask.key, ...requests.writesOf(ask.key)) : null,
+    node: ask.node >= 0 && ask.node < ring.nodes.length ? peer.nodeView(ask.node) : null,
     spots,
     real,
   };
@@ -94,7 +69,7 @@ export function snapshotOf(
 /** Of the others there are names alone: what they hold, they know. */
 export function stateOf(
   peer: ShownPeer,
-  ring: ShownRing,
+  ring: PeerRing,
   requests: Requests,
   me: string,
 ): WorldState {
@@ -104,25 +79,17 @@ export function stateOf(
     const partitions = ring.owners.filter((owner) => owner === index).length;
     nodes[name] = { state: 'up', keys: {}, hints: [], members: [], suspects: [], partitions };
   }
-  nodes[me] = { ...own, state: 'up' };
+  const hints = own.hints.map(({ key, ...hint }) => ({
+    ...hint,
+    key: typeof key === 'string' ? key : key.base64,
+  }));
+  nodes[me] = { ...own, hints, state: 'up' };
   const now_ms = peer.frame()[1] ?? 0;
   const ops: WorldState['ops'] = {};
   for (const { id, outcome, key, versions } of requests.views())
     ops[id] = { outcome, key, versions };
   const nothing = { digest: '', events: 0, counters: {}, invariants: [], expects: [] };
   return { ...nothing, now_ms, nodes, ops };
-}
-
-function nodeOf(peer: ShownPeer, index: number): NodeView {
-  const none = { keys: [], hints: [], suspects: [], suspected_by: [], coordinating: [] };
-  return { ...none, ...peer.nodeView(index) };
-}
-
-/** A record keeps just what nothing in it covers. Clocks alone do not tell that in a real ring. */
-function keyOf(peer: ShownPeer, key: string): KeyView {
-  const view = peer.keyView(key);
-  const replica = view.holders.find((holder) => holder.kind === 'replica') ?? view.holders[0];
-  return { ...view, alive: replica?.versions ?? [] };
 }
 
 function spotOf(view: KeyView, n: number): Spot {
@@ -132,7 +99,7 @@ function spotOf(view: KeyView, n: number): Spot {
 }
 
 /** Whom this node suspects. Nobody here knows the truth, so nobody is called wrong. */
-function beliefsOf(ring: ShownRing, suspects: readonly string[]): Belief[] {
+function beliefsOf(ring: PeerRing, suspects: readonly string[]): Belief[] {
   const { self } = ring;
   if (self === null) return [];
   return ring.nodes

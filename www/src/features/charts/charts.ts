@@ -4,25 +4,13 @@
  */
 
 import { html, svg, type TemplateResult } from 'lit';
-import type { Latencies } from '../../engine/types';
+import type { Latencies, LatencySeries } from '../../engine/types';
 import type { App } from '../../state/app';
 import { duration, figure } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import styles from './charts.css?inline';
 
 type Deps = Pick<App, 'run' | 'guide'>;
-
-interface Slice {
-  at_ms: number;
-  reads: Latencies;
-  writes: Latencies;
-}
-
-/** As the engine's reader `course` tells it. */
-export interface Course {
-  width_ms: number;
-  slices: Slice[];
-}
 
 type Kind = 'reads' | 'writes';
 
@@ -70,7 +58,7 @@ class Charts implements View {
   }
 
   template(): TemplateResult {
-    const course = this.#app.run.snap?.answers?.course as Course | undefined;
+    const course = this.#app.run.snap?.answers?.course;
     return html`<section class="charts whole" aria-label="Charts" tabindex="0">${
       course?.slices.length
         ? (['writes', 'reads'] as const).map((kind) => this.#chart(course, kind))
@@ -85,7 +73,7 @@ class Charts implements View {
       ring, or open a scenario that has one.`;
   }
 
-  #chart({ slices, width_ms }: Course, kind: Kind): TemplateResult {
+  #chart({ slices, width_ms }: LatencySeries, kind: Kind): TemplateResult {
     const all = slices.map((slice) => slice[kind]);
     const lines = LINES.map((line) => ({ ...line, values: all.map(line.of) }));
     const known = lines.flatMap(({ values }) => values).filter((value) => value !== null);

@@ -7,6 +7,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Invariant } from '../../engine/types';
 import type { App } from '../../state/app';
 import { foremost } from '../../state/telling';
+import { valueText } from '../../state/text';
 import { type SignKind, sign } from '../../ui/sign';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
@@ -54,8 +55,8 @@ async function goTo(app: Deps, ms: number): Promise<void> {
   await app.playback.seek(ms);
   const then = app.run.marks.filter((event) => event.notable && Math.abs(event.at_ms - ms) < 1e-3);
   const event = foremost(then);
-  if (event?.op) app.ui.select({ tab: 'op', op: event.op, key: event.key ?? '' });
-  else if (event?.key) app.ui.select({ tab: 'key', key: event.key });
+  if (event?.op) app.ui.select({ tab: 'op', op: event.op, key: valueText(event.key ?? '') });
+  else if (event?.key) app.ui.select({ tab: 'key', key: valueText(event.key) });
   else if (event?.node !== undefined) app.ui.select({ tab: 'node', node: event.node });
   app.ui.emit('inspect');
 }

@@ -1,14 +1,13 @@
 /** One time for two runs: one line up to where they part, then one for each. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Compared } from '../../engine/protocol';
-import type { OpView } from '../../engine/types';
+import type { Comparison, OpView } from '../../engine/types';
 import { seconds } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { ticksOf } from '../../ui/ticks';
 
 export interface Axis {
-  found: Compared;
+  found: Comparison;
   names: readonly [string, string];
   /** The end of both, and now. */
   to_ms: number;

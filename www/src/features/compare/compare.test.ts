@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Compared } from '../../engine/protocol';
-import type { OpView } from '../../engine/types';
+import type { Comparison, OpView } from '../../engine/types';
 import { type Against, otherOf, ownWords } from './against';
 import { alike, differs, ending, rowsOf, seenAt } from './ends';
 
@@ -42,7 +41,7 @@ test('what clients were told differs; how long they waited does not', () => {
   const ends = [
     { ops: [op('g1', 'get', 'ok', 30, 'milk'), op('p1', 'put', 'ok', 90)], keys: [] },
     { ops: [op('g1', 'get', 'ok', 70, 'milk'), op('p1', 'put', 'timeout', 1000)], keys: [] },
-  ] as unknown as Compared['ends'];
+  ] as unknown as Comparison['ends'];
   const rows = rowsOf(ends).filter(differs);
   expect(rows.map(({ id }) => id)).toEqual(['p1']);
   expect(rows[0]?.ops.map(ending)).toEqual(['90 ms', 'no answer']);

@@ -5,7 +5,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { Pool } from '../../engine/pool';
-import type { Compared, Only } from '../../engine/protocol';
+import type { Comparison, UniqueEvent } from '../../engine/types';
 import type { App } from '../../state/app';
 import { count, seconds, valueText } from '../../state/text';
 import type { View } from '../../ui/view';
@@ -39,7 +39,7 @@ export class Compare implements View {
   #other = { of: '', text: '' };
   /** What has been held against each other, and what came of it. */
   #asked = '';
-  #found: Compared | null = null;
+  #found: Comparison | null = null;
   #to = 0;
   #trouble = '';
   /** Where they lie on each other: which of them is on top. */
@@ -179,7 +179,7 @@ export class Compare implements View {
   }
 
   /** The event that one of them alone has, and which of them: the earlier, where each has one. */
-  get #only(): { side: 0 | 1; event: Only } | null {
+  get #only(): { side: 0 | 1; event: UniqueEvent } | null {
     const [one, other] = this.#found?.parted?.only ?? [];
     if (one && (!other || one.at_ms <= other.at_ms)) return { side: 0, event: one };
     return other ? { side: 1, event: other } : null;

@@ -1,7 +1,6 @@
 /** What two runs have come to: what differs in the end, and what is the same all the same. */
 
-import type { Compared } from '../../engine/protocol';
-import type { KeyView, OpView } from '../../engine/types';
+import type { Comparison, KeyView, OpView } from '../../engine/types';
 import { duration, valueText } from '../../state/text';
 
 export interface Row {
@@ -18,7 +17,7 @@ const read = (op: OpView): string =>
 const told = (op: OpView | undefined): string => (op ? `${op.outcome} ${read(op)}` : '');
 
 /** Each request of either run, the oldest first. */
-export function rowsOf([one, other]: Compared['ends']): Row[] {
+export function rowsOf([one, other]: Comparison['ends']): Row[] {
   const ids = new Set([...one.ops, ...other.ops].map((op) => op.id));
   const rows = [...ids].map((id) => {
     const ops = [one, other].map((end) => end.ops.find((op) => op.id === id));
@@ -50,7 +49,7 @@ const copies = (key: KeyView): string =>
   JSON.stringify((key.alive ?? []).map((one) => valueText(one.value)).sort());
 
 /** Keys of which both have come to hold the same. */
-export function alike([one, other]: Compared['ends']): KeyView[] {
+export function alike([one, other]: Comparison['ends']): KeyView[] {
   return one.keys.filter((key) => {
     const there = other.keys.find((there) => there.key === key.key);
     return there !== undefined && copies(there) === copies(key);

@@ -13,11 +13,10 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import { html, nothing, render } from 'lit';
-import type { Mistake } from '../../engine/types';
+import type { ScenarioError } from '../../engine/types';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
 import { sign } from '../../ui/sign';
-import { repairOf } from './text';
 
 interface Entry {
   entry: { at_ms: number; [act: string]: unknown };
@@ -25,7 +24,7 @@ interface Entry {
 }
 
 export interface Shown {
-  mistake: Mistake | null;
+  mistake: ScenarioError | null;
   entries: readonly Entry[];
   now: number;
 }
@@ -127,23 +126,23 @@ export const margin = gutter({
 // ── a mistake, below its line ──────────────────────────────────────────────────────────────────
 
 class Below extends WidgetType {
-  #mistake: Mistake;
+  #mistake: ScenarioError;
   #repair: () => void;
 
-  constructor(mistake: Mistake, repair: () => void) {
+  constructor(mistake: ScenarioError, repair: () => void) {
     super();
     this.#mistake = mistake;
     this.#repair = repair;
   }
 
   override eq(other: Below): boolean {
-    const said = ({ path, found, allowed }: Mistake) => [path, found, allowed].join('\n');
+    const said = ({ path, found, allowed }: ScenarioError) => [path, found, allowed].join('\n');
     return said(other.#mistake) === said(this.#mistake);
   }
 
   override toDOM(): HTMLElement {
     const { path, found, allowed } = this.#mistake;
-    const repair = repairOf(this.#mistake);
+    const repair = this.#mistake.nearest;
     const below = document.createElement('div');
     below.className = 'below';
     const offer = html`<button class="btn" @click=${this.#repair}>Make it ${repair}<kbd>Ctrl .</kbd

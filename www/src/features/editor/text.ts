@@ -1,6 +1,4 @@
-/** What a text says where it is written: how JSON is laid out, and which repair is obvious. */
-
-import type { Mistake } from '../../engine/types';
+/** Formats JSON for the editor. */
 
 const LETTERS = 66;
 
@@ -16,16 +14,4 @@ export function laidOut(json: unknown, indent = ''): string {
     : Object.entries(json).map(([name, one]) => `${JSON.stringify(name)}: ${laidOut(one, inner)}`);
   const [open, close] = Array.isArray(json) ? ['[', ']'] : ['{', '}'];
   return `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${indent}${close}`;
-}
-
-const NUMBER = /^-?\d+(\.\d+)?$/;
-const SPAN = /^(?:a (?:whole )?number from )?(-?[\d.]+) to (-?[\d.]+)(?: |$)/;
-
-/** The nearest number that is allowed; nothing where more than one thing could be meant. */
-export function repairOf({ found, allowed }: Mistake): string {
-  const [, low, high] = SPAN.exec(allowed) ?? [];
-  if (!low || !high || !NUMBER.test(found)) return '';
-  const x = Number(found);
-  if (x < Number(low)) return low;
-  return x > Number(high) ? high : '';
 }

@@ -7,7 +7,7 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorState } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { html, type TemplateResult } from 'lit';
-import type { Mistake } from '../../engine/types';
+import type { ScenarioError } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { adopt } from '../../ui/adopt';
@@ -15,7 +15,7 @@ import { save } from '../../ui/save';
 import { sign } from '../../ui/sign';
 import { coloured, margin, mistakes, type Shown, shown, tell } from './marks';
 import { keepOwn, markOf, newOwn, type Own, owned } from './own';
-import { laidOut, repairOf } from './text';
+import { laidOut } from './text';
 import styles from './writing.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
@@ -31,7 +31,7 @@ export class Writing {
   #view: EditorView;
   #removeStyles: () => void;
   #root: ShadowRoot | null;
-  #mistake: Mistake | null = null;
+  #mistake: ScenarioError | null = null;
   /** Instead of the text, what its readers see in its place. */
   #isGuideShown = false;
   #timer = 0;
@@ -187,7 +187,7 @@ export class Writing {
 
   #repair = (): void => {
     const { mistake } = this.#view.state.field(shown);
-    const insert = mistake ? repairOf(mistake) : '';
+    const insert = mistake?.nearest;
     if (!mistake || !insert) return;
     const [from, to] = mistake.place;
     this.#view.dispatch({ changes: { from, to, insert } });

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { clockText, count } from '../../state/text';
-import { alive, history, type Versioning } from '../../state/versions';
+import { history, type Versioning } from '../../state/versions';
 import { cards, covered, disagreement, marked } from '../../ui/cards';
 import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS, HINT } from '../../ui/glyphs';
@@ -89,12 +89,12 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
 }
 
 function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
-  const versions = alive(view);
+  const versions = view.alive;
   const ops = app.run.snap?.ops ?? [];
   if (!versions.length) return nothing;
   const { versioning } = app.run;
   const compares = versioning === 'vector-clock';
-  const past = history(view, ops, PAST_MAX, versioning);
+  const past = history(view, ops, PAST_MAX);
   const title = versions.length > 1 ? count(versions.length, 'sibling') : 'Newest version';
   return html`<section><h3>${title}</h3>
     <div class="asks">${why(app, { key: view.key }, 'does it have these versions')}</div>
@@ -109,7 +109,7 @@ function mergeOf(app: Deps, view: KeyView, merge: Merge): TemplateResult | typeo
   const get = app.run.snap?.ops.find(
     (op) => op.key === view.key && op.kind === 'get' && op.outcome === 'ok',
   );
-  if (!get || get.versions.length < 2 || alive(view).length < 2) return nothing;
+  if (!get || get.versions.length < 2 || view.alive.length < 2) return nothing;
   return html`<div class="acts2"><button class="btn"
     @click=${() => merge(get)}>Merge…</button></div>`;
 }

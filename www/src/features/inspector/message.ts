@@ -1,7 +1,7 @@
 /** The message in the hand: what it says, what has become of it, and what else is held. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { InHand } from '../../engine/protocol';
+import type { MessageView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { duration, seconds } from '../../state/text';
 import { cards } from '../../ui/cards';
@@ -29,7 +29,7 @@ function held(app: Deps): TemplateResult | typeof nothing {
   })}</div></section>`;
 }
 
-function fate(told: InHand): TemplateResult {
+function fate(told: MessageView): TemplateResult {
   if (told.is === 'lost') return row('lost', 'for good: nobody can change that');
   if (told.held_ms !== undefined) return row('held', `since ${seconds(told.held_ms)} s`);
   const arrives = told.arrives_ms ?? told.sent_ms;
@@ -47,7 +47,7 @@ export function messageCard(app: Deps): TemplateResult | typeof nothing {
   const { selection } = app.ui;
   const { snap } = app.run;
   if (selection.message < 0) return held(app);
-  const told = snap?.answers?.message as InHand | null | undefined;
+  const told = snap?.answers?.message;
   if (told === null) return html`<p class="note">This message has arrived.</p>${held(app)}`;
   if (told?.id !== selection.message) return nothing;
   const glyph = glyphOf(kindOf(app, told.id));

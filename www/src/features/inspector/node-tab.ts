@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Change, NodeView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { writeBufferOf } from '../../state/content/scenarios';
-import { count, seconds } from '../../state/text';
+import { count, seconds, valueText } from '../../state/text';
 import { valued } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS, HINT } from '../../ui/glyphs';
@@ -89,7 +89,8 @@ export function storedRows(app: Deps, view: NodeView): TemplateResult {
   return html`<section><h3>Stores ${count(view.keys.length, 'key')}</h3>
     ${view.keys.slice(0, KEYS_SHOWN).map(
       (entry) => html`<div class="rr two"><button class="link"
-        @click=${() => app.ui.select({ tab: 'key', key: entry.key })}>${entry.key}</button>
+        @click=${() => app.ui.select({ tab: 'key', key: valueText(entry.key) })}
+        >${valueText(entry.key)}</button>
         <span class="what">${entry.versions.map(valued)}${
           entry.versions.length > 1 ? 'siblings' : nothing
         }</span></div>`,
@@ -109,8 +110,8 @@ export function hintRows(app: Deps, view: NodeView): TemplateResult | typeof not
     ${view.hints.map(
       (hint) => html`<div class="rr two"><span class="what"
           >${inlineGlyph(glyph, { letter: hint.for })} for ${hint.for}</span>
-        <span class="what"><code>${hint.key}</code>${hint.versions.map(valued)}
-          ${hintWhy(app, view.index, hint.for, hint.key)}</span></div>`,
+        <span class="what"><code>${valueText(hint.key)}</code>${hint.versions.map(valued)}
+          ${hintWhy(app, view.index, hint.for, valueText(hint.key))}</span></div>`,
     )}</section>`;
 }
 

@@ -8,7 +8,7 @@ const ring = { n: 2, nodes, owners: [0, 1, 2, 3] } as unknown as Ring;
 const key = {
   walk: [
     { partition: 0, node: 0, place: 1 },
-    { partition: 1, node: 1, skipped: 'its zone is on the list' },
+    { partition: 1, node: 1, skip_reason: 'same-zone' },
     { partition: 2, node: 2, place: 2 },
   ],
 } as unknown as KeyView;

@@ -10,7 +10,7 @@ export function whyNot(node: number, { walk }: KeyView, ring: Ring): string {
   const nameOf = (index: number) => ring.nodes[index]?.name ?? '?';
   const name = nameOf(node);
   if (!ring.owners.includes(node)) return `${name} is no member: no part of the ring is its own.`;
-  const skipped = walk.find((step) => step.node === node && step.skipped?.includes('zone'));
+  const skipped = walk.find((step) => step.node === node && step.skip_reason === 'same-zone');
   if (skipped) {
     return `${name} comes next clockwise, but its zone ${ring.nodes[node]?.zone} is on the list
       already. The copies go to as many zones as there are.`;

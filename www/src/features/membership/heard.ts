@@ -4,7 +4,6 @@
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { WorldState } from '../../engine/types';
 import type { App } from '../../state/app';
 import { belief, type Named } from '../../ui/membership-table';
 
@@ -41,7 +40,7 @@ export function heardOf(
 }
 
 export function heard(app: Deps): TemplateResult | null {
-  const state = app.run.snap?.answers?.whole as WorldState | undefined;
+  const state = app.run.snap?.answers?.state;
   const nodes = Object.entries(state?.nodes ?? {});
   const { node } = app.ui.selection;
   const about = nodes.find(([name]) => name === app.run.nodeName(node));

@@ -58,12 +58,12 @@ class Membership implements View {
   questions(): Record<string, Question> {
     if (this.#app.run.frame.nodes <= MEMBERS_MAX) return { ages: ['ages'] };
     // What is known of a large ring leaves out whom each node knows.
-    return asksWho(this.#app) ? { whole: ['state'] } : {};
+    return asksWho(this.#app) ? { state: ['state'] } : {};
   }
 
   /** For each node, how many milliseconds ago it heard of each other. */
   get #ages(): (number | null)[][] {
-    return (this.#app.run.snap?.answers?.ages as (number | null)[][] | undefined) ?? [];
+    return this.#app.run.snap?.answers?.ages ?? [];
   }
 
   template(): TemplateResult {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Trees, told, verdict } from './merkle';
+import type { Trees } from '../../engine/types';
+import { told, verdict } from './merkle';
 
 const side = (node: number) => ({ node, keys: 34, bytes: 1_100 + node });
 const trees = (more: Partial<Trees>): Trees => ({

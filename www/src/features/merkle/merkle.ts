@@ -4,7 +4,7 @@
  */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { Version } from '../../engine/types';
+import type { TreeLevel, TreeSide, Trees, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
 import { bytes, count, figure } from '../../state/text';
@@ -14,36 +14,13 @@ import styles from './merkle.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session'>;
 
-interface Side {
-  node: number;
-  keys: number;
-  bytes: number;
-}
-
 /** The hashes of both, nothing where no key is, and whether they are equal. */
-type Pair = [string | null, string | null, boolean];
-
-interface Level {
-  hashes: Pair[];
-  /** Which of them the next level is below. */
-  open: number | null;
-  equal_keys: number;
-}
-
-/** As the engine's reader `trees` tells it. */
-export interface Trees {
-  partition: number;
-  sides: [Side, Side];
-  levels: Level[];
-  compared: number;
-  differing: number;
-  keys: { key: string; versions: [Version[], Version[]] }[];
-}
+type Pair = TreeLevel['hashes'][number];
 
 const LEVELS = ['Roots', 'Branches', 'Leaves'];
 
 /** What the two learn at a level, in a sentence. */
-export function told(level: Level, name: string): string {
+export function told(level: TreeLevel, name: string): string {
   const { hashes, equal_keys } = level;
   const differing = hashes.filter(([, , isEqual]) => !isEqual).length;
   if (hashes.length === 1) {
@@ -88,7 +65,7 @@ class Merkle implements View {
   }
 
   template(): TemplateResult {
-    const trees = this.#app.run.snap?.answers?.trees as Trees | null | undefined;
+    const trees = this.#app.run.snap?.answers?.trees;
     return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0">${
       trees
         ? this.#both(trees)
@@ -117,7 +94,7 @@ class Merkle implements View {
     else this.#app.ui.select({ tab: 'key', key });
   }
 
-  #head({ node, keys }: Side): TemplateResult {
+  #head({ node, keys }: TreeSide): TemplateResult {
     const name = this.#app.run.nodeName(node);
     const state = this.#app.run.snap?.state.nodes[name]?.state ?? 'up';
     return html`<p class="who"><b>${name}</b> <small>${count(keys, 'key')}${
@@ -138,7 +115,7 @@ class Merkle implements View {
   }
 
   /** A level of both trees, below the branch that is open in the level above. */
-  #level(level: Level, at: number, above: Level | undefined): TemplateResult {
+  #level(level: TreeLevel, at: number, above: TreeLevel | undefined): TemplateResult {
     const name = LEVELS[at] ?? '';
     const fan = above ? wedge(above.open ?? 0, above.hashes.length) : nothing;
     const tree = (side: 0 | 1) => html`<div class="tree">${fan}

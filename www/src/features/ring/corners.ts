@@ -54,10 +54,8 @@ export function runsOf(walk: readonly Walk[]): Run[] {
 function skipped(app: Deps, run: Run): TemplateResult {
   const names = [...new Set(run.map((step) => app.run.nodeName(step.node)))];
   const reasons = new Map<string, number>();
-  for (const { skipped: why = '' } of run) {
-    const reason = why.startsWith('already')
-      ? 'already listed'
-      : why.replace('its zone is on the list', 'zone listed');
+  for (const step of run) {
+    const reason = step.skip_reason === 'same-zone' ? 'zone listed' : 'already listed';
     reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
   }
   return html`<div class="pr skip many"><span class="n"></span><b></b>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { FrameView } from '../../engine/frame';
-import type { InHand } from '../../engine/protocol';
+import type { MessageView } from '../../engine/types';
 import { flight, measure, type Point, split } from '../../ui/ring/geometry';
 import { allSeen, commandOf, messageAt } from './hand';
 
-const told: InHand = {
+const told: MessageView = {
   ...{ id: 7, is: 'flying', from: 0, to: 1, kind: 'put', nth: 2, sent_ms: 100 },
 };
 const NAMES = ['A', 'B'];

@@ -7,7 +7,8 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { FrameView } from '../../engine/frame';
 import { isBackground, LOST_KIND } from '../../engine/frame';
-import type { InHand, Question } from '../../engine/protocol';
+import type { Question } from '../../engine/protocol';
+import type { MessageView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { glyphOf } from '../../ui/glyphs';
 import { flight, type Geometry, nodeAt, type Point, split } from '../../ui/ring/geometry';
@@ -41,7 +42,7 @@ export const DEEDS: readonly { deed: Deed; name: string; key: string; sign: stri
 ];
 
 /** The line of the script that does it; nothing where the message is out of everybody's hands. */
-export function commandOf(told: InHand, deed: Deed, names: readonly string[]): object | null {
+export function commandOf(told: MessageView, deed: Deed, names: readonly string[]): object | null {
   const { from, to, kind, nth, is } = told;
   if (nth === undefined || is === 'lost') return null;
   const act = deed === 'hold' && is === 'held' ? 'deliver' : deed;
@@ -54,7 +55,7 @@ export interface Seen {
   kind: number;
   from: number;
   to: number;
-  is: InHand['is'];
+  is: MessageView['is'];
   /** How much of its way it has behind it. */
   part: number;
 }
@@ -116,8 +117,8 @@ export class Hand {
     return this.#app.ui.selection.message;
   }
 
-  get #told(): InHand | null {
-    const told = this.#app.run.snap?.answers?.message as InHand | null | undefined;
+  get #told(): MessageView | null {
+    const told = this.#app.run.snap?.answers?.message;
     return told && told.id === this.#chosen ? told : null;
   }
 

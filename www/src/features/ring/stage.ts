@@ -10,7 +10,6 @@ import type { App } from '../../state/app';
 import { isFirst, toTry } from '../../state/prompt';
 import { reused } from '../../state/same';
 import { clockText } from '../../state/text';
-import { alive } from '../../state/versions';
 import { lookOf, nodeLabel } from '../../ui/names';
 import { drawBeliefs } from '../../ui/ring/beliefs';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
@@ -298,7 +297,7 @@ export class Stage implements View {
 
   /** Siblings only: while all agree, a chip at each would say the same three times. */
   #chips(view: KeyView, coordinator: number, rows: Rows): Chips[] {
-    if (alive(view).length < 2) return [];
+    if (view.alive.length < 2) return [];
     const isOutward = this.#app.run.snap?.beliefs.some(isAbout(coordinator));
     if (coordinator >= 0 && !isOutward)
       rows.set(coordinator, Math.max(2, rows.get(coordinator) ?? 0));

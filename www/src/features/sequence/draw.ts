@@ -1,13 +1,13 @@
 /** The sequence as SVG: what has happened is solid down to the present, what is due is dotted. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import type { OpView } from '../../engine/types';
+import type { Hop, OpView, Redirect, Sequence } from '../../engine/types';
 import { duration, seconds } from '../../state/text';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf, LOST } from '../../ui/glyphs';
 import type { Box } from '../../ui/ring/words';
 import { type Piece, ticksOf, yOf } from './scale';
-import { type Hop, type Note, reply, type Sequence, tally } from './story';
+import { reply, tally } from './story';
 
 /** Where all is: lanes by the nodes' indexes, and time from top to bottom. */
 export interface Plan {
@@ -197,7 +197,7 @@ export function drawTally(plan: Plan, op: OpView, coordinator: number, words: Wo
   });
 }
 
-export function drawNote(plan: Plan, note: Note, names: readonly string[], words: Words) {
+export function drawNote(plan: Plan, note: Redirect, names: readonly string[], words: Words) {
   const x = plan.lanes.get(note.node);
   if (x === undefined) return nothing;
   const y = yOf(plan.pieces, note.at_ms);

@@ -3,6 +3,7 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { Question } from '../../engine/protocol';
+import type { Hop, Sequence } from '../../engine/types';
 import type { App } from '../../state/app';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';
@@ -28,7 +29,7 @@ import {
 } from './draw';
 import { piecesOf, yOf } from './scale';
 import styles from './sequence.css?inline';
-import { busy, type Hop, lanes, type Sequence } from './story';
+import { busy, lanes } from './story';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
 
@@ -113,7 +114,7 @@ class SequenceView implements View {
   #end = (plan: Plan): number => plan.pieces.at(-1)?.to ?? 0;
 
   template(): TemplateResult {
-    const told = this.#app.run.snap?.answers?.sequence as Sequence | null | undefined;
+    const told = this.#app.run.snap?.answers?.sequence;
     return html`<div class="view" ${ref(this.#box)}>
       ${told && this.#size.width ? this.#drawing(told) : nothing}
       ${told === null ? this.#empty() : nothing}</div>`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { OpView } from '../../engine/types';
-import { busy, type Hop, lanes, reply, type Sequence, tally } from './story';
+import type { Hop, OpView, Sequence } from '../../engine/types';
+import { busy, lanes, reply, tally } from './story';
 
 const op = (more: Partial<OpView>): OpView => ({
   id: 'p1',

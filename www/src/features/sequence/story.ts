@@ -1,42 +1,8 @@
 /** What stands in an operation's sequence: lanes, answers that count, what the client hears. */
 
-import type { OpView } from '../../engine/types';
+import type { OpView, Sequence } from '../../engine/types';
 import { count } from '../../state/text';
 import type { Span } from './scale';
-
-/** A message, as the engine's reader `sequence` tells it; nodes by their index. */
-export interface Hop {
-  /** Of the event with which it was sent. */
-  id: number;
-  from: number;
-  to: number;
-  kind: number;
-  /** Whom a hint is for. */
-  for?: number;
-  sent_ms: number;
-  ends_ms: number;
-  end: 'due' | 'arrived' | 'lost' | 'held';
-  /** How far it came. */
-  part: number;
-  text: string;
-}
-
-/** A coordinator turned to another node, because one was silent or the key is not its own. */
-export interface Note {
-  id: number;
-  at_ms: number;
-  node: number;
-  to: number;
-  silent: number | null;
-}
-
-export interface Sequence {
-  op: OpView;
-  hops: Hop[];
-  notes: Note[];
-  /** The beginning has left the log's window. */
-  cut_short: boolean;
-}
 
 export interface Tick {
   at_ms: number;

@@ -1,6 +1,7 @@
 /** The log as a file: for a program as JSON, for a spreadsheet as CSV. */
 
 import type { LogEvent } from '../../engine/types';
+import { valueText } from '../../state/text';
 
 const COLUMNS = ['id', 'at_ms', 'cause', 'kind', 'node', 'peer', 'op', 'key', 'text'] as const;
 
@@ -8,8 +9,9 @@ export type Row = Partial<Record<(typeof COLUMNS)[number], string | number>>;
 
 /** Each event with the names of its nodes; what it does not have is left out. */
 export const rowsOf = (events: readonly LogEvent[], nameOf: (node: number) => string): Row[] =>
-  events.map(({ cause, node, peer, notable: _, ...event }) => ({
+  events.map(({ cause, node, peer, key, notable: _, siblings: __, ...event }) => ({
     ...event,
+    ...(key === undefined ? {} : { key: valueText(key) }),
     ...(cause === null ? {} : { cause }),
     ...(node === undefined ? {} : { node: nameOf(node) }),
     ...(peer === undefined ? {} : { peer: nameOf(peer) }),

@@ -19,7 +19,7 @@ export function ringTable(app: Deps): TemplateResult {
   const nodes = ring?.nodes ?? [];
   const owned = new Map<number, number[]>();
   ring?.owners.forEach((owner, partition) => {
-    owned.set(owner, [...(owned.get(owner) ?? []), partition]);
+    if (owner !== null) owned.set(owner, [...(owned.get(owner) ?? []), partition]);
   });
   const states = Object.entries(app.run.snap?.state.nodes ?? {});
   const row = (i: number) => {

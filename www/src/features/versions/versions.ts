@@ -5,7 +5,7 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
-import type { Outcome, Version } from '../../engine/types';
+import type { Lineage, LineageEntry, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
 import { clockText, count, seconds } from '../../state/text';
@@ -15,24 +15,6 @@ import { type Cell, cellsOf } from './graph';
 import styles from './versions.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui'>;
-
-/** One version that a client made, as the engine tells it. */
-interface Made {
-  op: string;
-  at_ms: number;
-  outcome: Outcome;
-  via: string | null;
-  context: string | null;
-  version: [Version];
-  /** Places in the list. */
-  covers: number[];
-  holders: { node: number; place: number | null; hint_for: number | null }[];
-}
-
-interface Lineage {
-  made: Made[];
-  earlier: number;
-}
 
 /** More of them are history that nobody scrolls to. */
 const COLUMNS = 12;
@@ -95,10 +77,10 @@ class Versions implements View {
   };
 
   get #told(): Lineage | undefined {
-    return this.#app.run.snap?.answers?.lineage as Lineage | undefined;
+    return this.#app.run.snap?.answers?.lineage;
   }
 
-  get #made(): Made[] {
+  get #made(): LineageEntry[] {
     return this.#told?.made ?? [];
   }
 
@@ -129,12 +111,12 @@ class Versions implements View {
   }
 
   /** The newest is in sight; what lies before it is a swipe, or a click, away. */
-  #scrolled(made: Made[], cells: (Cell | null)[]): TemplateResult {
+  #scrolled(made: LineageEntry[], cells: (Cell | null)[]): TemplateResult {
     return html`<div class="scrolled" tabindex="0" role="group" aria-label="From old to new"
       ${ref(this.#box)} @scroll=${this.#look}>${this.#graph(made, cells)}</div>`;
   }
 
-  #graph(made: Made[], cells: (Cell | null)[]): TemplateResult {
+  #graph(made: LineageEntry[], cells: (Cell | null)[]): TemplateResult {
     const used = Math.max(2, ...cells.map((cell) => (cell ? cell.column + 1 : 0)));
     const rows = Math.max(1, ...cells.map((cell) => cell?.rows ?? 0));
     const wide = 100 / used;
@@ -169,7 +151,7 @@ class Versions implements View {
       })}</ol></div>`;
   }
 
-  #card(made: Made, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
+  #card(made: LineageEntry, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
     const { op, at_ms, via, context, outcome } = made;
     const [version] = made.version;
     const show = () => this.#app.ui.select({ tab: 'op', op, key: this.#key });
@@ -192,7 +174,7 @@ class Versions implements View {
       >${clockColumns(version, beside)}</span>`;
   }
 
-  #held({ holders }: Made): string {
+  #held({ holders }: LineageEntry): string {
     const name = (node: number) => this.#app.run.nodeName(node);
     const told = holders.map(({ node, hint_for }) =>
       hint_for === null ? name(node) : `${name(node)} (for ${name(hint_for)})`,

@@ -9,12 +9,12 @@ const ROUNDS = 40;
 /** In turns, by node; nothing where some node has several places. */
 export function turnsOf({ nodes, owners, partitions, ends }: Ring): number[] | null {
   const { length } = nodes;
-  const owned = owners.filter((owner) => owner >= 0);
+  const owned = owners.filter((owner) => owner !== null);
   if (length > NODES_MAX || owned.length < 2 || new Set(owned).size < owned.length) return null;
   const turns: (number | undefined)[] = Array.from({ length });
   // A node's token is where its range ends.
   owners.forEach((owner, i) => {
-    if (owner >= 0) turns[owner] = ends?.[i] ?? (i + 1) / partitions;
+    if (owner !== null) turns[owner] = ends?.[i] ?? (i + 1) / partitions;
   });
   // Who comes or goes has none, and stands where there is most room.
   for (let i = 0; i < length; i++)

@@ -1,14 +1,14 @@
 //! The Merkle trees of two homes of a partition, side by side (§4.7): where they are equal, and the
 //! path down to the keys that differ.
 
+use crate::api;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::data::merkle::{NO_LEAVES, Trees, add_leaves, below, hangs_on};
 use crate::data::store::Records;
-use crate::sim::json::{Json, object};
-use crate::sim::report::versions;
+use crate::inspect::views::text;
+use crate::sim::report::describe::versions;
 use crate::sim::world::World;
-use crate::wasm::views::text;
 
 /// Nobody reads more keys of one leaf.
 const SHOWN: usize = 8;
@@ -42,28 +42,18 @@ impl Side {
         self.trees.hash(PartitionId(0), Some(&self.records), branch)
     }
 
-    fn to_json(&self) -> Json {
+    fn view(&self) -> api::TreeSide {
         let bytes = self.records.iter().map(|(key, record)| key.bytes().len() + record.bytes());
-        object(vec![
-            ("node", self.node.0.into()),
-            ("keys", self.records.len().into()),
-            ("bytes", bytes.sum::<usize>().into()),
-        ])
+        api::TreeSide { node: self.node.0, keys: self.records.len(), bytes: bytes.sum() }
     }
 }
 
-/// `{ partition, sides: [{ node, keys, bytes }], levels: [{ hashes: [[left, right]], open,
-/// equal_keys }], compared, differing, keys: [{ key, versions: [left, right] }] }`; null where a
-/// key has one home.
-///
-/// A level has what hangs below the branch that is `open` in the level above. `compared` counts the
-/// hashes that find every key that differs, those of the keys on a leaf among them; `differing`
-/// counts these keys, and `keys` are those on the leaf at the end of the path. The node that is
-/// asked for stands left, if it is a home of the key.
-pub fn trees(world: &World, name: &str, node: Option<NodeId>) -> Json {
+/// Compares the trees of two replicas of a key, with `node` first if it is a replica. Returns
+/// `None` if the key has only one replica.
+pub fn trees(world: &World, name: &str, node: Option<NodeId>) -> Option<api::Trees> {
     let key = Key::new(name.as_bytes());
     let partition = world.ring().partition_of(key.position());
-    let Some([mut left, mut right]) = pair(world, partition, node) else { return Json::Null };
+    let [mut left, mut right] = pair(world, partition, node)?;
     let mut levels = Vec::new();
     let (mut shown, mut all) = (0..1, vec![0]);
     let (mut compared, mut leaf, mut leaves) = (0, None, NO_LEAVES);
@@ -86,20 +76,20 @@ pub fn trees(world: &World, name: &str, node: Option<NodeId>) -> Json {
     let on_leaf = differing.iter().filter(|key| leaf.is_some_and(|leaf| is_below(key, leaf)));
     let of = |side: &Side, key: &Key| match side.records.get(key) {
         Some(record) => versions(world, record.versions()),
-        None => Json::List(Vec::new()),
+        None => Vec::new(),
     };
-    let both = |key: &&Key| {
-        let versions = Json::List(vec![of(&left, key), of(&right, key)]);
-        object(vec![("key", text(key).into()), ("versions", versions)])
+    let both = |key: &&Key| api::DifferingKey {
+        key: text(key),
+        versions: [of(&left, key), of(&right, key)],
     };
-    object(vec![
-        ("partition", partition.0.into()),
-        ("sides", Json::List(vec![left.to_json(), right.to_json()])),
-        ("levels", Json::List(levels)),
-        ("compared", compared.into()),
-        ("differing", differing.len().into()),
-        ("keys", on_leaf.take(SHOWN).map(both).collect()),
-    ])
+    Some(api::Trees {
+        partition: partition.0,
+        sides: [left.view(), right.view()],
+        levels,
+        compared,
+        differing: differing.len(),
+        keys: on_leaf.take(SHOWN).map(both).collect(),
+    })
 }
 
 /// The next key after this one, by their places on the ring, whose homes do not hold the same; from
@@ -144,12 +134,9 @@ fn level(
     right: &mut Side,
     shown: std::ops::Range<usize>,
     open: Option<usize>,
-) -> Json {
+) -> api::TreeLevel {
     // The first digits are enough to see that two are not equal.
-    let short = |hash: u64| match hash {
-        0 => Json::Null,
-        hash => format!("{:04x}", hash >> 48).into(),
-    };
+    let short = |hash: u64| (hash != 0).then(|| format!("{:04x}", hash >> 48));
     let mut equal = NO_LEAVES;
     let mut hashes = Vec::new();
     for branch in shown.clone() {
@@ -157,14 +144,10 @@ fn level(
         if both[0] == both[1] {
             add_leaves(&mut equal, branch);
         }
-        hashes.push(both.into_iter().map(short).chain([(both[0] == both[1]).into()]).collect());
+        hashes.push((short(both[0]), short(both[1]), both[0] == both[1]));
     }
     let equal_keys = left.records.keys().filter(|key| hangs_on(key, &equal)).count();
-    object(vec![
-        ("hashes", Json::List(hashes)),
-        ("open", open.map(|branch| branch - shown.start).into()),
-        ("equal_keys", equal_keys.into()),
-    ])
+    api::TreeLevel { hashes, open: open.map(|branch| branch - shown.start), equal_keys }
 }
 
 /// The keys whose records are not the same in both.

@@ -1,13 +1,13 @@
 //! Where the versions of a key come from: each that a client made, which older ones it covers, and
 //! who holds it now.
 
+use crate::api;
 use crate::base::blob::Key;
 use crate::data::version::{Causality, Version, Versioning};
-use crate::sim::json::{Json, object};
+use crate::inspect::views::{Holder, holders};
 use crate::sim::op::{OpKind, OpRecord};
-use crate::sim::report::{outcome_word, versions};
+use crate::sim::report::describe;
 use crate::sim::world::World;
-use crate::wasm::views::{Holder, holders};
 
 /// Nobody follows more arrows; what was made before is counted.
 const SHOWN: usize = 24;
@@ -15,9 +15,8 @@ const SHOWN: usize = 24;
 /// A request that made a version, and that version.
 type Made<'w> = (&'w OpRecord, &'w Version);
 
-/// `{ made: [{ op, at_ms, outcome, via, context, version, covers, holders }], earlier }`, the
-/// oldest first. `covers` has the places of those that it covers and no other of these does.
-pub fn lineage(world: &World, name: &str) -> Json {
+/// Returns the version graph of a key.
+pub fn lineage(world: &World, name: &str) -> api::Lineage {
     let key = Key::new(name.as_bytes());
     let is_made = |op: &&OpRecord| op.key == key && op.kind != OpKind::Get;
     let mut made: Vec<Made<'_>> = Vec::new();
@@ -29,18 +28,18 @@ pub fn lineage(world: &World, name: &str) -> Json {
     let holders = holders(world, &key, world.ring().partition_of(key.position()));
     let one = |(at, (op, version)): (usize, &Made<'_>)| {
         let via = op.coordinator.or(op.via).map(|node| world.setup().name(node));
-        object(vec![
-            ("op", op.name.as_str().into()),
-            ("at_ms", op.started.as_ms_f64().into()),
-            ("outcome", outcome_word(&op.outcome).into()),
-            ("via", via.into()),
-            ("context", op.context_of.as_deref().into()),
-            ("version", versions(world, std::slice::from_ref(*version))),
-            ("covers", parents(world, made, &holders, at).into_iter().collect()),
-            ("holders", holding(&holders, version)),
-        ])
+        api::LineageEntry {
+            op: op.name.clone(),
+            at_ms: op.started.as_ms_f64(),
+            outcome: (&op.outcome).into(),
+            via: via.map(str::to_owned),
+            context: op.context_of.clone(),
+            version: [describe::version(world, version)],
+            covers: parents(world, made, &holders, at),
+            holders: holding(&holders, version),
+        }
     };
-    object(vec![("made", made.iter().enumerate().map(one).collect()), ("earlier", earlier.into())])
+    api::Lineage { made: made.iter().enumerate().map(one).collect(), earlier }
 }
 
 /// Those that this one covers, without those that one of them covers.
@@ -75,13 +74,11 @@ fn has(holder: &Holder<'_>, version: &Version) -> bool {
     holder.siblings.versions().iter().any(|held| held.dot == version.dot)
 }
 
-fn holding(holders: &[Holder<'_>], version: &Version) -> Json {
-    let holder = |holder: &Holder<'_>| {
-        object(vec![
-            ("node", holder.node.0.into()),
-            ("place", holder.place.into()),
-            ("hint_for", holder.hint_for.map(|node| node.0).into()),
-        ])
+fn holding(holders: &[Holder<'_>], version: &Version) -> Vec<api::LineageHolder> {
+    let holder = |holder: &Holder<'_>| api::LineageHolder {
+        node: holder.node.0,
+        place: holder.place,
+        hint_for: holder.hint_for.map(|node| node.0),
     };
     holders.iter().filter(|one| has(one, version)).map(holder).collect()
 }

@@ -1,63 +1,43 @@
 //! One message in the hand: which it is, as a scenario names it, and what it carries.
 
-use crate::base::time::Instant;
+use crate::api::{self, MessageState};
 use crate::data::version::Siblings;
 use crate::protocol::message::Message;
 use crate::sim::grammar::word::Word as _;
-use crate::sim::json::{Json, object};
 use crate::sim::kind::MessageKind;
-use crate::sim::report::versions;
+use crate::sim::report::describe::versions;
 use crate::sim::schedule::Envelope;
 use crate::sim::words;
 use crate::sim::world::World;
 
-/// By the event with which it was sent. `is` says what has become of it: `flying`, `held` or
-/// `lost`. Null where it has arrived.
-pub fn message(world: &World, id: u64) -> Json {
-    let held = world.held().iter().find(|held| held.envelope.id == id);
-    let found = world.under_way().find(|envelope| envelope.id == id);
-    let lost = || world.lost().find(|lost| lost.id == id);
-    let mut fields = match (found, lost()) {
-        (Some(envelope), _) => under_way(world, envelope),
-        (None, Some(lost)) => vec![
-            ("from", lost.from.0.into()),
-            ("to", lost.to.0.into()),
-            ("kind", lost.kind.word().into()),
-            ("sent_ms", lost.sent.as_ms_f64().into()),
-        ],
-        (None, None) => return Json::Null,
-    };
-    let is = match (held, found) {
-        (Some(_), _) => "held",
-        (None, Some(_)) => "flying",
-        (None, None) => "lost",
-    };
-    let ms = |at: Instant| Json::from(at.as_ms_f64());
-    fields.push(("id", id.into()));
-    fields.push(("is", is.into()));
-    fields.extend(held.map(|held| ("held_ms", ms(held.since))));
-    fields.extend(world.log().get(id).map(|event| ("text", words::tell(world, event).text.into())));
-    object(fields)
-}
-
-fn under_way(world: &World, envelope: &Envelope) -> Vec<(&'static str, Json)> {
+/// Describes the message that event `id` sent, unless it has arrived.
+pub fn message(world: &World, id: u64) -> Option<api::MessageView> {
     let way = |one: &Envelope| (one.from, one.to, MessageKind::of(&one.message));
-    let (from, to, kind) = way(envelope);
-    let nth =
-        world.under_way().filter(|one| one.id <= envelope.id && way(one) == way(envelope)).count();
-    let mut fields = vec![
-        ("from", from.0.into()),
-        ("to", to.0.into()),
-        ("kind", kind.word().into()),
-        // Of those of its kind on the same way; the oldest is the first.
-        ("nth", nth.into()),
-        ("sent_ms", envelope.sent.as_ms_f64().into()),
-        ("arrives_ms", envelope.arrives.as_ms_f64().into()),
-    ];
-    if let Some(siblings) = carried(&envelope.message) {
-        fields.push(("versions", versions(world, siblings.versions())));
-    }
-    fields
+    let held = world.held().iter().find(|held| held.envelope.id == id);
+    let envelope = world.under_way().find(|envelope| envelope.id == id);
+    let ((from, to, kind), sent, is) = match envelope {
+        Some(envelope) if held.is_some() => (way(envelope), envelope.sent, MessageState::Held),
+        Some(envelope) => (way(envelope), envelope.sent, MessageState::Flying),
+        None => {
+            let lost = world.lost().find(|lost| lost.id == id)?;
+            ((lost.from, lost.to, lost.kind), lost.sent, MessageState::Lost)
+        }
+    };
+    let alike = world.under_way().filter(|one| one.id <= id && way(one) == (from, to, kind));
+    let record = envelope.and_then(|envelope| carried(&envelope.message));
+    Some(api::MessageView {
+        from: from.0,
+        to: to.0,
+        kind: kind.word(),
+        nth: envelope.map(|_| alike.count()),
+        sent_ms: sent.as_ms_f64(),
+        arrives_ms: envelope.map(|envelope| envelope.arrives.as_ms_f64()),
+        versions: record.map(|siblings| versions(world, siblings.versions())),
+        id,
+        is,
+        held_ms: held.map(|held| held.since.as_ms_f64()),
+        text: world.log().get(id).map(|event| words::tell(world, event).text),
+    })
 }
 
 /// The versions in it, where it brings a record.
@@ -77,6 +57,8 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     use super::*;
+    use crate::base::time::Instant;
+    use crate::sim::json::Json;
     use crate::sim::scenario::Scenario;
 
     /// Two puts through A, 1 ms apart, and one line more.
@@ -113,7 +95,8 @@ mod tests {
             "message": { "from": "A", "to": "B", "kind": "put", "do": "hold" } }"#;
         for (line, is) in [("", "flying"), (hold, "held")] {
             let world = world(line);
-            let told: Vec<Json> = to_b(&world).iter().map(|&id| message(&world, id)).collect();
+            let told: Vec<Json> =
+                to_b(&world).iter().map(|&id| Json::of(&message(&world, id))).collect();
             assert_eq!(told.len(), 2);
             assert_eq!(told[0].get("is").and_then(Json::as_str), Some(is));
             assert_eq!(told[1].get("is").and_then(Json::as_str), Some("flying"));
@@ -126,6 +109,6 @@ mod tests {
     #[test]
     fn what_has_arrived_is_no_message_any_more() {
         let world = world("");
-        assert_eq!(message(&world, 0), Json::Null);
+        assert_eq!(Json::of(&message(&world, 0)), Json::Null);
     }
 }

@@ -1,17 +1,17 @@
 //! One operation as a sequence of messages: who sent what to whom, when, and how it ended. All of
 //! it comes from the log's window.
 
+use crate::api;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
+use crate::inspect::views;
 use crate::protocol::message::Notice;
-use crate::sim::json::{Json, object};
 use crate::sim::log::{Hop, LogEvent, What};
 use crate::sim::network::Loss;
 use crate::sim::op::OpRecord;
 use crate::sim::words;
 use crate::sim::world::World;
-use crate::wasm::views;
 
 /// Nobody reads more messages of one operation.
 const HOPS_MAX: usize = 200;
@@ -23,21 +23,17 @@ struct Flight<'w> {
     end: Option<(Instant, Option<Loss>)>,
 }
 
-/// The operation of this name, or the newest where there is none: `{ op, hops, notes, cut_short }`.
-/// Null before the first operation.
-pub fn sequence(world: &World, name: &str) -> Json {
+/// Returns the diagram of the named operation, or of the newest one if none has that name.
+pub fn sequence(world: &World, name: &str) -> Option<api::Sequence> {
     let newest = || world.ops().last().or_else(|| world.newest_records().next());
-    let named = world.op_number(name).and_then(|number| world.record(number));
-    let Some(record) = named.or_else(newest) else { return Json::Null };
-    let Some(number) = world.op_number(&record.name) else { return Json::Null };
-    let flights = flights(world, record, number);
-    let first = world.log().since(0).next();
-    object(vec![
-        ("op", views::op(world, record)),
-        ("hops", flights.iter().map(|flight| hop(world, flight)).collect()),
-        ("notes", notes(world, record, number)),
-        ("cut_short", first.is_some_and(|first| first.id > record.asked).into()),
-    ])
+    let record = world.op_number(name).and_then(|number| world.record(number)).or_else(newest)?;
+    let number = world.op_number(&record.name)?;
+    Some(api::Sequence {
+        op: views::op(world, record),
+        hops: flights(world, record, number).iter().map(|flight| hop(world, flight)).collect(),
+        notes: notes(world, record, number),
+        cut_short: world.log().since(0).next().is_some_and(|first| first.id > record.asked),
+    })
 }
 
 fn flights<'w>(world: &'w World, record: &OpRecord, number: usize) -> Vec<Flight<'w>> {
@@ -63,7 +59,7 @@ fn flights<'w>(world: &'w World, record: &OpRecord, number: usize) -> Vec<Flight
     flights
 }
 
-fn hop(world: &World, flight: &Flight<'_>) -> Json {
+fn hop(world: &World, flight: &Flight<'_>) -> api::Hop {
     let Flight { sent, hop, end } = flight;
     let due = || world.in_flight().find(|envelope| envelope.id == sent.id).map(|it| it.arrives);
     let held = world.held().iter().find(|held| held.envelope.id == sent.id);
@@ -76,29 +72,27 @@ fn hop(world: &World, flight: &Flight<'_>) -> Json {
         Some((at, Some(_))) => died().unwrap_or((*at, 0.5)),
     };
     let how = match end {
-        None if held.is_some() => "held",
-        None => "due",
-        Some((_, None)) => "arrived",
-        Some((_, Some(_))) => "lost",
+        None if held.is_some() => api::HopEnd::Held,
+        None => api::HopEnd::Due,
+        Some((_, None)) => api::HopEnd::Arrived,
+        Some((_, Some(_))) => api::HopEnd::Lost,
     };
-    let mut fields = vec![
-        ("id", sent.id.into()),
-        ("from", hop.from.0.into()),
-        ("to", hop.to.0.into()),
-        ("kind", u32::from(hop.kind as u8).into()),
-        ("sent_ms", sent.at.as_ms_f64().into()),
-        ("ends_ms", ends.as_ms_f64().into()),
-        ("end", how.into()),
-        // How far it came.
-        ("part", part.into()),
-        ("text", words::tell(world, sent).text.into()),
-    ];
-    fields.extend(hop.hint_for.map(|node| ("for", node.0.into())));
-    object(fields)
+    api::Hop {
+        id: sent.id,
+        from: hop.from.0,
+        to: hop.to.0,
+        kind: hop.kind as u8,
+        sent_ms: sent.at.as_ms_f64(),
+        ends_ms: ends.as_ms_f64(),
+        end: how,
+        part,
+        text: words::tell(world, sent).text,
+        hint_for: hop.hint_for.map(|node| node.0),
+    }
 }
 
-/// Where a coordinator turned to another node: `{ id, at_ms, node, to, silent }`.
-fn notes(world: &World, record: &OpRecord, number: usize) -> Json {
+/// Where a coordinator turned to another node.
+fn notes(world: &World, record: &OpRecord, number: usize) -> Vec<api::Redirect> {
     let of_op = |node: NodeId, notice: &Notice| {
         notice.request().and_then(|request| world.op_served(node, request)) == Some(number)
     };
@@ -109,14 +103,12 @@ fn notes(world: &World, record: &OpRecord, number: usize) -> Json {
             Notice::Forwards { to, .. } => (*to, None),
             _ => return None,
         };
-        of_op(*node, notice).then(|| {
-            object(vec![
-                ("id", event.id.into()),
-                ("at_ms", event.at.as_ms_f64().into()),
-                ("node", node.0.into()),
-                ("to", to.0.into()),
-                ("silent", silent.map(|node| node.0).into()),
-            ])
+        of_op(*node, notice).then(|| api::Redirect {
+            id: event.id,
+            at_ms: event.at.as_ms_f64(),
+            node: node.0,
+            to: to.0,
+            silent: silent.map(|node| node.0),
         })
     };
     world.log().since(record.asked).filter_map(note).take(HOPS_MAX).collect()
@@ -128,6 +120,7 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     use super::*;
+    use crate::sim::json::Json;
     use crate::sim::scenario::Scenario;
 
     fn told(script: &str, ms: f64, name: &str) -> Json {
@@ -139,7 +132,7 @@ mod tests {
         );
         let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
         world.run_to(Instant::from_ms_f64(ms), u64::MAX);
-        sequence(&world, name)
+        Json::of(&sequence(&world, name))
     }
 
     fn list<'j>(json: &'j Json, name: &str) -> &'j [Json] {

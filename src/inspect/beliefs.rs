@@ -1,9 +1,8 @@
 //! What the nodes of a simulated ring believe of each other, held against the truth.
 
+use crate::api;
 use crate::base::id::NodeId;
-use crate::sim::json::{Json, object};
 use crate::sim::machine::MachineState;
-use crate::sim::report::state_word;
 use crate::sim::world::World;
 
 /// So many believers are told one by one. Of more, which nobody tells apart on a screen, a few of
@@ -12,7 +11,7 @@ const BELIEVERS_MAX: usize = 12;
 const WRONG_MAX: usize = 4;
 
 /// What the others believe of each node that somebody is wrong about.
-pub fn beliefs(world: &World) -> Json {
+pub fn beliefs(world: &World) -> Vec<api::Belief> {
     let mut suspected_by = Vec::new();
     suspected_by.resize_with(world.node_count(), Vec::new);
     // Nearly all know what is true, which is looked up once for all of them.
@@ -46,11 +45,11 @@ pub fn beliefs(world: &World) -> Json {
         }
         tell(world, node, &by, &mut beliefs);
     }
-    Json::List(beliefs)
+    beliefs
 }
 
 /// What these believe of a node, and whether they suspect it; nothing while nobody is wrong.
-fn tell(world: &World, node: NodeId, all: &[(NodeId, bool)], beliefs: &mut Vec<Json>) {
+fn tell(world: &World, node: NodeId, all: &[(NodeId, bool)], beliefs: &mut Vec<api::Belief>) {
     let state = world.machine_state(node);
     let is_crowd = all.len() > BELIEVERS_MAX;
     let mut wrong = 0_usize;
@@ -59,37 +58,28 @@ fn tell(world: &World, node: NodeId, all: &[(NodeId, bool)], beliefs: &mut Vec<J
         let is_wrong = suspects != (state == MachineState::Crashed);
         wrong += usize::from(is_wrong);
         if !is_crowd || (is_wrong && wrong <= WRONG_MAX) {
-            let belief = if suspects { "suspect" } else { "up" };
-            by.push(object(vec![
-                ("node", other.0.into()),
-                ("belief", belief.into()),
-                ("wrong", is_wrong.into()),
-            ]));
+            let belief = if suspects { api::Opinion::Suspect } else { api::Opinion::Up };
+            by.push(api::Believer { node: other.0, belief, wrong: is_wrong });
         }
     }
     if wrong > 0 {
-        beliefs.push(object(vec![
-            ("about", node.0.into()),
-            ("truth", state_word(state).into()),
-            ("others", all.len().into()),
-            ("wrong", wrong.into()),
-            ("by", Json::List(by)),
-        ]));
+        let (truth, others) = (state.into(), all.len());
+        beliefs.push(api::Belief { about: node.0, truth, others, wrong, by });
     }
 }
 
 /// For each node, how many milliseconds ago it last heard of each other, by their indices; null of
 /// whom it does not know. A node that does not run has none.
-pub fn ages(world: &World) -> Json {
+pub fn ages(world: &World) -> Vec<Vec<Option<f64>>> {
     let row = |id: NodeId| {
-        let Some(view) = world.view(id) else { return Json::List(Vec::new()) };
-        let mut ages = vec![Json::Null; world.node_count()];
+        let Some(view) = world.view(id) else { return Vec::new() };
+        let mut ages = vec![None; world.node_count()];
         for (other, age) in view.unheard(world.now()) {
             if other != id {
-                ages[other.index()] = age.as_ms_f64().into();
+                ages[other.index()] = Some(age.as_ms_f64());
             }
         }
-        Json::List(ages)
+        ages
     };
     world.nodes().map(row).collect()
 }

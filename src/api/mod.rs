@@ -1,0 +1,30 @@
+//! The data that the engine returns to JavaScript and prints as JSON.
+//!
+//! Every wasm build generates `www/shared/generated/api.ts` from these types, so changing a field
+//! here breaks the TypeScript that uses it. A node is identified by its name, or by its index in
+//! [`Ring::nodes`].
+
+/// Derives `Serialize` and a TypeScript declaration for each type.
+macro_rules! api {
+    ($($item:item)*) => {$(
+        #[derive(Clone, Debug, serde::Serialize)]
+        #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null))]
+        $item
+    )*};
+}
+
+mod events;
+mod experiments;
+mod keys;
+mod peer;
+mod report;
+mod ring;
+mod value;
+
+pub use events::*;
+pub use experiments::*;
+pub use keys::*;
+pub use peer::*;
+pub use report::*;
+pub use ring::*;
+pub use value::*;

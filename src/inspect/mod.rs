@@ -1,0 +1,10 @@
+//! L6: read-only queries that describe a simulated world or a real node in [`api`](crate::api)
+//! types.
+
+pub mod beliefs;
+pub mod lineage;
+pub mod message;
+pub mod peer;
+pub mod sequence;
+pub mod trees;
+pub mod views;

@@ -1,0 +1,985 @@
+// Generated from src/api by every wasm build (`npm run wasm`). Do not edit.
+
+/**
+ * A replica's acknowledgement.
+ */
+export interface Answer {
+    node: string;
+    stands_in_for?: string;
+    at_ms: number;
+}
+
+/**
+ * A batch to write to the journal.
+ */
+export interface Append {
+    batch: number;
+    bytes: Bytes;
+    /**
+     * Whether the bytes replace the whole journal.
+     */
+    replace: boolean;
+}
+
+/**
+ * Empty if the step is about the whole ring.
+ */
+export interface BeatSubject {
+    key?: string;
+    node?: number;
+}
+
+/**
+ * One step of a run: a request, a fault or a change of belief.
+ */
+export interface BeatView {
+    from_ms: number;
+    to_ms: number;
+    about: BeatSubject;
+    /**
+     * One caption for all events, if they repeat each other.
+     */
+    text: string | null;
+    events: number[];
+    /**
+     * When each message was sent, and when it arrived or was lost.
+     */
+    messages: [number, number][];
+}
+
+/**
+ * What the other nodes believe about one node.
+ */
+export interface Belief {
+    about: number;
+    truth: NodeState;
+    /**
+     * How many other nodes know it.
+     */
+    others: number;
+    wrong: number;
+    /**
+     * All of them or, in a large ring, a few that are wrong.
+     */
+    by: Believer[];
+}
+
+export type BelievedState = "up" | "suspected";
+
+export interface Believer {
+    node: number;
+    belief: Opinion;
+    wrong: boolean;
+}
+
+export type Bytes = Uint8Array;
+
+/**
+ * A membership change (§4.8.1).
+ */
+export interface Change {
+    node: string;
+    version: number;
+    change: ChangeKind;
+    at_ms: number;
+    /**
+     * The node that recorded the change. `at_ms` is by its clock.
+     */
+    by: string;
+}
+
+export type ChangeKind = "joined" | "left";
+
+/**
+ * Two runs, compared up to the same time.
+ */
+export interface Comparison {
+    ends: [RunEnd, RunEnd];
+    parted?: Divergence;
+}
+
+/**
+ * A network partition.
+ */
+export interface Cut {
+    from: number[];
+    to: number[];
+    one_way: boolean;
+}
+
+export type Decimal = number;
+
+/**
+ * A member that accepts connections.
+ */
+export interface Dial {
+    node: number;
+    name: string;
+    address: string;
+}
+
+export interface DifferingKey {
+    key: string;
+    versions: [Version[], Version[]];
+}
+
+export type DiskHealth = "well" | "full" | "failing" | "slow";
+
+export interface Divergence {
+    at_ms: number;
+    /**
+     * The first event of each run that the other run lacks.
+     */
+    only: [UniqueEvent | null, UniqueEvent | null];
+}
+
+/**
+ * The work that a driver must do next.
+ */
+export interface Effects {
+    append: Append | null;
+    packets: Packet[];
+    replies: Reply[];
+    wakeInMs: number | null;
+}
+
+export type Entries<V> = Record<string, V>;
+
+export interface Expectation {
+    at_ms: Decimal;
+    ok: boolean;
+    why: string;
+}
+
+export interface FailedCheck {
+    check: string;
+    why: string;
+    at_ms: number;
+}
+
+export interface FailedOp {
+    op: string;
+    at_ms: number;
+}
+
+export type FailureReason = "too few healthy" | "overloaded" | "too many siblings" | "disk full" | "bad quorum" | "too large" | "not a member" | "timeout";
+
+export interface Fault {
+    kind: string;
+    text: string;
+    from_ms: number;
+    node?: string;
+    /**
+     * Absent while the end is unknown.
+     */
+    to_ms?: number;
+}
+
+/**
+ * Frames accepted, sent and dropped, by reason.
+ */
+export interface FrameCounts {
+    taken: number;
+    mangled: number;
+    alien: number;
+    for_others: number;
+    overflowed: number;
+    sent: number;
+    too_long: number;
+    unwelcome: number;
+}
+
+/**
+ * The throughput of a ring of one size.
+ */
+export interface Growth {
+    machines: number;
+    clients: number;
+    ops_per_second: number;
+    per_machine: number;
+    mean_ms: number;
+    p999_ms: number;
+    /**
+     * Messages and requests handled per operation.
+     */
+    inputs_per_op: number;
+    /**
+     * Mean utilisation, from 0 to 1.
+     */
+    busy: number;
+}
+
+export interface Holder {
+    node: number;
+    place?: number;
+    kind: HolderKind;
+    hint_for?: number;
+    state: NodeState;
+    versions: Version[];
+}
+
+export type HolderKind = "replica" | "hint";
+
+export interface Hop {
+    /**
+     * The event that sent the message.
+     */
+    id: number;
+    from: number;
+    to: number;
+    kind: number;
+    sent_ms: number;
+    ends_ms: number;
+    end: HopEnd;
+    /**
+     * The fraction of the distance that it travelled.
+     */
+    part: number;
+    text: string;
+    for?: number;
+}
+
+export type HopEnd = "due" | "arrived" | "lost" | "held";
+
+export interface IgnoredCommand {
+    at_ms: Decimal;
+    why: string;
+}
+
+export interface Invariant {
+    name: string;
+    class: string;
+    paper: string;
+    ok: boolean;
+    /**
+     * Absent if the run never exercised the invariant.
+     */
+    armed_since_ms?: Decimal;
+    count?: number;
+    broken?: Violation;
+}
+
+/**
+ * Where a key belongs, and which nodes store it.
+ */
+export interface KeyView {
+    key: string;
+    /**
+     * The key's MD5 hash in hex.
+     */
+    position: string;
+    /**
+     * The position as a fraction of the circle, clockwise from the top.
+     */
+    angle: number;
+    partition: number;
+    walk: Walk[];
+    /**
+     * The versions that remain when all the holders' records are merged.
+     */
+    alive: Version[];
+    holders: Holder[];
+    /**
+     * Recent writes that `alive` supersedes, oldest first. Concurrent ones share a list.
+     */
+    superseded: string[][];
+}
+
+/**
+ * The times are null if `count` is 0.
+ */
+export interface Latencies {
+    count: number;
+    mean_ms: number | null;
+    p99_ms: number | null;
+    p999_ms: number | null;
+    max_ms: number | null;
+}
+
+/**
+ * Workload latencies over time.
+ */
+export interface LatencySeries {
+    width_ms: number;
+    slices: LatencySlice[];
+}
+
+export interface LatencySlice {
+    at_ms: number;
+    reads: Latencies;
+    writes: Latencies;
+}
+
+export type LazyEntries<V> = Record<string, V>;
+
+/**
+ * The version graph of a key.
+ */
+export interface Lineage {
+    /**
+     * Oldest first.
+     */
+    made: LineageEntry[];
+    /**
+     * How many older versions are omitted.
+     */
+    earlier: number;
+}
+
+export interface LineageEntry {
+    op: string;
+    at_ms: number;
+    outcome: Outcome;
+    via: string | null;
+    context: string | null;
+    version: [Version];
+    /**
+     * The indices in `made` of the versions that this one directly supersedes.
+     */
+    covers: number[];
+    holders: LineageHolder[];
+}
+
+export interface LineageHolder {
+    node: number;
+    place: number | null;
+    hint_for: number | null;
+}
+
+/**
+ * What the workloads measured.
+ */
+export interface LoadView {
+    reads: Latencies;
+    writes: Latencies;
+    refused: number;
+    timed_out: number;
+    /**
+     * Requests that were never sent because too many were in flight.
+     */
+    dropped: number;
+    ops_per_second: number;
+    /**
+     * How many reads returned one, two, three and more versions.
+     */
+    versions: number[];
+    own_writes_missed: number;
+    items_returned: number;
+    items_lost: number;
+}
+
+export interface LogEvent {
+    id: number;
+    at_ms: number;
+    cause: number | null;
+    /**
+     * A stable identifier, such as `hint-stored`.
+     */
+    kind: string;
+    node?: number;
+    peer?: number;
+    op?: string;
+    key?: Value;
+    /**
+     * How many concurrent versions an up-to-date read returned, if more than one.
+     */
+    siblings?: number;
+    notable: boolean;
+    /**
+     * A caption. Its wording may change.
+     */
+    text: string;
+}
+
+export type MessageState = "flying" | "held" | "lost";
+
+/**
+ * A message that has not arrived.
+ */
+export interface MessageView {
+    from: number;
+    to: number;
+    /**
+     * The kind as a scenario names it.
+     */
+    kind: string;
+    /**
+     * Its position among messages of this kind on this link, from 1.
+     */
+    nth?: number;
+    sent_ms: number;
+    arrives_ms?: number;
+    versions?: Version[];
+    /**
+     * The event that sent it.
+     */
+    id: number;
+    is: MessageState;
+    held_ms?: number;
+    text?: string;
+}
+
+export interface Move {
+    /**
+     * The partition's number after the change.
+     */
+    partition: number;
+    from: string;
+    to: string;
+    keys: number;
+    bytes: number;
+}
+
+export type NodeState = "up" | "crashed" | "paused" | "left";
+
+/**
+ * The simulator knows each node's state. A real node has only its failure detector.
+ */
+export type NodeStatus = NodeState | BelievedState;
+
+/**
+ * What a node stores and believes. A real node reports empty lists for other nodes.
+ */
+export interface NodeView {
+    name: string;
+    index: number;
+    state: NodeStatus;
+    /**
+     * Whether a real node is describing itself.
+     */
+    own?: boolean;
+    disk_lost: boolean;
+    disk?: DiskHealth;
+    /**
+     * Null while the node is down.
+     */
+    incarnation: number | null;
+    partitions: number;
+    zone?: string;
+    /**
+     * Newest first.
+     */
+    history?: Change[];
+    slow_factor?: number;
+    queue?: number;
+    /**
+     * Writes that are acknowledged but not yet durable (§6.1).
+     */
+    buffered?: number;
+    keys: StoredKey[];
+    hints: StoredHint[];
+    suspects: Suspicion[];
+    suspected_by: string[];
+    /**
+     * The pending operations that this node coordinates.
+     */
+    coordinating: string[];
+    /**
+     * The suspicion level of each other node, under the phi accrual detector.
+     */
+    phi?: Entries<Decimal>;
+    yields?: Throttle;
+}
+
+export type OpKind = "put" | "get" | "delete";
+
+/**
+ * A client's operation.
+ */
+export interface OpView {
+    id: string;
+    kind: OpKind;
+    key: string;
+    /**
+     * Null if no node was up.
+     */
+    via: string | null;
+    coordinator?: string;
+    /**
+     * The earlier operation whose context was passed.
+     */
+    context?: string;
+    value?: string;
+    started_ms: number;
+    latency_ms?: number;
+    outcome: Outcome;
+    error?: string;
+    /**
+     * Whether a failed operation certainly had no effect.
+     */
+    definite?: boolean;
+    need: number;
+    got: number;
+    answers: Answer[];
+    versions: Version[];
+    /**
+     * The read missed a write that was acknowledged before it began.
+     */
+    stale?: boolean;
+}
+
+export type Opinion = "up" | "suspect";
+
+export type Outcome = "pending" | "ok" | "refused" | "timeout";
+
+export interface Packet {
+    to: number;
+    bytes: Bytes;
+}
+
+/**
+ * A point in one of the paper's figures.
+ */
+export interface PaperPoint {
+    series: string;
+    at: string;
+    measured: number;
+    published?: number;
+}
+
+/**
+ * The ring as one real node knows it.
+ */
+export interface PeerRing extends Ring {
+    /**
+     * This node's index. Null while it is not a member.
+     */
+    self: number | null;
+    name: string;
+}
+
+/**
+ * What a real node stores and believes.
+ */
+export interface PeerState {
+    now_ms: number;
+    name: string;
+    is_member: boolean;
+    keys: Entries<Version[]>;
+    hints: StoredHint[];
+    members: string[];
+    suspects: string[];
+    partitions: number;
+    /**
+     * How many partitions it replicates. 0 once it has left and transferred them all.
+     */
+    homes: number;
+}
+
+/**
+ * What a join or a leave would move.
+ */
+export interface Plan {
+    /**
+     * Identifies the membership view for which the plan is valid.
+     */
+    digest: string;
+    moves: Move[];
+    keys: number;
+    bytes: number;
+}
+
+export type Pumped = Effects & { dials: Dial[] };
+
+export type Quorum = "sloppy" | "strict" | "primaries";
+
+/**
+ * A version with its value as bytes.
+ */
+export interface RawVersion {
+    value: Bytes;
+    metadata: Entries<string>;
+    deleted: boolean;
+    clock: Entries<number>;
+}
+
+/**
+ * A node forwarded the request, or replaced a silent replica with a fallback node.
+ */
+export interface Redirect {
+    id: number;
+    at_ms: number;
+    node: number;
+    to: number;
+    silent: number | null;
+}
+
+/**
+ * The response to a client's request.
+ */
+export interface Reply {
+    request: number;
+    outcome: ReplyKind;
+    context?: string;
+    coordinator?: string;
+    versions?: RawVersion[];
+    /**
+     * An entity tag for `versions`, the same on every node.
+     */
+    tag?: string;
+    reason?: FailureReason;
+    error?: string;
+    definite?: boolean;
+    needed?: number;
+    reached?: number;
+}
+
+export type ReplyKind = "put" | "got" | "failed" | "view";
+
+/**
+ * The settings, members and token map of a simulated or real ring.
+ */
+export interface Ring {
+    title: string;
+    seed: string;
+    n: number;
+    r: number;
+    w: number;
+    quorum: Quorum;
+    /**
+     * The partitioning strategy (§6.2). Simulated rings only.
+     */
+    strategy?: number;
+    partitions: number;
+    /**
+     * Where each partition ends, as a fraction of the circle. Null if all are the same size.
+     */
+    ends: number[] | null;
+    /**
+     * The owner of each partition.
+     */
+    owners: (number | null)[];
+    /**
+     * The fewest replicas that any key has. Real rings only.
+     */
+    homes_min?: number;
+    nodes: RingNode[];
+    /**
+     * Joins and leaves, newest first. Simulated rings only.
+     */
+    changes?: Change[];
+    cuts: Cut[];
+    /**
+     * Links that are holding messages back. Simulated rings only.
+     */
+    clogs?: Cut[];
+    until_ms: number;
+    /**
+     * The time of the script's last entry.
+     */
+    scenario_end_ms: number;
+}
+
+export interface RingNode {
+    name: string;
+    index: number;
+    zone: string;
+    weight: number;
+    /**
+     * Where a real node accepts connections. Empty if it accepts none.
+     */
+    address?: string;
+    /**
+     * A real node's id.
+     */
+    id?: number;
+}
+
+/**
+ * The newest operations of a run, and their keys.
+ */
+export interface RunEnd {
+    ops: OpView[];
+    keys: KeyView[];
+}
+
+/**
+ * The result of checking a scenario's text. Ranges count UTF-16 code units.
+ */
+export type ScenarioCheck = ValidScenario | ScenarioError;
+
+export interface ScenarioError {
+    path: string;
+    found: string;
+    allowed: string;
+    place: [number, number];
+    /**
+     * The nearest allowed value, if a number is out of range.
+     */
+    nearest?: string;
+}
+
+export interface Sentence {
+    event: number;
+    at_ms: number;
+    text: string;
+}
+
+/**
+ * The sequence diagram of one operation.
+ */
+export interface Sequence {
+    op: OpView;
+    hops: Hop[];
+    notes: Redirect[];
+    /**
+     * The first messages are no longer in the log.
+     */
+    cut_short: boolean;
+}
+
+export type SkipReason = "already-listed" | "same-zone";
+
+export interface StaleFigures {
+    get_p999_ms: number;
+    put_p999_ms: number;
+    /**
+     * The delay after which 99.9% of reads are up to date.
+     */
+    fresh_after_ms: number;
+}
+
+/**
+ * Staleness predicted by the WARS model.
+ */
+export interface StaleModel extends StaleFigures {
+    step_ms: number;
+    /**
+     * The probability of a stale read, at every quarter of a step.
+     */
+    stale: number[];
+    published?: StaleFigures;
+}
+
+/**
+ * Staleness measured in the simulator.
+ */
+export interface StalePlayed {
+    /**
+     * For each delay after a write: the number of reads, and how many were stale.
+     */
+    gets: [number, number][];
+    get_ms: number[];
+    put_ms: number[];
+}
+
+export interface StoredHint {
+    for: string;
+    key: Value;
+    versions: Version[];
+}
+
+export interface StoredKey {
+    key: Value;
+    versions: Version[];
+}
+
+export interface Suspicion {
+    node: string;
+    why: SuspicionReason;
+    since_ms: number;
+}
+
+export type SuspicionReason = "silent" | "stale heartbeat";
+
+/**
+ * The time slices that admission control leaves to background work (§6.5).
+ */
+export interface Throttle {
+    slices: number;
+    of: number;
+    /**
+     * Requests in the last minute.
+     */
+    requests: number;
+    late: number;
+}
+
+export interface TreeLevel {
+    /**
+     * For each branch, a prefix of both hashes (null if empty), and whether they are equal.
+     */
+    hashes: [string | null, string | null, boolean][];
+    /**
+     * The branch that the next level expands.
+     */
+    open: number | null;
+    equal_keys: number;
+}
+
+export interface TreeSide {
+    node: number;
+    keys: number;
+    bytes: number;
+}
+
+/**
+ * A comparison of two replicas' Merkle trees for one partition (§4.7).
+ */
+export interface Trees {
+    partition: number;
+    sides: [TreeSide, TreeSide];
+    /**
+     * One path from the root towards a leaf that differs.
+     */
+    levels: TreeLevel[];
+    /**
+     * How many hashes must be compared to find every differing key.
+     */
+    compared: number;
+    differing: number;
+    /**
+     * The differing keys in the leaf at the end of the path.
+     */
+    keys: DifferingKey[];
+}
+
+/**
+ * The result of one run with random faults.
+ */
+export interface Tried {
+    seed: number;
+    events: number;
+    /**
+     * The number of client requests.
+     */
+    asked: number;
+    refused: number;
+    unanswered: number;
+    /**
+     * The first request that failed.
+     */
+    first?: FailedOp;
+    broken?: FailedCheck;
+}
+
+export interface UniqueEvent {
+    at_ms: number;
+    text: string;
+    node: number | null;
+}
+
+export interface ValidScenario {
+    /**
+     * The scenario as strict JSON.
+     */
+    scenario: string;
+    /**
+     * The range of each script entry in the original text.
+     */
+    lines: [number, number][];
+}
+
+/**
+ * Bytes: as text if they are UTF-8, otherwise in base64.
+ */
+export type Value = string | { base64: string };
+
+/**
+ * One version of a key: a value or a tombstone.
+ */
+export interface Version {
+    value?: Value;
+    deleted?: boolean;
+    /**
+     * The highest counter of each actor, for display. It omits the gaps of a dotted clock.
+     */
+    clock: Entries<number>;
+    metadata?: Entries<string>;
+}
+
+export interface Violation {
+    at_ms: Decimal;
+    event: number;
+    what: string;
+}
+
+/**
+ * One token on the walk that builds a preference list (§4.3).
+ */
+export interface Walk {
+    partition: number;
+    node: number;
+    /**
+     * The node's position in the list, from 1. Absent if the token is skipped.
+     */
+    place?: number;
+    /**
+     * A caption for `skip_reason`.
+     */
+    skipped?: string;
+    skip_reason?: SkipReason;
+}
+
+/**
+ * A chain of causes, oldest first.
+ */
+export interface Why {
+    sentences: Sentence[];
+    /**
+     * Earlier causes are no longer in the log.
+     */
+    cut_short: boolean;
+}
+
+export interface WorldHint {
+    for: string;
+    /**
+     * Always text in a scenario.
+     */
+    key: string;
+}
+
+/**
+ * A node. The page omits `members`, `suspects` and `phi` in large rings.
+ */
+export interface WorldNode {
+    state: NodeState;
+    keys: Entries<Version[]>;
+    hints: WorldHint[];
+    members?: string[];
+    suspects?: string[];
+    partitions: number;
+    merkle_root?: string;
+    queue?: number;
+    phi?: Entries<Decimal>;
+}
+
+/**
+ * An operation. Only simulated rings report `started_ms` and `replicas`.
+ */
+export interface WorldOp {
+    outcome: Outcome;
+    /**
+     * Always text in a scenario.
+     */
+    key: string;
+    coordinator?: string;
+    started_ms?: number;
+    latency_ms?: number;
+    versions?: Version[];
+    replicas?: WorldReplica[];
+    error?: string;
+    definite?: boolean;
+}
+
+export interface WorldReplica {
+    node: string;
+    stands_in_for?: string;
+}
+
+/**
+ * What `run --json` prints and the element's `state()` returns.
+ */
+export interface WorldState {
+    digest: string;
+    now_ms: Decimal;
+    events: number;
+    ops: LazyEntries<WorldOp>;
+    nodes: LazyEntries<WorldNode>;
+    counters: Entries<number>;
+    load?: LoadView;
+    without_effect?: IgnoredCommand[];
+    invariants: Invariant[];
+    expects: Expectation[];
+}
