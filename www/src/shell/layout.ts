@@ -15,11 +15,13 @@ import { setup, shareButton, top } from './top';
 export class Layout {
   #sheet = new Sheet(() => this.render());
   #isDrawerOpen = false;
+  #parts!: Parts;
 
-  constructor(
-    private readonly parts: Parts,
-    private readonly render: () => void,
-  ) {
+  constructor(private readonly render: () => void) {}
+
+  /** Shows a new session. The open tab and the drawer stay as they are. */
+  show(parts: Parts): void {
+    this.#parts = parts;
     const { ui } = parts.app;
     ui.on('step', () => this.#sheet.choose('guide'));
     ui.on('inspect', () => this.#sheet.choose('insp'));
@@ -28,12 +30,12 @@ export class Layout {
 
   /** Whether the view tabs and Share fit into the top bar. */
   get #isRoomy(): boolean {
-    return this.parts.app.ui.width >= 900;
+    return this.#parts.app.ui.width >= 900;
   }
 
   template(preferences: Settings): TemplateResult {
-    const { app, views, desk, time, door, panic, live } = this.parts;
-    const { settings, share, menu, experiments, enter, toggleKeys, areKeysShown } = this.parts;
+    const { app, views, desk, time, door, panic, live } = this.#parts;
+    const { settings, share, menu, experiments, enter, toggleKeys, areKeysShown } = this.#parts;
     const { isPhone, width, room } = app.ui;
     const { fatal, link } = app.run;
     const needsGuide = app.guide.isLesson || room?.title || door.writing;
@@ -66,7 +68,7 @@ export class Layout {
 
   /** A real node's status, the editor and a classroom each replace the guide. */
   #guide(withChecks: boolean): TemplateResult {
-    const { app, real, door, menu } = this.parts;
+    const { app, real, door, menu } = this.#parts;
     const usual = () => app.ui.room?.guide?.() ?? guide(app, menu.name(), withChecks);
     return real?.template() ?? door.writing?.template(usual) ?? usual();
   }
@@ -76,7 +78,7 @@ export class Layout {
   }
 
   #foldedGuide(): TemplateResult {
-    const { app, real } = this.parts;
+    const { app, real } = this.#parts;
     const toggle = () => {
       this.#isDrawerOpen = !this.#isDrawerOpen;
       this.render();
@@ -87,13 +89,13 @@ export class Layout {
   }
 
   #aside(): TemplateResult {
-    return html`<aside class="insp" aria-label="Inspector">${this.parts.views.aside()}
-      ${this.parts.inspector.template()}</aside>`;
+    return html`<aside class="insp" aria-label="Inspector">${this.#parts.views.aside()}
+      ${this.#parts.inspector.template()}</aside>`;
   }
 
   /** What does not fit into the top bar and the stage of a narrow page. */
   #overflow(): TemplateResult {
-    const { app, real, settings, share } = this.parts;
+    const { app, real, settings, share } = this.#parts;
     const button = this.#isRoomy ? nothing : html`<p>${shareButton(share, 'btn')}</p>`;
     const needsLegend = app.ui.width < 860 && app.run.seen.size > 0;
     return html`${real ? nothing : section('This run', [setup(app, settings), button])}
@@ -101,7 +103,7 @@ export class Layout {
   }
 
   #bottomSheet(preferences: Settings): TemplateResult {
-    const { app, real, time, desk } = this.parts;
+    const { app, real, time, desk } = this.#parts;
     return this.#sheet.template({
       guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(false)}
         ${this.#overflow()} ${real ? nothing : section('Step by', time.stepping())}

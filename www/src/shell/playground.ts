@@ -35,7 +35,7 @@ export class DynamoPlayground extends LitElement {
   /** Its ring begins when it comes into sight. */
   #isBegun = false;
   #parts!: Parts;
-  #layout!: Layout;
+  #layout = new Layout(() => this.requestUpdate());
   #theme: Theme = 'dark';
   #letters = true;
   #sized = new ResizeObserver(() => this.#measure());
@@ -121,7 +121,7 @@ export class DynamoPlayground extends LitElement {
     app.past.onLeave = this.#steps.parted;
     announce(app, this);
     this.#parts = new Parts(app, this, (fragment) => this.#goTo(fragment));
-    this.#layout = new Layout(this.#parts, () => this.requestUpdate());
+    this.#layout.show(this.#parts);
     this.#isBegun = true;
     app.session.open(link ? this.#join(this.#parts, link) : this.#open(app));
     app.playback.player.start();
