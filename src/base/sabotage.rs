@@ -41,6 +41,7 @@ faults! {
     CounterReused "§4.4" "a new version has the counter of the last"
     FloorForgotten "§4.4" "who keeps no copy forgets the counter it has issued"
     EpochKept "§4.4" "who has lost its disk goes on under its old name"
+    RestoredActorKept "§4.4" "a node keeps its actor after its disk is restored from a backup"
     PutExecutedAgain "§5" "a put that is repeated is executed again"
     ReplicaSkipped "§4.3" "a coordinator leaves out one of the N replicas"
     WriteQuorumShort "§4.5" "a put is acknowledged with one answer fewer than W"

@@ -170,6 +170,14 @@ impl View {
         self.member(node).is_some_and(|member| member.status == Status::Joined)
     }
 
+    /// Returns the founder of a ring that no other node has ever joined.
+    pub fn sole_founder(&self) -> Option<NodeId> {
+        match &self.entries.members[..] {
+            [founder] if self.ring.is_known() => Some(founder.node),
+            _ => None,
+        }
+    }
+
     /// The members, in order.
     pub fn joined(&self) -> impl Iterator<Item = &Member> {
         self.entries.members.iter().filter(|member| member.status == Status::Joined)

@@ -6,7 +6,7 @@
 
 use crate::base::blob::Key;
 use crate::host::journal;
-use crate::protocol::message::{Stored, Write};
+use crate::protocol::message::{Replication, Stored, Write};
 
 /// What a journal adds up to, and the sizes of both, in bytes.
 #[derive(Debug, Default)]
@@ -59,6 +59,11 @@ impl Keeping {
         self.journal += bytes;
     }
 
+    /// Returns the stored N, R and W.
+    pub fn replication(&self) -> Option<Replication> {
+        self.stored.replication
+    }
+
     pub fn journal_bytes(&self) -> usize {
         self.journal
     }
@@ -81,9 +86,10 @@ impl Keeping {
 
     /// What is kept where this write goes.
     fn replaced_by(&self, write: &Write) -> Option<Write> {
-        let Stored { identity, records, hints, graves, floors, view } = &self.stored;
+        let Stored { identity, records, hints, graves, floors, view, .. } = &self.stored;
         Some(match write {
             Write::Identity(_) => Write::Identity((*identity)?),
+            Write::Refilling(_) | Write::Replication(_) => return None,
             Write::View(_) => Write::View(view.clone()?),
             Write::Record { key, .. } | Write::RecordGone { key } => {
                 Write::Record { key: key.clone(), siblings: records.get(key)?.clone() }
@@ -120,6 +126,7 @@ fn bytes_of(write: &Write) -> usize {
             journal::append(write, &mut bytes);
             bytes.len()
         }
+        Write::Refilling(_) | Write::Replication(_) => 0,
         Write::RecordGone { .. } | Write::HintGone { .. } | Write::GraveGone { .. } => 0,
     }
 }

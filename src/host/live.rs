@@ -1,6 +1,8 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
+mod operator;
+
 use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
@@ -10,16 +12,19 @@ use crate::base::id::{ClientId, NodeId};
 use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
 use crate::data::view::{View, WEIGHT_ONE};
+use crate::host::actors::ActorNumbers;
 use crate::host::adopt::adopt;
 use crate::host::commit::{Append, Commit, Leaving};
 use crate::host::journal;
 use crate::host::keeping::Keeping;
+use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start};
 use crate::node::{Node, NodeView};
 use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Newcomer, Notice, Op, Outbox, Recovered,
-    Reply, Write,
+    Replication, Reply, Write,
 };
+use crate::wire::scan::ScanMessage;
 use crate::wire::{self, DecodeError, Frame, Hello, RingId, Secret};
 
 /// One node of a real ring.
@@ -43,8 +48,8 @@ pub struct Host {
     notices: VecDeque<(u64, Instant, Notice)>,
     next_notice: u64,
     counts: Counts,
-    /// In the order they were first met: for names that people read.
-    actors: Vec<Actor>,
+    actors: ActorNumbers,
+    scans: Scans,
 }
 
 /// What was not taken, by reason. Each is a frame but for the last.
@@ -101,8 +106,6 @@ impl std::error::Error for Refused {}
 const NOTICES_MAX: usize = 512;
 /// The one client of a host is its driver; each operation is a request of its own.
 const DRIVER: ClientId = ClientId(0);
-/// Actors told apart by number; what comes after them shares the last one.
-const ACTORS_MAX: usize = 10_000;
 
 impl Host {
     /// A node with what its journal holds. `seed` must differ from start to start.
@@ -116,15 +119,19 @@ impl Host {
         if is_damaged {
             // Counters that it has issued may be lost: it takes a new actor, as on an empty disk.
             read.stored.identity = None;
+            read.stored.is_refilling = start.config.safe_recovery;
             // Cut, the journal would look sound, with the old actor. It is replaced in one step.
             read.kept = journal.len();
         }
+        // A node that has not joined yet is not bound to the settings that it tried.
+        read.stored.view.take_if(|view| !view.ring().is_known());
+        read.stored.view.as_ref().map_or(Ok(()), |view| start.check_against(view))?;
         let stored = adopt(read.stored, start.config.versioning)?;
         let blank = || Rc::new(View::blank(start.partitioning, start.config.n));
         let view = stored.view.clone().unwrap_or_else(blank);
         let was_member = view.member(me).is_some();
-        let mut actors = Vec::new();
-        stored.writes().for_each(|write| meet(&mut actors, &write));
+        let mut actors = ActorNumbers::default();
+        stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
         let node = Node::new(me, start.config.clone(), recovered, seed);
         let mut host = Host {
@@ -144,6 +151,7 @@ impl Host {
             next_notice: 0,
             counts: Counts::default(),
             actors,
+            scans: Scans::new(seed as u32),
             start,
         };
         host.give(now, Input::Wakeup);
@@ -212,6 +220,11 @@ impl Host {
                 self.counts.for_others += 1;
             } else if self.commit.is_full() {
                 self.counts.overflowed += 1;
+            } else if let Some(scan) = ScanMessage::decode(body) {
+                match scan {
+                    Ok(message) => self.on_scan_message(header.from, message),
+                    Err(_) => self.counts.mangled += 1,
+                }
             } else {
                 match wire::decode_body(body) {
                     Ok(message) if header.from != self.me => {
@@ -242,8 +255,9 @@ impl Host {
     }
 
     /// Asks to be taken into the ring through a node that can be reached, until it is a member.
+    /// A founder that is still alone and stores nothing asks once, and gives up its own ring.
     pub fn join(&mut self, now: Now, via: NodeId) {
-        if !self.is_member() {
+        if !self.is_member() || self.view().membership().sole_founder().is_some() {
             let newcomer = self.newcomer();
             self.give(now, Input::Admin(Admin::JoinThrough { via, newcomer }));
         }
@@ -346,6 +360,20 @@ impl Host {
         }
         self.handle(now, input);
         self.bound_floors(now);
+        self.publish_settings(now);
+    }
+
+    /// Brings the address in the view, and N, R and W in the journal, in line with this start.
+    fn publish_settings(&mut self, now: Now) {
+        let Some(member) = self.view().membership().member(self.me) else { return };
+        if *member.address != self.start.address {
+            self.handle(now, Input::Admin(Admin::Advertise(self.start.address.as_str().into())));
+        }
+        let replication = Replication::of(&self.start.config);
+        if self.keeping.replication() != Some(replication) {
+            self.outbox.writes.push(Write::Replication(replication));
+            self.empty_outbox(now);
+        }
     }
 
     /// Each deleted key leaves a floor. They would fill the node in the end, and no delete helps.
@@ -368,7 +396,7 @@ impl Host {
         self.writes.clear();
         for write in out.writes.drain(..) {
             journal::append(&write, &mut self.writes);
-            meet(&mut self.actors, &write);
+            self.actors.add(&write);
             self.keeping.apply(write);
         }
         let mut leaving = Leaving::default();
@@ -396,8 +424,7 @@ impl Host {
 
     /// Which of its node's actors this is, from 1, in the order this host met them.
     pub fn nth_actor(&self, actor: Actor) -> usize {
-        let of_node = self.actors.iter().filter(|other| other.node == actor.node);
-        1 + of_node.take_while(|&&other| other != actor).count()
+        self.actors.get(actor)
     }
 
     fn newcomer(&self) -> Rc<Newcomer> {
@@ -420,17 +447,5 @@ impl Host {
         digest.word(config.versioning as u64);
         digest.word(View::blank(self.start.partitioning, config.n).digest());
         digest.value()
-    }
-}
-
-/// Remembers the actors of a write's clocks.
-fn meet(actors: &mut Vec<Actor>, write: &Write) {
-    let (Write::Record { siblings, .. } | Write::Hint { siblings, .. }) = write else { return };
-    for version in siblings.versions() {
-        for (actor, _) in version.clock.counters() {
-            if actors.len() < ACTORS_MAX && !actors.contains(&actor) {
-                actors.push(actor);
-            }
-        }
     }
 }

@@ -13,13 +13,16 @@
 //!
 //! Deliberately absent: sockets, files, threads, a clock.
 
+mod actors;
 mod adopt;
 mod commit;
 mod keeping;
 mod live;
+mod scan;
 mod start;
 
 pub use crate::wire::journal;
 pub use commit::{Append, Leaving, packed};
 pub use live::{Counts, Host, Refused};
+pub use scan::{PAGE_KEYS_MAX, Page, ScanError, ScanQuery};
 pub use start::{BadStart, Founding, Start};

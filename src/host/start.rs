@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
+use crate::data::view::View;
 use crate::host::journal::BadJournal;
 use crate::protocol::config::Config;
 use crate::wire::{self, Secret};
@@ -55,6 +56,17 @@ impl Start {
         }
         Ok(())
     }
+
+    /// Refuses settings under which the stored ring would have to place its data differently.
+    pub(super) fn check_against(&self, stored: &View) -> Result<(), BadStart> {
+        if self.config.n != stored.n() {
+            return Err(BadStart::OtherN { found: self.config.n, stored: stored.n() });
+        }
+        if self.partitioning != stored.entries().partitioning {
+            return Err(BadStart::OtherPartitioning);
+        }
+        Ok(())
+    }
 }
 
 /// A host that cannot start. Its journal is as it was.
@@ -71,7 +83,16 @@ pub enum BadStart {
         found: Versioning,
         kept: Versioning,
     },
+    /// The ring was founded with another N.
+    OtherN {
+        found: usize,
+        stored: usize,
+    },
+    /// The ring was founded with another partitioning.
+    OtherPartitioning,
 }
+
+const MIGRATE: &str = "start a new ring and copy the data with `ring export` and `ring import`";
 
 impl fmt::Display for BadStart {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -79,6 +100,16 @@ impl fmt::Display for BadStart {
             BadStart::Field { field, found, allowed } => {
                 write!(f, "{field}: found {found:?}, allowed {allowed}")
             }
+            BadStart::OtherN { found, stored } => write!(
+                f,
+                "n is {found}, but this ring was founded with N = {stored}. Leave n out to keep \
+                 N = {stored}. To change N, {MIGRATE}."
+            ),
+            BadStart::OtherPartitioning => write!(
+                f,
+                "partitioning differs from the one that this ring was founded with. To change it, \
+                 {MIGRATE}."
+            ),
             BadStart::Journal(bad) => bad.fmt(f),
             BadStart::Versioning { found, kept } => write!(
                 f,

@@ -302,8 +302,7 @@ impl Node {
             }
             Kind::Get(op) => {
                 op.tally.ask(own);
-                let held = self.held(&key);
-                self.count_fetched(now, sequence, self.id, held, out);
+                self.read_locally(now, sequence, &key, out);
             }
             Kind::Forward(forwarding) => {
                 // Its asker has waited since it began: the time bound stays that of the beginning.

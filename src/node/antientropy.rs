@@ -29,7 +29,7 @@ impl Node {
         let (bounds, deadline) = (self.entropy_bounds(), now + self.config.request_timeout);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         let step = self.entropy.next_step(here, &mut self.trees, bounds, deadline);
-        let Some((sequence, step)) = step else { return };
+        let Some((sequence, step)) = step else { return self.on_exchange_complete(with) };
         self.admission.on_begun(1);
         let request = self.request_id(sequence);
         let message = match step {

@@ -9,6 +9,7 @@ use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::version::{Clock, Content, Context, Record};
 use crate::node::Node;
+use crate::node::recovery::prune;
 use crate::protocol::config::{Config, FORWARD_HOPS_MAX};
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::put::PutOp;
@@ -256,8 +257,7 @@ impl Node {
             out.send(replica.node, Message::Fetch { request, key, stands_in_for });
         }
         if replicas.iter().any(|replica| replica.node == self.id) {
-            let held = self.held(&key);
-            self.count_fetched(now, sequence, self.id, held, out);
+            self.read_locally(now, sequence, &key, out);
         }
     }
 
@@ -318,7 +318,8 @@ impl Node {
         if progress == Progress::Answer {
             let (version, coordinator) = (op.version.clone(), self.id);
             let (key, clock) = (running.key.clone(), version.clock.clone());
-            let context = Context { key, clock, reader: Some(coordinator) };
+            let mut context = Context { key, clock, reader: Some(coordinator) };
+            prune(&self.config, &mut context, std::slice::from_ref(&version), out);
             let reply = Reply::Put { version, coordinator, context }.into();
             let (origin, deadline) = (running.origin, running.deadline);
             self.answer_put(now, (origin, deadline), reply, out);
@@ -347,10 +348,14 @@ impl Node {
             let merged = op.merged().as_ref();
             let clock = merged.map_or_else(Clock::default, |held| held.clock());
             let siblings = merged.filter(|held| !held.is_deleted()).cloned();
-            let context = Context { key: running.key.clone(), clock, reader: op.fastest() };
+            let mut context = Context { key: running.key.clone(), clock, reader: op.fastest() };
+            prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
             let (origin, deadline) = (running.origin, running.deadline);
             self.watch_answer(now, origin, deadline, out);
             answer(origin, Reply::Got { siblings, context }.into(), out);
+        }
+        if self.config.safe_recovery {
+            self.count_refilling(now, sequence, out);
         }
         self.finish_get(sequence, out);
     }

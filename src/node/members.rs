@@ -7,7 +7,9 @@ use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::view::{BadView, Status, View};
 use crate::node::Node;
-use crate::protocol::membership::{Told, with_join, with_leave, with_orphans_adopted, with_share};
+use crate::protocol::membership::{
+    Told, with_address, with_join, with_leave, with_orphans_adopted, with_share,
+};
 use crate::protocol::message::{Admin, Asks, Message, Newcomer, Notice, Outbox, Write};
 
 impl Node {
@@ -19,6 +21,10 @@ impl Node {
                     self.joining = Some((via, newcomer));
                     self.ask_to_join(out);
                 }
+            }
+            Admin::Advertise(address) => {
+                let after = with_address(self.membership.view(), self.id, address);
+                self.decide(now, after, out);
             }
             Admin::Leave { node } => {
                 let view = self.membership.view().clone();
@@ -34,6 +40,16 @@ impl Node {
     /// Says again that this node wants to belong to the ring, while it does not.
     pub(super) fn ask_to_join(&mut self, out: &mut Outbox) {
         let view = self.membership.view();
+        // The founder of an unused ring gives it up once another ring has admitted the node.
+        if self.config.safe_recovery
+            && view.sole_founder() == Some(self.id)
+            && self.store.is_empty()
+        {
+            if let Some((via, newcomer)) = self.joining.take() {
+                out.send(via, Message::Join { request: self.request_id(0), after: 0, newcomer });
+            }
+            return;
+        }
         if view.has_joined(self.id) {
             self.joining = None;
         }
@@ -120,7 +136,10 @@ impl Node {
 
     /// Takes over what another's view says besides.
     pub(super) fn learn(&mut self, now: Instant, theirs: &Rc<View>, out: &mut Outbox) {
-        if let Some(both) = self.membership.learn(theirs, self.config.limits.members_max) {
+        let is_handled = self.config.safe_recovery && self.reconcile_founding(now, theirs, out);
+        if !is_handled
+            && let Some(both) = self.membership.learn(theirs, self.config.limits.members_max)
+        {
             self.adopt(now, both, out);
         }
         self.take_share(now, out);
@@ -183,7 +202,7 @@ impl Node {
     }
 
     /// From here on this is what the node knows: durable first, and every table follows.
-    fn adopt(&mut self, now: Instant, view: Rc<View>, out: &mut Outbox) {
+    pub(super) fn adopt(&mut self, now: Instant, view: Rc<View>, out: &mut Outbox) {
         out.writes.push(Write::View(view.clone()));
         self.is_replanning = true;
         let old = self.membership.adopt(view.clone());

@@ -67,6 +67,11 @@ impl<'n> NodeView<'n> {
         self.membership().has_joined(self.node.id)
     }
 
+    /// Returns whether the node is still fetching data that its storage has lost.
+    pub fn is_refilling(&self) -> bool {
+        self.node.refilled_from.is_some()
+    }
+
     /// Whether it has left and nothing is left for it to do: whatever it held is with others.
     pub fn is_gone(&self) -> bool {
         self.node.membership.own_row().is_none()

@@ -29,11 +29,15 @@ pub struct Config {
     pub versioning: Versioning,
     /// Entries of a plain clock, 1 to [`Clock::ENTRIES_MAX`]. So many are allowed; one more drops
     /// the entry with the oldest stamp. (§4.4: "say 10") The clocks of [`Versioning::Dotted`]
-    /// lose nothing: a put that needs more than the most is refused as overload.
+    /// are not truncated, but see [`Clock::prune`].
     pub clock_entries_max: usize,
     /// Whether a node that keeps no copy of a key passes a put on to one that does (§5). If not,
     /// the node that is asked coordinates the put, and remembers its counter for the key.
     pub forward_puts: bool,
+    /// Whether a node allows for storage that is an old copy or has been lost. It then never reuses
+    /// a counter after a restart (D23), and does not count toward "not found" while it refills
+    /// (D30).
+    pub safe_recovery: bool,
     pub failure_detection: FailureDetection,
     /// How often a node gossips with one random member, and probes its suspects. (§4.8.1: 1 s)
     pub gossip_interval: Span,
@@ -197,6 +201,7 @@ impl Default for Config {
             versioning: Versioning::VectorClock,
             clock_entries_max: 10,
             forward_puts: true,
+            safe_recovery: false,
             failure_detection: FailureDetection::Gossip,
             gossip_interval: Span::from_ms(1_000),
             handoff_interval: Span::from_ms(1_000),

@@ -273,6 +273,19 @@ pub fn with_leave(view: &View, node: NodeId, told: Told) -> Result<View, BadView
     adopted(entries, &mut lots(view, node))
 }
 
+/// Returns the view after a member has moved to another address.
+///
+/// The member's version stays, so that a concurrent removal wins the merge. The entry outranks the
+/// old one by a nanosecond of `changed_at` instead.
+pub fn with_address(view: &View, node: NodeId, address: Rc<str>) -> Result<View, BadView> {
+    let mut entries = view.entries().clone();
+    if let Some(member) = entries.members.iter_mut().find(|member| member.node == node) {
+        member.changed_at = WallTime(member.changed_at.0.saturating_add(1));
+        member.address = address;
+    }
+    View::of(entries)
+}
+
 /// The view after tokens whose owner is no member have found one.
 pub fn with_orphans_adopted(view: &View, by: NodeId) -> Result<View, BadView> {
     adopted(view.entries().clone(), &mut lots(view, by))

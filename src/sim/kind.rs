@@ -53,7 +53,9 @@ impl MessageKind {
             Message::Stored { refused: Some(_), .. } => MessageKind::PutRefused,
             Message::Fetch { .. } => MessageKind::Get,
             Message::Fetched { siblings: Some(_), .. } => MessageKind::GetFound,
-            Message::Fetched { siblings: None, .. } => MessageKind::GetNothing,
+            Message::Fetched { siblings: None, .. } | Message::Refilling { .. } => {
+                MessageKind::GetNothing
+            }
             Message::Repair { .. } => MessageKind::ReadRepair,
             Message::Repaired { .. } => MessageKind::ReadRepairAnswer,
             Message::Handoff { .. } => MessageKind::Handoff,

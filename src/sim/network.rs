@@ -40,7 +40,7 @@ fn leg(message: &Message) -> Option<usize> {
         Message::Store { .. } => Some(0),
         Message::Stored { .. } => Some(1),
         Message::Fetch { .. } => Some(2),
-        Message::Fetched { .. } => Some(3),
+        Message::Fetched { .. } | Message::Refilling { .. } => Some(3),
         _ => None,
     }
 }

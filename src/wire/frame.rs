@@ -40,14 +40,25 @@ pub struct Header {
 /// # Errors
 /// When it would be longer than [`FRAME_BYTES_MAX`]; the packet is then as it was.
 pub fn encode(frame: &Frame, into: &mut Vec<u8>) -> Result<(), TooLong> {
+    encode_body(frame.ring, frame.from, frame.to, &frame.message, into)
+}
+
+/// Appends a frame with any body.
+pub(super) fn encode_body(
+    ring: RingId,
+    from: NodeId,
+    to: NodeId,
+    body: &impl serde::Serialize,
+    into: &mut Vec<u8>,
+) -> Result<(), TooLong> {
     let begun = into.len();
     into.extend_from_slice(&MAGIC);
     into.extend_from_slice(&FORMAT_VERSION.to_be_bytes());
-    into.extend_from_slice(&frame.ring.0);
-    into.extend_from_slice(&frame.from.0.to_be_bytes());
-    into.extend_from_slice(&frame.to.0.to_be_bytes());
+    into.extend_from_slice(&ring.0);
+    into.extend_from_slice(&from.0.to_be_bytes());
+    into.extend_from_slice(&to.0.to_be_bytes());
     into.extend_from_slice(&[0; 4 + CHECK_BYTES]);
-    if let Err(too_long) = append(&frame.message, into, FRAME_BYTES_MAX - HEADER_BYTES) {
+    if let Err(too_long) = append(body, into, FRAME_BYTES_MAX - HEADER_BYTES) {
         into.truncate(begun);
         return Err(too_long);
     }

@@ -13,7 +13,8 @@ use std::fmt;
 use crate::base::digest::md5;
 use crate::base::id::NodeId;
 use crate::base::sabotage::{Fault, is_planted};
-use crate::protocol::message::{Stored, Write};
+use crate::protocol::config::Config;
+use crate::protocol::message::{Replication, Stored, Write};
 use crate::wire::{self, RingId};
 
 /// The first bytes of a journal: what it is, in which format, of which node of which ring.
@@ -22,6 +23,9 @@ const HEADER_BYTES: usize = MAGIC.len() + 16 + 4;
 const PREFIX_BYTES: usize = 8;
 /// The longest record that is read or written.
 const RECORD_BYTES_MAX: usize = 16 << 20;
+/// The first byte of an encoded [`Write::View`], and of a [`Write::Replication`].
+const VIEW_KIND: u8 = 1;
+const REPLICATION_KIND: u8 = 10;
 
 /// What a journal says.
 #[derive(Debug)]
@@ -96,6 +100,27 @@ pub fn read(bytes: &[u8], ring: RingId, node: NodeId) -> Result<Read, BadJournal
         rest = after;
     }
     Ok(Read { stored, kept: bytes.len() - rest.len() })
+}
+
+/// Returns the stored N, R and W without reading the keys, or `None` if the node is in no ring.
+/// Journals of earlier releases have only N, in their view; R and W are then the defaults.
+pub fn replication(bytes: &[u8]) -> Option<Replication> {
+    let mut rest = bytes.get(HEADER_BYTES..)?;
+    let mut found = None;
+    while let Some(length) = announced(rest) {
+        let kind = rest[PREFIX_BYTES];
+        if kind == REPLICATION_KIND || kind == VIEW_KIND && found.is_none() {
+            match record(rest).map(|(body, _)| wire::decode_write(body)) {
+                Some(Ok(Write::Replication(stored))) => found = Some(stored),
+                Some(Ok(Write::View(view))) if view.ring().is_known() => {
+                    found = Some(Replication::of(&Config { n: view.n(), ..Config::default() }));
+                }
+                _ => {}
+            }
+        }
+        rest = &rest[length..];
+    }
+    found
 }
 
 /// Whether `rest`, which follows the good bytes of a journal, is damage and no torn end: a kill

@@ -52,17 +52,20 @@ fn a_turned_bit_costs_one_record_and_the_counter_in_it_is_not_used_again() {
 #[test]
 fn every_changed_byte_is_damage_and_no_torn_end_is() {
     let mut ring = ring_without(0);
+    ring.open(0);
+    ring.run(10);
+    let actor = ring.host(0).view().identity().actor;
     let (journal, now) = (ring.journal(0).clone(), ring.clock());
     let open = |bytes: &[u8]| Host::open(start("A", Founding::Found), bytes, now, 1).unwrap();
-    let actor = open(&journal).view().identity().actor;
     for at in place_of("milk for ann", &journal)..journal.len() {
         let torn = open(&journal[..at]);
-        assert_eq!((torn.damaged_at(), torn.view().identity().actor), (None, actor), "cut at {at}");
+        assert_eq!((torn.damaged_at(), torn.view().is_refilling()), (None, false), "cut at {at}");
         let mut changed = journal.clone();
         changed[at] ^= 0x10;
         let damaged = open(&changed);
         assert!(damaged.damaged_at().is_some_and(|found| found <= at), "changed at {at}");
         assert_ne!(damaged.view().identity().actor, actor, "changed at {at}");
+        assert!(damaged.view().is_refilling(), "changed at {at}");
     }
     // The power went when the file had its new length, and not yet its new bytes.
     let zeros = open(&[&journal[..], &[0; 4096]].concat());

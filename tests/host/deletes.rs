@@ -65,8 +65,7 @@ fn the_floors_of_deleted_keys_never_fill_a_node_and_no_counter_comes_twice() {
     for round in 0..15 {
         put_and_delete(&mut ring, round * 40..(round + 1) * 40);
         ring.run(FORGOTTEN_MS);
-        let remembered =
-            |ring: &mut Loopback| (ring.host(0).view().identity().actor, held(ring, 0, "floors"));
+        let remembered = |ring: &mut Loopback| held(ring, 0, "floors");
         let before = remembered(&mut ring);
         ring.kill(0);
         ring.open(0);

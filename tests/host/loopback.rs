@@ -65,6 +65,16 @@ impl Loopback {
         Loopback::joined(names.iter().enumerate().map(place).collect(), seed)
     }
 
+    /// Returns a ring with these settings whose partitions have stopped moving.
+    pub fn configured(names: &[&str], config: &str) -> Loopback {
+        let founding = |name| if name == names[0] { Founding::Found } else { Founding::Wait };
+        let starts = names.iter().map(|&name| start_with("demo", name, founding(name), config));
+        let mut ring = Loopback::joined(starts.collect(), 1);
+        ring.run(15_000);
+        assert!(!ring.host(0).view().ring().is_moving());
+        ring
+    }
+
     /// New nodes, of which the others have joined through the first.
     pub fn joined(starts: Vec<Start>, seed: u64) -> Loopback {
         let places = starts.into_iter().map(|start| (start, Vec::new()));
@@ -134,6 +144,39 @@ impl Loopback {
                 true => {}
             }
         }
+    }
+
+    /// Returns the options of the node's next start.
+    pub fn options(&mut self, at: usize) -> &mut Start {
+        &mut self.places[at].start
+    }
+
+    pub fn restart(&mut self, at: usize) {
+        self.kill(at);
+        self.open(at);
+    }
+
+    /// Writes a value, asserts that it is acknowledged, and returns the new context.
+    pub fn store(&mut self, at: usize, key: &str, value: &str, context: Clock) -> Clock {
+        let request = self.put_on(at, key, value, context);
+        self.run(50);
+        match self.reply(at, request) {
+            Some(Reply::Put { context, .. }) => context.clock.clone(),
+            other => panic!("the write of {key} returned {other:?}"),
+        }
+    }
+
+    /// Reads a key and replaces what it found.
+    pub fn update(&mut self, at: usize, key: &str, value: &str) {
+        let context = self.context(at, key);
+        self.store(at, key, value, context);
+    }
+
+    /// Writes `count` keys, each with its name as the value, and returns them sorted.
+    pub fn fill(&mut self, count: usize) -> Vec<String> {
+        let keys: Vec<String> = (0..count).map(|n| format!("key-{n:03}")).collect();
+        keys.iter().for_each(|key| _ = self.store(0, key, key, Clock::default()));
+        keys
     }
 
     pub fn put(&mut self, at: usize, key: &str, value: &str) -> u64 {

@@ -5,6 +5,8 @@ mod damage;
 mod deletes;
 mod kept;
 mod loopback;
+mod operations;
+mod restore;
 
 use dynamo_playground::data::partitioning::Partitioning;
 use dynamo_playground::host::{BadStart, Founding, Host, Refused, Start, journal};

@@ -11,7 +11,7 @@ use dynamo_playground::data::version::{Actor, Clock, Content, Context, Record, S
 use dynamo_playground::data::view::{Entries, Home, Member, Status, Token, View};
 use dynamo_playground::protocol::message::{
     Admin, Asks, Beat, Beats, Branch, BranchHash, BurialStep, Different, Failure, FailureReason,
-    Identity, Input, Keys, Message, Newcomer, Op, Put, Reply, Wanted, Write,
+    Identity, Input, Keys, Message, Newcomer, Op, Put, Replication, Reply, Wanted, Write,
 };
 use dynamo_playground::wire::{Hello, RingId, Secret};
 use proptest::prelude::*;
@@ -272,6 +272,7 @@ fn about_keys() -> impl Strategy<Value = Message> {
         }),
         (request(), prop::option::of(record()))
             .prop_map(|(request, siblings)| Message::Fetched { request, siblings }),
+        request().prop_map(|request| Message::Refilling { request }),
         (request(), key(), record()).prop_map(|(request, key, siblings)| Message::Repair {
             request,
             key,
@@ -356,6 +357,8 @@ pub fn write() -> impl Strategy<Value = Write> {
         (key(), any::<u64>()).prop_map(|(key, counter)| Write::Floor { key, counter }),
         (key(), record()).prop_map(|(key, tombstone)| Write::Grave { key, tombstone }),
         key().prop_map(|key| Write::GraveGone { key }),
+        any::<bool>().prop_map(Write::Refilling),
+        any::<[u8; 3]>().prop_map(|[n, r, w]| Write::Replication(Replication { n, r, w })),
     ]
 }
 

@@ -24,6 +24,8 @@ pub enum Standing {
     /// No answer in time; one that comes late still counts.
     Silent,
     Refused,
+    /// It does not have the key, but may have lost it.
+    Refilling,
 }
 
 #[derive(Clone, Debug)]
@@ -91,6 +93,25 @@ impl Tally {
             return Some((replica, Progress::Answer));
         }
         Some((replica, self.progress()))
+    }
+
+    /// Stops waiting for a replica whose answer does not count yet. Returns whether it was awaited.
+    pub fn on_refilling(&mut self, node: NodeId) -> bool {
+        let is_awaited = |was| matches!(was, Standing::Waiting | Standing::Silent);
+        self.turn(node, Standing::Refilling, is_awaited).is_some()
+    }
+
+    /// Returns a replica whose answer has not been counted because it is refilling.
+    pub fn refilling(&self) -> Option<NodeId> {
+        let found = self.asked.iter().find(|(_, standing)| *standing == Standing::Refilling);
+        found.map(|(replica, _)| replica.node)
+    }
+
+    /// Returns whether the node has responded, whether or not its answer counts.
+    pub fn has_responded(&self, node: NodeId) -> bool {
+        self.asked.iter().any(|(replica, standing)| {
+            replica.node == node && matches!(standing, Standing::Answered | Standing::Refilling)
+        })
     }
 
     /// The replica that refused, and needs another in its place.

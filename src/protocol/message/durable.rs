@@ -10,6 +10,7 @@ use crate::base::map::Map;
 use crate::data::store::{HintStore, Records};
 use crate::data::version::{Actor, Record};
 use crate::data::view::View;
+use crate::protocol::config::Config;
 
 /// What must be on disk before anything else of the same call leaves.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -48,6 +49,25 @@ pub enum Write {
     GraveGone {
         key: Key,
     },
+    /// The node begins or finishes fetching the data that its storage has lost.
+    Refilling(bool),
+    /// The settings with which a real node last ran.
+    Replication(Replication),
+}
+
+/// N, R and W of a ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replication {
+    pub n: u8,
+    pub r: u8,
+    pub w: u8,
+}
+
+impl Replication {
+    /// Returns N, R and W of checked settings.
+    pub fn of(config: &Config) -> Replication {
+        Replication { n: config.n as u8, r: config.r as u8, w: config.w as u8 }
+    }
 }
 
 impl Write {
@@ -80,6 +100,10 @@ pub struct Stored {
     pub floors: Map<Key, u64>,
     /// What the node knew of members and tokens.
     pub view: Option<Rc<View>>,
+    /// Whether the node was still fetching lost data when it stopped.
+    pub is_refilling: bool,
+    /// `None` in simulated rings, and until a real node has joined its ring.
+    pub replication: Option<Replication>,
 }
 
 impl Stored {
@@ -92,6 +116,8 @@ impl Stored {
             Write::Floor { key, counter } => _ = self.floors.insert(key, counter),
             Write::Grave { key, tombstone } => _ = self.graves.insert(key, tombstone),
             Write::GraveGone { key } => _ = self.graves.remove(&key),
+            Write::Refilling(is_refilling) => self.is_refilling = is_refilling,
+            Write::Replication(replication) => self.replication = Some(replication),
             Write::View(view) => self.view = Some(view),
             Write::RecordGone { key } => _ = self.records.remove(&key),
         }
@@ -114,6 +140,9 @@ impl Stored {
         let floors = floors.map(|(key, &counter)| Write::Floor { key: key.clone(), counter });
         let view = self.view.clone().map(Write::View);
         let who = self.identity.map(Write::Identity).into_iter().chain(view);
+        let who = who
+            .chain(self.replication.map(Write::Replication))
+            .chain(self.is_refilling.then_some(Write::Refilling(true)));
         let graves = self.graves.iter().map(|(key, tombstone)| Write::Grave {
             key: key.clone(),
             tombstone: tombstone.clone(),

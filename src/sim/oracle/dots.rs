@@ -14,7 +14,7 @@ pub const RULE: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.4",
     says: "two acknowledged values of a key never have the same counter of the same actor",
-    promised: "until a disk is rolled back",
+    promised: "always with `dotted` and `safe_recovery`; else until a disk is rolled back",
 };
 
 /// Acknowledged versions that are remembered, the newest.
@@ -43,7 +43,7 @@ impl Dots {
             Some(_) => {}
             None => return self.remember(dot, content),
         }
-        if past.is_rolled_back {
+        if past.may_reuse_counters() {
             self.reused += 1;
         } else if self.broken.is_none() {
             let what = format!("two values of {key:?} were written under one counter");
@@ -68,6 +68,6 @@ impl Dots {
 
     pub fn check(&self, past: &Past, owed: &Owed) -> Check {
         let check = RULE.check(owed.first_acknowledged, &self.broken);
-        check.unless(!past.is_rolled_back, Some(self.reused))
+        check.unless(!past.may_reuse_counters(), Some(self.reused))
     }
 }

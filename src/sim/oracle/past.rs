@@ -30,15 +30,29 @@ pub struct Past {
     /// When disks were lost, or with a crash what a write buffer held: the newest [`N_MAX`], as no
     /// write has more copies.
     pub disks_lost: Queue<Instant>,
-    /// Whether a disk was put back to what it had been: then counters may be issued twice, and what
-    /// was promised since is forgotten.
+    /// Whether a disk was restored from a backup, which may hold values that were deleted since.
     pub is_rolled_back: bool,
+    /// Whether every restart takes a new actor, so that a restored disk only loses its own copies.
+    pub is_restore_safe: bool,
 }
 
 impl Past {
     pub fn of(config: &Config) -> Past {
         let &Config { versioning, quorum, n, write_buffer, .. } = config;
-        Past { versioning, quorum, n, has_buffer: write_buffer > 0, ..Past::default() }
+        let is_restore_safe = config.safe_recovery && versioning == Versioning::Dotted;
+        let has_buffer = write_buffer > 0;
+        Past { versioning, quorum, n, has_buffer, is_restore_safe, ..Past::default() }
+    }
+
+    /// Returns whether a node may have issued a counter twice.
+    pub fn may_reuse_counters(&self) -> bool {
+        self.is_rolled_back && !self.is_restore_safe
+    }
+
+    /// Records a restore. It counts as a lost disk for the writes before it.
+    pub fn on_rolled_back(&mut self, at: Instant) {
+        self.is_rolled_back = true;
+        self.on_disk_lost(at);
     }
 
     /// Somebody joins or leaves, and so many stay; or a place passes to nobody, and so many homes

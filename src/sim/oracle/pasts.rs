@@ -11,7 +11,7 @@ pub const DOMINANCE: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.4",
     says: "a version is replaced only by a version whose client had seen it",
-    promised: "with `dotted`, until a disk is rolled back; else counted",
+    promised: "with `dotted`, until a disk is rolled back without `safe_recovery`; else counted",
 };
 
 pub const SIBLINGS: Rule = Rule {
@@ -19,8 +19,13 @@ pub const SIBLINGS: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.4",
     says: "a version does not stay beside one whose client had seen it",
-    promised: "with `dotted`, until a disk is rolled back; else counted",
+    promised: "with `dotted`, until a disk is rolled back or a context is pruned; else counted",
 };
+
+/// A backup or a pruned context can bring a superseded version back as a sibling.
+fn has_whole_history(past: &Past) -> bool {
+    !past.is_rolled_back && !past.is_cut
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct Pasts {
@@ -33,14 +38,14 @@ impl Pasts {
     /// What clocks got wrong so far. Dots promise that it stays nothing.
     pub fn wrongs(&mut self, moment: CheckedAt, past: &Past) -> Wrongs {
         let wrongs = self.truth.wrongs();
-        if past.is_rolled_back {
+        if past.may_reuse_counters() {
             return wrongs;
         }
         if wrongs.false_dominance > 0 && self.false_dominance.is_none() {
             let what = "a version vanished that nothing left there descends from".into();
             self.false_dominance = Some(moment.broken(what));
         }
-        if wrongs.false_siblings > 0 && self.false_siblings.is_none() {
+        if wrongs.false_siblings > 0 && has_whole_history(past) && self.false_siblings.is_none() {
             let what = "a version stays beside one that descends from it".into();
             self.false_siblings = Some(moment.broken(what));
         }
@@ -50,14 +55,19 @@ impl Pasts {
     pub fn checks(&self, past: &Past, owed: &Owed) -> [Check; 2] {
         let wrongs = self.truth.wrongs();
         let is_dotted = past.versioning == Versioning::Dotted;
-        let check = |rule: Rule, broken: &Option<Broken>, count| {
+        let check = |rule: Rule, broken: &Option<Broken>, count, is_promised: bool| {
             let broken = if is_dotted { broken } else { &None };
             let check = rule.check(owed.first_acknowledged, broken);
-            check.unless(is_dotted && !past.is_rolled_back, Some(count))
+            check.unless(is_dotted && is_promised, Some(count))
         };
         [
-            check(DOMINANCE, &self.false_dominance, wrongs.false_dominance),
-            check(SIBLINGS, &self.false_siblings, wrongs.false_siblings),
+            check(
+                DOMINANCE,
+                &self.false_dominance,
+                wrongs.false_dominance,
+                !past.may_reuse_counters(),
+            ),
+            check(SIBLINGS, &self.false_siblings, wrongs.false_siblings, has_whole_history(past)),
         ]
     }
 }

@@ -12,8 +12,9 @@ pub const RULE: Rule = Rule {
     paper: "§2.3",
     says: "each acknowledged version, or one that covers it, is on some disk",
     promised: "with `vector-clock` and `dotted`; with `record-clock` until a clock was cut. Not \
-               after a disk was rolled back. Not for a write after which so many disks (or write \
-               buffers) were lost that all its copies may be gone",
+               after a disk was rolled back, except with `dotted` and `safe_recovery`. Not for a \
+               write after which so many disks (or write buffers) were lost or rolled back that \
+               all its copies may be gone",
 };
 
 /// Whether anything is promised. The greatest stamp promises nothing to the other writes; a
@@ -21,7 +22,7 @@ pub const RULE: Rule = Rule {
 /// back may write anew under the counter of what it has forgotten.
 pub fn is_promised(past: &Past) -> bool {
     match past.versioning {
-        _ if past.is_rolled_back => false,
+        _ if past.may_reuse_counters() => false,
         Versioning::VectorClock | Versioning::Dotted => true,
         Versioning::RecordClock => !past.is_cut,
         Versioning::LastWriteWins => false,

@@ -78,6 +78,10 @@ object! {
         /// node that is asked coordinates it. If left out: true in simulated rings, false in real
         /// ones.
         forward_puts: Option<bool> = default,
+        /// True: a node never reuses a counter after its disk is restored from a backup, and does
+        /// not count toward "not found" while it refills a lost disk. Default: false in simulated
+        /// rings, true in real ones.
+        safe_recovery: Option<bool> = default,
         failure_detection: Option<DetectionWord> = default,
         read_repair: Option<bool> = default,
         hinted_handoff: Option<bool> = default,

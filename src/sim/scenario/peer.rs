@@ -1,16 +1,17 @@
 //! The options of one node of a real ring: names, secret, address, and the scenario's own `config`
 //! where it applies, so that a ring of tabs is configured in the words of a simulated one.
 //!
-//! Two defaults differ from a simulated ring's, because people keep real data here. `versioning` is
+//! Three defaults differ from a simulated ring's, as people keep real data here. `versioning` is
 //! `dotted`: with plain clocks one of two concurrent puts through one node is lost. `forward_puts`
 //! is off: a put that is passed on and whose answer is late is passed on again, and becomes two
-//! versions.
+//! versions. `safe_recovery` is on: real storage is sometimes restored from a backup.
 
 use super::format::{ConfigForm, VersioningWord};
 use super::{settings, text};
 use crate::base::rng::Rng;
 use crate::data::partitioning::Partitioning;
 use crate::protocol::config::{Config, N_MAX};
+use crate::protocol::message::Replication;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::{object, read};
 use crate::sim::grammar::scalar::Whole;
@@ -66,6 +67,11 @@ const KEPT_BYTES_PER_GRAVE: usize = 512;
 
 impl PeerOptions {
     pub fn parse(json: &str) -> Result<PeerOptions, BadInput> {
+        PeerOptions::parse_with(json, None)
+    }
+
+    /// Parses the options of a node that has run before. N, R and W default to the stored values.
+    pub fn parse_with(json: &str, stored: Option<Replication>) -> Result<PeerOptions, BadInput> {
         let json = text::parse(json)?;
         let mut form: PeerForm = read(&json)?;
         if let Some(config) = json.get("config")
@@ -80,6 +86,13 @@ impl PeerOptions {
         }
         form.config.versioning.get_or_insert(VersioningWord::Dotted);
         form.config.forward_puts.get_or_insert(false);
+        form.config.safe_recovery.get_or_insert(true);
+        if let Some(stored) = stored {
+            // A lower N must be refused as such by the host, not here as an R that is too high.
+            let n = form.config.n.get_or_insert(Whole(stored.n.into())).0;
+            form.config.r.get_or_insert(Whole(n.min(stored.r.into())));
+            form.config.w.get_or_insert(Whole(n.min(stored.w.into())));
+        }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
         let (mut config, partitioning) = settings::config(&form.config, N_MAX, salt)?;
         config.is_patient = true;

@@ -102,6 +102,7 @@ pub fn config(
             .clock_entries_max
             .map_or(default.clock_entries_max, |max| max.0 as usize),
         forward_puts: form.forward_puts.unwrap_or(default.forward_puts),
+        safe_recovery: form.safe_recovery.unwrap_or(default.safe_recovery),
         failure_detection: match form.failure_detection {
             Some(DetectionWord::Local) => FailureDetection::Local,
             Some(DetectionWord::Gossip) | None => FailureDetection::Gossip,

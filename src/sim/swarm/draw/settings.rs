@@ -55,7 +55,17 @@ impl Draw {
         self.work(&mut config);
         self.buffer(&mut config);
         self.yields(&mut config);
+        self.imitate_real_ring(&mut config);
         config
+    }
+
+    /// Gives every second dotted run without a write buffer the settings of a real ring.
+    fn imitate_real_ring(&self, config: &mut Value) {
+        let is_eligible = config["versioning"] == "dotted" && config.get("write_buffer").is_none();
+        if is_eligible && is(&mut self.stream("real ring"), 2) {
+            config["safe_recovery"] = true.into();
+            config["forward_puts"] = false.into();
+        }
     }
 
     /// In every third run clients choose who coordinates; in every third, any node that is asked

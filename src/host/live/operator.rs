@@ -1,0 +1,72 @@
+//! What an operator asks of a host: whether it can serve, and the keys of the whole ring.
+
+use super::Host;
+use crate::base::id::NodeId;
+use crate::base::time::Now;
+use crate::host::commit::Leaving;
+use crate::host::scan::{Page, ScanError, ScanQuery, local_page};
+use crate::protocol::coordinator::quorum::{countable, first_healthy};
+use crate::wire::scan::ScanMessage;
+
+impl Host {
+    /// Returns the smallest number of nodes that a request for any key can count on. The node can
+    /// serve every key if this is at least R and W.
+    pub fn reachable_replicas(&self) -> usize {
+        let (node, rule) = (self.view(), self.start.config.quorum);
+        let reachable = |partition| {
+            let is_down = |other| node.is_suspected(other);
+            let replicas = first_healthy(node.ring(), partition, rule.counts_stand_ins(), is_down);
+            countable(rule, &replicas) as usize
+        };
+        node.ring().partitions().map(reachable).min().unwrap_or(0)
+    }
+
+    /// Returns whether the node refuses puts for lack of space.
+    pub fn is_full(&self) -> bool {
+        self.is_full
+    }
+
+    /// Asks all members for a page of their records, and returns the id under which
+    /// [`Host::next_page`] delivers the merged page.
+    ///
+    /// # Errors
+    /// When too many scans are running.
+    pub fn scan(&mut self, now: Now, query: ScanQuery) -> Result<u32, ScanError> {
+        let node = self.view();
+        let members = node.membership().roster().nodes().iter().copied();
+        let up: Vec<NodeId> = members.filter(|&member| !node.is_suspected(member)).collect();
+        let (after, limit) = (query.after.clone(), query.limit);
+        let scan = self.scans.begin(now.monotonic, query, up.clone())?;
+        for member in up {
+            self.send_scan(member, ScanMessage::Request { scan, after: after.clone(), limit });
+        }
+        Ok(scan)
+    }
+
+    /// Returns the id and the result of a scan that has finished.
+    pub fn next_page(&mut self, now: Now) -> Option<(u32, Result<Page, ScanError>)> {
+        self.scans.take_finished(now.monotonic, self.node.view())
+    }
+
+    pub(super) fn on_scan_message(&mut self, from: NodeId, message: ScanMessage) {
+        match message {
+            ScanMessage::Request { scan, after, limit } => {
+                let page = local_page(self.view(), after.as_ref(), limit);
+                self.send_scan(from, ScanMessage::Response { scan, page });
+            }
+            ScanMessage::Response { scan, page } => self.scans.on_response(scan, from, page),
+        }
+    }
+
+    fn send_scan(&mut self, to: NodeId, message: ScanMessage) {
+        if to == self.me {
+            return self.on_scan_message(to, message);
+        }
+        let mut leaving = Leaving::default();
+        match message.encode(self.ring, self.me, to) {
+            Ok(frame) => leaving.push_frame(to, frame),
+            Err(_) => self.counts.too_long += 1,
+        }
+        self.commit.call(&[], leaving);
+    }
+}

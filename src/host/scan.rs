@@ -1,0 +1,197 @@
+//! Lists the records of a whole ring, page by page.
+//!
+//! The host that is asked collects one page from every member and merges them. The merged page ends
+//! where the first member's page ends, so no member has an unseen record within it. Members keep no
+//! state between pages.
+
+use std::collections::BTreeMap;
+
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Span};
+use crate::data::version::Record;
+use crate::node::NodeView;
+use crate::wire::scan::LocalPage;
+
+/// The most keys in a page.
+pub const PAGE_KEYS_MAX: u32 = 1_000;
+/// The most bytes in one member's page, unless its first record is larger.
+const PAGE_BYTES_MAX: usize = 256 << 10;
+/// The most scans that one host runs at a time.
+const SCANS_MAX: usize = 8;
+/// How long a member has to respond. The deadline is checked whenever the node wakes.
+const TIMEOUT: Span = Span::from_ms(5_000);
+
+/// Which page to list.
+#[derive(Clone, Debug)]
+pub struct ScanQuery {
+    /// The `next` of the previous page.
+    pub after: Option<Key>,
+    pub limit: u32,
+    /// Go on without members that are down, provided that every partition has a replica left.
+    pub allow_down: bool,
+}
+
+/// Consecutive keys of the ring that are not deleted, each with all its siblings.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Page {
+    pub records: Vec<(Key, Record)>,
+    /// Where the next page begins; `None` after the last page.
+    pub next: Option<Key>,
+    /// The members that were skipped under [`ScanQuery::allow_down`].
+    pub skipped: Vec<NodeId>,
+}
+
+/// Why a complete page could not be listed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ScanError {
+    /// These members did not respond, and may hold writes that no other member has.
+    Down(Vec<NodeId>),
+    /// These members did not respond, and some partition has no other complete replica.
+    NoReplica(Vec<NodeId>),
+    /// Members have different views, so a record may have moved between two responses.
+    Rebalancing,
+    /// Too many scans are running.
+    Busy,
+}
+
+/// The scans that one host coordinates.
+#[derive(Debug, Default)]
+pub(super) struct Scans {
+    running: BTreeMap<u32, Scan>,
+    next_id: u32,
+}
+
+#[derive(Debug)]
+struct Scan {
+    query: ScanQuery,
+    deadline: Instant,
+    waiting: Vec<NodeId>,
+    pages: BTreeMap<NodeId, LocalPage>,
+}
+
+impl Scans {
+    /// `first_id` must be random, so that a response to an earlier incarnation matches no scan.
+    pub fn new(first_id: u32) -> Scans {
+        Scans { next_id: first_id, ..Scans::default() }
+    }
+
+    /// Registers a scan that waits for these members, and returns its id.
+    pub fn begin(
+        &mut self,
+        now: Instant,
+        query: ScanQuery,
+        waiting: Vec<NodeId>,
+    ) -> Result<u32, ScanError> {
+        if self.running.len() >= SCANS_MAX {
+            return Err(ScanError::Busy);
+        }
+        self.next_id = self.next_id.wrapping_add(1);
+        let scan = Scan { query, deadline: now + TIMEOUT, waiting, pages: BTreeMap::new() };
+        self.running.insert(self.next_id, scan);
+        Ok(self.next_id)
+    }
+
+    pub fn on_response(&mut self, id: u32, from: NodeId, page: LocalPage) {
+        if let Some(scan) = self.running.get_mut(&id).filter(|scan| scan.waiting.contains(&from)) {
+            scan.waiting.retain(|&node| node != from);
+            scan.pages.insert(from, page);
+        }
+    }
+
+    /// Removes a scan that has all its responses or has timed out, and returns its result.
+    pub fn take_finished(
+        &mut self,
+        now: Instant,
+        node: NodeView<'_>,
+    ) -> Option<(u32, Result<Page, ScanError>)> {
+        let is_over = |_: &u32, scan: &mut Scan| scan.waiting.is_empty() || scan.deadline <= now;
+        let (id, scan) = self.running.extract_if(.., is_over).next()?;
+        Some((id, scan.check_coverage(node).map(|skipped| scan.merge(skipped))))
+    }
+}
+
+impl Scan {
+    /// Returns the members that did not respond, if the page is acceptable without them.
+    fn check_coverage(&self, node: NodeView<'_>) -> Result<Vec<NodeId>, ScanError> {
+        let (view, ring) = (node.membership(), node.ring());
+        if self.pages.values().any(|page| page.view != view.digest()) {
+            return Err(ScanError::Rebalancing);
+        }
+        let members = view.roster().nodes().iter().copied();
+        let down: Vec<NodeId> = members.filter(|node| !self.pages.contains_key(node)).collect();
+        let is_complete = |node| self.pages.get(node).is_some_and(|page| !page.is_refilling);
+        let is_covered = |partition| ring.homes(partition).iter().any(is_complete);
+        if down.is_empty() {
+            Ok(down)
+        } else if !ring.partitions().all(is_covered) {
+            Err(ScanError::NoReplica(down))
+        } else if self.query.allow_down {
+            Ok(down)
+        } else {
+            Err(ScanError::Down(down))
+        }
+    }
+
+    fn merge(&self, skipped: Vec<NodeId>) -> Page {
+        let unfinished = self.pages.values().filter(|page| page.has_more);
+        let end = unfinished.filter_map(|page| page.records.last()).map(|(key, _)| key).min();
+        let mut window = Window::new(self.query.limit);
+        for page in self.pages.values() {
+            let records = page.records.iter().map(|(key, record)| (key, record));
+            window.extend(records.take_while(|(key, _)| end.is_none_or(|end| *key <= end)));
+        }
+        let last = window.records.keys().next_back().cloned();
+        let next = last.filter(|_| window.has_more || end.is_some());
+        let records = window.records.into_iter().filter(|(_, record)| !record.is_deleted());
+        Page { records: records.collect(), next, skipped }
+    }
+}
+
+/// Returns the node's first records after a key.
+pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) -> LocalPage {
+    let (store, mut window) = (node.store(), Window::new(limit));
+    for records in store.partitions().filter_map(|partition| store.partition(partition)) {
+        window.extend(records.after(after));
+    }
+    for (_, hints) in node.hints().targets() {
+        window.extend(hints.after(after));
+    }
+    let (mut records, mut bytes, mut has_more) = (Vec::new(), 0, window.has_more);
+    for (key, record) in window.records {
+        bytes += key.bytes().len() + record.bytes();
+        if bytes > PAGE_BYTES_MAX && !records.is_empty() {
+            has_more = true;
+            break;
+        }
+        records.push((key, record));
+    }
+    let (view, is_refilling) = (node.membership().digest(), node.is_refilling());
+    LocalPage { records, has_more, view, is_refilling }
+}
+
+/// The first `limit` keys of several sorted sequences, with their records merged.
+struct Window {
+    records: BTreeMap<Key, Record>,
+    limit: usize,
+    has_more: bool,
+}
+
+impl Window {
+    fn new(limit: u32) -> Window {
+        let limit = limit.clamp(1, PAGE_KEYS_MAX) as usize;
+        Window { records: BTreeMap::new(), limit, has_more: false }
+    }
+
+    fn extend<'r>(&mut self, sorted: impl Iterator<Item = (&'r Key, &'r Record)>) {
+        for (key, record) in sorted {
+            self.records.entry(key.clone()).or_insert_with(|| record.clone()).join(record);
+            if self.records.len() > self.limit {
+                self.has_more = true;
+                if self.records.pop_last().is_some_and(|(last, _)| last == *key) {
+                    return;
+                }
+            }
+        }
+    }
+}

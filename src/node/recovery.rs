@@ -1,0 +1,174 @@
+//! What a node does under [`safe_recovery`](Config::safe_recovery), when
+//! its storage may be an old copy (D23) or has been lost (D30).
+
+use std::rc::Rc;
+
+use crate::base::blob::Key;
+use crate::base::id::{NodeId, RequestId};
+use crate::base::time::Instant;
+use crate::data::version::{Clock, Context, Version, Versioning};
+use crate::data::view::View;
+use crate::node::Node;
+use crate::protocol::antientropy::Here;
+use crate::protocol::config::Config;
+use crate::protocol::coordinator::table::{Kind, Running};
+use crate::protocol::message::{Message, Notice, Outbox, Write};
+
+impl Node {
+    /// Moves all counters past the wall clock in microseconds, which no earlier incarnation has
+    /// reached. Plain clocks need this instead of a new actor: once truncated, they no longer
+    /// supersede their ancestors.
+    pub(super) fn skip_used_counters(&mut self) {
+        let microseconds = u64::try_from(self.wall.0 / 1_000).unwrap_or(0);
+        let floor = self.identity.counter_floor.max(microseconds.min(Clock::COUNTER_MAX / 2));
+        let floors = std::mem::take(&mut self.floors);
+        self.identity.counter_floor = floors.values().copied().fold(floor, u64::max);
+    }
+
+    /// Returns whether this node knows of no other member, past or present.
+    fn knows_no_others(&self) -> bool {
+        self.membership.view().entries().members.iter().all(|member| member.node == self.id)
+    }
+
+    /// Handles the views that must not be merged as usual, and returns whether `theirs` was one.
+    ///
+    /// A node that starts on empty storage without a node to join founds a ring, and owns every
+    /// partition of it. Merged into the real ring, that view would take partitions from the nodes
+    /// that hold their data. So members ignore it, and the founder replaces it with theirs.
+    pub(super) fn reconcile_founding(
+        &mut self,
+        now: Instant,
+        theirs: &Rc<View>,
+        out: &mut Outbox,
+    ) -> bool {
+        let (mine, ring) = (self.membership.view(), theirs.ring());
+        if theirs.sole_founder().is_some() {
+            return mine.ring().is_known();
+        }
+        let is_listed = theirs.member(self.id).is_some() && ring.is_known();
+        if !self.knows_no_others() || !is_listed || !mine.is_alike(theirs) {
+            return false;
+        }
+        let is_founder = mine.sole_founder().is_some();
+        // A node that has only just joined is not a replica of anything yet.
+        if ring.partitions().any(|partition| ring.is_home(partition, self.id)) {
+            self.begin_refill(out);
+        }
+        if is_founder {
+            self.adopt(now, theirs.clone(), out);
+        }
+        is_founder
+    }
+
+    /// Starts to fetch this node's data from all other replicas.
+    pub(super) fn begin_refill(&mut self, out: &mut Outbox) {
+        // An exchange that began earlier may have left out partitions.
+        self.entropy.end();
+        if self.refilled_from.replace(Vec::new()).is_none() {
+            out.writes.push(Write::Refilling(true));
+        }
+    }
+
+    /// Begins anti-entropy with the next replica that is still to be compared, or ends the refill.
+    pub(super) fn refill_round(&mut self, out: &mut Outbox) {
+        let Some(done) = &self.refilled_from else { return };
+        let view = self.membership.view();
+        let here = Here { own: self.id, ring: view.ring(), store: &self.store };
+        let pending = || here.others().filter(|other| !done.contains(other));
+        if pending().next().is_none() {
+            self.refilled_from = None;
+            out.writes.push(Write::Refilling(false));
+        } else if self.entropy.is_idle()
+            && let Some(with) = self.entropy.next_of(pending().filter(|&n| !self.is_suspected(n)))
+        {
+            self.entropy.begin(with, here.shared(with));
+        }
+    }
+
+    /// Records that an anti-entropy exchange has run to its end.
+    pub(super) fn on_exchange_complete(&mut self, with: NodeId) {
+        if let Some(done) = self.refilled_from.as_mut().filter(|done| !done.contains(&with)) {
+            done.push(with);
+        }
+    }
+
+    /// Answers a coordinator's read.
+    #[inline]
+    pub(super) fn on_fetch(
+        &self,
+        from: NodeId,
+        request: RequestId,
+        key: &Key,
+        stands_in_for: Option<NodeId>,
+        out: &mut Outbox,
+    ) {
+        let is_replica = stands_in_for.is_none();
+        // A node that knows no other member is asked as a replica only if it has lost its storage.
+        let is_wiped = self.config.safe_recovery && self.knows_no_others();
+        if is_replica && !is_wiped && !self.is_home_of(key) {
+            return self.say_not_home(from, request, out);
+        }
+        let message = match self.told(key) {
+            None if is_replica && (is_wiped || self.refilled_from.is_some()) => {
+                Message::Refilling { request }
+            }
+            siblings => Message::Fetched { request, siblings },
+        };
+        out.send(from, message);
+    }
+
+    /// Adds the coordinator's own answer to its read.
+    #[inline]
+    pub(super) fn read_locally(
+        &mut self,
+        now: Instant,
+        sequence: u32,
+        key: &Key,
+        out: &mut Outbox,
+    ) {
+        match self.held(key) {
+            None if self.refilled_from.is_some() => {
+                self.on_refilling(now, self.id, self.request_id(sequence), out);
+            }
+            held => self.count_fetched(now, sequence, self.id, held, out),
+        }
+    }
+
+    /// Sets aside the empty answer of a refilling replica. No fallback node is asked in its place,
+    /// because that would not have the key either.
+    pub(super) fn on_refilling(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        request: RequestId,
+        out: &mut Outbox,
+    ) {
+        let Some(sequence) = self.own_sequence(request) else { return };
+        if let Some(Running { kind: Kind::Get(op), .. }) = self.requests.get_mut(sequence)
+            && op.tally.on_refilling(from)
+        {
+            self.count_refilling(now, sequence, out);
+        }
+    }
+
+    /// Counts an answer that was set aside once it cannot cause a false "not found": another
+    /// replica has a value, or all replicas have responded.
+    pub(super) fn count_refilling(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        if let Some(Running { kind: Kind::Get(op), homes, .. }) = self.requests.get_mut(sequence)
+            && let Some(node) = op.tally.refilling()
+            && (op.merged().as_ref().is_some_and(|record| !record.is_deleted())
+                || homes.iter().flatten().all(|&home| op.tally.has_responded(home)))
+        {
+            self.count_fetched(now, sequence, node, None, out);
+        }
+    }
+}
+
+/// Bounds the context that a client gets with the versions `shown`.
+#[inline]
+pub(super) fn prune(config: &Config, context: &mut Context, shown: &[Version], out: &mut Outbox) {
+    if config.safe_recovery && config.versioning == Versioning::Dotted && context.clock.prune(shown)
+    {
+        out.notice(|| Notice::ClockCut { key: context.key.clone() });
+    }
+}
