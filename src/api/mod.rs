@@ -16,6 +16,7 @@ macro_rules! api {
 mod events;
 mod experiments;
 mod keys;
+mod operator;
 mod peer;
 mod report;
 mod ring;
@@ -24,6 +25,7 @@ mod value;
 pub use events::*;
 pub use experiments::*;
 pub use keys::*;
+pub use operator::*;
 pub use peer::*;
 pub use report::*;
 pub use ring::*;

@@ -51,6 +51,8 @@ pub enum ScanError {
     NoReplica(Vec<NodeId>),
     /// Members have different views, so a record may have moved between two responses.
     Rebalancing,
+    /// The host has not joined a ring, or has left it.
+    NotAMember,
     /// Too many scans are running.
     Busy,
 }
@@ -115,18 +117,15 @@ impl Scan {
     /// Returns the members that did not respond, if the page is acceptable without them.
     fn check_coverage(&self, node: NodeView<'_>) -> Result<Vec<NodeId>, ScanError> {
         let (view, ring) = (node.membership(), node.ring());
-        if self.pages.values().any(|page| page.view != view.digest()) {
-            return Err(ScanError::Rebalancing);
-        }
         let members = view.roster().nodes().iter().copied();
         let down: Vec<NodeId> = members.filter(|node| !self.pages.contains_key(node)).collect();
         let is_complete = |node| self.pages.get(node).is_some_and(|page| !page.is_refilling);
         let is_covered = |partition| ring.homes(partition).iter().any(is_complete);
-        if down.is_empty() {
-            Ok(down)
-        } else if !ring.partitions().all(is_covered) {
+        if !down.is_empty() && !ring.partitions().all(is_covered) {
             Err(ScanError::NoReplica(down))
-        } else if self.query.allow_down {
+        } else if self.pages.values().any(|page| page.view != view.digest()) {
+            Err(ScanError::Rebalancing)
+        } else if down.is_empty() || self.query.allow_down {
             Ok(down)
         } else {
             Err(ScanError::Down(down))

@@ -4,6 +4,7 @@
 pub mod beliefs;
 pub mod lineage;
 pub mod message;
+mod operator;
 pub mod peer;
 pub mod sequence;
 pub mod trees;

@@ -52,6 +52,15 @@ impl<'h> PeerView<'h> {
         PeerView { host, members }
     }
 
+    pub(super) fn raw_version<'v>(&self, version: &'v Version) -> api::RawVersion<'v> {
+        api::RawVersion {
+            value: Bytes(&version.content.value),
+            metadata: Entries(version.content.metadata.clone()),
+            deleted: version.content.is_tombstone,
+            clock: clock(self, &version.clock),
+        }
+    }
+
     fn index(&self, node: NodeId) -> Option<u32> {
         self.members.iter().position(|member| member.node == node).map(|index| index as u32)
     }
@@ -229,12 +238,7 @@ impl<'h> PeerView<'h> {
 
     pub fn reply<'r>(&self, reply: &'r ClientReply) -> api::Reply<'r> {
         let base = api::Reply { request: reply.request as f64, ..api::Reply::default() };
-        let raw = |version: &'r Version| api::RawVersion {
-            value: Bytes(&version.content.value),
-            metadata: Entries(version.content.metadata.clone()),
-            deleted: version.content.is_tombstone,
-            clock: clock(self, &version.clock),
-        };
+        let raw = |version| self.raw_version(version);
         match &*reply.reply {
             Reply::Put { version, coordinator, context } => api::Reply {
                 outcome: ReplyKind::Put,

@@ -3,6 +3,8 @@
 //! JavaScript feeds it and pulls: after a call, or several, it fetches what is to be made durable,
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
+mod operator;
+
 use std::arch::wasm32::memory_size;
 use std::rc::Rc;
 
@@ -43,7 +45,8 @@ impl Peer {
     /// Throws when an option, or the journal, is not what it must be. Nothing was changed then.
     #[wasm_bindgen(constructor)]
     pub fn new(options: &str, journal: &[u8]) -> Result<Peer, JsError> {
-        let options = PeerOptions::parse(options).map_err(said)?;
+        let stored = wire::journal::replication(journal);
+        let options = PeerOptions::parse_with(options, stored).map_err(said)?;
         let start = Start {
             ring: options.ring,
             secret: Secret::from_hex(&options.secret).ok_or_else(|| {

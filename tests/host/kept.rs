@@ -8,12 +8,14 @@ use crate::loopback::{Loopback, start_with};
 
 /// The ring of `tests/host/kept`, whose README says what it holds.
 fn kept() -> Loopback {
-    let journals: [(&str, &[u8]); 3] = [
-        ("A", include_bytes!("kept/node-A.journal")),
-        ("B", include_bytes!("kept/node-B.journal")),
-        ("C", include_bytes!("kept/node-C.journal")),
-    ];
-    let places = journals.map(|(name, journal)| (kept_start(name, "{}"), journal.to_vec()));
+    kept_in(".")
+}
+
+fn kept_in(folder: &str) -> Loopback {
+    let places = ["A", "B", "C"].map(|name| {
+        let journal = std::fs::read(format!("tests/host/kept/{folder}/node-{name}.journal"));
+        (kept_start(name, "{}"), journal.expect("the sample exists"))
+    });
     let mut ring = Loopback::of(places.into(), 8);
     ring.run(3_000);
     ring
@@ -24,8 +26,11 @@ fn kept_start(name: &str, config: &str) -> Start {
 }
 
 #[test]
-fn a_journal_of_the_first_release_opens_whole_and_every_node_gives_every_key() {
-    let mut ring = kept();
+fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
+    [".", "dotted", "settings"].map(kept_in).into_iter().for_each(assert_whole);
+}
+
+fn assert_whole(mut ring: Loopback) {
     for at in 0..3 {
         for n in 1..30 {
             let found = ring.values(at, &format!("key-{n}"));

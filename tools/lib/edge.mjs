@@ -15,6 +15,11 @@ export function bundleNode() {
   return bundle('www/server/cli/node.ts', 'node', { external: ['ws'] });
 }
 
+/** The package's command, for `npm run ring`. Returns its path. */
+export function bundleCommand() {
+  return bundle('www/server/cli/command.ts', 'command', { external: ['ws'] });
+}
+
 /** What `npm start -- --lan` serves with. Gives its path. */
 export function bundleLan() {
   return bundle('www/server/cli/lan.ts', 'lan', { external: ['ws'] });
@@ -53,7 +58,7 @@ async function bundle(entry, name, { external, ssr, plugins = [] }) {
       copyPublicDir: false,
       target: 'es2022',
       minify: false,
-      rollupOptions: { external, output: { entryFileNames: `${name}.mjs` } },
+      rollupOptions: { external, output: { entryFileNames: `${name}.mjs`, codeSplitting: false } },
     },
   });
   for (const file of [...WASM.map((one) => basename(one)), `${name}.mjs`]) {

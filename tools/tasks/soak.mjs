@@ -8,7 +8,7 @@ import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 
-const SOAKS = { swarm, saboteurs, mutants, ring, class: classroom };
+const SOAKS = { swarm, saboteurs, mutants, ring, migration, class: classroom };
 
 export default async function soak([name, ...args]) {
   if (!Object.hasOwn(SOAKS, name ?? '')) {
@@ -99,6 +99,15 @@ async function ring(args) {
   await ensureWasm();
   const { soakRing } = await import('../../tests/edge/support/soak.mjs');
   await soakRing(minutes, console.log);
+  return 0;
+}
+
+/** Exports and imports 100,000 keys. */
+async function migration() {
+  await provisionBuild();
+  await ensureWasm({ optimised: true });
+  const { soakMigration } = await import('../../tests/edge/support/migration-soak.mjs');
+  await soakMigration(console.log);
   return 0;
 }
 

@@ -1,6 +1,13 @@
 /** The module's class `Peer`, as its hosts use it: one node of a real ring. */
 
-import type { FrameCounts, NodeView, PeerRing, Pumped } from './generated/api.ts';
+import type {
+  FrameCounts,
+  NodeView,
+  PeerRing,
+  Pumped,
+  RingStatus,
+  ScanPage,
+} from './generated/api.ts';
 
 export type {
   Append,
@@ -45,6 +52,11 @@ export interface Peer {
   delete(key: Uint8Array, context: string, w: number): number;
   get(key: Uint8Array, r: number): number;
   join(via: number): void;
+  leave(node: number): void;
+  status(): RingStatus;
+  /** Returns the id under which `nextPage` delivers the result. */
+  scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
+  nextPage(): ScanPage | null;
   wake(): void;
   /** Whether the disk is full: puts are refused then, and deletes are taken. */
   disk(isFull: boolean): void;

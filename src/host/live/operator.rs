@@ -30,8 +30,11 @@ impl Host {
     /// [`Host::next_page`] delivers the merged page.
     ///
     /// # Errors
-    /// When too many scans are running.
+    /// When the host is not a member, or too many scans are running.
     pub fn scan(&mut self, now: Now, query: ScanQuery) -> Result<u32, ScanError> {
+        if !self.is_member() {
+            return Err(ScanError::NotAMember);
+        }
         let node = self.view();
         let members = node.membership().roster().nodes().iter().copied();
         let up: Vec<NodeId> = members.filter(|&member| !node.is_suspected(member)).collect();

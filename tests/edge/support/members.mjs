@@ -16,15 +16,24 @@ export function nodeProgram() {
 
 /** One member: where it is, what it keeps, and the way to start it again. */
 export class Member {
-  constructor(t, name, { ring = RING, port, data, join, flags = [] }) {
-    const at = `127.0.0.1:${port}`;
+  constructor(t, name, options) {
     this.t = t;
     this.name = name;
+    this.configure(options);
+  }
+
+  /** Changes options for the next start. The client follows the node to a new port. */
+  configure(changes) {
+    this.options = { ...this.options, ...changes };
+    const { ring = RING, port, data, join, flags = [] } = this.options;
+    const [at, name] = [`127.0.0.1:${port}`, this.name];
     this.port = port;
     this.data = `${data}/${name}`;
     this.args = ['--ring', ring, '--name', name, '--listen', at, '--data', this.data, ...flags];
     if (join) this.args.push('--join', `127.0.0.1:${join}`);
-    this.client = new Client(`http://${at}/rings/${ring}`);
+    this.client ??= new Client();
+    this.client.url = `http://${at}/rings/${ring}`;
+    return this;
   }
 
   async start(runtime = [process.execPath]) {

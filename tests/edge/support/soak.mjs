@@ -1,11 +1,13 @@
 // A ring under load for as long as one likes, while at random something goes wrong: processes and
-// the browser are killed, journals are torn or damaged, a disk is full. Three Node processes, three
-// objects on workerd and two tabs are one ring.
+// the browser are killed, journals are torn, damaged or restored from old copies, nodes move to
+// other ports, a disk is full. Three Node processes, three objects on workerd and two tabs are
+// one ring.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 import { provisionChromium } from '../../../tools/provision/browser.mjs';
+import { Carts } from './carts.mjs';
 import { Member } from './members.mjs';
 import { folder, Program, sleep } from './programs.mjs';
 import { assertNothingLost, Client, freePort, SECRET } from './ring.mjs';
@@ -123,6 +125,7 @@ export async function soakRing(minutes, log) {
     const whole = () => Promise.all(clients.map((client) => client.whole(members, 120_000)));
     await whole();
     const writers = new Writers(clients);
+    const carts = new Carts();
     const tell = (what) => {
       const puts = `${writers.puts} puts, ${writers.refused} refused`;
       const size = `${mib(bytesIn(data))} on disk, ${mib(memoryOf(processes))} in a process`;
@@ -131,6 +134,9 @@ export async function soakRing(minutes, log) {
     const faults = [
       ...[edge, tabs].map((one) => () => kill(one, log)),
       ...processes.map((one) => () => kill(one, log, draw([null, tear, damage]))),
+      ...processes.map((one) => () => restore(one, carts, log)),
+      // The tabs know the ring by the address of the first process.
+      ...processes.slice(1).map((one) => () => move(one, log)),
       ...(disk.isThere ? [() => fill(disk)] : []),
     ];
     // What the writers miss ends it at once.
@@ -154,7 +160,8 @@ export async function soakRing(minutes, log) {
     await writers.stop();
     await whole();
     await assertNothingLost(writers, [clients[0], clients.at(-1)], 600_000);
-    log(`all ${writers.puts} acknowledged puts were read back`);
+    await carts.assertComplete(clients[0]);
+    log(`all ${writers.puts} acknowledged puts and ${carts.added} cart items were read back`);
   } finally {
     for (const end of ends.reverse()) await end();
   }
@@ -182,6 +189,28 @@ async function kill(victim, log, harm = null) {
   await sleep(DOWN_MS);
   await start(victim, log);
   return `${victim.name} was killed${harmed}`;
+}
+
+/** Copies the journal, lets the node coordinate writes that the copy lacks, and restores it. */
+async function restore(victim, carts, log) {
+  const [journal, isLive] = [`${victim.data}/journal`, draw([true, false])];
+  await carts.addToAll(victim.client);
+  if (!isLive) await victim.process.kill();
+  const copy = readFileSync(journal);
+  if (!isLive) await start(victim, log);
+  for (let round = 0; round < 3; round++) {
+    await sleep(1_000);
+    await carts.addToAll(victim.client);
+  }
+  await kill(victim, log, () => writeFileSync(journal, copy));
+  for (let round = 0; round < 3; round++) await carts.addToAll(victim.client, { isBlind: true });
+  return `${victim.name} was restored from a ${isLive ? 'live' : 'stopped'} copy`;
+}
+
+async function move(victim, log) {
+  await victim.process.kill();
+  await start(victim.configure({ port: await freePort() }), log);
+  return `${victim.name} moved to another port`;
 }
 
 async function fill(disk) {

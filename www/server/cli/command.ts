@@ -36,6 +36,36 @@ const COMMANDS: Command[] = [
     summary: 'start a node of a real ring',
     load: () => import('./commands/node.ts'),
   },
+  {
+    name: 'ring status',
+    synopsis: '[--json]',
+    summary: 'show the settings and members of a ring',
+    load: () => import('./commands/ring-status.ts'),
+  },
+  {
+    name: 'ring remove',
+    synopsis: 'NODE',
+    summary: 'remove a running or dead node from a ring',
+    load: () => import('./commands/ring-remove.ts'),
+  },
+  {
+    name: 'ring keys',
+    synopsis: '[--limit N]',
+    summary: 'list the keys of a ring',
+    load: () => import('./commands/ring-keys.ts'),
+  },
+  {
+    name: 'ring export',
+    synopsis: '[FILE]',
+    summary: 'write all keys of a ring as JSON Lines',
+    load: () => import('./commands/ring-export.ts'),
+  },
+  {
+    name: 'ring import',
+    synopsis: '[FILE]',
+    summary: 'add the keys of an export to a ring',
+    load: () => import('./commands/ring-import.ts'),
+  },
 ];
 
 const PROGRAM = 'npx dynamo-playground';

@@ -51,7 +51,8 @@ export const usage = (
                        Without either a founder makes one and keeps it in its folder
   --data DIR           its folder, made when missing (default: .dynamo/RING/NAME)
   --n N --r R --w W    copies of each key, and answers that a get and a put wait for;
-                       the same for every node of the ring (default: 3, 2, 2)
+                       the same for every node of the ring. Default: the values stored in its
+                       folder, or 3, 2, 2. N cannot change after the ring is founded
   --advertise URL      where others reach it, such as https://HOST (default: its --listen address)
   --origin ORIGIN      a page that may speak to it, beside those of this machine
   --lan                allows --listen on something else than loopback

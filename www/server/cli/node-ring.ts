@@ -7,10 +7,14 @@ import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
 import { lockFolder } from '../adapters/node/lock.ts';
 import { acceptSockets, dial } from '../adapters/node/sockets.ts';
+import { notYet } from '../http/answer.ts';
 import { ringApi } from '../http/api.ts';
 import { LOOPBACK } from '../http/origins.ts';
-import { notYet, PeerHost } from '../transport/peerhost.ts';
+import type { RingNode } from '../http/service.ts';
+import { PeerHost } from '../transport/peerhost.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
+import { checkJoin, isSoleFounder, isUnusedRing, withGracePeriod } from './founder.ts';
+import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { nodeSecret } from './node-secret.ts';
 
@@ -27,9 +31,10 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const origins = [...LOOPBACK, ...flags.origins];
   const journal = new JournalFile(data);
   let host: PeerHost | undefined;
+  let served: RingNode | undefined;
   let isNew = false;
   const node = () => {
-    if (host) return host;
+    if (served) return served;
     throw notYet('the node is starting');
   };
   const server = httpServer(ringApi({ ring, secret, origins, node }));
@@ -44,7 +49,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     ring,
     make: (bytes) => {
       isNew = bytes.length === 0;
-      const peer = made(Peer, options, bytes);
+      const peer = open(bytes);
+      checkJoin(flags, peer.status());
       // Store the secret after the journal has accepted it, and before the first append.
       if (!isStored && !existsSync(file)) writeWhole(file, `${secret}\n`, 0o600);
       return peer;
@@ -53,6 +59,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     journal,
     connect: dial,
     targets: flags.join,
+    rejoins: !found,
     onTrap: (thrown) => {
       console.error('The module stopped, and this process with it:', thrown);
       process.exit(70);
@@ -65,10 +72,24 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     log: (line) => console.error(`${name}: ${line}`),
   });
   host = running;
+  // A founder that has just generated its secret cannot belong to another ring.
+  const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
+  served = mayHaveRing && isSoleFounder(host.operator.status()) ? withGracePeriod(host) : host;
+  watchMembership(host, flags);
   acceptSockets({ server, host: () => running, origins });
   // Whoever reads that it is there may end it at once.
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end(0));
   tell(flags, at, address, file);
+
+  /** A joining node discards an unused ring that has another secret or other settings. */
+  function open(bytes: Uint8Array) {
+    try {
+      return made(Peer, options, bytes);
+    } catch (error) {
+      if (found || !isUnusedRing(Peer, flags, secret, bytes)) throw error;
+      return made(Peer, options, new Uint8Array());
+    }
+  }
 
   async function end(status: number): Promise<void> {
     server.close();
@@ -77,7 +98,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     while (status === 0 && host?.isBusy() && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    const isBlank = isNew && !host?.isMember();
+    const isBlank = isNew && host?.isRunning() && !host.isMember() && !host.hasLeft();
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);

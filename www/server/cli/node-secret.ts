@@ -19,8 +19,8 @@ export function nodeSecret(flags: NodeFlags): { secret: string; file: string; is
   const given = readSecret(flags.secretFile);
   if (given && flags.secretFile) return { secret: given, file: flags.secretFile, isStored: true };
   const file = join(flags.data, 'secret');
-  if (existsSync(file)) {
-    const secret = fromFile(file, file);
+  const secret = storedSecret(flags.data);
+  if (secret) {
     if (!given || given === secret) return { secret, file, isStored: true };
     throw new BadFlag(
       `DYNAMO_SECRET differs from the secret stored in ${file}. Unset the variable to use the ` +
@@ -32,6 +32,12 @@ export function nodeSecret(flags: NodeFlags): { secret: string; file: string; is
     throw new BadFlag(`--secret-file: found nothing, allowed the ring’s secret: ${where}`);
   }
   return { secret: given ?? randomBytes(16).toString('hex'), file, isStored: false };
+}
+
+/** Returns the secret in a node's folder, if there is one. */
+export function storedSecret(folder: string): string | undefined {
+  const file = join(folder, 'secret');
+  return existsSync(file) ? fromFile(file, file) : undefined;
 }
 
 function fromFile(source: string, file: string): string {

@@ -26,6 +26,12 @@ export class Refusal extends Error {
   }
 }
 
+/** Nothing was done, and a moment later it would have been. */
+export function notYet(why: string): Refusal {
+  const more = { definite: true, needed: 0, reached: 0 };
+  return new Refusal(503, why, { 'Retry-After': '1' }, more);
+}
+
 export function json(value: unknown, status = 200, headers: Record<string, string> = {}): Response {
   const all = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', ...headers };
   return new Response(`${JSON.stringify(value)}\n`, { status, headers: all });

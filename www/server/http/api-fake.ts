@@ -49,6 +49,10 @@ export class Fake implements RingNode {
     return this.#answer('get', text(key), how);
   }
 
+  get operator(): never {
+    throw new Error('the operator routes are tested on real nodes, in tests/edge');
+  }
+
   view() {
     return VIEW;
   }

@@ -4,13 +4,26 @@ import { openapi } from './openapi.ts';
 import type { Handler, Route } from './route.ts';
 import { router } from './router.ts';
 import { aboutRoutes } from './routes/about.ts';
+import { exportPage } from './routes/export.ts';
+import { health } from './routes/health.ts';
+import { importBatch } from './routes/import.ts';
 import { keyInPath, keyInQuery } from './routes/keys.ts';
+import { member, members } from './routes/members.ts';
 import { run, type WorldOptions } from './routes/run.ts';
 import { status } from './routes/status.ts';
 import type { RingService } from './service.ts';
 
 /** The first matching row serves the request. */
-export const RING_ROUTES: Route<RingService>[] = [status, keyInQuery, keyInPath];
+export const RING_ROUTES: Route<RingService>[] = [
+  status,
+  keyInQuery,
+  keyInPath,
+  health,
+  members,
+  member,
+  exportPage,
+  importBatch,
+];
 export const WORLD_ROUTES = [run];
 
 const RATE = { perSecond: 2_000, burst: 4_000 };

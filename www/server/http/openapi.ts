@@ -86,6 +86,21 @@ export const NODE_ERRORS = {
 
 export const range = (maximum: number): Json => ({ type: 'integer', minimum: 1, maximum });
 
+/** Each property is a JSON Schema, or the name of a type. */
+type Properties = Record<string, Json | string>;
+
+/** Returns the schema of an object. */
+export function object(required: Properties, optional: Properties = {}): Json {
+  const properties = Object.entries({ ...required, ...optional }).map(([name, schema]) => {
+    return [name, typeof schema === 'string' ? { type: schema } : schema];
+  });
+  return {
+    type: 'object',
+    required: Object.keys(required),
+    properties: Object.fromEntries(properties),
+  };
+}
+
 export function parameter(
   place: Parameter['in'],
   name: string,

@@ -1,5 +1,6 @@
 /** What the routes of a ring need from the node and from the runtime. */
 
+import type { RingStatus, ScanPage } from '../../shared/generated/api.ts';
 import type { Reply } from '../../shared/peer.ts';
 import type { RouterOptions } from './router.ts';
 
@@ -24,6 +25,16 @@ export interface RingNode {
   delete(key: Uint8Array, options: RequestOptions): Promise<Reply>;
   get(key: Uint8Array, options: RequestOptions): Promise<Reply>;
   view(): object;
+  readonly operator: RingOperator;
+}
+
+/** The calls behind the operator's routes. */
+export interface RingOperator {
+  status(): RingStatus;
+  /** Begins to remove the member with this id. */
+  remove(node: number): void;
+  /** Lists the keys after `after`. The result has an `error` if it could be incomplete. */
+  scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage>;
 }
 
 export interface RingService extends RouterOptions {

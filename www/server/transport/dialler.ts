@@ -8,7 +8,8 @@ export interface Target {
 }
 
 const FIRST_MS = 200;
-const LAST_MS = 10_000;
+/** The longest pause between two attempts. */
+export const REDIAL_MS_MAX = 3_000;
 /** A ring that is larger needs no link between each two. */
 const TARGETS_MAX = 64;
 
@@ -96,6 +97,6 @@ export class Dialler {
 
 /** Jittered, so that those who lost the same node do not come back at one moment. */
 export function backoff(tries: number): number {
-  const longest = Math.min(LAST_MS, FIRST_MS * 2 ** Math.min(tries - 1, 10));
+  const longest = Math.min(REDIAL_MS_MAX, FIRST_MS * 2 ** Math.min(tries - 1, 10));
   return longest * (0.5 + Math.random() / 2);
 }

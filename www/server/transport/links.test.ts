@@ -256,7 +256,7 @@ test('the wait before another try is jittered and bounded', () => {
   expect(Math.min(...waits)).toBeGreaterThanOrEqual(400);
   expect(Math.max(...waits)).toBeLessThanOrEqual(800);
   expect(new Set(waits).size).toBeGreaterThan(100);
-  expect(backoff(1_000)).toBeLessThanOrEqual(10_000);
+  expect(backoff(1_000)).toBeLessThanOrEqual(3_000);
 });
 
 test('a link has a budget, also where nobody tells what waits in its socket', () => {

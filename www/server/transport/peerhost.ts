@@ -6,10 +6,11 @@
 import { Driver, type JournalWriter } from '../../shared/driver.ts';
 import type { Dial, Peer, PeerClass, Reply } from '../../shared/peer.ts';
 import { isTrap } from '../../shared/trap.ts';
-import { Refusal } from '../http/answer.ts';
+import { notYet } from '../http/answer.ts';
 import type { RequestOptions, RingNode } from '../http/service.ts';
 import type { Target } from './dialler.ts';
 import { type Connect, Links } from './links.ts';
+import { Operator } from './operator.ts';
 
 export interface Journal extends JournalWriter {
   load(): Promise<Uint8Array>;
@@ -31,6 +32,8 @@ export interface HostOptions {
   onTrap: (thrown: unknown) => void;
   /** Another process has this node's name and answers. Left out, it is told, and tried again. */
   onTaken?: () => void;
+  /** Whether a node that was removed before this start joins again. */
+  rejoins?: boolean;
   log: (line: string) => void;
 }
 
@@ -48,13 +51,14 @@ type Waiting = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTi
 export class PeerHost implements RingNode {
   readonly ring: string;
   readonly links: Links;
+  readonly operator: Operator = new Operator((work) => this.#call(work));
   n = 0;
   readonly #options: HostOptions;
   readonly #waiting = new Map<number, Waiting>();
   #peer: Peer | null = null;
   #driver: Driver | null = null;
   #dials: readonly Dial[] | null = null;
-  /** True from a new link until the node is a member. */
+  /** True until the node is a member. A node that is removed later does not join again. */
   #isJoining = false;
   #isStopped = false;
   readonly #told = new Set<string>();
@@ -70,8 +74,7 @@ export class PeerHost implements RingNode {
       route: options.route,
       receive: (packet: Uint8Array) => this.#call((peer) => peer.receive(packet)),
       linked: (node: number) => {
-        this.#isJoining = !this.isMember();
-        if (this.#isJoining) this.#driver?.join(node);
+        if (this.#isJoining) this.join(node);
       },
       alien: (address: string, why: string) => {
         const how = this.isMember() ? 'has no link to' : 'cannot join through';
@@ -93,13 +96,28 @@ export class PeerHost implements RingNode {
     return host;
   }
 
+  /** False after `stop`, and while the node restarts after a failed append. */
+  isRunning(): boolean {
+    return this.#peer !== null;
+  }
+
+  /** Whether the node is leaving the ring, or has left it. */
+  hasLeft(): boolean {
+    return this.isRunning() && !this.#isJoining && !this.isMember();
+  }
+
+  /** Asks a connected node to add this one to its ring. */
+  join(seed: number): void {
+    this.#driver?.join(seed);
+  }
+
   isMember(): boolean {
     return this.#peer?.isMember() ?? false;
   }
 
   /** Whether an append, or an answer to a request, is still to come. */
   isBusy(): boolean {
-    return this.#driver?.isAppending || this.#waiting.size > 0;
+    return this.#driver?.isAppending || this.#waiting.size > 0 || this.operator.isScanning;
   }
 
   put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
@@ -131,6 +149,7 @@ export class PeerHost implements RingNode {
   #discard(error: string): void {
     this.links.close();
     this.#dials = null;
+    this.operator.abort(error);
     for (const request of [...this.#waiting.keys()]) this.#answer(failed(request, error, false));
     this.#peer?.free();
     this.#peer = null;
@@ -143,13 +162,18 @@ export class PeerHost implements RingNode {
     const kept = peer.journalKept();
     if (kept < bytes.length) {
       const torn = bytes.length - kept;
-      this.#options.log(`the journal's last ${torn} bytes were torn, and are cut off`);
+      // A journal that is discarded whole held nothing.
+      if (kept > 0)
+        this.#options.log(`the journal's last ${torn} bytes were torn, and are cut off`);
       await journal.cut(kept);
     }
     const damagedAt = peer.journalDamagedAt();
     if (damagedAt !== undefined) await this.#tellDamage(damagedAt, bytes.length);
     this.#peer = peer;
-    this.n = peer.ring().n;
+    const { n, membership, keys, hints } = peer.status();
+    this.n = n;
+    const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
+    this.#isJoining = membership === 'joining' || mayRejoin;
     this.#driver = new Driver({
       peer,
       journal,
@@ -163,6 +187,7 @@ export class PeerHost implements RingNode {
       onReply: (reply) => this.#answer(reply),
       afterTurn: () => {
         this.#isJoining &&= !peer.isMember();
+        this.operator.collect(peer);
       },
       onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),
     });
@@ -206,7 +231,10 @@ export class PeerHost implements RingNode {
 
   #refusal(): Reply | null {
     if (!this.#peer) return failed(0, STARTING, true);
-    if (!this.#peer.isMember()) return failed(0, 'the node has not joined the ring yet', true);
+    if (!this.#peer.isMember()) {
+      const state = this.#isJoining ? 'has not joined the ring yet' : 'was removed from the ring';
+      return failed(0, `the node ${state}`, true);
+    }
     if (this.#waiting.size < REQUESTS_MAX) return null;
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
   }
@@ -274,12 +302,6 @@ function viewOf(peer: Peer) {
 function afterArrivals(then: () => void): void {
   const { setImmediate } = globalThis as { setImmediate?: (then: () => void) => void };
   (setImmediate ?? queueMicrotask)(then);
-}
-
-/** Nothing was done, and a moment later it would have been. */
-export function notYet(why: string): Refusal {
-  const more = { definite: true, needed: 0, reached: 0 };
-  return new Refusal(503, why, { 'Retry-After': '1' }, more);
 }
 
 function failed(request: number, error: string, definite: boolean): Reply {

@@ -391,6 +391,26 @@ export interface LogEvent {
     text: string;
 }
 
+/**
+ * One node of a ring, as another sees it.
+ */
+export interface MemberStatus {
+    name: string;
+    id: number;
+    address: string;
+    membership: Membership;
+    is_up: boolean;
+    /**
+     * The partitions that it replicates.
+     */
+    partitions: number;
+}
+
+/**
+ * Whether a node belongs to its ring.
+ */
+export type Membership = "joining" | "member" | "leaving" | "removed";
+
 export type MessageState = "flying" | "held" | "lost";
 
 /**
@@ -686,11 +706,79 @@ export interface RingNode {
 }
 
 /**
+ * The settings and members of a ring, and the state of the node that reports them.
+ */
+export interface RingStatus {
+    ring: string;
+    n: number;
+    r: number;
+    w: number;
+    versioning: string;
+    /**
+     * Sorted by name. Includes the nodes that were removed.
+     */
+    members: MemberStatus[];
+    moving_partitions: number;
+    /**
+     * The reporting node. The remaining fields describe it.
+     */
+    node: string;
+    membership: Membership;
+    /**
+     * Stored keys, tombstones included.
+     */
+    keys: number;
+    hints: number;
+    is_refilling: boolean;
+    /**
+     * The smallest number of nodes that a request for any key can count on.
+     */
+    reachable_replicas: number;
+    /**
+     * Why the node cannot serve every read and write.
+     */
+    problem: string | null;
+}
+
+/**
  * The newest operations of a run, and their keys.
  */
 export interface RunEnd {
     ops: OpView[];
     keys: KeyView[];
+}
+
+/**
+ * The result of a scan: consecutive keys of the ring, or an error.
+ */
+export interface ScanPage {
+    id: number;
+    error: string | null;
+    /**
+     * Whether the error is that no replica of some partition responded.
+     */
+    lacks_replica: boolean;
+    records: ScanRecord[];
+    /**
+     * The key after which the next page begins.
+     */
+    next: Bytes | null;
+    /**
+     * The share of the ring up to the end of this page, from 0 to 1.
+     */
+    progress: number;
+    /**
+     * The names of the nodes that were down.
+     */
+    skipped: string[];
+}
+
+/**
+ * A key with its siblings.
+ */
+export interface ScanRecord {
+    key: Bytes;
+    versions: RawVersion[];
 }
 
 /**

@@ -86,3 +86,6 @@ export function addressOf(env: Env, name: string): string {
   const base = env.ADDRESS || 'http://edge.invalid';
   return `${base.replace(/^http/, 'ws').replace(/\/$/, '')}/nodes/${name}/rings/${env.RING}/socket`;
 }
+
+/** The header in which the gateway names the nodes that may serve instead of a removed one. */
+export const ALTERNATIVES = 'X-Dynamo-Alternatives';

@@ -5,7 +5,7 @@ import { RING_ROUTES, WORLD_ROUTES } from '../../http/api.ts';
 import { openapi, parameter } from '../../http/openapi.ts';
 import { router } from '../../http/router.ts';
 import { aboutRoutes } from '../../http/routes/about.ts';
-import { type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
+import { ALTERNATIVES, type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
 
 const SUMMARY =
   '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run for a ' +
@@ -59,6 +59,7 @@ async function toNode(request: Request, env: Env, requested?: string): Promise<R
   }
   const name = requested ?? all[Math.floor(Math.random() * all.length)] ?? '';
   request.headers.delete(SIBLING);
+  request.headers.set(ALTERNATIVES, requested ? '' : all.filter((one) => one !== name).join());
   try {
     return await objectOf(env, name).fetch(request);
   } catch (error) {

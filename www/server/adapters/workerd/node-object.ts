@@ -17,6 +17,7 @@ import { checkOrigin } from '../../http/origins.ts';
 import type { Link } from '../../transport/links.ts';
 import { PeerHost } from '../../transport/peerhost.ts';
 import {
+  ALTERNATIVES,
   AWAKE_PATH,
   addressOf,
   alarmMs,
@@ -41,6 +42,8 @@ const AT_LEAST_MS = 10_000;
 const GATHER_MS = 1_000;
 /** Sockets of clients and of nodes elsewhere; while one is open the ring stays awake. */
 const GUEST = 'guest';
+/** The storage key that lets a removed node pass requests on without waking. */
+const HAS_LEFT = 'has-left';
 
 export class NodeObject extends DurableObject<Env> {
   /** None while the deployment does not list this node: then the object is a journal, no more. */
@@ -84,6 +87,12 @@ export class NodeObject extends DurableObject<Env> {
     const isSocket = pathname === `/rings/${this.env.RING}/socket`;
     if (isSocket && request.headers.get('Upgrade') === 'websocket') {
       return answered(request, () => this.#accept(request));
+    }
+    const [alternative, ...others] = request.headers.get(ALTERNATIVES)?.split(',') ?? [];
+    if (alternative && (this.#host?.hasLeft() ?? this.ctx.storage.kv.get(HAS_LEFT))) {
+      const forwarded = new Request(request);
+      forwarded.headers.set(ALTERNATIVES, others.join());
+      return objectOf(this.env, alternative).fetch(forwarded);
     }
     return this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
   }
@@ -234,6 +243,7 @@ export class NodeObject extends DurableObject<Env> {
       return;
     }
     const host = this.#host;
+    if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
     this.#starting = null;
     ctx.waitUntil(Promise.all([host?.stop(), ctx.storage.deleteAlarm()]));

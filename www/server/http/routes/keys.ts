@@ -7,14 +7,13 @@ import { checkWrite, conditional } from '../conditions.ts';
 import { KEY_BYTES_MAX, keyOf } from '../key.ts';
 import { metadataOf } from '../metadata.ts';
 import { asJson, failed, header, NODE_ERRORS, parameter, RING, range, ref } from '../openapi.ts';
+import { integerIn, queryOf } from '../query.ts';
+import { contentBytes, VALUE_BYTES_MAX } from '../record.ts';
 import type { Call, Operation, Route } from '../route.ts';
 import type { RequestOptions, RingService } from '../service.ts';
 import { nothing, versionsAnswer } from '../versions.ts';
 
-/** The limit for a value and its metadata together. */
-const VALUE_BYTES_MAX = 1 << 20;
 const TIMEOUT_MS_MAX = 60_000;
-const UTF8 = new TextEncoder();
 const SPLIT_ADVICE = 'put it under several keys';
 const DISK_FULL = 'the disk is full, and this delete supersedes no stored version';
 /** Failure reasons that are the client's error, so that a retry cannot help. */
@@ -136,11 +135,7 @@ export const keyInQuery: Route<RingService> = {
 
 async function parse({ request, url }: Call, service: RingService) {
   const key = keyOf(/^\/rings\/[^/]+\/keys\/(.*)/.exec(url.pathname)?.[1], url.search);
-  const query = url.searchParams;
-  for (const name of query.keys()) {
-    if (['key', 'r', 'w', 'timeout_ms'].includes(name)) continue;
-    throw new Refusal(400, `query: found ${name}, allowed key, r, w and timeout_ms`);
-  }
+  const query = queryOf(url, ['key', 'r', 'w', 'timeout_ms']);
   const node = await service.node();
   const options: RequestOptions = {
     context: request.headers.get('X-Dynamo-Context') ?? '',
@@ -151,18 +146,8 @@ async function parse({ request, url }: Call, service: RingService) {
   return { node, key, options };
 }
 
-/** Returns 0 if the parameter is absent or empty. */
-function integerIn(query: URLSearchParams, name: string, max: number): number {
-  const found = query.get(name);
-  if (!found) return 0;
-  const number = /^\d{1,9}$/.test(found) ? Number(found) : 0;
-  if (number >= 1 && number <= max) return number;
-  throw new Refusal(400, `${name}: found ${found}, allowed 1 to ${max}`);
-}
-
 function checkSize(value: Uint8Array, metadata: Record<string, string>): void {
-  let found = value.length;
-  for (const [name, text] of Object.entries(metadata)) found += UTF8.encode(name + text).length;
+  const found = contentBytes(value, metadata);
   if (found <= VALUE_BYTES_MAX) return;
   const limit = `allowed ${VALUE_BYTES_MAX}; ${SPLIT_ADVICE}`;
   throw new Refusal(413, `value: found ${found} bytes with its metadata, ${limit}`);

@@ -1,0 +1,121 @@
+//! Describes a real node's status and scans for its operator.
+
+use crate::api::{self, Bytes, Membership};
+use crate::base::id::NodeId;
+use crate::data::view::{Member, Status};
+use crate::host::{Page, ScanError};
+use crate::inspect::peer::PeerView;
+use crate::sim::words::Names;
+
+impl PeerView<'_> {
+    /// Returns the ring's settings and members, and whether this node can serve.
+    pub fn status(&self) -> api::RingStatus {
+        let (start, node) = (self.host.start(), self.host.view());
+        let (config, ring) = (&start.config, node.ring());
+        let all = node.membership().entries().members.iter();
+        let mut members: Vec<_> = all.map(|member| self.member_status(member)).collect();
+        members.sort_by(|a, b| a.name.cmp(&b.name));
+        let own = members.iter().find(|member| member.id == self.host.id().0);
+        let membership = own.map_or(Membership::Joining, |own| own.membership);
+        let reachable_replicas = self.host.reachable_replicas();
+        let moving = ring.partitions().filter(|&p| ring.homes(p) != ring.targets(p));
+        api::RingStatus {
+            ring: start.ring.clone(),
+            n: config.n,
+            r: config.r,
+            w: config.w,
+            versioning: config.versioning.to_string(),
+            members,
+            moving_partitions: moving.count(),
+            node: start.name.clone(),
+            membership,
+            keys: node.store().len(),
+            hints: node.hints().len(),
+            is_refilling: node.is_refilling(),
+            reachable_replicas,
+            problem: self.problem(membership, reachable_replicas),
+        }
+    }
+
+    fn problem(&self, membership: Membership, reachable: usize) -> Option<String> {
+        let (r, w) = (self.config().r, self.config().w);
+        match membership {
+            Membership::Joining => Some("the node has not joined the ring yet".into()),
+            Membership::Leaving | Membership::Removed => {
+                Some("the node was removed from the ring".into())
+            }
+            Membership::Member if reachable < r.max(w) => {
+                Some(format!("too few replicas are reachable ({reachable}) for R = {r}, W = {w}"))
+            }
+            Membership::Member => self.host.is_full().then(|| "the disk is full".into()),
+        }
+    }
+
+    fn member_status(&self, member: &Member) -> api::MemberStatus {
+        let (node, is_own) = (self.host.view(), member.node == self.host.id());
+        let ring = node.ring();
+        let partitions = ring.partitions().filter(|&p| ring.is_home(p, member.node)).count();
+        let is_gone = if is_own { node.is_gone() } else { partitions == 0 };
+        api::MemberStatus {
+            name: member.name.to_string(),
+            id: member.node.0,
+            address: member.address.to_string(),
+            membership: match member.status {
+                Status::Joined => Membership::Member,
+                Status::Left if is_gone => Membership::Removed,
+                Status::Left => Membership::Leaving,
+            },
+            is_up: is_own || !node.is_suspected(member.node),
+            partitions,
+        }
+    }
+
+    /// Converts the result of a scan.
+    pub fn scan_page<'p>(&self, id: u32, result: &'p Result<Page, ScanError>) -> api::ScanPage<'p> {
+        let page = match result {
+            Ok(page) => page,
+            Err(error) => {
+                let lacks_replica = matches!(error, ScanError::NoReplica(_));
+                let error = Some(self.scan_error(error));
+                return api::ScanPage { id, error, lacks_replica, ..api::ScanPage::default() };
+            }
+        };
+        let records = page.records.iter().map(|(key, record)| api::ScanRecord {
+            key: Bytes(key.bytes()),
+            versions: record.versions().iter().map(|version| self.raw_version(version)).collect(),
+        });
+        let next = page.next.as_ref();
+        api::ScanPage {
+            id,
+            error: None,
+            lacks_replica: false,
+            records: records.collect(),
+            next: next.map(|key| Bytes(key.bytes())),
+            progress: next.map_or(1.0, |key| key.position().0 as f64 / u128::MAX as f64),
+            skipped: self.names(&page.skipped),
+        }
+    }
+
+    /// Says why a scan failed, and what to do.
+    pub fn scan_error(&self, error: &ScanError) -> String {
+        match error {
+            ScanError::Down(nodes) => format!(
+                "{} did not respond, and may hold writes that no other node has. Restart or remove \
+                 nodes that are down, or skip them with --allow-down (allow_down=true over HTTP)",
+                self.names(nodes).join(", ")
+            ),
+            ScanError::NoReplica(nodes) => format!(
+                "{} did not respond, and some keys have no other replica. Restart the nodes that \
+                 are down",
+                self.names(nodes).join(", ")
+            ),
+            ScanError::Rebalancing => "the ring is rebalancing; try again when it is done".into(),
+            ScanError::NotAMember => "the node is not a member of the ring; ask another".into(),
+            ScanError::Busy => "the node is running too many scans; try again".into(),
+        }
+    }
+
+    fn names(&self, nodes: &[NodeId]) -> Vec<String> {
+        nodes.iter().map(|&node| self.name(node)).collect()
+    }
+}

@@ -1,0 +1,40 @@
+//! The methods of [`Peer`] behind the operator's commands.
+
+use wasm_bindgen::prelude::*;
+
+use super::Peer;
+use crate::base::blob::Key;
+use crate::host::ScanQuery;
+use crate::inspect::peer::PeerView;
+use crate::wasm::{clock, said, to_js};
+
+#[wasm_bindgen]
+impl Peer {
+    /// Returns the ring's settings and members, and whether this node can serve.
+    #[wasm_bindgen(unchecked_return_type = "RingStatus")]
+    pub fn status(&self) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).status())
+    }
+
+    /// Begins to list up to `limit` keys of the whole ring after a key. Returns the id under which
+    /// `nextPage` delivers them.
+    pub fn scan(
+        &mut self,
+        after: Option<Vec<u8>>,
+        limit: u32,
+        allow_down: bool,
+    ) -> Result<u32, JsError> {
+        let query = ScanQuery { after: after.as_deref().map(Key::new), limit, allow_down };
+        let id = self.host.scan(clock::now(), query);
+        id.map_err(|error| said(PeerView::new(&self.host).scan_error(&error)))
+    }
+
+    /// Returns the result of a scan that has finished.
+    #[wasm_bindgen(js_name = nextPage, unchecked_return_type = "ScanPage | null")]
+    pub fn next_page(&mut self) -> Result<JsValue, JsError> {
+        match self.host.next_page(clock::now()) {
+            Some((id, result)) => to_js(&PeerView::new(&self.host).scan_page(id, &result)),
+            None => Ok(JsValue::NULL),
+        }
+    }
+}

@@ -1,0 +1,115 @@
+// `ring keys`, `ring export` and `ring import`, on Node and workerd.
+
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { inRoot } from '../../tools/lib/paths.mjs';
+import { Member, ringOf } from './support/members.mjs';
+import { ring, settled, statusWhen, tryRing } from './support/operator.mjs';
+import { folder } from './support/programs.mjs';
+import { Client, freePort, read, SECRET } from './support/ring.mjs';
+
+const SAMPLE_FILE = inRoot('tests/edge/kept/export-1.jsonl');
+const SAMPLE = readFileSync(SAMPLE_FILE, 'utf8');
+const sortedLines = (text) => text.trim().split('\n').sort();
+
+async function emptyNode(t) {
+  const one = new Member(t, 'A', { port: await freePort(), data: folder(t), flags: ['--n', '1'] });
+  await one.start();
+  return one.client;
+}
+
+test('an import can be repeated in any encoding, and exports as it was', async (t) => {
+  const client = await emptyNode(t);
+  assert.match((await ring(client, ['import', SAMPLE_FILE])).stderr, /6 keys: 9 versions written/);
+  const windows = `\ufeff${SAMPLE.replaceAll('\n', '\r\n')}`;
+  for (const input of [SAMPLE + SAMPLE, windows, Buffer.from(windows, 'utf16le')]) {
+    assert.match((await ring(client, ['import'], { input })).stderr, / 0 versions written/);
+  }
+  assert.deepEqual(sortedLines((await ring(client, ['export'])).stdout), sortedLines(SAMPLE));
+
+  await client.delete('both');
+  await client.put('cart:ann', 'newer', { context: (await client.get('cart:ann')).context });
+  const first = await ring(client, ['keys', '--limit', '2']);
+  const rest = await ring(client, ['keys', '--after', /--after (\w+)/.exec(first.stderr)[1]]);
+  assert.equal(sortedLines(first.stdout).length, 2);
+  assert.deepEqual(sortedLines(first.stdout + rest.stdout), [
+    'cart:ann',
+    'half deleted',
+    'twins',
+    '{"key":"two\\nlines/.."}',
+    '{"key_base64":"/wA="}',
+  ]);
+
+  await ring(client, ['import', SAMPLE_FILE]);
+  assert.deepEqual((await read(client, 'both')).values.sort(), ['one', 'two']);
+  assert.deepEqual((await read(client, 'cart:ann')).values.sort(), ['newer', '{"milk":1}']);
+});
+
+test('invalid input is refused with its line, and nothing is written', async (t) => {
+  const [client, file] = [await emptyNode(t), `${folder(t)}/bad.jsonl`];
+  for (const [text, error] of [
+    ['', /is empty/],
+    [SAMPLE.replace(/\{"end.*/, ''), /incomplete export/],
+    [SAMPLE.slice(0, -40), /line 7: the JSON is invalid or incomplete/],
+    [SAMPLE.replace(/.*twins.*\n/, ''), /line 7: expected 6 keys, but found 5/],
+    [SAMPLE.replace('"version":1', '"version":2'), /line 1: .*newer release/],
+    [SAMPLE.replace('"value":"one"', '"valu":"one"'), /line 3: a version has no field "valu"/],
+    [SAMPLE.replace('/wA=', '?'), /line 7: "key_base64" is not valid base64/],
+    [SAMPLE.replace('kept', 'x'.repeat(2 << 20)), /line 5: a value has 2097152 bytes/],
+    ['x'.repeat(5 << 20), /line 1: the line is longer/],
+  ]) {
+    writeFileSync(file, text);
+    const { code, stderr } = await tryRing(client, ['import', file]);
+    assert.match(stderr, error);
+    assert.equal(code, 2);
+  }
+  const body = `${SAMPLE.split('\n')[1]}\n{"key":""}`;
+  assert.match((await client.ask('POST', '/import', { body })).text, /line 2: the key has 0 bytes/);
+  for (const query of ['after=zz', 'limit=1001', 'keys_only=1', 'prefix=a']) {
+    assert.equal((await client.ask('GET', `/export?${query}`)).status, 400, query);
+  }
+  const stranger = new Client(client.url, null);
+  for (const request of ['GET /export', 'POST /import', 'GET /members', 'DELETE /members/A']) {
+    assert.equal((await stranger.ask(...request.split(' '))).status, 401, request);
+  }
+  assert.deepEqual(JSON.parse((await client.ask('GET', '/export')).text).records, []);
+});
+
+test('a ring is copied to workerd with another N; an incomplete export fails', async (t) => {
+  const members = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '2'] });
+  const { client } = members[0];
+  await settled(members.map((one) => one.client));
+  const line = (_, i) => JSON.stringify({ key: `k${i}`, versions: [{ value: `v${i}` }] });
+  await ring(client, ['import'], {
+    input: SAMPLE + Array.from({ length: 1_200 }, line).join('\n'),
+  });
+  assert.equal((await client.put('large', randomBytes(1 << 20))).status, 204);
+  const backups = folder(t);
+  const file = `${backups}/ring.jsonl`;
+  assert.match((await ring(client, ['export', file])).stderr, /Exported 1,219 keys/);
+  const exported = readFileSync(file, 'utf8');
+
+  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C' };
+  const { runtime, url } = await startWorkerd({ script: await bundleWorker(), bindings });
+  t.after(() => runtime.dispose());
+  const edge = new Client(`${url}/rings/edge`);
+  const objects = [...'ABC'].map((name) => new Client(`${url}/nodes/${name}/rings/edge`));
+  await settled(objects);
+  await ring(edge, ['import', file]);
+  await ring(edge, ['remove', 'C']);
+  assert.ok((await ring(edge, ['export'])).stdout === exported, 'both rings export the same');
+  // The gateway picks nodes at random, and the removed one passes its requests on.
+  for (let i = 0; i < 20; i++) assert.equal((await edge.put(`new ${i}`, 'v')).status, 204);
+
+  await members[2].process.kill();
+  await statusWhen(client, (status) => !status.members[2].is_up);
+  const failed = await tryRing(client, ['export', file]);
+  assert.match(`${failed.code} ${failed.stderr}`, /^1 .*incomplete.*C did not respond/);
+  assert.deepEqual(readdirSync(backups), ['ring.jsonl']);
+  const skipping = await ring(client, ['export', '--allow-down']);
+  assert.match(skipping.stderr, /Warning: C is down/);
+  assert.ok(skipping.stdout === readFileSync(file, 'utf8'), 'the other replicas have every key');
+});

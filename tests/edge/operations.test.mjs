@@ -1,0 +1,144 @@
+// The procedures of docs/operations.md on Node processes.
+
+import assert from 'node:assert/strict';
+import { cpSync, rmSync } from 'node:fs';
+import { test } from 'node:test';
+import { Member, ringOf } from './support/members.mjs';
+import { baseOf, ring, settled, statusWhen, tryRing } from './support/operator.mjs';
+import { folder } from './support/programs.mjs';
+import { freePort, read } from './support/ring.mjs';
+
+const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);
+const settle = (members) => settled(members.map(({ client }) => client));
+
+async function filledRing(t, names, flags = []) {
+  const members = await ringOf(t, names, { flags });
+  await settle(members);
+  await putAll(members[0], 'old');
+  return members;
+}
+
+async function putAll({ client }, value, { isUpdate = false } = {}) {
+  for (const key of KEYS) {
+    const context = isUpdate ? (await client.get(key)).context : undefined;
+    assert.equal((await client.put(key, value, { context })).status, 204);
+  }
+}
+
+async function assertAll({ client }, values) {
+  for (const key of KEYS) {
+    const found = await read(client, key);
+    assert.deepEqual(found.values.sort(), values, `${key}: ${found.status} ${found.text}`);
+  }
+}
+
+test('writes after the restore of a live copy survive', async (t) => {
+  const all = await filledRing(t, ['A', 'B', 'C'], ['--r', '3']);
+  const [a, b] = all;
+  const copy = folder(t);
+  cpSync(a.data, copy, { recursive: true });
+  await putAll(a, 'v2', { isUpdate: true });
+  await putAll(a, 'v3', { isUpdate: true });
+  for (const one of all) await one.process.stop();
+  cpSync(copy, a.data, { recursive: true });
+  for (const one of all) await one.start();
+  for (const { client } of all) await client.whole(3);
+  await putAll(a, 'new');
+  await assertAll(b, ['new', 'v3']);
+});
+
+test('a restart uses the stored N, R and W, and another N is refused', async (t) => {
+  const [a] = await ringOf(t, ['A'], { flags: ['--n', '5', '--r', '1', '--w', '1'] });
+  const restart = async (...flags) => {
+    await a.process.kill();
+    await a.configure({ flags }).start();
+    const { n, r, w } = await a.client.view();
+    // An acknowledged write shows that the settings are on disk too.
+    assert.equal((await a.client.put('k', 'v')).status, 204);
+    return [n, r, w];
+  };
+  assert.deepEqual(await restart(), [5, 1, 1]);
+  assert.deepEqual(await restart('--r', '4'), [5, 4, 1]);
+  await assert.rejects(restart('--n', '3'), /"code":2.*founded with N = 5.*ring export/);
+  assert.deepEqual(await restart(), [5, 4, 1]);
+});
+
+test('nodes that all move to new ports find each other without the founder', async (t) => {
+  const all = await filledRing(t, ['A', 'B', 'C']);
+  const [a, b, c] = all;
+  for (const one of all) await one.process.stop();
+  await a.configure({ port: await freePort() }).start();
+  for (const one of [b, c]) await one.configure({ port: await freePort(), join: a.port }).start();
+  await statusWhen(b.client, ({ members }) => members[2].address.includes(`:${c.port}/`));
+  await a.process.stop();
+  await statusWhen(b.client, ({ members }) => !members[0].is_up && members[2].is_up);
+  await assertAll(b, ['old']);
+});
+
+test('a node that was started without --join joins if it is empty, or says why not', async (t) => {
+  const flags = ['--n', '1'];
+  const members = await filledRing(t, ['A'], flags);
+  const founder = async (name, own) => {
+    const one = new Member(t, name, { port: await freePort(), data: folder(t), flags: own });
+    await one.start();
+    return one.configure({ join: members[0].port, flags });
+  };
+  for (const one of [await founder('D', flags), await founder('E', ['--n', '3'])]) {
+    await one.process.stop();
+    await one.start();
+    members.push(one);
+    await settle(members);
+    await assertAll(one, ['old']);
+  }
+  const used = await founder('F', flags);
+  await putAll(used, 'own');
+  await used.process.stop();
+  await assert.rejects(used.start(), /"code":2.*F cannot join.*ring export/);
+  await used.configure({ join: undefined }).start();
+  await assertAll(used, ['own']);
+});
+
+test('a founder that lost its folder never reports a stored key as missing', async (t) => {
+  const [a] = await filledRing(t, ['A', 'B', 'C'], ['--r', '1']);
+  await a.process.kill();
+  rmSync(a.data, { recursive: true });
+  await a.start();
+  await assertAll(a, ['old']);
+  await a.process.said(/the refill is complete/);
+  assert.equal((await a.client.get('missing')).status, 404);
+});
+
+test('running and dead nodes are removed, unless the ring needs them', async (t) => {
+  const [a, b, c, d] = await filledRing(t, ['A', 'B', 'C', 'D']);
+  const health = async ({ client }) => (await fetch(`${baseOf(client)}/health`)).status;
+  assert.match((await tryRing(a.client, ['remove', 'Z'])).stderr, /no node Z; its nodes are A, B/);
+  assert.match((await ring(d.client, ['remove', 'D'])).stdout, /Removed D. The ring has 3 members/);
+  await d.process.said(/can be stopped/);
+  await c.process.kill();
+  await statusWhen(a.client, ({ members }) => !members[2].is_up);
+  assert.match((await ring(a.client, ['status'])).stdout, /^B +up +\d+ +ws:.*\nC +down .*\n\n/m);
+  await ring(a.client, ['remove', 'C']);
+  await assertAll(b, ['old']);
+  const refused = await a.client.ask('DELETE', '/members/B');
+  assert.match(`${refused.status} ${refused.text}`, /^409 .*too few nodes would remain/);
+  assert.deepEqual([await health(a), await health(d)], [200, 503]);
+  await b.process.kill();
+  await statusWhen(a.client, ({ members }) => !members[1].is_up);
+  assert.equal(await health(a), 503);
+  // A new connection does not make the removed node join again.
+  await b.start();
+  await settle([a, b]);
+  const { members } = JSON.parse((await ring(a.client, ['status', '--json'])).stdout);
+  assert.deepEqual(
+    members.map((one) => one.membership),
+    ['member', 'member', 'removed', 'removed'],
+  );
+});
+
+test('the only replica of a key is removed only by force', async (t) => {
+  const [a, b] = await filledRing(t, ['A', 'B'], ['--n', '1']);
+  await b.process.kill();
+  assert.match((await tryRing(a.client, ['remove', 'B'])).stderr, /no other replica/);
+  await ring(a.client, ['remove', 'B', '--force']);
+  assert.match((await tryRing(a.client, ['remove', 'A', '--force'])).stderr, /last member/);
+});

@@ -1,0 +1,55 @@
+/** `ring remove NODE`: removes a node, and waits until its partitions have moved. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RingStatus } from '../../../shared/generated/api.ts';
+import { Mistake } from '../../adapters/node/mistake.ts';
+import { BadFlag, parseFlags } from '../flags.ts';
+import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { count, Progress } from '../ring/progress.ts';
+
+export const usage = (invocation: string): string => `Usage: ${invocation} NODE [OPTIONS]
+
+Removes a running or dead node from the ring, and waits until its partitions have moved.
+
+  --force              remove it even if data is lost, or too few nodes remain for R and W
+  --no-wait            return as soon as the removal has begun
+${CONNECTION_USAGE}`;
+
+const OPTIONS = {
+  ...CONNECTION_OPTIONS,
+  force: { type: 'boolean', default: false },
+  'no-wait': { type: 'boolean' },
+} as const;
+const POLL_MS = 500;
+/** The command stops waiting when no partition has moved for this long. */
+const STALLED_MS = 120_000;
+
+export async function main(args: string[]): Promise<void> {
+  const { values, positionals } = parseFlags({ args, options: OPTIONS, allowPositionals: true });
+  const [name, ...rest] = positionals;
+  if (!name || rest.length > 0) throw new BadFlag('name exactly one node to remove');
+  const client = await RingClient.connect(values);
+  await client.request('DELETE', `/members/${encodeURIComponent(name)}?force=${values.force}`);
+  if (values['no-wait']) return console.log(`${name} is leaving. Follow it with \`ring status\`.`);
+  const progress = new Progress();
+  const { n, members } = await removal(client, name, progress).finally(() => progress.clear());
+  const remaining = members.filter(({ membership }) => membership === 'member').length;
+  console.log(`Removed ${name}. The ring has ${count(remaining, 'member')}.`);
+  if (remaining < n) console.log(`Keys have fewer than ${n} replicas until more nodes join.`);
+}
+
+async function removal(client: RingClient, name: string, progress: Progress): Promise<RingStatus> {
+  let [fewest, movedAt] = [Infinity, performance.now()];
+  while (performance.now() - movedAt < STALLED_MS) {
+    const status = await client.request<RingStatus>('GET', '/members');
+    const { membership, partitions = 0 } = status.members.find((one) => one.name === name) ?? {};
+    if (membership === 'removed') return status;
+    if (partitions < fewest) [fewest, movedAt] = [partitions, performance.now()];
+    progress.update(`Removing ${name}: ${count(partitions, 'partition')} still to move`);
+    await sleep(POLL_MS);
+  }
+  throw new Mistake(
+    `the removal of ${name} has stalled. It continues once the other nodes are up and have free ` +
+      'space; check them with `ring status`',
+  );
+}

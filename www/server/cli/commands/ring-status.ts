@@ -1,0 +1,60 @@
+/** `ring status`: the settings and members of a ring, as one node sees them. */
+
+import type { MemberStatus, RingStatus } from '../../../shared/generated/api.ts';
+import { parseFlags } from '../flags.ts';
+import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { count } from '../ring/progress.ts';
+
+export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
+
+Shows the settings and members of a ring, as one node sees them.
+
+  --json               print JSON instead of a table
+${CONNECTION_USAGE}`;
+
+export async function main(args: string[]): Promise<void> {
+  const options = { ...CONNECTION_OPTIONS, json: { type: 'boolean' } } as const;
+  const { values } = parseFlags({ args, options });
+  const client = await RingClient.connect(values);
+  const status = await client.request<RingStatus>('GET', '/members');
+  console.log(values.json ? JSON.stringify(status, null, 2) : report(status));
+}
+
+function report(status: RingStatus): string {
+  const { ring, node, n, r, w, keys, hints, problem } = status;
+  const members = status.members.filter(({ membership }) => membership !== 'removed');
+  const rows = members.map((one) => [
+    one.name,
+    stateOf(one),
+    `${one.partitions}`,
+    one.address || '-',
+  ]);
+  const lines = [
+    `Ring ${ring} (N = ${n}, R = ${r}, W = ${w}), as node ${node} sees it`,
+    '',
+    ...table([['NODE', 'STATE', 'PARTITIONS', 'ADDRESS'], ...rows]),
+    '',
+    `${node} stores ${count(keys, 'key')} and ${count(hints, 'hinted replica')}.`,
+  ];
+  if (status.moving_partitions > 0) {
+    lines.push(`Rebalancing: ${count(status.moving_partitions, 'partition')} still to move.`);
+  }
+  if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
+  if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
+  if (problem) lines.push(`${node} cannot serve: ${problem}.`);
+  return lines.join('\n');
+}
+
+function stateOf({ is_up, membership }: MemberStatus): string {
+  return `${is_up ? 'up' : 'down'}${membership === 'member' ? '' : `, ${membership}`}`;
+}
+
+function table(rows: string[][]): string[] {
+  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows.map((row) =>
+    row
+      .map((cell, i) => cell.padEnd(width(i)))
+      .join('  ')
+      .trimEnd(),
+  );
+}

@@ -1,0 +1,46 @@
+/** Logs what a node's operator must know about its membership. */
+
+import type { RingStatus } from '../../shared/generated/api.ts';
+import type { PeerHost } from '../transport/peerhost.ts';
+import type { NodeFlags } from './flags.ts';
+import { isSoleFounder } from './founder.ts';
+
+const INTERVAL_MS = 1_000;
+/** A connected node that is not a member after this many checks is in a separate ring. */
+const STRANGER_CHECKS = 10;
+
+export function watchMembership(host: PeerHost, flags: NodeFlags): void {
+  const log = (line: string) => console.error(`${flags.name}: ${line}`);
+  let before: RingStatus | undefined;
+  let strangerChecks = 0;
+  const check = () => {
+    if (!host.isRunning()) return;
+    const status = host.operator.status();
+    for (const line of changes(before, status)) log(line);
+    before = status;
+    if (flags.join.length === 0 || status.membership !== 'member') return;
+    const stranger = host.links.nodes().find((id) => status.members.every((one) => one.id !== id));
+    if (stranger !== undefined && isSoleFounder(status)) host.join(stranger);
+    strangerChecks = stranger === undefined ? 0 : strangerChecks + 1;
+    if (strangerChecks === STRANGER_CHECKS) {
+      log(
+        'cannot join: a connected node is in a ring that was founded separately, and rings do ' +
+          'not merge. Copy the data with `ring export` and `ring import`, then join with an ' +
+          'empty --data folder',
+      );
+    }
+  };
+  setInterval(check, INTERVAL_MS).unref();
+}
+
+function* changes(before: RingStatus | undefined, now: RingStatus): Generator<string> {
+  if (now.is_refilling !== (before?.is_refilling ?? false)) {
+    yield now.is_refilling
+      ? 'its storage was lost or is out of date; refilling from the other replicas'
+      : 'the refill is complete';
+  }
+  if (now.membership === before?.membership) return;
+  if (now.membership === 'leaving') yield 'leaving the ring; keep it running to transfer its data';
+  if (now.membership === 'removed')
+    yield 'removed from the ring; it holds no data and can be stopped';
+}

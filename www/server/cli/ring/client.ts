@@ -1,0 +1,111 @@
+/** The HTTP client of the `ring` commands, and the options that they share. */
+
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { request as httpsRequest } from 'node:https';
+import { text as readText } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Mistake } from '../../adapters/node/mistake.ts';
+import { type ExportPage, PAGE_KEYS_MAX } from '../../http/routes/export.ts';
+import { BadFlag, socketUrl } from '../flags.ts';
+import { readSecret } from '../node-secret.ts';
+
+export const CONNECTION_OPTIONS = {
+  url: { type: 'string' },
+  ring: { type: 'string' },
+  'secret-file': { type: 'string' },
+} as const;
+
+export const CONNECTION_USAGE = `\
+  --url ADDRESS        any node of the ring: HOST:PORT or a URL (default: DYNAMO_URL)
+  --secret-file FILE   the file with the ring's secret (default: the value of DYNAMO_SECRET)
+  --ring RING          fail unless the node is in this ring
+
+Exit status: 0 on success, 1 if the operation failed, 2 for invalid arguments or input.`;
+
+/** The pauses before each retry of a request that a busy or changing ring could not serve. */
+const RETRY_MS = [250, 500, 1_000, 2_000, 4_000];
+const TRANSIENT = [429, 502, 503, 504];
+const TIMEOUT_MS = 60_000;
+
+type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
+
+export class RingClient {
+  readonly #url: string;
+  readonly #secret: string;
+
+  private constructor(url: string, secret: string) {
+    this.#url = url;
+    this.#secret = secret;
+  }
+
+  /** Asks the node for the name of its ring, unless the flags or the URL give it. */
+  static async connect(flags: ConnectionFlags): Promise<RingClient> {
+    const address = flags.url ?? process.env.DYNAMO_URL;
+    if (!address) throw new BadFlag('give the address of a node with --url HOST:PORT');
+    const secret = readSecret(flags['secret-file']);
+    if (!secret) throw new BadFlag('give the ring’s secret with --secret-file or DYNAMO_SECRET');
+    const named = flags.ring ?? /\/rings\/([^/]+)/.exec(address)?.[1];
+    const socket = socketUrl('url', address, named ?? 'any');
+    const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
+    if (named) return new RingClient(`${base}/rings/${named}`, secret);
+    const { json } = await send('GET', `${base}/health`, {});
+    if (!json?.ring) throw new Mistake(`${base} is not a node of a ring, or runs an older release`);
+    return new RingClient(`${base}/rings/${json.ring}`, secret);
+  }
+
+  /** Sends an idempotent request to a path below the ring's URL, and retries transient failures. */
+  async request<T>(method: string, path: string, body?: string): Promise<T> {
+    const headers = { Authorization: `Bearer ${this.#secret}` };
+    for (let attempt = 0; ; attempt++) {
+      const { status, json } = await send(method, this.#url + path, headers, body);
+      if (status < 300 && json) return json as T;
+      const pause = RETRY_MS[attempt];
+      if (!TRANSIENT.includes(status) || pause === undefined) {
+        throw new Mistake(json?.error ?? `${this.#url} returned status ${status} without JSON`);
+      }
+      await sleep(pause);
+    }
+  }
+
+  /** Yields the ring's pages until `limit` keys are listed, and warns about each skipped node. */
+  async *pages(query: Record<string, string>, limit = Infinity): AsyncGenerator<ExportPage> {
+    const parameters = new URLSearchParams(query);
+    const warned = new Set<string>();
+    for (let left = limit; left > 0; ) {
+      parameters.set('limit', String(Math.min(left, PAGE_KEYS_MAX)));
+      const page = await this.request<ExportPage>('GET', `/export?${parameters}`);
+      for (const name of page.skipped.filter((one) => !warned.has(one))) {
+        warned.add(name);
+        console.error(`Warning: ${name} is down. Writes that reached no other node are missing.`);
+      }
+      yield page;
+      if (page.next === undefined) return;
+      parameters.set('after', page.next);
+      left -= page.records.length;
+    }
+  }
+}
+
+/** Uses `node:http`, because `fetch` refuses some ports on which a node may listen. */
+async function send(
+  method: string,
+  url: string,
+  headers: Record<string, string>,
+  body?: string,
+): Promise<{ status: number; json?: { error?: string; ring?: string } }> {
+  let status = 0;
+  try {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const start = url.startsWith('https:') ? httpsRequest : httpRequest;
+      const request = start(url, { method, headers, timeout: TIMEOUT_MS }, resolve);
+      request.on('timeout', () => request.destroy(new Error('the request timed out')));
+      request.on('error', reject).end(body);
+    });
+    status = response.statusCode ?? 0;
+    return { status, json: JSON.parse(await readText(response)) };
+  } catch (error) {
+    if (error instanceof SyntaxError) return { status };
+    const { message, code } = error as NodeJS.ErrnoException;
+    throw new Mistake(`cannot reach ${new URL(url).origin}: ${message || code}`);
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * The export format: a header, one record per line, and a trailer with the number of records. A
+ * file without a header, such as one that a script wrote, needs no trailer.
+ */
+
+import { BATCH, decodeRecord } from '../../http/record.ts';
+import { encodingOf } from '../../http/text.ts';
+import { BadFlag } from '../flags.ts';
+
+export const HEADER = { format: 'dynamo-playground-export', version: 1 };
+export const trailer = (keys: number) => ({ end: true, keys });
+
+/** Yields the lines that hold records. Throws at an invalid line, or if the file is cut short. */
+export async function* readRecords(
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<string> {
+  let [number, keys, isOpen, isEmpty] = [1, 0, false, true];
+  try {
+    for await (const line of lines(decode(chunks))) {
+      const json = line.trim() ? JSON.parse(line) : undefined;
+      if (json?.format === HEADER.format) {
+        if (isOpen) break;
+        if (json.version !== HEADER.version) throw new Error('this export needs a newer release');
+        [keys, isOpen] = [0, true];
+      } else if (json?.end === true) {
+        if (json.keys !== keys) throw new Error(`expected ${json.keys} keys, but found ${keys}`);
+        isOpen = false;
+      } else if (json !== undefined) {
+        decodeRecord(json);
+        keys += 1;
+        yield line;
+      }
+      isEmpty &&= json === undefined;
+      number += 1;
+    }
+  } catch (error) {
+    const hint = error instanceof SyntaxError ? 'the JSON is invalid or incomplete: ' : '';
+    throw new BadFlag(`${name}, line ${number}: ${hint}${(error as Error).message}`);
+  }
+  if (isEmpty) throw new BadFlag(`${name} is empty`);
+  if (isOpen) throw new BadFlag(`${name} is an incomplete export: its last line is missing`);
+}
+
+/** Decodes UTF-8 or UTF-16, with or without a byte-order mark. */
+async function* decode(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  for await (const chunk of chunks) {
+    decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
+    yield decoder.decode(chunk, { stream: true });
+  }
+  yield decoder?.decode() ?? '';
+}
+
+/** Splits text into lines. Unlike `node:readline`, it limits their length. */
+async function* lines(texts: AsyncIterable<string>): AsyncGenerator<string> {
+  let rest = '';
+  for await (const text of texts) {
+    // A carriage return at the end may be the first half of a line break.
+    const parts = (rest + text).split(/\r\n|\n|\r(?!$)/);
+    if (Buffer.byteLength(parts[0] ?? '') >= BATCH.bytesMax) {
+      throw new Error(`the line is longer than ${BATCH.bytesMax} bytes`);
+    }
+    rest = parts.pop() ?? '';
+    yield* parts;
+  }
+  yield rest;
+}

@@ -1,0 +1,83 @@
+/** `GET /rings/{ring}/export`: one page of the keys of the whole ring. */
+
+import { json, notYet, Refusal } from '../answer.ts';
+import { KEY_BYTES_MAX } from '../key.ts';
+import { asJson, NODE_ERRORS, object, parameter, RING, range } from '../openapi.ts';
+import { booleanIn, integerIn, queryOf } from '../query.ts';
+import { encodeBytes, encodeRecord } from '../record.ts';
+import type { Route } from '../route.ts';
+import type { RingService } from '../service.ts';
+
+export const PAGE_KEYS_MAX = 1_000;
+
+export interface ExportPage {
+  records: Record<string, unknown>[];
+  /** The cursor of the next page. The last page has none. */
+  next?: string;
+  /** The estimated share of the keys up to the end of this page, from 0 to 1. */
+  progress: number;
+  /** The nodes that were down, under `allow_down`. */
+  skipped: string[];
+}
+
+const PARAMETERS = [
+  parameter('query', 'after', 'The `next` of the previous page'),
+  parameter('query', 'limit', 'The most keys in the page', range(PAGE_KEYS_MAX)),
+  parameter('query', 'keys_only', 'Leave out the versions', { type: 'boolean' }),
+  parameter('query', 'allow_down', 'Skip nodes that are down', { type: 'boolean' }),
+];
+const NAMES = PARAMETERS.map(({ name }) => name);
+const VERSION = object(
+  {},
+  { value: 'string', value_base64: 'string', metadata: 'object', deleted: 'boolean' },
+);
+const RECORD = object(
+  {},
+  { key: 'string', key_base64: 'string', versions: { type: 'array', items: VERSION } },
+);
+const PAGE = object(
+  {
+    records: { type: 'array', items: RECORD },
+    progress: 'number',
+    skipped: { type: 'array', items: { type: 'string' } },
+  },
+  { next: 'string' },
+);
+
+export const exportPage: Route<RingService> = {
+  path: '/rings/{ring}/export',
+  parameters: [RING],
+  get: {
+    summary: 'List the keys of the whole ring with their siblings, in ring order',
+    description: 'A page may be short or empty. Continue until a page has no `next`.',
+    parameters: PARAMETERS,
+    responses: { 200: { description: 'One page', content: asJson(PAGE) }, ...NODE_ERRORS },
+    async handle({ url }, service) {
+      const query = queryOf(url, NAMES);
+      const after = decodeCursor(query.get('after'));
+      const limit = integerIn(query, 'limit', PAGE_KEYS_MAX) || PAGE_KEYS_MAX;
+      const isKeysOnly = booleanIn(query, 'keys_only');
+      const { operator } = await service.node();
+      const page = await operator.scan(after, limit, booleanIn(query, 'allow_down'));
+      if (page.error) throw notYet(page.error);
+      return json({
+        records: page.records.map(isKeysOnly ? ({ key }) => encodeBytes('key', key) : encodeRecord),
+        next: page.next ? encodeCursor(page.next) : undefined,
+        progress: page.progress,
+        skipped: page.skipped,
+      } satisfies ExportPage);
+    },
+  },
+};
+
+function encodeCursor(key: Uint8Array): string {
+  return Array.from(key, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+function decodeCursor(cursor: string | null): Uint8Array | undefined {
+  if (!cursor) return undefined;
+  if (cursor.length > 2 * KEY_BYTES_MAX || !/^([0-9a-f]{2})+$/.test(cursor)) {
+    throw new Refusal(400, 'after: this is not a cursor; pass the one from the previous page');
+  }
+  return Uint8Array.from(cursor.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+}

@@ -1,0 +1,88 @@
+/** Lists the members of the ring, and removes one. */
+
+import type { RingStatus } from '../../../shared/generated/api.ts';
+import { json, Refusal } from '../answer.ts';
+import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
+import { booleanIn, queryOf } from '../query.ts';
+import type { Route } from '../route.ts';
+import type { RingOperator, RingService } from '../service.ts';
+
+const MEMBER = object({
+  name: 'string',
+  address: 'string',
+  membership: { enum: ['joining', 'member', 'leaving', 'removed'] },
+  is_up: 'boolean',
+  partitions: 'integer',
+});
+const content = asJson(
+  object({
+    ring: 'string',
+    node: 'string',
+    n: 'integer',
+    r: 'integer',
+    w: 'integer',
+    members: { type: 'array', items: MEMBER },
+    moving_partitions: 'integer',
+    is_refilling: 'boolean',
+  }),
+);
+
+export const members: Route<RingService> = {
+  path: '/rings/{ring}/members',
+  parameters: [RING],
+  get: {
+    summary: 'Get the settings and the members of the ring, as this node sees them',
+    responses: { 200: { description: 'The status', content }, ...NODE_ERRORS },
+    handle: async (_, service) => json((await service.node()).operator.status()),
+  },
+};
+
+export const member: Route<RingService> = {
+  path: '/rings/{ring}/members/{member}',
+  parameters: [RING, parameter('path', 'member', 'The name of a node')],
+  delete: {
+    summary: 'Remove a node from the ring',
+    description: 'Its partitions move to the other members. Repeating the request is harmless.',
+    parameters: [
+      parameter('query', 'force', 'Accept the loss of data or of quorums', { type: 'boolean' }),
+    ],
+    responses: {
+      202: { description: 'The node is leaving, or has been removed', content },
+      409: failed('The ring cannot do without the node'),
+      ...NODE_ERRORS,
+    },
+    async handle({ url, params }, service) {
+      const isForced = booleanIn(queryOf(url, ['force']), 'force');
+      const { operator } = await service.node();
+      const status = operator.status();
+      const target = status.members.find(({ name }) => name === params.member);
+      if (!target) {
+        const names = status.members.map(({ name }) => name).join(', ');
+        throw new Refusal(404, `the ring has no node ${params.member}; its nodes are ${names}`);
+      }
+      if (target.membership === 'member') {
+        const objection = await objectionTo(operator, status, isForced);
+        if (objection) throw new Refusal(409, `cannot remove ${target.name}: ${objection}`);
+        operator.remove(target.id);
+      }
+      return json(operator.status(), 202);
+    },
+  },
+};
+
+async function objectionTo(
+  operator: RingOperator,
+  ring: RingStatus,
+  isForced: boolean,
+): Promise<string | null> {
+  const remaining = ring.members.filter(({ membership }) => membership === 'member').length - 1;
+  if (remaining === 0) return 'it is the last member of the ring';
+  if (isForced) return null;
+  if (remaining < Math.max(ring.r, ring.w)) {
+    const quorums = `too few nodes would remain for R = ${ring.r} and W = ${ring.w}`;
+    return `${quorums}. Add a node first, or force the removal`;
+  }
+  // A scan asks every node now; the failure detector takes seconds to notice a crash.
+  const { error, lacks_replica } = await operator.scan(undefined, 1, true);
+  return lacks_replica ? `${error}, or force the removal and lose those keys` : null;
+}
