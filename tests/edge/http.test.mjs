@@ -187,3 +187,13 @@ for (const host of ['Node', 'workerd']) {
     assert.equal(await status('k'.repeat(maxLength + 1)), 413);
   });
 }
+
+test('a client that streams too long a value receives 413, not a reset', async (t) => {
+  const { url } = await HOSTS.Node(t);
+  const upload = `head -c 5000000 /dev/zero | curl -s -w '%{http_code}' -H '${BEARER}' -T -`;
+  for (let i = 0; i < 5; i++) {
+    const curl = new Program(t, 'sh', ['-c', `${upload} ${url}/keys/k`]);
+    await curl.over;
+    assert.match(curl.out, /allowed 1048576.*413$/s);
+  }
+});

@@ -15,12 +15,7 @@ export function httpServer(
   wrap: (own: RequestListener) => RequestListener = (own) => own,
 ): Server {
   const listener = getRequestListener(
-    async (request, { incoming }) => {
-      const response = await handler(request, incoming.socket.remoteAddress);
-      // Do not wait for the rest of a rejected body.
-      if (!incoming.complete) response.headers.set('Connection', 'close');
-      return response;
-    },
+    (request, { incoming }) => handler(request, incoming.socket.remoteAddress),
     { hostname: 'localhost', errorHandler },
   );
   const server = createServer(TIMEOUTS, wrap(listener));
