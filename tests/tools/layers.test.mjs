@@ -1,4 +1,4 @@
-// The page obeys the import rules in .biome.json, and those rules reject what they should.
+// Page and server obey the import rules in .biome.json, and those rules reject what they should.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -19,6 +19,17 @@ const BELOW_FEATURES = [
   'ui/ring',
 ];
 const FOLDERS = [...BELOW_FEATURES, 'features/one', 'features/other', 'shell'];
+const SERVER = [
+  '../shared',
+  'http',
+  'transport',
+  'classroom',
+  'adapters/node',
+  'adapters/workerd',
+  'adapters/deno',
+  'cli',
+];
+const STACKS = [FOLDERS.map((one) => `src/${one}`), SERVER.map((one) => `server/${one}`)];
 const FORMS = [
   (path) => `import { a } from '${path}';`,
   (path) => `import type { A } from '${path}';`,
@@ -30,11 +41,11 @@ const FORMS = [
 function lint(cwd) {
   const biome = inRoot('node_modules/@biomejs/biome/bin/biome');
   const flags = ['--vcs-enabled=false', '--reporter=github', '--max-diagnostics=none'];
-  const args = [biome, 'lint', '--only=style/noRestrictedImports', ...flags, 'www/src'];
+  const args = [biome, 'lint', '--only=style/noRestrictedImports', ...flags, 'www'];
   return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
 }
 
-test('every import in the page points down the layers', () => {
+test('every import points down the layers', () => {
   const { status, stdout, stderr } = lint(root);
   assert.equal(status, 0, stdout + stderr);
 });
@@ -54,15 +65,17 @@ test('every planted upward or cross-feature import is rejected', (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'layers-'));
   t.after(() => rmSync(copy, { recursive: true }));
   cpSync(inRoot('.biome.json'), join(copy, '.biome.json'));
-  const planted = FOLDERS.flatMap((from, i) =>
-    FOLDERS.slice(i + 1).flatMap((to) => {
-      const path = posix.relative(from, `${to}/file`).replace(/^\w/, './$&');
-      return FORMS.map((form) => ({ from, code: form(path) }));
-    }),
+  const planted = STACKS.flatMap((stack) =>
+    stack.flatMap((from, i) =>
+      stack.slice(i + 1).flatMap((to) => {
+        const path = posix.relative(from, `${to}/file`).replace(/^\w/, './$&');
+        return FORMS.map((form) => ({ from, code: form(path) }));
+      }),
+    ),
   );
   for (const [i, { from, code }] of planted.entries()) {
-    mkdirSync(join(copy, 'www/src', from), { recursive: true });
-    writeFileSync(join(copy, 'www/src', from, `planted-${i}.ts`), code);
+    mkdirSync(join(copy, 'www', from), { recursive: true });
+    writeFileSync(join(copy, 'www', from, `planted-${i}.ts`), code);
   }
   const { stdout } = lint(copy);
   assert.deepEqual(
