@@ -12,12 +12,12 @@ const COMPATIBILITY_DATE = '2026-04-01';
 
 /** The program of `npm run node`; packages stay where they are. Gives its path. */
 export function bundleNode() {
-  return bundle('www/server/cli/node.ts', 'node', { external: ['ws'] });
+  return bundle('www/server/cli/commands/node-main.ts', 'node', { external: ['ws'] });
 }
 
 /** The package's command, for `npm run ring`. Returns its path. */
 export function bundleCommand() {
-  return bundle('www/server/cli/command.ts', 'command', { external: ['ws'] });
+  return bundle('www/server/cli/commands/main.ts', 'command', { external: ['ws'] });
 }
 
 /** What `npm start -- --lan` serves with. Gives its path. */

@@ -22,7 +22,7 @@ export async function buildCommand() {
       target: 'es2022',
       minify: true,
       rolldownOptions: {
-        input: { command: inRoot('www/server/cli/command.ts') },
+        input: { command: inRoot('www/server/cli/commands/main.ts') },
         external: ['ws'],
         output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
       },

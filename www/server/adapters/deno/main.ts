@@ -5,8 +5,8 @@
  */
 
 import { initSync, Sim } from '../../../pkg/dynamo_playground.js';
-import { worldApi } from '../../http/api.ts';
 import { LOOPBACK } from '../../http/origins.ts';
+import { worldApi } from '../../http/routes/api.ts';
 
 /** As much of Deno's own face as is used here. */
 declare const Deno: {

@@ -1,10 +1,10 @@
 /** Routes each request of a deployment to the Durable Object that serves it. */
 
 import { Refusal } from '../../http/answer.ts';
-import { RING_ROUTES, WORLD_ROUTES } from '../../http/api.ts';
 import { openapi, parameter } from '../../http/openapi.ts';
 import { router } from '../../http/router.ts';
 import { aboutRoutes } from '../../http/routes/about.ts';
+import { RING_ROUTES, WORLD_ROUTES } from '../../http/routes/api.ts';
 import { ALTERNATIVES, type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
 
 const SUMMARY =

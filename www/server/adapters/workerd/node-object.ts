@@ -12,8 +12,8 @@ import { instance } from '../../../pkg/dynamo_peer_each.js';
 import type { PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { answered, Refusal } from '../../http/answer.ts';
-import { ringApi } from '../../http/api.ts';
 import { checkOrigin } from '../../http/origins.ts';
+import { ringApi } from '../../http/routes/api.ts';
 import type { Link } from '../../transport/links.ts';
 import { PeerHost } from '../../transport/peerhost.ts';
 import {

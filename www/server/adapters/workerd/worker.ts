@@ -4,7 +4,7 @@ import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_playground_bg.wasm';
 import { instance } from '../../../pkg/dynamo_playground_each.js';
 import { answered } from '../../http/answer.ts';
-import { worldApi } from '../../http/api.ts';
+import { worldApi } from '../../http/routes/api.ts';
 import type { WorldOptions } from '../../http/routes/run.ts';
 import { checkReady, type Env, origins, runMs, secret } from './env.ts';
 import { route } from './gateway.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { worldApi } from '../api';
+import { worldApi } from './api';
 import type { World, WorldOptions } from './run';
 
 /** A world that needs so many slices. */

@@ -1,17 +1,17 @@
-/** The route tables. To add a route, write a file in `routes/` and list it here. */
+/** The route tables. To add a route, write a file in this folder and list it here. */
 
-import { openapi } from './openapi.ts';
-import type { Handler, Route } from './route.ts';
-import { router } from './router.ts';
-import { aboutRoutes } from './routes/about.ts';
-import { exportPage } from './routes/export.ts';
-import { health } from './routes/health.ts';
-import { importBatch } from './routes/import.ts';
-import { keyInPath, keyInQuery } from './routes/keys.ts';
-import { member, members } from './routes/members.ts';
-import { run, type WorldOptions } from './routes/run.ts';
-import { status } from './routes/status.ts';
-import type { RingService } from './service.ts';
+import { openapi } from '../openapi.ts';
+import type { Handler, Route } from '../route.ts';
+import { router } from '../router.ts';
+import type { RingService } from '../service.ts';
+import { aboutRoutes } from './about.ts';
+import { exportPage } from './export.ts';
+import { health } from './health.ts';
+import { importBatch } from './import.ts';
+import { keyInPath, keyInQuery } from './keys.ts';
+import { member, members } from './members.ts';
+import { run, type WorldOptions } from './run.ts';
+import { status } from './status.ts';
 
 /** The first matching row serves the request. */
 export const RING_ROUTES: Route<RingService>[] = [

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-/** The `dynamo-playground` command. To add a subcommand, write a file in `commands/` and a row. */
+/** The `dynamo-playground` command. To add a subcommand, write a file in this folder and a row. */
 
-import { endWith } from './ending.ts';
-import { BadFlag } from './flags.ts';
+import { endWith } from '../ending.ts';
+import { BadFlag } from '../flags.ts';
 
 interface Command {
   /** One or more words. */
@@ -22,49 +22,49 @@ const COMMANDS: Command[] = [
     name: 'serve',
     synopsis: '[--port N]',
     summary: 'serve the page on this machine (the default command)',
-    load: () => import('./commands/serve.ts'),
+    load: () => import('./serve.ts'),
   },
   {
     name: 'run',
     synopsis: 'FILE [--json]',
     summary: 'run a scenario and print its result',
-    load: () => import('./commands/run.ts'),
+    load: () => import('./run.ts'),
   },
   {
     name: 'node',
     synopsis: 'OPTIONS',
     summary: 'start a node of a real ring',
-    load: () => import('./commands/node.ts'),
+    load: () => import('./node.ts'),
   },
   {
     name: 'ring status',
     synopsis: '[--json]',
     summary: 'show the settings and members of a ring',
-    load: () => import('./commands/ring-status.ts'),
+    load: () => import('./ring-status.ts'),
   },
   {
     name: 'ring remove',
     synopsis: 'NODE',
     summary: 'remove a running or dead node from a ring',
-    load: () => import('./commands/ring-remove.ts'),
+    load: () => import('./ring-remove.ts'),
   },
   {
     name: 'ring keys',
     synopsis: '[--limit N]',
     summary: 'list the keys of a ring',
-    load: () => import('./commands/ring-keys.ts'),
+    load: () => import('./ring-keys.ts'),
   },
   {
     name: 'ring export',
     synopsis: '[FILE]',
     summary: 'write all keys of a ring as JSON Lines',
-    load: () => import('./commands/ring-export.ts'),
+    load: () => import('./ring-export.ts'),
   },
   {
     name: 'ring import',
     synopsis: '[FILE]',
     summary: 'add the keys of an export to a ring',
-    load: () => import('./commands/ring-import.ts'),
+    load: () => import('./ring-import.ts'),
   },
 ];
 

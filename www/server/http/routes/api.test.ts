@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { described } from '../../../tests/edge/support/described.mjs';
-import type { Reply } from '../../shared/peer';
+import { described } from '../../../../tests/edge/support/described.mjs';
+import type { Reply } from '../../../shared/peer';
+import type { RingService } from '../service';
 import { ringApi } from './api';
 import { API, ask, bytes, Fake, got, KNOWN, SECRET, seen, VIEW, version } from './api-fake';
-import type { RingService } from './service';
 
 afterAll(() => {
   const keys = described(API).filter((one) => one.includes('{key}'));

@@ -1,10 +1,10 @@
 /** For tests of the HTTP face: a node that always answers alike, and a way to ask it. */
 
-import { assertDescribed } from '../../../tests/edge/support/described.mjs';
-import type { Reply, Version } from '../../shared/peer';
+import { assertDescribed } from '../../../../tests/edge/support/described.mjs';
+import type { Reply, Version } from '../../../shared/peer';
+import { openapi } from '../openapi';
+import type { RequestOptions, RingNode, RingService } from '../service';
 import { RING_ROUTES, ringApi } from './api';
-import { openapi } from './openapi';
-import type { RequestOptions, RingNode, RingService } from './service';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
 export const KNOWN = { Authorization: `Bearer ${SECRET}` };

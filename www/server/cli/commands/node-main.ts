@@ -1,7 +1,7 @@
 /** `npm run node`. */
 
-import { main, usage } from './commands/node.ts';
-import { endWith } from './ending.ts';
+import { endWith } from '../ending.ts';
+import { main, usage } from './node.ts';
 
 const args = process.argv.slice(2);
 if (args.includes('--help') || args.includes('-h')) console.log(usage('npm run node --'));
