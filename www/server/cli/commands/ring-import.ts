@@ -49,8 +49,10 @@ export async function main(args: string[]): Promise<void> {
   } finally {
     progress.clear();
   }
-  const versions = `${count(written, 'version')} written, ${count(unchanged, 'version')} already present`;
-  console.error(`Imported ${count(keys, 'key')}: ${versions}.`);
+  const present = `${count(unchanged, 'version')} already present`;
+  console.error(
+    `Imported ${count(keys, 'key')}: ${count(written, 'version')} written, ${present}.`,
+  );
 }
 
 /** Checks a whole file before anything is written. Returns its number of keys, or 0 for a pipe. */
