@@ -1,4 +1,4 @@
-//! The standard workloads for `npm run bench`: in the module that nobody loads who does not ask.
+//! The standard workloads for `npm run bench`.
 
 use wasm_bindgen::prelude::*;
 

@@ -3,7 +3,7 @@
 //!
 //! Results are [`api`](crate::api) types, built by [`inspect`](crate::inspect).
 
-#[cfg(all(target_arch = "wasm32", feature = "swarm"))]
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "swarm")))]
 pub mod bench;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 pub mod channel;
@@ -34,29 +34,32 @@ mod untyped;
 
 pub use untyped::{beliefs, lineage, message, sequence, trees, views};
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(
+    target_arch = "wasm32",
+    any(feature = "world", feature = "peer", feature = "swarm")
+))]
 use wasm_bindgen::{JsError, JsValue};
 
 /// As fast for what a world asks for as the standard library's, and a fifth of its code.
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 /// A value as plain JavaScript.
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 fn to_js(value: &impl serde::Serialize) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer.serialize_bytes_as_arrays(false)).map_err(said)
 }
 
 /// An error with these words.
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 fn said(error: impl std::fmt::Display) -> JsError {
     JsError::new(&error.to_string())
 }
 
 /// A panic is a bug: its message goes to the console before the module traps.
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 #[wasm_bindgen::prelude::wasm_bindgen(start)]
 fn start() {
     console_error_panic_hook::set_once();
