@@ -87,6 +87,36 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   assert.deepEqual(names, ['@hono/node-server', 'dynamo-playground', 'hono', 'ws']);
 });
 
+const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs');
+const TOO_LARGE = inRoot('tests/limits/too-large.json');
+
+test('run accepts $schema, and exits 2 with advice above its memory limit', () => {
+  const limited = (file, mib, input) => run(process.execPath, [PROGRAM, 'run', file, '--max-memory', mib], place, { input, ok: false });
+  assert.equal(limited('-', '32', '{ "$schema": "s", "version": 1, "until_ms": 1 }').status, 0);
+  const { status, stdout, stderr } = limited(TOO_LARGE, '32');
+  assert.deepEqual([status, stdout], [2, '']);
+  assert.match(stderr, /^out of memory: the run needs more than 3[0-2] MiB\. Use fewer .*\n$/);
+  assert.match(limited(TOO_LARGE, '1G').stderr, /--max-memory: found 1G/);
+});
+
+const LINUX_ONLY = { skip: process.platform !== 'linux' && 'only Linux enforces ulimit -v' };
+
+test('run exits 2 with advice when address space is limited', LINUX_ONLY, () => {
+  const args = ['-c', 'ulimit -v 2500000; exec "$@"', 'sh', process.execPath, PROGRAM, 'run'];
+  for (const env of [{}, { NODE_OPTIONS: '--disable-wasm-trap-handler' }]) {
+    const { status, stderr } = run('sh', [...args, TOO_LARGE], place, { env, ok: false });
+    assert.equal(status, 2, stderr);
+    assert.match(stderr, /^(running for .*\n)*out of memory: .*\n$/);
+  }
+});
+
+test('a long run reports progress without a terminal', async (t) => {
+  const child = spawn(process.execPath, [PROGRAM, 'run', inRoot('tests/limits/very-long.json')]);
+  t.after(() => child.kill());
+  const [line] = await once(child.stderr, 'data');
+  assert.match(String(line), /^running for \d+ s: \d+ of 36000000 ms, \d+ events\n/);
+});
+
 test('a bundler takes the element along, with its workers and modules', () => {
   const folder = join(place, 'file');
   const page = '<dynamo-playground lesson="2"></dynamo-playground>';

@@ -8,7 +8,7 @@ import { isTrap } from '../../../shared/trap.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 
-const SLICE_EVENTS = 10_000;
+const SLICE_EVENTS = 500;
 const [FAILED, BAD_INPUT] = [1, 2];
 const MIB = 2 ** 20;
 const PAGES_PER_MIB = 16;
