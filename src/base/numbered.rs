@@ -2,12 +2,12 @@
 //!
 //! A queue with holes: finding one is an index, and nothing is allocated once it has grown.
 
-use crate::base::queue::Queue;
+use std::collections::VecDeque;
 
 #[derive(Clone, Debug)]
 pub struct Numbered<T> {
     /// The first of them is there, unless there is none.
-    items: Queue<Option<T>>,
+    items: VecDeque<Option<T>>,
     /// The number of that one.
     first: u64,
     live: usize,
@@ -22,7 +22,7 @@ impl<T> Default for Numbered<T> {
 impl<T> Numbered<T> {
     /// Nothing yet; the first will have this number.
     pub fn from(first: u64) -> Numbered<T> {
-        Numbered { items: Queue::default(), first, live: 0 }
+        Numbered { items: VecDeque::default(), first, live: 0 }
     }
 
     pub fn len(&self) -> usize {

@@ -5,7 +5,6 @@
 //! that preserves these properties." A plan moves no token that it need not move.
 
 use crate::base::id::{NodeId, PartitionId};
-use crate::base::order::sort_by_key;
 use crate::base::rng::Rng;
 
 /// A member and its weight.
@@ -29,7 +28,7 @@ pub fn shares(members: &[Weight], partitions: usize) -> Vec<usize> {
     let mut shares: Vec<usize> =
         members.iter().map(|&(_, weight)| (whole(weight) / total) as usize).collect();
     let mut by_remainder: Vec<usize> = (0..members.len()).collect();
-    sort_by_key(&mut by_remainder, |&at| total - whole(members[at].1) % total);
+    by_remainder.sort_by_key(|&at| total - whole(members[at].1) % total);
     let missing = partitions - shares.iter().sum::<usize>();
     by_remainder.iter().take(missing).for_each(|&at| shares[at] += 1);
     shares

@@ -17,7 +17,6 @@ use smallvec::SmallVec;
 
 use crate::base::blob::Position;
 use crate::base::id::{NodeId, PartitionId};
-use crate::base::order::{sort, sort_by_key};
 use crate::base::rng::Rng;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::data::partitioning::{Ends, Range};
@@ -53,7 +52,7 @@ impl Tokens {
 
     /// Tokens anywhere (strategies 1 and 2).
     pub fn anywhere(mut tokens: Vec<(u64, NodeId)>, ends: &Ends) -> Tokens {
-        sort(&mut tokens);
+        tokens.sort_unstable();
         let first = |partition| {
             let end = ends.end(partition);
             // The last of equal partitions ends at 0, where the ring begins.
@@ -85,7 +84,7 @@ impl Zones {
         if of_nodes.iter().all(|&(_, zone)| zone == of_nodes[0].1) {
             of_nodes.clear();
         }
-        sort(&mut of_nodes);
+        of_nodes.sort_unstable();
         Zones { of_nodes: of_nodes.into() }
     }
 
@@ -397,7 +396,7 @@ pub fn deal(nodes: &[(NodeId, f64)], partitions: usize, rng: &mut Rng) -> Vec<Op
     let share = |weight: f64| partitions as f64 * weight / total;
     let mut counts: Vec<usize> = nodes.iter().map(|&(_, w)| share(w) as usize).collect();
     let mut by_remainder: Vec<usize> = (0..nodes.len()).collect();
-    sort_by_key(&mut by_remainder, |&i| {
+    by_remainder.sort_by_key(|&i| {
         let remainder = share(nodes[i].1) - counts[i] as f64;
         Reverse((remainder * 1e9) as u64)
     });

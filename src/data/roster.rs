@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::base::id::NodeId;
-use crate::base::order::sort;
 
 /// The members in order. Shared: a thousand nodes of one view hold one list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +42,7 @@ pub fn weight(node: NodeId) -> u32 {
 impl Roster {
     pub fn new(nodes: impl IntoIterator<Item = NodeId>) -> Roster {
         let mut nodes: Vec<NodeId> = nodes.into_iter().collect();
-        sort(&mut nodes);
+        nodes.sort_unstable();
         nodes.dedup();
         let weights = nodes.iter().map(|&node| weight(node)).collect();
         Roster(Rc::new(Rows { nodes: nodes.into(), weights }))

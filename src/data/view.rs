@@ -27,7 +27,6 @@ use std::rc::Rc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
 use crate::base::id::{NodeId, PartitionId};
-use crate::base::order::sort_by_key;
 use crate::data::partitioning::Partitioning;
 use crate::data::plan::Weight;
 use crate::data::ring::Ring;
@@ -82,7 +81,7 @@ impl View {
         n: usize,
     ) -> View {
         let mut entries = View::blank(partitioning, n).entries;
-        sort_by_key(&mut members, |member| member.node);
+        members.sort_by_key(|member| member.node);
         entries.members = members;
         for (token, &owner) in entries.tokens.iter_mut().zip(owners) {
             *token = owner.map_or(Token::default(), |owner| Token { version: 1, owner });

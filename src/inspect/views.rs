@@ -3,7 +3,6 @@
 use crate::api::{self, SkipReason};
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
-use crate::base::order::sort_by_key;
 use crate::base::time::Instant;
 use crate::data::ring::Skip;
 use crate::data::version::{Causality, Siblings, Version, Versioning};
@@ -291,7 +290,7 @@ fn changes(world: &World) -> Vec<api::Change> {
     for member in &world.truth().entries().members {
         all.extend(member.changes.iter().filter(|it| it.at.0 > 0).map(|it| (member.node, it)));
     }
-    sort_by_key(&mut all, |(_, change)| -change.at.0);
+    all.sort_by_key(|(_, change)| -change.at.0);
     all.iter().take(SHOWN).map(|&(node, change)| change_of(world, node, change)).collect()
 }
 

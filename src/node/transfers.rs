@@ -3,7 +3,6 @@
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
-use crate::base::order::sort;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::partitioning::Range;
@@ -175,7 +174,7 @@ impl Node {
 
     /// Tells those nodes this node's view; of who has received places of it a receipt is wanted.
     fn tell(&self, mut told: Vec<NodeId>, out: &mut Outbox) {
-        sort(&mut told);
+        told.sort_unstable();
         told.dedup();
         for to in told {
             let is_receiver = self.transfers.passed().iter().any(|&(_, receiver)| receiver == to);

@@ -22,7 +22,6 @@ use std::rc::Rc;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::map::Map;
-use crate::base::order::sort;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::ring::Ring;
@@ -164,7 +163,7 @@ impl Transfers {
 
     /// What is to go where. What is under way already goes on; what is wanted no more ends.
     pub fn want(&mut self, mut wanted: Vec<Route>) {
-        sort(&mut wanted);
+        wanted.sort_unstable();
         wanted.dedup();
         self.waiting.retain(|(.., route)| wanted.binary_search(route).is_ok());
         let mut old = std::mem::take(&mut self.jobs).into_iter().peekable();
@@ -388,8 +387,7 @@ impl Job {
             }
             self.is_through = true;
         }
-        loop {
-            let Some(key) = self.changed.keys().next().cloned() else { break };
+        while let Some(key) = self.changed.keys().next().cloned() {
             let record = held.get(&key);
             if record.is_some_and(|record| !fits(&key, record.bytes(), chunk.len())) {
                 break;

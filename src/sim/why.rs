@@ -6,7 +6,6 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::order::sort_by_key;
 use crate::base::time::Instant;
 use crate::data::version::{Siblings, Version};
 use crate::protocol::message::{Notice, Suspicion};
@@ -305,7 +304,7 @@ impl<'w> Chain<'w> {
 
     /// In sentences: what is worth one, the event itself and what directly led to it.
     fn told(mut self, subject: Option<&LogEvent>) -> Why {
-        sort_by_key(&mut self.found, |event| event.id);
+        self.found.sort_by_key(|event| event.id);
         self.found.dedup_by_key(|event| event.id);
         let told: Vec<(&LogEvent, Told)> =
             self.found.iter().map(|&event| (event, words::tell(self.world, event))).collect();

@@ -352,7 +352,7 @@ fn texts(metadata: &str) -> Result<Vec<(String, String)>, JsError> {
         let (name, text) = (pair.get(0).as_string(), pair.get(1).as_string());
         texts.push(name.zip(text).ok_or_else(refused)?);
     }
-    crate::base::order::sort_by(&mut texts, |a, b| a.0.cmp(&b.0));
+    texts.sort_by(|a, b| a.0.cmp(&b.0));
     Ok(texts)
 }
 

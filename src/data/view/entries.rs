@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use crate::base::blob::Position;
 use crate::base::digest::{Digest, Digestible};
 use crate::base::id::{NodeId, PartitionId};
-use crate::base::order::sort;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::WallTime;
 use crate::data::partitioning::{Ends, Partitioning};
@@ -277,7 +276,7 @@ impl Entries {
     fn add_ends(&mut self, node: NodeId, weight: u32) {
         if let Partitioning::ByToken { .. } = self.partitioning {
             let mut more: Vec<u64> = self.partitioning.positions(node, weight).collect();
-            sort(&mut more);
+            more.sort_unstable();
             self.cut_at(&more);
         }
     }
@@ -287,7 +286,7 @@ impl Entries {
         if let Partitioning::ByToken { .. } = self.partitioning {
             let of = |member: &Member| self.partitioning.positions(member.node, member.weight);
             let mut ends: Vec<u64> = self.members.iter().flat_map(of).collect();
-            sort(&mut ends);
+            ends.sort_unstable();
             self.cut_at(&ends);
         }
     }

@@ -2,7 +2,6 @@
 
 use super::bad_input::{BadInput, plain};
 use super::form::{Form, fields, list, refused};
-use crate::base::order::sort_by;
 use crate::base::time::Span;
 use crate::data::view::WEIGHT_ONE;
 use crate::sim::json::Json;
@@ -222,7 +221,7 @@ impl Form for Metadata {
             text.read(json).map_err(|refusal| refusal.under(name))?;
             self.0.push((name.clone(), text));
         }
-        sort_by(&mut self.0, |a, b| a.0.cmp(&b.0));
+        self.0.sort_by(|a, b| a.0.cmp(&b.0));
         Ok(())
     }
 }

@@ -1,7 +1,8 @@
 //! A shopping cart (§4.4): adding and deleting an item are both puts of the whole cart; siblings
 //! are merged by union, so that what was added is never lost, and what was deleted can come back.
 
-use crate::base::queue::Queue;
+use std::collections::VecDeque;
+
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::version::{Value, Version};
@@ -60,7 +61,7 @@ pub struct CartWatch {
     /// Added for certain, and nobody has asked to delete them.
     kept: Vec<(String, Instant)>,
     /// Somebody asked to delete them; and when that was acknowledged.
-    deleted: Queue<(String, Option<Instant>)>,
+    deleted: VecDeque<(String, Option<Instant>)>,
     /// When somebody last asked to delete the whole cart.
     cleared: Option<Instant>,
 }

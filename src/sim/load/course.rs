@@ -1,9 +1,10 @@
 //! How long answers took over time (§6.1 shows it for a month): the time of the loads in slices,
 //! each with its own mean and percentiles.
 
+use std::collections::VecDeque;
+
 use crate::api;
 use crate::base::histogram::Histogram;
-use crate::base::queue::Queue;
 use crate::base::time::{Instant, Span};
 use crate::sim::json::Json;
 
@@ -72,7 +73,7 @@ pub struct Course {
     /// How long a slice is; nothing before the first load.
     width: Span,
     /// Those that are over, the oldest first.
-    past: Queue<Slice<Summary>>,
+    past: VecDeque<Slice<Summary>>,
     now: Slice<Histogram>,
 }
 

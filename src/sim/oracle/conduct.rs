@@ -1,9 +1,10 @@
 //! What nodes do, watched while a run goes on: they answer, they start as somebody newer, and their
 //! coordinators execute a put once, and for all N of its homes.
 
+use std::collections::VecDeque;
+
 use crate::base::id::NodeId;
 use crate::base::map::Map;
-use crate::base::queue::Queue;
 use crate::base::time::{Instant, Span};
 use crate::protocol::message::Origin;
 use crate::sim::oracle::{Broken, CheckedAt};
@@ -73,7 +74,7 @@ pub struct Conduct {
     /// A process remembers what it has answered for at least so long.
     remembered_for: Span,
     /// Those of `known`, the oldest first.
-    order: Queue<Execution>,
+    order: VecDeque<Execution>,
 }
 
 impl Conduct {

@@ -1,6 +1,7 @@
 //! What was asked of a ring and what befell it: on that depends what is promised.
 
-use crate::base::queue::Queue;
+use std::collections::VecDeque;
+
 use crate::base::time::Instant;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
@@ -29,7 +30,7 @@ pub struct Past {
     pub is_clock_moved: bool,
     /// When disks were lost, or with a crash what a write buffer held: the newest [`N_MAX`], as no
     /// write has more copies.
-    pub disks_lost: Queue<Instant>,
+    pub disks_lost: VecDeque<Instant>,
     /// Whether a disk was restored from a backup, which may hold values that were deleted since.
     pub is_rolled_back: bool,
     /// Whether every restart takes a new actor, so that a restored disk only loses its own copies.

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use crate::base::order;
 use crate::base::time::Instant;
 use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
@@ -26,7 +25,7 @@ pub fn blame(setup: &Rc<Setup>, failed: &[&Expected], events: u64) -> Vec<String
         failed.iter().map(|&failed| Question::of(setup, failed)).collect();
     find_last_good_steps(&mut questions, setup, stride);
     let mut by_step: Vec<usize> = (0..questions.len()).collect();
-    order::sort_by_key(&mut by_step, |&at| questions[at].good);
+    by_step.sort_by_key(|&at| questions[at].good);
     let mut said = vec![String::from("; it never held before"); failed.len()];
     let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     for at in by_step {

@@ -7,7 +7,6 @@ use super::describe;
 use crate::api::{self, Decimal, Entries, LazyEntries};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::order::{sort_by, sort_by_key};
 use crate::base::pool::Pooled;
 use crate::base::time::Span;
 use crate::data::ring::Ring;
@@ -34,7 +33,7 @@ impl<'w> Report<'w> {
     pub fn new(world: &'w World) -> Report<'w> {
         let count = world.node_count();
         let mut by_name: Vec<NodeId> = world.nodes().collect();
-        sort_by(&mut by_name, |&a, &b| world.setup().name(a).cmp(world.setup().name(b)));
+        by_name.sort_by(|&a, &b| world.setup().name(a).cmp(world.setup().name(b)));
         let mut ranks = vec![0; count];
         by_name.iter().enumerate().for_each(|(rank, node)| ranks[node.index()] = rank);
         let mut tokens = vec![0; count];
@@ -151,7 +150,7 @@ impl<'w> Report<'w> {
 
     fn hints(&self, node: NodeId) -> Vec<api::WorldHint<'w>> {
         let mut hints = self.world.hints(node);
-        sort_by_key(&mut hints, |(target, ..)| self.ranks[target.index()]);
+        hints.sort_by_key(|(target, ..)| self.ranks[target.index()]);
         let hint = |(target, key, _): (NodeId, &Key, &Pooled<Siblings>)| api::WorldHint {
             target: self.name(target),
             key: key.bytes().into(),
@@ -181,7 +180,7 @@ pub fn in_list_order(world: &World, op: &OpRecord) -> Vec<Acknowledged> {
     let ring = world.ring();
     let list: Vec<NodeId> = ring.distinct_nodes(ring.partition_of(op.key.position())).collect();
     let place = |node: NodeId| list.iter().position(|&other| other == node);
-    sort_by_key(&mut seen, |acknowledged| place(acknowledged.replica.node));
+    seen.sort_by_key(|acknowledged| place(acknowledged.replica.node));
     seen
 }
 

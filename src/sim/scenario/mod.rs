@@ -19,7 +19,6 @@ pub mod settings;
 mod text;
 
 use crate::base::map::Map;
-use crate::base::order::sort_by_key;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::view::TOKENS_MAX;
@@ -319,7 +318,7 @@ fn build(form: &ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
         let sound = checker.check(step, given);
         sound.map_err(|refusal| refusal.at(line).under("guide"))?;
     }
-    sort_by_key(&mut script, |(_, entry)| entry.at);
+    script.sort_by_key(|(_, entry)| entry.at);
     let lines = script.iter().map(|(line, _)| *line).collect();
     setup.script = script.into_iter().map(|(_, entry)| entry).collect();
     let given = entries.len();

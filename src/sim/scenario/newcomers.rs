@@ -2,7 +2,6 @@
 
 use super::format::NODES_MAX;
 use crate::base::id::NodeId;
-use crate::base::order::sort_by_key;
 use crate::base::time::Instant;
 use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
@@ -32,7 +31,7 @@ impl Newcomers {
     ) -> Result<Newcomers, BadInput> {
         let mut newcomers = Newcomers { first: nodes.len(), since: Vec::new() };
         let mut order: Vec<usize> = (0..entries.len()).collect();
-        sort_by_key(&mut order, |&line| moments[line]);
+        order.sort_by_key(|&line| moments[line]);
         for line in order {
             let Some(join) = &entries[line].join else { continue };
             let under = |refusal: BadInput| refusal.under("join.name").at(line).under("script");

@@ -5,7 +5,6 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::order::{sort, sort_by_key};
 use crate::data::ring::Ring;
 use crate::sim::grammar::bad_input::{BadInput, joined};
 use crate::sim::grammar::names::Names;
@@ -28,7 +27,7 @@ impl<'r> Placement<'r> {
 
     /// The key for these nodes, in any order.
     pub fn key_for(&mut self, mut nodes: Vec<NodeId>) -> Result<Key, BadInput> {
-        sort(&mut nodes);
+        nodes.sort_unstable();
         let known = match self.known.binary_search_by(|(other, _)| other.cmp(&nodes)) {
             Ok(known) => return Ok(self.known[known].1.clone()),
             Err(place) => place,
@@ -49,7 +48,7 @@ impl<'r> Placement<'r> {
         let shared = |list: &[NodeId]| list.iter().filter(|node| wanted.contains(node)).count();
         let mut lists: Vec<&[NodeId]> =
             self.ring.partitions().map(|partition| self.ring.homes(partition)).collect();
-        sort_by_key(&mut lists, |list| (usize::MAX - shared(list), *list));
+        lists.sort_by_key(|list| (usize::MAX - shared(list), *list));
         lists.dedup();
         let nearest: Vec<String> =
             lists.iter().take(3).map(|list| format!("[{}]", self.names.of(list))).collect();

@@ -3,7 +3,6 @@
 
 use serde_json::{Value, json};
 
-use crate::base::order;
 use crate::base::time::{Instant, Span};
 use crate::protocol::config::Config;
 use crate::sim::op::Outcome;
@@ -49,7 +48,7 @@ pub fn text(scenario: &str, seed: u64) -> Result<String, BadInput> {
         return Err(BadInput::new("config.nodes", nodes.len().to_string(), allowed));
     }
     // The first never leaves: seeds come first, or who joins would find nobody.
-    order::sort_by_key(&mut nodes, |node| !node.seed_node);
+    nodes.sort_by_key(|node| !node.seed_node);
     let names = nodes.into_iter().map(|node| node.name.clone()).collect();
     let config = given["config"].take();
     let mut usual = json!({ "latency_ms": [1, 10], "loss": 0.0, "duplicate": 0.0 });

@@ -22,7 +22,7 @@ impl Timeline {
                 let puts = makers(&self.world, key).into_iter();
                 let asked = puts.filter_map(|put| self.why_long_ago(put)?.sentences.pop());
                 let mut sentences: Vec<_> = asked.collect();
-                crate::base::order::sort_by_key(&mut sentences, |sentence| sentence.event);
+                sentences.sort_by_key(|sentence| sentence.event);
                 Why { sentences, is_cut_short: false }
             }
             _ => match self.last_subject(about) {

@@ -2,7 +2,6 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::order::sort;
 use crate::base::time::Span;
 use crate::data::roster::Roster;
 use crate::data::version::{Content, Siblings, Version};
@@ -320,7 +319,7 @@ fn live_nodes(world: &World) -> impl Iterator<Item = NodeId> + '_ {
 
 fn named(world: &World, nodes: impl Iterator<Item = NodeId>) -> String {
     let mut names: Vec<String> = nodes.map(|node| world.setup().name(node).to_owned()).collect();
-    sort(&mut names);
+    names.sort_unstable();
     if names.is_empty() { "nobody".into() } else { shortened(&names) }
 }
 

@@ -1,6 +1,5 @@
 //! Messages that people take in their hands while they are on their way.
 
-use crate::base::order::sort;
 use crate::base::time::Instant;
 use crate::sim::kind::MessageKind;
 use crate::sim::log::What;
@@ -49,7 +48,7 @@ impl World {
         };
         let mut ids: Vec<u64> =
             self.under_way().filter(is_meant).map(|envelope| envelope.id).collect();
-        sort(&mut ids);
+        ids.sort_unstable();
         let Some(&id) = ids.get(which.nth - 1) else {
             return self.find_nothing(format!("{} is not on its way.", which.told(&*self.setup)));
         };

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
 use crate::base::map::Map;
-use crate::base::order::sort_by;
 use crate::base::time::{Instant, Span};
 use crate::data::merkle::root_of_all;
 use crate::data::ring::Ring;
@@ -161,7 +160,7 @@ impl World {
             Some(view) => view.store().records().collect(),
             None => self.machine(node).disk.stored.records.iter().collect(),
         };
-        sort_by(&mut records, |(a, _), (b, _)| a.bytes().cmp(b.bytes()));
+        records.sort_by(|(a, _), (b, _)| a.bytes().cmp(b.bytes()));
         records
     }
 
@@ -175,7 +174,7 @@ impl World {
             records.iter().map(move |(key, siblings)| (target, key, siblings))
         });
         let mut all: Vec<_> = all.collect();
-        sort_by(&mut all, |(t, a, _), (u, b, _)| (t, a.bytes()).cmp(&(u, b.bytes())));
+        all.sort_by(|(t, a, _), (u, b, _)| (t, a.bytes()).cmp(&(u, b.bytes())));
         all
     }
 
