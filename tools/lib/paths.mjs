@@ -15,13 +15,12 @@ export const pkg = inRoot('www/pkg');
 export const dist = inRoot('dist');
 /**
  * The modules in it: what each is called, the feature of the crate that makes it, and how it is
- * compiled (`Cargo.toml`). A page waits for the first or the second. The first keeps up with its
- * ring easily; the other two have more to do.
+ * compiled (`Cargo.toml`). A page waits for the first or the second.
  */
 export const modules = [
   { name: 'dynamo_playground', feature: 'world', profile: 'wasm' },
-  { name: 'dynamo_peer', feature: 'peer', profile: 'wasm-node' },
-  { name: 'dynamo_swarm', feature: 'swarm', profile: 'wasm-fast' },
+  { name: 'dynamo_peer', feature: 'peer', profile: 'wasm' },
+  { name: 'dynamo_swarm', feature: 'swarm', profile: 'wasm' },
 ];
 export const wasmFile = ({ name }) => `${pkg}/${name}_bg.wasm`;
 export const wasmTarget = 'wasm32-unknown-unknown';

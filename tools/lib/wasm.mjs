@@ -154,15 +154,14 @@ function envOf(one, target) {
 function building(one, target) {
   const what = ['--lib', '--no-default-features', '--features', one.feature];
   const where = ['--target', wasmTarget, '--target-dir', folderOf(one, target)];
-  const rustc = one.rustc ? ['--', ...one.rustc] : [];
+  const rustc = ['--', ...(one.rustc ?? []), ...(one.feature === 'swarm' ? SIMD : [])];
   // Cargo skips link-time optimisation if it also builds an rlib.
   const command = ['rustc', '--crate-type', 'cdylib'];
-  if (one.feature === 'swarm') command.push('--config', SIMD);
   return [...command, '--profile', one.profile, ...what, ...where, ...rustc];
 }
 
 // SIMD halves the time of a run with a thousand nodes. Only experiments need it.
-const SIMD = `target.${wasmTarget}.rustflags = ["-C", "target-feature=+simd128"]`;
+const SIMD = ['-C', 'target-feature=+simd128'];
 
 // What has one caller is not put into it: a whole node in one function has more locals than any
 // engine finds registers for, and gossip then takes two fifths longer.

@@ -40,13 +40,17 @@ export default async function bench(args) {
   await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
   await ensureWasm({ optimised: true });
   const native = measuredNatively(runs);
-  const wasm = await measuredAsWasm(runs);
-  const rows = WORKLOADS.flatMap(({ name, what, sizes }) =>
-    sizes.map((nodes, at) => {
-      const [one, other] = [native[name][at], wasm[name][at]];
-      return { workload: name, what, nodes, native: one, wasm: other, ratio: ratio(other, one) };
-    }),
-  );
+  const rows = [];
+  for (const module of ['dynamo_swarm', 'dynamo_playground']) {
+    const wasm = await measuredAsWasm({ name: module }, runs);
+    for (const { name, what, sizes } of WORKLOADS) {
+      for (const [at, nodes] of sizes.entries()) {
+        const [one, other] = [native[name][at], wasm[name][at]];
+        const measured = { native: one, wasm: other, ratio: ratio(other, one) };
+        rows.push({ module, workload: name, what, nodes, ...measured });
+      }
+    }
+  }
   console.log(json ? JSON.stringify(rows) : table(rows));
   const other = rows.find(({ native, wasm }) => native.digest !== wasm.digest);
   if (other) throw new Trouble(`${other.what}, ${other.nodes} nodes: wasm and native runs differ`);
@@ -163,8 +167,7 @@ function measuredNatively(runs) {
   return JSON.parse(out);
 }
 
-async function measuredAsWasm(runs) {
-  const module = { name: 'dynamo_swarm' };
+async function measuredAsWasm(module, runs) {
   const face = await import(pathToFileURL(`${pkg}/${module.name}.js`).href);
   const { memory } = face.initSync({ module: readFileSync(wasmFile(module)) });
   const measured = {};
@@ -216,8 +219,8 @@ function onProcessor() {
 }
 
 function table(rows) {
-  const title = '             nodes  native ns  wasm ns  ratio  wasm virtual/real  wasm MiB';
-  const lines = rows.map(({ what, nodes, native, wasm, ratio }) =>
+  const title = '             nodes  native ns  wasm ns  ratio  wasm virtual/real  wasm MiB  module';
+  const lines = rows.map(({ module, what, nodes, native, wasm, ratio }) =>
     [
       what.padEnd(10),
       `${nodes}`.padStart(8),
@@ -226,6 +229,7 @@ function table(rows) {
       ratio.toFixed(2).padStart(7),
       wasm.virtual_per_real.toFixed(1).padStart(19),
       wasm.memory_mib.toFixed(1).padStart(10),
+      `  ${module}`,
     ].join(''),
   );
   return [title, ...lines].join('\n');
