@@ -10,6 +10,8 @@ pub mod channel;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 mod clock;
 pub mod frame;
+#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
+mod heap;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 mod inbox;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
@@ -39,11 +41,6 @@ pub use untyped::{beliefs, lineage, message, sequence, trees, views};
     any(feature = "world", feature = "peer", feature = "swarm")
 ))]
 use wasm_bindgen::{JsError, JsValue};
-
-/// As fast for what a world asks for as the standard library's, and a fifth of its code.
-#[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 /// A value as plain JavaScript.
 #[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]

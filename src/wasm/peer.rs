@@ -5,7 +5,6 @@
 
 mod operator;
 
-use std::arch::wasm32::memory_size;
 use std::rc::Rc;
 
 use js_sys::{Array, Object};
@@ -24,18 +23,12 @@ use crate::wasm::clock;
 use crate::wasm::{said, to_js};
 use crate::wire::{self, Secret};
 
-const PAGE_BYTES: usize = 1 << 16;
-/// 1 MiB.
-const ROOM_PAGES_MIN: usize = 16;
-
 /// One node of a real ring. Times are the platform's; nothing happens between calls.
 #[wasm_bindgen]
 pub struct Peer {
     host: Host,
     /// Who can be dialled, and the members that this was made of.
     dialled: Option<(Rc<View>, Array)>,
-    /// Pages of memory, when it was last looked at.
-    pages: usize,
 }
 
 #[wasm_bindgen]
@@ -62,7 +55,7 @@ impl Peer {
         };
         let seed = getrandom::u64().map_err(said)?;
         let host = Host::open(start, journal, clock::now(), seed).map_err(said)?;
-        Ok(Peer { host, dialled: None, pages: 0 })
+        Ok(Peer { host, dialled: None })
     }
 
     /// This node's number.
@@ -188,7 +181,6 @@ impl Peer {
     /// Returns the work that the driver must do next.
     #[wasm_bindgen(unchecked_return_type = "Pumped")]
     pub fn pump(&mut self) -> Object {
-        self.make_room();
         let append = self.host.next_append();
         let leaving = self.host.take_ready();
         let packets = packed(leaving.frames);
@@ -300,22 +292,6 @@ impl Peer {
         let w = (w > 0).then_some(w);
         let put = Put { key, content: content.into(), context, reader, w };
         Ok(self.host.request(clock::now(), Op::Put(Rc::new(put))) as f64)
-    }
-
-    /// The allocator asks for as little memory as will do. Each time JavaScript gets a new buffer,
-    /// which its garbage collector counts whole: small steps would keep it at work without end. So
-    /// after a small step comes a large one.
-    fn make_room(&mut self) {
-        if memory_size::<0>() == self.pages {
-            return;
-        }
-        let room = (self.pages / 8).max(ROOM_PAGES_MIN) * PAGE_BYTES;
-        let mut bytes = Vec::<u8>::new();
-        // Where there is no room for more, the next allocation may still find some.
-        let _ = bytes.try_reserve_exact(room);
-        std::hint::black_box(&bytes);
-        drop(bytes);
-        self.pages = memory_size::<0>();
     }
 
     /// Members that can be dialled: the same array until there are others.

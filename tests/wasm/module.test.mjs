@@ -46,3 +46,15 @@ test('a module carries no names: they would be half of its weight', () => {
     assert.deepEqual(WebAssembly.Module.customSections(new WebAssembly.Module(module), 'name'), []);
   }
 });
+
+test('memory grows by an eighth at a time, because each step costs a garbage collection', () => {
+  const { initSync, Sim } = start();
+  const { memory } = initSync({ module: bytes });
+  const workload = { clients: 1, keys: 100_000, for_ms: 600_000, value_bytes: 65_536 };
+  const script = [{ at_ms: 0, workload }];
+  const sim = new Sim(JSON.stringify({ version: 1, script, until_ms: 600_000 }));
+  const before = memory.buffer.byteLength;
+  while (memory.buffer.byteLength === before && !sim.advance(600_000, 1));
+  assert.ok(memory.buffer.byteLength > before * 1.1);
+  sim.free();
+});

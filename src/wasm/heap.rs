@@ -1,0 +1,59 @@
+//! The global allocator of the wasm modules.
+//!
+//! Each `memory.grow` gives JavaScript a new buffer, and a large one triggers a garbage collection.
+//! Growing page by page, as `talc` does by default, makes large runs many times slower.
+
+use std::alloc::Layout;
+use std::arch::wasm32::{memory_grow, memory_size};
+use std::ptr::NonNull;
+
+use talc::base::Talc;
+use talc::base::binning::Binning;
+use talc::cell::TalcSyncCell;
+use talc::source::Source;
+use talc::wasm::WasmBinning;
+
+const PAGE_BYTES: usize = 1 << 16;
+/// One page short of 4 GiB, so that the end of the heap has an address.
+const PAGES_MAX: usize = (1 << 16) - 1;
+
+#[global_allocator]
+static ALLOCATOR: TalcSyncCell<Geometric, WasmBinning> =
+    TalcSyncCell::new_wasm(Geometric { heap_end: None });
+
+/// Grows the memory by an eighth at a time.
+#[derive(Debug)]
+struct Geometric {
+    heap_end: Option<NonNull<u8>>,
+}
+
+// SAFETY: `acquire` does not allocate.
+unsafe impl Source for Geometric {
+    fn acquire<B: Binning>(talc: &mut Talc<Self, B>, layout: Layout) -> Result<(), ()> {
+        // The extra page holds the allocator's metadata.
+        let needed = (layout.size() + layout.align()).div_ceil(PAGE_BYTES) + 1;
+        let (start, bytes) = grow(needed).ok_or(())?;
+        // SAFETY: the pages are new, so nothing else uses them. A heap is extended only if it ends
+        // where they start.
+        talc.source.heap_end = unsafe {
+            match talc.source.heap_end.filter(|end| end.as_ptr() == start) {
+                Some(end) => Some(talc.extend(end, start.wrapping_add(bytes))),
+                None => talc.claim(start, bytes),
+            }
+        };
+        Ok(())
+    }
+}
+
+/// Adds at least `needed` pages and returns their address and size. Steps shrink near the limit.
+fn grow(needed: usize) -> Option<(*mut u8, usize)> {
+    let size = memory_size::<0>();
+    let mut pages = needed.max(size / 8);
+    while size + pages > PAGES_MAX || memory_grow::<0>(pages) == usize::MAX {
+        if pages == needed {
+            return None;
+        }
+        pages = needed.max(pages / 2);
+    }
+    Some(((size * PAGE_BYTES) as *mut u8, pages * PAGE_BYTES))
+}
