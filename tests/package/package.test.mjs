@@ -91,7 +91,8 @@ const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs
 const TOO_LARGE = inRoot('tests/limits/too-large.json');
 
 test('run accepts $schema, and exits 2 with advice above its memory limit', () => {
-  const limited = (file, mib, input) => run(process.execPath, [PROGRAM, 'run', file, '--max-memory', mib], place, { input, ok: false });
+  const limited = (file, mib, input) =>
+    run(process.execPath, [PROGRAM, 'run', file, '--max-memory', mib], place, { input, ok: false });
   assert.equal(limited('-', '32', '{ "$schema": "s", "version": 1, "until_ms": 1 }').status, 0);
   const { status, stdout, stderr } = limited(TOO_LARGE, '32');
   assert.deepEqual([status, stdout], [2, '']);

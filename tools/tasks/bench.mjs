@@ -219,7 +219,8 @@ function onProcessor() {
 }
 
 function table(rows) {
-  const title = '             nodes  native ns  wasm ns  ratio  wasm virtual/real  wasm MiB  module';
+  const title =
+    '             nodes  native ns  wasm ns  ratio  wasm virtual/real  wasm MiB  module';
   const lines = rows.map(({ module, what, nodes, native, wasm, ratio }) =>
     [
       what.padEnd(10),
