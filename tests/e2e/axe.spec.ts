@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from './accessible';
-import { animations, type Face, Playground } from './page';
+import { animations, type Face, Playground, stallExperiments } from './page';
 
 /** Siblings, a crashed node, a suspicion and a hint: as much as the stage can show at once. */
 const FULL = {
@@ -115,6 +115,7 @@ test('axe finds nothing in a load, in its figures and among the rarer faults', a
 });
 
 test('axe finds nothing in an experiment, in every theme', async ({ page }) => {
+  await stallExperiments(page);
   await Playground.open(page);
   await page.getByRole('button', { name: /^Scenario: / }).press('Enter');
   await page.getByRole('button', { name: /^Throughput against machines/ }).press('Enter');

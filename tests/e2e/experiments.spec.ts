@@ -1,7 +1,7 @@
 /** Experiments: played aside, in engines of their own, while the ring stands as it is. */
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { type Face, Playground } from './page';
+import { type Face, Playground, stallExperiments } from './page';
 import { savedBy } from './saved';
 
 const opener = (page: Page): Locator => page.getByRole('button', { name: /^Scenario: / });
@@ -51,6 +51,7 @@ test('three to thirty machines serve nearly in proportion, in a table and a char
 test('an experiment can be cancelled and gone on with, and the ring plays meanwhile', async ({
   page,
 }) => {
+  await stallExperiments(page);
   const ring = await Playground.open(page);
   const panel = await growth(page);
   await expect(panel.getByRole('status')).toHaveText(/^[1-9] of 10 rings played$/, {
@@ -140,6 +141,7 @@ test('a hundred hostile runs of the ring are played, and one opens where it refu
 });
 
 test('hostile runs can be given up, and what cannot be played says why', async ({ page }) => {
+  await stallExperiments(page);
   const ring = await Playground.open(page);
   const panel = await seeds(page);
   await panel.getByLabel('first seed').fill('-1');

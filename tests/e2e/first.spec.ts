@@ -40,11 +40,13 @@ test('whichever node is dead, a put goes through one that is up, and the run rep
   page,
 }) => {
   const ring = await Playground.open(page);
-  await ring.hurry();
-  for (const name of ['A', 'B', 'C', 'D', 'E', 'F']) {
+  await ring.button('Pause').click();
+  for (const [i, name] of ['A', 'B', 'C', 'D', 'E', 'F'].entries()) {
     await ring.node(name).click();
     await ring.button(`Kill ${name}`).click();
     await ring.button('Send').click();
+    await expect(ring.answers.first()).toContainText(`p${i + 1}`);
+    await ring.advance(3000);
     await expect(ring.answers.first()).toContainText(/accepted/);
     await expect(ring.answers.first()).not.toContainText(`via ${name}`);
     await ring.node(name).click();

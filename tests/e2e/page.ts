@@ -10,6 +10,24 @@ export async function animations(page: Page, mode: AnimationMode): Promise<void>
   await page.evaluate(script);
 }
 
+/**
+ * Lets each experiment worker do one task and withholds the others, so that an experiment is still
+ * running when the test cancels it. Call it before the page opens.
+ */
+export async function stallExperiments(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    window.Worker = class extends Worker {
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
+        if (!String(url).includes('experiments-worker')) return;
+        this.addEventListener('message', () => {
+          this.postMessage = () => {};
+        });
+      }
+    };
+  });
+}
+
 /** The automation face, as a test's own code in the page sees it. */
 export interface Face {
   ready: Promise<void>;
@@ -70,6 +88,15 @@ export class Playground {
       },
       [JSON.stringify(scenario), ms],
     );
+  }
+
+  /** Lets virtual time pass at once, and pauses. */
+  async advance(ms: number): Promise<void> {
+    await this.page.locator('dynamo-playground').evaluate(async (element, by) => {
+      const { playground } = element as unknown as { playground: Face };
+      await playground.pause();
+      await playground.seek((await playground.state()).now_ms + by);
+    }, ms);
   }
 
   node(name: string): Locator {

@@ -1,7 +1,7 @@
 /** The story, played in the page by pointer: kill, recover, cut, merge. */
 
 import { expect, test } from '@playwright/test';
-import { Playground } from './page';
+import { face, Playground } from './page';
 
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F'];
 
@@ -9,11 +9,18 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   page,
 }) => {
   const ring = await Playground.open(page);
-  await ring.hurry();
+  // Virtual time passes only where the test says so, however slowly the machine clicks.
+  await ring.button('Pause').click();
+  await face(page, (it) => it.seek(0));
+  const answered = async (op: string, outcome: string) => {
+    await expect(ring.answers.first()).toContainText(new RegExp(`^\\W*${op}`));
+    await ring.advance(3000);
+    await ring.accepted(new RegExp(`${op}.*${outcome}`, 's'));
+  };
 
   // A put finds its three nodes.
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
+  await answered('p1', 'accepted');
   const first = await ring.replica(1);
   expect(NAMES).toContain(first);
   const others = NAMES.filter((name) => name !== first);
@@ -27,23 +34,23 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
 
   // The next put is taken all the same, and somebody holds a hint for the dead node.
   await ring.put('milk, eggs', via);
-  await ring.accepted(/p2.*accepted/s);
+  await answered('p2', 'accepted');
   const holder = page.getByRole('button', { name: /^Node [A-F], up, .*[1-9]\d* hints?/ });
-  await expect(holder.first()).toBeVisible({ timeout: 15_000 });
+  await expect(holder.first()).toBeVisible();
   const holderName = (await holder.first().getAttribute('aria-label'))?.charAt(5) ?? '';
   await ring.node(holderName).click();
   await expect(page.getByRole('tabpanel')).toContainText(`for ${first}`);
 
   // Gossip spreads the missing heartbeat until every node suspects it.
+  await ring.advance(30_000);
   await ring.node(first).click();
-  await expect(page.getByRole('tabpanel')).toContainText(`suspected by ${others.join(', ')}`, {
-    timeout: 30_000,
-  });
+  await expect(page.getByRole('tabpanel')).toContainText(`suspected by ${others.join(', ')}`);
 
   // Restarted, it is handed its hint, and holds the newest value.
   await ring.button(`Restart ${first}`).click();
   await expect(ring.node(first)).toHaveAccessibleName(/, up,/);
-  await expect(ring.node(holderName)).toHaveAccessibleName(/, 0 hints/, { timeout: 30_000 });
+  await ring.advance(30_000);
+  await expect(ring.node(holderName)).toHaveAccessibleName(/, 0 hints/);
   await page.getByRole('button', { name: 'Key cart:ann' }).click();
   await expect(page.getByRole('tabpanel')).toContainText('milk, eggs');
   await expect(page.getByRole('heading', { name: 'Newest version' })).toBeVisible();
@@ -52,23 +59,24 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   await cutBetween(ring, 'A', 'D');
   await expect(ring.button('Heal all')).toBeEnabled();
   await ring.put('milk, eggs, jam', 'B');
-  await ring.accepted(/p3.*accepted/s);
+  await answered('p3', 'accepted');
   await ring.put('milk, eggs, tea', 'F');
-  await ring.accepted(/p4.*accepted/s);
+  await answered('p4', 'accepted');
 
   // Healed, a get shows both; a put with its context leaves one.
   await ring.button('Heal all').click();
   await expect(ring.button('Heal all')).toBeDisabled();
   // Until the hints are home a get may find its R answers on one side of what was the cut.
-  await expect(holder).toHaveCount(0, { timeout: 30_000 });
+  await ring.advance(30_000);
+  await expect(holder).toHaveCount(0);
   await ring.get('A');
-  await ring.accepted(/g1.*2 versions/s);
+  await answered('g1', '2 versions');
   await ring.button('Merge').click();
   await expect(page.getByLabel('context')).toHaveValue('g1');
   await ring.button('Send').click();
-  await ring.accepted(/p5.*accepted/s);
+  await answered('p5', 'accepted');
   await ring.get('A');
-  await ring.accepted(/g2.*1 version/s);
+  await answered('g2', '1 version');
   await expect(page.getByRole('tabpanel')).toContainText('milk, eggs, jam, tea');
 });
 
