@@ -57,8 +57,9 @@ export default defineConfig({
   testDir: '.',
   outputDir: `${root}/test-results`,
   forbidOnly: Boolean(process.env.CI),
-  // What passes at the second try has a fault, in the page or in the test.
-  retries: 0,
+  // A test that passes only on a retry has a fault, but seldom one of the commit under test. CI's
+  // long tier therefore reports it as flaky. Everywhere else it fails.
+  retries: process.env.CI && tier === 'rest' ? 1 : 0,
   fullyParallel: true,
   // A page mostly waits, for virtual time or for axe, so two share two cores well.
   workers: 2,

@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { skip } from '../lib/parts.mjs';
-import { tool } from '../lib/process.mjs';
+import { tool, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs';
 
@@ -14,13 +14,20 @@ import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs
  */
 export async function e2e(args, tier) {
   const env = {
-    CHROME_PATH: await provisionChromium(),
+    CHROME_PATH: await chromium(),
     FIREFOX_PATH: tier === 'quick' ? '' : await firefox(),
     E2E_PORT: String(await freePort()),
     E2E_TIER: tier,
   };
   const config = ['--config', 'tests/e2e/playwright.config.ts'];
   return tool('playwright', ['test', ...config, ...args], { env });
+}
+
+/** @returns {Promise<string>} Prefers the headless shell, which takes less processor time. */
+async function chromium() {
+  const shell = !process.env.CHROME_PATH && which('chromium-headless-shell');
+  if (shell) console.log(`Browser: ${shell}`);
+  return shell || provisionChromium();
 }
 
 /** @returns {Promise<string>} Firefox's path. It may be empty, except in CI. */
