@@ -13,7 +13,7 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   await ring.button('Pause').click();
   await face(page, (it) => it.seek(0));
   const answered = async (op: string, outcome: string) => {
-    await expect(ring.answers.first()).toContainText(new RegExp(`^\\W*${op}`));
+    await expect(ring.answers.first()).toContainText(`Operation ${op}`);
     await ring.advance(3000);
     await ring.accepted(new RegExp(`${op}.*${outcome}`, 's'));
   };
