@@ -48,6 +48,8 @@ unsafe impl Source for Geometric {
 /// Adds at least `needed` pages and returns their address and size. Steps shrink near the limit.
 fn grow(needed: usize) -> Option<(*mut u8, usize)> {
     let size = memory_size::<0>();
+    // A failed attempt costs several garbage collections, so the last few percent stay unused.
+    let needed = needed.max(size / 32);
     let mut pages = needed.max(size / 8);
     while size + pages > PAGES_MAX || memory_grow::<0>(pages) == usize::MAX {
         if pages == needed {
