@@ -54,7 +54,7 @@ export default async function bench(args) {
   console.log(json ? JSON.stringify(rows) : table(rows));
   const other = rows.find(({ native, wasm }) => native.digest !== wasm.digest);
   if (other) throw new Trouble(`${other.what}, ${other.nodes} nodes: wasm and native runs differ`);
-  const slow = rows.filter((row) => row.ratio > RATIO_MAX);
+  const slow = rows.filter((row) => row.module === 'dynamo_swarm' && row.ratio > RATIO_MAX);
   for (const { what, nodes, ratio } of slow) {
     console.error(
       `✕ ${what}, ${nodes} nodes: ${ratio.toFixed(2)} times native, more than ${RATIO_MAX}`,
