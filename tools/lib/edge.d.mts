@@ -1,1 +1,2 @@
 export function bundleLan(): Promise<string>;
+export function bundleCommand(): Promise<string>;
