@@ -1,6 +1,6 @@
 //! How long things took: counts in slots that are about one percent wide, in integers.
 //!
-//! Log-linear: each doubling of the time has [`SLOTS`] slots of one width. So the memory is fixed
+//! Log-linear: each doubling of the time has `SLOTS` slots of one width. So the memory is fixed
 //! whatever is counted, and every engine says the same.
 
 use crate::base::time::Span;

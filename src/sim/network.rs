@@ -10,7 +10,7 @@ use crate::sim::latency::{self, Mixture};
 pub struct Network {
     /// One-way, uniform between the two, drawn for each message.
     pub latency: (Span, Span),
-    /// In its place, where it is not empty: how long the messages of each [`leg`] take.
+    /// In its place, where it is not empty: how long the messages of each `leg` take.
     pub legs: [Mixture; LEGS],
     /// What a message takes longer from one zone to another.
     pub between_zones: Span,

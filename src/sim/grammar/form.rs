@@ -2,7 +2,7 @@
 //!
 //! Written by hand instead of derived: a derived reader is made anew for each type and each kind
 //! of source, which once was half of the wasm module. Here all sources are one [`Json`], and
-//! what differs from type to type is a list of names. [`object!`] still states a type, its fields
+//! what differs from type to type is a list of names. `object!` still states a type, its fields
 //! and its schema in one place.
 
 use super::bad_input::{BadInput, shown, unknown_field, wanted};
