@@ -27,7 +27,7 @@ export const SUITES = {
   tools: { quick: true, run: (args) => nodeTests(testsIn('tools'), args) },
   rust: {
     quick: true,
-    rest: 'long simulations and planted faults',
+    rest: 'conformance, properties, lessons, long simulations, planted faults, doctests',
     isRustOnly: true,
     build: buildRustTests,
     run: rust,
