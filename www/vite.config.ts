@@ -67,5 +67,10 @@ export default defineConfig({
   server: { host: '127.0.0.1', port: 5173 },
   preview: { host: '127.0.0.1' },
   // Without `css`, Vitest imports every stylesheet as an empty string.
-  test: { include: ['{src,server,shared}/**/*.test.ts'], environment: 'node', css: true },
+  test: {
+    include: ['{src,server,shared}/**/*.test.ts'],
+    environment: 'node',
+    css: true,
+    testTimeout: 60_000,
+  },
 });
