@@ -4,6 +4,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { text as readText } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { type ExportPage, PAGE_KEYS_MAX } from '../../http/routes/export.ts';
 import { BadFlag, socketUrl } from '../flags.ts';
@@ -26,6 +27,9 @@ Exit status: 0 on success, 1 if the operation failed, 2 for invalid arguments or
 const RETRY_MS = [250, 500, 1_000, 2_000, 4_000];
 const TRANSIENT = [429, 502, 503, 504];
 const TIMEOUT_MS = 60_000;
+
+// The commands hold one page at a time, but V8 would let its heap grow with their garbage.
+setFlagsFromString('--optimize-for-size --semi-space-growth-factor=1');
 
 type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
 
