@@ -41,7 +41,7 @@ export function measureFrames() {
 
 async function measure(browser, url, size) {
   const page = await browser.newPage({ viewport: VIEWPORT });
-  await page.goto(url);
+  await page.goto(`${url}?layout=explore`);
   await page.getByRole('button', { name: /^Node A,/ }).waitFor();
   const inFlight = await page.evaluate(
     async (scenario) => {

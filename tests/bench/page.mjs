@@ -10,7 +10,8 @@ const MEASURED_MS = 10_000;
 const AIM = 20;
 
 const STATES = [
-  { state: 'gossip alone', aim: AIM, enter: async () => {} },
+  { state: 'first screen', enter: async () => {} },
+  { state: 'gossip alone', aim: AIM, enter: (page) => page.goto(`${page.url()}?layout=explore`) },
   { state: 'paused', enter: (page) => face(page, 'pause') },
   {
     state: 'off screen',

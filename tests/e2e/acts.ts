@@ -6,6 +6,8 @@ import { type Reader, solutionOf } from './reader';
 
 type Act = (reader: Reader) => Promise<void>;
 
+const isLearn = (page: Reader['page']) => page.locator('.app.learn').isVisible();
+
 async function kill({ ring }: Reader, name: string): Promise<void> {
   await ring.node(name).click();
   await ring.button(`Kill ${name}`).click();
@@ -16,9 +18,16 @@ async function restart({ ring }: Reader, name: string): Promise<void> {
   await ring.button(`Restart ${name}`).click();
 }
 
-/** Who keeps a key, as the inspector lists them once it is typed. */
+/** Who keeps a key, as the ring or the inspector lists them once it is typed. */
 async function keepersOf({ page }: Reader, key: string): Promise<string[]> {
   await page.getByRole('textbox', { name: 'key' }).fill(key);
+  if (await isLearn(page)) {
+    await expect(page.getByRole('img', { name: `Hash: ${key} ↻` })).toBeVisible();
+    const labels = await page.locator('.label.stored').all();
+    return Promise.all(
+      labels.slice(0, 3).map(async (one) => `${await one.getAttribute('data-of')}`),
+    );
+  }
   await page.getByRole('tab', { name: 'Key' }).click();
   await expect(page.getByRole('heading', { name: key })).toBeVisible();
   const names = page.getByRole('tabpanel').locator('.rr b');
@@ -28,7 +37,10 @@ async function keepersOf({ page }: Reader, key: string): Promise<string[]> {
 
 /** The run stands still, or goes on: the large button beside Next. */
 const toggleTime = ({ page }: Reader) =>
-  page.getByRole('toolbar', { name: 'Transport' }).getByRole('button', { name: /^(Play|Pause)$/ });
+  page
+    .getByRole('toolbar', { name: 'Transport' })
+    .or(page.locator('.controls'))
+    .getByRole('button', { name: /^(Play|Pause)$/ });
 
 async function cutOff({ ring }: Reader, ...names: string[]): Promise<void> {
   await ring.button('Cut…').click();
@@ -116,6 +128,7 @@ export const ACTS: Record<string, Act> = {
   },
   '09': async ({ ring }) => {
     await ring.node('B').click();
+    if (await isLearn(ring.page)) return ring.button('Leave the ring').click();
     await ring.button('Leave the ring…').click();
     await ring.button('Let B leave').click();
   },

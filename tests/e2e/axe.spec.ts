@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from './accessible';
-import { animations, type Face, Playground, stallExperiments } from './page';
+import { animations, type Face, Playground, preferExplore, stallExperiments } from './page';
 
 /** Siblings, a crashed node, a suspicion and a hint: as much as the stage can show at once. */
 const FULL = {
@@ -144,6 +144,7 @@ test('axe finds nothing in an answer to Why?', async ({ page }) => {
 
 test('axe finds nothing in the panel of a start that failed', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
+  await preferExplore(page);
   await page.goto('/');
   await expect(page.getByRole('alert')).toBeVisible();
   expect(await violations(page)).toEqual([]);

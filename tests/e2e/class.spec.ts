@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { bundleLan } from '../../tools/lib/edge.mjs';
 import { violations } from './accessible';
-import { animations, face } from './page';
+import { animations, face, preferExplore } from './page';
 
 const LESSON = /dies at checkout/;
 /** A class begins with several pages at once, and a small machine takes its time. */
@@ -27,6 +27,7 @@ test.afterAll(() => {
 });
 
 async function openWall(page: Page): Promise<string> {
+  await preferExplore(page);
   await page.goto(url);
   await page.getByRole('button', { name: 'All lessons' }).click();
   await animations(page, 'skip');

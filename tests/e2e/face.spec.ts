@@ -1,7 +1,7 @@
 /** The automation face: playback speed changes when things are drawn, never what happens. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { type Face, Playground } from './page';
+import { type Face, Playground, preferExplore } from './page';
 
 const SCENARIO = {
   version: 1,
@@ -131,6 +131,7 @@ test('what is asked while a link opens waits, and is answered by the run it lead
 });
 
 test('what is asked before there is a page waits for it', async ({ page }) => {
+  await preferExplore(page);
   await page.goto('/', { waitUntil: 'commit' });
   const names = await page.evaluate(async () => {
     await customElements.whenDefined('dynamo-playground');
@@ -145,6 +146,7 @@ test('what is asked before there is a page waits for it', async ({ page }) => {
 
 test('where no run ever comes, calls fail with the reason', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
+  await preferExplore(page);
   await page.goto('/');
   const reasons = await page.evaluate(async () => {
     const { playground } = document.querySelector('dynamo-playground') as unknown as {

@@ -56,9 +56,9 @@ test('lesson 2 by keyboard: a node dies at checkout', async ({ page }) => {
   await lesson.waits();
   await press('3');
   await press('PageDown');
-  await lesson.told('To F alone.');
+  await lesson.told('To D alone.');
   await press('PageDown');
-  await lesson.told('Look at F.');
+  await lesson.told('Look at D.');
   await press('PageDown');
 
   await lesson.told('Let two of the three nodes');
@@ -139,7 +139,7 @@ test('a task that is half done stays half done after a reload, and says when it 
   await lesson.next();
   await lesson.answer('Two', 'Right: A and B.');
   await lesson.next();
-  await lesson.answer('To one more node', 'Right, to F.');
+  await lesson.answer('To one more node', 'Right, to D.');
   await lesson.next();
   await lesson.next();
   await lesson.told('Let two of the three nodes');

@@ -28,6 +28,14 @@ export async function stallExperiments(page: Page): Promise<void> {
   });
 }
 
+/** Makes this browser a returning visitor who chose Explore. A first visit opens in Learn. */
+export async function preferExplore(page: Page): Promise<void> {
+  // A blank or sandboxed page has no storage.
+  await page
+    .context()
+    .addInitScript("try { localStorage.setItem('dynamo-playground.layout', 'explore') } catch {}");
+}
+
 /** The automation face, as a test's own code in the page sees it. */
 export interface Face {
   ready: Promise<void>;
@@ -66,6 +74,7 @@ export class Playground {
   static async open(page: Page, address = '/'): Promise<Playground> {
     const failures: string[] = [];
     page.on('pageerror', (error) => failures.push(error.message));
+    await preferExplore(page);
     await page.goto(address);
     const playground = new Playground(page);
     await expect(playground.node('A')).toBeVisible();

@@ -8,7 +8,11 @@ const links = JSON.parse(readFileSync(new URL('./kept/links.json', import.meta.u
 
 for (const { name, fragment, at_ms, digest } of links) {
   test(`the released link "${name}" opens at its digest`, async ({ page }) => {
-    await Playground.open(page, `/${fragment}`);
+    await page.goto(`/${fragment}`);
+    const ring = new Playground(page);
+    await expect(ring.node('A')).toBeVisible();
+    // They open in Explore, even on a first visit.
+    await expect(ring.button('Learn')).toBeVisible();
     expect(await face(page, (it) => it.digest())).toBe(digest);
     expect((await face(page, (it) => it.state())).now_ms).toBe(at_ms);
     await expect(page.getByRole('alert')).toHaveCount(0);

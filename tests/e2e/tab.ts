@@ -1,6 +1,7 @@
 /** A tab that is a real node, as a person finds it; and the ways to end one. */
 
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
+import { preferExplore } from './page';
 
 interface OwnNode {
   keys: Record<string, unknown>;
@@ -31,6 +32,7 @@ export class Tab {
 
   static async open(context: BrowserContext, address: string): Promise<Tab> {
     const page = await context.newPage();
+    await preferExplore(page);
     await page.goto(address);
     return new Tab(page);
   }
@@ -38,6 +40,7 @@ export class Tab {
   /** From the simulated ring, by the button. */
   static async found(context: BrowserContext, suffix = ''): Promise<Tab> {
     const tab = await Tab.open(context, `/${suffix}`);
+    await tab.page.getByText('Tools', { exact: true }).click();
     await tab.page.getByRole('button', { name: 'Join as a node' }).click();
     await tab.isMember();
     return tab;

@@ -19,6 +19,7 @@ test('nobody lives twice', async ({ context }) => {
   expect(await again.name()).toBe('B');
   // Closed, it can be lived again.
   await a.page.getByRole('button', { name: 'Close this node' }).click();
+  await a.page.getByText('Tools', { exact: true }).click();
   await expect(a.page.getByRole('button', { name: 'Join as a node' })).toBeVisible();
   const back = await Tab.open(context, `${link}&as=A`);
   await back.isMember();

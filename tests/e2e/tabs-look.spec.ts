@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from './accessible';
+import { preferExplore } from './page';
 import { Tab } from './tab';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'axe reads the same document anywhere');
@@ -41,6 +42,7 @@ test('what a real ring has not is not there', async ({ context }) => {
 });
 
 test('a link that is not whole is told so, and the simulation is there', async ({ page }) => {
+  await preferExplore(page);
   await page.goto('/#ring=teal.123');
   await expect(page.getByRole('alert')).toContainText('This link to a ring is not whole');
   await expect(page.getByRole('button', { name: /^Node A, up/ })).toBeVisible();
@@ -57,6 +59,7 @@ test('on a phone the scenario menu makes a tab a node, and its guide says so', a
   await page.getByRole('tab', { name: 'Guide' }).click();
   await tab.isMember();
   // The page knows the ring again, without its link.
+  await preferExplore(page);
   await page.goto('/');
   await page.getByRole('button', { name: /^Scenario: / }).click();
   await expect(page.getByRole('button', { name: /^Ring \w+-\d+/ })).toBeVisible();

@@ -156,6 +156,7 @@ test('a tab that leaves hands all over, and may come back as a new member', asyn
   for (const key of keys) await c.ask({ put: { key, value: key } });
   await c.page.getByRole('button', { name: 'Leave the ring…' }).click();
   await c.page.getByRole('button', { name: /^Leave / }).click();
+  await c.page.getByText('Tools', { exact: true }).click();
   await expect(c.page.getByRole('button', { name: 'Join as a node' })).toBeVisible({
     timeout: 40_000,
   });

@@ -2,6 +2,7 @@
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
 import type { RingLink } from './link';
+import type { News } from './news';
 import type { RealView } from './real';
 import type {
   About,
@@ -98,6 +99,8 @@ export interface Snapshot {
   loads: LoadAct[];
   /** The newest operations of loads that were refused or had no answer, newest first. */
   failed: OpView[];
+  /** The latest join, leave, failure or recovery, and who knows of it. */
+  news?: News | null;
   key: KeyView | null;
   node: NodeView | null;
   spots: Record<string, Spot>;

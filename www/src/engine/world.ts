@@ -5,6 +5,7 @@
 
 import init, { Sim } from '../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../pkg/frame.js';
+import { NewsTracker } from './news';
 import {
   type Ask,
   MEMBERS_MAX,
@@ -33,8 +34,14 @@ export interface Own {
   sim: Sim | null;
   frame: Float64Array;
   loads: LoadAct[];
+  news: NewsTracker;
 }
-export const nothing = (): Own => ({ sim: null, frame: new Float64Array(16), loads: [] });
+export const nothing = (): Own => ({
+  sim: null,
+  frame: new Float64Array(16),
+  loads: [],
+  news: new NewsTracker(),
+});
 
 /** Whose call is being answered. */
 let own = nothing();
@@ -58,6 +65,7 @@ function load(scenario: string): Moved {
   const next = new Sim(scenario);
   own.sim?.free();
   own.sim = next;
+  own.news.reset();
   return { ...look(), ...script() };
 }
 
@@ -65,6 +73,7 @@ function turn({ scenario, given, at_ms }: SimCalls['turn']['in']): Moved {
   own.sim ??= new Sim(scenario);
   own.sim.turn(scenario, given);
   own.sim.seek(at_ms);
+  own.news.reset();
   return { ...look(), ...script() };
 }
 
@@ -91,6 +100,7 @@ function back(): Moved {
   let target = 0;
   for (const event of window) if (event.at_ms < here - 1e-9) target = Math.max(target, event.at_ms);
   world().seek(target);
+  own.news.reset();
   return look(here > 0);
 }
 
@@ -132,17 +142,20 @@ function snapshot(ask: Ask): Snapshot {
     const list = listed.map((step) => step.node);
     spots[key] = { angle: view.angle, partition: view.partition, first: list[0] ?? -1, list };
   }
+  const state = ring.nodes.length > MEMBERS_MAX ? w.glance() : w.state();
+  const faults = w.faults();
   return {
     revision: head[FrameHead.Revision] ?? 0,
     now: head[FrameHead.Now] ?? 0,
-    state: ring.nodes.length > MEMBERS_MAX ? w.glance() : w.state(),
+    state,
     ring,
     ops: w.ops(),
     beliefs: w.beliefs(),
     recent: w.events(Math.max(0, next - RECENT), RECENT),
     marks: w.marks(ask.marksFrom, MARKS_AT_ONCE),
     marksTo: next,
-    faults: w.faults(),
+    faults,
+    news: own.news.read(w, { ring, faults, state, now: head[FrameHead.Now] ?? 0 }),
     loads: own.loads.filter(isPast),
     failed: own.loads.length ? w.failedLoadOps() : [],
     key: ask.key ? w.key(ask.key) : null,
@@ -186,6 +199,7 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   next: (a) => next(a.from),
   seek: (a) => {
     world().seek(a.ms);
+    own.news.reset();
     return look();
   },
   turn,

@@ -2,11 +2,13 @@
 
 import type { App } from '../state/app';
 import type { Deeds } from '../state/keys';
+import { isFirstMinute, isLearn } from '../state/layout';
 import { pressNext } from '../state/ways';
 import type { Parts } from './parts';
 
 /** `focused` is the index of the node that has the focus, or -1. */
-export function deedsOf({ app, time, toggleKeys: help, dismiss }: Parts, focused: number): Deeds {
+export function deedsOf(parts: Parts, focused: number): Deeds {
+  const { app, time, firstMinute, toggleKeys: help, dismiss } = parts;
   const { guard } = app.ui;
   if (app.run.link) {
     // A real ring has no other moment and no other speed, and nobody kills but the tab itself.
@@ -18,7 +20,7 @@ export function deedsOf({ app, time, toggleKeys: help, dismiss }: Parts, focused
   const node = focused < 0 ? app.ui.selection.node : focused;
   return {
     toggle: () => time.toggle(),
-    next: () => guard(pressNext(app)),
+    next: isLearn(app) && isFirstMinute(app) ? firstMinute.next : () => guard(pressNext(app)),
     step: (way) => guard(way < 0 ? app.playback.back() : app.playback.step()),
     marker: (way) => guard(app.playback.marker(way)),
     speed: (factor) => time.faster(factor),

@@ -5,11 +5,12 @@ import type { DynamoPlaygroundElement, Theme } from './public';
 import type { Wish } from './wish';
 
 export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
-  static override properties = { scenario: {}, lesson: {}, view: {}, theme: {} };
+  static override properties = { scenario: {}, lesson: {}, view: {}, theme: {}, layout: {} };
   declare scenario: string | null;
   declare lesson: string | null;
   declare view: string | null;
   declare theme: Theme | null;
+  declare layout: DynamoPlaygroundElement['layout'];
 
   #wasAsked = false;
 
@@ -24,8 +25,8 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
   }
 
   protected override wish(): Wish {
-    const { scenario, lesson, view } = this;
-    return { scenario, lesson, view };
+    const { scenario, lesson, view, layout } = this;
+    return { scenario, lesson, view, layout };
   }
 
   protected override updated(changed: Map<PropertyKey, unknown>): void {

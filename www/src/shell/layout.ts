@@ -1,11 +1,14 @@
-/** Arranges the parts for the element's width: columns, a folded guide, or a bottom sheet. */
+/** Arranges the parts as Learn or as Explore, which has columns, a folded guide or a sheet. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { checksBox } from '../features/checks/checks';
 import { legend } from '../features/ring/corners';
 import { rowsOf } from '../features/timeline/branches';
+import { isLearn } from '../state/layout';
 import { keyPanel, type Settings, settingsRows } from '../ui/keyhelp';
 import { guide, lineNow, strip } from './guide';
+import { learnFooter, learnHeader, learnLesson } from './learn';
+import { modes } from './modes';
 import { notice } from './notice';
 import type { Parts } from './parts';
 import { sentence } from './sentence';
@@ -33,37 +36,56 @@ export class Layout {
     return this.#parts.app.ui.width >= 900;
   }
 
+  /** Both layouts share one stage element, so that switching keeps the view and its canvas. */
   template(preferences: Settings): TemplateResult {
-    const { app, views, desk, time, door, panic, live } = this.#parts;
-    const { settings, share, menu, experiments, enter, toggleKeys, areKeysShown } = this.#parts;
-    const { isPhone, width, room } = app.ui;
+    const parts = this.#parts;
+    const { app, views, panic, live, settings, share, menu, experiments } = parts;
     const { fatal, link } = app.run;
-    const needsGuide = app.guide.isLesson || room?.title || door.writing;
-    const isWide = width >= 1200 || (needsGuide && !isPhone);
-    return html`<div class="app ${fatal ? 'stopped' : ''} ${link ? 'real' : ''}
-      ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
-      ${top(app, isPhone, {
-        toggleKeys,
-        settings,
-        share: this.#isRoomy ? share : null,
-        menu,
-        tabs: this.#isRoomy ? views.tabs() : nothing,
-        enter,
-      })}
-      ${isWide ? this.#wideGuide() : nothing} ${isWide || isPhone ? nothing : this.#foldedGuide()}
-      ${this.#isRoomy ? nothing : html`<nav aria-label="Views">${views.tabs()}</nav>`}
+    const learn = isLearn(app);
+    const { before, below, after } = learn
+      ? {
+          before: [learnHeader(parts), learnLesson(parts)],
+          below: learnFooter(parts),
+          after: nothing,
+        }
+      : this.#explore(preferences);
+    return html`<div class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
+      ${link ? 'real' : ''} ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
+      ${before}
       <main class="stage" id="stage" aria-label="Stage">
-        ${views.template()}
-        ${sentence(app, isPhone, views.tellsFirst, door.writing?.sentence)}
-        ${isPhone ? nothing : desk.template()} ${notice(app)} ${room?.stage?.()}
-        ${panic.template()}
+        ${views.template()} ${below} ${notice(app)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main>
-      ${isPhone ? this.#bottomSheet(preferences) : this.#aside()}
-      ${link ? nothing : time.template(preferences.theme, preferences.setTheme)}
+      ${after}
       ${settings.template()} ${share.template()} ${menu.template()} ${experiments.template()}
-      ${areKeysShown ? keyPanel(preferences, toggleKeys, link !== null) : nothing}
+      ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys, link !== null) : nothing}
       <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
     </div>`;
+  }
+
+  #explore(preferences: Settings): Record<'before' | 'below' | 'after', unknown[]> {
+    const { app, views, desk, time, door, settings, share, menu, toggleKeys } = this.#parts;
+    const { isPhone, width, room } = app.ui;
+    const needsGuide = app.guide.isLesson || room?.title || door.writing;
+    const isWide = width >= 1200 || (needsGuide && !isPhone);
+    const [tabs, links] = [views.tabs(), modes(this.#parts)] as const;
+    const inBar = this.#isRoomy
+      ? ({ share, tabs, modes: links } as const)
+      : ({ share: null, tabs: nothing, modes: nothing } as const);
+    return {
+      before: [
+        top(app, isPhone, { toggleKeys, settings, menu, ...inBar }),
+        isWide ? this.#wideGuide() : isPhone ? nothing : this.#foldedGuide(),
+        this.#isRoomy ? nothing : html`<nav aria-label="Views">${tabs}${links}</nav>`,
+      ],
+      below: [
+        sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
+        isPhone ? nothing : desk.template(),
+      ],
+      after: [
+        isPhone ? this.#bottomSheet(preferences) : this.#aside(),
+        app.run.link ? nothing : time.template(preferences.theme, preferences.setTheme),
+      ],
+    };
   }
 
   /** A real node's status, the editor and a classroom each replace the guide. */

@@ -12,6 +12,7 @@ import type { App } from '../state/app';
 import type { Group } from '../state/content/catalogue';
 import type { Lesson } from '../state/content/lessons';
 import type { Offer } from '../state/content/scenarios';
+import { isLearn } from '../state/layout';
 import { knownRings } from '../state/rings';
 import { notLoaded } from '../state/text';
 import { sign } from '../ui/sign';
@@ -25,6 +26,7 @@ interface Ways {
   enter(link: RingLink | null): void;
   experiment(name: ExperimentName): void;
   own: Door;
+  firstMinute(): void;
 }
 
 export class ScenarioMenu {
@@ -103,15 +105,26 @@ export class ScenarioMenu {
     const lessons = fitting(all.LESSONS, this.#search);
     const many =
       [begin, behaviours, traces, others, lessons].flat().length + this.#fitting().length;
-    return html`${this.#part('To begin with', begin ?? [])}
-      ${this.#ways.own.rows(this.#search, this.close)}
-      ${lessonsPart(this.#app, lessons, this.#learn)}
+    const own = html`${this.#part('To begin with', begin ?? [])}
+      ${this.#ways.own.rows(this.#search, this.close)}`;
+    const course = lessonsPart(this.#app, lessons, this.#learn);
+    return html`${isLearn(this.#app) ? [this.#firstMinute(), course, own] : [own, course]}
       ${this.#part('The nineteen behaviours of the paper', behaviours ?? [])}
       ${this.#part('Infamous traces', traces ?? [])} ${this.#part('More scenarios', others)}
       ${this.#experiments()} ${this.#search || !this.#app.ui.isWhole ? nothing : this.#rings()}
       <p class=${many ? 'unseen' : 'note'} role="status">${
         this.#search && !many ? 'No scenario has all these words.' : ''
       }</p>`;
+  }
+
+  #firstMinute(): TemplateResult | typeof nothing {
+    if (this.#search) return nothing;
+    const open = () => {
+      this.#ways.firstMinute();
+      this.close();
+    };
+    return html`<button class="offer" @click=${open}><b>The first minute</b>
+      <span>A write survives the failure of a replica.</span></button>`;
   }
 
   #part(title: string, groups: readonly Group[]): TemplateResult | typeof nothing {

@@ -5,6 +5,7 @@ import { newSecret, type RingLink, writeLink } from '../engine/link';
 import { teach } from '../features/classroom/entry';
 import { Door } from '../features/editor/door';
 import { ExperimentPanel } from '../features/experiments/experiments';
+import { FirstMinute } from '../features/first-minute/first-minute';
 import { Inspector } from '../features/inspector/inspector';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
 import { Desk } from '../features/requests/desk';
@@ -12,6 +13,7 @@ import { deedsIn } from '../features/tab-node/deeds';
 import { RealGuide } from '../features/tab-node/guide';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
+import { chooseLayout, isFirstMinute, isLearn, type LayoutName } from '../state/layout';
 import { reveal } from '../ui/reveal';
 import { ViewBox } from './box';
 import { LaterPanel } from './later';
@@ -24,6 +26,7 @@ export class Parts {
   readonly app: App & WithSpeaker;
   readonly views: ViewBox;
   readonly desk: Desk;
+  readonly firstMinute: FirstMinute;
   readonly inspector: Inspector;
   readonly time: TimeBar;
   readonly live: LiveRegion;
@@ -60,6 +63,7 @@ export class Parts {
     this.app = { ...app, speaker: new Speaker(app) };
     this.real = app.run.link && new RealGuide(app, deedsIn(app, navigate));
     this.desk = new Desk(app);
+    this.firstMinute = new FirstMinute(app);
     this.views = new ViewBox(app, host);
     this.inspector = new Inspector(app, (get) => this.desk.merge(get));
     this.time = new TimeBar(app);
@@ -86,9 +90,14 @@ export class Parts {
       },
     });
     this.experiments = new ExperimentPanel(app, changed);
-    this.door = new Door(app, host, render);
+    this.door = new Door(app, host, () => {
+      // The editor is a panel of Explore.
+      if (this.door.writing) app.ui.layout = 'explore';
+      render();
+    });
     this.menu = new ScenarioMenu(app, changed, {
       own: this.door,
+      firstMinute: this.firstMinute.open,
       enter: this.enter,
       experiment: (name) => void this.experiments.open(name),
     });
@@ -116,7 +125,9 @@ export class Parts {
   }
 
   #changed = (): void => {
-    this.live.hear(this.app.run.marks, this.app.run.frame.nextEvent);
+    // The first minute announces its own captions.
+    const isNarrated = isLearn(this.app) && isFirstMinute(this.app);
+    if (!isNarrated) this.live.hear(this.app.run.marks, this.app.run.frame.nextEvent);
     this.host.requestUpdate();
   };
 
@@ -150,6 +161,14 @@ export class Parts {
     this.app.ui.guard(enter());
   };
 
+  switchLayout(layout: LayoutName): void {
+    const { ui, guide } = this.app;
+    // Learn has no view tabs: a lesson chooses the view, and otherwise it is the ring.
+    if (layout === 'learn' && !guide.isLesson) ui.view = '';
+    chooseLayout(ui, layout);
+    this.#focusAfterRender('button.switch');
+  }
+
   toggleKeys = (): void => {
     this.areKeysShown = !this.areKeysShown;
     this.host.requestUpdate();
@@ -159,7 +178,8 @@ export class Parts {
   /** Escape: closes the topmost panel or view, or else clears the selection. */
   dismiss = (): void => {
     if (this.areKeysShown) this.toggleKeys();
-    else if (!this.panels.close() && !this.views.leave()) this.app.ui.unselect();
+    else if (!this.panels.close() && !this.views.leave() && !isLearn(this.app))
+      this.app.ui.unselect();
   };
 
   #focusAfterRender(selector: string): void {

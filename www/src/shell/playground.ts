@@ -9,7 +9,9 @@ import { goOn, joinClass, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
 import { lessonDeed } from '../features/lessons/keys';
 import { type App, createApp } from '../state/app';
+import { FIRST_MINUTE } from '../state/content/scenarios';
 import { deedOfPress, FIELDS } from '../state/keys';
+import { isLayoutName, isLearn, storedLayout } from '../state/layout';
 import { formerName, remember } from '../state/rings';
 import { UiState } from '../state/ui-state';
 import { withoutLandmarks } from '../ui/landmarks';
@@ -118,6 +120,10 @@ export class DynamoPlayground extends LitElement {
   #start(link: RingLink | null): void {
     const app = createApp(new UiState(this.isWhole), link);
     app.ui.width = this.clientWidth;
+    const { layout } = this.wish();
+    if (link || (this.isWhole && leadsToSeat())) app.ui.layout = 'explore';
+    else if (isLayoutName(layout)) app.ui.layout = layout;
+    else app.ui.layout = this.isWhole ? storedLayout() : 'learn';
     app.past.onLeave = this.#steps.parted;
     announce(app, this);
     this.#parts = new Parts(app, this, (fragment) => this.#goTo(fragment));
@@ -149,8 +155,9 @@ export class DynamoPlayground extends LitElement {
     }
     const isAsked = Boolean(wish.scenario || wish.lesson);
     if (trouble || (!isAsked && !(await app.past.recall()))) {
-      await app.actions.load(app.run.source);
-      app.playback.play();
+      const isGuided = isLearn(app) && !wish.view;
+      await app.actions.load(isGuided ? FIRST_MINUTE : app.run.source);
+      if (!isGuided) app.playback.play();
     }
     if (trouble) app.ui.say(trouble);
     else await this.show(wish);

@@ -55,6 +55,8 @@ export interface DynamoPlaygroundElement extends HTMLElement {
   /** The id of a tab: ring, sequence, membership … */
   view: string | null;
   theme: Theme | null;
+  /** Learn by default. A link to a run opens in the layout that it was made in. */
+  layout: 'learn' | 'explore' | null;
   readonly playground: Playground;
 }
 

@@ -1,7 +1,7 @@
 /** The top bar: which world this is, and how its checks stand. */
 
 import { html, type nothing, type TemplateResult } from 'lit';
-import type { RingLink } from '../engine/link';
+
 import { tallyOf } from '../features/checks/checks';
 import type { App } from '../state/app';
 import { reseeded } from '../state/content/scenarios';
@@ -24,10 +24,10 @@ export interface TopActions {
   /** Null where it has no room here. */
   share: Panel | null;
   menu: Menu;
+  /** The links to other modes, if they fit here. */
+  modes: TemplateResult | typeof nothing;
   /** The views' tabs, where they have room here. */
   tabs: TemplateResult | typeof nothing;
-  /** Makes this tab a node of the ring; without one, of a ring of its own. */
-  enter(link: RingLink | null): void;
 }
 
 const MARK = html`<svg class="mark" viewBox="0 0 22 22" aria-hidden="true">
@@ -72,11 +72,6 @@ export function setup(app: App, settings: Panel): TemplateResult {
   </div>`;
 }
 
-/** Where it has no room the scenario menu alone has it. */
-const joinButton = (actions: TopActions): TemplateResult =>
-  html`<button class="quiet join" title="This tab becomes a node of a real ring"
-    @click=${() => actions.enter(null)}>Join as a node</button>`;
-
 export const shareButton = (share: Panel, look: 'quiet' | 'btn'): TemplateResult =>
   html`<button class="${look} share" aria-haspopup="dialog" aria-expanded=${share.isOpen}
     title="A link to this moment" @click=${share.toggle}>Share</button>`;
@@ -116,9 +111,10 @@ export function top(app: App, phone: boolean, actions: TopActions): TemplateResu
             : html`<span class="quiet checks" role="group" aria-label="Checks"
                 >${checksSummary(app)}</span>${
                   actions.share ? shareButton(actions.share, 'quiet') : ''
-                }${phone || !app.ui.isWhole ? '' : joinButton(actions)}`
+                }`
         }
-        <button class="icon" aria-label="All keys" title="All keys"
+        ${actions.modes}
+      <button class="icon" aria-label="All keys" title="All keys"
           @click=${actions.toggleKeys}>?</button>
       </div>
     </div></header>`;

@@ -3,6 +3,7 @@
 import { begin } from '../features/editor/door';
 import type { App } from '../state/app';
 import type { ScenarioJson } from '../state/content/scenarios';
+import { isLayoutName } from '../state/layout';
 import { VIEWS } from './views';
 
 export interface Wish {
@@ -11,15 +12,20 @@ export interface Wish {
   /** Its number. */
   lesson?: string | null;
   view?: string | null;
+  layout?: string | null;
 }
 
 const RUN = /#run=.*$/s;
 
 /** Throws a sentence where nothing is of that name. */
-export async function grant(app: App, { scenario, lesson, view }: Wish): Promise<void> {
+export async function grant(app: App, { scenario, lesson, view, layout }: Wish): Promise<void> {
   if (lesson) await openLesson(app, lesson);
   else if (scenario) await openScenario(app, scenario.trim());
   if (view) look(app, view);
+  if (!layout) return;
+  if (!isLayoutName(layout)) throw new Error(`layout: found ${layout}, allowed learn, explore`);
+  app.ui.layout = layout;
+  app.ui.changed();
 }
 
 export function look(app: App, view: string): void {

@@ -83,6 +83,7 @@ export class Actions {
     await session.pull();
     const event = run.marks.find(({ id, notable }) => id >= nextEvent && notable);
     past.acted(abandoned, event?.text ?? 'your act');
+    this.app.ui.emit('command');
     return moved.name;
   }
 

@@ -113,6 +113,23 @@ export class Beats {
     }
   }
 
+  /** Plays steps back to back while the condition holds, then leaves time paused. */
+  async goWhile(condition: () => boolean): Promise<void> {
+    if (this.isGoing) return;
+    this.isGoing = true;
+    try {
+      while (this.isGoing && condition()) if (!(await this.next())) break;
+    } finally {
+      this.isGoing = false;
+      this.#app.ui.changed();
+    }
+  }
+
+  /** Whether the last call of `next` found that nothing more will happen. */
+  get isExhausted(): boolean {
+    return this.text === NOTHING_TO_COME;
+  }
+
   /** The beat under way ends here. */
   interrupt(): void {
     if (this.#beat) this.#end();

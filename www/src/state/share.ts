@@ -8,6 +8,7 @@ import type { App } from './app';
 import { lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
 import type { Reading } from './guide/reading';
+import { isLearn } from './layout';
 import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
 
@@ -30,6 +31,8 @@ export interface Run {
   reading?: Reading;
   /** The id of the view on the stage; none where it is the first. */
   view?: string;
+  /** Absent for Explore, as in links that predate Learn. */
+  layout?: 'learn';
   /** What that view was asked, in its own words. */
   asked?: unknown;
   /** So many lines of its script came with it; all, where it does not say. */
@@ -144,9 +147,18 @@ function checked(run: unknown): Run {
   const selected = { ...chosen, op: `${op}` };
   const made = { digest: `${digest}`, digest_version: Number(digest_version), build: `${build}` };
   const done = Number.isInteger(step) && step > 0 ? { step } : {};
-  const { asked } = run as Partial<Run>;
+  const { asked, layout } = run as Partial<Run>;
   const shown = view ? { view: `${view}`, ...(asked !== undefined && { asked }) } : {};
-  return { scenario, at_ms, ...made, selection: selected, ...done, ...shown, ...branched(run) };
+  return {
+    scenario,
+    at_ms,
+    ...made,
+    selection: selected,
+    ...done,
+    ...shown,
+    ...(layout === 'learn' && { layout }),
+    ...branched(run),
+  };
 }
 
 /** Whole enough for a guide to go on from. */
@@ -194,6 +206,7 @@ export async function runOf(app: Deps): Promise<Run> {
     ...(app.guide.isOpen && app.guide.at > 0 ? { step: app.guide.at } : {}),
     ...(app.guide.reading && { reading: { ...app.guide.reading, isPresented: false } }),
     ...(app.ui.view ? { view: app.ui.view, asked: app.ui.asked[app.ui.view] } : {}),
+    ...(isLearn(app) && { layout: 'learn' as const }),
     ...branchesOf(app, scenario),
   };
 }
@@ -226,6 +239,7 @@ function runAt(
 export async function openRun(app: Deps, fragment: string): Promise<void> {
   const link = await readRun(fragment);
   const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
+  app.ui.layout = link.layout ?? 'explore';
   await app.actions.restore(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
     throw new Error(`The scenario of this link is refused: ${(error as Error).message}`);
   });

@@ -14,6 +14,7 @@ type UiEvent =
   | 'change' // Something needs rendering.
   | 'select' // The selection changed.
   | 'opened' // A run was opened.
+  | 'command' // A command was issued.
   | 'told' // An answer to "Why?" arrived.
   | 'pasted' // A scenario was pasted.
   | 'step' // Show the guide.
@@ -26,6 +27,10 @@ export class UiState extends Emitter<UiEvent> {
   /** The open explanation and its subject. */
   why: (Why & { about: About; what: string }) | null = null;
   notice = '';
+  /** The chosen layout. `isLearn` tells which one is in effect. */
+  layout: 'learn' | 'explore' = 'explore';
+  /** Whether Learn shows the request form outside a lesson. */
+  areControlsOpen = false;
   /** The id of the current view; empty for the default one. */
   view = '';
   /** Each view's parameters, by view id. Shared links include them. */

@@ -119,7 +119,7 @@ export function checksBox(app: Deps): TemplateResult {
     if (at_ms !== undefined) await goTo(app, at_ms);
   };
   return html`<section class="checksbox" aria-label="Checks">
-    <h3>Checks<span>armed since</span></h3>
+    <details open><summary><h3>Checks<span>armed since</span></h3></summary>
     <div role="list" aria-label="Checks">${rows(app).map(row)}
     ${counted.map(([name, text]) =>
       row({
@@ -128,6 +128,6 @@ export function checksBox(app: Deps): TemplateResult {
         detail: String(counters[name]),
         ...(counters[name] ? { show: last(name) } : {}),
       }),
-    )}</div>
+    )}</div></details>
   </section>`;
 }

@@ -125,7 +125,7 @@ export class Inspector {
         ${defined(ring?.quorum ?? '', STANDS[ring?.quorum ?? ''] ?? '')}
       </dl>
       ${loadRows(this.#app)} ${changes(this.#app)} ${mended(this.#app)}
-      <section><h3>Keys</h3>${keyRows()}</section>`;
+      <details><summary><h3>Keyboard shortcuts</h3></summary>${keyRows()}</details>`;
   }
 
   #keys = (event: KeyboardEvent): void => {

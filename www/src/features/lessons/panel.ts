@@ -59,8 +59,8 @@ function lesson(app: Deps): TemplateResult {
   const { guide } = app;
   const { step, steps, at, phase, scenario } = guide;
   if (!step) return html``;
-  // For a task the class needs all that the page has.
-  const isWall = guide.isPresented && phase !== 'task';
+  // A class does its tasks in Explore, whose controls the presenter screen would hide.
+  const isWall = guide.isPresented && (phase !== 'task' || !app.ui.room);
   const { speaker } = app;
   const wall = speaker.isDark ? 'wall dark' : 'wall';
   const look = isWall ? wall : guide.isPresented ? 'shown' : '';

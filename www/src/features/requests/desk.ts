@@ -5,7 +5,7 @@ import { guard } from 'lit/directives/guard.js';
 import type { OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
-import { merged } from '../../state/text';
+import { merged, valueText } from '../../state/text';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
 import { outcome } from '../../ui/outcome';
@@ -103,7 +103,6 @@ export class Desk {
     if (!nodes.some((n) => n.name === this.#via)) this.#via = '';
     const choose = (e: Event) => {
       this.#via = (e.target as HTMLSelectElement).value;
-      this.#chosen = null;
       this.#app.ui.changed();
     };
     return html`<label class="f via"><span>via</span>
@@ -194,12 +193,14 @@ export class Desk {
     const glyph = GLYPHS[op.kind === 'get' ? GET : PUT];
     const show = () => this.#app.ui.select({ tab: 'op', op: op.id, key: op.key });
     const siblings = op.kind === 'get' && op.outcome === 'ok' && op.versions.length > 1;
-    const why = op.error ? `: ${op.error}` : '';
+    const values = op.kind === 'get' ? op.versions.map(({ value }) => valueText(value)) : [];
+    const detail = op.error ?? values.join(' | ');
+    const why = detail && `: ${detail}`;
     return html`<li class=${op.outcome === 'pending' ? 'now' : ''}>
       ${glyph ? inlineGlyph(glyph) : nothing}
       <button type="button" class="id link" @click=${show}><span class="unseen">Operation </span
         >${op.id}</button>
-      <span title=${op.error ?? ''}>${op.kind} via ${op.via ?? 'nobody'}${why}</span>
+      <span title=${detail}>${op.kind} via ${op.via ?? 'nobody'}${why}</span>
       <em>${outcome(op)}</em>
       ${siblings ? this.#mergeButton(op) : nothing}
     </li>`;

@@ -4,34 +4,25 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import { isBackground } from '../../engine/frame';
 import type { Question } from '../../engine/protocol';
 import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
+import { hasControls, isLearn } from '../../state/layout';
 import { isFirst, toTry } from '../../state/prompt';
 import { reused } from '../../state/same';
-import { clockText } from '../../state/text';
+import { GLYPHS } from '../../ui/glyphs';
 import { lookOf, nodeLabel } from '../../ui/names';
 import { drawBeliefs } from '../../ui/ring/beliefs';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
 import { drawCuts, sides } from '../../ui/ring/cuts';
-import {
-  type Chip,
-  type Chips,
-  drawChips,
-  drawStacks,
-  drawTally,
-  holdersOutside,
-  isNarrow,
-  layChips,
-  type Rows,
-  type Stack,
-  stacksOf,
-} from '../../ui/ring/extras';
+import { drawStacks, holdersOutside, isNarrow, type Stack, stacksOf } from '../../ui/ring/extras';
 import {
   type Geometry,
   hitRadius,
   measure,
   nearestNode,
+  ontoCircle,
   type Point,
   pt,
   reach,
@@ -42,12 +33,16 @@ import { Painter } from '../../ui/ring/painter';
 import { readPalette } from '../../ui/ring/palette';
 import { type RimFocus, rim } from '../../ui/ring/rim';
 import { sceneOf } from '../../ui/ring/scene';
+import { SMALL_RING } from '../../ui/ring/tint';
 import { turnsOf } from '../../ui/ring/turns';
 import type { Box } from '../../ui/ring/words';
 import { drawZones, zoneBoxes } from '../../ui/ring/zones';
 import type { View } from '../../ui/view';
+import { annotations } from './annotations';
 import { beliefKey, flowsNote, keyList, legend, listSide } from './corners';
 import { Hand } from './hand';
+import { NodeMenu } from './node-menu';
+import { beliefBoxes, overlayBoxes } from './obstacles';
 import { Tools } from './tools';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
@@ -63,18 +58,22 @@ const LISTS_PX = 260;
 /** In a row beside the tools the legend has no room any more. */
 const NARROW_PX = 560;
 
-const isAbout = (node: number) => (belief: Belief) => belief.about === node;
+/** Learn hides these while it follows a key. */
+const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
 
 export class Stage implements View {
   readonly tools: Tools;
   #hand: Hand;
+  #menu: NodeMenu;
+  /** The lists and buttons in the corners. */
+  #overlays: readonly Box[] = [];
   #app: Deps;
   #isBare: boolean;
   #host: HTMLElement;
   #view: Ref<HTMLElement> = createRef();
   #canvas: Ref<HTMLCanvasElement> = createRef();
   #painter: Painter | null = null;
-  /** Where chips stand: words keep clear of them. */
+  /** Where labels stand: words keep clear of them. */
   #taken: readonly Box[] = [];
   #watch: ResizeObserver;
   #box = { width: 0, height: 0 };
@@ -92,12 +91,21 @@ export class Stage implements View {
     this.#isBare = isBare;
     this.tools = new Tools(app);
     this.#hand = new Hand(app);
+    this.#menu = new NodeMenu(app);
     this.#watch = new ResizeObserver(() => this.#measure());
   }
 
   /** After the first render, when there is something to measure and to draw on. */
   rendered(): void {
-    if (this.#view.value) this.#hand.rendered(this.#view.value);
+    const view = this.#view.value;
+    if (view) {
+      this.#hand.rendered(view);
+      this.#menu.rendered(view);
+      const before = this.#overlays;
+      const hasLabels = !this.#isPlain && this.#app.run.frame.nodes <= SMALL_RING;
+      this.#overlays = reused(before, hasLabels ? overlayBoxes(view) : []);
+      if (this.#overlays !== before) this.#app.ui.changed();
+    }
     const canvas = this.#canvas.value;
     if (!canvas || !this.#view.value || this.#painter) return;
     const failed = (why: Error) => this.#app.ui.say(why);
@@ -120,7 +128,12 @@ export class Stage implements View {
     this.#app.playback.player.wake();
   }
 
+  get #isPlain(): boolean {
+    return !this.#isBare && isLearn(this.#app);
+  }
+
   get #tight(): boolean {
+    if (this.#isPlain) return false;
     const { width, height } = this.#box;
     // Beside a ring that is as high as a low stage there is room all the same.
     const hasCorners = width - height >= CORNERS_PX && height >= LISTS_PX;
@@ -154,8 +167,9 @@ export class Stage implements View {
     const box = { ...this.#box, phone: this.#app.ui.isPhone, inset: this.#tight ? 78 : 0 };
     const turns = ring ? turnsOf(ring) : null;
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
-    const measured = measure(box, nodes, partitions, ring?.ends, turns);
-    this.#measured = reused(this.#measured, measured);
+    const banded = measure({ ...box, plain: this.#isPlain }, nodes, partitions, ring?.ends, turns);
+    const hasOneTokenEach = turns && partitions === nodes && !ring?.owners.includes(null);
+    this.#measured = reused(this.#measured, hasOneTokenEach ? ontoCircle(banded, turns) : banded);
     return this.#measured;
   }
 
@@ -185,6 +199,7 @@ export class Stage implements View {
     const scene = sceneOf(this.#app, snap, told);
     // A bare ring has no hero, and so no words in its middle.
     if (this.#isBare) scene.acted = false;
+    if (geometry.plain) scene.hidden = snap.key ? BACKGROUND : [];
     this.#painter.draw(real, frame, scene);
   }
 
@@ -192,23 +207,33 @@ export class Stage implements View {
 
   template(): TemplateResult {
     const { snap } = this.#app.run;
-    const { selection } = this.#app.ui;
-    const view = snap?.key && selection.key === snap.key.key ? snap.key : null;
-    const isReal = this.#app.run.link !== null;
-    const look = this.#tight ? 'tight' : this.#narrow ? 'narrow' : '';
-    const isShort = this.#box.width < TIGHT_PX;
+    const look = this.#tight ? 'tight' : this.#narrow && !this.#isPlain ? 'narrow' : '';
     return html`<div class="view ${look}" ${ref(this.#view)}
         @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up}
         @pointercancel=${this.#cancel}>
         ${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
         ${snap ? this.#ring() : nothing}
-        ${isFirst(this.#app) && this.tellsFirst ? this.#first() : nothing}
+        ${this.#isPlain ? this.#learnOverlays() : this.#exploreOverlays()}
+    </div>`;
+  }
+
+  #learnOverlays(): TemplateResult {
+    const tools = () => html`<div class="br">${this.tools.buttons()}</div>${this.tools.panel()}`;
+    return html`${this.#menu.template(this.#geometry())}
+      ${hasControls(this.#app) ? tools() : nothing}`;
+  }
+
+  #exploreOverlays(): TemplateResult {
+    const { snap, link } = this.#app.run;
+    const view = snap?.key?.key === this.#app.ui.selection.key ? snap.key : null;
+    const isReal = link !== null;
+    const isShort = this.#box.width < TIGHT_PX;
+    return html`${isFirst(this.#app) && this.tellsFirst ? this.#first() : nothing}
         ${view ? keyList(this.#app, view, listSide(this.#geometry(), view), isShort) : nothing}
         ${this.#hasLegend ? legend(this.#app) : nothing} ${flowsNote(this.#crowd, this.#geometry())}
         <div class="br">${beliefKey(this.#app)} ${isReal ? nothing : this.tools.buttons()}</div>
         ${isReal ? nothing : this.tools.panel()}
-        ${this.#hand.acts(this.#geometry(), this.#reduced.matches)}
-      </div>`;
+        ${this.#hand.acts(this.#geometry(), this.#reduced.matches)}`;
   }
 
   /** Between the nodes, however small the ring is. */
@@ -224,19 +249,20 @@ export class Stage implements View {
     const g = this.#geometry();
     const { ring } = snap;
     const view = snap.key && selection.key === snap.key.key ? snap.key : null;
-    const tally = this.#app.run.pending();
+
     const focusNode = selection.tab === 'node' ? selection.node : -1;
     const label = `Ring of ${ring.nodes.length} nodes, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.#coarse.matches);
-    const rows: Rows = new Map();
-    const taken = zoneBoxes(g, ring);
+    const beliefs = g.plain ? [] : snap.beliefs;
+    const taken = [...zoneBoxes(g, ring), ...this.#overlays, ...beliefBoxes(g, beliefs)];
+    this.#taken = taken;
     const stacks = this.#stacks();
-    // Above and below, a coordinator's tally has the place beside the disc.
-    const coordinator = this.#app.run.nodeIndex(tally?.coordinator ?? '');
+    const look = `${g.plain || g.onCircle ? 'solid' : ''} ${g.nodes <= SMALL_RING ? 'tinted' : ''}`;
     const keys = this.#keyNames();
     const before = ring.nodes.length + keys.length;
     const isReal = this.#app.run.link !== null;
-    return html`<svg class="ring" viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
+    return html`<svg class="ring ${look}"
+      viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label=${label} @keydown=${this.#keys} @click=${this.#click}
         @focusin=${this.#focused}>
       ${this.#rim(g, ring, {
@@ -253,14 +279,9 @@ export class Stage implements View {
       ${drawCuts(g, ring.clogs ?? [], 'clog')}
       ${view ? drawWalk(g, view, ring.n) : nothing}
       ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
-      ${this.#beliefs(g, snap.beliefs, holdersOutside(g, stacks))}
-      ${drawStacks(g, stacks, rows, taken)}
-      ${
-        tally && coordinator >= 0 && !g.dots
-          ? drawTally(g, tally, coordinator, snap.beliefs.some(isAbout(coordinator)), taken)
-          : nothing
-      }
-      ${drawChips(this.#laid(g, view, coordinator, rows, taken))}
+      ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
+      ${drawStacks(g, stacks, taken)}
+      ${annotations(this.#app, g, view, taken)}
       ${keys.map((key, i) =>
         drawKey(g, {
           key,
@@ -270,7 +291,7 @@ export class Stage implements View {
           stop: this.#stop === ring.nodes.length + i,
         }),
       )}
-      ${isReal ? nothing : this.#hand.things(g, (i) => this.#stop === before + i)}
+      ${isReal || g.plain ? nothing : this.#hand.things(g, (i) => this.#stop === before + i)}
       ${this.#drag ? this.#draft(this.#drag) : nothing}
     </svg>`;
   }
@@ -278,35 +299,6 @@ export class Stage implements View {
   #beliefs(g: Geometry, beliefs: readonly Belief[], holders: ReadonlySet<number>) {
     const drawn = () => drawBeliefs(g, beliefs, holders, (i) => this.#app.run.nodeName(i));
     return guard([g, beliefs, [...holders].join()], drawn);
-  }
-
-  /** Where the chips stand; the followed message's words keep clear of them. */
-  #laid(
-    g: Geometry,
-    view: KeyView | null,
-    coordinator: number,
-    rows: Rows,
-    others: readonly Box[],
-  ): readonly Chip[] {
-    const chips = view && !g.phone && !g.dots ? this.#chips(view, coordinator, rows) : [];
-    const beliefs = this.#app.run.snap?.beliefs ?? [];
-    const laid = layChips(g, chips, rows, (node) => beliefs.some(isAbout(node)));
-    this.#taken = [...others, ...laid.map(({ box }) => box)];
-    return laid;
-  }
-
-  /** Siblings only: while all agree, a chip at each would say the same three times. */
-  #chips(view: KeyView, coordinator: number, rows: Rows): Chips[] {
-    if (view.alive.length < 2) return [];
-    const isOutward = this.#app.run.snap?.beliefs.some(isAbout(coordinator));
-    if (coordinator >= 0 && !isOutward)
-      rows.set(coordinator, Math.max(2, rows.get(coordinator) ?? 0));
-    return view.holders
-      .filter((holder) => holder.kind === 'replica')
-      .map(({ node, versions }) => {
-        const clocks = new Set(versions.map((version) => clockText(version.clock)));
-        return { node, clocks: [...clocks] };
-      });
   }
 
   /** Its cells are many, and seldom change. */
@@ -354,7 +346,7 @@ export class Stage implements View {
   #keyNames(): string[] {
     const { spots, snap } = this.#app.run;
     const { selection } = this.#app.ui;
-    const used = new Set(snap?.ops.map((op) => op.key));
+    const used = new Set(this.#isPlain ? [] : snap?.ops.map((op) => op.key));
     const names = [...used].filter((key) => spots.has(key) && key !== selection.key);
     names.sort((a, b) => (spots.get(a)?.angle ?? 0) - (spots.get(b)?.angle ?? 0));
     return selection.key && spots.has(selection.key) ? [...names, selection.key] : names;
@@ -380,7 +372,7 @@ export class Stage implements View {
     const target = event.target as Element;
     if (event.button !== 0 || !target.classList?.contains('dial')) return;
     // Nobody can cut a real network from here.
-    if (this.#app.run.link) return;
+    if (this.#app.run.link || !hasControls(this.#app)) return;
     const a = this.#point(event);
     this.#drag = { a, b: a };
     this.#view.value?.setPointerCapture(event.pointerId);
@@ -429,13 +421,14 @@ export class Stage implements View {
     }
     const node = g.dots ? nearestNode(g, at, reach(g, this.#coarse.matches)) : -1;
     const things = this.#things();
+    if (node < 0 && g.plain) return;
     if (node < 0) this.#app.ui.unselect();
     else this.#choose(things.find((thing) => thing.dataset.node === String(node)) ?? null);
   }
 
   /** Among flows nobody means one message. */
   #messageAt(g: Geometry, at: Point): number {
-    if (this.#app.run.link || this.#crowd.from < RANKS) return -1;
+    if (g.plain || this.#app.run.link || this.#crowd.from < RANKS) return -1;
     const within = Math.max(16, reach(g, this.#coarse.matches));
     return this.#hand.at(g, at, within, this.#reduced.matches);
   }
@@ -447,6 +440,7 @@ export class Stage implements View {
       this.#hand.choose(Number(message));
       return;
     }
+    if (node !== undefined && this.#isPlain) this.#menu.open(Number(node), thing);
     if (key !== undefined) this.#app.ui.select({ tab: 'key', key });
     else this.#app.ui.select({ tab: 'node', node: Number(node) });
     this.#app.ui.emit('inspect');

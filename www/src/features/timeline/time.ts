@@ -133,12 +133,12 @@ export class TimeBar {
 
   toggle(): void {
     const app = this.#app;
-    if (this.#isPlaying) void app.playback.pause();
+    if (this.isPlaying) void app.playback.pause();
     else if (!app.going.start()) app.playback.go();
   }
 
   /** By itself: one beat that somebody asked for ends by itself, and is no playing. */
-  get #isPlaying(): boolean {
+  get isPlaying(): boolean {
     const { player, beats } = this.#app.playback;
     return this.#app.going.isOn || beats.isGoing || (player.playing && !beats.isPlaying);
   }
@@ -155,7 +155,7 @@ export class TimeBar {
 
   #buttons(): TemplateResult {
     const app = this.#app;
-    const playing = this.#isPlaying;
+    const playing = this.isPlaying;
     const { guard } = app.ui;
     const button = (
       name: string,

@@ -1,5 +1,6 @@
 /** What a scenario is to the page, and the ring that it opens on. */
 
+import firstMinute from '../../../content/first-minute.json';
 import story from '../../../content/lessons/00-a-cart-in-six-places.json';
 import type { Step } from './format';
 
@@ -25,10 +26,13 @@ export interface Offer {
 export const CART = 'cart:ann';
 
 /**
- * The ring the page opens on. Its links are long (20 to 70 ms, across a continent), so that a
+ * The ring that Explore opens on. Its links are long (20 to 70 ms, across a continent), so that a
  * message is seen to travel at 100 ms a second; the timeouts have grown with them.
  */
 const OPENING: ScenarioJson = story;
+
+/** The ring that Learn opens on. */
+export const FIRST_MINUTE: ScenarioJson = firstMinute;
 
 export const opening = (): Offer => {
   const title = OPENING.title ?? '';

@@ -72,6 +72,13 @@ function links(g: Geometry, cut: Cut): SVGTemplateResult[] {
   return drawn;
 }
 
+/** One side of a network partition: the convex hull of its nodes. */
+function region(g: Geometry, side: readonly number[]): SVGTemplateResult {
+  const corners = clockwise(g).filter((node) => side.includes(node));
+  return svg`<path class="region" stroke-width=${g.disc * 3.2}
+    d="M${corners.map((node) => pt(nodeAt(g, node))).join('L')}Z" />`;
+}
+
 export function drawCuts(
   g: Geometry,
   cuts: readonly Cut[],
@@ -85,7 +92,11 @@ export function drawCuts(
       runs(new Set(side.map((node) => order.indexOf(node))), g.nodes);
     const [from, to] = [runsOf(cut.from), runsOf(cut.to)];
     const fromSide = from.length <= to.length;
-    return (fromSide ? from : to).map((run) => severed(g, run, cut, fromSide));
+    const lines = (fromSide ? from : to).map((run) => severed(g, run, cut, fromSide));
+    if (look === 'clog' || g.dots) return lines;
+    // Several lines would suggest more than two sides.
+    const hasLines = lines.length === 1 || cut.one_way;
+    return svg`<g>${region(g, cut.from)}${region(g, cut.to)}</g>${hasLines ? lines : nothing}`;
   })}</g>`;
 }
 

@@ -1,10 +1,10 @@
-/** What stands beside a node: hints at rest, and the coordinator's tally. */
+/** What stands beside a node: hints at rest. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import type { OpView } from '../../engine/types';
+
 import { drawGlyph } from '../glyph-svg';
 import { GLYPHS, type Glyph, HINT } from '../glyphs';
-import { tallyWords } from '../outcome';
+
 import { type Geometry, innermost, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';
 import type { Box } from './words';
 
@@ -58,20 +58,6 @@ function beside(g: Geometry, node: number, row: number): Beside {
   };
 }
 
-/** How many rows stand beside each node already: stacks first, then the versions' chips. */
-export type Rows = Map<number, number>;
-
-/** Away from the horizontal axis, so that neighbours' chips do not run into each other. */
-function outside(g: Geometry, node: number, row: number): Beside {
-  const at = nodeAt(g, node);
-  const k = Math.max(0.8, g.k);
-  if (Math.abs(at.x) < g.s * 0.25) return beside(g, node, row);
-  const down = at.y > 0 ? 1 : -1;
-  const y = at.y + down * (g.disc + (20 + row * 24) * k);
-  // Drawn towards the axis by a little: the bezel bends inwards there.
-  return { at: { x: at.x * 0.9, y }, side: at.x > 0 ? 'l' : 'r' };
-}
-
 /** Nodes stand too near to each other for stacks, or so many stacks would; on a phone they have no
  * words. */
 export const isNarrow = (g: Geometry, stacks: number): boolean =>
@@ -110,7 +96,7 @@ export const holdersOutside = (g: Geometry, stacks: readonly Stack[]): ReadonlyS
 function drawHolders(
   g: Geometry,
   stacks: readonly Stack[],
-  rows: Rows,
+
   hint: Glyph,
 ): SVGTemplateResult {
   const held = new Map<number, number>();
@@ -124,7 +110,7 @@ function drawHolders(
       return svg`<path class="holder" d="M${-r} ${-r}H${r}V${r}H${-r}Z" stroke-width=${line}
         transform="translate(${pt(nodeAt(g, holder))}) rotate(${360 * turn})" />`;
     }
-    rows.set(holder, 1);
+
     const way = polar(turn, 1);
     const { x, y } = envelopeAt(g, holder);
     return svg`<g class="stack" data-holder=${holder}>${drawGlyph(hint, { x, y, scale: 0.6 })}
@@ -140,12 +126,14 @@ function drawHolders(
 export function drawStacks(
   g: Geometry,
   stacks: readonly Stack[],
-  rows: Rows,
+
   taken: Box[] = [],
 ): SVGTemplateResult {
   const hint = GLYPHS[HINT];
   if (!hint) return svg``;
-  if (isNarrow(g, stacks.length)) return drawHolders(g, stacks, rows, hint);
+  if (g.onCircle || (g.plain && !g.dots)) return drawBadges(g, stacks, hint);
+  const rows = new Map<number, number>();
+  if (isNarrow(g, stacks.length)) return drawHolders(g, stacks, hint);
   return svg`<g aria-hidden="true">${stacks.map((stack) => {
     const row = rows.get(stack.holder) ?? 0;
     rows.set(stack.holder, row + 1);
@@ -189,89 +177,14 @@ export function drawStacks(
   })}</g>`;
 }
 
-const TICK = 'M2.8 6.4L5.2 8.8L9.4 3.4';
-
-export interface Chips {
-  node: number;
-  clocks: string[];
-}
-
-const CHIP_MAX = 20;
-
-/** One version beside a replica that has it. */
-export interface Chip {
-  text: string;
-  box: Box;
-}
-
-/** While there are siblings: which versions each replica holds, beside it. Where beliefs orbit
- * outwards, the chips stand inwards. */
-export function layChips(
-  g: Geometry,
-  chips: readonly Chips[],
-  rows: Rows,
-  hasBeliefs: (node: number) => boolean,
-): Chip[] {
-  const k = Math.max(0.8, g.k);
-  return chips.flatMap(({ node, clocks }) =>
-    clocks.map((clock) => {
-      const row = rows.get(node) ?? 0;
-      rows.set(node, row + 1);
-      const { at, side } = (hasBeliefs(node) ? beside : outside)(g, node, row);
-      const text = clock.length > CHIP_MAX ? `${clock.slice(0, CHIP_MAX - 1)}…` : clock;
-      const width = text.length * 6.7 + 12;
-      const left = side === 'l' ? at.x - 14 * k : at.x + 14 * k - width;
-      return { text, box: { left, right: left + width, top: at.y - 10, bottom: at.y + 10 } };
-    }),
-  );
-}
-
-export function drawChips(chips: readonly Chip[]): SVGTemplateResult {
-  return svg`<g aria-hidden="true">${chips.map(({ text, box }) => {
-    const width = box.right - box.left;
-    const y = box.top + 10;
-    return svg`<g class="vchip" transform="translate(${box.left.toFixed(1)} ${y.toFixed(1)})">
-        <rect y="-10" width=${width} height="20" rx="3" /><text x=${width / 2} y="4">${text}</text>
-      </g>`;
+/** An envelope on the edge of each node that stores hints. */
+function drawBadges(g: Geometry, stacks: readonly Stack[], hint: Glyph): SVGTemplateResult {
+  const holders = [...new Set(stacks.map(({ holder }) => holder))];
+  return svg`<g aria-hidden="true">${holders.map((holder) => {
+    const { x, y } = nodeAt(g, holder);
+    const [own, other] = stacks.filter((stack) => stack.holder === holder);
+    const at = { x: x + g.disc * 0.8, y: y + g.disc * 0.7, scale: Math.max(0.6, g.disc / 32) };
+    const glyph = drawGlyph(hint, { ...at, letter: other ? '' : own?.owner });
+    return svg`<g class="stack" data-holder=${holder}>${glyph}</g>`;
   })}</g>`;
-}
-
-function boxes(op: OpView, x: number, y: number): SVGTemplateResult[] {
-  return Array.from({ length: op.need }, (_, i) => {
-    const got = i < op.got;
-    const left = x + i * 15;
-    return svg`<rect class=${got ? 'got' : ''} x=${left} y=${y} width="12" height="12" rx="2" />
-      ${got ? svg`<path class="gotc" transform="translate(${left} ${y})" d=${TICK} />` : nothing}`;
-  });
-}
-
-/** One box for each answer that R or W wants, ticked as they come, and the count in words. */
-export function drawTally(
-  g: Geometry,
-  op: OpView,
-  node: number,
-  hasBeliefs: boolean,
-  taken: Box[],
-): SVGTemplateResult {
-  if (g.phone) return svg``;
-  const at = nodeAt(g, node);
-  const head = `${op.coordinator} coordinates ${op.id}`;
-  const wide = head.length * SLABEL_PX;
-  const isAtSide = Math.abs(at.x) >= g.s * 0.25;
-  let x = at.x + g.disc + 11;
-  let y = at.y - 8;
-  if (hasBeliefs) {
-    // They orbit outwards: the tally stands inwards.
-    if (!isAtSide) [x, y] = [at.x - wide / 2, at.y + (at.y > 0 ? -g.disc - 28 : g.disc + 20)];
-    else if (at.x > 0) x = at.x - g.disc - 11 - wide;
-  } else if (isAtSide) {
-    x = at.x - (at.x > 0 ? 62 : 44);
-    y = at.y > 0 ? at.y + g.disc + 22 : at.y - g.disc - 30;
-  }
-  taken.push({ left: x, right: x + wide, top: y - 12, bottom: y + 22 });
-  return svg`<g class="tally" aria-hidden="true">
-    <text class="slabel l" x=${x} y=${y}>${head}</text>
-    ${boxes(op, x, y + 8)}
-    <text class="msub l" x=${x + op.need * 15 + 5} y=${y + 18}>${tallyWords(op)}</text>
-  </g>`;
 }

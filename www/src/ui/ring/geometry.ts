@@ -3,6 +3,7 @@
  * A turn is a fraction of the circle, 0 at twelve o'clock, clockwise: the engine's own measure.
  */
 
+import { SMALL_RING } from './tint';
 import { apart as spread } from './turns';
 
 export interface Point {
@@ -24,6 +25,10 @@ export interface Geometry {
   disc: number;
   /** So many nodes that each is a dot, in rows without letters. */
   dots: boolean;
+  /** Learn's style: larger labels and no instruments. */
+  plain: boolean;
+  /** The paper's Figure 2: each node stands on the circle, exactly at its only token. */
+  onCircle: boolean;
   rows: number;
   /** From one row to the next. */
   rowApart: number;
@@ -40,6 +45,8 @@ const TAU = Math.PI * 2;
 const WIDE = { out: 0.905, band: 0.047, letters: 0.947, badge: 1.012, orbit: 0.6, disc: 0.09 };
 const PHONE = { out: 0.9, band: 0.05, letters: 0.945, badge: 0.975, orbit: 0.585, disc: 0.115 };
 
+/** Learn draws nothing between many nodes and the band, so they move outwards. */
+const CROWDED = { out: 0.99, band: 0.025, orbit: 0.84 };
 /** A smaller disc has no room for a letter that can be read. */
 const DISC_MIN = 9;
 /** Further out than discs: the dial is for what is in flight. The more nodes, the more rows, so
@@ -65,6 +72,7 @@ export interface Box {
   phone: boolean;
   /** Room that rows above and below the ring take. */
   inset: number;
+  plain?: boolean;
 }
 
 export function measure(
@@ -74,10 +82,10 @@ export function measure(
   ends: readonly number[] | null = null,
   tokens: readonly number[] | null = null,
 ): Geometry {
-  const { width, height, phone } = box;
+  const { width, height, phone, plain = false } = box;
   // Past S stand the numbers of the walk: half of them must find room at twelve as well.
   const s = Math.max(60, Math.min(width, height - box.inset) / 2 - (phone ? 2 : 17));
-  const g = phone ? PHONE : WIDE;
+  const g = { ...(phone ? PHONE : WIDE), ...(plain && nodes > SMALL_RING && CROWDED) };
   const crowd = ((g.orbit * TAU) / Math.max(1, nodes)) * 0.36;
   const dots = nodes > 8 && crowd * s < DISC_MIN;
   // For a finger, but never over its neighbour.
@@ -95,12 +103,29 @@ export function measure(
     badge: g.badge * s + (phone ? 0 : 2),
     ...placed,
     dots,
+    plain,
+    onCircle: false,
     phone,
     nodes,
     partitions,
     ends,
     turns: tokens && spread(tokens, (2 * disc + 12) / (TAU * placed.orbit)),
   };
+}
+
+/** Moves the nodes onto the circle, unless they would overlap at their true positions. */
+export function ontoCircle(g: Geometry, tokens: readonly number[]): Geometry {
+  // Labels need room either beside the ring, or above and below it.
+  const beside = Math.min(g.height * 0.375, g.width * 0.24);
+  const orbit = Math.max(beside, Math.min(g.height * 0.3, g.width * 0.37));
+  const sorted = [...tokens].sort((a, b) => a - b);
+  const gap = Math.min(...sorted.map((turn, i) => (turn - (sorted.at(i - 1) ?? 0) + 1) % 1));
+  const disc = Math.min(Math.max(18, orbit * 0.145), orbit * Math.sin(gap * Math.PI) - 3);
+  if (g.dots || disc < 13) return g;
+  const band = Math.max(7, orbit * 0.055);
+  const out = orbit + band / 2;
+  const k = Math.max(0.8, Math.min(1.5, orbit / 200));
+  return { ...g, onCircle: true, turns: tokens, orbit, disc, band, out, badge: out, k };
 }
 
 /** Half of the smallest stage on whose dial there is room for words and counts. */

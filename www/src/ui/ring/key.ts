@@ -3,7 +3,16 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { KeyView } from '../../engine/types';
 import { diamond } from '../glyph-svg';
-import { arc, cellOf, type Geometry, middleOf, polar, pt } from './geometry';
+import {
+  arc,
+  cellOf,
+  type Geometry,
+  middleOf,
+  nearestNode,
+  type Point,
+  polar,
+  pt,
+} from './geometry';
 
 export interface KeyDrawing {
   key: string;
@@ -14,10 +23,19 @@ export interface KeyDrawing {
   stop: boolean;
 }
 
-export function drawKey(g: Geometry, key: KeyDrawing): SVGTemplateResult {
+export function keyAt(g: Geometry, angle: number): Point {
+  if (g.onCircle) {
+    const at = polar(angle, g.orbit);
+    // A key that hashes next to a token moves inwards, so that it does not cover the node.
+    const isCovering = nearestNode(g, at, g.disc + 10 * g.k) >= 0;
+    return isCovering ? polar(angle, g.orbit - g.disc - 16 * g.k) : at;
+  }
   // On a small ring it moves out onto the bezel, clear of the discs.
-  const radius = Math.max(g.out - g.band - 15 * g.k, g.dots ? 0 : g.orbit + g.disc + 8);
-  const at = polar(key.angle, radius);
+  return polar(angle, Math.max(g.out - g.band - 15 * g.k, g.dots ? 0 : g.orbit + g.disc + 8));
+}
+
+export function drawKey(g: Geometry, key: KeyDrawing): SVGTemplateResult {
+  const at = keyAt(g, key.angle);
   const scale = key.selected ? g.k : g.k * 0.62;
   const r = 15 * g.k;
   return svg`<g class="key ${key.selected ? '' : 'quietly'}" role="button"

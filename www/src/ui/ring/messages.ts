@@ -282,7 +282,7 @@ export class Messages {
     const way = `${this.#name(frame.from(i))} to ${this.#name(frame.to(i))}`;
     const op = opName(this.#scene, frame.op(i));
     const { taken } = this.#scene;
-    const sub = op ? `${op}, ${way}` : way;
+    const sub = op && !g.plain ? `${op}, ${way}` : way;
     const head = glyph.name + owner;
     const spot = spotOf(g, at, angle, this.#painter.wide(head, sub), taken);
     this.#painter.label(spot, head, sub);
@@ -295,6 +295,7 @@ export class Messages {
     if (hidden.includes(LOST_KIND)) return;
     this.#ways.clear();
     for (let i = frame.lost - 1; i >= 0; i--) {
+      if (g.plain && hidden.includes(frame.lostKind(i))) continue;
       if (frame.lostDied(i) > frame.now) {
         if (flowsFrom === RANKS) this.#doomed(g, i);
         continue;

@@ -14,6 +14,7 @@ import {
   texture,
   textureOf,
 } from './geometry';
+import { tintOf } from './tint';
 
 export interface RimFocus {
   walk: readonly Walk[];
@@ -68,7 +69,8 @@ function cell(g: Geometry, ring: Ring, i: number, { lifted, skip }: CellLook) {
   const style = lift
     ? `transform:translate(${raised.x.toFixed(2)}px,${raised.y.toFixed(2)}px);--lag:${lag}ms`
     : '';
-  return svg`<g class="cell ${lift ? 'lift' : ''} ${skip ? 'skip' : ''}" .style=${style}>
+  return svg`<g class="cell ${tintOf(owner)} ${lift ? 'lift' : ''} ${skip ? 'skip' : ''}"
+    .style=${style}>
     <path class="base" d=${arc(from, to, r)} stroke-width=${g.band} />
     ${isPlain ? nothing : ownersTexture(owner, from + gap, to - gap * 0.7, r, g.band)}
     ${
@@ -82,12 +84,22 @@ function cell(g: Geometry, ring: Ring, i: number, { lifted, skip }: CellLook) {
 function zero(g: Geometry, taken: boolean): SVGTemplateResult {
   const inner = g.out - g.band;
   // More rows of dots reach as far out as the figure would.
-  const hasFigure = !g.phone && !taken && g.rows <= 3;
+  const hasFigure = !g.phone && !g.plain && !taken && g.rows <= 3;
   return svg`<path class="zero" d="M${pt(polar(0, g.out + 1))}L${pt(polar(0, inner - 7))}" />
     ${hasFigure ? svg`<text x="0" y=${-inner + 21}>0</text>` : nothing}`;
 }
 
+/** Figure 2: each range has the colour of the node at its clockwise end. */
+function ranges(g: Geometry, ring: Ring): SVGTemplateResult {
+  return svg`${ring.owners.map((owner, i) => {
+    const { from, to } = cellOf(g, i);
+    return svg`<path class="range ${tintOf(owner ?? 0)}" d=${arc(from, to, g.orbit)}
+      stroke-width=${g.band} />`;
+  })}`;
+}
+
 export function rim(g: Geometry, ring: Ring, focus: RimFocus): SVGTemplateResult {
+  if (g.onCircle) return ranges(g, ring);
   const walked = new Map(focus.walk.map((step) => [step.partition, step]));
   const r = g.out - g.band / 2;
   const order = [...walked.keys()];

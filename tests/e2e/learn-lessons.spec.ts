@@ -1,0 +1,35 @@
+/** Every lesson in the Learn layout, with legible labels on a projector and on a phone. */
+
+import { expect, test } from '@playwright/test';
+import { ACTS, bySolution } from './acts';
+import { expectLegible } from './drawing';
+import { animations, Playground } from './page';
+import { LESSONS, Reader } from './reader';
+
+const PROJECTOR = { width: 1280, height: 720 };
+const PHONE = { width: 390, height: 844 };
+
+for (const [i, lesson] of LESSONS.entries()) {
+  test(`lesson ${lesson.file} is legible at every step`, async ({ page }) => {
+    await page.setViewportSize(PROJECTOR);
+    await animations(page, 'hold');
+    await page.goto(`/?lesson=${i + 1}`);
+
+    const reader = new Reader(new Playground(page));
+    const number = lesson.file.slice(0, 2);
+    reader.look = async (step) => {
+      if (step === 'question') return;
+      await reader.ring.button('Present').press('Enter');
+      await expect(page.locator('.learn .wall')).toBeVisible();
+      if (step === 'task') await expect(reader.ring.button('Send')).toBeVisible();
+      await expectLegible(page, `${number}-${step}`);
+      await page.keyboard.press('Escape');
+      await page.setViewportSize(PHONE);
+      await expectLegible(page, `${number}-${step}`);
+      await page.setViewportSize(PROJECTOR);
+      await expect(page.locator('.guide .desk')).toHaveCount(0);
+    };
+    await reader.take(lesson, ACTS[number] ?? bySolution(lesson.file));
+    await expect(reader.ring.button('Next lesson')).toBeVisible();
+  });
+}

@@ -1,0 +1,122 @@
+/** Decides what the ring's labels say: each replica's value, each client's view, and the load. */
+
+import type { Holder, KeyView, OpView, Version } from '../../engine/types';
+import type { RunView } from '../../state/run-store';
+import { clockText, count, valueText } from '../../state/text';
+import { nameOf } from '../../state/versions';
+import { stateWord } from '../../ui/names';
+import type { Label, Line } from '../../ui/ring/label';
+import { tintOf } from '../../ui/ring/tint';
+
+export type NodeLabel = Label & { node: number };
+export type ClientLabel = Label & { op?: OpView };
+
+const VERSIONS_MAX = 2;
+const CLIENTS_MAX = 2;
+/** Load bars appear once a node stores this many keys. */
+const MANY_KEYS = 10;
+
+function valueLines(versions: readonly Version[], hasClocks: boolean): Line[] {
+  if (versions.length === 0) return [{ kind: 'datum', text: 'empty' }];
+  if (versions.length > VERSIONS_MAX)
+    return [{ kind: 'datum', text: `${versions.length} versions` }];
+  return versions.flatMap(({ value, clock }): Line[] => {
+    const line: Line = { kind: 'datum', text: valueText(value) };
+    return hasClocks ? [line, { kind: 'detail', text: `[${clockText(clock)}]` }] : [line];
+  });
+}
+
+function freshness(versions: readonly Version[], { alive }: KeyView) {
+  if (versions.length === 0) return 'missing';
+  const newest = new Set(alive.map(nameOf));
+  if (!versions.every((version) => newest.has(nameOf(version)))) return 'stale';
+  return alive.length > 1 ? 'concurrent' : 'current';
+}
+
+/** One label for each node that stores the key, or should. */
+export function replicaLabels(run: RunView, view: KeyView, hasClocks: boolean): NodeLabel[] {
+  const n = run.snap?.ring.n ?? 0;
+  const byNode = new Map<number, Holder[]>();
+  // A real node cannot see what the others store.
+  for (const { node, place } of run.link ? [] : view.walk) {
+    if (place && place <= n) byNode.set(node, []);
+  }
+  for (const one of view.holders) byNode.set(one.node, [...(byNode.get(one.node) ?? []), one]);
+  return [...byNode].map(([node, held]) => {
+    const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
+    const versions = [...distinct.values()];
+    const state = freshness(versions, view);
+    const owners = held.flatMap((one) => one.hint_for ?? []).map((i) => run.nodeName(i));
+    const place = view.walk.find((step) => step.node === node)?.place ?? Infinity;
+    const replica = place <= n ? `replica ${place}` : 'copy';
+    const role = owners.length ? `hint for ${owners.join(', ')}` : replica;
+    const isDown = stateWord(run.frame.nodeState(node)) === 'crashed';
+    const notes = [isDown && 'down', (state === 'stale' || state === 'concurrent') && state];
+    const note = notes.filter(Boolean).join(', ');
+    const text = note ? `${role.replace('replica ', '')} · ${note}` : role;
+    return {
+      node,
+      of: run.nodeName(node),
+      look: `stored is-${state} ${tintOf(node)} ${owners.length ? 'is-hint' : ''}`,
+      lines: [{ kind: 'role', text }, ...valueLines(versions, hasClocks)],
+    };
+  });
+}
+
+export function loadLabels(run: RunView): NodeLabel[] {
+  const keys = (run.snap?.ring.nodes ?? []).map((_, node) => run.frame.nodeKeys(node));
+  const most = Math.max(0, ...keys);
+  if (run.link || most < MANY_KEYS) return [];
+  return keys.map((stored, node) => ({
+    node,
+    of: run.nodeName(node),
+    look: tintOf(node),
+    lines: [{ kind: 'role', text: count(stored, 'key') }],
+    bar: stored / most,
+  }));
+}
+
+/** Operations named `ann` or `ann-…` are Ann's, and likewise Bob's. */
+function clientOf({ id }: OpView): string {
+  const [prefix] = id.split('-');
+  return prefix === 'ann' ? 'Ann' : prefix === 'bob' ? 'Bob' : 'Client';
+}
+
+function resultOf({ kind, outcome, stale }: OpView): string {
+  if (outcome === 'pending') return kind === 'get' ? 'Reading…' : 'Saving…';
+  if (outcome !== 'ok') return outcome === 'timeout' ? '✕ Timed out' : '✕ Rejected';
+  if (kind === 'get') return stale ? '! Stale read' : '✓ Read';
+  return '✓ Saved';
+}
+
+/** `ops` are the client's operations, newest first. */
+export function clientLabel(name: string, ops: readonly OpView[]): ClientLabel {
+  const [op] = ops;
+  const seen = ops.find(({ outcome }) => outcome === 'ok');
+  const written = op?.value ?? (op && !seen ? '…' : undefined);
+  const values: Line[] =
+    written === undefined
+      ? valueLines(seen?.versions ?? [], false)
+      : [{ kind: 'datum', text: written }];
+  return {
+    op,
+    of: name,
+    look: `client is-${op?.stale ? 'stale' : (op?.outcome ?? 'idle')}`,
+    lines: [
+      { kind: 'role', text: name },
+      ...values,
+      { kind: 'result', text: op ? resultOf(op) : 'Shopping cart' },
+    ],
+  };
+}
+
+/** The most recent clients, each with the value that it last wrote or read. */
+export function clientLabels(ops: readonly OpView[]): ClientLabel[] {
+  const names = [...new Set(ops.map(clientOf))].slice(0, CLIENTS_MAX).sort();
+  return names.map((name) =>
+    clientLabel(
+      name,
+      ops.filter((op) => clientOf(op) === name),
+    ),
+  );
+}

@@ -1,0 +1,75 @@
+/** The actions that Learn offers beside a clicked node. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import { hasControls } from '../../state/layout';
+import { stateWord } from '../../ui/names';
+import { type Geometry, nodeAt } from '../../ui/ring/geometry';
+
+type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'guide'>;
+
+/** Keeps the menu inside the stage. */
+const HALF_WIDTH = 72;
+
+export class NodeMenu {
+  #node = -1;
+  #opener: SVGElement | null = null;
+  #needsFocus = false;
+
+  constructor(private readonly app: Deps) {}
+
+  open(node: number, opener: SVGElement): void {
+    this.#node = node;
+    this.#opener = opener;
+    this.#needsFocus = true;
+  }
+
+  rendered(view: Element): void {
+    if (this.#needsFocus) view.querySelector<HTMLElement>('.node-menu button')?.focus();
+    this.#needsFocus = false;
+  }
+
+  template(g: Geometry): TemplateResult | typeof nothing {
+    const { run } = this.app;
+    const node = run.nodeName(this.#node);
+    const state = node && stateWord(run.frame.nodeState(this.#node));
+    if (!state || state === 'left') return nothing;
+    const { x, y } = nodeAt(g, this.#node);
+    const left = Math.max(HALF_WIDTH, Math.min(g.width - HALF_WIDTH, g.width / 2 + x));
+    const inset = g.height / 2 - Math.abs(y) + g.disc + 10;
+    return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
+        .style=${`left:${left}px;${y > 0 ? 'bottom' : 'top'}:${inset}px`}
+        @keydown=${this.#keys} @focusout=${this.#blurred}>
+      ${
+        state === 'crashed'
+          ? this.#button(`Restart ${node}`, { restart: { node } })
+          : this.#button(`Kill ${node}`, { crash: { node, disk: 'keep' } })
+      }
+      ${state === 'up' && hasControls(this.app) ? this.#button('Leave the ring', { leave: { node } }) : nothing}
+    </div>`;
+  }
+
+  #button(label: string, command: object): TemplateResult {
+    const act = () => {
+      this.#opener?.focus();
+      this.#close();
+      void this.app.actions.act(command);
+    };
+    return html`<button class="quiet" @click=${act}>${label}</button>`;
+  }
+
+  #close(): void {
+    this.#node = -1;
+    this.app.ui.changed();
+  }
+
+  #keys = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    this.#opener?.focus();
+  };
+
+  #blurred = ({ currentTarget, relatedTarget }: FocusEvent): void => {
+    if (!(currentTarget as Element).contains(relatedTarget as Node | null)) this.#close();
+  };
+}

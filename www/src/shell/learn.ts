@@ -1,0 +1,72 @@
+/** The parts of the Learn layout that surround the stage. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { guidePanel } from '../features/lessons/panel';
+import { hasControls, isFirstMinute } from '../state/layout';
+import { duration } from '../state/text';
+import { pressNext } from '../state/ways';
+import { lineNow } from './guide';
+import type { Parts } from './parts';
+import { shareButton } from './top';
+
+export function learnHeader(parts: Parts): TemplateResult {
+  const { menu, share, toggleKeys } = parts;
+  return html`<header class="masthead">
+    <h1>Dynamo Playground</h1>
+    <p>How Amazon’s Dynamo, a key-value store, keeps accepting writes while machines fail</p>
+    <div class="links">
+      <button class="quiet scenario" aria-haspopup="dialog" aria-expanded=${menu.isOpen}
+        @click=${menu.toggle}>Lessons</button>
+      <button class="quiet switch" @click=${() => parts.switchLayout('explore')}>Explore</button>
+      ${shareButton(share, 'quiet')}
+      <button class="icon" aria-label="All keys" title="Keyboard shortcuts and theme"
+        @click=${toggleKeys}>?</button>
+    </div>
+  </header>`;
+}
+
+export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
+  const { app, views } = parts;
+  if (!app.guide.isLesson) return nothing;
+  return html`<aside class="guide" aria-label="Guide" tabindex="0">${guidePanel(app)}
+    ${app.ui.isPhone ? controls(parts) : nothing}
+    ${app.guide.isPresented ? nothing : views.aside()}</aside>`;
+}
+
+/** Everything below the view. */
+export function learnFooter(parts: Parts): TemplateResult | typeof nothing {
+  const { app, firstMinute } = parts;
+  if (app.guide.isLesson) return app.ui.isPhone ? nothing : controls(parts);
+  const { silence } = app.playback.beats;
+  return html`${controls(parts)}<div class="narration">
+    ${silence ? html`<small class="skipped-time">${duration(Math.round(silence))} later</small>` : nothing}
+    ${isFirstMinute(app) ? firstMinute.template() : transport(parts)}</div>`;
+}
+
+function controls(parts: Parts): TemplateResult | typeof nothing {
+  if (!hasControls(parts.app)) return nothing;
+  return html`<div class="controls">${parts.desk.template()}
+    ${parts.app.guide.isLesson ? playButton(parts) : nothing}</div>`;
+}
+
+const playButton = ({ time }: Parts): TemplateResult =>
+  html`<button class="quiet" @click=${() => time.toggle()}>${time.isPlaying ? 'Pause' : 'Play'}</button>`;
+
+/** The caption and buttons of a scenario that is not a lesson. */
+function transport(parts: Parts): TemplateResult {
+  const { app } = parts;
+  const { ui, guide, playback } = app;
+  const toggleControls = () => {
+    ui.areControlsOpen = !ui.areControlsOpen;
+    ui.changed();
+  };
+  const hasTasks = guide.isOpen && guide.isList;
+  const next = () => ui.guard(guide.isOpen && !hasTasks ? guide.start() : pressNext(app));
+  return html`<p class="caption" data-testid="caption">${(!hasTasks && playback.sentence()) || lineNow(app)}</p>
+    <div class="buttons">
+      <button class="quiet" aria-expanded=${ui.areControlsOpen} @click=${toggleControls}
+        >Controls</button>
+      ${playButton(parts)}
+      <button class="go" @click=${next}>Next</button>
+    </div>`;
+}

@@ -1,0 +1,48 @@
+/** The choice between the two layouts: Learn shows one idea at a time, Explore shows everything. */
+
+import type { App } from './app';
+import { FIRST_MINUTE } from './content/scenarios';
+import type { UiState } from './ui-state';
+
+type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
+export type LayoutName = UiState['layout'];
+
+const STORED_AS = 'dynamo-playground.layout';
+
+export const isLayoutName = (name: unknown): name is LayoutName =>
+  name === 'learn' || name === 'explore';
+
+/** Real rings and classes need the panels of Explore. */
+export const canLearn = ({ run, ui }: Deps): boolean => !run.link && !ui.room;
+
+export const isLearn = (app: Deps): boolean =>
+  canLearn(app) && (app.ui.layout === 'learn' || app.guide.isPresented);
+
+export const isFirstMinute = ({ run }: Pick<App, 'run'>): boolean =>
+  run.source.title === FIRST_MINUTE.title;
+
+/** Whether the request form and the network tools are shown. */
+export function hasControls(app: Deps): boolean {
+  if (!isLearn(app)) return true;
+  if (app.guide.isLesson) return app.guide.step?.do !== undefined;
+  return !isFirstMinute(app) && app.ui.areControlsOpen;
+}
+
+export function storedLayout(): LayoutName {
+  try {
+    return localStorage.getItem(STORED_AS) === 'explore' ? 'explore' : 'learn';
+  } catch {
+    return 'learn';
+  }
+}
+
+/** Switches the layout. A whole page also remembers it for the next visit. */
+export function chooseLayout(ui: UiState, layout: LayoutName): void {
+  ui.layout = layout;
+  ui.changed();
+  try {
+    if (ui.isWhole) localStorage.setItem(STORED_AS, layout);
+  } catch {
+    // Storage is unavailable, so the choice lasts until the page closes.
+  }
+}

@@ -1,0 +1,125 @@
+/** Draws what happened last: a request's path and quorum, or the spread of news. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { News } from '../../engine/news';
+import {
+  type Curve,
+  clockwise,
+  flight,
+  type Geometry,
+  nodeAt,
+  type Point,
+  pt,
+  split,
+} from './geometry';
+import { nearestIn } from './placement';
+import { tintOf } from './tint';
+import type { Box } from './words';
+
+function arrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
+  const degrees = (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
+  return svg`<g class="arrow ${look}"><path class="shaft" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
+    <path class="tip" d="M2 0L-9 -5V5Z"
+      transform="translate(${pt(b)}) rotate(${degrees}) scale(${scale})" /></g>`;
+}
+
+function towards(from: Point, to: Point, distance: number): Point {
+  const part = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
+  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
+}
+
+/** An arrow between two nodes. It bends away from both the ring and the text in the centre. */
+export function drawEdge(g: Geometry, from: number, to: number, look: string): SVGTemplateResult {
+  const [a, b] = [nodeAt(g, from), nodeAt(g, to)];
+  const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+  const offset = Math.hypot(middle.x, middle.y);
+  const apex = Math.max(g.orbit * 0.36 + offset * 0.3, offset * 0.84);
+  const side = offset < 1 ? flight(g, from, to, 0).c : middle;
+  const c = towards({ x: 0, y: 0 }, side, 2 * apex - offset);
+  const curve = { a: towards(a, c, g.disc + 4), c, b: towards(b, c, g.disc + 8) };
+  return arrow(curve, look, g.dots ? 0.55 : g.k);
+}
+
+/** The request from a client to a node, or the reply once there is one. */
+export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: boolean) {
+  const at = nodeAt(g, node);
+  const start = nearestIn(client, at);
+  const others = clockwise(g)
+    .filter((other) => other !== node)
+    .map((other) => nodeAt(g, other));
+  const clearance = (c: Point) => {
+    const path = Array.from({ length: 20 }, (_, i) => split({ a: start, c, b: at }, i / 20).at);
+    const gaps = path.flatMap(({ x, y }) => [
+      Math.hypot(x, y) / 2,
+      ...others.map((one) => Math.hypot(x - one.x, y - one.y)),
+    ]);
+    return Math.min(g.disc * 1.6, ...gaps);
+  };
+  // The gentlest bend that passes the other nodes and the centre.
+  const c = [0.12, -0.12, 0.25, -0.25, 0.4, -0.4]
+    .map((bend) => ({
+      x: (start.x + at.x) / 2 - (at.y - start.y) * bend,
+      y: (start.y + at.y) / 2 + (at.x - start.x) * bend,
+    }))
+    .reduce((best, one) => (clearance(one) > clearance(best) ? one : best));
+  const [a, b] = [towards(start, c, 5), towards(at, c, g.disc + 7)];
+  return arrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
+}
+
+export interface Quorum {
+  title: string;
+  need: number;
+  /** The nodes whose replies counted, in order. */
+  replies: { node: number; name: string }[];
+}
+
+/** One box for each reply that R or W requires. */
+export function drawQuorum({ title, need, replies }: Quorum, size: number): SVGTemplateResult {
+  const pitch = size * Math.min(1.9, 7 / need);
+  const side = pitch * 0.84;
+  const boxes = Array.from({ length: need }, (_, i) => {
+    const reply = replies[i];
+    const text = reply && (reply.name.length > 2 ? '✓' : reply.name);
+    return svg`<g class="slot ${reply ? `filled ${tintOf(reply.node)}` : ''}"
+        transform="translate(${(i - (need - 1) / 2) * pitch} ${side / 2 + 2})">
+      <rect x=${-side / 2} y=${-side / 2} width=${side} height=${side} rx=${side / 4} />
+      <text y=${side * 0.2} .style=${`font-size:${side * 0.56}px`}>${text}</text></g>`;
+  });
+  return svg`<g class="centre" role="img"
+      aria-label="${title}: ${replies.length} of ${need} replies">
+    <rect class="knock" x=${-size * 2.3} y=${-size * 1.5} width=${size * 4.6}
+      height=${size * 3.5} rx=${size * 0.6} />
+    <text class="figure" y=${-size * 0.45} .style=${`font-size:${size}px`}>${title}</text>
+    ${boxes}</g>`;
+}
+
+const PHRASES: Record<News['kind'], (name: string) => string> = {
+  join: (name) => `know ${name} joined`,
+  leave: (name) => `know ${name} left`,
+  failure: (name) => `suspect ${name}`,
+  recovery: (name) => `know ${name} is up`,
+};
+
+/** A halo on each informed node, an arrow from whoever told it, and the count. */
+export function drawNews(g: Geometry, news: News, name: string, size: number): SVGTemplateResult {
+  const count = `${news.informed.length} of ${news.informed.length + news.uninformed.length}`;
+  const phrase = PHRASES[news.kind](name);
+  const small = Math.max(11, size * 0.75);
+  const style = `font-size:${small}px`;
+  const hasTimeouts = news.kind === 'failure' && news.informed.length > 0;
+  return svg`<g class="news ${news.kind}">
+    ${(g.plain ? news.uninformed : []).map((node) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
+    })}
+    ${news.informed.map(({ node, from }) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`${from === undefined ? nothing : drawEdge(g, from, node, 'told-by')}
+        <circle class="halo" data-informed=${node} cx=${x} cy=${y} r=${g.disc + (g.dots ? 1 : 4)} />`;
+    })}
+    <g class="centre" role="img" aria-label="${count} ${phrase}">
+      <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
+      <text y=${small * 1.3} .style=${style}>${phrase}</text>
+      ${hasTimeouts ? svg`<text y=${small * 2.6} .style=${style}>by own timeout</text>` : nothing}
+    </g></g>`;
+}

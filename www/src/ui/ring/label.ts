@@ -1,0 +1,71 @@
+/** A card on the stage: a few lines of text, sized to fit. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { Size } from './placement';
+import type { Box } from './words';
+
+export interface Line {
+  kind: 'role' | 'datum' | 'detail' | 'result';
+  text: string;
+}
+
+export interface Label {
+  /** The name of the node, client or key that it describes. */
+  of: string;
+  /** CSS classes. */
+  look: string;
+  lines: Line[];
+  /** The length of a bar below the text, from 0 to 1. */
+  bar?: number;
+}
+
+export interface Typeset extends Label, Size {
+  lines: (Line & { font: string; y: number })[];
+  padding: number;
+}
+
+const BAR_PX = 6;
+const CHARACTERS_MAX = 26;
+let context: CanvasRenderingContext2D | null = null;
+
+function widthOf(text: string, font: string): number {
+  context ??= document.createElement('canvas').getContext('2d');
+  if (!context) return 0;
+  context.font = font;
+  return context.measureText(text).width;
+}
+
+/** Lays out a label whose values are `size` pixels high. Long lines end in an ellipsis. */
+export function typeset(label: Label, size: number): Typeset {
+  const padding = size * 0.55;
+  let y = padding * 0.6;
+  let width = label.bar === undefined ? 0 : size * 4.4;
+  const lines = label.lines.map(({ kind, text: whole }) => {
+    const px = Math.round(kind === 'datum' ? size : Math.max(11, size * 0.72));
+    const font = `${kind === 'datum' ? 600 : 400} ${px}px system-ui, sans-serif`;
+    const text = whole.length > CHARACTERS_MAX ? `${whole.slice(0, CHARACTERS_MAX - 1)}…` : whole;
+    width = Math.max(width, widthOf(text, font));
+    y += px * 1.3;
+    return { kind, text, font, y: y - px * 0.3 };
+  });
+  const height = y + padding * 0.7 + (label.bar === undefined ? 0 : BAR_PX + 4);
+  return { ...label, lines, padding, width: width + 2 * padding, height };
+}
+
+export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult {
+  const { width, height, padding, bar } = label;
+  return svg`<g class="label ${label.look}" data-of=${label.of} role="img"
+      aria-label="${label.of}: ${label.lines.map(({ text }) => text).join('; ')}"
+      transform="translate(${Math.round(left)} ${Math.round(top)})">
+    <rect class="plate" width=${width} height=${height} rx=${padding * 0.9} />
+    ${label.lines.map(
+      ({ kind, text, font, y }) =>
+        svg`<text class="l ${kind}" x=${padding} y=${y} .style=${`font:${font}`}>${text}</text>`,
+    )}
+    ${
+      bar === undefined
+        ? nothing
+        : svg`<rect class="amount" x=${padding} y=${height - padding * 0.8 - BAR_PX} rx="2"
+            width=${bar * (width - 2 * padding)} height=${BAR_PX} />`
+    }</g>`;
+}
