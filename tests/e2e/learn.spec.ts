@@ -184,3 +184,25 @@ for (const [nodes, layout] of [
     }
   });
 }
+
+test('Explore shows a read’s value, keeps a chosen context, and lists its tools', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  await ring.hurry();
+  await ring.put('plums', 'A');
+  await ring.accepted(/p1.*accepted/s);
+  await ring.get('B');
+  await ring.accepted(/get via B: plums/);
+  await ring.button('Pause').click();
+  await expectLegible(page, 'explore');
+  await ring.button('Put').click();
+  await page.getByLabel('context').selectOption('none');
+  await ring.put('pears', 'C');
+  await ring.accepted(/p2/);
+  const { put } = JSON.parse(await face(page, (it) => it.scenario())).script.at(-1);
+  expect([put.value, put.context]).toEqual(['pears', undefined]);
+  await page.getByText('Tools', { exact: true }).click();
+  await ring.button('Compare two runs').click();
+  await expect(page.getByRole('tab', { name: 'Compare', selected: true })).toBeVisible();
+});

@@ -36,10 +36,13 @@ export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
 /** Everything below the view. */
 export function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   const { app, firstMinute } = parts;
+  if (app.run.fatal) return nothing;
+  if (!app.run.snap) return html`<div class="narration"><p class="caption">Loading…</p></div>`;
   if (app.guide.isLesson) return app.ui.isPhone ? nothing : controls(parts);
   const { silence } = app.playback.beats;
+  const skipped = duration(Math.round(silence));
   return html`${controls(parts)}<div class="narration">
-    ${silence ? html`<small class="skipped-time">${duration(Math.round(silence))} later</small>` : nothing}
+    ${silence ? html`<small class="skipped-time">${skipped} later</small>` : nothing}
     ${isFirstMinute(app) ? firstMinute.template() : transport(parts)}</div>`;
 }
 
@@ -50,7 +53,8 @@ function controls(parts: Parts): TemplateResult | typeof nothing {
 }
 
 const playButton = ({ time }: Parts): TemplateResult =>
-  html`<button class="quiet" @click=${() => time.toggle()}>${time.isPlaying ? 'Pause' : 'Play'}</button>`;
+  html`<button class="quiet" @click=${() => time.toggle()}
+    >${time.isPlaying ? 'Pause' : 'Play'}</button>`;
 
 /** The caption and buttons of a scenario that is not a lesson. */
 function transport(parts: Parts): TemplateResult {
@@ -61,9 +65,12 @@ function transport(parts: Parts): TemplateResult {
     ui.changed();
   };
   const hasTasks = guide.isOpen && guide.isList;
+  const caption = (!hasTasks && playback.sentence()) || lineNow(app);
+  const backToRing = html`<button class="quiet" @click=${() => ui.showView('')}>Ring</button>`;
   const next = () => ui.guard(guide.isOpen && !hasTasks ? guide.start() : pressNext(app));
-  return html`<p class="caption" data-testid="caption">${(!hasTasks && playback.sentence()) || lineNow(app)}</p>
+  return html`<p class="caption" data-testid="caption">${caption}</p>
     <div class="buttons">
+      ${ui.view && ui.view !== 'ring' ? backToRing : nothing}
       <button class="quiet" aria-expanded=${ui.areControlsOpen} @click=${toggleControls}
         >Controls</button>
       ${playButton(parts)}

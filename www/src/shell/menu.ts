@@ -155,6 +155,8 @@ export class ScenarioMenu {
     const views = VIEWS.filter((row) => row.isAskedFor).map(({ id, name, title }) => ({
       ...{ title: name, about: title },
       open: () => {
+        // These views need the timeline.
+        this.#app.ui.layout = 'explore';
         this.#app.ui.showView(id);
         this.close();
       },

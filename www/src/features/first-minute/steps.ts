@@ -70,7 +70,7 @@ export function workInProgress(run: RunView): string {
     (fault) => (fault.to_ms ?? fault.from_ms) <= op.started_ms,
   );
   return isLastCommand && op.got < Math.min(snap.ring.n, up.length)
-    ? `The write has succeeded, and ${op.coordinator} carries on until there are ${snap.ring.n} copies.`
+    ? `Ann’s cart is saved, but ${op.coordinator} still wants N = ${snap.ring.n} copies.`
     : '';
 }
 
@@ -85,7 +85,8 @@ export function stepOf(run: RunView, snap: Snapshot): Step {
   if (hint) {
     const { holder, owner } = hint;
     const caption = isUp(holder)
-      ? `The write succeeded without ${owner}: ${holder} stores a hinted replica until ${owner} recovers.`
+      ? `The write succeeded without ${owner}: ` +
+        `${holder} stores a hinted replica until ${owner} recovers.`
       : `${holder} is down, so its hinted replica for ${owner} waits on its disk.`;
     return { caption, action: restart(isUp(holder) ? owner : holder) };
   }
@@ -105,7 +106,8 @@ export function stepOf(run: RunView, snap: Snapshot): Step {
     };
   }
   if (!ops.some((op) => op.outcome === 'ok')) {
-    const caption = `Ann’s cart belongs on the first ${replicas.length} nodes clockwise from its key.`;
+    const { n } = snap.ring;
+    const caption = `Ann’s cart belongs on the first ${n} nodes clockwise from its key.`;
     return { caption, action: add };
   }
   const node = replicas.at(-1);

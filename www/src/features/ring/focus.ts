@@ -48,5 +48,7 @@ export function quorumOf(run: RunView, op: OpView): Quorum {
     .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
     .slice(0, op.need)
     .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
+  // A real node reports how many replied, but not which.
+  while (run.link && replies.length < op.got) replies.push({ node: 0, name: '✓' });
   return { title: `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`, need: op.need, replies };
 }

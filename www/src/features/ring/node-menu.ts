@@ -34,6 +34,7 @@ export class NodeMenu {
     const node = run.nodeName(this.#node);
     const state = node && stateWord(run.frame.nodeState(this.#node));
     if (!state || state === 'left') return nothing;
+    const canLeave = state === 'up' && hasControls(this.app);
     const { x, y } = nodeAt(g, this.#node);
     const left = Math.max(HALF_WIDTH, Math.min(g.width - HALF_WIDTH, g.width / 2 + x));
     const inset = g.height / 2 - Math.abs(y) + g.disc + 10;
@@ -45,7 +46,7 @@ export class NodeMenu {
           ? this.#button(`Restart ${node}`, { restart: { node } })
           : this.#button(`Kill ${node}`, { crash: { node, disk: 'keep' } })
       }
-      ${state === 'up' && hasControls(this.app) ? this.#button('Leave the ring', { leave: { node } }) : nothing}
+      ${canLeave ? this.#button('Leave the ring', { leave: { node } }) : nothing}
     </div>`;
   }
 

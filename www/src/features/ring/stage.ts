@@ -67,6 +67,7 @@ export class Stage implements View {
   #menu: NodeMenu;
   /** The lists and buttons in the corners. */
   #overlays: readonly Box[] = [];
+  #areOverlaysStale = false;
   #app: Deps;
   #isBare: boolean;
   #host: HTMLElement;
@@ -101,10 +102,7 @@ export class Stage implements View {
     if (view) {
       this.#hand.rendered(view);
       this.#menu.rendered(view);
-      const before = this.#overlays;
-      const hasLabels = !this.#isPlain && this.#app.run.frame.nodes <= SMALL_RING;
-      this.#overlays = reused(before, hasLabels ? overlayBoxes(view) : []);
-      if (this.#overlays !== before) this.#app.ui.changed();
+      this.#areOverlaysStale = true;
     }
     const canvas = this.#canvas.value;
     if (!canvas || !this.#view.value || this.#painter) return;
@@ -162,6 +160,14 @@ export class Stage implements View {
     this.#app.ui.changed();
   }
 
+  #measureOverlays(): void {
+    const [view, before] = [this.#view.value, this.#overlays];
+    const hasLabels = view && !this.#isPlain && this.#app.run.frame.nodes <= SMALL_RING;
+    this.#overlays = reused(before, hasLabels ? overlayBoxes(view) : []);
+    this.#areOverlaysStale = false;
+    if (this.#overlays !== before) this.#app.ui.changed();
+  }
+
   #geometry(): Geometry {
     const ring = this.#app.run.snap?.ring;
     const box = { ...this.#box, phone: this.#app.ui.isPhone, inset: this.#tight ? 78 : 0 };
@@ -176,6 +182,7 @@ export class Stage implements View {
   draw(real: number): void {
     const { frame, snap } = this.#app.run;
     if (!snap || !this.#painter) return;
+    if (this.#areOverlaysStale) this.#measureOverlays();
     // Once for each of the screen's frames, as it remembers: what is drawn and written only reads.
     const geometry = this.#geometry();
     const hasNews = this.#crowd.look(frame, {

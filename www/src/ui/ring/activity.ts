@@ -43,7 +43,9 @@ export function drawEdge(g: Geometry, from: number, to: number, look: string): S
 /** The request from a client to a node, or the reply once there is one. */
 export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: boolean) {
   const at = nodeAt(g, node);
-  const start = nearestIn(client, at);
+  const middle = (client.top + client.bottom) / 2;
+  const isBeside = Math.abs(middle) < g.orbit / 2;
+  const start = nearestIn(client, isBeside ? { x: at.x, y: middle } : at);
   const others = clockwise(g)
     .filter((other) => other !== node)
     .map((other) => nodeAt(g, other));
@@ -53,15 +55,16 @@ export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: 
       Math.hypot(x, y) / 2,
       ...others.map((one) => Math.hypot(x - one.x, y - one.y)),
     ]);
-    return Math.min(g.disc * 1.6, ...gaps);
+    return Math.min(g.disc * 1.3, ...gaps);
   };
   // The gentlest bend that passes the other nodes and the centre.
-  const c = [0.12, -0.12, 0.25, -0.25, 0.4, -0.4]
-    .map((bend) => ({
-      x: (start.x + at.x) / 2 - (at.y - start.y) * bend,
-      y: (start.y + at.y) / 2 + (at.x - start.x) * bend,
-    }))
-    .reduce((best, one) => (clearance(one) > clearance(best) ? one : best));
+  const bends = [0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map((bend) => ({
+    x: (start.x + at.x) / 2 - (at.y - start.y) * bend,
+    y: (start.y + at.y) / 2 + (at.x - start.x) * bend,
+  }));
+  // From the side, a level start crosses the ring instead of running along it.
+  if (isBeside) bends.unshift({ x: start.x * 0.25 + at.x * 0.6, y: start.y });
+  const c = bends.reduce((best, one) => (clearance(one) > clearance(best) ? one : best));
   const [a, b] = [towards(start, c, 5), towards(at, c, g.disc + 7)];
   return arrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
 }
@@ -115,7 +118,8 @@ export function drawNews(g: Geometry, news: News, name: string, size: number): S
     ${news.informed.map(({ node, from }) => {
       const { x, y } = nodeAt(g, node);
       return svg`${from === undefined ? nothing : drawEdge(g, from, node, 'told-by')}
-        <circle class="halo" data-informed=${node} cx=${x} cy=${y} r=${g.disc + (g.dots ? 1 : 4)} />`;
+        <circle class="halo" data-informed=${node} cx=${x} cy=${y}
+          r=${g.disc + (g.dots ? 1 : 4)} />`;
     })}
     <g class="centre" role="img" aria-label="${count} ${phrase}">
       <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
