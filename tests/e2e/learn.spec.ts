@@ -76,6 +76,20 @@ test('the first screen is small, and the keyboard alone gets through it', async 
   expect(await violations(page)).toEqual([]);
 });
 
+test('the idle first screen requests no animation frames', async ({ page }) => {
+  await firstVisit(page);
+  // Frame ids are consecutive, so a gap means that the page asked for one too.
+  const requested = () =>
+    page.evaluate(async () => {
+      let first = 0;
+      await new Promise((drawn) => {
+        first = requestAnimationFrame(drawn);
+      });
+      return requestAnimationFrame(() => {}) - first - 1;
+    });
+  await expect.poll(requested).toBe(0);
+});
+
 test('whichever node is killed, the next one clockwise stores the hint', async ({ page }) => {
   const ring = await firstVisit(page);
   const order = await clockwiseFromKey(page);
@@ -119,6 +133,11 @@ test('a switch keeps the run and is remembered, and a link keeps its layout', as
   await expect(page.getByRole('tabpanel')).toContainText('cart:ann');
   await expectTrueValues(page);
   expect(await face(page, (it) => it.digest())).toBe(digest);
+  const time = ((await stateOf(page)).now_ms / 1000).toFixed(3);
+  await expect(page.getByRole('timer')).toContainText(time);
+  await ring.button('Learn').click();
+  await ring.button('Explore').click();
+  await expect(page.getByRole('timer')).toContainText(time);
   await page.reload();
   await expect(ring.button('Learn')).toBeVisible();
   await page.goto(link);

@@ -162,7 +162,8 @@ export class Stage implements View {
 
   #measureOverlays(): void {
     const [view, before] = [this.#view.value, this.#overlays];
-    const hasLabels = view && !this.#isPlain && this.#app.run.frame.nodes <= SMALL_RING;
+    const { frame } = this.#app.run;
+    const hasLabels = view && !this.#isPlain && frame.nodes <= SMALL_RING && this.#app.run.acted;
     this.#overlays = reused(before, hasLabels ? overlayBoxes(view) : []);
     this.#areOverlaysStale = false;
     if (this.#overlays !== before) this.#app.ui.changed();

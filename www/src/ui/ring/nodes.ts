@@ -4,7 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { NodeLook } from '../names';
 import { arc, type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 import { ownersTexture } from './rim';
-import { tintOf } from './tint';
+import { SMALL_RING, tintOf } from './tint';
 
 export interface NodeDrawing {
   index: number;
@@ -138,9 +138,13 @@ const marks = (d: number): SVGTemplateResult => svg`
     <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
 
 const classes = (node: NodeDrawing): string =>
-  ['node', node.look, tintOf(node.index), node.away ? 'away' : '', node.selected ? 'sel' : ''].join(
-    ' ',
-  );
+  [
+    'node',
+    node.look,
+    node.index < SMALL_RING ? tintOf(node.index) : '',
+    node.away ? 'away' : '',
+    node.selected ? 'sel' : '',
+  ].join(' ');
 
 const moved = (g: Geometry, node: NodeDrawing): string => {
   const at = nodeAt(g, node.index);
