@@ -31,7 +31,7 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
   });
   await expect(page.getByRole('timer')).toHaveText(/^4\.3/);
   await expect(side(page, 'sloppy')).toContainText('p3 is accepted');
-  await expect(side(page, 'strict').getByRole('img', { name: 'W = 2: 1 of 2' })).toBeVisible();
+  await expect(side(page, 'strict').getByLabel('W = 2: 1 of 2')).toBeVisible();
   const ends = page.getByRole('complementary', { name: 'Inspector' });
   await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*no answer/);
   await expect(ends).toContainText('Both keep cart:ann: milk, eggs, tea');

@@ -184,7 +184,8 @@ for (const [nodes, layout] of [
         .filter(([name, node]) => name !== about && knows(node))
         .map(([name]) => `Node ${name}`);
       expect(informed).not.toEqual([]);
-      await expect(page.locator('.centre')).toHaveAccessibleName(
+      await expect(page.locator('.centre')).toHaveAttribute(
+        'aria-label',
         `${informed.length} of ${nodes} ${phrase}`,
       );
       const marked = await page

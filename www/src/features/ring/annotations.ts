@@ -28,7 +28,8 @@ export function annotations(app: Deps, g: Geometry, view: KeyView | null, taken:
   // The centre is always reserved, so that labels do not move when it fills.
   taken.push(boxAround({ x: 0, y: size * 0.3 }, { width: size * 6.5, height: size * 4 }));
   const hasLabels = g.nodes <= SMALL_RING && (g.plain || hasWords(g));
-  return svg`<g class="annotations">${activity(app.run, g, focus, size)}
+  // In Explore, screen readers get the same data from the inspector and the tables.
+  return svg`<g class="annotations" aria-hidden=${!g.plain}>${activity(app.run, g, focus, size)}
     ${hasLabels ? labels(app, g, view, focus, taken) : nothing}</g>`;
 }
 
