@@ -55,7 +55,7 @@ export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: 
       Math.hypot(x, y) / 2,
       ...others.map((one) => Math.hypot(x - one.x, y - one.y)),
     ]);
-    return Math.min(g.disc * 1.3, ...gaps);
+    return Math.min(g.disc * 1.15, ...gaps);
   };
   // The gentlest bend that passes the other nodes and the centre.
   const bends = [0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map((bend) => ({
@@ -63,7 +63,7 @@ export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: 
     y: (start.y + at.y) / 2 + (at.x - start.x) * bend,
   }));
   // From the side, a level start crosses the ring instead of running along it.
-  if (isBeside) bends.unshift({ x: start.x * 0.25 + at.x * 0.6, y: start.y });
+  if (isBeside) bends.unshift({ x: start.x * 0.17 + at.x * 0.6, y: start.y });
   const c = bends.reduce((best, one) => (clearance(one) > clearance(best) ? one : best));
   const [a, b] = [towards(start, c, 5), towards(at, c, g.disc + 7)];
   return arrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
