@@ -11,12 +11,16 @@
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
+#[path = "../../src/api/mod.rs"]
+mod api;
 #[path = "../../src/base/mod.rs"]
 mod base;
 #[path = "../../src/data/mod.rs"]
 mod data;
 #[path = "../../src/host/mod.rs"]
 mod host;
+#[path = "../../src/inspect/mod.rs"]
+mod inspect;
 #[path = "../../src/node/mod.rs"]
 mod node;
 #[path = "../../src/protocol/mod.rs"]
