@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { OpView, StepKind } from '../../engine/types';
 import type { App } from '../../state/app';
-import { isLearn } from '../../state/layout';
 import type { Later } from '../../state/past';
 import { rateToSlider, sliderToRate } from '../../state/player';
 import { duration, seconds } from '../../state/text';
@@ -65,7 +64,8 @@ export class TimeBar {
 
   /** Clock and playhead move outside of the page's own renders. */
   #draw(real: number): void {
-    if (isLearn(this.#app)) return;
+    // Learn and real rings show no time bar.
+    if (!this.#clock.value && !this.#head.value) return;
     const { now } = this.#app.run.frame;
     if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.playback.isCalm) return;
     this.#place(this.#span ? Math.min(1, now / this.#span) : 0);
