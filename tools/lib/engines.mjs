@@ -3,9 +3,10 @@
 // A test program that is not meant for an engine is skipped there with success, so what counts is
 // the number in the runner's own summary.
 
+import { dirname } from 'node:path';
 import { findChromium, findFirefox } from '../provision/browser.mjs';
-import { demandCargoTool, findCargoTool } from '../provision/cargotools.mjs';
-import { provisionRunner } from '../provision/runner.mjs';
+import { demandCargoTool, findCargoTool, pathWith } from '../provision/cargotools.mjs';
+import { provisionRunner, RUNNER_ON_PATH } from '../provision/runner.mjs';
 import { heading, skip } from './parts.mjs';
 import { wasmTarget } from './paths.mjs';
 import { isProgram, tee, which } from './process.mjs';
@@ -115,9 +116,9 @@ export function find({ driver, browser, needsScreen = false, env }) {
 }
 
 function run(runner, { env, through = [] }) {
-  const line = [...through, 'cargo', 'test', '--target', wasmTarget, '--lib'];
+  const line = [...through, 'cargo', 'test', '--target', wasmTarget, '--lib', RUNNER_ON_PATH];
   return tee(line[0], line.slice(1), {
-    env: { CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER: runner, ...PATIENCE, ...env },
+    env: { PATH: pathWith(dirname(runner)), ...PATIENCE, ...env },
   });
 }
 

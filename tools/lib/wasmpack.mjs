@@ -3,7 +3,7 @@
 
 import { dirname } from 'node:path';
 import { demandCargoTool, findCargoTool, pathWith } from '../provision/cargotools.mjs';
-import { provisionRunner } from '../provision/runner.mjs';
+import { provisionRunner, RUNNER_ON_PATH } from '../provision/runner.mjs';
 import { judge, PATIENCE } from './engines.mjs';
 import { heading } from './parts.mjs';
 import { tee, which } from './process.mjs';
@@ -22,7 +22,10 @@ export async function wasmPack(args = []) {
   for (const mode of modes) {
     const name = `wasm-pack test ${mode.slice(0, 2).join(' ')}`;
     heading(name);
-    const { code, out } = await tee(program, ['test', ...mode], { env: { ...PATIENCE, PATH } });
+    // Options for cargo go after wasm-pack's own, and before those for the tests.
+    const end = mode.includes('--') ? mode.indexOf('--') : mode.length;
+    const line = ['test', ...mode.toSpliced(end, 0, RUNNER_ON_PATH)];
+    const { code, out } = await tee(program, line, { env: { ...PATIENCE, PATH } });
     const { isGood, text } = judge(code, out);
     if (!isGood) failed = 1;
     lines.push(`${isGood ? '✓' : '✕'} ${name.padEnd(36)} ${text}`);
