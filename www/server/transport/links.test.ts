@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { backoff, type Target } from './dialler';
 import { answerOf, type Life, lifeIn, QUESTION } from './life';
 import { CLOSE, type Link, type LinkOwner, Links, PACKET_BYTES_MAX, type Wire } from './links';
@@ -218,21 +218,21 @@ test('there is room for so many sockets and no more', () => {
   expect(wire.closed).toBe(1013);
 });
 
-test('who is wanted is dialled, and again, later and later, until reached', () => {
+test.each([
+  { random: 0, waits: [200, 400, 800, 1500, 1500] },
+  { random: 0.999, waits: [400, 800, 1600, 3000, 3000] },
+])('a target is redialled with backoff until it is reached ($random)', ({ random, waits }) => {
+  const jitter = vi.spyOn(Math, 'random').mockReturnValue(random);
+  onTestFinished(() => jitter.mockRestore());
   const target = { address: 'ws://a', name: 'A' };
   links.want([target]);
-  expect(dialled).toHaveLength(1);
-  let waited = 0;
-  for (let i = 0; i < 12; i++) {
+  for (const [attempt, wait] of waits.entries()) {
     dialled.at(-1)?.failed();
-    const before = dialled.length;
-    while (dialled.length === before) {
-      vi.advanceTimersByTime(50);
-      waited += 50;
-      expect(waited).toBeLessThan(120_000);
-    }
+    vi.advanceTimersByTime(wait - 10);
+    expect(dialled).toHaveLength(attempt + 1);
+    vi.advanceTimersByTime(10);
+    expect(dialled).toHaveLength(attempt + 2);
   }
-  expect(waited).toBeGreaterThan(20_000);
   linked(2, dialled.at(-1)?.target ?? null);
   const { length } = dialled;
   vi.advanceTimersByTime(60_000);
