@@ -43,15 +43,15 @@ const toggleTime = ({ page }: Reader) =>
     .getByRole('button', { name: /^(Play|Pause)$/ });
 
 async function cutOff({ ring }: Reader, ...names: string[]): Promise<void> {
-  await ring.button('Cut…').click();
+  await ring.button('Partition…').click();
   for (const name of names) await ring.button(`Side of node ${name}`).click();
-  await ring.button('Cut').click();
+  await ring.button('Partition').click();
 }
 
 async function join({ page, ring }: Reader, name: string, via: string): Promise<void> {
   await ring.button('Add a node…').click();
   await page.getByRole('textbox', { name: 'name' }).fill(name);
-  await page.getByLabel('who is told').selectOption(via);
+  await page.getByLabel('join through').selectOption(via);
   await ring.button('Join').click();
   await expect(ring.node(name)).toBeVisible();
 }

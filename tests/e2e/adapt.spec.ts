@@ -219,7 +219,7 @@ test.describe('at 400% zoom', () => {
   test('everything is reached by scrolling down only', async ({ page }) => {
     const ring = await Playground.open(page);
     const sheet = page.getByRole('tablist', { name: 'Details' });
-    for (const tab of ['Guide', 'Desk', 'Inspect', 'Checks']) {
+    for (const tab of ['Guide', 'Client', 'Inspect', 'Checks']) {
       await sheet.getByRole('tab', { name: tab }).press('Enter');
       await expect(sheet.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
       const beyond = await page.evaluate(() => {
@@ -242,7 +242,7 @@ test.describe('at 400% zoom', () => {
       expect(beyond, tab).toEqual([]);
     }
     // The last control of the page comes into view.
-    await sheet.getByRole('tab', { name: 'Desk' }).press('Enter');
+    await sheet.getByRole('tab', { name: 'Client' }).press('Enter');
     await ring.button('Send').scrollIntoViewIfNeeded();
     await expect(ring.button('Send')).toBeInViewport();
     await ring.button('Next').scrollIntoViewIfNeeded();
@@ -250,7 +250,7 @@ test.describe('at 400% zoom', () => {
     await ring.button('Send').press('Enter');
     await ring.accepted(/p1/);
     // What opens over the page has its last button in reach as well.
-    await ring.button('All keys').press('Enter');
+    await ring.button('Keyboard shortcuts').press('Enter');
     await ring.button('Close').scrollIntoViewIfNeeded();
     await expect(ring.button('Close')).toBeInViewport({ ratio: 1 });
   });

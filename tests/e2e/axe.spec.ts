@@ -34,7 +34,7 @@ for (const width of [1440, 900, 390]) {
     await expect(page.getByRole('tabpanel', { name: 'Key' })).toContainText('siblings');
     expect(await violations(page), 'dark').toEqual([]);
     for (const theme of ['light', 'projector']) {
-      await ring.button('All keys').click();
+      await ring.button('Keyboard shortcuts').click();
       await page.getByRole('combobox', { name: 'theme' }).selectOption(theme);
       await expect(page.locator('dynamo-playground')).toHaveAttribute('data-theme', theme);
       await page.keyboard.press('Escape');
@@ -43,9 +43,9 @@ for (const width of [1440, 900, 390]) {
       expect(await violations(page, { rules: ['color-contrast'] }), theme).toEqual([]);
     }
     // All that opens: the cut's form, the guide, keys.
-    await ring.button('Cut…').press('Enter');
+    await ring.button('Partition…').press('Enter');
     if (width === 900) await ring.button('Guide').press('Enter');
-    await ring.button('All keys').press('Enter');
+    await ring.button('Keyboard shortcuts').press('Enter');
     expect(await violations(page), 'opened').toEqual([]);
     // What takes the place of one of them.
     await page.keyboard.press('Escape');
@@ -61,7 +61,7 @@ for (const width of [1440, 900, 390]) {
       .first()
       .press('Enter');
     await page.getByLabel('R', { exact: true }).fill('9');
-    await ring.button('Start a ring with these').press('Enter');
+    await ring.button('Apply and restart').press('Enter');
     await expect(page.getByRole('dialog').getByRole('alert')).toBeVisible();
     expect(await violations(page), 'a node more, and settings').toEqual([]);
     await page.keyboard.press('Escape');
@@ -110,7 +110,7 @@ test('axe finds nothing in a load, in its figures and among the rarer faults', a
   await expect(page.getByRole('table', { name: 'Load so far' })).toBeVisible();
   expect(await violations(page), 'figures').toEqual([]);
   await ring.node('B').press('Enter');
-  await page.getByText('Rarer faults').press('Enter');
+  await page.getByText('More faults').press('Enter');
   expect(await violations(page), 'faults').toEqual([]);
 });
 

@@ -15,7 +15,7 @@ async function parted(page: Page): Promise<string> {
 }
 
 const lanes = (page: Page) =>
-  page.getByRole('group', { name: 'Runs before' }).getByRole('button', { name: /^with/ });
+  page.getByRole('group', { name: 'Earlier runs' }).getByRole('button', { name: /^with/ });
 const isDown = (page: Page) =>
   expect(page.getByRole('button', { name: /^Node D,/ })).toHaveAccessibleName(/crashed/);
 const isUp = (page: Page) =>

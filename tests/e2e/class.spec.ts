@@ -143,7 +143,7 @@ test(
     await expect(page.getByRole('heading', { name: '2 devices, one ring.' })).toBeVisible(soon);
     expect(await violations(page)).toEqual([]);
 
-    await phone.getByRole('tab', { name: 'Desk' }).click();
+    await phone.getByRole('tab', { name: 'Client' }).click();
     await phone.getByRole('button', { name: 'bread' }).click();
     // Not refused: the shelf waits until the ring has formed.
     await expect(page.getByText('K1 put bread into cart:ann', { exact: true })).toBeVisible(soon);

@@ -97,7 +97,7 @@ test('gets are stale as often as the model says, on one scale, and one opens on 
   await plots.focus();
   await page.keyboard.press('Enter');
   await expect(panel).toHaveCount(0, { timeout: 30_000 });
-  await expect(page.getByRole('tabpanel', { name: 'Op' })).toContainText('stale');
+  await expect(page.getByRole('tabpanel', { name: 'Request' })).toContainText('stale');
 });
 
 /** Two of three are often down: then a majority is not to be had. */
@@ -130,7 +130,7 @@ test('a hundred hostile runs of the ring are played, and one opens where it refu
   await first.getByRole('button', { name: `Open seed ${seed}` }).press('Enter');
   await expect(panel).toHaveCount(0);
   await expect(page.getByRole('timer')).toHaveText(`${at} s`);
-  await expect(page.getByRole('tabpanel', { name: 'Op' })).toContainText(/refused|no answer/);
+  await expect(page.getByRole('tabpanel', { name: 'Request' })).toContainText(/refused|timed out/);
   const scenario = await page.evaluate(() => {
     const { playground } = document.querySelector('dynamo-playground') as unknown as {
       playground: Face;

@@ -24,7 +24,7 @@ for (const [width, height] of [
     await expect(toTry).toBeHidden();
     // What is left to do stands where it is seen without a click.
     await expect(page.getByText(`${name} is dead. Now press Send, in the desk.`)).toBeVisible();
-    if (isPhone) await page.getByRole('tab', { name: 'Desk' }).click();
+    if (isPhone) await page.getByRole('tab', { name: 'Client' }).click();
     await ring.button('Send').click();
     await ring.accepted(/p1.*accepted/s);
     const holder = page.getByRole('button', { name: /^Node \w+, up, .*1 hint/ });

@@ -16,7 +16,7 @@ test('a delete is sent from the desk, and its tombstone is seen at every replica
   await ring.accepted(/d1.*delete via A.*accepted/s);
   const panel = page.getByRole('tabpanel', { name: 'Key' });
   await expect(panel.locator('.rr').filter({ hasText: 'deleted' })).toHaveCount(3);
-  await expect(panel).toContainText('A delete is a put of a tombstone');
+  await expect(panel).toContainText('A delete writes a tombstone');
   await ring.get('B');
   await ring.accepted(/g1.*0 versions/s);
 });
@@ -24,10 +24,10 @@ test('a delete is sent from the desk, and its tombstone is seen at every replica
 test('in a ring that suspects by phi, a node tells its phi of each other', async ({ page }) => {
   const ring = await Playground.open(page);
   await page.getByRole('button', { name: /^Settings: / }).click();
-  const form = page.getByRole('dialog', { name: 'Settings of the ring' });
-  await form.getByLabel('how').selectOption({ label: 'gossip: by phi' });
-  await form.getByLabel('phi from').fill('8');
-  await ring.button('Start a ring with these').click();
+  const form = page.getByRole('dialog', { name: 'Ring settings' });
+  await form.getByLabel('detector').selectOption({ label: 'gossip: phi accrual' });
+  await form.getByLabel('phi threshold').fill('8');
+  await ring.button('Apply and restart').click();
   await ring.hurry();
   await ring.node('A').click();
   const panel = page.getByRole('tabpanel', { name: 'Node' });
@@ -69,5 +69,5 @@ test('a lost disk is rebuilt by anti-entropy: roots are equal again, the cost is
   await page.getByRole('tab', { name: 'This ring' }).click();
   const told = page.getByRole('tabpanel', { name: 'This ring' });
   await expect(told).toContainText('Anti-entropy so far');
-  await expect(told.locator('.rr').filter({ hasText: 'of these news' })).toContainText('1 record');
+  await expect(told.locator('.rr').filter({ hasText: 'of which new' })).toContainText('1 record');
 });

@@ -24,7 +24,7 @@ interface Totals {
 /** What the open plan says in all. */
 async function plannedIn(page: Page): Promise<Totals> {
   const plan = page.getByRole('table', { name: 'What would move' });
-  const all = plan.getByRole('row').filter({ hasText: 'In all' }).getByRole('cell');
+  const all = plan.getByRole('row').filter({ hasText: 'Total' }).getByRole('cell');
   const [places, keys] = await all.allTextContents();
   return { places: Number(places), keys: Number(keys) };
 }
@@ -45,7 +45,7 @@ test('a node is added by keyboard, and is drawn, listed and known', async ({ pag
   const ring = await Playground.open(page);
   await ring.button('Add a node…').press('Enter');
   await expect(form(page).getByLabel('name')).toHaveValue('G');
-  await form(page).getByLabel('who is told').selectOption('C');
+  await form(page).getByLabel('join through').selectOption('C');
   await ring.button('Join').press('Enter');
   await expect(ring.node('G')).toHaveAccessibleName(/, up,/);
   await expect(page.getByRole('heading', { name: 'Node G' })).toBeVisible();
@@ -55,7 +55,7 @@ test('a node is added by keyboard, and is drawn, listed and known', async ({ pag
   await expect(page.getByRole('group', { name: /^Ring of 7 nodes/ })).toBeVisible();
   await expect(page.getByLabel('Events')).toContainText('C is told that G joins.');
   const card = page.getByRole('tabpanel', { name: 'Node' });
-  await expect(card).toContainText(/came\s+joined, C was told, \d+\.\d{3} s/);
+  await expect(card).toContainText(/join\s+joined at \d+\.\d{3} s, recorded by C/);
   await ring.hurry();
   await expect(page.getByLabel('Events')).toContainText(/Partition \d+ passes from [A-F] to G/);
   // The next one is offered the next letter.
@@ -82,16 +82,14 @@ test('a node leaves from its card, and its place on the ring stays empty', async
   const ring = await Playground.open(page);
   await ring.node('B').click();
   await ring.button('Leave the ring…').click();
-  await expect(page.getByRole('table', { name: 'What would move' })).toContainText(
-    /B gives [AC-F]/,
-  );
+  await expect(page.getByRole('table', { name: 'What would move' })).toContainText(/B to [AC-F]/);
   await ring.button('Let B leave').click();
   await expect(page.getByLabel('Events')).toContainText('B is to leave the ring.');
   await ring.hurry();
   await expect(ring.node('B')).toHaveAccessibleName(/, left,/, { timeout: 20_000 });
   await page.getByRole('tab', { name: 'This ring' }).click();
-  await expect(page.getByRole('list', { name: 'Who came and went' })).toContainText(
-    /B\s+left, it was told itself, \d+\.\d{3} s/,
+  await expect(page.getByRole('list', { name: 'Membership changes' })).toContainText(
+    /B\s+left at \d+\.\d{3} s, recorded by B/,
   );
 });
 
@@ -102,7 +100,7 @@ test('what the plan of a join says in all is what then moves, by keyboard', asyn
   await ring.button('Add a node…').press('Enter');
   const join = ring.button('Join');
   await expect(join).toHaveAccessibleDescription(
-    /^\d+ copies of partitions would move, with \d+ keys/,
+    /^\d+ partition replicas would move, with \d+ keys/,
   );
   await expect(page.locator('.ring .cell.lift').first()).toBeAttached();
   const plan = await plannedIn(page);

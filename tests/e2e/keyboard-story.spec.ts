@@ -116,12 +116,12 @@ test('the whole story is played without a pointer', async ({ page }) => {
   for (let i = 0; i < 3; i++) await keys.press('[');
 
   // The cut is a form.
-  await keys.enter('Cut…');
+  await keys.enter('Partition…');
   for (const name of ['A', 'B', 'C']) {
     await keys.to(ring.button(`Side of node ${name}`));
     await keys.press('Space');
   }
-  await keys.enter('Cut');
+  await keys.enter('Partition');
   await expect(ring.sentence).toContainText('A, B, C');
   await keys.put('milk, eggs, jam', 'B');
   await ring.accepted(/p3.*accepted/s);

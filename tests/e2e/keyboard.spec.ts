@@ -56,10 +56,10 @@ test('no letter acts while somebody types', async ({ page }) => {
 
 test('a cut is chosen without a pointer, one way if wished', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.button('Cut…').press('Enter');
+  await ring.button('Partition…').press('Enter');
   await ring.button('Side of node B').press('Enter');
-  await page.getByLabel(/One way/).press('Space');
-  await ring.button('Cut').press('Enter');
+  await page.getByLabel(/One-way/).press('Space');
+  await ring.button('Partition').press('Enter');
   await expect(ring.sentence).toContainText('Nothing passes from B to A, C, D, E, F');
   await ring.button('Heal all').press('Enter');
   await expect(ring.button('Heal all')).toBeDisabled();

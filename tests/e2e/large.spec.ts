@@ -109,7 +109,7 @@ test('where signs would be a crowd they are flows with counts, and the page says
   // A moment with few is drawn one by one again, and so is a crowd whose kinds are hidden.
   await ring.at(scenario({ nodes: NODES, ...busy }), 3000);
   await expect(note).toBeVisible();
-  for (const kind of ['gossip', 'news', 'Merkle hashes', 'Merkle hashes’ answer']) {
+  for (const kind of ['gossip', 'news', 'Merkle hashes', 'Merkle reply']) {
     const shown = page.getByRole('button', { name: kind, exact: true, pressed: true });
     if (await shown.count()) await shown.click();
   }

@@ -27,7 +27,7 @@ test('a load is started by keyboard, and its 99.9th percentile is told', async (
   await ring.button('Load…').press('Enter');
   const form = page.getByRole('form', { name: 'Start a load' });
   await form.getByLabel('requests per s').fill('100');
-  await form.getByLabel('for, in s').fill('10');
+  await form.getByLabel('duration, s').fill('10');
   await form.getByLabel('Zipf exponent').fill('0.99');
   await form.getByRole('button', { name: 'Start' }).press('Enter');
   await expect(form).toHaveCount(0);
@@ -41,7 +41,7 @@ test('a load is started by keyboard, and its 99.9th percentile is told', async (
   expect(p99).toBeGreaterThan(mean);
   expect(p999).toBeGreaterThanOrEqual(p99);
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
-    /\d+\.\d answers a second/,
+    /\d+\.\d requests per second/,
   );
   // It is a command like any other: before it there is nothing to tell, and later the same again.
   await seek(page, 0);
@@ -63,14 +63,14 @@ test('carts are merged by whoever writes, and a refused load says why and stays'
   await expect(form).toBeVisible();
   await form.getByLabel('clients').fill('8');
   await form.getByLabel('keys').fill('1');
-  await form.getByLabel('how').selectOption('each after its answer');
+  await form.getByLabel('arrivals').selectOption('closed loop: after a reply');
   await form.getByLabel('shopping carts').check();
   await form.getByRole('button', { name: 'Start' }).press('Enter');
   await expect(form).toHaveCount(0);
   await seek(page, 5000);
   await expect(page.getByRole('table', { name: 'Load so far' })).toBeVisible();
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
-    /\d+\.\d\d% of the reads that found something saw one version/,
+    /\d+\.\d\d% of non-empty reads saw exactly one version/,
   );
 });
 
@@ -88,7 +88,7 @@ test('a load stands in the timeline, and what it was not served is asked about b
   await seek(page, 4000);
   await expect(bar).toBeVisible();
   await expect(page.getByText('B, C crashed')).toBeVisible();
-  const failed = page.getByRole('list', { name: 'Not served' }).getByRole('listitem');
+  const failed = page.getByRole('list', { name: 'Failed requests' }).getByRole('listitem');
   await expect(failed).toHaveCount(5);
   await failed.first().getByRole('button', { name: /^Why/ }).press('Enter');
   const why = page.getByRole('list', { name: 'Why' }).getByRole('listitem');
@@ -96,7 +96,7 @@ test('a load stands in the timeline, and what it was not served is asked about b
   await expect(why.last()).toContainText(/^[\d.]+ load \d+ is refused/);
   const name = (await failed.first().getByRole('button').first().textContent()) ?? '';
   await failed.first().getByRole('button', { name, exact: true }).press('Enter');
-  await expect(page.getByRole('tabpanel', { name: 'Op' })).toContainText(name);
+  await expect(page.getByRole('tabpanel', { name: 'Request' })).toContainText(name);
 });
 
 test('hints for many nodes stand in one stack that counts both', async ({ page }) => {
@@ -119,8 +119,8 @@ test('a quorum that is strict is chosen in the settings and told by the ring', a
     .getByRole('button', { name: /^Settings: / })
     .first()
     .press('Enter');
-  await page.getByLabel('who counts').selectOption('strict: the first N alone count');
-  await ring.button('Start a ring with these').press('Enter');
+  await page.getByLabel('quorum type').selectOption('strict: only primary replicas count');
+  await ring.button('Apply and restart').press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^Settings: / })).toContainText('strict');
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
@@ -132,14 +132,14 @@ test('a disk is backed up, and comes back as old as it was then', async ({ page 
   const ring = await Playground.open(page);
   await ring.at(RING, 1000);
   await ring.node('B').press('Enter');
-  await page.getByText('Rarer faults').press('Enter');
-  await ring.button('Back up its disk').press('Enter');
-  await ring.button('Kill, disk of the backup').press('Enter');
+  await page.getByText('More faults').press('Enter');
+  await ring.button('Back up disk').press('Enter');
+  await ring.button('Kill and restore backup').press('Enter');
   await expect(ring.node('B')).toHaveAccessibleName(/crashed/);
   await ring.button('Restart B').press('Enter');
   await expect(ring.node('B')).toHaveAccessibleName(/^Node B, up/);
-  await page.getByText('Rarer faults').press('Enter');
-  await ring.button('Disk full').press('Enter');
+  await page.getByText('More faults').press('Enter');
+  await ring.button('Fill disk').press('Enter');
   await expect(ring.node('B')).toHaveAccessibleName(/disk full/);
   await ring.button('Heal all').press('Enter');
   await expect(ring.node('B')).not.toHaveAccessibleName(/disk full/);

@@ -15,7 +15,7 @@ const menu = (page: Page): Locator => page.getByRole('dialog', { name: 'Scenario
 async function open(page: Page): Promise<Locator> {
   await opener(page).press('Enter');
   const all = menu(page);
-  await expect(all.getByRole('heading', { name: 'Infamous traces' })).toBeVisible();
+  await expect(all.getByRole('heading', { name: 'Well-known failures' })).toBeVisible();
   return all;
 }
 
@@ -64,7 +64,7 @@ test('a search, arrows and Enter are enough, and Escape gives the focus back', a
   await expect(opener(page)).toHaveText('Scenario: Merkle descent');
   await opener(page).press('Enter');
   await page.keyboard.type('no such thing');
-  await expect(all.getByRole('status')).toHaveText('No scenario has all these words.');
+  await expect(all.getByRole('status')).toHaveText('Nothing matches your search.');
   await page.keyboard.press('Escape');
   await expect(menu(page)).toHaveCount(0);
   await expect(opener(page)).toBeFocused();
@@ -73,11 +73,11 @@ test('a search, arrows and Enter are enough, and Escape gives the focus back', a
 test('what is expected of a run is told as it comes', async ({ page }) => {
   const ring = await Playground.open(page);
   const scenario = JSON.parse(readFileSync(`${folder}stale-read.json`, 'utf8'));
-  const told = page.getByRole('list', { name: 'What should come true' }).getByRole('listitem');
+  const told = page.getByRole('list', { name: 'Expectations' }).getByRole('listitem');
   await ring.at(scenario, 3900);
   await expect(told).toHaveCount(0);
   await ring.at(scenario, 4000);
   await expect(told).toHaveCount(1);
-  await expect(told).toContainText('4.000 s, true');
+  await expect(told).toContainText('4.000 s, met');
   await expect(told).toContainText('“stale” returns “milk”.');
 });

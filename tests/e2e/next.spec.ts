@@ -77,7 +77,7 @@ test('who acts in the past can return to the old future, also after a reload', a
   const script = JSON.parse(await face(page, (face) => face.scenario())).script;
   const moments = script.map((line: { at_ms: number }) => Math.round(line.at_ms));
   expect(moments).toEqual([1000, 2000, 9000, 1500]);
-  const before = page.getByRole('group', { name: 'Runs before' });
+  const before = page.getByRole('group', { name: 'Earlier runs' });
   const back = before.getByRole('button', { name: 'without “D crashed' });
   await expect(back).toBeVisible();
   await page.reload();

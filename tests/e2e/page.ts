@@ -67,7 +67,7 @@ export class Playground {
   constructor(page: Page) {
     this.page = page;
     this.sentence = page.getByTestId('sentence');
-    this.answers = page.getByRole('list', { name: 'Answers' }).getByRole('listitem');
+    this.answers = page.getByRole('list', { name: 'Responses' }).getByRole('listitem');
     this.tasks = page.getByRole('list', { name: 'Tasks' }).getByRole('listitem');
   }
 

@@ -13,7 +13,7 @@ test('Why has an answer for a request that the log has long forgotten', async ({
   const ring = await Playground.open(page);
   const story = { ...scenario('figure-3'), until_ms: 3_600_000 };
   await ring.at(story, 3_000_000);
-  await page.getByRole('tab', { name: 'Op', exact: true }).click();
+  await page.getByRole('tab', { name: 'Request', exact: true }).click();
   await ring.button('both').click();
   await page.getByRole('button', { name: 'Why? did both end so' }).click();
   const why = page.getByRole('region', { name: 'Why' }).getByRole('listitem');
@@ -25,7 +25,7 @@ test('a count leads to the stale read, which looks stale', async ({ page }) => {
   const ring = await Playground.open(page);
   await ring.at(scenario('sloppy-stale-read'), 30_000);
   await page.getByRole('region', { name: 'Checks' }).getByRole('button', { name: 'Stale' }).click();
-  await expect(page.getByRole('tab', { name: 'Op', exact: true })).toHaveAttribute(
+  await expect(page.getByRole('tab', { name: 'Request', exact: true })).toHaveAttribute(
     'aria-selected',
     'true',
   );
@@ -41,7 +41,7 @@ test('a scenario opens on its key, and merged versions are a fork', async ({ pag
   await ring.at(scenario('figure-3'), 9900);
   const panel = page.getByRole('tabpanel');
   await expect(panel.getByRole('heading', { name: 'cart:ann' })).toBeVisible();
-  const fork = panel.getByRole('listitem').filter({ hasText: 'both covered by' });
+  const fork = panel.getByRole('listitem').filter({ hasText: 'both superseded by' });
   await expect(fork.locator('.gone')).toHaveCount(2);
   const [one, other] = await Promise.all(
     [0, 1].map((i) => fork.locator('.gone').nth(i).boundingBox()),
@@ -52,13 +52,13 @@ test('a scenario opens on its key, and merged versions are a fork', async ({ pag
 test('on a phone the pace is beside Play, and the ring can have the page', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const ring = await Playground.open(page);
-  const pace = ring.button('by beats');
+  const pace = ring.button('auto speed');
   await pace.click();
   await expect(pace).toHaveAttribute('aria-pressed', 'true');
   const wide = async () => (await page.locator('.ring .guide-c').boundingBox())?.width ?? 0;
   const before = await wide();
   await ring.button('Details').click();
   await expect.poll(wide).toBeGreaterThan(before * 1.2);
-  await page.getByRole('tab', { name: 'Desk', exact: true }).click();
+  await page.getByRole('tab', { name: 'Request', exact: true }).click();
   await expect(ring.button('Send')).toBeVisible();
 });

@@ -31,7 +31,7 @@ test('a put around a crashed node stands message by message, and follows time an
   await expect(last).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(last).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByRole('list', { name: 'Chosen event' })).toContainText('F sends B');
+  await expect(page.getByRole('list', { name: 'Selected event' })).toContainText('F sends B');
 
   // Another operation is chosen beside it, and the past is drawn as it was.
   await ring.answers.getByRole('button', { name: 'Operation p1' }).click();

@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { type Face, Playground } from './page';
 
 const opener = (page: Page) => page.getByRole('button', { name: /^Settings: / });
-const panel = (page: Page) => page.getByRole('dialog', { name: 'Settings of the ring' });
+const panel = (page: Page) => page.getByRole('dialog', { name: 'Ring settings' });
 
 const scenarioOf = async (page: Page) =>
   JSON.parse(
@@ -24,9 +24,9 @@ test('by keyboard a ring of five nodes with N 2 is started from the settings', a
   await expect(panel(page)).toBeFocused();
   await panel(page).getByLabel('nodes').fill('5');
   await panel(page).getByLabel('N', { exact: true }).fill('2');
-  await panel(page).getByLabel('how').selectOption({ label: 'local: own requests alone' });
+  await panel(page).getByLabel('detector').selectOption({ label: 'local: request timeouts only' });
   await panel(page).getByLabel('read repair').press('Space');
-  await ring.button('Start a ring with these').press('Enter');
+  await ring.button('Apply and restart').press('Enter');
 
   await expect(panel(page)).toHaveCount(0);
   await expect(opener(page)).toBeFocused();
@@ -46,7 +46,7 @@ test('what the engine refuses is said at the field, and the ring goes on as it w
   const ring = await Playground.open(page);
   await opener(page).click();
   await panel(page).getByLabel('R', { exact: true }).fill('5');
-  await ring.button('Start a ring with these').click();
+  await ring.button('Apply and restart').click();
   const r = panel(page).getByLabel('R', { exact: true });
   await expect(r).toBeFocused();
   await expect(r).toHaveAttribute('aria-invalid', 'true');
@@ -66,10 +66,10 @@ test('a script that a smaller ring cannot play is refused, and can be left out',
   await expect(ring.node('F')).toHaveAccessibleName(/crashed/);
   await opener(page).click();
   await panel(page).getByLabel('nodes').fill('4');
-  await ring.button('Start a ring with these').click();
+  await ring.button('Apply and restart').click();
   await expect(panel(page).getByRole('alert')).toContainText('script[0].crash.node');
-  await panel(page).getByLabel('with the scenario’s own script, 1 entry').click();
-  await ring.button('Start a ring with these').click();
+  await panel(page).getByLabel('run the scenario’s script, 1 entry').click();
+  await ring.button('Apply and restart').click();
   await expect(page.getByRole('group', { name: /^Ring of 4 nodes/ })).toBeVisible();
   expect((await scenarioOf(page)).config.nodes).toBe(4);
 });
@@ -80,8 +80,8 @@ test('random tokens of strategy 1 cut the ring into as many parts, and keys are 
   const ring = await Playground.open(page);
   await opener(page).click();
   await panel(page).getByLabel('strategy').selectOption('1');
-  await panel(page).getByLabel('tokens each').fill('4');
-  await ring.button('Start a ring with these').click();
+  await panel(page).getByLabel('tokens per node').fill('4');
+  await ring.button('Apply and restart').click();
   await expect(page.getByRole('group', { name: 'Ring of 6 nodes, 24 partitions' })).toBeVisible();
   const widths = await page
     .locator('.ring .cell .base')
@@ -101,9 +101,9 @@ test('a write buffer is set, filled, and its node tells what a crash would take'
   const disks = panel(page).getByRole('group', { name: 'Disks' });
   await expect(disks.getByRole('checkbox')).toHaveCount(0);
   await disks.getByLabel('write buffer').fill('20');
-  await disks.getByLabel('flush, in ms').fill('5000');
+  await disks.getByLabel('flush delay, ms').fill('5000');
   await disks.getByRole('checkbox', { name: 'one replica writes to its disk first' }).check();
-  await ring.button('Start a ring with these').press('Enter');
+  await ring.button('Apply and restart').press('Enter');
   await expect(panel(page)).toHaveCount(0);
   const { config } = await scenarioOf(page);
   const buffered = { write_buffer: 20, write_buffer_flush_ms: 5000, durable_replica: true };
@@ -127,7 +127,7 @@ async function twoBlindPuts(page: Page, versioning: string): Promise<string[]> {
   const ring = await Playground.open(page);
   await opener(page).click();
   await panel(page).getByLabel('versioning').selectOption(versioning);
-  await ring.button('Start a ring with these').click();
+  await ring.button('Apply and restart').click();
   await expect(panel(page)).toHaveCount(0);
   expect((await scenarioOf(page)).config.versioning).toBe(versioning);
   await page.getByRole('slider', { name: 'Speed' }).fill('800');
@@ -148,7 +148,7 @@ test('in a dotted ring two blind puts through one node stay side by side', async
   expect((await twoBlindPuts(page, 'dotted')).sort()).toEqual(['milk', 'tea']);
   const key = page.getByRole('tabpanel', { name: 'Key' });
   await expect(key.getByRole('heading', { name: '2 siblings' })).toBeVisible();
-  await expect(key).toContainText('Each version has a dot of its own');
+  await expect(key).toContainText('Each version also has a dot');
   await page.getByRole('tab', { name: 'Tables' }).press('Enter');
   const rows = page.getByRole('table', { name: /^Keys/ }).getByRole('rowheader');
   await expect(rows).toHaveText(['cart:ann', 'cart:ann']);

@@ -70,7 +70,7 @@ test('a link that is not whole is refused in a sentence, and the page’s own ri
   const link = await linkOf(page);
   await page.goto('about:blank');
   await page.goto(link.slice(0, -20));
-  await expect(page.getByRole('alert')).toContainText('not whole: it was cut short');
+  await expect(page.getByRole('alert')).toContainText('damaged: it was truncated');
   await expect(page.getByRole('button', { name: /^Node A,/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   // Put into the very same tab, the whole one is opened.
@@ -109,7 +109,7 @@ test('where the run does not repeat, the page says so', async ({ page }) => {
   const link = await written(page, { scenario, at_ms: 100, ...made });
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByRole('alert')).toContainText(/otherwise than .* \(another\)/);
+  await expect(page.getByRole('alert')).toContainText(/differently from .* \(another\)/);
   await expect(ring.node('A')).toBeVisible();
 });
 

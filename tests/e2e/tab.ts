@@ -27,7 +27,7 @@ export class Tab {
 
   constructor(page: Page) {
     this.page = page;
-    this.answers = page.getByRole('list', { name: 'Answers' }).getByRole('listitem');
+    this.answers = page.getByRole('list', { name: 'Responses' }).getByRole('listitem');
   }
 
   static async open(context: BrowserContext, address: string): Promise<Tab> {

@@ -137,7 +137,7 @@ test('a screen reader finds landmarks, names and states, and the ring as one gro
     ['region', 'Time'],
     ['toolbar', 'Scenario'],
     ['toolbar', 'Transport'],
-    ['form', 'Client desk'],
+    ['form', 'Request form'],
     ['group', 'Ring of 6 nodes, 64 partitions'],
     ['slider', 'Moment'],
     ['slider', 'Speed'],

@@ -33,12 +33,14 @@ test('what a real ring has not is not there', async ({ context }) => {
   const tab = await Tab.found(context);
   const { page } = tab;
   await expect(page.getByRole('region', { name: 'Time' })).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Cut…' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Partition…' })).toHaveCount(0);
   await expect(page.getByRole('group', { name: 'Checks' })).toHaveCount(0);
   await page.getByRole('button', { name: /^Node A, this tab/ }).press('k');
   await expect(page.getByRole('button', { name: /^Node A, this tab, up/ })).toBeVisible();
   // And it says what it cannot do alone.
-  await expect(page.getByRole('complementary', { name: 'Guide' })).toContainText('It is alone');
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toContainText(
+    'It is the only node',
+  );
 });
 
 test('a link that is not whole is told so, and the simulation is there', async ({ page }) => {
@@ -78,6 +80,6 @@ test('a tab that is closed is suspected in time, and people may take it out', as
   const gone = page.getByRole('button', { name: /^Node [BC], suspected$/ });
   await expect(gone).toBeVisible({ timeout: 30_000 });
   await gone.press('Enter');
-  await page.getByRole('button', { name: /^Take [BC] out of the ring$/ }).click();
+  await page.getByRole('button', { name: /^Remove [BC] from the ring$/ }).click();
   await tab.sees(2);
 });

@@ -44,7 +44,7 @@ test('two puts that knew nothing of each other are siblings, and the key says so
   await a.inspect('Key');
   const key = a.page.getByRole('tabpanel');
   await expect(key.getByRole('heading', { name: '2 siblings' })).toBeVisible();
-  await expect(key).not.toContainText('covered by');
+  await expect(key).not.toContainText('superseded by');
 });
 
 test('a tab that is loaded again is who it was, and has what it had', async ({ context }) => {

@@ -31,23 +31,23 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await ring.node('C').click();
   await expect(page.getByRole('heading', { name: 'Node C' })).toBeVisible();
   expect(await smallerThan(page, least), 'with a node').toEqual([]);
-  await ring.button('All keys').click();
+  await ring.button('Keyboard shortcuts').click();
   expect(await smallerThan(page, least), 'with the keys').toEqual([]);
   await page.keyboard.press('Escape');
-  await ring.button('Cut…').click();
+  await ring.button('Partition…').click();
   expect(await smallerThan(page, least), 'with the cut').toEqual([]);
   await ring.button('Load…').click();
   expect(await smallerThan(page, least), 'with a load').toEqual([]);
   await ring.button('Load…').click();
-  await page.getByText('Rarer faults').click();
+  await page.getByText('More faults').click();
   expect(await smallerThan(page, least), 'with the rarer faults').toEqual([]);
   await page.getByRole('button', { name: /^Scenario: / }).click();
-  await expect(page.getByRole('heading', { name: 'Infamous traces' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Well-known failures' })).toBeVisible();
   expect(await smallerThan(page, least), 'with the menu').toEqual([]);
   await page.keyboard.press('Escape');
   const sheet = page.getByRole('tablist', { name: 'Details' });
   if ((await sheet.count()) === 0) return;
-  for (const tab of ['Guide', 'Inspect', 'Checks', 'Desk']) {
+  for (const tab of ['Guide', 'Inspect', 'Checks', 'Client']) {
     await sheet.getByRole('tab', { name: tab }).click();
     expect(await smallerThan(page, least), tab).toEqual([]);
   }
@@ -63,7 +63,7 @@ test.describe('on a phone', () => {
     await ring.node('C').tap();
     await ring.button('Kill C').tap();
     await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
-    await page.getByRole('tab', { name: 'Desk' }).tap();
+    await page.getByRole('tab', { name: 'Client' }).tap();
     await page.getByRole('slider', { name: 'Speed' }).fill('800');
     await ring.button('Send').tap();
     await ring.accepted(/p1.*accepted/s);

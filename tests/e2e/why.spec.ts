@@ -38,7 +38,7 @@ test('a hint is traced to the crash and to the put, and each sentence goes to it
   await expect(page.getByRole('timer')).toHaveText('2.000 s');
   await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
   // The chosen event stands in the log, and the answer stays to go on from.
-  await expect(page.getByRole('list', { name: 'Chosen event' })).toContainText('C crashed');
+  await expect(page.getByRole('list', { name: 'Selected event' })).toContainText('C crashed');
   await expect(sentences(page)).toHaveCount(5);
   await sentences(page).nth(4).getByRole('button').click();
   await expect(page.getByRole('timer')).toHaveText(/^2\.71\d s$/);
@@ -59,7 +59,7 @@ test('a suspicion, a refusal and a repair each have an answer', async ({ page })
   await ask(page, /^Why A\? does A suspect C/);
   await expect(sentences(page).first()).toContainText('C crashed');
   await ring.at(read('refused'), 22_000);
-  await page.getByRole('tab', { name: 'Op' }).click();
+  await page.getByRole('tab', { name: 'Request' }).click();
   await page.getByRole('button', { name: 'late', exact: true }).first().press('Enter');
   await ask(page, /^Why\? did late end so/);
   await expect(sentences(page).last()).toContainText('late is refused');

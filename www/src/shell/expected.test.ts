@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ScenarioJson } from '../state/content/scenarios';
-import { expectation, found, questionsOf } from './expected';
+import { expectation, questionsOf } from './expected';
 
 test('an expectation is told without the words of testers', () => {
   const told = expectation({
@@ -9,11 +9,11 @@ test('an expectation is told without the words of testers', () => {
       { siblings: { key: 'cart:ann', count: 2 } },
     ],
   });
-  const meaning = 'an old version beside the one that was made from it';
+  const meaning = 'a superseded version kept as a sibling';
   expect(told).toEqual([`At least 97 false siblings (${meaning}).`, 'cart:ann has 2 versions.']);
   expect(expectation({ counter: { name: 'stale_reads', equals: 0 } })[0]).toMatch(/^No stale/);
   expect(expectation({ not: { outcome: { op: 'p1', is: 'ok' } } })).toEqual([
-    'It is not so that p1 is answered.',
+    'It is false that request p1 succeeds.',
   ]);
 });
 
@@ -27,12 +27,6 @@ test('every expectation of the scenarios on offer has words', () => {
   for (const text of told) {
     expect(text).not.toMatch(/_|undefined|wanted|expectation|antichain|\[object/);
   }
-});
-
-test('what came otherwise is told as plainly', () => {
-  expect(found('stale_reads is 0, wanted at least 1')).toMatch(/^no stale read/);
-  expect(found('false_dominance is 12, wanted exactly 0')).toMatch(/^12 versions lost unseen/);
-  expect(found('one returned "tea", wanted "milk"')).toBe('one returned "tea"');
 });
 
 test('questions come in the order of time, not of the script', () => {

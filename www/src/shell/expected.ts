@@ -13,46 +13,42 @@ interface Bounds {
 
 /** One and many of what is counted, with what it means where the words alone do not say it. */
 const COUNTED: Record<string, readonly [string, string, string?]> = {
-  merkle_keys_mended: ['record mended by anti-entropy', 'records mended by anti-entropy'],
+  merkle_keys_mended: ['record repaired by anti-entropy', 'records repaired by anti-entropy'],
   merkle_keys_moved: ['record sent by anti-entropy', 'records sent by anti-entropy'],
   merkle_hashes_exchanged: ['hash compared', 'hashes compared'],
-  merkle_trees_rebuilt: ['Merkle tree built anew', 'Merkle trees built anew'],
+  merkle_trees_rebuilt: ['Merkle tree rebuilt', 'Merkle trees rebuilt'],
   read_repairs: ['read repair', 'read repairs'],
-  hints_stored: ['hint kept', 'hints kept'],
-  hints_delivered: ['hint come home', 'hints come home'],
-  forwards: ['put passed on to another node', 'puts passed on to another node'],
-  puts_acknowledged: ['put accepted', 'puts accepted'],
-  false_dominance: ['version lost unseen', 'versions lost unseen', 'no client had read it'],
-  false_siblings: [
-    'false sibling',
-    'false siblings',
-    'an old version beside the one that was made from it',
-  ],
-  siblings_seen: ['get with siblings', 'gets with siblings'],
-  stale_reads: ['stale read', 'stale reads', 'it misses a put that was accepted before'],
+  hints_stored: ['hint stored', 'hints stored'],
+  hints_delivered: ['hint handed off', 'hints handed off'],
+  forwards: ['forwarded write', 'forwarded writes'],
+  puts_acknowledged: ['acknowledged write', 'acknowledged writes'],
+  false_dominance: ['lost update', 'lost updates', 'a version was overwritten unread'],
+  false_siblings: ['false sibling', 'false siblings', 'a superseded version kept as a sibling'],
+  siblings_seen: ['read with siblings', 'reads with siblings'],
+  stale_reads: ['stale read', 'stale reads', 'one that misses an acknowledged write'],
   suspicions: ['suspicion', 'suspicions'],
   false_suspicions: ['false suspicion', 'false suspicions', 'the node was up'],
-  clocks_cut: ['clock cut short', 'clocks cut short'],
-  tombstones_reaped: ['tombstone forgotten', 'tombstones forgotten'],
-  background_rests: ['rest of background work', 'rests of background work'],
-  view_polls: ['regular look at the ring by a client', 'regular looks at the ring by clients'],
+  clocks_cut: ['truncated vector clock', 'truncated vector clocks'],
+  tombstones_reaped: ['tombstone garbage-collected', 'tombstones garbage-collected'],
+  background_rests: ['pause in background work', 'pauses in background work'],
+  view_polls: ['membership poll by a client', 'membership polls by clients'],
   view_refreshes: ['client with a stale view', 'clients with a stale view'],
   writes_lost_in_buffer: ['buffered write lost', 'buffered writes lost'],
-  flushes_failed: ['failed write to a disk', 'failed writes to a disk'],
-  homes_passed: ['partition with a new home', 'partitions with a new home'],
+  flushes_failed: ['failed disk write', 'failed disk writes'],
+  homes_passed: ['partition moved to a new replica', 'partitions moved to a new replica'],
   records_transferred: ['record moved', 'records moved'],
-  partitions_changed: ['partition cut anew', 'partitions cut anew'],
+  partitions_changed: ['partition with a new range', 'partitions with a new range'],
   disks_lost: ['disk lost', 'disks lost'],
-  disks_rolled_back: ['disk set back', 'disks set back'],
+  disks_rolled_back: ['disk restored from a backup', 'disks restored from a backup'],
   messages_lost: ['message lost', 'messages lost'],
-  messages_duplicated: ['message doubled', 'messages doubled'],
-  replacements: ['silent node stood in for', 'silent nodes stood in for'],
+  messages_duplicated: ['message duplicated', 'messages duplicated'],
+  replacements: ['switch to a fallback node', 'switches to a fallback node'],
 };
 
 const FIGURES: Record<string, string> = {
   mean: 'on average',
-  p99: 'for 99 of 100',
-  p999: 'for 999 of 1,000',
+  p99: 'at the 99th percentile',
+  p999: 'at the 99.9th percentile',
 };
 
 const listed = (names: readonly string[]): string =>
@@ -74,29 +70,29 @@ function counted(counter: Bounds & { name: string }): string {
 }
 
 /** A request that was given a name may be called like any word. */
-const named = (op: string): string => (/^[a-z]\d+$/.test(op) ? op : `“${op}”`);
+const named = (op: string): string => `request ${/^[a-z]\d+$/.test(op) ? op : `“${op}”`}`;
 
 /** One part of an expectation; those of several parts are a list. */
 const TOLD: Record<string, (asked: never) => string> = {
   counter: counted,
   outcome: ({ op, is }: { op: string; is: string }) =>
-    ({ ok: `${named(op)} is answered`, refused: `${named(op)} is refused` })[is] ??
-    `${named(op)} gets no answer in time`,
+    ({ ok: `${named(op)} succeeds`, refused: `${named(op)} is refused` })[is] ??
+    `${named(op)} times out`,
   value: ({ op, equals }: { op: string; equals: string }) => `${named(op)} returns “${equals}”`,
   siblings: ({ op, key, count: n }: { op?: string; key?: string; count: number }) =>
     `${op ? `${named(op)} returns` : `${key} has`} ${n ? count(n, 'version') : 'nothing'}`,
   hints: (asked: { holder?: string; for?: string; count: number }) => {
     const owner = asked.for ? ` for ${asked.for}` : '';
     const hints = asked.count ? count(asked.count, 'hint') : 'no hint';
-    return `${asked.holder ?? 'the ring'} keeps ${hints}${owner}`;
+    return `${asked.holder ?? 'the ring'} stores ${hints}${owner}`;
   },
   replicas: ({ key, on }: { key: string; on: string[] }) => `${key} is on ${listed(on)}`,
-  converged: () => 'all copies agree again',
-  invariants: () => 'nothing that is promised was broken',
+  converged: () => 'all replicas agree',
+  invariants: () => 'no guarantee is violated',
   members: ({ node, equals }: { node?: string; equals: string[] }) =>
-    `${node ?? 'everybody'} knows ${listed(equals)}`,
+    `${node ?? 'every node'} lists ${listed(equals)} as members`,
   suspects: ({ node, whom, is }: { node: string; whom: string; is: boolean }) =>
-    `${node} ${is ? 'suspects' : 'trusts'} ${whom}`,
+    `${node} ${is ? 'suspects' : 'does not suspect'} ${whom}`,
   latency: (asked: { of: string; is: string; at_most_ms?: number; at_least_ms?: number }) => {
     const [how, ms] = bound({ at_most: asked.at_most_ms, at_least: asked.at_least_ms });
     return `the ${asked.of} take ${how}${ms} ms ${FIGURES[asked.is] ?? ''}`.trim();
@@ -104,7 +100,7 @@ const TOLD: Record<string, (asked: never) => string> = {
   all: (parts: Question[]) => parts.map(part).join('; '),
   any: (parts: Question[]) => parts.map(part).join(', or '),
   not: (asked: Question) =>
-    'converged' in asked ? 'the copies do not agree yet' : `it is not so that ${part(asked)}`,
+    'converged' in asked ? 'the replicas do not agree yet' : `it is false that ${part(asked)}`,
 };
 
 function part(question: Question): string {
@@ -122,14 +118,6 @@ function sentence(question: Question): string {
 /** A sentence for each thing that is expected at once. */
 export const expectation = (question: Question): string[] =>
   ((question.all as Question[] | undefined) ?? [question]).map(sentence);
-
-/** What was found instead, from the engine's sentence for testers. */
-export const found = (why: string): string =>
-  why
-    .replace(/,? wanted .*$/, '')
-    .replace(/^(\w+) is (\d+)$/, (_, name: string, n: string) =>
-      counted({ name, equals: Number(n) }),
-    );
 
 /** The questions of a run in the order in which they are asked. */
 export function questionsOf({ script = [] }: ScenarioJson): Question[] {

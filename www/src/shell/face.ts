@@ -9,7 +9,7 @@ export function face(shown: () => App | undefined): Playground {
   const current = (): App => {
     const app = shown();
     if (app) return app;
-    throw new Error('Put this element into a document first: its ring begins there.');
+    throw new Error('Add this element to a document before you use its playground API.');
   };
   /** What is asked of a run that the page leaves meanwhile is asked of the next. */
   const ask = async <T>(question: (app: App) => T | Promise<T>): Promise<T> => {

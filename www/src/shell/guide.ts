@@ -8,7 +8,7 @@ import type { App } from '../state/app';
 import { lineOf } from '../state/guide/todo';
 import { seconds } from '../state/text';
 import { sign } from '../ui/sign';
-import { expectationsOf, found } from './expected';
+import { expectationsOf } from './expected';
 
 export function guide(app: App & WithSpeaker, name: string, withChecks: boolean): TemplateResult {
   const { isLesson, isOpen, isList } = app.guide;
@@ -23,7 +23,7 @@ function watched(app: App, name: string): TemplateResult {
   const { title = '', note } = app.run.source;
   // Without the menu's short name the sentence is all there is.
   const head = title && name !== title ? name : 'What to watch for';
-  return html`<div><h2>${head}</h2><p>${title || 'It has no title.'}</p></div>
+  return html`<div><h2>${head}</h2><p>${title || 'This scenario has no title.'}</p></div>
     ${note ? html`<p>${note}</p>` : nothing}
     ${expected(app)}`;
 }
@@ -34,13 +34,13 @@ function expected(app: App): TemplateResult | typeof nothing {
   if (!asked.length) return nothing;
   const told = expectationsOf(app.run.kept);
   const go = (ms: number) => void app.playback.seek(ms).catch(app.ui.say);
-  return html`<section><h3>What should come true</h3>
-    <ul class="expects" aria-label="What should come true">${asked.map(
+  return html`<section><h3>Expectations</h3>
+    <ul class="expects" aria-label="Expectations">${asked.map(
       ({ at_ms, ok, why }, i) => html`<li>${sign(ok ? 'ok' : 'bad')}<span
         ><button class="link" title="Go to this moment" @click=${() => go(at_ms)}
-          >${seconds(at_ms)} s</button><span class="unseen">, ${ok ? 'true' : 'not true'}</span>
+          >${seconds(at_ms)} s</button><span class="unseen">, ${ok ? 'met' : 'not met'}</span>
         ${(told[i] ?? [why]).map((text) => html`<small>${text}</small>`)}${
-          ok ? nothing : html`<small>It came otherwise: ${found(why)}.</small>`
+          ok ? nothing : html`<small>Not met: ${why}.</small>`
         }</span></li>`,
     )}</ul></section>`;
 }

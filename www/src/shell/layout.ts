@@ -121,7 +121,7 @@ export class Layout {
     const button = this.#isRoomy ? nothing : html`<p>${shareButton(share, 'btn')}</p>`;
     const needsLegend = app.ui.width < 860 && app.run.seen.size > 0;
     return html`${real ? nothing : section('This run', [setup(app, settings), button])}
-      ${needsLegend ? section('Messages seen so far', legend(app)) : nothing}`;
+      ${needsLegend ? section('Message types', legend(app)) : nothing}`;
   }
 
   #bottomSheet(preferences: Settings): TemplateResult {

@@ -19,7 +19,7 @@ export function learnHeader(parts: Parts): TemplateResult {
         @click=${menu.toggle}>Lessons</button>
       <button class="quiet switch" @click=${() => parts.switchLayout('explore')}>Explore</button>
       ${shareButton(share, 'quiet')}
-      <button class="icon" aria-label="All keys" title="Keyboard shortcuts and theme"
+      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
         @click=${toggleKeys}>?</button>
     </div>
   </header>`;

@@ -105,15 +105,15 @@ export class ScenarioMenu {
     const lessons = fitting(all.LESSONS, this.#search);
     const many =
       [begin, behaviours, traces, others, lessons].flat().length + this.#fitting().length;
-    const own = html`${this.#part('To begin with', begin ?? [])}
+    const own = html`${this.#part('Start here', begin ?? [])}
       ${this.#ways.own.rows(this.#search, this.close)}`;
     const course = lessonsPart(this.#app, lessons, this.#learn);
     return html`${isLearn(this.#app) ? [this.#firstMinute(), course, own] : [own, course]}
-      ${this.#part('The nineteen behaviours of the paper', behaviours ?? [])}
-      ${this.#part('Infamous traces', traces ?? [])} ${this.#part('More scenarios', others)}
+      ${this.#part('Mechanisms from the paper', behaviours ?? [])}
+      ${this.#part('Well-known failures', traces ?? [])} ${this.#part('More scenarios', others)}
       ${this.#experiments()} ${this.#search || !this.#app.ui.isWhole ? nothing : this.#rings()}
       <p class=${many ? 'unseen' : 'note'} role="status">${
-        this.#search && !many ? 'No scenario has all these words.' : ''
+        this.#search && !many ? 'Nothing matches your search.' : ''
       }</p>`;
   }
 
@@ -190,7 +190,7 @@ export class ScenarioMenu {
     return html`<h3>Join as a node</h3>
       <section class="offers"><ul>${row('A new ring of tabs', null)} ${known}</ul></section>
       <h3>With a class</h3><section class="offers"><ul><li><button class="offer" @click=${teach}
-        ><b>Open a class</b><span>Its phones vote, and follow what this page plays.</span></button>
+        ><b>Open a class</b><span>Students follow along and vote by phone.</span></button>
       </li></ul></section>`;
   }
 

@@ -9,7 +9,7 @@ export function modes(parts: Parts): TemplateResult | typeof nothing {
   if (!canLearn(app)) return nothing;
   const items: [string, () => void][] = [
     ['Compare two runs', () => app.ui.showView('compare')],
-    ['Futures of this run', () => app.ui.showView('futures')],
+    ['Possible futures', () => app.ui.showView('futures')],
   ];
   if (app.ui.isWhole) {
     items.push(['Teach a class', () => app.ui.emit('class')]);

@@ -33,8 +33,8 @@ export class PanicPanel {
     return html`<div class="panic" role="alertdialog" aria-labelledby="panic-title"
       aria-describedby="panic-text" tabindex="-1">
       <h2 id="panic-title">${sign('bad')} The engine stopped at ${at} s</h2>
-      <p id="panic-text">That is a bug in the program, not a fault in the ring. What you see behind
-        is the last good moment${this.#app.run.kept ? '; going back in time works' : ''}.</p>
+      <p id="panic-text">This is a bug in the playground, not a simulated fault. The page shows
+        the last valid state${this.#app.run.kept ? ', and you can still go back in time' : ''}.</p>
       <dl><dt>what</dt><dd><code>${report.what}</code></dd>
         <dt>after event</dt>
         <dd><code>${report.event}</code>${report.told && `, ${report.told}`}</dd>
@@ -81,9 +81,9 @@ function ended(report: Report): TemplateResult {
   return html`<div class="panic" role="alert" tabindex="-1">
     <h2>${sign('bad')} This node has stopped</h2>
     <p>${report.what}</p>
-    <p>What it had acknowledged is in its journal in this browser, and with the other members.</p>
+    <p>Its acknowledged writes are safe in this browser’s journal and on the other replicas.</p>
     <div class="acts2">
-      <button class="go" @click=${() => location.reload()}>Start it again</button>
+      <button class="go" @click=${() => location.reload()}>Restart the node</button>
       <a class="btn" href="#">Back to the simulation</a></div>
   </div>`;
 }
@@ -98,7 +98,7 @@ function unstarted(report: Report): TemplateResult {
 }
 
 const byHand = (report: Report): TemplateResult => html`<textarea readonly
-  aria-label="Scenario that repeats the run, to copy by hand"
+  aria-label="Scenario that reproduces this run, for copying"
   .value=${report.scenario}></textarea>`;
 
 const spaced = (digest: string): string => digest.replace(/(.{4})(?=.)/g, '$1 ');

@@ -69,7 +69,7 @@ export class Parts {
     this.time = new TimeBar(app);
     this.panic = new PanicPanel(app);
     this.settings = new LaterPanel(changed, {
-      title: 'Settings of the ring',
+      title: 'Ring settings',
       what: 'The settings',
       look: 'setpanel',
       load: async (close) => {
@@ -82,7 +82,7 @@ export class Parts {
     });
     this.share = new LaterPanel(changed, {
       title: 'Share',
-      what: 'What shares a run',
+      what: 'The Share panel',
       look: 'sharepanel',
       load: async (close) => {
         const { ShareForm } = await import('../features/share/share-form');
@@ -115,7 +115,7 @@ export class Parts {
     app.ui.on('class', () => teach(app, host.shadowRoot));
     app.ui.on('told', () => {
       void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
-      live.say(app.ui.why?.sentences[0]?.text ?? 'Nothing has led to it yet.');
+      live.say(app.ui.why?.sentences[0]?.text ?? 'No event explains this yet.');
     });
     app.ui.on('opened', () => {
       if (this.door.writing) return;
@@ -172,7 +172,7 @@ export class Parts {
   toggleKeys = (): void => {
     this.areKeysShown = !this.areKeysShown;
     this.host.requestUpdate();
-    this.#focusAfterRender(this.areKeysShown ? '.allkeys' : '[aria-label="All keys"]');
+    this.#focusAfterRender(this.areKeysShown ? '.allkeys' : '[aria-label="Keyboard shortcuts"]');
   };
 
   /** Escape: closes the topmost panel or view, or else clears the selection. */

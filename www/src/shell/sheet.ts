@@ -6,7 +6,7 @@ export type Pane = 'guide' | 'desk' | 'insp' | 'checks';
 
 const PANES: readonly [Pane, string][] = [
   ['guide', 'Guide'],
-  ['desk', 'Desk'],
+  ['desk', 'Client'],
   ['insp', 'Inspect'],
   ['checks', 'Checks'],
 ];
@@ -45,7 +45,7 @@ export class Sheet {
             aria-selected=${chosen === id} tabindex=${chosen === id ? 0 : -1}
             @click=${() => this.choose(id)}>${text}</button>`,
         )}</div><button class="icon fold" aria-label="Details" aria-expanded=${!this.#isFolded}
-          title="A larger ring" @click=${this.#fold}><i></i></button></div>
+          title="Enlarge the ring" @click=${this.#fold}><i></i></button></div>
       <div class="pane" role="tabpanel" id="sheet-pane" aria-labelledby="sheet-${chosen}"
         ?hidden=${this.#isFolded}>${this.#isFolded ? nothing : panes[chosen]?.()}</div></div>`;
   }

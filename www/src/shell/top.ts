@@ -50,7 +50,7 @@ function numbers(app: App, settings: Panel): TemplateResult {
   const one = (name: 'n' | 'r' | 'w') =>
     html`<span class="k">${name.toUpperCase()}</span> <b>${ring?.[name] ?? ''}</b> `;
   return html`<button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
-    title="Settings of the ring" @click=${settings.toggle}><span class="unseen">Settings: </span
+    title="Ring settings" @click=${settings.toggle}><span class="unseen">Settings: </span
     >${one('n')}${one('r')}${one('w')}<em>${ring?.quorum ?? ''}</em><i class="caret"></i></button>`;
 }
 
@@ -92,8 +92,9 @@ const figure = (kind: 'ok' | 'wait' | 'count', n: number, word: string): Templat
 export function checksSummary(app: App): TemplateResult {
   if (app.run.fatal) return html`Checks ${sign('bad')}<span class="n">stopped</span>`;
   const tally = tallyOf(app);
-  if (tally.bad) return html`Checks ${sign('bad')}<span class="n">${tally.bad} broken</span>`;
-  if (!tally.ok && !tally.wait) return html`Checks ${sign('off')}<span class="n">0 armed</span>`;
+  if (tally.bad) return html`Checks ${sign('bad')}<span class="n">${tally.bad} failed</span>`;
+  if (!tally.ok && !tally.wait)
+    return html`Checks ${sign('off')}<span class="n">none run yet</span>`;
   return html`Checks ${figure('ok', tally.ok, 'hold')} ${figure('wait', tally.wait, 'waiting')}
     ${figure('count', tally.counted, 'counted')}`;
 }
@@ -114,7 +115,7 @@ export function top(app: App, phone: boolean, actions: TopActions): TemplateResu
                 }`
         }
         ${actions.modes}
-      <button class="icon" aria-label="All keys" title="All keys"
+      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
           @click=${actions.toggleKeys}>?</button>
       </div>
     </div></header>`;

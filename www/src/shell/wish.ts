@@ -51,7 +51,7 @@ async function openScenario(app: App, wanted: string): Promise<void> {
   const { named } = await import('../state/content/catalogue');
   const offer = named(wanted);
   if (offer) return begin(app, offer.scenario);
-  const allowed = 'a name of the menu, such as slow-node, an address, or JSON';
+  const allowed = 'a built-in name such as slow-node, a URL, or JSON';
   throw new Error(`scenario: found ${wanted}, allowed ${allowed}`);
 }
 
@@ -66,6 +66,6 @@ async function fetched(address: string): Promise<string> {
   const url = new URL(address, document.baseURI);
   const response = await fetch(url).catch(() => null);
   if (response?.ok) return response.text();
-  const found = response ? `the answer ${response.status}` : 'no answer that this page may read';
+  const found = response ? `HTTP status ${response.status}` : 'no readable response (check CORS)';
   throw new Error(`scenario: found ${found} at ${url}, allowed a scenario’s JSON`);
 }

@@ -82,7 +82,7 @@ export class Actions {
     guide.acted();
     await session.pull();
     const event = run.marks.find(({ id, notable }) => id >= nextEvent && notable);
-    past.acted(abandoned, event?.text ?? 'your act');
+    past.acted(abandoned, event?.text ?? 'your action');
     this.app.ui.emit('command');
     return moved.name;
   }

@@ -7,7 +7,7 @@ import { count } from './text';
 
 type Deps = Pick<App, 'run' | 'guide'>;
 
-const FIRST_REAL = 'Put something here, and get it through another node.';
+const FIRST_REAL = 'Write a value here, then read it through another node.';
 
 /** Nobody has acted yet: the page says what to try. */
 export const isFirst = (app: Deps): boolean =>
@@ -22,7 +22,7 @@ export function toTry(app: Deps): string {
 }
 
 /** What a put is told while it would be refused for that. */
-export const FORMING = 'The ring is forming: in a few seconds each key has its nodes.';
+export const FORMING = 'The ring is forming: every key will have its replicas in a few seconds.';
 
 /** There are nodes enough for R and W, and not yet for each key. */
 export function isForming({ run: { snap } }: Deps): boolean {
@@ -37,12 +37,12 @@ export function standingOf(app: Deps, real: RealView): string {
   switch (real.standing) {
     case 'asking':
       return link?.via
-        ? 'It dials the node that the link names.'
-        : 'It asks whether anybody is there.';
+        ? 'It is connecting to the node named in the link.'
+        : 'It is looking for other nodes.';
     case 'joining':
-      return 'A member has answered and takes it into the ring.';
+      return 'A member is adding it to the ring.';
     case 'waiting':
-      return 'Nobody answers, and other nodes of this ring have journals here: open one of them.';
+      return 'No node responds. Other nodes of this ring have data in this browser: open one.';
     case 'left':
       return 'It has left the ring.';
     case 'member': {
@@ -50,11 +50,13 @@ export function standingOf(app: Deps, real: RealView): string {
       const suspected = snap?.state.nodes[real.name]?.suspects?.length ?? 0;
       const there = others - suspected + 1;
       const { r = 1, w = 1 } = snap?.ring ?? {};
-      const who = others ? `It is a member, with ${count(others, 'other')}` : 'It is alone';
+      const who = others
+        ? `It shares the ring with ${count(others, 'node')}`
+        : 'It is the only node';
       const doubt = suspected ? `, and suspects ${suspected} of them` : '';
       if (isForming(app)) return `${who}${doubt}. ${FORMING}`;
       if (there >= Math.max(r, w)) return `${who}${doubt}.`;
-      return `${who}${doubt}. R is ${r} and W is ${w}: that needs another tab.`;
+      return `${who}${doubt}. Open another tab to reach R = ${r} and W = ${w}.`;
     }
   }
 }

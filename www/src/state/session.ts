@@ -75,9 +75,9 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   }
 
   /** Fetches and shows the explanation of `about`, by default of the selection. */
-  async askWhy(about = this.#selected(), what = 'is it so'): Promise<void> {
+  async askWhy(about = this.#selected(), what = 'did this happen'): Promise<void> {
     const { ui } = this;
-    if (!about) return ui.say('Nothing has happened yet that has a why.');
+    if (!about) return ui.say('There is nothing to explain yet.');
     try {
       ui.why = { about, what, ...(await this.ask('why', { about })) };
       ui.changed();

@@ -52,16 +52,16 @@ test('a run that is too long for a link says how long it is, and what to do', as
   const noise = Array.from({ length: 20_000 }, (_, i) => Math.imul(i ^ 0x5bd1, 0x9e3779b1) >>> 0);
   const long = { ...run, scenario: { ...run.scenario, note: noise.join() } };
   const most = LINK_MAX.toLocaleString('en');
-  await expect(writeRun(long)).rejects.toThrow(new RegExp(`takes .* at most ${most}.* Save it`));
+  await expect(writeRun(long)).rejects.toThrow(new RegExp(`needs .* allows ${most}.* Save a file`));
 });
 
-test('a link that was cut short or changed is refused, never opened as another', async () => {
+test('a link that was truncated or changed is refused, never opened as another', async () => {
   const link = await writeRun(run);
   for (let end = 0; end < link.length; end++) {
     await expect(readRun(link.slice(0, end)), `${end} characters`).rejects.toThrow('This link');
   }
   for (const odd of ['#run=', '#run=x', '#run=1.', '#run=1.!!', '#run=1.AAAA', `${link}&x=1`]) {
-    await expect(readRun(odd), odd).rejects.toThrow('not whole');
+    await expect(readRun(odd), odd).rejects.toThrow('damaged');
   }
 });
 
@@ -78,7 +78,7 @@ test('what a link packs is held to its form; what is odd in a selection is left 
     ['{"scenario":{},"at_ms":"1"}', 'milliseconds'],
     ['{"scenario":{},"at_ms":-1}', 'milliseconds'],
     ['{"scenario":{}}', 'milliseconds'],
-    ['{"scenario":', 'cut short'],
+    ['{"scenario":', 'truncated'],
   ] as const;
   for (const [text, why] of refused) {
     await expect(readRun(await packed(text)), text).rejects.toThrow(why);
@@ -91,5 +91,5 @@ test('what a link packs is held to its form; what is odd in a selection is left 
 test('a few bytes that would be unpacked into very many are refused before they are', async () => {
   const link = await packed(' '.repeat(50_000_000));
   expect(link.length).toBeLessThan(LINK_MAX * 2);
-  await expect(readRun(link)).rejects.toThrow('cut short, or changed');
+  await expect(readRun(link)).rejects.toThrow('truncated or altered');
 });

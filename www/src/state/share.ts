@@ -66,7 +66,7 @@ export const LINK_MAX = 64_000;
 const UNPACKED_MAX = 4_000_000;
 const TABS: readonly Tab[] = ['ring', 'node', 'key', 'op'];
 
-const notWhole = (why: string) => new Error(`This link to a run is not whole: ${why}`);
+const notWhole = (why: string) => new Error(`This link is damaged: ${why}`);
 
 /** Throws a sentence when the run is too long for a link. */
 export async function writeRun(run: Run): Promise<string> {
@@ -75,7 +75,7 @@ export async function writeRun(run: Run): Promise<string> {
   if (link.length > LINK_MAX && (futures || reading)) return writeRun(alone);
   if (link.length > LINK_MAX) {
     const [found, most] = [link.length, LINK_MAX].map((n) => n.toLocaleString('en'));
-    throw new Error(`This run takes ${found} characters; a link has at most ${most}. Save it.`);
+    throw new Error(`This run needs ${found} characters and a link allows ${most}. Save a file.`);
   }
   return link;
 }
@@ -102,7 +102,7 @@ export async function readRun(fragment: string): Promise<Run> {
     const inflated = await through(new DecompressionStream('deflate-raw'), bytes, UNPACKED_MAX);
     run = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(inflated));
   } catch {
-    throw notWhole('it was cut short, or changed on its way.');
+    throw notWhole('it was truncated or altered. Ask for it again.');
   }
   return checked(run);
 }
@@ -141,7 +141,7 @@ function checked(run: unknown): Run {
   } = (run ?? {}) as Partial<Run>;
   const isMoment = typeof at_ms === 'number' && Number.isFinite(at_ms) && at_ms >= 0;
   if (typeof scenario !== 'object' || !scenario) throw notWhole('it has no scenario.');
-  if (!isMoment) throw notWhole('its moment is to be a number of milliseconds, from 0 on.');
+  if (!isMoment) throw notWhole('its time must be 0 or more milliseconds.');
   const { tab = 'ring', node = -1, key = '', op = '' } = selection ?? {};
   const chosen = { tab: TABS.includes(tab) ? tab : 'ring', node: Number(node), key: `${key}` };
   const selected = { ...chosen, op: `${op}` };
@@ -241,7 +241,7 @@ export async function openRun(app: Deps, fragment: string): Promise<void> {
   const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
   app.ui.layout = link.layout ?? 'explore';
   await app.actions.restore(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
-    throw new Error(`The scenario of this link is refused: ${(error as Error).message}`);
+    throw new Error(`The scenario in this link is invalid: ${(error as Error).message}`);
   });
   if (!reading) await app.guide.arrive(link.step ?? 0);
   for (const future of link.futures ?? []) {
@@ -255,8 +255,8 @@ export async function openRun(app: Deps, fragment: string): Promise<void> {
   app.ui.select({ ...selection, node: nodes[selection.node] ? selection.node : -1 });
   if (isOther(link, await app.session.ask('digest', {}))) {
     app.ui.say(
-      `This page (${BUILD}) plays the link’s run otherwise than the one that made it ` +
-        `(${build}): what it shows here may differ from what was meant.`,
+      `This page (${BUILD}) runs this scenario differently from the version that made the link ` +
+        `(${build}), so you may not see what its author saw.`,
     );
   }
 }

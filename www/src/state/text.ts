@@ -30,7 +30,7 @@ export const figure = (n: number): string => n.toLocaleString('en');
 
 /** Of what is fetched when asked for. Some browsers never ask again for a script that failed. */
 export const notLoaded = (what: string): string =>
-  `${what} could not be loaded. Is the server still there? If it is, load the page again.`;
+  `${what} could not be loaded. Check your connection, then reload the page.`;
 
 /** Bytes, as people weigh them. */
 export function bytes(n: number): string {

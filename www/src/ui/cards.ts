@@ -55,7 +55,7 @@ export function cards(
       const note = footer(version, ops);
       const beside = compares ? versions : [version];
       return html`<div class="card"><div class="val">${content(version)}</div>
-        <div class="clock" role="img" aria-label="clock ${clockText(version.clock)}">
+        <div class="clock" role="img" aria-label="vector clock ${clockText(version.clock)}">
           ${names.map((actor) => column(version, beside, actor, top))}</div>
         ${note ? html`<div class="cf">${note}</div>` : nothing}</div>`;
     })}
@@ -68,7 +68,7 @@ export function covered(
   alive: number,
   versioning: Versioning,
 ): TemplateResult {
-  const word = versioning === 'last-write-wins' ? 'overwritten' : 'covered';
+  const word = versioning === 'last-write-wins' ? 'overwritten' : 'superseded';
   return html`<ol class="past">
     ${all.map((siblings, i) => {
       const many = siblings.length > 1 ? (siblings.length > 2 ? 'all ' : 'both ') : '';
@@ -107,9 +107,9 @@ export function disagreement(versions: readonly Version[]): string {
   for (const actor of actors(versions)) {
     const mine = a.clock[actor] ?? 0;
     const yours = b.clock[actor] ?? 0;
-    if (mine !== yours) parts.push(`${actor} has ${mine} against ${yours}`);
+    if (mine !== yours) parts.push(`${actor} is ${mine} versus ${yours}`);
   }
-  return parts.length > 1 ? `Neither covers the other: ${parts.join(', ')}.` : '';
+  return parts.length > 1 ? `The versions are concurrent: ${parts.join(', ')}.` : '';
 }
 
 export const chip = (version: Version): TemplateResult =>

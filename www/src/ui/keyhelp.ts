@@ -7,15 +7,15 @@ import { THEMES, type Theme } from './theme';
 const KEYS: readonly [string, string][] = [
   ['Page Down', 'next'],
   ['Space', 'play, pause'],
-  [', .', 'step back, on'],
-  ['Shift , .', 'marker before, after'],
+  [', .', 'step back, forward'],
+  ['Shift , .', 'previous, next marker'],
   ['[ ]', 'slower, faster'],
   ['K', 'kill or restart the node'],
-  ['W', 'why is it so'],
-  ['X H N D', 'act on a message'],
-  ['← →', 'round the ring'],
+  ['W', 'explain why'],
+  ['X H N D', 'drop, hold, deliver now, duplicate a message'],
+  ['← →', 'move around the ring'],
   ['Enter', 'inspect'],
-  ['?', 'all keys'],
+  ['?', 'show shortcuts'],
 ];
 
 export interface Settings {
@@ -37,7 +37,7 @@ export function settingsRows(settings: Settings): TemplateResult {
   const toggle = (event: Event) => settings.setLetters((event.target as HTMLInputElement).checked);
   return html`<div class="settings">
     <label class="check"><input type="checkbox" .checked=${settings.letters} @change=${toggle} />
-      letters and signs act as keys</label>
+      enable single-key shortcuts</label>
     <label class="pick"><span>theme</span><select @change=${choose}>
       ${THEMES.map(
         (theme) =>
@@ -52,8 +52,8 @@ export const keyPanel = (
   isReal: boolean,
 ): TemplateResult => html`<section
     class="allkeys" role="dialog" aria-labelledby="keys-title" tabindex="-1">
-  <h2 id="keys-title">Keys</h2>${keyRows(isReal)}
-  <p class="note">Letters act while the stage has focus.</p>
+  <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(isReal)}
+  <p class="note">Letter shortcuts work while the ring has focus.</p>
   ${settingsRows(settings)}
   <div class="acts2"><button class="btn" @click=${close}>Close</button></div>
 </section>`;

@@ -36,7 +36,7 @@ function matrix(nodes: readonly Named[]): TemplateResult {
   };
   const heads = nodes.map(([name, node]) => html`${name}<small> is ${node.state}</small>`);
   return html`<table role="table">
-    <caption>Membership, what each node (row) believes of each other (column)</caption>
+    <caption>Membership: each node’s view (row) of every other node (column)</caption>
     ${headsOf(['Node', ...heads])}
     <tbody role="rowgroup">${nodes.map(
       (row) => html`<tr role="row"><th scope="row" role="rowheader">${row[0]}</th>
@@ -57,6 +57,6 @@ function wrongOnes(app: Deps): TemplateResult {
       listOf(names) + (more > 0 ? ` and ${more} more` : ''),
     ];
   });
-  const caption = 'Membership, nodes that somebody is wrong about';
-  return table(caption, ['Node', 'It is', 'Wrong about it', 'Who'], rows, beliefs.length);
+  const caption = 'Membership: out-of-date views';
+  return table(caption, ['Node', 'State', 'Outdated views', 'Held by'], rows, beliefs.length);
 }

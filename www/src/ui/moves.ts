@@ -38,7 +38,7 @@ export function waysOf(moves: readonly Move[]): Way[] {
 const WAYS_MAX = 8;
 
 const line = (way: Way): TemplateResult => html`<tr role="row">
-  <th scope="row" role="rowheader">${way.from} gives ${way.to}</th>
+  <th scope="row" role="rowheader">${way.from} to ${way.to}</th>
   <td role="cell">${way.places}</td><td role="cell">${way.keys}</td>
   <td role="cell">${bytes(way.bytes)}</td></tr>`;
 
@@ -53,12 +53,12 @@ function rest(ways: readonly Way[]): TemplateResult | typeof nothing {
 function table(plan: Plan): TemplateResult {
   const ways = waysOf(plan.moves);
   return html`<table class="moves" role="table"><caption>What would move</caption>
-    <thead role="rowgroup"><tr role="row"><th scope="col" role="columnheader">who</th>
+    <thead role="rowgroup"><tr role="row"><th scope="col" role="columnheader">transfer</th>
       <th scope="col" role="columnheader">partitions</th>
       <th scope="col" role="columnheader">keys</th>
       <th scope="col" role="columnheader">bytes</th></tr></thead>
     <tbody role="rowgroup">${ways.slice(0, WAYS_MAX).map(line)}${rest(ways.slice(WAYS_MAX))}</tbody>
-    <tfoot role="rowgroup"><tr role="row"><th scope="row" role="rowheader">In all</th>
+    <tfoot role="rowgroup"><tr role="row"><th scope="row" role="rowheader">Total</th>
       <td role="cell">${plan.moves.length}</td><td role="cell">${plan.keys}</td>
       <td role="cell">${bytes(plan.bytes)}</td></tr></tfoot></table>`;
 }
@@ -69,7 +69,7 @@ export function planned(planner: Planner, id: string): TemplateResult {
   if (why) return html`<p class="why" id=${id}>${sign('bad')}<span>${why}</span></p>`;
   if (!plan) return html`<p class="note" id=${id}>…</p>`;
   if (!plan.moves.length) return html`<p class="note" id=${id}>Nothing would move.</p>`;
-  const told = `${count(plan.moves.length, 'copy', 'copies')} of partitions would move`;
+  const told = `${count(plan.moves.length, 'partition replica')} would move`;
   return html`${table(plan)}<p class="unseen" id=${id}>${told}, with ${count(plan.keys, 'key')},
     ${bytes(plan.bytes)}.</p>`;
 }

@@ -13,14 +13,14 @@ export function outcome(op: OpView): TemplateResult {
       return html`${tallyWords(op)}`;
     case 'ok':
       if (op.kind !== 'get') return html`${sign('ok')}accepted${time}`;
-      if (op.stale) return html`${sign('old')}${living ? 'old version' : 'misses a put'}${time}`;
+      if (op.stale) return html`${sign('old')}${living ? 'stale' : 'stale, not found'}${time}`;
       return html`${sign('ok')}${count(living, 'version')}${living > 1 ? '' : time}`;
     case 'refused':
       return html`${sign('bad')}refused${time}`;
     case 'timeout':
-      return html`${sign('bad')}no answer${time}`;
+      return html`${sign('bad')}timed out${time}`;
   }
 }
 
 export const tallyWords = (op: OpView): string =>
-  `${op.got} of ${op.kind === 'get' ? 'R' : 'W'} ${op.need}`;
+  `${op.got} of ${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;

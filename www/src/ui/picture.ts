@@ -48,7 +48,7 @@ export async function pixelsOf(svg: string, times = 2): Promise<Blob> {
     [canvas.width, canvas.height] = [image.width * times, image.height * times];
     canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
     const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done));
-    if (!blob) throw new Error('This browser made no picture: it is too large.');
+    if (!blob) throw new Error('The picture is too large for this browser. Save it as SVG.');
     return blob;
   } finally {
     URL.revokeObjectURL(url);

@@ -44,7 +44,7 @@ export class EventList {
   }
 
   #chain(event: LogEvent): TemplateResult {
-    return html`<ol aria-label="Chosen event">${this.#row(event, true)}</ol>`;
+    return html`<ol aria-label="Selected event">${this.#row(event, true)}</ol>`;
   }
 
   #row(event: LogEvent, chosen: boolean): TemplateResult {

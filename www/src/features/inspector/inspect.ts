@@ -22,7 +22,7 @@ export function realRing(app: Deps): TemplateResult {
         html`<p class="isub">N ${ring.n}, R ${ring.r}, W ${ring.w},
           ${ring.partitions} partitions</p>`
       }</div>
-    <section><h3>Members, as ${me ?? 'this node'} believes</h3>
+    <section><h3>Members known to ${me ?? 'this node'}</h3>
       <ul aria-label="Members">${nodes.map(({ name, index }) => {
         const suspected = suspicionOf(app, name);
         const words =
@@ -35,12 +35,12 @@ export function realRing(app: Deps): TemplateResult {
             @click=${() => app.ui.select({ tab: 'node', node: index })}>${name}</button>
           <span class="what">${words}</span></li>`;
       })}</ul>
-      ${nodes.length ? nothing : html`<p class="note">It knows nobody yet.</p>`}</section>`;
+      ${nodes.length ? nothing : html`<p class="note">No members are known yet.</p>`}</section>`;
 }
 
 export function realNode(app: Deps): TemplateResult {
   const view = app.run.snap?.node;
-  if (!view) return html`<p class="note">No node is chosen. Click one on the ring.</p>`;
+  if (!view) return html`<p class="note">Click a node on the ring to inspect it.</p>`;
   return view.name === app.run.real?.name ? thisNode(app, view) : otherNode(app, view);
 }
 
@@ -51,7 +51,8 @@ function thisNode(app: Deps, view: NodeView): TemplateResult {
   const life = view.incarnation === null ? '' : `, incarnation ${view.incarnation}`;
   return html`<div><div class="ih"><h2>Node ${view.name}</h2></div>
       <p class="isub">This tab, ${count(view.partitions, 'partition')}${life}</p></div>
-    <section><h3>Belief</h3>${row('it suspects', suspects.length ? suspects : 'nobody')}</section>
+    <section><h3>Failure detection</h3>
+      ${row('suspects', suspects.length ? suspects : 'nobody')}</section>
     ${hintRows(app, view)} ${storedRows(app, view)}`;
 }
 
@@ -68,7 +69,7 @@ function otherNode(app: Deps, view: NodeView): TemplateResult {
     <section><h3>What ${me} knows of it</h3>
       ${row(me, belief)} ${row('reached by', way)}
       ${row('hints for it', hints.length ? count(hints.length, 'hint') : 'none')}</section>
-    <p class="note">What it stores, and what it believes, only its own tab shows.</p>
+    <p class="note">Open this node’s own tab to see its data and its view of the ring.</p>
     ${suspicionOf(app, view.name) ? removal(app, view.name) : nothing}`;
 }
 
@@ -76,6 +77,6 @@ function otherNode(app: Deps, view: NodeView): TemplateResult {
 function removal(app: Deps, name: string): TemplateResult {
   const remove = () => app.session.move('remove', { name }).catch(app.ui.say);
   return html`<div class="acts2"><button class="btn" @click=${remove}
-      >Take ${name} out of the ring</button></div>
-    <p class="note">If it will not come back: the others then take over what it owns.</p>`;
+      >Remove ${name} from the ring</button></div>
+    <p class="note">Do this if it will not return. Other nodes then take over its partitions.</p>`;
 }

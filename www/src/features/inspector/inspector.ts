@@ -22,14 +22,14 @@ const TABS: readonly [Tab, string][] = [
   ['ring', 'This ring'],
   ['node', 'Node'],
   ['key', 'Key'],
-  ['op', 'Op'],
+  ['op', 'Request'],
 ];
 
 /** Who counts toward R and W (§4.6). */
 const STANDS: Record<string, string> = {
-  sloppy: 'a node that does not answer is stood in for by the next one clockwise',
-  strict: 'only the first N of a preference list count; others may still hold hints',
-  primaries: 'only the first N of a preference list; nobody stands in for them',
+  sloppy: 'if a replica is down, the next healthy node takes its place',
+  strict: 'only the N primary replicas count; fallback nodes may still store hints',
+  primaries: 'only the N primary replicas are used, and no fallback nodes',
 };
 
 const defined = (term: string, words: string): TemplateResult =>
@@ -39,8 +39,8 @@ const defined = (term: string, words: string): TemplateResult =>
 function changes(app: Deps): TemplateResult | typeof nothing {
   const list = app.run.snap?.ring.changes ?? [];
   if (!list.length) return nothing;
-  return html`<section><h3>Who came and went</h3>
-    <ol aria-label="Who came and went">${list.map(
+  return html`<section><h3>Membership changes</h3>
+    <ol aria-label="Membership changes">${list.map(
       (one) => html`<li>${row(one.node, changeWords(one))}</li>`,
     )}</ol></section>`;
 }
@@ -55,8 +55,8 @@ function mended(app: Deps): TemplateResult | typeof nothing {
   return html`<section><h3>Anti-entropy so far</h3>
     ${row('compared', count(of('merkle_hashes_exchanged'), 'hash', 'hashes'))}
     ${row('sent', count(of('merkle_keys_moved'), 'record'))}
-    ${row('of these news', count(of('merkle_keys_mended'), 'record'))}
-    ${row('on the way', against ? `${sent}, whole copies ${bytes(against)}` : sent)}</section>`;
+    ${row('of which new', count(of('merkle_keys_mended'), 'record'))}
+    ${row('traffic', against ? `${sent} (a full copy: ${bytes(against)})` : sent)}</section>`;
 }
 
 export class Inspector {
@@ -104,10 +104,10 @@ export class Inspector {
   #log(): TemplateResult {
     const { tab, node, key, op } = this.#app.ui.selection;
     const filters: Record<Tab, [string, (event: LogEvent) => boolean]> = {
-      ring: ['What happened', () => true],
-      node: ['What happened to it', (e) => e.node === node || e.peer === node],
-      key: ['What happened to it', (e) => e.key === key],
-      op: ['How it went', (e) => e.op === op],
+      ring: ['Events', () => true],
+      node: ['Events', (e) => e.node === node || e.peer === node],
+      key: ['Events', (e) => e.key === key],
+      op: ['Events', (e) => e.op === op],
     };
     return this.#events.template(...filters[tab]);
   }
@@ -117,11 +117,11 @@ export class Inspector {
     const ring = this.#app.run.snap?.ring;
     const value = (of: 'n' | 'r' | 'w') => `${of.toUpperCase()} ${ring?.[of] ?? ''}`;
     return html`<div><h2>This ring</h2>
-        <p class="isub">Click a node, a key or an operation to look into it.</p></div>
+        <p class="isub">Click a node, a key or a request to inspect it.</p></div>
       <dl class="defs">
-        ${defined(value('n'), 'copies of every key, on the first nodes of its preference list')}
-        ${defined(value('r'), 'answers a get waits for')}
-        ${defined(value('w'), 'answers a put waits for; the coordinator’s own is one of them')}
+        ${defined(value('n'), 'replicas of each key: the first nodes of its preference list')}
+        ${defined(value('r'), 'replies that a read waits for')}
+        ${defined(value('w'), 'acknowledgements that a write waits for')}
         ${defined(ring?.quorum ?? '', STANDS[ring?.quorum ?? ''] ?? '')}
       </dl>
       ${loadRows(this.#app)} ${changes(this.#app)} ${mended(this.#app)}

@@ -44,9 +44,9 @@ function row(app: Deps, view: KeyView, node: number): TemplateResult {
     ${hints.map((hint) => {
       const owner = hint.hint_for === undefined ? '' : app.run.nodeName(hint.hint_for);
       return html`${glyph ? inlineGlyph(glyph, { letter: owner }) : nothing}
-        ${hint.versions.map(marked)} for ${owner}, at rest ${hintWhy(app, node, owner, view.key)}`;
+        ${hint.versions.map(marked)} for ${owner}, stored ${hintWhy(app, node, owner, view.key)}`;
     })}
-    ${mine.length ? nothing : isOther ? 'its own affair' : 'nothing'}
+    ${mine.length ? nothing : isOther ? 'unknown here' : 'nothing'}
     ${state === 'up' ? nothing : html`${onDisk} ${sign(app.run.link ? 'wait' : 'bad')} ${state}`}
   </span></div>`;
 }
@@ -60,13 +60,13 @@ function nodesOf(view: KeyView): number[] {
 /** What the clocks on the cards are, where they are not the paper's. */
 const WHAT: Record<Versioning, string> = {
   'vector-clock': '',
-  'record-clock': 'One clock for the whole record: all its siblings show the same.',
-  dotted: 'Each version has a dot of its own beside this clock: the dot tells siblings apart.',
-  'last-write-wins': 'Not the clock decides: the greatest wall-clock stamp of a coordinator wins.',
+  'record-clock': 'The record has one vector clock, which all its siblings share.',
+  dotted: 'Each version also has a dot, a unique write id that tells siblings apart.',
+  'last-write-wins': 'The version with the latest coordinator timestamp wins.',
 };
 
 const TOMBSTONE =
-  ' A delete is a put of a tombstone: it covers what its context had seen, and no more.';
+  ' A delete writes a tombstone, which supersedes only the versions in its context.';
 
 /** More than these few nobody reads; the log has the rest. */
 const PAST_MAX = 4;
@@ -78,11 +78,11 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
   const view = app.run.snap?.key;
   const ring = app.run.snap?.ring;
   if (!view || !ring)
-    return html`<p class="note">No key is chosen. Put one, or click its diamond.</p>`;
+    return html`<p class="note">Write a key, or click its diamond, to inspect it.</p>`;
   return html`<div><div class="ih">${inlineDiamond()}<h2><code>${view.key}</code></h2></div>
       <p class="isub">partition ${view.partition} of ${ring.partitions}, at
         <code>${view.position.slice(0, 8)}…</code></p></div>
-    <section><h3>What ${app.run.link ? `${app.run.real?.name} holds` : 'each one holds'}</h3>
+    <section><h3>What ${app.run.link ? app.run.real?.name : 'each node'} stores</h3>
       ${nodesOf(view).map((node) => row(app, view, node))}</section>
     ${versionsOf(app, view)} ${mergeOf(app, view, merge)}
     ${app.run.link ? nothing : outside(view, ring)}`;

@@ -41,7 +41,7 @@ export class Leaver {
     const { ring } = this.#app.run.snap ?? {};
     const isLeft = (index: number) => stateWord(this.#app.run.frame.nodeState(index)) === 'left';
     if (ring && ring.nodes.filter((_, index) => !isLeft(index)).length < 2) {
-      return html`<p class="note">${name} is alone and stays: nobody would have what it holds.</p>`;
+      return html`<p class="note">${name} is the last node, so it cannot leave.</p>`;
     }
     const leave = { leave: { node: name } };
     this.#planner.look(leave);

@@ -10,7 +10,7 @@ import { why } from './why';
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const COLUMNS: readonly [string, (of: Latencies) => string][] = [
-  ['answers', (of) => String(of.count)],
+  ['count', (of) => String(of.count)],
   ['mean', (of) => milliseconds(of.mean_ms)],
   ['99th', (of) => milliseconds(of.p99_ms)],
   ['99.9th', (of) => milliseconds(of.p999_ms)],
@@ -23,11 +23,11 @@ const line = (name: string, of: Latencies): TemplateResult => html`<tr role="row
 /** Only what has happened: a row of noughts says nothing. */
 function rest(load: LoadView): string {
   const parts = [
-    `${load.ops_per_second.toFixed(1)} answers a second`,
+    `${load.ops_per_second.toFixed(1)} requests per second`,
     load.refused && `${load.refused} refused`,
-    load.timed_out && `${load.timed_out} without an answer in time`,
-    load.dropped && `${load.dropped} never asked, because too much was under way`,
-    load.items_returned && `${load.items_returned} deleted items back in a cart`,
+    load.timed_out && `${load.timed_out} timed out`,
+    load.dropped && `${load.dropped} not sent because too many were pending`,
+    load.items_returned && `${load.items_returned} deleted items reappeared`,
     load.items_lost && `${load.items_lost} items lost`,
   ];
   return `${parts.filter(Boolean).join(', ')}.`;
@@ -40,18 +40,18 @@ function versions(load: LoadView): string {
   const found = more.reduce((sum, n) => sum + n, 0);
   if (!all || !found) return '';
   const share = ((one / all) * 100).toFixed(2);
-  return ` ${share}% of the reads that found something saw one version.`;
+  return ` ${share}% of non-empty reads saw exactly one version.`;
 }
 
 /** The newest that were not served, each a way to its own page. */
 function failures(app: Deps): TemplateResult | typeof nothing {
   const failed = app.run.snap?.failed ?? [];
   if (!failed.length) return nothing;
-  return html`<ul class="failed" aria-label="Not served">${failed.map(
+  return html`<ul class="failed" aria-label="Failed requests">${failed.map(
     (op) => html`<li><time>${seconds(op.started_ms)}</time> <span><button class="link"
       @click=${() => app.ui.select({ tab: 'op', op: op.id })}>${op.id}</button> ${op.kind}
-      ${sign('bad')} ${op.definite ? 'refused' : 'no answer'}
-      ${why(app, { op: op.id }, `did ${op.id} end so`)}</span></li>`,
+      ${sign('bad')} ${op.definite ? 'refused' : 'timed out'}
+      ${why(app, { op: op.id }, `did ${op.id} fail`)}</span></li>`,
   )}</ul>`;
 }
 

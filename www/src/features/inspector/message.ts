@@ -30,7 +30,7 @@ function held(app: Deps): TemplateResult | typeof nothing {
 }
 
 function fate(told: MessageView): TemplateResult {
-  if (told.is === 'lost') return row('lost', 'for good: nobody can change that');
+  if (told.is === 'lost') return row('lost', 'it will never arrive');
   if (told.held_ms !== undefined) return row('held', `since ${seconds(told.held_ms)} s`);
   const arrives = told.arrives_ms ?? told.sent_ms;
   return row('arrives', `${seconds(arrives)} s, after ${duration(arrives - told.sent_ms)}`);
@@ -56,7 +56,7 @@ export function messageCard(app: Deps): TemplateResult | typeof nothing {
         >${inlineGlyph(glyph)}<h2>${glyph.name}</h2></div>
       <p class="isub">${app.run.nodeName(told.from)} to ${app.run.nodeName(told.to)}</p></div>
     <section>${row('sent', `${seconds(told.sent_ms)} s`)} ${fate(told)}</section>
-    <section><h3>What it says</h3><p>${told.text ?? nothing}</p>
+    <section><h3>Contents</h3><p>${told.text ?? nothing}</p>
       ${
         versions.length
           ? cards(versions, snap?.ops ?? [], app.run.versioning === 'vector-clock')

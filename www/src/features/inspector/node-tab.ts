@@ -27,7 +27,7 @@ function actions(app: Deps, view: NodeView, leaver: Leaver): TemplateResult {
     html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
   if (state === 'left') return html``;
   if (state === 'crashed') {
-    const heal = button('Disk well', { disk: { node: name, is: 'well' } });
+    const heal = button('Repair disk', { disk: { node: name, is: 'well' } });
     return html`<div class="acts2">${button(`Restart ${name}`, { restart: { node: name } })}
       ${view.disk === 'failing' ? heal : nothing}</div>`;
   }
@@ -46,19 +46,19 @@ function rarer(app: Deps, { name, index, disk }: NodeView): TemplateResult {
   const button = (text: string, command: object) =>
     html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
   const isSlow = app.run.frame.nodeSlow(index) > 1;
-  return html`<details class="rarer"><summary>Rarer faults</summary><div class="acts2">
-    ${button('Kill amid a flush', { crash: { node: name, disk: 'torn' } })}
+  return html`<details class="rarer"><summary>More faults</summary><div class="acts2">
+    ${button('Kill during a flush', { crash: { node: name, disk: 'torn' } })}
     ${
       disk === 'well'
-        ? html`${button('Disk full', { disk: { node: name, is: 'full' } })}
-            ${button('Disk failing', { disk: { node: name, is: 'failing' } })}`
-        : button('Disk well', { disk: { node: name, is: 'well' } })
+        ? html`${button('Fill disk', { disk: { node: name, is: 'full' } })}
+            ${button('Fail disk', { disk: { node: name, is: 'failing' } })}`
+        : button('Repair disk', { disk: { node: name, is: 'well' } })
     }
-    ${button('Back up its disk', { backup: { node: name } })}
-    ${button('Kill, disk of the backup', { crash: { node: name, disk: 'old' } })}
+    ${button('Back up disk', { backup: { node: name } })}
+    ${button('Kill and restore backup', { crash: { node: name, disk: 'old' } })}
     ${
       isSlow
-        ? button('Normal pace', { slow: { node: name, factor: 1 } })
+        ? button('Normal speed', { slow: { node: name, factor: 1 } })
         : button('20 times slower', { slow: { node: name, factor: SLOWER } })
     }</div></details>`;
 }
@@ -123,7 +123,7 @@ function phiRow(view: NodeView): TemplateResult | typeof nothing {
     html`<span class="fig"><b>${name}</b> ${phi.toFixed(2)}</span>`;
   const more = phis.length - PHIS_SHOWN;
   return row(
-    'its phi of',
+    'phi per node',
     html`${phis.slice(0, PHIS_SHOWN).map(one)}${more > 0 ? `and ${more} more` : nothing}`,
   );
 }
@@ -132,7 +132,7 @@ function phiRow(view: NodeView): TemplateResult | typeof nothing {
 function yieldsRow({ yields }: NodeView): TemplateResult | typeof nothing {
   if (!yields) return nothing;
   const { slices, of, late, requests } = yields;
-  const words = `${slices} of ${of} slices; in a minute ${requests} requests, ${late} late answers`;
+  const words = `${slices} of ${of} time slices; ${late} of ${requests} recent requests were slow`;
   return row('background', words);
 }
 
@@ -154,15 +154,15 @@ function merkleRow(app: Deps, view: NodeView): TemplateResult | typeof nothing {
 
 /** Who was told, and when by that one's clock. Those who founded the ring were told by nobody. */
 export const changeWords = ({ node, change, at_ms, by }: Change): string => {
-  if (at_ms === 0 && by === node) return 'since the ring began';
-  return `${change}, ${by === node ? 'it was told itself' : `${by} was told`}, ${seconds(at_ms)} s`;
+  if (at_ms === 0 && by === node) return 'founding member';
+  return `${change} at ${seconds(at_ms)} s, recorded by ${by}`;
 };
 
 function historyRows(view: NodeView): TemplateResult | typeof nothing {
   const history = view.history ?? [];
   if (!history.length) return nothing;
-  return html`<section><h3>Member</h3>${history.map((one) =>
-    row(one.change === 'joined' ? 'came' : 'went', changeWords(one)),
+  return html`<section><h3>Membership</h3>${history.map((one) =>
+    row(one.change === 'joined' ? 'join' : 'leave', changeWords(one)),
   )}</section>`;
 }
 
@@ -180,7 +180,7 @@ function suspectors(app: Deps, { name, suspected_by: by }: NodeView) {
 
 export function nodeTab(app: Deps, leaver: Leaver): TemplateResult {
   const view = app.run.snap?.node;
-  if (!view) return html`<p class="note">No node is chosen. Click one on the ring.</p>`;
+  if (!view) return html`<p class="note">Click a node on the ring to inspect it.</p>`;
   const suspects = view.suspects.map(
     (s) => html`<span>${s.node}: ${s.why}, since ${seconds(s.since_ms)} s
       ${believes(app, view.name, s.node)}</span>`,
@@ -189,10 +189,10 @@ export function nodeTab(app: Deps, leaver: Leaver): TemplateResult {
   return html`<div><div class="ih"><h2>Node ${view.name}</h2></div>
       <p class="isub">${owned(app, view)}${life}</p></div>
     ${actions(app, view, leaver)}
-    <section><h3>Truth and belief</h3>
-      ${row('it is', stateWords(view))} ${bufferRow(app, view)}
+    <section><h3>State and failure detection</h3>
+      ${row('state', stateWords(view))} ${bufferRow(app, view)}
       ${row('suspected by', suspectors(app, view))}
-      ${row('it suspects', suspects.length ? suspects : 'nobody')}
+      ${row('suspects', suspects.length ? suspects : 'nobody')}
       ${phiRow(view)}
       ${yieldsRow(view)}
       ${view.coordinating.length ? row('coordinates', view.coordinating.join(', ')) : nothing}

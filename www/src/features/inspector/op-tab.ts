@@ -19,10 +19,10 @@ function details(app: Deps, op: OpView): TemplateResult {
   const kind = op.definite ? 'It never took effect.' : 'It may have taken effect.';
   return html`<section>
     ${op.value === undefined ? nothing : row('value', html`<code>${valueText(op.value)}</code>`)}
-    ${row('client talks to', op.via ?? 'nobody: no node was up')}
+    ${row('sent to', op.via ?? 'no node: all were down')}
     ${row('coordinator', op.coordinator ?? 'none yet')}
     ${row('context', op.context || 'none')} ${row('sent', `${seconds(op.started_ms)} s`)}
-    ${row('outcome', html`${outcome(op)} ${why(app, { op: op.id }, `did ${op.id} end so`)}`)}
+    ${row('outcome', html`${outcome(op)} ${why(app, { op: op.id }, `did ${op.id} end this way`)}`)}
     ${op.error ? row('because', `${op.error}. ${kind}`) : nothing}
   </section>`;
 }
@@ -31,7 +31,7 @@ export function opTab(app: Deps): TemplateResult {
   const ops = app.run.snap?.ops ?? [];
   const known = [...ops, ...(app.run.snap?.failed ?? [])];
   const op = known.find((o) => o.id === app.ui.selection.op) ?? ops[0] ?? known[0];
-  if (!op) return html`<p class="note">No put or get yet. Send one from the desk.</p>`;
+  if (!op) return html`<p class="note">No requests yet. Send one with the request form.</p>`;
   const glyph = GLYPHS[op.kind === 'get' ? 3 : 0];
   const compares = app.run.versioning === 'vector-clock';
   return html`<div><div class="ih">${glyph ? inlineGlyph(glyph) : nothing}
@@ -40,25 +40,25 @@ export function opTab(app: Deps): TemplateResult {
         @click=${() => app.ui.select({ tab: 'key', key: op.key })}>
         <code>${op.key}</code></button></p></div>
     ${details(app, op)}
-    <section><h3>Who answered</h3>
+    <section><h3>Replies</h3>
       ${op.answers.map(
         (a) => html`<div class="rr two"><b>${a.node}</b> <span class="what">
           after ${duration(a.at_ms - op.started_ms)}${
-            a.stands_in_for ? `, standing in for ${a.stands_in_for}` : ''
+            a.stands_in_for ? `, as a fallback for ${a.stands_in_for}` : ''
           }</span></div>`,
       )}
-      ${op.answers.length ? nothing : html`<p class="note">Nobody yet.</p>`}</section>
+      ${op.answers.length ? nothing : html`<p class="note">None yet.</p>`}</section>
     ${
       op.versions.length
-        ? html`<section class=${op.stale ? 'stale' : ''}><h3>What it says</h3>${
+        ? html`<section class=${op.stale ? 'stale' : ''}><h3>Result</h3>${
             op.stale
-              ? html`<p class="note">${sign('old')}Old: a put that was accepted before is
-                missing.</p>`
+              ? html`<p class="note">${sign('old')}Stale: this read missed an acknowledged
+                write.</p>`
               : nothing
           }${cards(op.versions, ops, compares)}</section>`
         : nothing
     }
-    <section><h3>Others</h3><div class="acts2">
+    <section><h3>Other requests</h3><div class="acts2">
       ${ops.slice(0, 12).map(
         (o) => html`<button class="btn" aria-pressed=${o.id === op.id}
           @click=${() => app.ui.select({ op: o.id })}>${o.id}</button>`,

@@ -26,10 +26,10 @@ export function answer(app: Deps): TemplateResult | typeof nothing {
   const { why } = app.ui;
   if (!why) return nothing;
   const { sentences, cut_short, what } = why;
-  const nothingLeft = html`<p class="note">Nothing has happened yet that led to it.</p>`;
+  const nothingLeft = html`<p class="note">No event explains this yet.</p>`;
   return html`<section class="because" aria-label="Why">
     <h3>Why ${what}?<button class="link" @click=${() => app.ui.closeWhy()}>Close</button></h3>
-    ${cut_short ? html`<p class="note">It began longer ago than is told here.</p>` : nothing}
+    ${cut_short ? html`<p class="note">Earlier causes are not shown.</p>` : nothing}
     ${
       sentences.length
         ? html`<ol aria-label="Why">${sentences.map((sentence) => row(app, sentence))}</ol>`
@@ -40,7 +40,7 @@ export function answer(app: Deps): TemplateResult | typeof nothing {
 function row(app: Deps, { event, at_ms, text }: Sentence): TemplateResult {
   const isHere = app.ui.selection.event?.id === event;
   const go = () => void goTo(app, event, at_ms);
-  return html`<li><button aria-current=${isHere ? 'true' : nothing} title="To this moment"
+  return html`<li><button aria-current=${isHere ? 'true' : nothing} title="Go to this moment"
     @click=${go}><time>${seconds(at_ms)}</time> <span>${text}</span></button></li>`;
 }
 

@@ -15,9 +15,9 @@ const key = {
 const said = (node: number) => whyNot(node, key, ring).replace(/\s+/g, ' ');
 
 test('the rule that left a node out is told', () => {
-  expect(said(1)).toContain('its zone x is on the list already');
+  expect(said(1)).toContain('its zone x already has a replica');
   expect(said(3)).toBe(
-    'Clockwise from the key A and C come first. With N=2 the list is full before it gets to D.',
+    'A and C come before D, clockwise from the key, and only the first N = 2 nodes are replicas.',
   );
-  expect(said(4)).toContain('E is no member');
+  expect(said(4)).toContain('E is not a member');
 });

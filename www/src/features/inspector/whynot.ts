@@ -9,17 +9,17 @@ const SHOWN = 12;
 export function whyNot(node: number, { walk }: KeyView, ring: Ring): string {
   const nameOf = (index: number) => ring.nodes[index]?.name ?? '?';
   const name = nameOf(node);
-  if (!ring.owners.includes(node)) return `${name} is no member: no part of the ring is its own.`;
+  if (!ring.owners.includes(node)) return `${name} is not a member, so it owns no token.`;
   const skipped = walk.find((step) => step.node === node && step.skip_reason === 'same-zone');
   if (skipped) {
-    return `${name} comes next clockwise, but its zone ${ring.nodes[node]?.zone} is on the list
-      already. The copies go to as many zones as there are.`;
+    return `${name} comes next clockwise, but its zone ${ring.nodes[node]?.zone} already has a
+      replica. Replicas are spread over as many zones as possible.`;
   }
   const homes = walk.filter((step) => step.place !== undefined && step.place <= ring.n);
   const names = homes.map((step) => nameOf(step.node));
   const listed = [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
-  return `Clockwise from the key ${listed} come first. With N=${ring.n} the list is full before it
-    gets to ${name}.`;
+  return `${listed} come before ${name}, clockwise from the key, and only the first
+    N = ${ring.n} nodes are replicas.`;
 }
 
 /** The nodes that have no place, each with its reason behind a click. */
@@ -27,7 +27,7 @@ export function outside(view: KeyView, ring: Ring): TemplateResult | typeof noth
   const listed = new Set(view.walk.filter((step) => step.place).map((step) => step.node));
   const others = ring.nodes.filter(({ index }) => !listed.has(index)).slice(0, SHOWN);
   if (!others.length) return nothing;
-  return html`<section><h3>Not on its list</h3>${others.map(
+  return html`<section><h3>Not replicas of this key</h3>${others.map(
     ({ index, name }) => html`<details><summary><b>${name}</b> Why not?</summary>
       <p class="note">${whyNot(index, view, ring)}</p></details>`,
   )}</section>`;

@@ -48,7 +48,7 @@ export class Desk {
   template(): TemplateResult {
     const { off } = this.#app.ui.room ?? {};
     if (off) return html`<p class="desk" role="status">${off}</p>`;
-    return html`<form class="desk" aria-label="Client desk" @submit=${this.#submit}>
+    return html`<form class="desk" aria-label="Request form" @submit=${this.#submit}>
       <div class="compose">
         <span class="seg" role="group" aria-label="Operation"
           >${this.#choice('put')}${this.#choice('get')}${this.#choice('delete')}</span>
@@ -106,7 +106,7 @@ export class Desk {
       this.#app.ui.changed();
     };
     return html`<label class="f via"><span>via</span>
-      <select title="The node that the client talks to; any that is up, unless you choose one"
+      <select title="The node that receives the request. By default, any node that is up"
         @change=${choose}>
       <option value="" .selected=${!this.#via}>${ANY}</option>
       ${guard([nodes, this.#via], () =>
@@ -122,7 +122,7 @@ export class Desk {
     const known = this.#known();
     const context = this.#context();
     return html`<label class="f ctx"><span>context</span>
-      <select title="What the client has seen of this key: what is sent replaces just that"
+      <select title="The versions that the client has seen. The write supersedes only those"
         @change=${(e: Event) => {
           this.#chosen = (e.target as HTMLSelectElement).value;
           this.#app.ui.changed();
@@ -182,10 +182,10 @@ export class Desk {
   #answers(): TemplateResult {
     const ops = this.#app.run.snap?.ops.slice(0, 2) ?? [];
     if (!ops.length) {
-      return html`<ol class="answers" aria-label="Answers">
-        <li class="none">No answers yet</li></ol>`;
+      return html`<ol class="answers" aria-label="Responses">
+        <li class="none">No responses yet</li></ol>`;
     }
-    return html`<ol class="answers" aria-label="Answers">
+    return html`<ol class="answers" aria-label="Responses">
       ${ops.map((op) => this.#answer(op))}</ol>`;
   }
 
@@ -200,7 +200,7 @@ export class Desk {
       ${glyph ? inlineGlyph(glyph) : nothing}
       <button type="button" class="id link" @click=${show}><span class="unseen">Operation </span
         >${op.id}</button>
-      <span title=${detail}>${op.kind} via ${op.via ?? 'nobody'}${why}</span>
+      <span title=${detail}>${op.kind} via ${op.via ?? 'no node'}${why}</span>
       <em>${outcome(op)}</em>
       ${siblings ? this.#mergeButton(op) : nothing}
     </li>`;

@@ -84,7 +84,7 @@ export function keyList(
       const words = wordsFor(app, view, step.node, (step.place ?? 0) > n);
       return html`<div class="pr ${words.told ? 'told' : ''}"><span class="n">${step.place}</span>
         <b>${name}</b><span class="w">${
-          isShort ? words.text.replace('stands in for', 'for') : words.text
+          isShort ? words.text.replace('fallback for', 'for') : words.text
         }</span></div>`;
     })}
   </div>`;
@@ -98,7 +98,7 @@ function wordsFor(app: Deps, view: KeyView, node: number, stands: boolean) {
   if (state !== 'up') return { text: state, told: true };
   if (stands) {
     const owner = hint?.hint_for === undefined ? '' : ` for ${app.run.nodeName(hint.hint_for)}`;
-    return { text: `stands in${owner}`, told: true };
+    return { text: `fallback${owner}`, told: true };
   }
   const replica = mine.find((h) => h.kind === 'replica');
   // What another real node holds only it can tell.
@@ -114,7 +114,7 @@ export function legend(app: Deps): TemplateResult | typeof nothing {
   );
   if (!rows.length) return nothing;
   const letter = app.run.nodeName(0);
-  return html`<ul class="legend" aria-label="Messages seen so far">
+  return html`<ul class="legend" aria-label="Message types">
     ${rows.map((kinds) => {
       const isShown = kinds.some((kind) => !app.ui.hidden.has(kind));
       const toggle = () => {
@@ -152,13 +152,11 @@ export function beliefKey(app: Deps): TemplateResult | typeof nothing {
         (!isWrong && isRight(one, belief)),
     );
   return html`<ul class="lens" aria-label="Beliefs">
-    <li class="bt">What ${app.run.real?.name ?? 'the others'} believe${
-      app.run.real ? 's' : ''
-    } of ${who}</li>
-    ${any('up', false) ? row('up', beliefSign('up', 5)) : nothing}
+    <li class="bt">${app.run.real ? `How ${app.run.real.name} sees` : 'How others see'} ${who}</li>
+    ${any('up', false) ? row('thinks it is up', beliefSign('up', 5)) : nothing}
     ${any('suspect', false) ? row('suspects it', beliefSign('suspect', 5)) : nothing}
-    ${any('up', true) ? row('up: wrong', ringed('up')) : nothing}
-    ${any('suspect', true) ? row('suspects it: wrong', ringed('suspect')) : nothing}
+    ${any('up', true) ? row('still thinks it is up', ringed('up')) : nothing}
+    ${any('suspect', true) ? row('wrongly suspects it', ringed('suspect')) : nothing}
   </ul>`;
 }
 
@@ -169,10 +167,8 @@ export function flowsNote(
 ): TemplateResult | typeof nothing {
   if (from === RANKS) return nothing;
   const how = merged < inFlight ? figure(merged) : 'drawn';
-  const written = hasWords(g)
-    ? `, written on the largest of each kind from ${WRITTEN_FROM} on`
-    : '';
+  const written = hasWords(g) ? `; the widest are labelled from ${WRITTEN_FROM} up` : '';
   return html`<p class="flows"><b>${figure(inFlight)} messages<span class="long"> in
-      flight</span></b> ${how} as flows<span class="long">: a width is a
+      flight</span></b> ${how} as flows<span class="long">: width shows the
         count${written}</span></p>`;
 }

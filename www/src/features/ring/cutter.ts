@@ -33,7 +33,7 @@ export class Cutter {
       this.#app.ui.changed();
     };
     const ready = this.#side.size > 0 && this.#side.size < nodes.length;
-    return html`<form class="cutter" aria-label="Cut the network"
+    return html`<form class="cutter" aria-label="Partition the network"
         @submit=${(e: Event) => {
           e.preventDefault();
           const to = nodes.map((n) => n.index).filter((i) => !this.#side.has(i));
@@ -42,7 +42,7 @@ export class Cutter {
           this.#side.clear();
           this.#app.ui.changed();
         }}>
-      <h2>Cut these from the rest</h2>
+      <h2>Isolate these nodes</h2>
       <div class="sides" role="group" aria-label="One side">
         ${nodes.map(
           (node, i) => html`<button type="button" aria-pressed=${this.#side.has(i)}
@@ -52,9 +52,9 @@ export class Cutter {
       <label class="check"><input type="checkbox" .checked=${this.#oneWay}
         @change=${(e: Event) => {
           this.#oneWay = (e.target as HTMLInputElement).checked;
-        }} />One way: only what they send is lost</label>
-      <p class="note">Or drag a line across the empty dial.</p>
-      <div class="acts2"><button class="go" ?disabled=${!ready}>Cut</button></div>
+        }} />One-way: drop only their outgoing messages</label>
+      <p class="note">Or drag a line across the inside of the ring.</p>
+      <div class="acts2"><button class="go" ?disabled=${!ready}>Partition</button></div>
     </form>`;
   }
 }

@@ -204,10 +204,7 @@ export class Hand {
     const names = app.run.snap?.ring.nodes.map((node) => node.name) ?? [];
     const command = told && commandOf(told, deed, names);
     if (command) await app.actions.act(command);
-    else
-      app.ui.say(
-        told ? 'This message is lost: nobody can do anything with it.' : 'It has arrived.',
-      );
+    else app.ui.say(told ? 'This message was lost.' : 'This message has already arrived.');
   }
 
   /** Where the acts stand: off its way, and towards the middle, as the discs are outside. */
@@ -231,12 +228,12 @@ export class Hand {
     const box = this.box(g, reduced);
     if (!told || told.is === 'lost' || (!box && !g.phone)) return nothing;
     const at = box ? `left:${box.left + g.width / 2}px;top:${box.top + g.height / 2}px` : '';
-    return html`<div class="hand" .style=${at} role="group" aria-label="Do with the message">
+    return html`<div class="hand" .style=${at} role="group" aria-label="Message actions">
       ${DEEDS.map(({ deed, name, key, sign }) => {
         const isHeld = told.is === 'held';
         // To let go what is held is to deliver it.
         if (isHeld && deed === 'deliver') return nothing;
-        const words = isHeld && deed === 'hold' ? 'Let go' : name;
+        const words = isHeld && deed === 'hold' ? 'Release' : name;
         return html`<button type="button" @click=${() => void this.act(deed)}>${words}
           <svg viewBox="0 0 16 16" aria-hidden="true">${svg`<path d=${sign} />`}</svg>
           <kbd>${key.toUpperCase()}</kbd></button>`;

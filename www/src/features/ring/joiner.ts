@@ -46,12 +46,12 @@ export class Joiner {
           autocomplete="off" spellcheck="false" @input=${this.#take((v) => (this.#name = v))} />
           </label>
         <label class="f"><span>weight</span><input .value=${this.#weight} inputmode="decimal"
-          title="Its share of the tokens against the others’" autocomplete="off"
+          title="Its share of the tokens, relative to the other nodes" autocomplete="off"
           @input=${this.#take((v) => (this.#weight = v))} /></label>
       </div>
       ${this.#zones().length ? this.#zoneField() : nothing}
       ${this.#viaField()}
-      <p class="note">Who is told takes it in; from there gossip tells everybody.</p>
+      <p class="note">The node you pick records the join, and gossip spreads the news.</p>
       ${planned(this.#planner, 'join-plan')}
       <div class="acts2"><button class="go" aria-describedby="join-plan">Join</button></div>
     </form>`;
@@ -61,10 +61,10 @@ export class Joiner {
     const chosen = this.#told();
     const option = (value: string, words: string) =>
       html`<option value=${value} .selected=${value === chosen}>${words}</option>`;
-    return html`<label class="f"><span>who is told</span>
+    return html`<label class="f"><span>join through</span>
       <select @change=${this.#take((v) => (this.#via = v))}>
         ${this.#members().map((name) => option(name, name))}
-        ${option('', `${this.#named() || 'it'} itself, which knows the seeds`)}
+        ${option('', 'the seed nodes')}
       </select></label>`;
   }
 

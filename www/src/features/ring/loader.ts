@@ -1,4 +1,4 @@
-/** A load: clients that keep asking, at a rate or each after its answer. */
+/** A load: clients that keep asking, at a rate or closed loop: after a reply. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
@@ -39,22 +39,22 @@ export class Loader {
 
   #form(): TemplateResult {
     return html`<form class="cutter" aria-label="Start a load" @submit=${this.#submit}>
-      <h2>Clients that keep asking</h2>
+      <h2>Generate client load</h2>
       <div class="row">${this.#field('clients', 'clients')} ${this.#field('keys', 'keys')}</div>
-      <div class="row">${this.#field('reads', 'reads, in %')}
-        ${this.#field('zipf', 'Zipf exponent', '0 asks for all keys alike')}</div>
+      <div class="row">${this.#field('reads', 'reads, %')}
+        ${this.#field('zipf', 'Zipf exponent', '0 makes all keys equally popular')}</div>
       ${this.#pace()}
       <div class="row">${
         this.#isOpenLoad
-          ? this.#field('rate', 'requests per s', 'of all clients together')
-          : this.#field('think', 'thinks, in ms', 'between an answer and the next request')
-      } ${this.#field('seconds', 'for, in s')}</div>
+          ? this.#field('rate', 'requests per s', 'total for all clients')
+          : this.#field('think', 'think time, ms', 'between a response and the next request')
+      } ${this.#field('seconds', 'duration, s')}</div>
       <label class="check"><input type="checkbox" .checked=${this.#isCart}
         @change=${(event: Event) => {
           this.#isCart = (event.target as HTMLInputElement).checked;
         }} />shopping carts: read, merge, add or delete an item</label>
-      <p class="note">Whoever found siblings merges them with its next put. What the load measured
-        stands under This ring.</p>
+      <p class="note">A client that reads siblings merges them in its next write. Results appear
+        in the inspector under This ring.</p>
       <div class="acts2"><button class="go">Start</button></div>
     </form>`;
   }
@@ -64,9 +64,9 @@ export class Loader {
       this.#isOpenLoad = (event.target as HTMLSelectElement).value === 'open';
       this.#app.ui.changed();
     };
-    return html`<label class="f"><span>how</span><select @change=${choose}>
-      <option value="open" .selected=${this.#isOpenLoad}>at a rate, whoever waits</option>
-      <option value="closed" .selected=${!this.#isOpenLoad}>each after its answer</option>
+    return html`<label class="f"><span>arrivals</span><select @change=${choose}>
+      <option value="open" .selected=${this.#isOpenLoad}>open loop: a fixed rate</option>
+      <option value="closed" .selected=${!this.#isOpenLoad}>closed loop: after a reply</option>
     </select></label>`;
   }
 

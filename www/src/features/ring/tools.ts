@@ -31,7 +31,7 @@ export class Tools {
   }
 
   buttons(): TemplateResult {
-    const names: Record<string, string> = { load: 'Load…', add: 'Add a node…', cut: 'Cut…' };
+    const names: Record<string, string> = { load: 'Load…', add: 'Add a node…', cut: 'Partition…' };
     return html`<div class="tools">
         ${this.#panels().map(
           ([look, panel]) => html`<button class="quiet ${look}" aria-expanded=${panel.isOpen}

@@ -59,27 +59,27 @@ const ON = { preset: 'true' };
 export const GROUPS: Record<string, Field[]> = {
   'Nodes and quorum': [
     field('nodes', 'nodes'),
-    field('n', 'N', { help: 'copies of every key' }),
-    field('r', 'R', { help: 'answers a get waits for' }),
-    field('w', 'W', { help: 'answers a put waits for' }),
+    field('n', 'N', { help: 'replicas of each key' }),
+    field('r', 'R', { help: 'replies that a read waits for' }),
+    field('w', 'W', { help: 'acknowledgements that a write waits for' }),
   ],
   Quorum: [
-    field('quorum', 'who counts', {
+    field('quorum', 'quorum type', {
       preset: 'sloppy',
       labels: {
-        sloppy: 'sloppy: the first N that are up',
-        strict: 'strict: the first N alone count',
-        primaries: 'primaries: no stand-ins at all',
+        sloppy: 'sloppy: the first N healthy nodes',
+        strict: 'strict: only primary replicas count',
+        primaries: 'primaries: no fallback nodes',
       },
     }),
   ],
   Clients: [
-    field('coordination', 'ask', {
+    field('coordination', 'routing', {
       preset: 'server',
-      labels: { server: 'server: any node that is up', client: 'client: a home, by its own view' },
+      labels: { server: 'server: any node that is up', client: 'client: straight to a replica' },
     }),
     field('client_poll_ms', 'poll every, s', {
-      help: 'for the view of a node',
+      help: 'how often clients refresh the membership',
       scale: 1000,
       when: is('coordination', 'client'),
     }),
@@ -88,61 +88,63 @@ export const GROUPS: Record<string, Field[]> = {
     field(STRATEGY, 'strategy', {
       preset: '3',
       labels: {
-        '1': '1: random tokens cut the ring',
-        '2': '2: random tokens, equal parts',
-        '3': '3: equal parts, a token each',
+        '1': '1: random tokens, unequal partitions',
+        '2': '2: random tokens, equal partitions',
+        '3': '3: equal partitions, one token each',
       },
     }),
-    field('partitioning.tokens_per_node', 'tokens each', { when: is(STRATEGY, '1', '2') }),
+    field('partitioning.tokens_per_node', 'tokens per node', { when: is(STRATEGY, '1', '2') }),
     field('partitioning.partitions', 'partitions', { when: is(STRATEGY, '2', '3') }),
   ],
   Versions: [
     field('versioning', 'versioning', {
       preset: 'vector-clock',
       labels: {
-        'vector-clock': 'a clock for each version',
-        'record-clock': 'a clock for each record',
-        dotted: 'dotted clocks',
+        'vector-clock': 'a vector clock per version',
+        'record-clock': 'a vector clock per record',
+        dotted: 'dotted version vectors',
         'last-write-wins': 'last write wins',
       },
     }),
-    field('clock_entries_max', 'clock up to', {
+    field('clock_entries_max', 'max clock entries', {
       when: is('versioning', 'vector-clock', 'record-clock'),
     }),
   ],
   'Failure detection': [
-    field('detector', 'how', {
+    field('detector', 'detector', {
       labels: {
-        stale: 'gossip: a heartbeat too old',
-        phi: 'gossip: by phi',
-        local: 'local: own requests alone',
+        stale: 'gossip: heartbeat timeout',
+        phi: 'gossip: phi accrual',
+        local: 'local: request timeouts only',
       },
     }),
-    field('suspect_after_ms', 'after, in s', { scale: 1000, when: is('detector', 'stale') }),
-    field('suspect_phi', 'phi from', { when: is('detector', 'phi') }),
+    field('suspect_after_ms', 'timeout, s', { scale: 1000, when: is('detector', 'stale') }),
+    field('suspect_phi', 'phi threshold', { when: is('detector', 'phi') }),
   ],
   Repair: [
     field('read_repair', 'read repair', ON),
     field('hinted_handoff', 'hinted handoff', ON),
     field('anti_entropy', 'anti-entropy', ON),
-    field('anti_entropy_interval_ms', 'every, in s', {
+    field('anti_entropy_interval_ms', 'interval, s', {
       scale: 1000,
       when: is('anti_entropy', 'true'),
     }),
-    field('admission_control', 'yields to clients', ON),
-    field('admission_p99_ms', 'above, in ms', {
-      help: 'the 99th percentile of a minute',
+    field('admission_control', 'admission control', ON),
+    field('admission_p99_ms', 'latency limit, ms', {
+      help: 'for the 99th percentile over one minute',
       when: is('admission_control', 'true'),
     }),
   ],
   Machines: [
-    field('service_ms', 'work, in ms', { help: 'on each message and request' }),
-    field('queue_max', 'queue up to', { help: 'what comes then is lost or refused' }),
+    field('service_ms', 'service time, ms', { help: 'per message or request' }),
+    field('queue_max', 'queue limit', { help: 'further arrivals are dropped or refused' }),
   ],
   Disks: [
-    field('write_buffer', 'write buffer', { help: 'answered before the disk has them' }),
-    field('write_buffer_flush_ms', 'flush, in ms', {
-      help: 'after the first of them came',
+    field('write_buffer', 'write buffer', {
+      help: 'writes acknowledged before they reach the disk',
+    }),
+    field('write_buffer_flush_ms', 'flush delay, ms', {
+      help: 'the longest that a write stays in the buffer',
       when: isBuffered,
     }),
     field('durable_replica', 'one replica writes to its disk first', { when: isBuffered }),

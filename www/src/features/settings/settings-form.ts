@@ -50,12 +50,12 @@ export class SettingsForm {
           <legend>${legend}</legend>${fields.map((field) => this.#field(field))}</fieldset>`,
       )}
       ${entries ? this.#script(entries) : nothing}
-      <p class="note" id="set-note">The ring starts anew at 0 s, with the same seed. What you did
-        since is not done again.</p>
+      <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Your actions
+        are not repeated.</p>
       ${this.#why('')}
-      <div class="acts2"><button class="go" aria-describedby="set-note">Start a ring with
-        these</button><button type="button" class="btn" @click=${this.#compare}>Compare with
-        these</button><button type="button" class="btn" @click=${this.#close}>Close</button></div>
+      <div class="acts2"><button class="go" aria-describedby="set-note">Apply and
+        restart</button><button type="button" class="btn" @click=${this.#compare}>Compare with
+        current</button><button type="button" class="btn" @click=${this.#close}>Close</button></div>
       </form>`;
   }
 
@@ -64,7 +64,7 @@ export class SettingsForm {
       this.#keepsScript = (event.target as HTMLInputElement).checked;
     };
     return html`<label class="check"><input type="checkbox" .checked=${this.#keepsScript}
-      @change=${change} />with the scenario’s own script, ${count(entries, 'entry', 'entries')}
+      @change=${change} />run the scenario’s script, ${count(entries, 'entry', 'entries')}
       </label>`;
   }
 

@@ -9,7 +9,7 @@ import { listOf, ROWS_MAX, table } from '../../ui/table';
 
 type Deps = Pick<App, 'run' | 'ui'>;
 
-const HEADS = ['Key', 'Partition', 'Preference list', 'Value', 'Clock', 'Held by', 'As hint by'];
+const HEADS = ['Key', 'Partition', 'Preference list', 'Value', 'Clock', 'Stored on', 'Hints on'];
 
 interface Held {
   version: Version;
@@ -21,12 +21,7 @@ export function keyTable(app: Deps): TemplateResult {
   const shown = keys.slice(0, ROWS_MAX);
   app.ui.wanted = shown.filter((key) => !app.run.spots.has(key));
   const rows = shown.flatMap((key) => rowsOf(app, key));
-  return table(
-    `Keys, a row for each version`,
-    HEADS,
-    rows,
-    rows.length + keys.length - shown.length,
-  );
+  return table(`Keys, one row per version`, HEADS, rows, rows.length + keys.length - shown.length);
 }
 
 function keysOf(app: Deps): string[] {

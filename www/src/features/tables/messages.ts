@@ -7,8 +7,8 @@ import { glyphOf } from '../../ui/glyphs';
 import { opName, wordsOf } from '../../ui/ring/scene';
 import { ROWS_MAX, table } from '../../ui/table';
 
-const HEADS = ['Message', 'From', 'To', 'For', 'Request', 'Sent', 'Then'];
-const WHY = ['lost on the way', 'stopped by a cut', 'nobody is there'];
+const HEADS = ['Message', 'From', 'To', 'For', 'Request', 'Sent', 'Status'];
+const WHY = ['lost in transit', 'blocked by a network partition', 'receiver down'];
 
 export function messageTable(app: Pick<App, 'run'>): TemplateResult {
   const { frame, snap } = app.run;
@@ -40,6 +40,6 @@ export function messageTable(app: Pick<App, 'run'>): TemplateResult {
     ]);
   }
   const all = frame.inFlight + frame.lost;
-  const caption = `Messages, ${frame.inFlight} in flight, ${frame.lost} lost lately`;
+  const caption = `Messages, ${frame.inFlight} in flight, ${frame.lost} recently lost`;
   return table(caption, HEADS, rows, all);
 }

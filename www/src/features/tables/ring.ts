@@ -9,7 +9,7 @@ import { listOf, ROWS_MAX, table } from '../../ui/table';
 type Deps = Pick<App, 'run'>;
 
 /** What another real node stores: no other one can tell. */
-const UNKNOWN = ['only it knows', 'only it knows'];
+const UNKNOWN = ['unknown', 'unknown'];
 const HEADS = ['Node', 'State', 'Partitions', 'Keys', 'Hints held', 'Suspected by'];
 /** As many partitions as anybody would read out. */
 const PARTITIONS_MAX = 128;
@@ -41,7 +41,7 @@ export function ringTable(app: Deps): TemplateResult {
     ];
   };
   const rows = nodes.slice(0, ROWS_MAX).map((_, i) => row(i));
-  const parts = ring ? `, ${ring.partitions} partitions clockwise from twelve` : '';
+  const parts = ring ? `, ${ring.partitions} partitions clockwise from the top` : '';
   return table(`Ring, ${nodes.length} nodes${parts}`, HEADS, rows, nodes.length);
 }
 

@@ -17,14 +17,14 @@ export function branches(app: Deps, span: number): TemplateResult | typeof nothi
   if (!rowsOf(app)) return nothing;
   const { futures, others } = past.branches;
   const back = (run: KeptRun) => past.return(run).catch(app.ui.say);
-  return html`<div class="runs" role="group" aria-label="Runs before">${futures.map(
+  return html`<div class="runs" role="group" aria-label="Earlier runs">${futures.map(
     (one, i) => html`<div class="rn" aria-hidden="true">${i ? nothing : 'branches'}</div>
       ${lane(one, span, () => back(one.run))}`,
   )}${
     others.length
       ? html`<div class="rn" aria-hidden="true">back to</div><div class="elsewhere">${others.map(
           ({ run, name }) => html`<button class="quiet" @click=${() => back(run)}
-            title="This run as it was, at ${seconds(run.at_ms)} s">${name}</button>`,
+            title="Return to this run at ${seconds(run.at_ms)} s">${name}</button>`,
         )}</div>`
       : nothing
   }</div>`;
@@ -37,7 +37,7 @@ function lane({ from_ms, to_ms, name }: Branch, span: number, back: () => void):
   const long = percent(Math.max(to - from, 0.004));
   const place = `--from:${percent(from)};--long:${long}`;
   return html`<button class="branch ${from > LATE ? 'late' : ''}" .style=${place} @click=${back}
-    title="Another future of this run, from ${seconds(from_ms)} to ${seconds(to_ms)} s: go there"
+    title="Switch to this branch, from ${seconds(from_ms)} to ${seconds(to_ms)} s"
     ><i></i><span>${name}</span></button>`;
 }
 

@@ -172,7 +172,7 @@ export class TimeBar {
     return html`${button('To the start', 'start', () => guard(app.playback.seek(0)))}
       ${button('Step back', 'back', () => guard(this.#back()))}
       <button class="nextb" aria-busy=${app.playback.beats.isPlaying}
-        title="One beat further: Page Down" @click=${() => guard(pressNext(app))}>Next</button>
+        title="Next step (Page Down)" @click=${() => guard(pressNext(app))}>Next</button>
       ${button(
         playing ? 'Pause' : 'Play',
         playing ? 'pause' : 'play',
@@ -184,7 +184,8 @@ export class TimeBar {
 
   #stepOn(look = 'icon'): TemplateResult {
     const step = () => void this.#app.playback.step().catch(this.#app.ui.say);
-    return html`<button class=${look} aria-label="Step on" @click=${step}>${icon('step')}</button>`;
+    return html`<button class=${look} aria-label="Step forward" @click=${step}
+      >${icon('step')}</button>`;
   }
 
   /** On a phone they have their place in the guide: the transport has no room for them. */
@@ -214,7 +215,7 @@ export class TimeBar {
       this.#app.ui.changed();
     };
     return html`<button class="quiet pace" aria-pressed=${beats.isChosen} @click=${byBeats}
-      title="Play goes from beat to beat, each as slowly as the eye needs">by beats</button>`;
+      title="Slow down for requests and faults, and skip idle time">auto speed</button>`;
   }
 
   #speed(): TemplateResult {

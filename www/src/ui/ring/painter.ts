@@ -94,10 +94,8 @@ export class Painter {
       this.stop();
       if (this.#isAside) {
         // The canvas is gone with it.
-        const why = event.message || 'the worker that draws has ended';
-        this.#failed(
-          new Error(`Messages are no longer drawn until the page is loaded anew: ${why}`),
-        );
+        const why = event.message || 'the drawing worker stopped';
+        this.#failed(new Error(`Messages cannot be drawn until you reload the page: ${why}`));
         return;
       }
       event.preventDefault();
@@ -108,7 +106,7 @@ export class Painter {
   async #drawHere(): Promise<void> {
     const { Messages } = await import('./messages');
     const context = this.#canvas.getContext('2d');
-    if (!context) throw new Error('This browser gives no 2D canvas to draw messages on.');
+    if (!context) throw new Error('Messages cannot be drawn: this browser has no 2D canvas.');
     this.#here = new Messages(context, this.#palette);
   }
 }
