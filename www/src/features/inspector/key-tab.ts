@@ -9,6 +9,7 @@ import { cards, covered, disagreement, marked } from '../../ui/cards';
 import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS, HINT } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
+import { nodeTag } from '../../ui/node-tag';
 import { sign } from '../../ui/sign';
 import { hintWhy } from './node-tab';
 import { why } from './why';
@@ -38,7 +39,7 @@ function row(app: Deps, view: KeyView, node: number): TemplateResult {
       ? html`<span></span>`
       : html`<span class="num ${place > n ? 'stand' : ''}">${place}</span>`;
   const onDisk = mine.length && !app.run.link ? 'on disk,' : '';
-  return html`<div class="rr">${number}<b>${app.run.nodeName(node)}</b><span class="what">
+  return html`<div class="rr">${number}<b>${nodeTag(app.run, node)}</b><span class="what">
     ${distinct(replica?.versions ?? []).map(marked)}
     ${replica && replica.versions.length > 1 ? count(replica.versions.length, 'sibling') : nothing}
     ${hints.map((hint) => {

@@ -8,6 +8,7 @@ import { count, seconds, valueText } from '../../state/text';
 import { valued } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS, HINT } from '../../ui/glyphs';
+import { nodeTag } from '../../ui/node-tag';
 import { sign } from '../../ui/sign';
 import type { Leaver } from './leave';
 import { why } from './why';
@@ -186,7 +187,7 @@ export function nodeTab(app: Deps, leaver: Leaver): TemplateResult {
       ${believes(app, view.name, s.node)}</span>`,
   );
   const life = view.incarnation === null ? '' : `, incarnation ${view.incarnation}`;
-  return html`<div><div class="ih"><h2>Node ${view.name}</h2></div>
+  return html`<div><div class="ih"><h2>Node ${nodeTag(app.run, view.index)}</h2></div>
       <p class="isub">${owned(app, view)}${life}</p></div>
     ${actions(app, view, leaver)}
     <section><h3>State and failure detection</h3>

@@ -7,6 +7,7 @@ import { duration, seconds, valueText } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
+import { nodeTag } from '../../ui/node-tag';
 import { outcome } from '../../ui/outcome';
 import { sign } from '../../ui/sign';
 import { why } from './why';
@@ -42,7 +43,7 @@ export function opTab(app: Deps): TemplateResult {
     ${details(app, op)}
     <section><h3>Replies</h3>
       ${op.answers.map(
-        (a) => html`<div class="rr two"><b>${a.node}</b> <span class="what">
+        (a) => html`<div class="rr two"><b>${nodeTag(app.run, a.node)}</b> <span class="what">
           after ${duration(a.at_ms - op.started_ms)}${
             a.stands_in_for ? `, as a fallback for ${a.stands_in_for}` : ''
           }</span></div>`,

@@ -8,6 +8,7 @@ import { MEMBERS_MAX, type Question } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import { count } from '../../state/text';
 import { belief, membershipTable, type Named } from '../../ui/membership-table';
+import { nodeTag } from '../../ui/node-tag';
 import { beliefSign } from '../../ui/ring/beliefs';
 import { sign } from '../../ui/sign';
 import type { MakeView, View } from '../../ui/view';
@@ -80,7 +81,8 @@ class Membership implements View {
     return html`<table>
         <caption class="unseen">What each node (row) believes of each other (column)</caption>
         <thead><tr><td class="corner"><span>believes ↓</span> <span>about →</span></td>
-            ${nodes.map(([name]) => html`<th scope="col">${name}</th>`)}</tr>
+            ${nodes.map(([name]) => html`<th scope="col">${nodeTag(this.#app.run, name)}</th>`)}
+          </tr>
           <tr class="truth"><th scope="row">truth</th>${nodes.map(
             ([, { state }]) => html`<td class=${state === 'up' ? '' : 'down'}>
               ${state === 'up' ? pip('up') : sign(state === 'crashed' ? 'bad' : 'off')}
@@ -109,7 +111,8 @@ class Membership implements View {
   #row(row: Named, nodes: readonly Named[]): TemplateResult {
     const [name, { state, phi }] = row;
     const runs = state !== 'crashed' && state !== 'left';
-    return html`<tr class=${runs ? '' : 'still'}><th scope="row">${name}</th>
+    return html`<tr class=${runs ? '' : 'still'}>
+      <th scope="row">${nodeTag(this.#app.run, name)}</th>
       ${rowOf(row, nodes).map((cell) => this.#cell(name, cell, runs, phi?.[cell.about]))}</tr>`;
   }
 

@@ -9,6 +9,7 @@ import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
 import { bytes, count, figure } from '../../state/text';
 import { valued } from '../../ui/cards';
+import { nodeTag } from '../../ui/node-tag';
 import type { MakeView, View } from '../../ui/view';
 import styles from './merkle.css?inline';
 
@@ -97,9 +98,8 @@ class Merkle implements View {
   #head({ node, keys }: TreeSide): TemplateResult {
     const name = this.#app.run.nodeName(node);
     const state = this.#app.run.snap?.state.nodes[name]?.state ?? 'up';
-    return html`<p class="who"><b>${name}</b> <small>${count(keys, 'key')}${
-      state === 'up' ? '' : ` on disk, ${state}`
-    }</small></p>`;
+    return html`<p class="who"><b>${nodeTag(this.#app.run, node)}</b>
+      <small>${count(keys, 'key')}${state === 'up' ? '' : ` on disk, ${state}`}</small></p>`;
   }
 
   #steps(levels: number): TemplateResult | typeof nothing {

@@ -10,8 +10,8 @@ import { type Geometry, hasWords, nodeAt, type Point } from '../../ui/ring/geome
 import { keyAt } from '../../ui/ring/key';
 import { drawLabel, type Typeset, typeset } from '../../ui/ring/label';
 import { boxAround, nearestIn, type Placed, Placer } from '../../ui/ring/placement';
-import { SMALL_RING } from '../../ui/ring/tint';
 import type { Box } from '../../ui/ring/words';
+import { SMALL_RING } from '../../ui/tint';
 import { type Focus, focusOf, quorumOf } from './focus';
 import { clientLabel, clientLabels, loadLabels, replicaLabels } from './labels';
 

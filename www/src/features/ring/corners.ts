@@ -8,6 +8,7 @@ import { clockText, figure } from '../../state/text';
 import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
 import { glyphOf, KINDS } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
+import { nodeTag } from '../../ui/node-tag';
 import { beliefSign, isCrowd } from '../../ui/ring/beliefs';
 import { type Crowd, RANKS } from '../../ui/ring/crowd';
 import { WRITTEN_FROM } from '../../ui/ring/flows';
@@ -83,7 +84,7 @@ export function keyList(
       }
       const words = wordsFor(app, view, step.node, (step.place ?? 0) > n);
       return html`<div class="pr ${words.told ? 'told' : ''}"><span class="n">${step.place}</span>
-        <b>${name}</b><span class="w">${
+        <b>${nodeTag(app.run, step.node)}</b><span class="w">${
           isShort ? words.text.replace('fallback for', 'for') : words.text
         }</span></div>`;
     })}

@@ -4,7 +4,7 @@ import type { News } from '../../engine/news';
 import type { LogEvent, OpView } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import type { Quorum } from '../../ui/ring/activity';
-import { SMALL_RING } from '../../ui/ring/tint';
+import { SMALL_RING } from '../../ui/tint';
 import { loadLabels } from './labels';
 
 export interface Focus {

@@ -4,8 +4,8 @@ import type { Belief } from '../../engine/types';
 import { layBeliefs } from '../../ui/ring/beliefs';
 import type { Geometry } from '../../ui/ring/geometry';
 import { boxAround } from '../../ui/ring/placement';
-import { SMALL_RING } from '../../ui/ring/tint';
 import type { Box } from '../../ui/ring/words';
+import { SMALL_RING } from '../../ui/tint';
 
 /** Measures the lists and buttons in the corners. */
 export function overlayBoxes(view: Element): Box[] {

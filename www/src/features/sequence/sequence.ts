@@ -11,6 +11,7 @@ import { lookOf, nodeLabel } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
 import { nodeBody } from '../../ui/ring/nodes';
 import { Roving } from '../../ui/roving';
+import { SMALL_RING, tintOf } from '../../ui/tint';
 import type { MakeView, View } from '../../ui/view';
 import {
   along,
@@ -169,7 +170,8 @@ class SequenceView implements View {
       drawTally(plan, op, coordinator, words),
       ...notes.map((note) => drawNote(plan, note, names, words)),
     ];
-    return html`<svg class="ring seq" viewBox="0 0 ${width} ${height}" role="group"
+    return html`<svg class="ring seq ${this.#app.run.frame.nodes <= SMALL_RING ? 'tinted' : ''}"
+        viewBox="0 0 ${width} ${height}" role="group"
         aria-label=${summary(told)} @keydown=${this.#keys} @click=${this.#click}
         @focusin=${this.#roving.focused}>
       <clipPath id="past"><rect width=${width} y="0" /></clipPath>
@@ -211,7 +213,8 @@ class SequenceView implements View {
     });
     return svg`<path class="life ${look === 'crashed' ? 'down' : ''}"
         d="M${x} ${TOP - 12}V${plan.height}" />
-      <g class="node ${look} ${selected ? 'sel' : ''}" role="button" data-thing=${thing}
+      <g class="node ${look} ${tintOf(node)} ${selected ? 'sel' : ''}"
+        role="button" data-thing=${thing}
         tabindex=${this.#roving.index(thing, isFirst)} aria-label=${nodeLabel(app, node)}
         aria-pressed=${selected} transform="translate(${x} 27)">
         <circle class="hit" r="22" />${body}

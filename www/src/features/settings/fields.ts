@@ -67,7 +67,7 @@ export const GROUPS: Record<string, Field[]> = {
     field('quorum', 'quorum type', {
       preset: 'sloppy',
       labels: {
-        sloppy: 'sloppy: the first N healthy nodes',
+        sloppy: 'sloppy: first N healthy nodes',
         strict: 'strict: only primary replicas count',
         primaries: 'primaries: no fallback nodes',
       },
@@ -88,9 +88,9 @@ export const GROUPS: Record<string, Field[]> = {
     field(STRATEGY, 'strategy', {
       preset: '3',
       labels: {
-        '1': '1: random tokens, unequal partitions',
-        '2': '2: random tokens, equal partitions',
-        '3': '3: equal partitions, one token each',
+        '1': '1: tokens bound the partitions',
+        '2': '2: tokens, equal partitions',
+        '3': '3: equal partitions as tokens',
       },
     }),
     field('partitioning.tokens_per_node', 'tokens per node', { when: is(STRATEGY, '1', '2') }),

@@ -331,7 +331,7 @@ export class TimeBar {
         armed < frame.now
           ? html`<span class="bar-t chkbar ${kind}" .style=${bar(armed, frame.now)}></span>
               <span class="mk cm" .style=${at(armed)}>${sign(kind)}${
-                broken ? 'broken' : 'armed'
+                broken ? 'failed' : 'checked'
               }</span>`
           : nothing
       }`;

@@ -2,6 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { News } from '../../engine/news';
+import { tintOf } from '../tint';
 import {
   type Curve,
   clockwise,
@@ -13,7 +14,6 @@ import {
   split,
 } from './geometry';
 import { nearestIn } from './placement';
-import { tintOf } from './tint';
 import type { Box } from './words';
 
 function arrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {

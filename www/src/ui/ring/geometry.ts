@@ -3,7 +3,7 @@
  * A turn is a fraction of the circle, 0 at twelve o'clock, clockwise: the engine's own measure.
  */
 
-import { SMALL_RING } from './tint';
+import { SMALL_RING } from '../tint';
 import { apart as spread } from './turns';
 
 export interface Point {

@@ -2,9 +2,9 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { NodeLook } from '../names';
+import { SMALL_RING, tintOf } from '../tint';
 import { arc, type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 import { ownersTexture } from './rim';
-import { SMALL_RING, tintOf } from './tint';
 
 export interface NodeDrawing {
   index: number;
@@ -66,11 +66,10 @@ function badge(look: NodeLook, d: number) {
   return nothing;
 }
 
+/** Helps to find a replica among hundreds of dots. It stands inside the ring. */
 function placeBadge(g: Geometry, node: NodeDrawing) {
   if (!node.place) return nothing;
-  // Beside a dot the number stands inwards, on the empty dial.
-  const inwards = polar(nodeTurn(g, node.index) + 0.5, g.disc + 12 + (node.index % 3) * 2);
-  const at = g.dots ? inwards : { x: -g.disc * 0.74, y: -g.disc * 0.74 };
+  const at = polar(nodeTurn(g, node.index) + 0.5, g.disc + 12 + (node.index % 3) * 2);
   const type = Math.max(10, 12 * g.k).toFixed(1);
   return svg`<g class="bd ${node.stand ? 'stand' : ''}" transform="translate(${pt(at)})">
     <circle class="knock" r=${11 * g.k} /><circle r=${9 * g.k} />
@@ -166,7 +165,7 @@ export function drawNode(g: Geometry, node: NodeDrawing): SVGTemplateResult {
       role="button" tabindex=${node.stop ? 0 : -1} aria-label=${node.label}
       aria-pressed=${node.selected} data-node=${node.index} transform=${moved(g, node)}>
     <circle class="hit" r=${node.hit} />
-    ${nodeBody(g, node)} ${marks(d)} ${placeBadge(g, node)} ${queueLine(g, node)}
+    ${nodeBody(g, node)} ${marks(d)} ${queueLine(g, node)}
     ${node.note ? svg`<text class="msub" y=${(d + 19).toFixed(1)}>${node.note}</text>` : nothing}
   </g>`;
 }

@@ -2,6 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Ring, Walk } from '../../engine/types';
+import { tintOf } from '../tint';
 import {
   arc,
   cellOf,
@@ -14,7 +15,6 @@ import {
   texture,
   textureOf,
 } from './geometry';
-import { tintOf } from './tint';
 
 export interface RimFocus {
   walk: readonly Walk[];
