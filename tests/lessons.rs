@@ -1,6 +1,7 @@
 //! Every lesson is played as its reader plays it. Each question has one true answer, the one that
 //! its text calls right. A task ends by its solution, on other rings too; it does not end by
-//! itself, and random acts rarely end it. `tests/solutions/` has solutions and right answers.
+//! itself, and random acts rarely end it. `tests/solutions/` has the right answers, and the
+//! solutions of tasks that have no `do.solution`.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "lessons/visitor.rs"]
@@ -47,6 +48,11 @@ fn run(lesson: &Value, config: &Value, acts: &[Value], seed: Option<&str>) -> Op
     Scenario::parse(&scenario.to_string()).ok().map(Timeline::new)
 }
 
+fn holds(timeline: &Timeline, predicate: &Value, since: &Since) -> bool {
+    let when = timeline.scenario().goal(&predicate.to_string(), since).expect("it was checked");
+    evaluate(&when, timeline.world()).0
+}
+
 /// A step, and what came before it.
 struct Stage<'l> {
     lesson: &'l Value,
@@ -76,6 +82,31 @@ impl Stage<'_> {
     fn is_met(&self, acts: &[Value], seed: Option<&str>) -> bool {
         let run = run(self.lesson, &self.config, acts, seed);
         run.is_some_and(|mut timeline| self.play(&mut timeline).1 == Reached::Goal)
+    }
+
+    /// Checks that the solution ticks every item of the checklist at some time, and that the list
+    /// is not complete before the reader acts.
+    fn of_progress(&self, acts: &[Value]) -> Vec<String> {
+        let Some(items) = self.step["do"]["progress"].as_array() else { return Vec::new() };
+        let mut start = run(self.lesson, &self.config, acts, None).expect("the solution is good");
+        start.advance(at(self.start_ms), u64::MAX);
+        let since = Since::now(start.world());
+        let mut end = start.clone();
+        self.play(&mut end);
+        let is_ticked = |item: &&Value| {
+            let goal = start.scenario().goal(&item["when"].to_string(), &since);
+            let goal = goal.expect("it was checked");
+            holds(&end, &item["when"], &since)
+                || play_until(&mut start.clone(), &goal, end.world().now(), u64::MAX)
+                    == Reached::Goal
+        };
+        let unticked = items.iter().filter(|item| !is_ticked(item));
+        let mut wrong: Vec<String> =
+            unticked.map(|item| format!("the solution never ticks {}", item["text"])).collect();
+        if items.iter().all(|item| holds(&start, &item["when"], &since)) {
+            wrong.push("its checklist is complete from the start".into());
+        }
+        wrong
     }
 
     /// What is wrong with a task, for which `solution` is a way.
@@ -129,7 +160,8 @@ fn complaints(name: &str, lesson: &Value, solutions: &Value) -> Vec<String> {
     let mut timeline = run(lesson, &config, &acts, None).expect("the lesson is good");
     for (place, step) in lesson["guide"].as_array().expect("a guide").iter().enumerate() {
         let number = (place + 1).to_string();
-        let own = solutions["tasks"][&number].as_array().cloned().unwrap_or_default();
+        let own = step["do"]["solution"].as_array().or(solutions["tasks"][&number].as_array());
+        let own = own.cloned().unwrap_or_default();
         if let Some(with) = step["with"].as_object() {
             with.iter().for_each(|(field, value)| config[field] = value.clone());
             now_ms = 0.0;
@@ -150,12 +182,10 @@ fn complaints(name: &str, lesson: &Value, solutions: &Value) -> Vec<String> {
         }
         if step.get("do").is_some() {
             stage.of_task(&own).into_iter().for_each(&mut complain);
+            stage.of_progress(&acts).into_iter().for_each(&mut complain);
         }
         if let Some(choices) = step["ask"]["choices"].as_array() {
-            let holds = |choice: &Value| {
-                let when = timeline.scenario().goal(&choice["when"].to_string(), &since);
-                evaluate(&when.expect("it was checked"), timeline.world()).0
-            };
+            let holds = |choice: &Value| holds(&timeline, &choice["when"], &since);
             let true_ones: Vec<usize> =
                 (1..).zip(choices).filter(|(_, choice)| holds(choice)).map(|(at, _)| at).collect();
             let right = solutions["answers"][&number].as_u64().unwrap_or(0) as usize;

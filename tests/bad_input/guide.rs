@@ -24,7 +24,54 @@ pub fn guides() -> Vec<Row> {
     let good = choice(r#"{ "converged": {} }"#);
     let unknown = choice(r#"{ "counter": { "name": "lives", "at_least": 1 } }"#);
     let long = format!(r#"[{{ "say": "{}" }}]"#, "so ".repeat(41));
+    let marked = format!(r#"[{{ "say": "{}" }}]"#, "[[a long term|two words]] ".repeat(21));
+    let task_with = |field: &str| {
+        format!(
+            r#""until": {{ "converged": {{}} }}, "do": {{ "task": "A.", "hint": "B.", {field} }}"#
+        )
+    };
+    let quiz = |right: bool| {
+        let choice = format!(r#"{{ "text": "A.", "why": "B.", "right": {right} }}"#);
+        format!(r#""quiz": {{ "question": "Why?", "choices": [{choice}, {choice}] }}"#)
+    };
     vec![
+        guide(&marked, "guide[0].say", "42 words", "1 to 40 words"),
+        step(&quiz(true), "guide[0].quiz.choices", "2 right choices", "exactly one"),
+        step(&quiz(false), "guide[0].quiz.choices", "0 right choices", "exactly one"),
+        step(&format!("{}, {task}", quiz(true)), "guide[0]", "do and quiz", "one of the two"),
+        step(&format!(r#"{}, "at_ms": 9"#, quiz(true)), "guide[0]", "quiz in a step", "at_ms"),
+        step(r#""recap": ["One."]"#, "guide[0].recap", "a list of 1", "2 to 5"),
+        step(r#""look": { "depth": 4 }"#, "guide[0].look.depth", "4", "0 to 3"),
+        step(
+            r#""table": { "columns": ["A", "B"], "rows": [{ "cells": ["a"] }] }"#,
+            "guide[0].table.rows[0].cells",
+            "a list of 1",
+            "a list of 2",
+        ),
+        step(
+            &task_with(r#""solution": [{ "heal": {} }]"#),
+            "guide[0].do.solution[0].at_ms",
+            "nothing",
+            "1000 (until_ms)",
+        ),
+        step(
+            &task_with(r#""solution": [{ "at_ms": 9, "heal": {} }, { "at_ms": 8, "heal": {} }]"#),
+            "guide[0].do.solution[1].at_ms",
+            "8",
+            "9, where the run is",
+        ),
+        step(
+            &task_with(&format!(r#""progress": [{good}, {unknown}]"#)),
+            "guide[0].do.progress[1].when.counter.name",
+            "lives",
+            "read_repairs",
+        ),
+        step(
+            &task_with(r#""feedback": [{ "when": {}, "say": "No." }]"#),
+            "guide[0].do.feedback[0].when",
+            "",
+            "converged",
+        ),
         guide("[]", "guide", "a list of 0", "1 to 30"),
         guide(&long, "guide[0].say", "41 words", "1 to 40 words"),
         guide(r#"[{ "say": "A." }, { "tell": "B." }]"#, "guide[1].tell", "tell", "say, paper"),

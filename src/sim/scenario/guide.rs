@@ -14,11 +14,15 @@ use crate::sim::grammar::scalar::{Whole, number};
 use crate::sim::grammar::terms::{KeyText, Moment, Name};
 use crate::sim::grammar::word::words;
 use crate::sim::json::{Json, object};
+use crate::sim::verbs::EntryForm;
 
 pub const STEPS_MAX: usize = 30;
 /// What a person reads in one breath, and what fits on a wall.
 const SAY_WORDS: usize = 40;
 const SHORT_WORDS: usize = 30;
+const QUIZ_WORDS: usize = 60;
+const WHY_WORDS: usize = 45;
+const SOLUTION_MAX: usize = 50;
 pub const SPEED_MS: (f64, f64) = (0.1, 10_000.0);
 
 pub type GuideForm = Few<StepForm, 1, STEPS_MAX>;
@@ -32,6 +36,8 @@ words!(ViewWord {
     Versions = "versions",
     Charts = "charts",
     Compare = "compare",
+    Placement = "placement",
+    Growth = "growth",
 });
 
 object! {
@@ -54,16 +60,22 @@ object! {
         task as "do": Option<TaskForm> = default,
         /// How many new seeds the task is given with.
         try_again: Option<Whole<1, 5>> = default,
+        quiz: Option<QuizForm> = default,
+        /// The main points of the lesson, one per line.
+        recap: Option<Few<Short, 2, 5>> = default,
+        table: Option<TableForm> = default,
     }
 
     /// What the page shows and what is selected there. What is left out is not selected.
-    LookForm, "an object with view, node, key, op, speed_ms" {
+    LookForm, "an object with view, node, key, op, speed_ms, depth" {
         view: Option<ViewWord> = default,
         node: Option<Name> = default,
         key: Option<KeyText> = default,
         op: Option<Name> = default,
         /// Virtual milliseconds in a second on screen.
         speed_ms: Option<Speed> = default,
+        /// How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys.
+        depth: Option<Whole<0, 3>> = default,
     }
 
     /// A prediction, before the run shows what happens.
@@ -83,6 +95,49 @@ object! {
     TaskForm, "an object with task and hint" {
         task: Short,
         hint: Short,
+        /// Script entries that solve the task. "Show me" runs them.
+        solution: Option<Few<EntryForm, 1, SOLUTION_MAX>> = default,
+        /// The parts of the task, shown as a checklist.
+        progress: Option<Few<ProgressForm, 1, 6>> = default,
+        /// After an attempt that did not solve the task, the first entry that holds is shown.
+        feedback: Option<Few<FeedbackForm, 1, 4>> = default,
+    }
+
+    ProgressForm, "an object with text and when" {
+        text: Short,
+        when: PredicateForm,
+    }
+
+    FeedbackForm, "an object with when and say" {
+        when: PredicateForm,
+        say: Words<SAY_WORDS>,
+    }
+
+    /// An exam-style question, whose answer does not depend on the run.
+    QuizForm, "an object with question and choices" {
+        question: Words<QUIZ_WORDS>,
+        choices: Few<QuizChoiceForm, 2, 4>,
+    }
+
+    QuizChoiceForm, "an object with text, why and right" {
+        text: Short,
+        /// Why this choice is right or wrong.
+        why: Words<WHY_WORDS>,
+        /// True for exactly one of the choices.
+        right: Option<bool> = default,
+    }
+
+    /// A table that is shown in place of the view.
+    TableForm, "an object with columns and rows" {
+        columns: Few<Short, 1, 4>,
+        rows: Few<RowForm, 1, 8>,
+    }
+
+    RowForm, "an object with cells and lesson" {
+        /// One for each column.
+        cells: Few<Short, 1, 4>,
+        /// The number of a built-in lesson to link to.
+        lesson: Option<Whole<1, 99>> = default,
     }
 }
 
@@ -109,12 +164,21 @@ impl<const MAX: usize> Form for Words<MAX> {
     fn read(&mut self, json: &Json) -> Result<(), BadInput> {
         let allowed = format!("text of 1 to {MAX} words");
         let Some(text) = json.as_str() else { return refused(json, allowed) };
-        match text.split_whitespace().count() {
+        match shown_words(text) {
             few if (1..=MAX).contains(&few) => text.clone_into(&mut self.0),
             many => return Err(BadInput::new("", format!("text of {many} words"), allowed)),
         }
         Ok(())
     }
+}
+
+/// Counts the words that a reader sees: of `[[term|shown text]]`, only the shown text.
+fn shown_words(text: &str) -> usize {
+    let hidden = text.split("[[").skip(1).filter_map(|marked| {
+        let (term, _) = marked.split_once("]]")?.0.split_once('|')?;
+        Some(term.split_whitespace().count().saturating_sub(1))
+    });
+    text.split_whitespace().count() - hidden.sum::<usize>()
 }
 
 /// A section of the paper, such as 4.8.1.
@@ -188,7 +252,46 @@ impl<'s> Checker<'s> {
             let asked = self.question(&choice.when);
             asked.map_err(|refusal| refusal.under("when").at(index).under("ask.choices"))?;
         }
+        if let Some(task) = &step.task {
+            self.check_task(task).map_err(|refusal| refusal.under("do"))?;
+        }
+        if let Some(quiz) = &step.quiz {
+            check_quiz(quiz).map_err(|refusal| refusal.under("quiz"))?;
+        }
+        if let Some(table) = &step.table {
+            check_table(table).map_err(|refusal| refusal.under("table"))?;
+        }
         Ok(())
+    }
+
+    fn check_task(&self, task: &TaskForm) -> Result<(), BadInput> {
+        let progress = task.progress.iter().flat_map(|items| &items.0).map(|item| &item.when);
+        let feedback = task.feedback.iter().flat_map(|items| &items.0).map(|item| &item.when);
+        let progress = progress.enumerate().map(|item| ("progress", item));
+        let feedback = feedback.enumerate().map(|item| ("feedback", item));
+        for (field, (index, when)) in progress.chain(feedback) {
+            self.question(when).map_err(|refusal| refusal.under("when").at(index).under(field))?;
+        }
+        let mut earliest_ms = self.reached_ms;
+        for (index, entry) in task.solution.iter().flat_map(|all| all.0.iter().enumerate()) {
+            let at_ms = self.solution_time(entry, earliest_ms);
+            earliest_ms = at_ms.map_err(|refusal| refusal.at(index).under("solution"))?;
+        }
+        Ok(())
+    }
+
+    /// Returns the time of a solution's entry. Its names are resolved only when it runs, because
+    /// the script may by then contain the solution itself, or the reader's own commands.
+    fn solution_time(&self, entry: &EntryForm, earliest_ms: f64) -> Result<f64, BadInput> {
+        entry.exactly_one()?;
+        match entry.at_ms.map(|at| at.0) {
+            Some(at_ms) if (earliest_ms..=self.until_ms).contains(&at_ms) => Ok(at_ms),
+            found => {
+                let (from, until) = (plain(earliest_ms), plain(self.until_ms));
+                let allowed = format!("{from}, where the run is by then, to {until} (until_ms)");
+                Err(BadInput::new("at_ms", found.map_or("nothing".into(), plain), allowed))
+            }
+        }
     }
 
     fn question(&self, form: &PredicateForm) -> Result<(), BadInput> {
@@ -210,10 +313,33 @@ impl<'s> Checker<'s> {
     }
 }
 
+fn check_quiz(quiz: &QuizForm) -> Result<(), BadInput> {
+    match quiz.choices.0.iter().filter(|choice| choice.right == Some(true)).count() {
+        1 => Ok(()),
+        count => {
+            let found = format!("{count} right choices");
+            Err(BadInput::new("choices", found, "exactly one with \"right\": true"))
+        }
+    }
+}
+
+fn check_table(table: &TableForm) -> Result<(), BadInput> {
+    let columns = table.columns.0.len();
+    let mut rows = table.rows.0.iter().map(|row| row.cells.0.len()).enumerate();
+    let Some((index, cells)) = rows.find(|&(_, cells)| cells != columns) else { return Ok(()) };
+    let allowed = format!("a list of {columns}, one for each column");
+    Err(BadInput::new("cells", format!("a list of {cells}"), allowed).at(index).under("rows"))
+}
+
 fn exclude_each_other(step: &StepForm) -> Result<(), BadInput> {
     let refuse = |found: &str, allowed: &str| Err(BadInput::new("", found, allowed));
     let is_open = step.at_ms.is_none() && step.until.is_none();
     match (&step.ask, &step.task) {
+        (Some(_), _) if step.quiz.is_some() => refuse("ask and quiz", "one of the two"),
+        (_, Some(_)) if step.quiz.is_some() => refuse("do and quiz", "one of the two"),
+        _ if step.quiz.is_some() && !is_open => {
+            refuse("quiz in a step that runs", "quiz without at_ms and until, or ask")
+        }
         (Some(_), Some(_)) => refuse("ask and do", "one of the two"),
         (Some(_), None) if is_open => {
             refuse("ask alone", "at_ms or until too: they show the answer")

@@ -104,7 +104,9 @@ schema! {
         json_schema!({ "type": "array", "items": one, "minItems": LO, "maxItems": HI })
     };
     impl[const MAX: usize] Words<MAX>, "Words", |_| {
-        let pattern = format!(r"^\s*\S+(\s+\S+){{0,{}}}\s*$", MAX - 1);
+        // The term in `[[term|shown text]]` is not shown, so it belongs to the next word.
+        let word = r"(\[\[[^\]|]*\||\S)+";
+        let pattern = format!(r"^\s*{word}(\s+{word}){{0,{}}}\s*$", MAX - 1);
         let description = format!("1 to {MAX} words");
         json_schema!({ "description": description, "type": "string", "pattern": pattern })
     };
