@@ -312,7 +312,7 @@ fn a_swarm_tells_what_it_played_and_a_seed_is_replayed_from_its_own_scenario() {
     assert_eq!(again.status.code(), Some(0), "{}", err(&again));
     let told = run(&["replay", "2"]);
     assert_eq!(told.status.code(), Some(0), "{}", err(&told));
-    assert!(out(&told).contains("All is healed."));
+    assert!(out(&told).contains("All faults were healed."));
     for seeds in ["4..4", "5..1", "1", "a..b"] {
         let refused = run(&["swarm", "--seeds", seeds]);
         assert_eq!(refused.status.code(), Some(2), "{seeds}");

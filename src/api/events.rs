@@ -23,6 +23,9 @@ api! {
     /// A client's operation.
     pub struct OpView {
         pub id: String,
+        /// The name of the client that made the request, if it has one.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub client: Option<String>,
         pub kind: OpKind,
         pub key: String,
         /// Null if no node was up.
@@ -60,12 +63,57 @@ api! {
         pub at_ms: f64,
     }
 
+    /// The type of a log event. The JSON spellings, such as `hint-stored`, are stable.
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum EventKind {
+        Send,
+        Deliver,
+        Lost,
+        Timer,
+        Client,
+        Answer,
+        View,
+        Fault,
+        Idle,
+        Expect,
+        BufferLost,
+        DiskFailed,
+        Start,
+        Coordinates,
+        Forward,
+        Durable,
+        Acknowledged,
+        StandIn,
+        ClockCut,
+        FalseDominance,
+        HintStored,
+        HintDelivered,
+        ReadRepair,
+        Suspect,
+        Trust,
+        Gossip,
+        Joined,
+        Left,
+        Moved,
+        Partitions,
+        Received,
+        Compared,
+        Hashes,
+        RecordSent,
+        Mended,
+        TreesRebuilt,
+        Reaped,
+        Overloaded,
+        Slices,
+        Rests,
+    }
+
     pub struct LogEvent {
         pub id: u64,
         pub at_ms: f64,
         pub cause: Option<u64>,
-        /// A stable identifier, such as `hint-stored`.
-        pub kind: &'static str,
+        pub kind: EventKind,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub node: Option<u32>,
         #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,6 +1,6 @@
 //! The ring, keys, nodes, operations and events of a simulated world.
 
-use crate::api::{self, SkipReason};
+use crate::api::{self, EventKind, SkipReason};
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::time::Instant;
@@ -186,8 +186,10 @@ fn walk(
     };
     let view = |step: &crate::data::ring::Step| {
         let skip = step.skipped.map(|skip| match skip {
-            Skip::AlreadyListed => (SkipReason::AlreadyListed, format!("already {}", step.place)),
-            Skip::SameZone => (SkipReason::SameZone, "its zone is on the list".into()),
+            Skip::AlreadyListed => {
+                (SkipReason::AlreadyListed, format!("already replica {}", step.place))
+            }
+            Skip::SameZone => (SkipReason::SameZone, "its zone already has a replica".into()),
         });
         let place = skip.is_none().then_some(step.place);
         let (skip_reason, skipped) = skip.unzip();
@@ -322,6 +324,7 @@ pub fn op(world: &World, op: &OpRecord) -> api::OpView {
     let (error, definite) = failure(&op.outcome).unzip();
     api::OpView {
         id: op.name.clone(),
+        client: op.client.clone(),
         kind: match op.kind {
             OpKind::Put => api::OpKind::Put,
             OpKind::Get => api::OpKind::Get,
@@ -367,7 +370,14 @@ pub fn beat(beat: &Beat) -> api::BeatView {
 }
 
 /// Kinds of events that are traffic.
-const TRAFFIC: [&str; 6] = ["send", "deliver", "lost", "timer", "coordinates", "acknowledged"];
+const TRAFFIC: [EventKind; 6] = [
+    EventKind::Send,
+    EventKind::Deliver,
+    EventKind::Lost,
+    EventKind::Timer,
+    EventKind::Coordinates,
+    EventKind::Acknowledged,
+];
 
 /// What a timeline shows of the events from this id on, the newest of them and no more than `max`:
 /// a request's own traffic, which is little, as its story is told from it; and of all else what is
@@ -515,7 +525,7 @@ mod tests {
     fn only_the_answer_to_a_read_of_siblings_counts_them() {
         let events = marks(&fork("dotted", "A"), 0, usize::MAX);
         let counted = events.iter().filter_map(|one| Some((one.kind, one.siblings?)));
-        assert_eq!(counted.collect::<Vec<_>>(), [("answer", 2)]);
+        assert_eq!(counted.collect::<Vec<_>>(), [(EventKind::Answer, 2)]);
     }
 
     /// Two are cut off, one crashes, one comes and one goes.

@@ -1,5 +1,6 @@
 //! Two runs beside each other: the first thing that differs, and what it has led to.
 
+use crate::api::EventKind;
 use crate::base::time::Instant;
 use crate::sim::scenario::{BadInput, Scenario};
 use crate::sim::words::{Told, tell};
@@ -24,7 +25,7 @@ const CHUNK: u64 = 4_096;
 /// Of each log so many events are held against the other's.
 const TOLD: u64 = 400;
 /// They say what a scenario expects, and that time passes: not what happened.
-const SILENT: [&str; 2] = ["expect", "timer"];
+const SILENT: [EventKind; 2] = [EventKind::Expect, EventKind::Timer];
 
 impl Pair {
     /// Plays both scenarios up to `to`.
@@ -127,6 +128,6 @@ mod tests {
         assert_eq!(parted.at, Instant::from_ms_f64(30_000.0));
         let [_, other] = &parted.only;
         let (at, told) = other.as_ref().expect("its log tells of the crash");
-        assert_eq!((*at, told.kind), (parted.at, "fault"));
+        assert_eq!((*at, told.kind), (parted.at, EventKind::Fault));
     }
 }

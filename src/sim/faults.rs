@@ -107,7 +107,7 @@ mod tests {
             [
                 fault("A's disk full", 1.0, 2.0),
                 fault("A's disk slow", 2.0, 9.0),
-                fault("B's clock moved", 3.0, 9.0),
+                fault("B's clock skewed", 3.0, 9.0),
                 fault("network loss", 4.0, 5.0),
                 fault("A | BC", 6.0, 9.0),
             ]

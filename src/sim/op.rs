@@ -2,14 +2,17 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::prose::count;
 use crate::base::time::Instant;
 use crate::data::version::{Context, Version};
-use crate::protocol::config::Config;
+use crate::protocol::config::{Config, QuorumRule};
 use crate::protocol::message::{Failure, FailureReason, Replica};
 
 #[derive(Clone, Debug)]
 pub struct OpRecord {
     pub name: String,
+    /// The name of the client, for display only.
+    pub client: Option<String>,
     pub kind: OpKind,
     pub key: Key,
     /// The node that the client talked to; none when nobody was up.
@@ -50,10 +53,35 @@ impl OpRecord {
         homes.len().clamp(1, self.need as usize)
     }
 
+    /// Returns the nodes whose responses formed the quorum, or nothing if there is none yet.
+    ///
+    /// Later responses are left out, and so are those of fallback nodes if `rule` ignores them.
+    pub fn quorum(&self, rule: QuorumRule) -> Vec<Replica> {
+        let in_time = |one: &&Acknowledged| self.finished.is_none_or(|end| one.at <= end);
+        let counts =
+            |one: &&Acknowledged| rule.counts_stand_ins() || one.replica.stands_in_for.is_none();
+        let formed_at = |coordinator: NodeId| {
+            let mut quorum: Vec<Replica> = Vec::new();
+            for one in self.acknowledged.iter().filter(in_time).filter(counts) {
+                if one.to == coordinator && quorum.iter().all(|it| it.node != one.replica.node) {
+                    quorum.push(one.replica);
+                }
+                if quorum.len() == self.need as usize {
+                    return Some(quorum);
+                }
+            }
+            None
+        };
+        // A write that was forwarded twice has two coordinators.
+        let coordinators = self.acknowledged.iter().map(|one| one.to);
+        self.coordinator.into_iter().chain(coordinators).find_map(formed_at).unwrap_or_default()
+    }
+
     /// An operation that begins now, and has heard nothing yet.
     pub fn begun(name: String, kind: OpKind, key: Key, need: u32, started: Instant) -> OpRecord {
         OpRecord {
             name,
+            client: None,
             kind,
             key,
             via: None,
@@ -111,36 +139,32 @@ pub struct Acknowledged {
     pub at: Instant,
 }
 
-/// Why a request was not served, told.
+/// Says why a request failed, as a clause.
 pub fn of_failure(failure: &Failure, config: &Config) -> String {
     let Failure { reason, needed, reached } = *failure;
     match reason {
         FailureReason::TooFewHealthy => {
-            let whose = if config.quorum.counts_stand_ins() { "" } else { " of the first N" };
-            let (needed, of) = (counted(needed, "answer"), counted(reached, "node"));
-            let verb = if reached == 1 { "is" } else { "are" };
-            format!("it needs {needed}, and {of}{whose} {verb} believed up")
+            let nodes = match config.quorum.counts_stand_ins() {
+                true => count(reached, "node"),
+                false => count(reached, "primary replica"),
+            };
+            let verb = if reached == 1 { "appears" } else { "appear" };
+            format!("the quorum is {needed}, but only {nodes} {verb} to be up")
         }
-        FailureReason::Timeout => format!("{reached} of {needed} answers came in time"),
-        FailureReason::Overloaded => "the coordinator has no room for more".into(),
+        FailureReason::Timeout => {
+            format!("{reached} of {} arrived in time", count(needed, "required response"))
+        }
+        FailureReason::Overloaded => "the coordinator is overloaded; try again later".into(),
         FailureReason::BadQuorum => {
-            format!("{needed} answers were asked for; allowed is 1 to {}", config.n)
+            format!("a quorum of {needed} is out of range; use 1 to {}", config.n)
         }
-        FailureReason::NotAMember => "the node belongs to no ring".into(),
+        FailureReason::NotAMember => "the node is not a member of the ring".into(),
         FailureReason::TooLarge => "the key or the value is too large".into(),
         FailureReason::TooManySiblings => {
-            "the key has too many versions side by side: read it first, then put with the context \
-             of that answer"
+            "the key has too many concurrent versions; read it, then write with the context that \
+             the read returns"
                 .into()
         }
-        FailureReason::DiskFull => {
-            "the disk is full: delete something, or add a node to the ring".into()
-        }
+        FailureReason::DiskFull => "the disk is full; delete some keys or add a node".into(),
     }
-}
-
-/// `1 node`, `2 nodes`.
-fn counted(number: u32, what: &str) -> String {
-    let ending = if number == 1 { "" } else { "s" };
-    format!("{number} {what}{ending}")
 }

@@ -1,23 +1,26 @@
-//! The log in words: one sentence an event, in the paper's terms.
+//! Describes each log event: its kind, its participants and a caption from [`captions`].
 
+pub mod captions;
+mod messages;
+mod requests;
+
+use crate::api::EventKind;
 use crate::base::blob::Key;
 use crate::base::id::{ClientId, NodeId};
+use crate::base::prose::{count, duration};
 use crate::base::time::Span;
 use crate::data::version::Actor;
 use crate::protocol::admission::SLICES;
 use crate::protocol::config::Config;
 use crate::protocol::message::{Notice, Suspicion};
-use crate::sim::kind::MessageKind;
 use crate::sim::log::{Hop, LogEvent, Staleness, What};
-use crate::sim::network::Loss;
-use crate::sim::op::{OpKind, OpRecord, Outcome};
+use crate::sim::op::OpRecord;
 use crate::sim::world::World;
 
 /// An event, told.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Told {
-    /// A short name of what sort of event it is.
-    pub kind: &'static str,
+    pub kind: EventKind,
     pub node: Option<NodeId>,
     pub peer: Option<NodeId>,
     pub op: Option<usize>,
@@ -49,379 +52,240 @@ impl Names for World {
     }
 }
 
+impl Told {
+    fn minor(kind: EventKind, text: String) -> Told {
+        Told { kind, node: None, peer: None, op: None, key: None, is_notable: false, text }
+    }
+
+    fn notable(kind: EventKind, text: String) -> Told {
+        Told { is_notable: true, ..Told::minor(kind, text) }
+    }
+
+    fn at(self, node: NodeId) -> Told {
+        Told { node: Some(node), ..self }
+    }
+
+    fn with(self, peer: NodeId) -> Told {
+        Told { peer: Some(peer), ..self }
+    }
+
+    fn about(self, key: &Key) -> Told {
+        Told { key: Some(key.clone()), ..self }
+    }
+}
+
 pub fn tell(world: &World, event: &LogEvent) -> Told {
+    let name = |node: &NodeId| world.setup().name(*node);
     match &event.what {
-        What::Sent(hop) => of_hop(world, "send", hop, "sends", ""),
-        What::Delivered(hop) => of_hop(world, "deliver", hop, "to", " arrives"),
+        What::Sent(hop) => {
+            let message = messages::describe(world, hop);
+            of_hop(EventKind::Send, hop, captions::sent(&name(&hop.from), &name(&hop.to), &message))
+        }
+        What::Delivered(hop) => {
+            let message = messages::describe(world, hop);
+            let text = captions::delivered(&name(&hop.from), &name(&hop.to), &message);
+            of_hop(EventKind::Deliver, hop, text)
+        }
         What::Lost { hop, why } => {
-            let ending = match why {
-                Loss::Dropped => ": lost on the way",
-                Loss::Cut => ": stopped by the cut",
-                Loss::DestinationDown => ": nobody is there to receive it",
-                Loss::QueueFull => ": the queue there is full",
-                Loss::ByHand => ": somebody took it away",
-                Loss::Damaged => ": its bytes were damaged, and it is refused",
-            };
-            of_hop(world, "lost", hop, "to", ending)
+            let (message, to) = (messages::describe(world, hop), name(&hop.to));
+            let text = captions::lost(&name(&hop.from), &to, &message, &messages::loss(*why, to));
+            of_hop(EventKind::Lost, hop, text)
         }
         What::BufferLost { node, writes } => {
-            let text = format!(
-                "{} loses {writes} writes that were answered and still in its write buffer.",
-                world.setup().name(*node)
-            );
-            Told { node: Some(*node), ..loud("buffer-lost", text) }
+            let text = captions::buffer_lost(&name(node), &count(writes, "acknowledged write"));
+            Told::notable(EventKind::BufferLost, text).at(*node)
         }
         What::DiskFailed { node } => {
-            let text = format!(
-                "{}'s disk fails, so its process ends. It starts again when the disk is well. \
-                 Requests that it had not answered may have taken effect.",
-                world.setup().name(*node)
-            );
-            Told { node: Some(*node), ..loud("disk-failed", text) }
+            Told::notable(EventKind::DiskFailed, captions::disk_failed(&name(node))).at(*node)
         }
         What::Woke { node } => {
-            let text = format!("{}'s timer is due.", world.setup().name(*node));
-            Told { node: Some(*node), ..quiet("timer", text) }
+            Told::minor(EventKind::Timer, captions::timer(&name(node))).at(*node)
         }
-        What::Asked { op } => of_request(world, *op),
-        What::Answered { op } => of_answer(world, *op),
+        What::Asked { op } => of_op(world, *op, EventKind::Client, requests::request),
+        What::Answered { op } => of_op(world, *op, EventKind::Answer, requests::result),
         What::Polled { client, node, why } => of_poll(world, *client, *node, *why),
         What::Did(command) => {
-            Told { node: command.node(), ..loud("fault", command.tell(&**world.setup())) }
+            let text = command.tell(&**world.setup());
+            Told { node: command.node(), ..Told::notable(EventKind::Fault, text) }
         }
         What::Noticed { node, notice } => of_notice(world, *node, notice),
-        What::Idle { why } => loud("idle", why.clone()),
-        What::Expected { ok: true, .. } => {
-            quiet("expect", "This is what the scenario expects.".into())
-        }
+        What::Idle { why } => Told::notable(EventKind::Idle, why.clone()),
+        What::Expected { ok: true, .. } => Told::minor(EventKind::Expect, captions::expected()),
         What::Expected { ok: false, .. } => {
-            loud("expect", "The scenario expects something else here. The guide says what.".into())
+            Told::notable(EventKind::Expect, captions::unexpected())
         }
     }
 }
 
-fn quiet(kind: &'static str, text: String) -> Told {
-    Told { kind, node: None, peer: None, op: None, key: None, is_notable: false, text }
+fn of_hop(kind: EventKind, hop: &Hop, text: String) -> Told {
+    Told { op: hop.op, key: hop.key.clone(), ..Told::minor(kind, text).at(hop.from).with(hop.to) }
 }
 
-fn loud(kind: &'static str, text: String) -> Told {
-    Told { is_notable: true, ..quiet(kind, text) }
+fn of_op(
+    world: &World,
+    op: usize,
+    kind: EventKind,
+    caption: fn(&World, &OpRecord) -> String,
+) -> Told {
+    // Only the newest operations of a workload have a record.
+    let Some(record) = world.record(op) else { return Told::minor(kind, captions::forgotten()) };
+    let told = Told::notable(kind, caption(world, record)).about(&record.key);
+    Told { node: record.via, op: Some(op), ..told }
 }
 
-fn of_hop(world: &World, kind: &'static str, hop: &Hop, verb: &str, ending: &str) -> Told {
-    let name = |node| world.setup().name(node);
-    let what = of_message(world, hop);
-    let (from, to) = (name(hop.from), name(hop.to));
-    let text = match verb {
-        "sends" => format!("{from} sends {to} {what}."),
-        _ => format!("{from} to {to}, {what}{ending}."),
-    };
-    Told {
-        node: Some(hop.from),
-        peer: Some(hop.to),
-        op: hop.op,
-        key: hop.key.clone(),
-        ..quiet(kind, text)
-    }
-}
-
-fn of_message(world: &World, hop: &Hop) -> String {
-    let key = hop.key.as_ref().map_or_else(String::new, |key| format!("{key:?}"));
-    let owner = hop.hint_for.map_or("", |node| world.setup().name(node));
-    match hop.kind {
-        MessageKind::Put => format!("a copy of {key}"),
-        MessageKind::PutAccepted => "the answer that the copy is stored".into(),
-        MessageKind::HandoffAnswer | MessageKind::TransferAnswer | MessageKind::MendAnswer
-            if hop.is_refusal =>
-        {
-            "the answer that it has no room for that".into()
-        }
-        MessageKind::PutRefused => "the answer that it has no room for the copy".into(),
-        MessageKind::Get => format!("a request for {key}"),
-        MessageKind::GetFound => "what it holds".into(),
-        MessageKind::GetNothing => "the answer that it holds nothing".into(),
-        MessageKind::ReadRepair => format!("the newest {key}, a read repair"),
-        MessageKind::ReadRepairAnswer => "the answer that the copy is repaired".into(),
-        MessageKind::Hint => format!("a copy of {key} with a hint for {owner}"),
-        MessageKind::Handoff => format!("{key}, for which it kept a hint"),
-        MessageKind::HandoffAnswer => "the answer that the hint has arrived".into(),
-        MessageKind::GossipDigest => "a digest of all heartbeats it knows".into(),
-        MessageKind::GossipNews => "the heartbeats of which it has newer ones".into(),
-        MessageKind::Probe => "a probe: are you back?".into(),
-        MessageKind::ProbeAnswer => "an answer to the probe".into(),
-        MessageKind::View => "the members and tokens it knows".into(),
-        MessageKind::Join => "a request to join the ring".into(),
-        MessageKind::NotHome => "the answer that another node keeps the key now".into(),
-        MessageKind::Offer => "an offer of a partition".into(),
-        MessageKind::OfferAnswer => "an answer to the offer".into(),
-        MessageKind::Transfer => "records of a partition that moves".into(),
-        MessageKind::TransferAnswer => "the answer that those records are stored".into(),
-        MessageKind::Compare => "hashes of its Merkle trees".into(),
-        MessageKind::CompareAnswer => "the branches whose hash is different here".into(),
-        MessageKind::Keys => "the hashes of the keys where the trees differ".into(),
-        MessageKind::KeysAnswer => "the records that differ, and a list of those it wants".into(),
-        MessageKind::Mend => "the records that were wanted".into(),
-        MessageKind::MendAnswer => "the answer that those records are stored".into(),
-        MessageKind::Bury => format!("a question: may the tombstone of {key} go?"),
-        MessageKind::BuryAnswer => "an answer about the tombstone".into(),
-        MessageKind::Forward => format!("a put of {key} to coordinate"),
-        MessageKind::ForwardAnswer => "an answer about the put that was passed on".into(),
-    }
-}
-
-fn of_request(world: &World, op: usize) -> Told {
-    let Some(record) = world.record(op) else { return forgotten("client") };
-    let via = record.via.map_or("nobody: no node is up", |node| world.setup().name(node));
-    let verb = match record.kind {
-        OpKind::Put => "puts",
-        OpKind::Get => "gets",
-        OpKind::Delete => "deletes",
-    };
-    let mut text = format!("{}: a client {verb} {:?} through {via}", record.name, record.key);
-    match &record.context_of {
-        Some(seen) => text.extend([", with the context of ", seen, "."]),
-        None if record.kind == OpKind::Put => text.push_str(", without a context."),
-        None => text.push('.'),
-    }
-    of_op(record, op, "client", text)
-}
-
-fn of_answer(world: &World, op: usize) -> Told {
-    let Some(record) = world.record(op) else { return forgotten("answer") };
-    let text = match (&record.outcome, record.kind) {
-        (Outcome::Pending, _) => format!("{} waits.", record.name),
-        (Outcome::Refused(why), _) => format!("{} is refused: {why}.", record.name),
-        (Outcome::Timeout(why), _) => format!("{} ran out of time: {why}.", record.name),
-        (Outcome::Ok, OpKind::Put | OpKind::Delete) => of_accepted_put(world, record),
-        (Outcome::Ok, OpKind::Get) if record.is_stale => {
-            let found = if record.versions.is_empty() { "nothing" } else { "an old version" };
-            format!("{} returns {found}: it misses a put that was accepted before.", record.name)
-        }
-        (Outcome::Ok, OpKind::Get) => match record.versions.len() {
-            0 => format!("{} finds nothing.", record.name),
-            1 => format!("{} returns one version.", record.name),
-            n => format!("{} returns {n} versions: neither covers the other.", record.name),
-        },
-    };
-    of_op(record, op, "answer", text)
-}
-
-/// A client asks for a view. Those of loads are too many to be told.
+/// Describes a client's request for the membership list. A workload's are never notable.
 fn of_poll(world: &World, client: ClientId, node: NodeId, why: Option<Staleness>) -> Told {
     let name = |node| world.setup().name(node);
-    let asks = format!("asks {} for the members and tokens it knows", name(node));
     let text = match why {
-        None => format!("A client {asks}."),
-        Some(Staleness::Silent(asked)) => {
-            format!("A client that {} does not answer {asks}.", name(asked))
-        }
-        Some(Staleness::NoMember(asked)) => {
-            format!("A client hears that {} is no member, and {asks}.", name(asked))
-        }
-        Some(Staleness::NoHome(asked)) => {
-            format!("A client hears that {} is no home of the key, and {asks}.", name(asked))
-        }
+        None => captions::polls(&name(node)),
+        Some(Staleness::Silent(asked)) => captions::polls_after_silence(&name(asked), &name(node)),
+        Some(Staleness::NoMember(asked)) => captions::polls_after_leave(&name(asked), &name(node)),
+        Some(Staleness::NoHome(asked)) => captions::polls_after_move(&name(asked), &name(node)),
     };
     let is_notable = why.is_some() && client == ClientId(0);
-    Told { node: Some(node), is_notable, ..quiet("view", text) }
+    Told { is_notable, ..Told::minor(EventKind::View, text).at(node) }
 }
 
-fn of_accepted_put(world: &World, record: &OpRecord) -> String {
-    let absent =
-        record.acknowledged.iter().find_map(|a| Some((a.replica.node, a.replica.stands_in_for?)));
-    let name = |node| world.setup().name(node);
-    match absent {
-        Some((node, absent)) => format!(
-            "{} is accepted all the same: {} stands in for {}.",
-            record.name,
-            name(node),
-            name(absent)
-        ),
-        None => format!("{} is accepted: W {} answers are here.", record.name, record.need),
-    }
-}
-
-fn of_op(record: &OpRecord, op: usize, kind: &'static str, text: String) -> Told {
-    Told { node: record.via, op: Some(op), key: Some(record.key.clone()), ..loud(kind, text) }
-}
-
-/// Of the many operations of a load the newest are remembered.
-fn forgotten(kind: &'static str) -> Told {
-    quiet(kind, "An operation of a load.".into())
-}
-
-/// What a node notices, told. `names` is a world, or a real node that knows its ring.
+/// Describes what a node reports. `names` is a simulated world or a real node.
 pub fn of_notice(names: &dyn Names, id: NodeId, notice: &Notice) -> Told {
-    let name = |node: NodeId| names.name(node);
-    let me = name(id);
+    use EventKind as Kind;
+    let (minor, notable) = (Told::minor, Told::notable);
+    let name = |node: &NodeId| names.name(*node);
+    let shown = |key: &Key| format!("{key:?}");
+    let me = &name(&id);
     let told = match notice {
         Notice::Started { incarnation, .. } => {
-            quiet("start", format!("{me} begins its incarnation {incarnation}."))
+            minor(Kind::Start, captions::started(me, incarnation))
         }
         Notice::Coordinates { key, need, .. } => {
-            let text =
-                format!("{me} coordinates a request for {key:?}: {need} answers are needed.");
-            Told { key: Some(key.clone()), ..quiet("coordinates", text) }
+            let text = captions::coordinates(me, &shown(key), &count(need, "response"));
+            minor(Kind::Coordinates, text).about(key)
         }
         Notice::Forwards { to, .. } => {
-            let text =
-                format!("{me} is not among the first N, so it passes the put to {}.", name(*to));
-            Told { peer: Some(*to), ..loud("forward", text) }
+            notable(Kind::Forward, captions::forwards(me, &name(to))).with(*to)
         }
         Notice::AsksDurably { node, .. } => {
-            let text = format!(
-                "{} answers only when it is on its disk. The others may buffer it.",
-                name(*node)
-            );
-            Told { peer: Some(*node), ..quiet("durable", text) }
+            minor(Kind::Durable, captions::durable(&name(node))).with(*node)
         }
         Notice::Acknowledged { replica, .. } => {
-            let text = format!("{} has answered {me}.", name(replica.node));
-            Told { peer: Some(replica.node), ..quiet("acknowledged", text) }
+            let text = captions::acknowledged(me, &name(&replica.node));
+            minor(Kind::Acknowledged, text).with(replica.node)
         }
         Notice::Replaced { silent, by, .. } => {
+            let (failed, next) = (&name(silent), &name(&by.node));
             let text = match by.stands_in_for {
-                Some(absent) => format!(
-                    "{} does not answer {me}, so {} stands in for {}.",
-                    name(*silent),
-                    name(by.node),
-                    name(absent)
-                ),
-                None => {
-                    format!("{} does not answer {me}, so it asks {}.", name(*silent), name(by.node))
-                }
+                None => captions::retries(me, failed, next),
+                Some(replica) if replica == *silent => captions::falls_back(me, failed, next),
+                Some(replica) => captions::falls_back_again(me, failed, next, &name(&replica)),
             };
-            Told { peer: Some(by.node), ..loud("stand-in", text) }
+            notable(Kind::StandIn, text).with(by.node)
         }
         Notice::ClockCut { key } => {
-            let text = format!("{me} drops the oldest entry of a clock of {key:?} that is full.");
-            Told { key: Some(key.clone()), ..loud("clock-cut", text) }
+            notable(Kind::ClockCut, captions::clock_truncated(me, &shown(key))).about(key)
         }
         Notice::FalseDominance { key } => {
-            let text =
-                format!("{me}'s new clock covers a version of {key:?} that its client never saw.");
-            Told { key: Some(key.clone()), ..loud("false-dominance", text) }
+            notable(Kind::FalseDominance, captions::overwrites_unseen(me, &shown(key))).about(key)
         }
         Notice::HintStored { target, key } => {
-            let text = format!("{me} keeps {key:?} apart, with a hint for {}.", name(*target));
-            Told { peer: Some(*target), key: Some(key.clone()), ..loud("hint-stored", text) }
+            let text = captions::hint_stored(me, &shown(key), &name(target));
+            notable(Kind::HintStored, text).with(*target).about(key)
         }
         Notice::HintDelivered { target, key } => {
-            let text =
-                format!("{me} handed {key:?} over to {} and dropped the hint.", name(*target));
-            Told { peer: Some(*target), key: Some(key.clone()), ..loud("hint-delivered", text) }
+            let text = captions::hint_delivered(me, &shown(key), &name(target));
+            notable(Kind::HintDelivered, text).with(*target).about(key)
         }
         Notice::ReadRepair { key, node, .. } => {
             let text = match *node == id {
-                true => format!("{me} was stale itself, and takes the newest {key:?}."),
-                false => format!("{} was stale, so {me} sends it the newest {key:?}.", name(*node)),
+                true => captions::repairs_itself(me, &shown(key)),
+                false => captions::repairs(me, &shown(key), &name(node)),
             };
-            Told { peer: Some(*node), key: Some(key.clone()), ..loud("read-repair", text) }
+            notable(Kind::ReadRepair, text).with(*node).about(key)
         }
         Notice::Suspects { node, why } => {
-            let evidence = match why {
-                Suspicion::Silent => "two of its requests in a row went unanswered".to_owned(),
-                Suspicion::Stale => {
-                    // A thousandth of milliseconds is seconds.
-                    let config = names.config();
-                    match config.suspect_phi.map(|phi| Span(u64::from(phi) * 1_000)) {
-                        Some(phi) => format!("its heartbeat is late enough for a phi of {phi}"),
-                        None => {
-                            let seconds = Span(config.suspect_after.0 / 1_000);
-                            format!("no newer heartbeat for {seconds} s")
-                        }
-                    }
+            let (config, peer) = (names.config(), &name(node));
+            let text = match (why, config.suspect_phi) {
+                (Suspicion::Silent, _) => captions::suspects_silent(me, peer),
+                // Phi is in thousandths, and a span prints its millionths.
+                (Suspicion::Stale, Some(phi)) => {
+                    captions::suspects_phi(me, peer, &Span(u64::from(phi) * 1_000))
+                }
+                (Suspicion::Stale, None) => {
+                    captions::suspects_stale(me, peer, &duration(config.suspect_after))
                 }
             };
-            let text = format!("{me} suspects {}: {evidence}.", name(*node));
-            Told { peer: Some(*node), ..loud("suspect", text) }
+            notable(Kind::Suspect, text).with(*node)
         }
-        Notice::Trusts { node } => Told {
-            peer: Some(*node),
-            ..loud("trust", format!("{me} trusts {} again.", name(*node)))
-        },
+        Notice::Trusts { node } => {
+            notable(Kind::Trust, captions::trusts(me, &name(node))).with(*node)
+        }
         Notice::GossipRound { with } => {
-            let text = format!("{me} gossips with {}.", name(*with));
-            Told { peer: Some(*with), ..quiet("gossip", text) }
+            minor(Kind::Gossip, captions::gossips(me, &name(with))).with(*with)
         }
-        Notice::MemberJoined { node } => Told {
-            peer: Some(*node),
-            ..loud("joined", format!("{me} learns that {} is a member.", name(*node)))
-        },
-        Notice::MemberLeft { node } => Told {
-            peer: Some(*node),
-            ..loud("left", format!("{me} learns that {} has left.", name(*node)))
-        },
+        Notice::MemberJoined { node } => {
+            let text = match *node == id {
+                true => captions::joined_itself(me),
+                false => captions::joined(me, &name(node)),
+            };
+            notable(Kind::Joined, text).with(*node)
+        }
+        Notice::MemberLeft { node } => {
+            let text = match *node == id {
+                true => captions::left_itself(me),
+                false => captions::left(me, &name(node)),
+            };
+            notable(Kind::Left, text).with(*node)
+        }
         Notice::Moved { partition, from, to } => {
-            let who = |node: &Option<NodeId>| node.map_or_else(|| "nobody".into(), name);
-            let text =
-                format!("Partition {} passes from {} to {}.", partition.0, who(from), who(to));
-            Told { peer: *to, ..loud("moved", text) }
+            let text = match (from, to) {
+                (Some(from), Some(to)) => captions::moved(&partition.0, &name(from), &name(to)),
+                (None, Some(to)) => captions::replica_added(&partition.0, &name(to)),
+                (from, None) => captions::replica_removed(&partition.0, &name(&from.unwrap_or(id))),
+            };
+            Told { peer: *to, ..notable(Kind::Moved, text) }
         }
         Notice::PartitionsChanged { partitions } => {
-            let text = format!(
-                "{me} learns of new tokens. They divide the ring into {partitions} partitions."
-            );
-            loud("partitions", text)
+            notable(Kind::Partitions, captions::repartitioned(me, &count(partitions, "partition")))
         }
         Notice::Received { partition, records } => {
-            let text = format!("{me} stores {records} records of partition {}.", partition.0);
-            quiet("received", text)
-        }
-        Notice::Compared { with, partitions, differing: 0, .. } => {
-            let text =
-                format!("{me} and {} have equal records in {partitions} partitions.", name(*with));
-            Told { peer: Some(*with), ..quiet("compared", text) }
+            minor(Kind::Received, captions::received(me, &count(records, "record"), &partition.0))
         }
         Notice::Compared { with, partitions, differing, .. } => {
-            let with_name = name(*with);
-            let text = format!(
-                "The Merkle roots of {me} and {with_name} differ in {differing} of {partitions} \
-                 partitions."
-            );
-            Told { peer: Some(*with), ..loud("compared", text) }
+            let (peer, partitions) = (&name(with), &count(partitions, "partition"));
+            let told = match differing {
+                0 => minor(Kind::Compared, captions::roots_equal(me, peer, partitions)),
+                n => notable(Kind::Compared, captions::roots_differ(me, peer, n, partitions)),
+            };
+            told.with(*with)
         }
         Notice::HashesSent { to, hashes } => {
-            let text = format!("{me} sends {} {hashes} hashes to compare.", name(*to));
-            Told { peer: Some(*to), ..quiet("hashes", text) }
+            let text = captions::hashes_sent(me, &name(to), &count(hashes, "hash"));
+            minor(Kind::Hashes, text).with(*to)
         }
         Notice::RecordSent { to, key, .. } => {
-            let text = format!("{me} sends {} the {key:?} that differs.", name(*to));
-            Told { peer: Some(*to), key: Some(key.clone()), ..quiet("record-sent", text) }
+            let text = captions::record_sent(me, &name(to), &shown(key));
+            minor(Kind::RecordSent, text).with(*to).about(key)
         }
         Notice::RecordMended { from, key } => {
-            let text = format!(
-                "{me} takes {key:?} from {}: anti-entropy found that it differs.",
-                name(*from)
-            );
-            Told { peer: Some(*from), key: Some(key.clone()), ..loud("mended", text) }
+            let text = captions::record_repaired(me, &shown(key), &name(from));
+            notable(Kind::Mended, text).with(*from).about(key)
         }
         Notice::TreesRebuilt { trees } => {
-            let text =
-                format!("The partitions have changed, so {me} builds {trees} Merkle trees again.");
-            loud("trees-rebuilt", text)
+            notable(Kind::TreesRebuilt, captions::trees_rebuilt(me, &count(trees, "Merkle tree")))
         }
         Notice::Reaped { key, .. } => {
-            let text =
-                format!("The last tombstone of {key:?} is gone: no member has an older version.");
-            Told { key: Some(key.clone()), ..loud("reaped", text) }
+            notable(Kind::Reaped, captions::tombstone_collected(&shown(key))).about(key)
         }
         Notice::Overloaded { key } => {
-            let text = format!("{me} has no room for {key:?}, so it refuses it.");
-            Told { key: Some(key.clone()), ..loud("overloaded", text) }
+            notable(Kind::Overloaded, captions::overloaded(me, &shown(key))).about(key)
         }
         Notice::Slices { slices, answers, late } => {
-            let bound = names.config().admission_p99;
-            let text = format!(
-                "{me} gives background work {slices} of {SLICES} slices of its time: in the last \
-                 minute {late} of {answers} requests and background steps took longer than \
-                 {bound} ms."
-            );
-            loud("slices", text)
+            let (all, bound) =
+                (count(answers, "operation"), duration(names.config().admission_p99));
+            notable(Kind::Slices, captions::throttles(me, slices, &SLICES, late, &all, &bound))
         }
         Notice::Rests { until } => {
-            quiet("rests", format!("{me} does no background work until {until} ms."))
+            minor(Kind::Rests, captions::rests(me, &duration(Span(until.0))))
         }
     };
-    Told { node: Some(id), ..told }
+    told.at(id)
 }

@@ -219,7 +219,7 @@ fn a_home_that_falls_silent_is_stood_in_for_under_strict_and_the_put_waits_for_h
             "sloppy" => assert_eq!(op(&world, "p").outcome, Outcome::Ok),
             _ => assert_eq!(
                 op(&world, "p").outcome,
-                Outcome::Timeout("1 of 2 answers came in time".into()),
+                Outcome::Timeout("1 of 2 required responses arrived in time".into()),
                 "{quorum}"
             ),
         }

@@ -26,11 +26,11 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
   page,
 }) => {
   await compare(page, DOWN, 8500);
-  await expect(told(page)).toHaveText(/^One run until 4\.3\d\d s\. .*p3 is accepted/, {
+  await expect(told(page)).toHaveText(/^One run until 4\.3\d\d s\. .*succeeded: fallback node/, {
     timeout: 60_000,
   });
   await expect(page.getByRole('timer')).toHaveText(/^4\.3/);
-  await expect(side(page, 'sloppy')).toContainText('p3 is accepted');
+  await expect(side(page, 'sloppy')).toContainText('succeeded: fallback node');
   await expect(side(page, 'strict').getByLabel('W = 2: 1 of 2')).toBeVisible();
   const ends = page.getByRole('complementary', { name: 'Inspector' });
   await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*no answer/);

@@ -29,7 +29,7 @@ for (const [width, height] of [
     await ring.accepted(/p1.*accepted/s);
     const holder = page.getByRole('button', { name: /^Node \w+, up, .*1 hint/ });
     await expect(holder).toHaveCount(1, { timeout: 15_000 });
-    await expect(ring.sentence).toContainText(`hint for ${name}`);
+    await expect(ring.sentence).toContainText(`until ${name} recovers`);
     if (isPhone) await page.getByRole('tab', { name: 'Guide' }).click();
     if (width === 900) await ring.button('Guide').click();
     await expect(ring.tasks.first()).toContainText('done');

@@ -53,11 +53,13 @@ test('a node is added by keyboard, and is drawn, listed and known', async ({ pag
   await expect(page.getByRole('tabpanel', { name: 'Node' })).toContainText(/suspected by\s+nobody/);
   await expect(page.getByRole('list', { name: 'Beliefs' })).toHaveCount(0);
   await expect(page.getByRole('group', { name: /^Ring of 7 nodes/ })).toBeVisible();
-  await expect(page.getByLabel('Events')).toContainText('C is told that G joins.');
+  await expect(page.getByLabel('Events')).toContainText(
+    'An administrator asks C to add G to the ring.',
+  );
   const card = page.getByRole('tabpanel', { name: 'Node' });
   await expect(card).toContainText(/join\s+joined at \d+\.\d{3} s, recorded by C/);
   await ring.hurry();
-  await expect(page.getByLabel('Events')).toContainText(/Partition \d+ passes from [A-F] to G/);
+  await expect(page.getByLabel('Events')).toContainText(/Partition \d+ moves from [A-F] to G/);
   // The next one is offered the next letter.
   await ring.button('Add a node…').press('Enter');
   await expect(form(page).getByLabel('name')).toHaveValue('H');
@@ -84,7 +86,9 @@ test('a node leaves from its card, and its place on the ring stays empty', async
   await ring.button('Leave the ring…').click();
   await expect(page.getByRole('table', { name: 'What would move' })).toContainText(/B to [AC-F]/);
   await ring.button('Let B leave').click();
-  await expect(page.getByLabel('Events')).toContainText('B is to leave the ring.');
+  await expect(page.getByLabel('Events')).toContainText(
+    'An administrator removes B from the ring.',
+  );
   await ring.hurry();
   await expect(ring.node('B')).toHaveAccessibleName(/, left,/, { timeout: 20_000 });
   await page.getByRole('tab', { name: 'This ring' }).click();

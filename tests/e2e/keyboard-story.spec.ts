@@ -122,7 +122,7 @@ test('the whole story is played without a pointer', async ({ page }) => {
     await keys.press('Space');
   }
   await keys.enter('Partition');
-  await expect(ring.sentence).toContainText('A, B, C');
+  await expect(ring.sentence).toContainText('A, B and C');
   await keys.put('milk, eggs, jam', 'B');
   await ring.accepted(/p3.*accepted/s);
   await keys.put('milk, eggs, tea', 'F');

@@ -93,7 +93,7 @@ test('a load stands in the timeline, and what it was not served is asked about b
   await failed.first().getByRole('button', { name: /^Why/ }).press('Enter');
   const why = page.getByRole('list', { name: 'Why' }).getByRole('listitem');
   await expect(why.filter({ hasText: /B crashed|C crashed/ }).first()).toBeVisible();
-  await expect(why.last()).toContainText(/^[\d.]+ load \d+ is refused/);
+  await expect(why.last()).toContainText(/^[\d.]+ The (write to|read of) key-\d+ was rejected/);
   const name = (await failed.first().getByRole('button').first().textContent()) ?? '';
   await failed.first().getByRole('button', { name, exact: true }).press('Enter');
   await expect(page.getByRole('tabpanel', { name: 'Request' })).toContainText(name);

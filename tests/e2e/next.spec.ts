@@ -23,7 +23,7 @@ test('an animated step selects its key, is described, and ends paused', async ({
   await ring.at(STORY, 0);
   await ring.button('Next').click();
   await expect(page.getByRole('tab', { name: 'Key' })).toHaveAttribute('aria-selected', 'true');
-  await expect(ring.sentence).toContainText('p1 is accepted', { timeout: 15_000 });
+  await expect(ring.sentence).toContainText('write to cart:ann succeeded', { timeout: 15_000 });
   await expect(ring.button('Play')).toBeVisible();
   await expect(ring.button('Next')).toHaveAttribute('aria-busy', 'false');
   const stands = await now(page);
@@ -40,7 +40,7 @@ test('the same beats end at the same moments, however fast somebody goes', async
   const ring = await Playground.open(page);
   await ring.at(STORY, 0);
   await ring.button('Next').click();
-  await expect(ring.sentence).toContainText('p1 is accepted', { timeout: 15_000 });
+  await expect(ring.sentence).toContainText('write to cart:ann succeeded', { timeout: 15_000 });
   await expect(ring.button('Next')).toHaveAttribute('aria-busy', 'false');
   const slow = [await now(page), await face(page, (face) => face.digest())];
   await face(page, (face) => face.seek(0));
@@ -48,7 +48,7 @@ test('the same beats end at the same moments, however fast somebody goes', async
   await ring.button('Next').click();
   // A second press goes to the beat's end.
   await ring.button('Next').click();
-  await expect(ring.sentence).toContainText('p1 is accepted');
+  await expect(ring.sentence).toContainText('write to cart:ann succeeded');
   expect([await now(page), await face(page, (face) => face.digest())]).toEqual(slow);
 });
 
@@ -123,7 +123,7 @@ for (const [width, height] of [
     const ring = await Playground.open(page);
     await ring.at(STORY, 0);
     await animations(page, 'skip');
-    await nextUntil(ring, /g1 returns one version/);
+    await nextUntil(ring, /read.* returned "milk,eggs"/);
     await nextUntil(ring, /Nothing more happens/);
   });
 }

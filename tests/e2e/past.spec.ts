@@ -17,8 +17,8 @@ test('Why has an answer for a request that the log has long forgotten', async ({
   await ring.button('both').click();
   await page.getByRole('button', { name: 'Why? did both end so' }).click();
   const why = page.getByRole('region', { name: 'Why' }).getByRole('listitem');
-  await expect(why.first()).toContainText('D3: a client puts cart:ann through B');
-  await expect(why.last()).toContainText('both returns 2 versions');
+  await expect(why.first()).toContainText(/writes .* to cart:ann via B/);
+  await expect(why.last()).toContainText('returned 2 concurrent versions');
 });
 
 test('a count leads to the stale read, which looks stale', async ({ page }) => {

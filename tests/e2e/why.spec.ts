@@ -29,10 +29,10 @@ test('a hint is traced to the crash and to the put, and each sentence goes to it
   await ask(page, /^Why\? is there a hint for C/);
   await expect(sentences(page)).toHaveText([
     /C crashed/,
-    /p2: a client puts cart:ann through E/,
-    /C does not answer E/,
-    /F stands in for C/,
-    /F keeps cart:ann apart, with a hint for C/,
+    /writes "milk,eggs" to cart:ann via E/,
+    /C is unavailable, so E tries B/,
+    /C is unavailable, so B falls back to F/,
+    /F stores a hinted replica of cart:ann until C recovers/,
   ]);
   await sentences(page).first().getByRole('button').click();
   await expect(page.getByRole('timer')).toHaveText('2.000 s');
@@ -49,7 +49,7 @@ test('siblings are traced to the puts that did not know of each other', async ({
   await ring.at(STORY, 36_000);
   await page.getByRole('button', { name: 'Key cart:ann' }).press('Enter');
   await ask(page, /^Why\? does it have these versions/);
-  await expect(sentences(page).filter({ hasText: 'with the context of g1' })).toHaveCount(2);
+  await expect(sentences(page).filter({ hasText: 'an earlier read (g1)' })).toHaveCount(2);
 });
 
 test('a suspicion, a refusal and a repair each have an answer', async ({ page }) => {
@@ -62,7 +62,7 @@ test('a suspicion, a refusal and a repair each have an answer', async ({ page })
   await page.getByRole('tab', { name: 'Request' }).click();
   await page.getByRole('button', { name: 'late', exact: true }).first().press('Enter');
   await ask(page, /^Why\? did late end so/);
-  await expect(sentences(page).last()).toContainText('late is refused');
+  await expect(sentences(page).last()).toContainText('write to cart:bob was rejected');
   expect(await sentences(page).count()).toBeLessThanOrEqual(5);
   await ring.at(read('read-repair'), 23_000);
   await page

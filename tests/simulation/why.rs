@@ -42,11 +42,12 @@ fn a_hint_is_told_from_the_crash_over_the_silence_to_the_stand_in() {
     assert_eq!(
         told,
         [
-            "C crashed. Its disk is kept.",
-            "p2: a client puts cart:ann through E, with the context of p1.",
-            "C does not answer E, so it asks B.",
-            "C does not answer B, so F stands in for C.",
-            "F keeps cart:ann apart, with a hint for C.",
+            "C crashed. Its disk is intact.",
+            "A client writes \"milk,eggs\" to cart:ann via E, with the context of an earlier write \
+             (p1).",
+            "C is unavailable, so E tries B.",
+            "C is unavailable, so B falls back to F.",
+            "F stores a hinted replica of cart:ann until C recovers.",
         ]
     );
 }
@@ -67,7 +68,10 @@ fn an_operation_of_a_load_is_asked_about_by_its_name() {
     let number = world.op_number("load 1").expect("it is remembered");
     let told = texts(&world, &About::Op(number));
     assert!(told.iter().any(|text| text.contains("crashed")), "{told:?}");
-    assert!(told.last().is_some_and(|text| text.starts_with("load 1 ")), "{told:?}");
+    assert!(
+        told.last().is_some_and(|text| text.contains("key-") && text.contains("timed out")),
+        "{told:?}"
+    );
     // A script may use such a name itself; and what nobody asked has none.
     assert_eq!(world.op_number("load 7"), Some(0));
     for name in ["load 0", "load 1000000", "load x", "load", "p1"] {
@@ -79,7 +83,7 @@ fn an_operation_of_a_load_is_asked_about_by_its_name() {
 fn a_suspicion_is_told_from_the_fault_that_silenced_the_other() {
     let told = texts(&story(20_000), &About::Belief { node: A, whom: C });
     assert_eq!(told.len(), 2);
-    assert_eq!(told[0], "C crashed. Its disk is kept.");
+    assert_eq!(told[0], "C crashed. Its disk is intact.");
     assert!(told[1].starts_with("A suspects C: "), "{told:?}");
 }
 
@@ -88,9 +92,9 @@ fn siblings_are_told_from_the_puts_that_had_not_seen_each_other() {
     let world = story(60_000);
     let get = world.ops().iter().find(|op| op.versions.len() == 2).expect("the story has one");
     let told = texts(&world, &op(&world, &get.name));
-    let puts = told.iter().filter(|text| text.contains("a client puts")).count();
+    let puts = told.iter().filter(|text| text.contains(" writes \"")).count();
     assert_eq!(puts, 2, "{told:?}");
-    assert!(told.last().is_some_and(|text| text.ends_with("neither covers the other.")));
+    assert!(told.last().is_some_and(|text| text.ends_with("returned 2 concurrent versions.")));
 }
 
 #[test]
@@ -100,7 +104,7 @@ fn a_refusal_is_told_from_the_faults_that_left_too_few() {
     let (last, grounds) = told.split_last().expect("the log has it");
     assert!(grounds.iter().any(|text| text.starts_with("B crashed")), "{told:?}");
     assert!(grounds.iter().any(|text| text.starts_with("A suspects C")), "{told:?}");
-    assert!(last.starts_with("late is refused"), "{told:?}");
+    assert!(last.starts_with("The write to cart:bob was rejected"), "{told:?}");
 }
 
 /// Why each event of this sort happened, told.
@@ -117,23 +121,23 @@ fn repairs_are_told_from_what_was_missed() {
     assert_eq!(
         told,
         [[
-            "C crashed. Its disk is kept.",
-            "heals: a client gets cart:ann through B.",
-            "C to B, what it holds arrives.",
-            "C was stale, so B sends it the newest cart:ann.",
+            "C crashed. Its disk is intact.",
+            "A client reads cart:ann via B.",
+            "B receives a read response from C.",
+            "Read repair: B sends the latest cart:ann to C, which was stale.",
         ]]
     );
     let world = at(include_str!("../../www/content/scenarios/anti-entropy.json"), 15_000);
     let told = told_of(&world, |notice| matches!(notice, Notice::RecordMended { .. }));
     assert_eq!(told.len(), 1);
-    assert_eq!(told[0].first().map(String::as_str), Some("C crashed. Its disk is kept."));
+    assert_eq!(told[0].first().map(String::as_str), Some("C crashed. Its disk is intact."));
     let told = told_of(&story(26_000), |notice| matches!(notice, Notice::HintDelivered { .. }));
     assert_eq!(
         told[0][2..],
         [
-            "F keeps cart:ann apart, with a hint for C.",
-            "C starts again.",
-            "F handed cart:ann over to C and dropped the hint.",
+            "F stores a hinted replica of cart:ann until C recovers.",
+            "C restarted.",
+            "F handed cart:ann off to C and deleted its hint.",
         ]
     );
 }

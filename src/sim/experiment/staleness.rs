@@ -285,6 +285,7 @@ impl Case {
         let content = Content { value: Value::new(), metadata: Vec::new(), is_tombstone: false };
         let mut put = PutCommand {
             name: String::new(),
+            client: None,
             key: key.clone(),
             content: content.into(),
             context: None,
@@ -292,7 +293,7 @@ impl Case {
             w: None,
             again: None,
         };
-        let mut get = GetCommand { name: String::new(), key, via: None, r: None };
+        let mut get = GetCommand { name: String::new(), client: None, key, via: None, r: None };
         let mut played = Played { gets: vec![[0; 2]; moments.len()], ..Played::default() };
         for (at, &after) in (0..moments.len()).zip(moments).cycle().take(puts as usize) {
             (put.via, get.via) = (drawn(), drawn());

@@ -70,6 +70,17 @@ impl Resolver<'_> {
         (self.name.unwrap_or_default().to_owned(), self.own().key.clone())
     }
 
+    /// Returns the name of the request's client. If none is given, operations named `ann` or
+    /// `ann-…` are Ann's, and likewise Bob's.
+    pub fn client(&self, given: &Option<Name>) -> Option<String> {
+        match (given, self.name.and_then(|name| name.split('-').next())) {
+            (Some(Text(client)), _) => Some(client.clone()),
+            (None, Some("ann")) => Some("Ann".into()),
+            (None, Some("bob")) => Some("Bob".into()),
+            _ => None,
+        }
+    }
+
     /// The node that `field` names.
     pub fn node(&self, field: &str, Text(name): &Name) -> Result<NodeId, BadInput> {
         self.names.find(name).map_err(|refusal| refusal.under(field))

@@ -5,6 +5,7 @@
 //! each time it is played, at every pace. The present is copied and played ahead to find the next
 //! one; the present itself does not move.
 
+use crate::api::EventKind;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
@@ -13,7 +14,7 @@ use crate::sim::command::Action;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, LogEvent, What};
 use crate::sim::verbs::Command;
-use crate::sim::words;
+use crate::sim::words::{self, captions};
 use crate::sim::world::World;
 
 /// What a beat is about: what a page selects.
@@ -65,11 +66,18 @@ enum Topic {
         is_trusted: bool,
     },
     /// Of one kind, whoever notices it.
-    Other(&'static str),
+    Other(EventKind),
 }
 
 /// Kinds of notable events that explain how a program works, not what happens to the ring.
-const ASIDE: [&str; 6] = ["expect", "slices", "trees-rebuilt", "partitions", "view", "start"];
+const ASIDE: [EventKind; 6] = [
+    EventKind::Expect,
+    EventKind::Slices,
+    EventKind::TreesRebuilt,
+    EventKind::Partitions,
+    EventKind::View,
+    EventKind::Start,
+];
 
 /// The next beat after the present; nothing when nothing is to come by itself.
 pub fn next(present: &World) -> Option<Beat> {
@@ -323,8 +331,8 @@ impl Ahead {
         if let Topic::Belief { whom, is_trusted } = topic {
             let name = self.world.setup().name(whom);
             return Some(match is_trusted {
-                true => format!("{all} nodes trust {name} again."),
-                false => format!("{all} more nodes suspect {name}."),
+                true => captions::many_trust(&all, &name),
+                false => captions::many_suspect(&all, &name),
             });
         }
         let tell = |id: u64| words::tell(&self.world, self.event(id)).text;
@@ -333,7 +341,7 @@ impl Ahead {
         }
         let told = tell(*first);
         let count = number(others.len()).to_ascii_lowercase();
-        Some(format!("{}, and {count} more like it.", told.trim_end_matches('.')))
+        Some(captions::and_more(&told.trim_end_matches('.'), &count))
     }
 }
 
@@ -394,10 +402,10 @@ mod tests {
             let found = told.iter().position(|text| text.contains(words));
             found.unwrap_or_else(|| panic!("{words}: {told:#?}"))
         };
-        assert!(told[0].contains("p1 is accepted"), "{told:#?}");
-        let [crash, all, back] = ["A crashed", "more nodes suspect A", "A starts"].map(index);
+        assert!(told[0].contains("The write to cart:ann succeeded"), "{told:#?}");
+        let [crash, all, back] = ["A crashed", "more nodes suspect A", "A restarted"].map(index);
         assert!(crash == 1 && crash < all && all < back, "{told:#?}");
-        let home = index("handed cart:ann over to A");
+        let home = index("handed cart:ann off to A");
         assert!(back < home, "{told:#?}");
     }
 

@@ -22,7 +22,7 @@ impl Verb for Backup {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("A backup is made of {}'s disk.", ring.name(self.node))
+        format!("{}'s disk was backed up.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {

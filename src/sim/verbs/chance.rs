@@ -21,7 +21,7 @@ impl Verb for Chance {
     }
 
     fn tell(&self, _: &impl Named) -> String {
-        format!("Chance is drawn anew from here on: future {}.", quoted(&self.0))
+        format!("The run was reseeded with {}.", quoted(&self.0))
     }
 }
 

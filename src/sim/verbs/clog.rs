@@ -1,6 +1,7 @@
 //! `clog`: what is sent between some nodes is held for a while.
 
 use crate::base::id::NodeId;
+use crate::base::prose::duration;
 use crate::base::time::Span;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
@@ -46,10 +47,11 @@ impl Verb for Clog {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        let (from, to, lasts) = (names(ring, &self.from), names(ring, &self.to), self.lasts);
+        let (from, to) = (names(ring, &self.from), names(ring, &self.to));
+        let lasts = duration(self.lasts);
         match self.one_way {
-            true => format!("What is sent from {from} to {to} is held for {lasts} ms."),
-            false => format!("What is sent between {from} and {to} is held for {lasts} ms."),
+            true => format!("Messages from {from} to {to} are held up for {lasts}."),
+            false => format!("Messages from {from} to {to}, and back, are held up for {lasts}."),
         }
     }
 

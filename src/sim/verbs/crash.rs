@@ -54,11 +54,11 @@ impl Verb for Crash {
     fn tell(&self, ring: &impl Named) -> String {
         let node = ring.name(self.node);
         match self.disk {
-            DiskFate::Keep => format!("{node} crashed. Its disk is kept."),
+            DiskFate::Keep => format!("{node} crashed. Its disk is intact."),
             DiskFate::Lose => format!("{node} crashed and lost its disk."),
-            DiskFate::Torn => format!("{node} crashed in the middle of what it was writing."),
+            DiskFate::Torn => format!("{node} crashed in the middle of a disk write."),
             DiskFate::Old => {
-                format!("{node} crashed, and its disk is put back to its last backup.")
+                format!("{node} crashed, and its disk was restored from the last backup.")
             }
         }
     }

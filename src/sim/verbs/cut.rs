@@ -38,8 +38,8 @@ impl Verb for Cut {
     fn tell(&self, ring: &impl Named) -> String {
         let (from, to) = (names(ring, &self.from), names(ring, &self.to));
         match self.one_way {
-            true => format!("Nothing passes from {from} to {to}."),
-            false => format!("The network is cut: {from} from {to}."),
+            true => format!("A one-way network partition blocks messages from {from} to {to}."),
+            false => format!("A network partition separates {from} from {to}."),
         }
     }
 

@@ -15,6 +15,8 @@ object! {
     DeleteForm, "an object with key" {
         /// The name of the operation; d1, d2 … if left out.
         name as "as": Option<Name> = default,
+        /// The client's name in captions and on the ring, such as "Ann". For display only.
+        client: Option<Name> = default,
         key: Option<KeyText> = default,
         key_for: Option<Vec<Name>> = default,
         via: Option<Name> = default,
@@ -40,6 +42,7 @@ impl Verb for Delete {
         let (name, key) = script.request();
         Ok(Delete(PutCommand {
             name,
+            client: script.client(&form.client),
             key,
             content: Content::tombstone().into(),
             context: script.context(&form.context)?,

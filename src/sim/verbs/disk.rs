@@ -37,12 +37,12 @@ impl Verb for Disk {
     fn tell(&self, ring: &impl Named) -> String {
         let node = ring.name(self.node);
         match self.is {
-            Health::Well => format!("{node}'s disk is well."),
+            Health::Well => format!("{node}'s disk is healthy."),
             Health::Full => {
-                format!("{node}'s disk is full: it reads on, and takes no more copies.")
+                format!("{node}'s disk is full: it serves reads but rejects writes.")
             }
-            Health::Failing => format!("{node}'s disk fails to write from here on."),
-            Health::Slow => format!("{node}'s disk is slow from here on."),
+            Health::Failing => format!("{node}'s disk is failing: its next write will fail."),
+            Health::Slow => format!("{node}'s disk is now slow."),
         }
     }
 

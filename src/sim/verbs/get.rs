@@ -13,6 +13,8 @@ object! {
     GetForm, "an object with key" {
         /// The name of the operation; g1, g2 … if left out.
         name as "as": Option<Name> = default,
+        /// The client's name in captions and on the ring, such as "Ann". For display only.
+        client: Option<Name> = default,
         key: Option<KeyText> = default,
         key_for: Option<Vec<Name>> = default,
         via: Option<Name> = default,
@@ -24,6 +26,7 @@ object! {
 #[derive(Debug, PartialEq)]
 pub struct GetCommand {
     pub name: String,
+    pub client: Option<String>,
     pub key: Key,
     pub via: Option<NodeId>,
     pub r: Option<u32>,
@@ -36,7 +39,13 @@ impl Verb for GetCommand {
 
     fn read(form: &GetForm, script: &Resolver<'_>) -> Result<GetCommand, BadInput> {
         let (name, key) = script.request();
-        Ok(GetCommand { name, key, via: script.via(&form.via)?, r: script.quorum("r", form.r)? })
+        Ok(GetCommand {
+            name,
+            client: script.client(&form.client),
+            key,
+            via: script.via(&form.via)?,
+            r: script.quorum("r", form.r)?,
+        })
     }
 
     fn request(form: &GetForm) -> Option<RequestForm<'_>> {

@@ -24,7 +24,7 @@ impl Verb for Heal {
     }
 
     fn tell(&self, _: &impl Named) -> String {
-        "All is healed.".into()
+        "All faults were healed.".into()
     }
 
     fn silences(&self, _: NodeId, _: Option<NodeId>) -> bool {

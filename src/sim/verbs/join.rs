@@ -59,8 +59,10 @@ impl Verb for JoinCommand {
     fn tell(&self, ring: &impl Named) -> String {
         let node = ring.name(self.node);
         match self.via {
-            Some(via) => format!("{} is told that {node} joins.", ring.name(via)),
-            None => format!("{node} starts, and is told that it joins."),
+            Some(via) => {
+                format!("An administrator asks {} to add {node} to the ring.", ring.name(via))
+            }
+            None => format!("An administrator asks {node} to join the ring."),
         }
     }
 

@@ -23,7 +23,7 @@ impl Verb for Leave {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("{} is to leave the ring.", ring.name(self.node))
+        format!("An administrator removes {} from the ring.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {

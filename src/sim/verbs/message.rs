@@ -67,10 +67,10 @@ impl Verb for OneMessage {
     fn tell(&self, ring: &impl Named) -> String {
         let what = self.told(ring);
         match self.act {
-            HandWord::Drop => format!("Somebody drops {what}."),
-            HandWord::Hold => format!("Somebody holds {what}."),
-            HandWord::Deliver => format!("Somebody lets {what} arrive now."),
-            HandWord::Duplicate => format!("Somebody doubles {what}."),
+            HandWord::Drop => format!("The {what} was dropped."),
+            HandWord::Hold => format!("The {what} is being held."),
+            HandWord::Deliver => format!("The {what} is delivered now."),
+            HandWord::Duplicate => format!("The {what} was duplicated."),
         }
     }
 
@@ -83,8 +83,8 @@ impl OneMessage {
     /// Which message it is, in words.
     pub fn told(&self, ring: &impl Named) -> String {
         let (from, to) = (ring.name(self.from), ring.name(self.to));
-        let nth = if self.nth > 1 { format!("{}. ", self.nth) } else { String::new() };
-        format!("the {nth}{} from {from} to {to}", self.kind.word())
+        let nth = if self.nth > 1 { format!(" #{}", self.nth) } else { String::new() };
+        format!("{} message{nth} from {from} to {to}", self.kind.word())
     }
 }
 
@@ -165,6 +165,6 @@ mod tests {
     fn where_there_is_no_such_message_the_run_says_so() {
         let world = at(60.0, &act(50.0, "drop", "B"));
         let told: Vec<&str> = world.idle().iter().map(|idle| idle.why.as_str()).collect();
-        assert_eq!(told, ["The put from A to B is not on its way."]);
+        assert_eq!(told, ["No put message from A to B is in flight."]);
     }
 }

@@ -27,8 +27,9 @@ pub mod slow;
 pub mod workload;
 
 use crate::base::id::NodeId;
+use crate::base::prose::list;
 use crate::base::time::Span;
-use crate::sim::grammar::bad_input::{self, BadInput, joined};
+use crate::sim::grammar::bad_input::{self, BadInput};
 use crate::sim::grammar::form::object;
 use crate::sim::grammar::questions::PredicateForm;
 use crate::sim::grammar::resolver::Resolver;
@@ -225,7 +226,7 @@ object! {
 /// Nodes as a sentence names them.
 fn names(ring: &impl Named, nodes: &[NodeId]) -> String {
     let names: Vec<String> = nodes.iter().map(|&node| ring.name(node).to_owned()).collect();
-    joined(&names, ", ")
+    list(&names)
 }
 
 /// Nodes as the lane of faults names them: side by side, or their number.

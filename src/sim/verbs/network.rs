@@ -79,7 +79,7 @@ impl Verb for NetworkChange {
     }
 
     fn tell(&self, _: &impl Named) -> String {
-        "The network changes.".into()
+        "Network conditions changed.".into()
     }
 
     /// What differs from the scenario's own network is a trouble.

@@ -25,7 +25,7 @@ impl Verb for Pause {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("{} is paused: what arrives waits.", ring.name(self.node))
+        format!("{} is paused, so its incoming messages queue up.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -17,6 +17,8 @@ object! {
     PutForm, "an object with key and value" {
         /// The name of the operation; p1, p2 … if left out.
         name as "as": Option<Name> = default,
+        /// The client's name in captions and on the ring, such as "Ann". For display only.
+        client: Option<Name> = default,
         key: Option<KeyText> = default,
         /// Instead of `key`: nodes that are all among the first N of the key's preference list.
         key_for: Option<Vec<Name>> = default,
@@ -39,6 +41,7 @@ object! {
 pub struct PutCommand {
     /// What the script calls this operation (`as`).
     pub name: String,
+    pub client: Option<String>,
     pub key: Key,
     pub content: Pooled<Content>,
     /// The operation whose context is handed back; without it the put is blind.
@@ -66,6 +69,7 @@ impl Verb for PutCommand {
         let (name, key) = script.request();
         Ok(PutCommand {
             name,
+            client: script.client(&form.client),
             key,
             content: Content { value: form.value.0.clone().into(), metadata, is_tombstone: false }
                 .into(),

@@ -25,7 +25,7 @@ impl Verb for Restart {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("{} starts again.", ring.name(self.node))
+        format!("{} restarted.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {

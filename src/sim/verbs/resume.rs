@@ -25,7 +25,7 @@ impl Verb for Resume {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("{} goes on.", ring.name(self.node))
+        format!("{} resumed.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -1,7 +1,9 @@
 //! `skew`: a node's clock on the wall is moved. Its timers do not notice.
 
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::{BadInput, plain};
+use crate::base::prose::duration;
+use crate::base::time::Span;
+use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::scalar::SignedMillis;
@@ -35,8 +37,9 @@ impl Verb for Skew {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        let ms = plain(self.nanoseconds as f64 / 1e6);
-        format!("{}'s clock moves by {ms} ms.", ring.name(self.node))
+        let way = if self.nanoseconds < 0 { "back" } else { "forward" };
+        let time = duration(Span(self.nanoseconds.unsigned_abs()));
+        format!("{}'s wall clock jumped {way} by {time}.", ring.name(self.node))
     }
 
     fn node(&self) -> Option<NodeId> {
@@ -48,7 +51,7 @@ impl Verb for Skew {
     }
 
     fn change(&self, ring: &impl Named, changes: &mut Vec<Change>) {
-        let text = format!("{}'s clock moved", ring.name(self.node));
+        let text = format!("{}'s clock skewed", ring.name(self.node));
         changes.push(Change::Begins { kind: ("clock", Some(self.node)), text, lasts: None });
     }
 }

@@ -34,7 +34,11 @@ impl Verb for Slow {
     }
 
     fn tell(&self, ring: &impl Named) -> String {
-        format!("{} now takes {} times as long.", ring.name(self.node), plain(self.factor))
+        let node = ring.name(self.node);
+        match plain(self.factor).as_str() {
+            "1" => format!("{node} runs at normal speed."),
+            factor => format!("{node} now takes {factor} times as long to do anything."),
+        }
     }
 
     fn node(&self) -> Option<NodeId> {

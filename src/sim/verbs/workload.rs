@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::id::NodeId;
+use crate::base::prose::{count, duration};
 use crate::base::rng::Probability;
 use crate::base::time::Span;
 use crate::sim::grammar::bad_input::BadInput;
@@ -100,10 +101,11 @@ impl Verb for Workload {
     fn tell(&self, _: &impl Named) -> String {
         let LoadPlan { clients, keys, lasts, pace, .. } = &*self.0;
         let pace = match pace {
-            Pace::Open { mean } => format!("a request about each {mean} ms"),
-            Pace::Closed { .. } => "each waits for its answer".into(),
+            Pace::Open { mean } => format!(", one request every {} on average", duration(*mean)),
+            Pace::Closed { .. } => String::new(),
         };
-        format!("A load begins: {clients} clients, {keys} keys, {pace}, for {lasts} ms.")
+        let (clients, keys) = (count(clients, "client"), count(keys, "key"));
+        format!("A workload of {} starts: {clients}, {keys}{pace}.", duration(*lasts))
     }
 
     fn others(&self, named: &mut Vec<NodeId>) {

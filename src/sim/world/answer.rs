@@ -369,6 +369,7 @@ mod tests {
         };
         OpRecord {
             name: "g1".into(),
+            client: None,
             kind: OpKind::Get,
             key: Key::new(b"k"),
             via: None,

@@ -34,6 +34,7 @@ impl World {
         let kind = if put.content.is_tombstone { OpKind::Delete } else { OpKind::Put };
         let op = self.begin_op(OpRecord {
             via,
+            client: put.client.clone(),
             context_of: put.context.clone(),
             value: (kind == OpKind::Put).then(|| put.content.value.to_vec()),
             ..OpRecord::begun(put.name.clone(), kind, put.key.clone(), need, self.now)
@@ -58,7 +59,7 @@ impl World {
         let need = get.r.unwrap_or(self.setup.config.r as u32);
         let record =
             OpRecord::begun(get.name.clone(), OpKind::Get, get.key.clone(), need, self.now);
-        let op = self.begin_op(OpRecord { via, ..record });
+        let op = self.begin_op(OpRecord { via, client: get.client.clone(), ..record });
         self.ask(op, via, is_chosen, Op::Get { key: get.key.clone(), r: get.r });
     }
 
@@ -78,8 +79,8 @@ impl World {
                 let Context { clock, reader, .. } = self.through_text(context);
                 Ok((clock, reader))
             }
-            Some(_) => Err(format!("the context is {name}'s, which was never answered")),
-            None => Err(format!("the context is {name}'s, which has not begun")),
+            Some(_) => Err(format!("it needs the context of {name}, which has not succeeded")),
+            None => Err(format!("it needs the context of {name}, which has not started")),
         }
     }
 
@@ -116,7 +117,7 @@ impl World {
             let OpRecord { via, started, .. } = self.seen.ops[op];
             self.see_given_up(op as u64, via, started);
             let via = via.map_or("?", |via| self.setup.name(via));
-            let why = format!("no answer from {via} in time");
+            let why = format!("{via} did not respond in time");
             let asked = self.seen.ops[op].asked;
             self.choice_was_silent(op as u64, asked);
             self.finish(op, Outcome::Timeout(why), asked);

@@ -50,7 +50,7 @@ impl World {
             self.under_way().filter(is_meant).map(|envelope| envelope.id).collect();
         ids.sort_unstable();
         let Some(&id) = ids.get(which.nth - 1) else {
-            return self.find_nothing(format!("{} is not on its way.", which.told(&*self.setup)));
+            return self.find_nothing(format!("No {} is in flight.", which.told(&*self.setup)));
         };
         match which.act {
             HandWord::Drop => {
@@ -58,7 +58,7 @@ impl World {
                 self.lose(&held.envelope, Loss::ByHand);
             }
             HandWord::Hold if self.held.len() >= HELD_MAX => {
-                self.find_nothing(format!("{HELD_MAX} messages are held already."));
+                self.find_nothing(format!("No more than {HELD_MAX} messages can be held."));
             }
             HandWord::Hold => {
                 let held = self.take_out(id);
@@ -117,9 +117,6 @@ impl World {
     }
 
     fn find_nothing(&mut self, why: String) {
-        let mut letters = why.chars();
-        let first = letters.next().map(|letter| letter.to_ascii_uppercase());
-        let why: String = first.into_iter().chain(letters).collect();
         self.note(None, || What::Idle { why: why.clone() });
         if self.seen.idle.len() < IDLE_MAX {
             self.seen.idle.push(Idle { at: self.now, why });

@@ -206,7 +206,7 @@ impl World {
             }
             self.see_given_up(number, via, started);
             let via = via.map_or("?", |via| self.setup.name(via));
-            let why = format!("no answer from {via} in time");
+            let why = format!("{via} did not respond in time");
             let asked = self.seen.load.record(number as usize).map(|record| record.asked);
             let cause = asked.unwrap_or_else(|| self.seen.log.next_id());
             self.choice_was_silent(number, cause);

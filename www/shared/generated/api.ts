@@ -145,6 +145,11 @@ export interface Effects {
 
 export type Entries<V> = Record<string, V>;
 
+/**
+ * The type of a log event. The JSON spellings, such as `hint-stored`, are stable.
+ */
+export type EventKind = "send" | "deliver" | "lost" | "timer" | "client" | "answer" | "view" | "fault" | "idle" | "expect" | "buffer-lost" | "disk-failed" | "start" | "coordinates" | "forward" | "durable" | "acknowledged" | "stand-in" | "clock-cut" | "false-dominance" | "hint-stored" | "hint-delivered" | "read-repair" | "suspect" | "trust" | "gossip" | "joined" | "left" | "moved" | "partitions" | "received" | "compared" | "hashes" | "record-sent" | "mended" | "trees-rebuilt" | "reaped" | "overloaded" | "slices" | "rests";
+
 export interface Expectation {
     at_ms: Decimal;
     ok: boolean;
@@ -372,10 +377,7 @@ export interface LogEvent {
     id: number;
     at_ms: number;
     cause: number | null;
-    /**
-     * A stable identifier, such as `hint-stored`.
-     */
-    kind: string;
+    kind: EventKind;
     node?: number;
     peer?: number;
     op?: string;
@@ -508,6 +510,10 @@ export type OpKind = "put" | "get" | "delete";
  */
 export interface OpView {
     id: string;
+    /**
+     * The name of the client that made the request, if it has one.
+     */
+    client?: string;
     kind: OpKind;
     key: string;
     /**

@@ -1,9 +1,9 @@
 /** Which of the events of one moment tells people most: the sentence under the ring is its text. */
 
-import type { LogEvent } from '../engine/types';
+import type { EventKind, LogEvent } from '../engine/types';
 
 /** What explains comes before what merely happened; kinds not named here lie between. */
-const RANK: Record<string, number> = {
+const RANK: Partial<Record<EventKind, number>> = {
   fault: 9,
   'false-dominance': 8,
   'stand-in': 7,

@@ -76,11 +76,7 @@ export function loadLabels(run: RunView): NodeLabel[] {
   }));
 }
 
-/** Operations named `ann` or `ann-…` are Ann's, and likewise Bob's. */
-function clientOf({ id }: OpView): string {
-  const [prefix] = id.split('-');
-  return prefix === 'ann' ? 'Ann' : prefix === 'bob' ? 'Bob' : 'Client';
-}
+const clientOf = (op: OpView): string => op.client ?? 'Client';
 
 function resultOf({ kind, outcome, stale }: OpView): string {
   if (outcome === 'pending') return kind === 'get' ? 'Reading…' : 'Saving…';
