@@ -124,7 +124,7 @@ test(
     // Sent out, it does not come back when it is loaded again.
     await page.getByRole('button', { name: 'K1, here' }).click();
     await page.getByRole('button', { name: 'Send K1 out' }).click();
-    const out = slow.getByRole('alert').filter({ hasText: 'You were sent out of this room.' });
+    const out = slow.getByRole('alert').filter({ hasText: 'The presenter removed you' });
     await expect(out).toBeVisible(soon);
     await slow.reload();
     await expect(out).toBeVisible(soon);

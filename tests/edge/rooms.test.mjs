@@ -61,9 +61,18 @@ for (const [where, door] of Object.entries(DOORS)) {
     const sentOut = seats.find((seat) => seat.last('you').seat === 'K7');
     await until(() => sentOut.closed === 4403, 5_000, 'the end of K7');
     const back = new Guest(t, url, code, sentOut.hello);
-    assert.match((await back.hears('bye')).why, /sent out/);
+    assert.match((await back.hears('bye')).why, /removed you/);
     const lost = new Guest(t, url, code === '111111' ? '222222' : '111111');
     await until(() => lost.closed === 4404, 5_000, 'no such room');
+
+    const typed = await fetch(`${url}/${code.slice(0, 3)} ${code.slice(3)}`, {
+      redirect: 'manual',
+    });
+    assert.equal(typed.headers.get('Location'), `/#room=${code}`);
+    assert.equal((await fetch(`${url}/rooms/${code}/status`)).status, 200);
+    wall.say({ end: true });
+    await until(() => wall.closed === 4410, 5_000, 'the end of the class');
+    assert.equal((await fetch(`${url}/rooms/${code}/status`)).status, 404);
   });
 }
 
@@ -95,6 +104,19 @@ test('a room is opened by this machine’s own page, or with the deployment’s 
   assert.equal(await page.text(), '<p>The page.</p>');
   const edge = await DOORS['on workerd'](t);
   assert.equal((await openRoom(edge.url)).status, 401);
+});
+
+test('behind a TLS proxy a room needs the secret, and participants can join it', async (t) => {
+  const { url } = await DOORS['in a local network'](t);
+  const origin = 'https://class.example';
+  const more = { 'X-Forwarded-For': '192.0.2.7', 'X-Forwarded-Host': 'class.example' };
+  for (const request of [{ origin, more }, { more }, { origin: null }]) {
+    assert.equal((await openRoom(url, request)).status, 401);
+  }
+  const { status, code, at } = await openRoom(url, { origin, more, secret: SECRET });
+  assert.deepEqual([status, at], [201, []]);
+  const phone = new Guest(t, url, code, {}, { Origin: origin, ...more });
+  assert.equal((await phone.hears('you')).seat, 'K1');
 });
 
 test('twelve devices are one ring through the room: lids shut, and nothing is lost', async (t) => {

@@ -56,11 +56,5 @@ async function serve(port, built) {
 async function serveLan(port) {
   await ensurePage();
   const { serveLan: serve } = await import(pathToFileURL(await bundleLan()).href);
-  const { port: taken, addresses } = await serve(dist, port);
-  const others = addresses.map((one) => `http://${one}/`);
-  console.log(`
-  The playground is at  http://127.0.0.1:${taken}/  on this machine: open a class there.
-  Other devices find it at  ${others.join('  or  ') || 'no address: this machine is in no network'}
-  Anybody in your network can open the page. Stop it with Ctrl+C.
-`);
+  console.log((await serve(dist, port)).announcement);
 }

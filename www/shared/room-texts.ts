@@ -32,6 +32,11 @@ export interface FromWall extends ToAll {
   out: { seat: string };
   /** Whether the door is closed. */
   door: boolean;
+  /** Acknowledges a participant's `did`. */
+  recorded: { seat: string; id: string };
+  /** Ends the class for everybody. */
+  end: boolean;
+  ping: boolean;
 }
 
 export interface At {
@@ -42,6 +47,11 @@ export interface At {
 export interface Did {
   line: Line;
   outcome: string;
+  /** With an id, the participant repeats the message until it is `recorded`. */
+  id?: string;
+  /** How long ago the request began, and how long it took. */
+  age_ms?: number;
+  latency_ms?: number;
 }
 
 export interface FromSeat {
@@ -53,11 +63,14 @@ export interface FromSeat {
   /** Whom its node believes down. */
   down: string[];
   away: boolean;
+  ping: boolean;
 }
 
 export interface ToSeat extends ToAll {
   you: { seat: string; me: string };
   bye: { why: string };
+  recorded: { id: string };
+  pong: boolean;
 }
 
 export type State = 'here' | 'asleep' | 'gone';
@@ -72,6 +85,7 @@ export interface ToWall {
   passed: [string, string, string][];
   did: Did & { seat: string };
   down: { seat: string; seats: string[] };
+  pong: boolean;
 }
 
 /** Why a room closes a socket. */
@@ -107,7 +121,7 @@ const words =
   (most: number, least = 1): Check =>
   (value: unknown, where) => {
     if (typeof value === 'string' && value.length >= least && value.length <= most) return;
-    bad(where, value, `a text of ${least} to ${most} letters`);
+    bad(where, value, `a text of ${least} to ${most} characters`);
   };
 const number: Check = (value: unknown, where) => {
   if (typeof value !== 'number' || !(value >= 0)) bad(where, value, 'a number from 0 on');
@@ -149,9 +163,16 @@ const SEAT_SAYS: Record<keyof FromSeat, Check> = {
   hello: fields({ me: maybe(words(64)) }),
   vote: fields({ ask: words(64), choice: whole }),
   at: AT,
-  did: fields({ line: object, outcome: words(200, 0) }),
+  did: fields({
+    line: object,
+    outcome: words(200, 0),
+    id: maybe(words(64)),
+    age_ms: maybe(number),
+    latency_ms: maybe(number),
+  }),
   down: list(0, SEATS_MAX + 1, NAME),
   away: yesOrNo,
+  ping: yesOrNo,
 };
 
 const WALL_SAYS: Record<keyof FromWall, Check> = {
@@ -166,6 +187,9 @@ const WALL_SAYS: Record<keyof FromWall, Check> = {
   at: AT,
   out: fields({ seat: NAME }),
   door: yesOrNo,
+  recorded: fields({ seat: NAME, id: words(64) }),
+  end: yesOrNo,
+  ping: yesOrNo,
 };
 
 /** What was said, as its field and its value. */
@@ -176,7 +200,7 @@ export const wallSays = (text: string) => said<FromWall>(text, WALL_SAYS);
 export function helloIn(text: string): { key?: string; me?: string } {
   const isWall = /^\s*\{\s*"hello"\s*:\s*\{\s*"key"/.test(text);
   const [name, value] = isWall ? wallSays(text) : seatSays(text);
-  if (name !== 'hello') bad('the first text', { [name]: value }, '{ "hello": { } }');
+  if (name !== 'hello') bad('the first message', { [name]: value }, '{ "hello": { } }');
   return value as { key?: string; me?: string };
 }
 

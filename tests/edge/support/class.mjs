@@ -4,22 +4,26 @@ import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
 import { Program, until } from './programs.mjs';
+import { SECRET } from './ring.mjs';
 
 /** `npm start -- --lan` without the page's build, as a program that can be killed. */
 export async function startLan(t, { lan, site, port }) {
   writeFileSync(`${site}/index.html`, '<p>The page.</p>');
   const call = `serveLan(${JSON.stringify(site)}, ${port}, '127.0.0.1')`;
   const from = pathToFileURL(lan);
-  const script = `import { serveLan } from '${from}'; await ${call}; console.log('up')`;
+  const secret = `process.env.DYNAMO_SECRET = '${SECRET}'`;
+  const script = `import { serveLan } from '${from}'; ${secret}; await ${call}; console.log('up')`;
   const program = new Program(t, process.execPath, ['--input-type=module', '--eval', script]);
   await program.said(/up/);
   return program;
 }
 
-export async function openRoom(url, { secret, ticket, origin } = {}) {
+/** Opens a room as the server's own page does, or as a program if `origin` is null. */
+export async function openRoom(url, { secret, ticket, origin = url, more } = {}) {
   const headers = {
     ...(secret && { Authorization: `Bearer ${secret}` }),
     ...(origin && { Origin: origin }),
+    ...more,
   };
   const body = ticket && JSON.stringify(ticket);
   const response = await fetch(`${url}/rooms`, { method: 'POST', headers, body });
@@ -32,7 +36,8 @@ export class Guest {
   closed = null;
   #isOver = false;
 
-  constructor(t, url, code, hello = {}) {
+  constructor(t, url, code, hello = {}, headers = {}) {
+    this.headers = headers;
     this.address = `${url.replace('http', 'ws')}/rooms/${code}`;
     this.hello = hello;
     this.#open();
@@ -40,7 +45,7 @@ export class Guest {
   }
 
   #open() {
-    this.socket = new WebSocket(this.address);
+    this.socket = new WebSocket(this.address, { headers: this.headers });
     this.socket.on('error', () => {});
     this.socket.on('open', () => this.say({ hello: this.hello }));
     this.socket.on('message', (data) => {

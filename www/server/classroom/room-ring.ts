@@ -86,7 +86,7 @@ export class RoomRing {
   }
 
   message(link: RingLink, data: Uint8Array | string): void {
-    if (typeof data === 'string') this.#drop(link, CLOSE.notBytes, 'bytes are wanted');
+    if (typeof data === 'string') this.#drop(link, CLOSE.notBytes, 'expected a binary message');
     else if (data.length > PACKET_BYTES_MAX) this.#drop(link, CLOSE.tooLong, 'too long');
     else if (link.name === null) this.#greet(link, data);
     else if (this.#links.get(link.name) === link && link.buckets.take('') === 0) this.#pass(data);
@@ -99,11 +99,12 @@ export class RoomRing {
 
   sendOut(seat: string): void {
     const link = this.#links.get(seat);
-    if (link) this.#drop(link, CLOSE.refused, 'sent out');
+    if (link) this.#drop(link, CLOSE.refused, 'removed by the presenter');
   }
 
   end(): void {
-    for (const link of [...this.#links.values()]) this.#drop(link, CLOSE.goingAway, 'it is over');
+    for (const link of [...this.#links.values()])
+      this.#drop(link, CLOSE.goingAway, 'the ring has ended');
     this.#ring?.free();
     this.#ring = null;
     this.#founded = { link: '', via: '' };
@@ -122,16 +123,16 @@ export class RoomRing {
     link.name = name;
     link.hello = hello.slice();
     this.#links.set(name, link);
-    if (before) this.#drop(before, CLOSE.superseded, 'a newer socket took its place');
+    if (before) this.#drop(before, CLOSE.superseded, 'replaced by a newer socket');
     for (const one of this.#links.values()) this.#answer(one);
   }
 
   /** Throws a sentence when this one may not come in. */
   #seatOf(hello: Uint8Array): string {
-    if (!this.#ring) throw new Error('there is no ring here yet');
+    if (!this.#ring) throw new Error('the class has no ring yet');
     const name = this.#names.get(this.#ring.greet(hello)) ?? '';
     if (name === WALL || this.#room.isSeat(name)) return name;
-    throw new Error('this node has no seat here');
+    throw new Error('this node is not a participant');
   }
 
   /** Each hears the greeting of the member that takes in; that one hears the room's own. */

@@ -78,7 +78,7 @@ test('sixty seats at most, from K1 to S6; one whose page is gone is given again'
   const late = device();
   expect([late.voice.closed, late.voice.last('bye')]).toEqual([
     ROOM_CLOSE.out,
-    { why: 'All 60 seats of this room are taken.' },
+    { why: 'This class is full: it has 60 participants.' },
   ]);
   room.left((all[7] as Device).guest);
   expect(you(device()).seat).toBe('K8');
@@ -125,6 +125,43 @@ test('a vote counts once, and nobody hears who chose what', () => {
   screen.say({ ask: { ...ask, id: 'q1 again' } });
   soon();
   expect(screen.voice.last('votes')).toEqual({ id: 'q1 again', answered: 0, by: [] });
+});
+
+test('a presenter that reconnects and repeats the question keeps the votes', () => {
+  const ask = { id: 'q1', question: 'How many?', choices: ['None', 'Two'] };
+  wall().say({ ask });
+  device().say({ vote: { ask: 'q1', choice: 2 } });
+  const again = wall();
+  again.say({ ask });
+  soon();
+  expect(again.voice.last('votes')).toEqual({ id: 'q1', answered: 1, by: ['K1'] });
+  // The counts arrive even if the next question follows at once.
+  again.say({ close: { id: 'q1' } });
+  again.say({ ask: { ...ask, id: 'q2' } });
+  expect(again.voice.said).toContainEqual({ votes: { id: 'q1', counts: [0, 0, 1] } });
+});
+
+test('heartbeats are answered, and a page that stops sending them is disconnected', () => {
+  const [screen, phone, older] = [wall(), device(), device()];
+  phone.say({ ping: true });
+  expect(phone.voice.last('pong')).toBe(true);
+  for (let minute = 0; minute < 3; minute++) {
+    screen.say({ ping: true });
+    vi.advanceTimersByTime(60_000);
+  }
+  const closed = [screen, phone, older].map(({ voice }) => voice.closed);
+  expect(closed).toEqual([null, ROOM_CLOSE.silent, null]);
+});
+
+test('the presenter acknowledges a request to its sender only, and can end the class', () => {
+  const [screen, first, second] = [wall(), device(), device()];
+  first.say({ did: { line: {}, outcome: 'ok', id: 'a', seat: 'K2' } });
+  expect(screen.voice.last('did')).toMatchObject({ seat: 'K1', id: 'a' });
+  screen.say({ recorded: { seat: 'K1', id: 'a' } });
+  expect(first.voice.last('recorded')).toEqual({ id: 'a' });
+  expect(second.voice.last('recorded')).toBeUndefined();
+  screen.say({ end: true });
+  expect([first.voice.closed, ended.mock.calls.length]).toEqual([ROOM_CLOSE.over, 1]);
 });
 
 test('latecomers, and a wall that was loaded again, hear what is in force', () => {
@@ -201,7 +238,7 @@ test('a closed door keeps out who is new, not who returns', () => {
   const screen = wall();
   const one = device();
   screen.say({ door: true });
-  expect(device().voice.last('bye')).toEqual({ why: 'The door of this room is closed.' });
+  expect(device().voice.last('bye')).toEqual({ why: 'This class accepts no new participants.' });
   expect(you(device({ me: you(one).me })).seat).toBe('K1');
   screen.say({ door: false });
   expect(you(device()).seat).toBe('K2');
@@ -271,7 +308,7 @@ test('the room ends ten minutes after the wall has gone, and after four hours', 
   expect(ended).toHaveBeenCalledOnce();
   expect([one.voice.closed, one.voice.last('bye')]).toEqual([
     ROOM_CLOSE.over,
-    { why: 'The class is over.' },
+    { why: 'The class has ended.' },
   ]);
   room = open();
   const last = wall();

@@ -21,6 +21,7 @@ import {
 } from '../../shared/room-texts.ts';
 import { isSame } from '../http/answer.ts';
 import { Buckets } from '../http/rate.ts';
+import { Ballot } from './ballot.ts';
 
 /** One socket for texts, whatever kind of socket it is. */
 export interface Voice {
@@ -44,6 +45,8 @@ const HURRIED_MAX = 50;
 const GUESTS_MAX = 200;
 /** A phone that loads its page at the same time may take a while. */
 const HELLO_MS = 15_000;
+/** A page that has sent a heartbeat must go on; a hidden tab may send only one a minute. */
+const SILENT_MS = 150_000;
 const QUEUED_BYTES_MAX = 4 * 1024 * 1024;
 /** After so many the wall packs the run anew. */
 const LINES_CHARS_MAX = 1024 * 1024;
@@ -51,7 +54,7 @@ const LINES_CHARS_MAX = 1024 * 1024;
 const SOON_MS = 100;
 const WITHOUT_WALL_MS = 10 * 60_000;
 const LONGEST_MS = 4 * 3_600_000;
-const SENT_OUT = 'You were sent out of this room.';
+const SENT_OUT = 'The presenter removed you from this class.';
 
 interface Seat {
   name: string;
@@ -100,8 +103,7 @@ export class Room {
   #force: Partial<ToAll> = {};
   #lines: Line[] = [];
   #linesChars = 0;
-  #votes = new Map<string, number>();
-  #closed: Vote | null = null;
+  #ballot: Ballot | null = null;
   /** The wall's own digest, and those of the seats, at the newest moment. */
   #truth: At | null = null;
   #told: { ms: number; digests: Map<string, string> } | null = null;
@@ -129,8 +131,11 @@ export class Room {
   enter(voice: Voice): Guest {
     const guest = new Guest(voice);
     this.#guests.add(guest);
-    guest.timer = setTimeout(() => this.#part(guest, ROOM_CLOSE.silent, 'no hello'), HELLO_MS);
-    if (this.#guests.size > GUESTS_MAX) this.#part(guest, ROOM_CLOSE.out, 'The room is full.');
+    guest.timer = setTimeout(
+      () => this.#part(guest, ROOM_CLOSE.silent, 'No hello arrived.'),
+      HELLO_MS,
+    );
+    if (this.#guests.size > GUESTS_MAX) this.#part(guest, ROOM_CLOSE.out, 'This class is full.');
     return guest;
   }
 
@@ -138,7 +143,7 @@ export class Room {
     if (!this.#guests.has(guest)) return;
     const most = guest.isWall ? WALL_CHARS_MAX : SEAT_CHARS_MAX;
     try {
-      if (text.length > most) throw new BadText(`text: found more than ${most} letters`);
+      if (text.length > most) throw new BadText(`text: found more than ${most} characters`);
       if (guest.isWall) this.#fromWall(guest, text);
       else if (guest.seat) this.#fromSeat(guest, guest.seat, text);
       else this.#greet(guest, text);
@@ -166,7 +171,7 @@ export class Room {
   end(): void {
     clearTimeout(this.#last);
     for (const timer of [this.#alone, this.#soon]) if (timer) clearTimeout(timer);
-    for (const guest of this.#guests) this.#part(guest, ROOM_CLOSE.over, 'The class is over.');
+    for (const guest of this.#guests) this.#part(guest, ROOM_CLOSE.over, 'The class has ended.');
     if (this.#alone) clearTimeout(this.#alone);
     this.#parts.ended();
   }
@@ -189,7 +194,7 @@ export class Room {
     if (guest.timer) clearTimeout(guest.timer);
     if (key === undefined) this.#seat(guest, me);
     else if (this.isKey(key)) this.#seatWall(guest);
-    else this.#part(guest, ROOM_CLOSE.out, 'This key is not the wall’s.');
+    else this.#part(guest, ROOM_CLOSE.out, 'The presenter key is wrong.');
   }
 
   #seatWall(guest: Guest): void {
@@ -198,7 +203,7 @@ export class Room {
     this.#wall = guest;
     if (this.#alone) clearTimeout(this.#alone);
     this.#alone = null;
-    if (before) this.#part(before, ROOM_CLOSE.superseded, 'Another page is the wall now.');
+    if (before) this.#part(before, ROOM_CLOSE.superseded, 'Another tab is now presenting.');
     this.#tellHere();
     this.#tellVotes();
   }
@@ -214,7 +219,7 @@ export class Room {
     guest.seat = seat;
     seat.guest = guest;
     seat.isAway = false;
-    if (before) this.#part(before, ROOM_CLOSE.superseded, 'Another page has this seat now.');
+    if (before) this.#part(before, ROOM_CLOSE.superseded, 'You joined again in another tab.');
     this.#say(guest, 'you', { seat: seat.name, me: seat.me });
     const { run, go, ...rest } = this.#force;
     if (run) this.#say(guest, 'run', run);
@@ -242,8 +247,8 @@ export class Room {
   }
 
   #whyNone(): string {
-    if (this.#isDoorClosed) return 'The door of this room is closed.';
-    return `All ${SEATS.length} seats of this room are taken.`;
+    if (this.#isDoorClosed) return 'This class accepts no new participants.';
+    return `This class is full: it has ${SEATS.length} participants.`;
   }
 
   #take(name: string, me: string): Seat {
@@ -263,17 +268,26 @@ export class Room {
   #fromSeat(guest: Guest, seat: Seat, text: string): void {
     if (guest.buckets.take('') > 0) {
       guest.hurried += 1;
-      const why = `More than ${RATE.perSecond} texts a second.`;
+      const why = `More than ${RATE.perSecond} messages a second.`;
       if (guest.hurried > HURRIED_MAX) this.#part(guest, ROOM_CLOSE.hurried, why);
       return;
     }
     const [name, value] = seatSays(text);
     if (name === 'vote') this.#vote(seat, value);
     else if (name === 'at') this.#agree(seat, value);
-    else if (name === 'did') this.#say(this.#wall, 'did', { seat: seat.name, ...value });
+    else if (name === 'did') this.#say(this.#wall, 'did', { ...value, seat: seat.name });
     else if (name === 'down') this.#say(this.#wall, 'down', { seat: seat.name, seats: value });
     else if (name === 'away') this.#away(seat, value);
+    else if (name === 'ping') this.#heartbeat(guest);
     else throw new BadText('hello: found a second one, allowed one');
+  }
+
+  /** Answers a heartbeat. Not every runtime has WebSocket pings, and browsers cannot see them. */
+  #heartbeat(guest: Guest): void {
+    if (guest.timer) clearTimeout(guest.timer);
+    const disconnect = () => this.#part(guest, ROOM_CLOSE.silent, 'No heartbeat arrived.');
+    guest.timer = setTimeout(disconnect, SILENT_MS);
+    this.#say(guest, 'pong', true);
   }
 
   #away(seat: Seat, isAway: boolean): void {
@@ -281,14 +295,8 @@ export class Room {
     this.#tellHere();
   }
 
-  #vote(seat: Seat, { ask, choice }: FromSeat['vote']): void {
-    const open = this.#force.ask;
-    // One that comes when the vote is closed comes too late.
-    if (open?.id !== ask) return;
-    const most = open.choices.length;
-    if (choice > most) throw new BadText(`vote.choice: found ${choice}, allowed 0 to ${most}`);
-    this.#votes.set(seat.name, choice);
-    this.#tellVotes();
+  #vote(seat: Seat, vote: FromSeat['vote']): void {
+    if (this.#ballot?.cast(seat.name, vote)) this.#tellVotes();
   }
 
   #fromWall(guest: Guest, text: string): void {
@@ -296,7 +304,11 @@ export class Room {
     if (name === 'hello') throw new BadText('hello: found a second one, allowed one');
     if (name === 'out') this.#sendOut(value.seat);
     else if (name === 'door') this.#isDoorClosed = value;
-    else if (name === 'at') {
+    else if (name === 'ping') this.#heartbeat(guest);
+    else if (name === 'end') this.end();
+    else if (name === 'recorded') {
+      this.#say(this.#seats.get(value.seat)?.guest ?? null, 'recorded', { id: value.id });
+    } else if (name === 'at') {
       this.#truth = value;
       this.#tellAgree();
     } else this.#toAll(guest, text, [name, value] as Said<ToAll>);
@@ -313,7 +325,10 @@ export class Room {
       const { run, go, ring, ...rest } = this.#force;
       [this.#lines, this.#linesChars, this.#force] = [[], 0, rest];
     }
-    if (name === 'ask') [this.#votes, this.#closed] = [new Map(), null];
+    // A presenter that reconnects repeats the open question, which keeps its votes.
+    const isRepeated = name === 'ask' && this.#ballot?.question.id === value.id;
+    if (name === 'ask' && !isRepeated) this.#ballot = new Ballot(value);
+    if (name === 'ask' && this.#ballot) this.#ballot.isOpen = true;
     if (name === 'line') {
       this.#lines.push(value);
       this.#linesChars += text.length;
@@ -322,14 +337,16 @@ export class Room {
     if (name === 'ring') this.#parts.founded?.(value);
     const passed = JSON.stringify({ [name]: value });
     for (const { guest } of this.#seats.values()) if (guest) this.#pass(guest, passed);
-    if (name === 'ask' || name === 'close') this.#tellVotes();
+    if (name === 'ask') this.#tellVotes();
   }
 
   #close(id: string): void {
     const { ask, ...rest } = this.#force;
-    if (ask?.id !== id) return;
-    this.#closed = ask;
+    if (this.#ballot?.question.id !== id) return;
+    this.#ballot.isOpen = false;
     this.#force = rest;
+    // Not batched: the next question would replace the counts.
+    this.#say(this.#wall, 'votes', this.#ballot.summary());
   }
 
   #sendOut(name: string): void {
@@ -337,7 +354,7 @@ export class Room {
     if (!seat) return;
     this.#sentOut.add(name);
     this.#seats.delete(name);
-    this.#votes.delete(name);
+    this.#ballot?.withdraw(name);
     if (seat.guest) this.#part(seat.guest, ROOM_CLOSE.out, SENT_OUT);
     this.#parts.sentOut?.(name);
     this.#tellHere();
@@ -354,17 +371,9 @@ export class Room {
     );
   }
 
-  /** Never who chose what, and while the vote is open not even what was chosen. */
   #tellVotes(): void {
-    const open = this.#force.ask;
-    const vote = open ?? this.#closed;
-    if (!vote) return;
-    this.tell('votes', () => {
-      if (open) return { id: open.id, answered: this.#votes.size, by: [...this.#votes.keys()] };
-      const counts = [0, ...vote.choices.map(() => 0)];
-      for (const choice of this.#votes.values()) counts[choice] = (counts[choice] ?? 0) + 1;
-      return { id: vote.id, counts };
-    });
+    const ballot = this.#ballot;
+    if (ballot) this.tell('votes', () => ballot.summary());
   }
 
   #agree(seat: Seat, { ms, digest }: At): void {

@@ -36,9 +36,9 @@ export class Rooms {
     const { code, key } = ticket;
     const known = this.#rooms.get(code);
     if (known?.room.isKey(key)) return ticket;
-    if (known) throw new Refusal(409, `code: found ${code}, which is another room’s`);
+    if (known) throw new Refusal(409, `Another class already uses the code ${code}.`);
     if (this.#rooms.size >= ROOMS_MAX) {
-      throw new Refusal(503, `rooms: found ${ROOMS_MAX}, which is all that this host has`);
+      throw new Refusal(503, `This server already hosts ${ROOMS_MAX} classes, which is its limit.`);
     }
     const room = new Room({
       code,
@@ -86,14 +86,21 @@ export interface RoomsParts {
   /** Throws a refusal when this one may open no room. */
   checkWall(request: Request, address: string): void;
   /** Where devices find this host, when it knows. */
-  at(): readonly string[];
+  at(request: Request): readonly string[];
+  /** The address for rate limits, if it may differ from the connection's. */
+  clientAddress?(request: Request, address: string): string;
 }
 
-/** `POST /rooms`; all else that begins so wants a socket. */
-export function roomsFace({ rooms, checkWall, at }: RoomsParts) {
+/** Handles `POST /rooms` and `GET /rooms/CODE/status`. The other paths are WebSockets. */
+export function roomsFace({ rooms, checkWall, at, clientAddress }: RoomsParts) {
   return (request: Request, address = ''): Promise<Response> =>
     answered(request, async () => {
       const { pathname } = new URL(request.url);
+      const code = /^\/rooms\/(\d{6})\/status$/.exec(pathname)?.[1];
+      if (code) {
+        if (request.method !== 'GET') throw wrongMethod(request.method, 'GET');
+        return status(rooms, code, clientAddress?.(request, address) ?? address);
+      }
       if (placeIn(pathname)) {
         throw new Refusal(426, 'Upgrade: found nothing, allowed websocket', {
           Upgrade: 'websocket',
@@ -105,8 +112,17 @@ export function roomsFace({ rooms, checkWall, at }: RoomsParts) {
       if (request.method !== 'POST') throw wrongMethod(request.method, 'POST');
       checkWall(request, address);
       const ticket = rooms.open(ticketIn(await readBody(request, BODY_BYTES_MAX, 'send a ticket')));
-      return json({ ...ticket, at: at() }, 201);
+      return json({ ...ticket, at: at(request) }, 201);
     });
+}
+
+function status(rooms: Rooms, code: string, address: string): Response {
+  const found = rooms.find(code, address);
+  if (found === 'no such room') throw new Refusal(404, `No class has the code ${code}.`);
+  if (found === 'too many wrong codes') {
+    throw new Refusal(429, 'Too many wrong codes were tried.', { 'Retry-After': '3' });
+  }
+  return json({ code });
 }
 
 /** Nothing in the body asks for a new room. */
@@ -120,5 +136,5 @@ function ticketIn(body: Uint8Array): Ticket | undefined {
   }
   const { code = '', key = '' } = ticket ?? {};
   if (CODE.test(code) && KEY.test(key)) return { code, key };
-  throw new Refusal(400, 'body: allowed nothing, or the code and the key of a room that was here');
+  throw new Refusal(400, 'The body must be empty, or hold the code and key of an earlier room.');
 }

@@ -1,22 +1,25 @@
-/**
- * `npm start -- --lan`: the built page and a class's rooms at one address, for the devices of a
- * local network. Only this machine may open a room.
- */
+/** `--lan` and `--public-url`: serves the built page and the rooms of classes at one address. */
 
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import type { Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
 import * as peer from '../../pkg/dynamo_peer.js';
+import { HOSTS_CLASSES } from '../../shared/class-page.ts';
 import { httpServer } from '../adapters/node/http.ts';
+import { readModule } from '../adapters/node/modules.ts';
 import { acceptRooms } from '../adapters/node/room-sockets.ts';
 import { serveSite } from '../adapters/node/site.ts';
+import { type Caller, checkPresenter, clientAddress } from '../classroom/access.ts';
 import { packetReader } from '../classroom/room-reader.ts';
 import { Rooms, roomsFace } from '../classroom/rooms.ts';
-import { Refusal } from '../http/answer.ts';
-import { isAllowed, LOOPBACK } from '../http/origins.ts';
+import { redirectToClass } from '../classroom/short-link.ts';
+import { BadFlag } from './flags.ts';
 import { lanAddresses } from './lan-addresses.ts';
+import { readSecret } from './node-secret.ts';
 
 const PORTS_TRIED = 20;
 const EVERYWHERE = '0.0.0.0';
@@ -26,51 +29,117 @@ export interface Lan {
   port: number;
   /** Where other devices find the page: the likeliest first. */
   addresses: string[];
+  /** What to print in the terminal. */
+  announcement: string;
 }
 
-/** `folder` holds the built page. Another port is taken when this one is not free. */
-export async function serveLan(folder: string, port: number, host = EVERYWHERE): Promise<Lan> {
-  peer.initSync({ module: readFileSync(new URL('./dynamo_peer_bg.wasm', import.meta.url)) });
+/** Serves the built page in `folder`, on the next free port if this one is in use. */
+export async function serveLan(
+  folder: string,
+  port: number,
+  host = EVERYWHERE,
+  publicUrl?: string,
+): Promise<Lan> {
+  const publicOrigin = publicUrl === undefined ? undefined : originOf(publicUrl);
+  const givenSecret = readSecret(undefined);
+  const access = { secret: givenSecret ?? randomBytes(16).toString('hex'), publicOrigin };
+  peer.initSync({ module: readModule('dynamo_peer') });
   const rooms = new Rooms(packetReader(peer));
-  const site = serveSite(folder);
-  const at = () => addressesAt((server.address() as AddressInfo).port, host);
-  const isForRooms = /^\/rooms([/?]|$)/;
+  const site = classSite(folder);
+  const at = () => (publicOrigin ? [publicOrigin] : addressesOf(server, host));
+  const api = roomsFace({
+    rooms,
+    checkWall: (request, address) => checkPresenter(request, callerOf(request, address), access),
+    clientAddress: (request, address) => clientAddress(callerOf(request, address)),
+    // A presenter behind a TLS proxy shows the address of its own page.
+    at: (request) => (request.headers.get('Origin')?.startsWith('https:') ? [] : at()),
+  });
   const server: Server = httpServer(
-    roomsFace({ rooms, checkWall, at }),
-    (own) => (request, out) => (isForRooms.test(request.url ?? '') ? own : site)(request, out),
+    async (request, address) =>
+      redirectToClass(new URL(request.url).pathname) ?? api(request, address),
+    (own) => (request, out) => {
+      const [path = ''] = (request.url ?? '').split('?');
+      (/^\/rooms(\/|$)/.test(path) || redirectToClass(path) ? own : site)(request, out);
+    },
   );
-  acceptRooms(server, rooms);
+  acceptRooms(server, rooms, access);
   server.on('close', () => rooms.end());
-  await listen(server, host, port);
-  return { server, port: (server.address() as AddressInfo).port, addresses: at() };
+  // A proxy forwards to one port, so another would be of no use.
+  await listen(server, host, port, publicOrigin ? 0 : PORTS_TRIED);
+  const taken = (server.address() as AddressInfo).port;
+  const secret = givenSecret ? 'the value of DYNAMO_SECRET' : access.secret;
+  const announcement = publicOrigin
+    ? proxyAnnouncement(publicOrigin, taken, secret)
+    : lanAnnouncement(at(), taken, secret);
+  return { server, port: taken, addresses: at(), announcement };
 }
 
-/** From a page of this machine, on this machine. */
-function checkWall(request: Request, address: string): void {
-  const isHere = /^(::ffff:)?127\.|^::1$/.test(address);
-  const { host, protocol } = new URL(request.url);
-  // A name that leads here by somebody else's will is no page of ours.
-  if (isHere && isAllowed(`${protocol}//${host}`, LOOPBACK) && isOurs(request)) return;
-  const allowed = 'allowed this machine at http://127.0.0.1';
-  throw new Refusal(403, `a room is opened from ${address || 'elsewhere'}, ${allowed}`);
+const callerOf = ({ headers }: Request, address: string): Caller => ({
+  address,
+  header: (name) => headers.get(name),
+});
+
+function originOf(text: string): string {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  if (url && /^https?:$/.test(url.protocol) && url.href === `${url.origin}/`) return url.origin;
+  const allowed = 'an address without a path, such as https://class.example';
+  throw new BadFlag(`--public-url: found ${text}, allowed ${allowed}`);
 }
 
-const isOurs = (request: Request) => isAllowed(request.headers.get('Origin'), LOOPBACK);
+/** The built page, marked so that its first screen offers to join a class. */
+function classSite(folder: string): RequestListener {
+  const site = serveSite(folder);
+  const page = readFileSync(join(folder, 'index.html'), 'utf8').replace(
+    '</head>',
+    `<meta name="${HOSTS_CLASSES}" /></head>`,
+  );
+  const replaced = new Map([
+    ['/', { type: 'text/html', body: page }],
+    // The service worker would cache the page without the mark, and a class needs the network.
+    ['/offline.js', { type: 'text/javascript', body: '' }],
+  ]);
+  return (request, out) => {
+    const file = request.method === 'GET' && replaced.get(request.url?.split('?')[0] ?? '');
+    if (!file) return site(request, out);
+    out.writeHead(200, {
+      'Content-Type': `${file.type}; charset=utf-8`,
+      'Cache-Control': 'no-cache',
+    });
+    out.end(file.body);
+  };
+}
 
-async function listen(server: Server, host: string, port: number): Promise<void> {
+async function listen(server: Server, host: string, port: number, spare: number): Promise<void> {
   for (let tried = 0; ; tried++) {
     try {
       server.listen(port + tried, host);
       await once(server, 'listening');
       return;
     } catch (error) {
-      const isTaken = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
-      if (!isTaken || tried >= PORTS_TRIED) throw error;
+      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+      if (tried >= spare) throw new BadFlag(`--port: ${port} is in use; choose another port`);
     }
   }
 }
 
-function addressesAt(port: number, host: string): string[] {
-  if (host !== EVERYWHERE) return [`${host}:${port}`];
-  return lanAddresses(networkInterfaces()).map((address) => `${address}:${port}`);
+function addressesOf(server: Server, host: string): string[] {
+  const { port } = server.address() as AddressInfo;
+  const hosts = host === EVERYWHERE ? lanAddresses(networkInterfaces()) : [host];
+  return hosts.map((address) => `${address}:${port}`);
 }
+
+function lanAnnouncement(addresses: string[], port: number, secret: string): string {
+  const others = addresses.map((address) => `http://${address}/`).join('  or  ');
+  return `
+  The playground is at  http://127.0.0.1:${port}/  Open a lesson there and press Class.
+  ${others ? `Participants join at  ${others}` : 'Connect to a network so that others can join.'}
+  To present from another machine, enter this secret there: ${secret}
+  Anybody in your network can open the page. Stop it with Ctrl+C.
+`;
+}
+
+const proxyAnnouncement = (origin: string, port: number, secret: string): string => `
+  The playground is at  ${origin}/  once your proxy forwards to http://127.0.0.1:${port}/
+  Open a lesson there, press Class and enter this secret: ${secret}
+  Stop it with Ctrl+C.
+`;

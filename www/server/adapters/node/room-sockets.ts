@@ -4,6 +4,7 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
+import { type AccessOptions, clientAddress, isSameSite } from '../../classroom/access.ts';
 import type { Voice } from '../../classroom/room.ts';
 import { type OpenRoom, placeIn, type Rooms } from '../../classroom/rooms.ts';
 import { PACKET_BYTES_MAX } from '../../transport/links.ts';
@@ -13,17 +14,19 @@ import { keepAlive, refuse, wireOf } from './sockets.ts';
 const PING_MS = 10_000;
 const OPTIONS = { maxPayload: PACKET_BYTES_MAX, perMessageDeflate: false };
 
-export function acceptRooms(server: Server, rooms: Rooms): void {
+export function acceptRooms(server: Server, rooms: Rooms, access: AccessOptions): void {
   const sockets = new WebSocketServer({ noServer: true, ...OPTIONS });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy());
     const [pathname = ''] = (request.url ?? '').split('?');
     const place = placeIn(pathname);
     if (!place) return refuse(socket, '404 Not Found');
-    const { origin, host } = request.headers;
-    // Page and room share one origin.
-    if (origin !== undefined && origin !== `http://${host}`) return refuse(socket, '403 Forbidden');
-    const found = rooms.find(place.code, request.socket.remoteAddress ?? '');
+    const caller = {
+      address: request.socket.remoteAddress ?? '',
+      header: (name: string) => request.headers[name]?.toString() ?? null,
+    };
+    if (!isSameSite(caller, access)) return refuse(socket, '403 Forbidden');
+    const found = rooms.find(place.code, clientAddress(caller));
     if (found === 'too many wrong codes') {
       return refuse(socket, '429 Too Many Requests', 'Retry-After: 3\r\n');
     }

@@ -1,5 +1,6 @@
 /** Routes each request of a deployment to the Durable Object that serves it. */
 
+import { redirectToClass } from '../../classroom/short-link.ts';
 import { Refusal } from '../../http/answer.ts';
 import { openapi, parameter } from '../../http/openapi.ts';
 import { router } from '../../http/router.ts';
@@ -22,6 +23,8 @@ export async function route(request: Request, env: Env): Promise<Response> {
   const url = new URL(request.url);
   if (WORLD_ROUTES.some(({ path }) => path === url.pathname)) return toWorld(request, env);
   if (/^\/rooms(\/|$)/.test(url.pathname)) return env.ROOMS.getByName('rooms').fetch(request);
+  const redirect = redirectToClass(url.pathname);
+  if (redirect) return redirect;
   const [, name, rest = url.pathname] = /^\/nodes\/([^/]+)(\/.*)$/.exec(url.pathname) ?? [];
   if (rest.startsWith('/rings/') || RING_ROUTES.some(({ path }) => path === rest)) {
     url.pathname = rest;

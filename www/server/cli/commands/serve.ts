@@ -11,20 +11,35 @@ const DEFAULT_PORT = 5173;
 
 export const usage = (invocation: string): string => `Serves the page on this machine.
 
-  ${invocation} [--port N]
+  ${invocation} [--port N] [--lan] [--public-url URL]
 
-  --port N   default: ${DEFAULT_PORT}, or any free port if that one is in use`;
+  --port N           default: ${DEFAULT_PORT}, or any free port if that one is in use
+  --lan              hold a class: serve the page and its rooms to the local network
+  --public-url URL   hold a class behind a reverse proxy, such as https://class.example`;
+
+const OPTIONS = {
+  port: { type: 'string' },
+  lan: { type: 'boolean' },
+  'public-url': { type: 'string' },
+} as const;
 
 export async function main(args: string[]): Promise<void> {
-  const requested = parseFlags({ args, options: { port: { type: 'string' } } }).values.port;
+  const { values } = parseFlags({ args, options: OPTIONS });
+  const { port: requested, lan, 'public-url': publicUrl } = values;
   const port = Number(requested ?? DEFAULT_PORT);
   if (!/^\d{1,5}$/.test(requested ?? '0') || port > 65_535) {
     throw new BadFlag(`--port: found ${requested}, allowed 0 to 65535`);
   }
   // The path is relative to the bundle in lib/.
-  const server = createServer(serveSite(fileURLToPath(new URL('../dist', import.meta.url))));
-  refuseNoise(server);
+  const folder = fileURLToPath(new URL('../dist', import.meta.url));
   const host = '127.0.0.1';
+  if (lan || publicUrl !== undefined) {
+    const { serveLan } = await import('../lan.ts');
+    console.log((await serveLan(folder, port, lan ? undefined : host, publicUrl)).announcement);
+    return;
+  }
+  const server = createServer(serveSite(folder));
+  refuseNoise(server);
   const at = await listening(server, { host, port }, '--port').catch((error: unknown) => {
     if (requested !== undefined) throw error;
     return listening(server, { host, port: 0 }, '--port');

@@ -1,0 +1,70 @@
+/** Decides who may use the rooms of a Node server, which may be behind a reverse proxy. */
+
+import { checkSecret, Refusal } from '../http/answer.ts';
+import { isAllowed, LOOPBACK } from '../http/origins.ts';
+
+/** The connection and headers of an HTTP request or a WebSocket upgrade. */
+export interface Caller {
+  address: string;
+  header(name: string): string | null;
+}
+
+export interface AccessOptions {
+  /** Lets a caller that is not local open a room. */
+  secret: string;
+  /** The origin at which a reverse proxy publishes this server. */
+  publicOrigin?: string;
+}
+
+const PROXY_HEADERS = [
+  'forwarded',
+  'via',
+  'x-forwarded-for',
+  'x-forwarded-host',
+  'x-forwarded-proto',
+  'x-real-ip',
+  'cf-connecting-ip',
+];
+
+const isLoopback = (address: string): boolean => /^(::ffff:)?127\.|^::1$/.test(address);
+
+/**
+ * Whether the caller is a page that a browser on this machine loaded directly. A proxy can hide
+ * itself completely, so nobody is local once the server is known to be behind one.
+ */
+export function isLocal({ address, header }: Caller, { publicOrigin }: AccessOptions): boolean {
+  if (publicOrigin || !isLoopback(address)) return false;
+  if (PROXY_HEADERS.some((name) => header(name) !== null)) return false;
+  // nginx adds no header unless it is told to, but it replaces the browser's `keep-alive`.
+  if (/close|upgrade/i.test(header('connection') ?? '')) return false;
+  const origin = header('origin');
+  return origin === `http://${header('host')}` && isAllowed(origin, LOOPBACK);
+}
+
+/** Whether the caller is a page of this server, over HTTP or HTTPS, or no page at all. */
+export function isSameSite({ header }: Caller, { publicOrigin }: AccessOptions): boolean {
+  const origin = header('origin');
+  if (origin === null || origin === publicOrigin) return true;
+  const hosts = [
+    header('host'),
+    header('x-forwarded-host')?.split(',')[0]?.trim(),
+    /(?:^|;)\s*host="?([^";,]+)/i.exec(header('forwarded') ?? '')?.[1],
+  ];
+  return hosts.some((host) => host && [`http://${host}`, `https://${host}`].includes(origin));
+}
+
+/** Throws 403 for a page of another site, and 401 for a remote caller without the secret. */
+export function checkPresenter(request: Request, caller: Caller, options: AccessOptions): void {
+  if (!isSameSite(caller, options)) {
+    const origin = caller.header('origin');
+    const advice = `If a proxy publishes this server there, start it with --public-url ${origin}`;
+    throw new Refusal(403, `The page at ${origin} does not belong to this server. ${advice}`);
+  }
+  if (!isLocal(caller, options)) checkSecret(request, options.secret);
+}
+
+/** The address for rate limits. Only a proxy on this machine is trusted to name its client. */
+export function clientAddress({ address, header }: Caller): string {
+  const forwarded = header('x-forwarded-for')?.split(',').at(-1) ?? header('x-real-ip');
+  return (isLoopback(address) && forwarded?.trim()) || address;
+}
