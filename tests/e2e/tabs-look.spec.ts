@@ -46,7 +46,7 @@ test('what a real ring has not is not there', async ({ context }) => {
 test('a link that is not whole is told so, and the simulation is there', async ({ page }) => {
   await preferExplore(page);
   await page.goto('/#ring=teal.123');
-  await expect(page.getByRole('alert')).toContainText('This link to a ring is not whole');
+  await expect(page.getByRole('alert')).toContainText('This ring link is incomplete');
   await expect(page.getByRole('button', { name: /^Node A, up/ })).toBeVisible();
 });
 

@@ -25,7 +25,7 @@ test('a server that sends something else as the module is named as the reason', 
   );
   await preferExplore(page);
   await page.goto('/');
-  await expect(page.getByRole('alert')).toContainText('as the WebAssembly module is not one');
+  await expect(page.getByRole('alert')).toContainText('sent an invalid WebAssembly module');
 });
 
 test('a policy that forbids WebAssembly is named as the reason', async ({ page }) => {
@@ -43,7 +43,7 @@ test('a browser without WebAssembly is told so', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'WebAssembly'));
   await preferExplore(page);
   await page.goto('/');
-  await expect(page.getByRole('alert')).toContainText('This browser has no WebAssembly');
+  await expect(page.getByRole('alert')).toContainText('The simulator needs WebAssembly');
 });
 
 test('a browser without workers plays on the page’s own thread', async ({ page }) => {

@@ -1,21 +1,15 @@
 /** The page's end of the worker: each call a promise, refused with the engine's own sentence. */
 
-import type { Port } from './here';
-import type { CallName, Calls, Fatal, Reply, SimRequest } from './protocol';
+import { launch, NO_WORKER, type Port } from './launch';
+import type { CallName, Calls, Fatal, Reply } from './protocol';
 import type { Deed } from './report';
 import { unstartedText } from './trap';
 
 interface Waiting {
-  request: unknown;
   deed: Deed;
   resolve(value: unknown): void;
   reject(error: Error): void;
 }
-
-/** Some browsers throw, and others only tell that something went wrong. */
-export const NO_WORKER =
-  'The worker’s own script could not be loaded. In a frame with a sandbox it never can be: open ' +
-  'the page in a tab of its own.';
 
 export class Engine {
   #worker: Port | null = null;
@@ -25,55 +19,21 @@ export class Engine {
   /** The module has ended by itself. */
   trapped = false;
   #onFatal: (fatal: Fatal, deed: Deed) => void;
-  /** Whether the page's own thread may do it instead of a worker: until something has answered. */
-  #mayBeHere: boolean;
   #hasAnswered = false;
 
-  constructor(onFatal: (fatal: Fatal, deed: Deed) => void, make: () => Worker = simWorker) {
+  constructor(onFatal: (fatal: Fatal, deed: Deed) => void, make: () => Port = simulator) {
     this.#onFatal = onFatal;
-    this.#mayBeHere = make === simWorker && typeof WebAssembly !== 'undefined';
     try {
       if (typeof WebAssembly === 'undefined') throw new Error(unstartedText(null));
-      this.#take(make());
+      this.#worker = make();
+      this.#worker.onmessage = ({ data }) => this.#heard(data);
+      this.#worker.onerror = ({ message }) =>
+        this.#fail({ started: this.#hasAnswered, message: message || NO_WORKER });
     } catch (thrown) {
-      if (this.#mayBeHere) {
-        void this.#playHere();
-        return;
-      }
       const message = thrown instanceof Error ? thrown.message : String(thrown);
       this.#dead = new Error(message);
-      // Not before whoever asked for this engine holds it.
+      // Report it after the caller has stored this engine.
       queueMicrotask(() => this.#fail({ started: false, message }));
-    }
-  }
-
-  #take(worker: Port): void {
-    this.#worker = worker;
-    worker.onmessage = (message) => this.#heard(message.data);
-    worker.onerror = (event) => {
-      // A policy may refuse a worker only after it was made.
-      if (this.#mayBeHere && !event.message) {
-        event.preventDefault();
-        void this.#playHere();
-        return;
-      }
-      this.#fail({ started: this.#hasAnswered, message: event.message || NO_WORKER });
-    };
-  }
-
-  /** No worker may start: what was asked of it is asked of the page's own thread. */
-  async #playHere(): Promise<void> {
-    this.#mayBeHere = false;
-    this.#worker?.terminate();
-    this.#worker = null;
-    try {
-      const { Here } = await import('./here');
-      if (this.#dead) return;
-      const here = new Here();
-      this.#take(here);
-      for (const { request } of this.#waiting.values()) here.postMessage(request as SimRequest);
-    } catch {
-      this.#fail({ started: false, message: 'The engine’s own script could not be loaded.' });
     }
   }
 
@@ -81,10 +41,10 @@ export class Engine {
     if (this.#dead) return Promise.reject(this.#dead);
     const id = this.#next++;
     return new Promise((resolve, reject) => {
-      const [request, deed] = [{ id, call, args }, deedOfCall(call, args)];
+      const deed = deedOfCall(call, args);
       const answered = resolve as (value: unknown) => void;
-      this.#waiting.set(id, { request, deed, resolve: answered, reject });
-      this.#worker?.postMessage(request);
+      this.#waiting.set(id, { deed, resolve: answered, reject });
+      this.#worker?.postMessage({ id, call, args });
     });
   }
 
@@ -94,7 +54,6 @@ export class Engine {
   }
 
   #heard(reply: Reply): void {
-    this.#mayBeHere = false;
     this.#hasAnswered = true;
     const waiting = this.#waiting.get(reply.id);
     if ('fatal' in reply) {
@@ -121,8 +80,12 @@ export class Engine {
   }
 }
 
-const simWorker = (): Worker =>
-  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+const simulator = (): Port =>
+  launch({
+    worker: () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+    inline: async () => new (await import('./here')).Here(),
+    isSliced: true,
+  });
 
 function deedOfCall<K extends CallName>(call: K, args: Calls[K]['in']): Deed {
   if (call === 'load') return { load: (args as Calls['load']['in']).scenario };

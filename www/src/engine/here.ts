@@ -1,66 +1,46 @@
-/**
- * A world on the page's own thread, where no worker may start: in a frame without an origin, or
- * under a strict policy. It plays in slices, between which the page draws and listens.
- */
+/** The simulator on the page's thread. Long jumps run in slices, so the page stays responsive. */
 
-import type { Reply, SimCalls, SimRequest } from './protocol';
-import { answer, nothing, reached } from './world';
+import { Inline, nextTask } from './inline';
+import type { SimCalls, SimRequest } from './protocol';
+import { answer, nothing, type Own, reached } from './world';
 
-/** As much of a worker as an engine needs. */
-export interface Port {
-  onmessage: ((message: MessageEvent<Reply>) => void) | null;
-  onerror: ((event: ErrorEvent) => void) | null;
-  postMessage(request: unknown): void;
-  terminate(): void;
-}
+export class Here extends Inline<SimRequest> {
+  readonly #own: Own;
 
-export class Here implements Port {
-  onmessage: Port['onmessage'] = null;
-  onerror: Port['onerror'] = null;
-  #own = nothing();
-  #isOver = false;
-  /** What was asked last: the next request waits for it. */
-  #last: Promise<void> = Promise.resolve();
-
-  postMessage(request: SimRequest): void {
-    this.#last = this.#last.then(() => this.#serve(request));
+  constructor() {
+    const own = nothing();
+    super((request) => answer(request, own));
+    this.#own = own;
   }
 
-  terminate(): void {
-    this.#isOver = true;
-    void this.#last.then(() => {
+  override terminate(): void {
+    super.terminate();
+    void this.queue.then(() => {
       this.#own.sim?.free();
-      this.#own = nothing();
+      this.#own.sim = null;
     });
   }
 
-  async #serve(request: SimRequest): Promise<void> {
-    if (request.call === 'seek') await this.#goTo(request.args.ms);
-    if (request.call === 'turn') await this.#playAnew(request.args);
-    await othersTurn();
-    if (this.#isOver) return;
-    const reply = await answer(request, this.#own);
-    if (!this.#isOver) this.onmessage?.({ data: reply } as MessageEvent<Reply>);
+  /** Advances in slices first, which leaves little for the request itself to do. */
+  protected override async serve(request: SimRequest): Promise<void> {
+    if (request.call === 'seek') await this.#advanceTo(request.args.ms);
+    if (request.call === 'turn') await this.#replay(request.args);
+    await super.serve(request);
   }
 
-  /** The request itself then finds the world where it is to be. */
-  async #playAnew(args: SimCalls['turn']['in']): Promise<void> {
+  async #replay(args: SimCalls['turn']['in']): Promise<void> {
     await answer({ id: 0, call: 'turn', args: { ...args, at_ms: 0 } }, this.#own);
-    await this.#goTo(args.at_ms);
+    await this.#advanceTo(args.at_ms);
   }
 
-  /** A long way forward, in the slices in which time passes. */
-  async #goTo(ms: number): Promise<void> {
+  async #advanceTo(ms: number): Promise<void> {
     for (;;) {
       const [now, until] = reached(this.#own);
       const to = Math.min(ms, until);
-      if (this.#isOver || now >= to) return;
+      if (this.isTerminated || now >= to) return;
       const reply = await answer({ id: 0, call: 'tick', args: { to } }, this.#own);
       if (!('value' in reply)) return;
-      await othersTurn();
+      await nextTask();
     }
   }
 }
-
-/** A task of its own: what people did meanwhile comes first. */
-const othersTurn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));

@@ -27,7 +27,7 @@ for (const bad of [
   `#ring=teal.${SECRET}&as=a%20b`,
 ]) {
   test(`${bad} is refused with a sentence`, () => {
-    expect(() => readLink(bad)).toThrow(/not whole/);
+    expect(() => readLink(bad)).toThrow(/This ring link is/);
   });
 }
 

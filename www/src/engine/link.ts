@@ -28,16 +28,16 @@ export function readLink(fragment: string): RingLink | null {
   const [, ring = '', secret = ''] = RING.exec(named) ?? [];
   if (!secret) {
     throw new Error(
-      'This link to a ring is not whole: after “ring=” come a name, a full stop, 32 hex digits.',
+      'This ring link is incomplete: “ring=” must be followed by a name, a dot and 32 hex digits.',
     );
   }
   const via = fields.get('via') ?? '';
   if (via && !/^wss?:\/\//.test(via)) {
-    throw new Error('This link is not whole: after “via=” it needs an address that begins ws://.');
+    throw new Error('This ring link is invalid: “via=” must be a ws:// or wss:// address.');
   }
   const as = fields.get('as') ?? '';
   if (as && !NAME.test(as)) {
-    throw new Error('This link is not whole: after “as=” it needs 1 to 16 letters or digits.');
+    throw new Error('This ring link is invalid: “as=” must be 1 to 16 letters or digits.');
   }
   const without = (fields.get('without') ?? '').split(',').filter(Boolean);
   const founds = fields.has('founds') && { founds: true };

@@ -1,17 +1,26 @@
 /** Works through a list in engines of its own, so that the page and its world go on meanwhile. */
 
 import { Engine } from './client';
+import { launch, type Program } from './launch';
 import type { Fatal } from './protocol';
 
 /** As many as leave the page and its own world a core, and no more than help. */
 export const poolSize = (cores: number): number => Math.max(1, Math.min(4, cores - 1));
 
-/** An engine that plays experiments instead of the page's world. */
+const EXPERIMENTS: Program = {
+  worker: () => new Worker(new URL('./experiments-worker.ts', import.meta.url), { type: 'module' }),
+  async inline() {
+    const [{ Inline }, { answer }] = await Promise.all([
+      import('./inline'),
+      import('./experiments'),
+    ]);
+    return new Inline(answer);
+  },
+};
+
+/** Returns an engine that runs experiments instead of the page's world. */
 export const experimentsEngine = (onFatal: (fatal: Fatal) => void): Engine =>
-  new Engine(
-    onFatal,
-    () => new Worker(new URL('./experiments-worker.ts', import.meta.url), { type: 'module' }),
-  );
+  new Engine(onFatal, () => launch(EXPERIMENTS));
 
 export class Pool<Task> {
   #engines = new Set<Engine>();

@@ -37,16 +37,16 @@ function isForbidden(): boolean {
 export function unstartedText(thrown: unknown): string {
   const why = thrown instanceof Error ? thrown.message : String(thrown);
   if (typeof WebAssembly === 'undefined') {
-    return 'This browser has no WebAssembly, or it is switched off, and the ring runs on it.';
+    return 'The simulator needs WebAssembly, which this browser lacks or has disabled.';
   }
   if (isForbidden()) {
     return (
-      'The Content-Security-Policy of this page forbids WebAssembly, and the ring runs on it. ' +
-      "Whoever runs the server can allow it with 'wasm-unsafe-eval' in script-src."
+      'The Content-Security-Policy of this page forbids WebAssembly, which the simulator needs. ' +
+      "To allow it, add 'wasm-unsafe-eval' to script-src on the server."
     );
   }
   if (thrown instanceof WebAssembly.CompileError) {
-    return `What the server sent as the WebAssembly module is not one. ${why}`;
+    return `The server sent an invalid WebAssembly module. ${why}`;
   }
   return `The WebAssembly module could not be loaded. ${why}`;
 }

@@ -16,7 +16,7 @@ import {
   type Snapshot,
   type Spot,
 } from './protocol';
-import { isTrap, trapText, unstartedText } from './trap';
+import { once, replyTo } from './reply';
 import type { About, LoadAct, Why } from './types';
 
 const SLICE_MS = 100;
@@ -227,38 +227,14 @@ export const reached = ({ frame }: Own): [now: number, until: number] => [
   frame[FrameHead.Until] ?? 0,
 ];
 
-let started: Promise<unknown> | null = null;
+/** One module serves all worlds of a thread. */
+export const start = once(init);
 
-/** One module for all worlds of a thread. */
-export function start(): Promise<unknown> {
-  started ??= init();
-  return started;
-}
-
-export async function answer(request: SimRequest, whose: Own): Promise<Reply> {
-  const { id } = request;
-  try {
-    await start();
-  } catch (thrown) {
-    return { id, fatal: { started: false, message: unstartedText(thrown) } };
-  }
-  own = whose;
-  // The panic hook writes to the console; the sentence is kept for the panel that people see.
-  const { error: write } = console;
-  let panic = '';
-  console.error = (...words: unknown[]) => {
-    panic = String(words[0]);
-    write.apply(console, words);
-  };
-  try {
-    // One handler per call; the request's type ties its arguments to it.
-    const handle = HANDLERS[request.call] as (args: SimRequest['args']) => unknown;
-    return { id, ok: true, value: handle(request.args) };
-  } catch (thrown) {
-    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (isTrap(error)) return { id, fatal: { started: true, message: trapText(error, panic) } };
-    return { id, ok: false, error: error.message };
-  } finally {
-    console.error = write;
-  }
+export function answer(request: SimRequest, whose: Own): Promise<Reply> {
+  // The request's type ties its arguments to its handler.
+  const handle = HANDLERS[request.call] as (args: SimRequest['args']) => unknown;
+  return replyTo(request.id, start, () => {
+    own = whose;
+    return handle(request.args);
+  });
 }

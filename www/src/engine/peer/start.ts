@@ -1,6 +1,6 @@
 /** Starts the worker that runs this tab's node. */
 
-import { NO_WORKER } from '../client';
+import { NO_WORKER } from '../launch';
 
 export function peerWorker(): Worker {
   try {

@@ -1,0 +1,44 @@
+/** Turns a call into a wasm module into a reply: a value, a rejection, or a crash. */
+
+import type { Reply } from './protocol';
+import { isTrap, trapText, unstartedText } from './trap';
+
+/** Returns a function that instantiates the module once. A failed attempt may be repeated. */
+export function once(init: () => Promise<unknown>): () => Promise<unknown> {
+  let started: Promise<unknown> | undefined;
+  return () => {
+    started ??= init().catch((error: unknown) => {
+      started = undefined;
+      throw error;
+    });
+    return started;
+  };
+}
+
+export async function replyTo(
+  id: number,
+  start: () => Promise<unknown>,
+  call: () => unknown,
+): Promise<Reply> {
+  try {
+    await start();
+  } catch (thrown) {
+    return { id, fatal: { started: false, message: unstartedText(thrown) } };
+  }
+  // The panic hook writes its message to the console.
+  const { error: write } = console;
+  let panic = '';
+  console.error = (...words: unknown[]) => {
+    panic = String(words[0]);
+    write.apply(console, words);
+  };
+  try {
+    return { id, ok: true, value: call() };
+  } catch (thrown) {
+    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    if (isTrap(error)) return { id, fatal: { started: true, message: trapText(error, panic) } };
+    return { id, ok: false, error: error.message };
+  } finally {
+    console.error = write;
+  }
+}
