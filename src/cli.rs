@@ -7,9 +7,9 @@ use std::io::{self, BufWriter, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{Parser, Subcommand, ValueEnum};
+use dynamo_playground::sim::experiment::runner::{self, Options};
 use dynamo_playground::sim::experiment::staleness::ENVIRONMENTS;
-use dynamo_playground::sim::experiment::{self, Table};
 use dynamo_playground::sim::report::{self, Report, Verdict};
 use dynamo_playground::sim::scenario::{BadInput, Scenario, bytes};
 use dynamo_playground::sim::world::World;
@@ -95,7 +95,7 @@ fn rings() -> clap::builder::RangedI64ValueParser<u32> {
     clap::value_parser!(u32).range(1..=10_000)
 }
 
-#[derive(Clone, Copy, clap::ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 enum Experiment {
     /// Figure 8: how evenly the three strategies of §6.2 spread the load.
     Partitioning,
@@ -135,31 +135,11 @@ pub fn main() -> ExitCode {
         Verb::Replay(arguments) => swarm::replay(&arguments),
         Verb::Run { file, json, paranoid } => run(&file, json, paranoid),
         Verb::Experiment { name, json, rings, hours, puts, network, nodes } => {
-            let table = match name {
-                Experiment::Partitioning => experiment::partitioning::table(rings),
-                Experiment::Throughput => experiment::throughput::table(),
-                Experiment::Coordination => experiment::coordination::table(),
-                Experiment::WriteBuffer => experiment::write_buffer::table(),
-                Experiment::Divergence => experiment::divergence::table(),
-                Experiment::Endurance => experiment::endurance::table(hours, |sample| {
-                    let hours = sample.at.as_ms_f64() / 3.6e6;
-                    say(&format!("{hours:.1} hours, {} events", sample.events));
-                }),
-                Experiment::Staleness => experiments::staleness(puts, network.as_deref()),
-                Experiment::Gossip => experiments::gossip(nodes),
-            };
-            written(write_all(shown(&table, json).as_bytes()))
+            let name = name.to_possible_value().expect("no experiment is hidden");
+            let options = Options { rings, hours, puts, network, nodes };
+            let table = runner::run(name.get_name(), &options, &experiments::Threads);
+            written(write_all(table.expect("the runner has every name").output(json).as_bytes()))
         }
-    }
-}
-
-fn shown(table: &Table, json: bool) -> String {
-    match json {
-        true => {
-            let json = serde_json::to_string(&table.json);
-            json.expect("it has text for keys and finite numbers") + "\n"
-        }
-        false => table.text.clone(),
     }
 }
 

@@ -10,7 +10,6 @@ use std::thread;
 use clap::Args;
 use dynamo_playground::base::time::Instant;
 use dynamo_playground::sim::futures::Futures;
-use serde_json::json;
 
 use super::{BAD_INPUT, Progress, read, say, write_all, written};
 
@@ -86,32 +85,5 @@ pub fn futures(arguments: &FuturesArguments) -> ExitCode {
     drop(progress);
     let mut holding = holding.into_inner().expect("the workers are done");
     holding.sort_unstable();
-    written(write_all(told(&holding, arguments, *json).as_bytes()))
-}
-
-fn told(holding: &[u32], arguments: &FuturesArguments, is_json: bool) -> String {
-    let FuturesArguments { from_ms, runs, at_ms, .. } = arguments;
-    let failing = (1..=*runs).find(|number| holding.binary_search(number).is_err());
-    if is_json {
-        let result = json!({
-            "runs": runs,
-            "holds": holding.len(),
-            "from_ms": from_ms.as_ms_f64(),
-            "at_ms": at_ms.as_ms_f64(),
-            // A future of either kind, by its word: the run with `chance` and that word.
-            "for_example": { "holds": holding.first(), "fails": failing },
-        });
-        return format!("{result}\n");
-    }
-    let share = 100.0 * holding.len() as f64 / f64::from(*runs);
-    let mut text = format!("It holds in {} of {runs} futures ({share:.1}%).\n", holding.len());
-    let examples = [("It holds", holding.first().copied()), ("It fails", failing)];
-    for (what, number) in examples {
-        if let Some(number) = number {
-            let (from, line) = (from_ms.as_ms_f64(), format!("\"chance\": \"{number}\""));
-            text +=
-                &format!("{what} with {{ \"at_ms\": {from}, {line} }} at the end of the script.\n");
-        }
-    }
-    text
+    written(write_all(first.summary(&holding, *runs, *json).as_bytes()))
 }

@@ -53,6 +53,32 @@ impl Futures {
         // Of what is asked at that moment the question was added last.
         world.expects().last().is_some_and(|expected| expected.ok)
     }
+
+    /// Returns what the command prints. `holding` lists, in order, the futures among the first
+    /// `runs` in which the predicate holds.
+    pub fn summary(&self, holding: &[u32], runs: u32, is_json: bool) -> String {
+        let failing = (1..=runs).find(|number| holding.binary_search(number).is_err());
+        let (count, from_ms) = (holding.len(), self.from.as_ms_f64());
+        if is_json {
+            let result = serde_json::json!({
+                "runs": runs,
+                "holds": count,
+                "from_ms": from_ms,
+                "at_ms": self.asked_at.as_ms_f64(),
+                "for_example": { "holds": holding.first(), "fails": failing },
+            });
+            return format!("{result}\n");
+        }
+        let share = 100.0 * count as f64 / f64::from(runs);
+        let mut text = format!("It holds in {count} of {runs} futures ({share:.1}%).\n");
+        for (what, number) in [("It holds", holding.first().copied()), ("It fails", failing)] {
+            if let Some(number) = number {
+                let entry = format!(r#"{{ "at_ms": {from_ms}, "chance": "{number}" }}"#);
+                text += &format!("{what} with {entry} at the end of the script.\n");
+            }
+        }
+        text
+    }
 }
 
 #[cfg(test)]

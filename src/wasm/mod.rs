@@ -9,6 +9,8 @@ pub mod bench;
 pub mod channel;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 mod clock;
+#[cfg(all(target_arch = "wasm32", feature = "swarm"))]
+pub mod experiment;
 pub mod frame;
 #[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 mod heap;

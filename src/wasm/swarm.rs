@@ -50,6 +50,11 @@ impl Fork {
     pub fn holds(&self, first: u32, count: u32) -> Vec<u8> {
         (first..first.saturating_add(count)).map(|number| self.0.holds(number).into()).collect()
     }
+
+    /// Returns the output of the `futures` command, given the futures in which the predicate holds.
+    pub fn summary(&self, holding: &[u32], runs: u32, is_json: bool) -> String {
+        self.0.summary(holding, runs, is_json)
+    }
 }
 
 /// Runs two scenarios up to `to_ms` and finds their first difference.

@@ -3,12 +3,11 @@
 pub mod compared;
 pub mod coordination;
 pub mod divergence;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod endurance;
 pub mod gossip;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod memory;
 pub mod partitioning;
+pub mod runner;
 pub mod staleness;
 pub mod throughput;
 pub mod write_buffer;
@@ -20,4 +19,14 @@ pub struct Table {
     pub json: Json,
     /// The same for people, with what it shows.
     pub text: String,
+}
+
+impl Table {
+    /// Returns what the command prints: one line of JSON, or the text.
+    pub fn output(self, is_json: bool) -> String {
+        if !is_json {
+            return self.text;
+        }
+        serde_json::to_string(&self.json).expect("it has text for keys and finite numbers") + "\n"
+    }
 }

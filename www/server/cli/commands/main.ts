@@ -37,6 +37,18 @@ const COMMANDS: Command[] = [
     load: () => import('./node.ts'),
   },
   {
+    name: 'futures',
+    synopsis: 'FILE OPTIONS',
+    summary: 'count the futures of a run in which a predicate holds',
+    load: () => import('./futures.ts'),
+  },
+  {
+    name: 'experiment',
+    synopsis: 'NAME',
+    summary: "measure one of the paper's tables or figures",
+    load: () => import('./experiment.ts'),
+  },
+  {
     name: 'ring status',
     synopsis: '[--json]',
     summary: 'show the settings and members of a ring',
