@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { inRoot, pkg, root } from '../../tools/lib/paths.mjs';
+import { apiTests } from './api.mjs';
 
 const place = mkdtempSync(join(tmpdir(), 'package-'));
 after(() => rmSync(place, { recursive: true, force: true }));
@@ -20,6 +21,8 @@ const ENV = {
   npm_config_cache: cache,
   npm_config_prefer_offline: 'true',
   npm_config_update_notifier: 'false',
+  // npm 12 refuses git URLs without it.
+  npm_config_allow_git: 'all',
   DYNAMO_BUILT: pkg,
 };
 
@@ -86,6 +89,8 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   const names = packages.map((path) => path.replace('node_modules/', ''));
   assert.deepEqual(names, ['@hono/node-server', 'dynamo-playground', 'hono', 'ws']);
 });
+
+apiTests(join(place, 'file'), run);
 
 const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs');
 const TOO_LARGE = inRoot('tests/limits/too-large.json');

@@ -5,6 +5,7 @@ import { provisionLints } from '../provision/rust.mjs';
 import { filesUnder } from './files.mjs';
 import { wasmTarget } from './paths.mjs';
 import { status, tool } from './process.mjs';
+import { writeScenarioTypes } from './scenario-types.mjs';
 
 const DENY = ['--', '-D', 'warnings'];
 // The module and the programs of its tests; there is no command line.
@@ -50,5 +51,6 @@ export const FIX = [
   ['clippy', () => status('cargo', ['clippy', ...MEND, ...HOST])],
   ['clippy wasm32', () => status('cargo', ['clippy', ...MEND, ...WASM])],
   ['rustfmt', () => status('cargo', ['fmt', '--all'])],
+  ['scenario types', writeScenarioTypes],
   ['biome', () => tool('biome', ['check', '--write', '.'])],
 ];

@@ -1,0 +1,88 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { Client, type ClientOptions, text } from './client';
+
+afterEach(() => vi.unstubAllGlobals());
+
+const CONTEXT = { 'X-Dynamo-Context': 'ctx' };
+const networkError = (code: string) => () => {
+  throw new TypeError('fetch failed', { cause: { code } });
+};
+const failed = (status: number, definite?: boolean) => () =>
+  Response.json({ error: 'why', definite }, { status });
+const sibling = (value: string, deleted = false) => ({ value_base64: btoa(value), deleted });
+
+const REPLIES = {
+  refused: networkError('ECONNREFUSED'),
+  reset: networkError('ECONNRESET'),
+  unavailable: failed(503, true),
+  timeout: failed(504, false),
+  unauthorized: failed(401),
+  wrongRing: failed(404),
+  proxy: () => new Response('<h1>Unavailable</h1>', { status: 503 }),
+  otherServer: () => new Response('<h1>Welcome</h1>'),
+  written: () => new Response(null, { status: 204, headers: CONTEXT }),
+  milk: () => new Response('milk', { headers: CONTEXT }),
+  siblings: () => {
+    const all = [sibling('1'), sibling('', true), sibling('2'), sibling('1')];
+    return Response.json(all, { status: 300, headers: CONTEXT });
+  },
+};
+type Reply = keyof typeof REPLIES;
+
+/** A client of the nodes a and b, whose requests get these replies in turn. */
+function scripted(replies: Reply[], options: Partial<ClientOptions<unknown>> = {}) {
+  const sent: string[] = [];
+  vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
+    const request = new Request(url, init);
+    const context = request.headers.get('X-Dynamo-Context') ?? '-';
+    const reply = REPLIES[replies[sent.length]!];
+    sent.push(`${new URL(url).host} ${init.method} ${context} ${await request.text()}`.trim());
+    return reply();
+  });
+  const all = { nodes: ['a', 'b'], ring: 'r', secret: 'f'.repeat(32), attempts: 1, ...options };
+  return { client: new Client(all), sent };
+}
+
+test.each<[Reply[], boolean, number]>([
+  [['refused', 'unavailable'], true, 503],
+  [['unauthorized'], true, 401],
+  [['reset', 'refused'], false, 0],
+  [['timeout', 'unauthorized'], false, 401],
+  [['refused', 'proxy'], false, 503],
+])('a write after %j: definite is %s', async (replies, definite, status) => {
+  const { client, sent } = scripted(replies);
+  await expect(client.put('k', 1)).rejects.toMatchObject({ name: 'DynamoError', definite, status });
+  expect(sent).toHaveLength(replies.length);
+});
+
+test.each<Reply>(['reset', 'timeout', 'wrongRing', 'otherServer'])(
+  'an update whose read fails with %s is definite',
+  async (reply) => {
+    const update = scripted([reply, reply]).client.update('k', () => 1);
+    await expect(update).rejects.toMatchObject({ definite: true });
+  },
+);
+
+test('an update merges distinct live siblings once, and retries the same write', async () => {
+  const { client, sent } = scripted(['refused', 'siblings', 'reset', 'written']);
+  const merge = vi.fn((values: unknown[]) => values);
+  expect(await client.update('k', merge)).toEqual({ value: [1, 2], context: 'ctx' });
+  expect(merge).toHaveBeenCalledOnce();
+  expect(sent).toEqual(['a GET -', 'b GET -', 'b PUT ctx [1,2]', 'a PUT ctx [1,2]']);
+});
+
+test('a retried delete keeps the context of its one read', async () => {
+  const { client, sent } = scripted(['milk', 'reset', 'refused', 'written'], { attempts: 2 });
+  await client.delete('k');
+  expect(sent).toEqual(['a GET -', 'a DELETE ctx', 'b DELETE ctx', 'a DELETE ctx']);
+});
+
+test('a value that the codec cannot represent is an error', async () => {
+  const { client, sent } = scripted(['milk']);
+  await expect(client.put('k', undefined)).rejects.toThrow('found undefined');
+  await expect(client.put('k', { items: new Set([1]) })).rejects.toThrow('found a Set');
+  await expect(client.put('k', 1, { signal: AbortSignal.abort() })).rejects.toThrow('aborted');
+  expect(sent).toEqual([]);
+  await expect(client.get('k')).rejects.toThrow('Use another codec');
+  expect((await scripted(['milk'], { codec: text }).client.get('k')).values).toEqual(['milk']);
+});

@@ -1,0 +1,146 @@
+/** `dynamo-playground/client`: reads and writes a real ring over HTTP. */
+
+import { bytes, type Codec, json, text } from './codecs.js';
+import { DynamoError, Failover, type NodeRequest, type NodeResponse } from './failover.js';
+
+export { bytes, type Codec, DynamoError, json, text };
+
+export interface ClientOptions<T> {
+  /** Each is `HOST:PORT` or a URL, without `/rings/…`. They are tried in this order. */
+  nodes: readonly string[];
+  ring: string;
+  /** The ring's secret: 32 hex digits. */
+  secret: string;
+  /** Default: `json`. */
+  codec?: Codec<T>;
+  /** How long to wait for one node. Default: 10,000. */
+  timeoutMs?: number;
+  /** How often to try each node. Default: 3. */
+  attempts?: number;
+}
+
+export interface RequestOptions {
+  /** The read quorum. Default: the ring's R. */
+  r?: number;
+  /** The write quorum. Default: the ring's W. */
+  w?: number;
+  signal?: AbortSignal;
+}
+
+export interface WriteOptions extends RequestOptions {
+  /** From an earlier read or write of the key: the versions that this write supersedes. */
+  context?: string;
+}
+
+export interface Read<T> {
+  /** None if the key has no value, and several if it has siblings. Equal siblings count once. */
+  values: T[];
+  context: string;
+}
+
+export interface Written {
+  context: string;
+}
+
+/** A failed request rejects with a `DynamoError`. */
+export class Client<T = unknown> {
+  readonly #failover: Failover;
+  readonly #ring: string;
+  readonly #secret: string;
+  readonly #codec: Codec<T>;
+
+  /** Checks the options. It does not contact the ring. */
+  constructor(options: ClientOptions<T>) {
+    const { nodes, ring, secret, codec, timeoutMs = 10_000, attempts = 3 } = options;
+    check(Array.isArray(nodes) && nodes.length > 0, 'nodes must list at least one address');
+    check(typeof ring === 'string' && ring !== '', 'ring must be the name of the ring');
+    check(/^[0-9a-f]{32}$/i.test(String(secret).trim()), 'secret must be 32 hex digits');
+    check(Number.isInteger(timeoutMs) && timeoutMs > 0, 'timeoutMs must be a positive integer');
+    check(Number.isInteger(attempts) && attempts > 0, 'attempts must be a positive integer');
+    this.#failover = new Failover(nodes.map(urlOf), timeoutMs, attempts);
+    this.#ring = ring;
+    this.#secret = secret.trim();
+    this.#codec = codec ?? (json as Codec<T>);
+  }
+
+  async get(key: string, options: RequestOptions = {}): Promise<Read<T>> {
+    const response = await this.#read(key, options);
+    const values = storedValues(response).map((stored) => {
+      try {
+        return this.#codec.decode(stored);
+      } catch (cause) {
+        const message = `The value of ${key} is not ${this.#codec.contentType}. Use another codec.`;
+        throw new TypeError(message, { cause });
+      }
+    });
+    return { values, context: contextOf(response) };
+  }
+
+  /** Without a context, the value becomes a sibling of the key's other values. */
+  async put(key: string, value: T, { context, w, signal }: WriteOptions = {}): Promise<Written> {
+    const body = this.#codec.encode(value);
+    return { context: contextOf(await this.#send('PUT', key, { context, w, signal }, body)) };
+  }
+
+  /** Deletes the versions in the context, or else those that a read finds. */
+  async delete(key: string, options: WriteOptions = {}): Promise<Written> {
+    // A node would repeat the read at each retry, and could then delete a newer value.
+    const context = options.context ?? contextOf(await this.#read(key, options));
+    if (!context) return { context };
+    const { w, signal } = options;
+    return { context: contextOf(await this.#send('DELETE', key, { context, w, signal })) };
+  }
+
+  /**
+   * Reads the key, and writes what `merge` makes of its values in their place. A concurrent write
+   * survives as a sibling, which the next `update` merges. `merge` is called once.
+   */
+  async update(
+    key: string,
+    merge: (values: T[]) => T | Promise<T>,
+    options: RequestOptions = {},
+  ): Promise<Written & { value: T }> {
+    const { values, context } = await this.get(key, options);
+    const value = await merge(values);
+    return { value, ...(await this.put(key, value, { ...options, context })) };
+  }
+
+  #read(key: string, { r, signal }: RequestOptions): Promise<NodeResponse> {
+    return this.#send('GET', key, { r, signal });
+  }
+
+  #send(method: NodeRequest['method'], key: string, options: WriteOptions, body?: Uint8Array) {
+    check(typeof key === 'string' && key !== '', 'key must be a string that is not empty');
+    const { context, r, w, signal } = options;
+    // In the query, because a path cannot name the keys "." and "..".
+    let path = `/rings/${encodeURIComponent(this.#ring)}/keys?key=${encodeURIComponent(key)}`;
+    if (r !== undefined) path += `&r=${encodeURIComponent(r)}`;
+    if (w !== undefined) path += `&w=${encodeURIComponent(w)}`;
+    const headers = new Headers({ Authorization: `Bearer ${this.#secret}` });
+    if (method === 'GET') headers.set('Accept', 'application/json');
+    if (body) headers.set('Content-Type', this.#codec.contentType);
+    if (context) headers.set('X-Dynamo-Context', context);
+    return this.#failover.send({ method, path, headers, body, signal });
+  }
+}
+
+function check(condition: boolean, message: string): void {
+  if (!condition) throw new TypeError(message);
+}
+
+function urlOf(node: string): string {
+  const url = String(node).includes('://') ? String(node) : `http://${node}`;
+  const message = `nodes: found ${node}, allowed HOST:PORT, or an http or https URL without /rings/`;
+  check(/^https?:\/\/[^\s?#]+$/i.test(url) && !url.includes('/rings/'), message);
+  return new URL(url).href.replace(/\/+$/, '');
+}
+
+const contextOf = ({ headers }: NodeResponse): string => headers.get('X-Dynamo-Context') ?? '';
+
+/** Returns the distinct values of a read, without tombstones. */
+function storedValues({ status, body }: NodeResponse): Uint8Array[] {
+  if (status !== 300) return status === 200 ? [body] : [];
+  const siblings = json.decode(body) as { value_base64: string; deleted: boolean }[];
+  const distinct = new Set(siblings.filter((one) => !one.deleted).map((one) => one.value_base64));
+  return [...distinct].map((base64) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)));
+}

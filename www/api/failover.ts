@@ -1,0 +1,140 @@
+/** Sends a request to one node after another, and classifies its failure. */
+
+/** A request that failed. */
+export class DynamoError extends Error {
+  override readonly name = 'DynamoError';
+  /** True if nothing was written. False if the write may have taken effect, or still may. */
+  readonly definite: boolean;
+  /** The HTTP status of the last attempt; 0 if it had no response. */
+  readonly status: number;
+
+  constructor(message: string, definite: boolean, status: number, options?: ErrorOptions) {
+    super(message, options);
+    this.definite = definite;
+    this.status = status;
+  }
+}
+
+export interface NodeRequest {
+  method: 'GET' | 'PUT' | 'DELETE';
+  /** Appended to a node's URL. */
+  path: string;
+  headers: Headers;
+  body?: Uint8Array;
+  signal?: AbortSignal;
+}
+
+export interface NodeResponse {
+  status: number;
+  headers: Headers;
+  body: Uint8Array;
+}
+
+interface Failure {
+  message: string;
+  status: number;
+  /** Whether the node certainly did nothing. */
+  definite: boolean;
+  cause?: unknown;
+}
+
+const FIRST_PAUSE_MS = 200;
+const PAUSE_MAX_MS = 5_000;
+/** Node's errors from before the request is sent. Browsers do not say why a request failed. */
+const NOT_SENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|bad port)$/;
+
+export class Failover {
+  readonly #nodes: readonly string[];
+  readonly #timeoutMs: number;
+  readonly #rounds: number;
+  /** The node that answered last. */
+  #preferred = 0;
+
+  constructor(nodes: readonly string[], timeoutMs: number, rounds: number) {
+    this.#nodes = nodes;
+    this.#timeoutMs = timeoutMs;
+    this.#rounds = rounds;
+  }
+
+  /** Returns the first successful response, or throws a `DynamoError`. */
+  async send(request: NodeRequest): Promise<NodeResponse> {
+    const { length } = this.#nodes;
+    const first = this.#preferred;
+    // One indefinite attempt makes a write indefinite, whatever follows it.
+    let definite = true;
+    for (let attempt = 1; ; attempt++) {
+      if (request.signal?.aborted) {
+        throw new DynamoError('The request was aborted.', definite, 0, {
+          cause: request.signal.reason,
+        });
+      }
+      const index = (first + attempt - 1) % length;
+      const node = this.#nodes[index] ?? '';
+      const outcome = await this.#attempt(node, request);
+      if ('body' in outcome) {
+        this.#preferred = index;
+        return outcome;
+      }
+      definite &&= outcome.definite || request.method === 'GET';
+      const { message, status, cause } = outcome;
+      if (!isRetriable(status) || attempt >= length * this.#rounds) {
+        const effect = definite ? '' : ' (the write may have taken effect)';
+        throw new DynamoError(`${node}: ${message}${effect}`, definite, status, { cause });
+      }
+      if (attempt % length === 0) await pause(attempt / length, request.signal);
+    }
+  }
+
+  async #attempt(node: string, request: NodeRequest): Promise<NodeResponse | Failure> {
+    const { method, path, headers } = request;
+    const timeout = AbortSignal.timeout(this.#timeoutMs);
+    const signal = request.signal ? AbortSignal.any([timeout, request.signal]) : timeout;
+    const body = request.body as Uint8Array<ArrayBuffer> | undefined;
+    try {
+      const response = await fetch(node + path, { method, headers, body, signal });
+      const bytes = new Uint8Array(await response.arrayBuffer());
+      const received = { status: response.status, headers: response.headers, body: bytes };
+      return isResult(method, received) ? received : failureOf(received);
+    } catch (thrown) {
+      const { message, cause } = thrown as Error & { cause?: { code?: string; message?: string } };
+      const reason = cause?.code ?? cause?.message ?? message;
+      const definite = NOT_SENT.test(reason);
+      const what = timeout.aborted ? `within ${this.#timeoutMs} ms` : `(${reason})`;
+      return { message: `no response ${what}`, status: 0, definite, cause: thrown };
+    }
+  }
+}
+
+/** Checks the headers too, so that another server's response does not count. */
+function isResult(method: string, { status, headers }: NodeResponse): boolean {
+  if (method === 'GET' && status === 404) return headers.has('X-Dynamo-Deleted');
+  const statuses = method === 'GET' ? [200, 300] : [204];
+  return statuses.includes(status) && headers.has('X-Dynamo-Context');
+}
+
+function failureOf({ status, body }: NodeResponse): Failure {
+  let reported: { error?: string; definite?: boolean } | null = null;
+  try {
+    reported = JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    // Not from a node: a proxy's error page, for example.
+  }
+  const definite = reported?.definite ?? (status >= 400 && status < 500);
+  return { message: reported?.error ?? `unexpected response, status ${status}`, status, definite };
+}
+
+const isRetriable = (status: number): boolean => status === 0 || status === 429 || status >= 500;
+
+/** Exponential backoff with jitter. An abort ends it early. */
+function pause(round: number, signal?: AbortSignal): Promise<void> {
+  const ms = Math.min(PAUSE_MAX_MS, FIRST_PAUSE_MS * 2 ** (round - 1)) * (0.5 + Math.random() / 2);
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, ms);
+    signal?.addEventListener('abort', end);
+  });
+}
