@@ -389,3 +389,14 @@ fn a_long_run_reports_progress_without_a_terminal() {
     let line = line.expect("a line").expect("text");
     assert!(line.starts_with("running for ") && line.contains(" of 36000000 ms, "), "{line}");
 }
+
+/// The npm package's tests compare its command with the same file.
+#[test]
+fn futures_and_experiment_print_the_recorded_output() {
+    let cases: Vec<Value> = serde_json::from_str(include_str!("package/commands.json")).unwrap();
+    for case in cases {
+        let args: Vec<String> = serde_json::from_value(case["args"].clone()).unwrap();
+        let output = run(&args.iter().map(String::as_str).collect::<Vec<_>>());
+        assert_eq!(out(&output), case["stdout"], "{args:?}");
+    }
+}

@@ -9,7 +9,7 @@ use dynamo_playground::sim::bench::{Counted, KEYS, Played, Workload};
 use dynamo_playground::sim::experiment::{Table, memory};
 use dynamo_playground::sim::json::{Json, object};
 
-use super::{BAD_INPUT, FAILED, say, shown, write_all, written};
+use super::{BAD_INPUT, FAILED, say, write_all, written};
 
 #[derive(Args)]
 pub struct BenchArguments {
@@ -79,7 +79,7 @@ pub fn bench(arguments: &BenchArguments) -> ExitCode {
     }
     let violations: u64 = tables.iter().flatten().map(|one| one.counted.violations).sum();
     let table = Table { json: json(&tables), text: text(&tables) };
-    let status = written(write_all(shown(&table, arguments.json).as_bytes()));
+    let status = written(write_all(table.output(arguments.json).as_bytes()));
     if violations > 0 {
         say(&format!("{violations} operations failed, or missed an earlier write"));
         return ExitCode::from(FAILED);

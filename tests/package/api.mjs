@@ -146,11 +146,11 @@ export function apiTests(folder, run) {
 
   test('futures and experiment print the results of the native command', () => {
     const cases = JSON.parse(readFileSync(inRoot('tests/package/commands.json'), 'utf8'));
-    for (const { args, output } of cases) {
+    for (const { args, stdout: expected } of cases) {
       const located = args.map((arg) => (arg.endsWith('.json') ? inRoot(arg) : arg));
       const { status, stdout, stderr } = command(...located);
       assert.equal(status, 0, stderr);
-      assert.deepEqual(JSON.parse(stdout), output);
+      assert.equal(stdout, expected);
     }
     for (const args of [['futures'], ['experiment', 'x'], ['experiment', 'gossip', '--nodes=9']]) {
       const { status, stdout, stderr } = command(...args);

@@ -130,7 +130,7 @@ function check(condition: boolean, message: string): void {
 
 function urlOf(node: string): string {
   const url = String(node).includes('://') ? String(node) : `http://${node}`;
-  const message = `nodes: found ${node}, allowed HOST:PORT, or an http or https URL without /rings/`;
+  const message = `nodes: found ${node}, allowed HOST:PORT or an http(s) URL without /rings/`;
   check(/^https?:\/\/[^\s?#]+$/i.test(url) && !url.includes('/rings/'), message);
   return new URL(url).href.replace(/\/+$/, '');
 }

@@ -1,4 +1,4 @@
-/** The main entry under Node. It defines no element, so that server-side rendering can import it. */
+/** The main entry under Node. It defines no element, so server-side rendering can import it. */
 
 export class DynamoPlayground {
   constructor() {
