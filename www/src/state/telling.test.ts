@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest';
-import type { LogEvent } from '../engine/types';
+import type { EventKind, LogEvent } from '../engine/types';
 import { foremost, telling } from './telling';
 
-const event = (id: number, at_ms: number, kind: string, text = kind, notable = true): LogEvent => ({
+const event = (
+  id: number,
+  at_ms: number,
+  kind: EventKind,
+  text: string = kind,
+  notable = true,
+): LogEvent => ({
   id,
   at_ms,
   cause: null,

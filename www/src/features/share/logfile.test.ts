@@ -6,7 +6,7 @@ const event = (more: Partial<LogEvent>): LogEvent => ({
   id: 7,
   at_ms: 12.5,
   cause: null,
-  kind: 'sent',
+  kind: 'send',
   notable: true,
   text: 'A sends it to C',
   ...more,
@@ -16,8 +16,8 @@ const names = (node: number) => 'ABC'[node] ?? '?';
 test('events have the names of their nodes and nothing that is not so', () => {
   const rows = rowsOf([event({ cause: 3, node: 0, peer: 2 }), event({})], names);
   expect(rows).toEqual([
-    { id: 7, at_ms: 12.5, cause: 3, kind: 'sent', node: 'A', peer: 'C', text: 'A sends it to C' },
-    { id: 7, at_ms: 12.5, kind: 'sent', text: 'A sends it to C' },
+    { id: 7, at_ms: 12.5, cause: 3, kind: 'send', node: 'A', peer: 'C', text: 'A sends it to C' },
+    { id: 7, at_ms: 12.5, kind: 'send', text: 'A sends it to C' },
   ]);
 });
 
@@ -31,6 +31,6 @@ test('a key stays a text in a spreadsheet, whatever is in it', () => {
   );
   expect(csv.startsWith('\uFEFFid,at_ms,cause,kind,node,peer,op,key,text\r\n')).toBe(true);
   for (const written of ["'=1+1", '"a,b"', '"say ""hi"""', '"two\nlines"']) {
-    expect(csv).toContain(`7,12.5,,sent,,,,${written},t\r\n`);
+    expect(csv).toContain(`7,12.5,,send,,,,${written},t\r\n`);
   }
 });
