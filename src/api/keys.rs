@@ -111,6 +111,25 @@ api! {
         pub equal_keys: usize,
     }
 
+    /// How many keys change their first replica when one node joins (§4.2).
+    pub struct PlacementComparison {
+        pub keys: usize,
+        /// The run stores too few keys, so sample keys were hashed instead.
+        pub is_sample: bool,
+        /// One entry for each current member, under `hash mod n` and under consistent hashing.
+        pub modulo: Vec<NodeMoves>,
+        pub consistent: Vec<NodeMoves>,
+    }
+
+    pub struct NodeMoves {
+        pub node: u32,
+        /// How many keys it owns before the join.
+        pub keys: usize,
+        /// How many of them move to the new node, and how many to another old one.
+        pub to_new: usize,
+        pub to_old: usize,
+    }
+
     pub struct DifferingKey {
         pub key: String,
         pub versions: [Vec<Version>; 2],

@@ -6,6 +6,7 @@ pub mod lineage;
 pub mod message;
 mod operator;
 pub mod peer;
+pub mod placement;
 pub mod sequence;
 pub mod trees;
 pub mod views;

@@ -107,7 +107,7 @@ impl Plan {
 }
 
 /// Who joined knowing only itself takes its share as soon as it hears of the token map.
-fn with_shares(view: &Rc<View>) -> Rc<View> {
+pub fn with_shares(view: &Rc<View>) -> Rc<View> {
     let ring = view.ring();
     let is_poor = |node: &NodeId| ring.is_known() && ring.tokens_of(*node) == 0;
     let poor = view.joined().map(|member| member.node).find(is_poor);

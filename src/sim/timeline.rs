@@ -164,6 +164,12 @@ impl Timeline {
 
     /// What a join or a leave would move, were it given now.
     pub fn plan(&self, json: &str) -> Result<(Plan, Rc<Setup>), BadInput> {
+        let world = self.after_change(json)?;
+        Ok((Plan::between(&self.world, &world), world.setup().clone()))
+    }
+
+    /// Returns a copy of the world just after a `join` or `leave` command.
+    pub fn after_change(&self, json: &str) -> Result<World, BadInput> {
         let mut world = self.world.clone();
         let at = world.next_command_time();
         let mut scenario = self.scenario.clone();
@@ -177,7 +183,7 @@ impl Timeline {
         };
         world.set_setup(scenario.setup());
         world.run_to(at, u64::MAX);
-        Ok((Plan::between(&self.world, &world), scenario.setup()))
+        Ok(world)
     }
 
     fn take_script(&mut self) {

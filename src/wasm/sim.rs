@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::inspect::{beliefs, lineage, message, sequence, trees, views};
+use crate::inspect::{beliefs, lineage, message, placement, sequence, trees, views};
 use crate::sim::expect::Since;
 use crate::sim::faults::faults;
 use crate::sim::goal::{Reached, play_until};
@@ -101,6 +101,15 @@ impl Sim {
         Ok(word.into())
     }
 
+    /// Returns when the goal will be met if nobody acts, or nothing if not by `to_ms`.
+    pub fn foresee(&self, goal: &str, to_ms: f64) -> Result<Option<f64>, JsError> {
+        const EVENTS_MAX: u64 = 50_000;
+        let goal = self.timeline.scenario().goal(goal, &self.since).map_err(said)?;
+        let mut ahead = self.timeline.clone();
+        let reached = play_until(&mut ahead, &goal, Instant::from_ms_f64(to_ms), EVENTS_MAX);
+        Ok((reached == Reached::Goal).then(|| ahead.world().now().as_ms_f64()))
+    }
+
     /// Whether a predicate is so now.
     pub fn holds(&self, question: &str) -> Result<bool, JsError> {
         let question = self.timeline.scenario().goal(question, &self.since).map_err(said)?;
@@ -190,6 +199,12 @@ impl Sim {
     #[wasm_bindgen(unchecked_return_type = "Trees | null")]
     pub fn trees(&self, key: &str, node: Option<u32>) -> Result<JsValue, JsError> {
         to_js(&trees::trees(self.world(), key, node.map(NodeId)))
+    }
+
+    /// Counts the keys that one more node would move; null if no node can join.
+    #[wasm_bindgen(unchecked_return_type = "PlacementComparison | null")]
+    pub fn placement(&self) -> Result<JsValue, JsError> {
+        to_js(&placement::placement(&self.timeline))
     }
 
     /// The next key after this one that is not the same at all its homes; nothing where all are.

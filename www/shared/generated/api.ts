@@ -452,6 +452,19 @@ export interface Move {
     bytes: number;
 }
 
+export interface NodeMoves {
+    node: number;
+    /**
+     * How many keys it owns before the join.
+     */
+    keys: number;
+    /**
+     * How many of them move to the new node, and how many to another old one.
+     */
+    to_new: number;
+    to_old: number;
+}
+
 export type NodeState = "up" | "crashed" | "paused" | "left";
 
 /**
@@ -590,6 +603,22 @@ export interface PeerState {
      * How many partitions it replicates. 0 once it has left and transferred them all.
      */
     homes: number;
+}
+
+/**
+ * How many keys change their first replica when one node joins (§4.2).
+ */
+export interface PlacementComparison {
+    keys: number;
+    /**
+     * The run stores too few keys, so sample keys were hashed instead.
+     */
+    is_sample: boolean;
+    /**
+     * One entry for each current member, under `hash mod n` and under consistent hashing.
+     */
+    modulo: NodeMoves[];
+    consistent: NodeMoves[];
 }
 
 /**

@@ -138,6 +138,8 @@ export interface SimCalls extends Shared {
   begin: { in: Record<never, never>; out: null };
   /** Which of these predicates are so now. */
   holds: { in: { questions: string[] }; out: boolean[] };
+  /** When the predicate will hold if nobody acts; undefined if not by `to_ms`. */
+  foresee: { in: { goal: string; to_ms: number }; out: number | undefined };
   why: { in: { about: About }; out: Why };
   digest: { in: Record<never, never>; out: string };
   scenario: { in: Record<never, never>; out: string };

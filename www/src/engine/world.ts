@@ -194,6 +194,7 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
     return null;
   },
   holds: (a) => a.questions.map((question) => world().holds(question)),
+  foresee: (a) => world().foresee(a.goal, a.to_ms),
   step: (a) => look(world().step(a.by)),
   back: () => back(),
   next: (a) => next(a.from),
