@@ -27,7 +27,7 @@ pub fn lineage(world: &World, name: &str) -> api::Lineage {
     let made = &made[earlier..];
     let holders = holders(world, &key, world.ring().partition_of(key.position()));
     let one = |(at, (op, version)): (usize, &Made<'_>)| {
-        let via = op.coordinator.or(op.via).map(|node| world.setup().name(node));
+        let via = op.via.map(|node| world.setup().name(node));
         api::LineageEntry {
             op: op.name.clone(),
             at_ms: op.started.as_ms_f64(),

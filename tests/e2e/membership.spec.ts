@@ -20,7 +20,7 @@ test('a crash is unknown to all at first, then to nobody', async ({ page }) => {
   const wrong = view.getByRole('button', { name: /believes C up, wrong/ });
   await expect(wrong).toHaveCount(3);
   await ring.at(CRASH, 30_000);
-  await expect(view).toContainText('All nodes believe what is true.');
+  await expect(view).toContainText('Every node’s view is up to date.');
   await view.getByRole('button', { name: /^A believes C suspect/ }).press('Enter');
   await expect(page.getByRole('list', { name: 'Why' })).toContainText('C crashed');
 });

@@ -55,6 +55,6 @@ test('a load has its latencies over time', async ({ page }) => {
   await expect(view).toContainText('No load has run yet');
   await ring.at(LOAD, 6000);
   await expect(view.getByRole('figure')).toHaveCount(2);
-  await expect(view).toContainText(/Puts \d+ answers/);
-  await expect(view).toContainText(/99\.9th \d+(\.\d+)? ms/);
+  await expect(view).toContainText(/Write latency\s+\d+ requests/);
+  await expect(view).toContainText(/99\.9th\s+\d+(\.\d+)? ms/);
 });

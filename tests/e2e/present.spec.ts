@@ -10,7 +10,7 @@ async function speakerOf(lesson: Reader): Promise<Page> {
   const opened = lesson.page.waitForEvent('popup');
   await lesson.page.keyboard.press('s');
   const speaker = await opened;
-  await expect(speaker.getByRole('heading', { name: 'On the wall' })).toBeVisible();
+  await expect(speaker.getByRole('heading', { name: 'On the screen' })).toBeVisible();
   return speaker;
 }
 
@@ -34,7 +34,7 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
 
   // To the end of what plays, and on: from the second window, by the clicker's key.
   await toQuestion(lesson, speaker);
-  const now = speaker.getByRole('region', { name: 'On the wall' });
+  const now = speaker.getByRole('region', { name: 'On the screen' });
   await expect(now).toContainText('The answer to come. Two: A and B.');
   await expect(lesson.panel).not.toContainText('A and B.');
   expect(await violations(speaker)).toEqual([]);
@@ -52,7 +52,7 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   await page.keyboard.press('ArrowRight');
   await expect(speaker.getByRole('banner')).toContainText('step 3 of 6');
   await page.keyboard.press('b');
-  await expect(speaker.getByRole('button', { name: 'Dark wall' })).toHaveAttribute(
+  await expect(speaker.getByRole('button', { name: 'Blank screen' })).toHaveAttribute(
     'aria-pressed',
     'true',
   );
@@ -86,7 +86,9 @@ test('a wall that is loaded again is the same wall, and finds its speaker', asyn
   await page.reload();
   await lesson.told('How many nodes have the eggs');
   await expect(lesson.ring.button('Send')).toBeHidden();
-  await expect(speaker.getByRole('status')).toContainText('The wall was closed or loaded again.');
+  await expect(speaker.getByRole('status')).toContainText(
+    'The presentation was closed or reloaded.',
+  );
   await page.keyboard.press('s');
   await expect(speaker.getByRole('banner')).toContainText('step 2 of 6');
 });

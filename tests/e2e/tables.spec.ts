@@ -154,7 +154,7 @@ test('a screen reader finds landmarks, names and states, and the ring as one gro
   // What a check's sign shows is said as well.
   const checks = page.getByRole('list', { name: 'Checks' }).getByRole('listitem');
   await expect(checks.first()).toHaveText(
-    /^\s*Acknowledged writes survive\s+holds, armed since 0\.\d s\s*$/,
+    /^\s*Acknowledged writes survive\s+holds, checked since 0\.\d s\s*$/,
   );
 
   // No control goes without a name, and what is drawn only is hidden from whoever cannot see it.

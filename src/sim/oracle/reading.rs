@@ -89,7 +89,9 @@ impl Reading {
     }
 
     pub fn check(&self, past: &Past) -> Check {
-        let check = RULE.check(self.first_overlap, &self.broken);
+        // A miss that broke nothing is one that the rule does not cover.
+        let count = (self.missed > 0 && self.broken.is_none()).then_some(self.missed);
+        let check = Check { count, ..RULE.check(self.first_overlap, &self.broken) };
         check.unless(is_promised(past), Some(self.missed))
     }
 }

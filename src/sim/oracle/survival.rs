@@ -32,6 +32,8 @@ pub fn is_promised(past: &Past) -> bool {
 #[derive(Clone, Debug, Default)]
 pub struct Survival {
     broken: Option<Broken>,
+    /// How many acknowledged writes the last look found lost where the rule promises nothing.
+    excused: u64,
 }
 
 impl Survival {
@@ -46,6 +48,7 @@ impl Survival {
         if self.broken.is_some() || !is_promised(past) {
             return;
         }
+        self.excused = 0;
         for (key, versions) in owed.all() {
             for version in versions {
                 // With a write buffer a put that changes nothing is answered at once, on the
@@ -65,11 +68,14 @@ impl Survival {
                     self.broken = Some(moment.broken(what));
                     return;
                 }
+                self.excused += 1;
             }
         }
     }
 
     pub fn check(&self, past: &Past, owed: &Owed) -> Check {
-        RULE.check(owed.first_acknowledged, &self.broken).unless(is_promised(past), None)
+        let count = (self.excused > 0).then_some(self.excused);
+        let check = Check { count, ..RULE.check(owed.first_acknowledged, &self.broken) };
+        check.unless(is_promised(past), None)
     }
 }

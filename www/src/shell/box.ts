@@ -114,7 +114,8 @@ export class ViewBox {
   #rows(): readonly ViewRow[] {
     const { link } = this.#app.run;
     const { view } = this.#app.ui;
-    return VIEWS.filter((row) => (row.isForReal || !link) && (!row.isAskedFor || row.id === view));
+    const hasTab = (row: ViewRow) => !(row.isAskedFor || row.isForLessons) || row.id === view;
+    return VIEWS.filter((row) => (row.isForReal || !link) && hasTab(row));
   }
 
   /** Leaves a view that somebody has asked for, to the one before; false where none is open. */

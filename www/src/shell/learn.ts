@@ -1,7 +1,7 @@
 /** The parts of the Learn layout that surround the stage. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { guidePanel } from '../features/lessons/panel';
+import { guidePanel, taskButtons } from '../features/lessons/panel';
 import { hasControls, isFirstMinute } from '../state/layout';
 import { duration } from '../state/text';
 import { pressNext } from '../state/ways';
@@ -28,8 +28,8 @@ export function learnHeader(parts: Parts): TemplateResult {
 export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
   const { app, views } = parts;
   if (!app.guide.isLesson) return nothing;
-  return html`<aside class="guide" aria-label="Guide" tabindex="0">${guidePanel(app)}
-    ${app.ui.isPhone ? controls(parts) : nothing}
+  return html`<aside class="guide" aria-label="Guide" tabindex="0"
+    >${guidePanel(app, app.ui.isPhone ? controls(parts) : nothing)}
     ${app.guide.isPresented ? nothing : views.aside()}</aside>`;
 }
 
@@ -38,11 +38,14 @@ export function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   const { app, firstMinute } = parts;
   if (app.run.fatal) return nothing;
   if (!app.run.snap) return html`<div class="narration"><p class="caption">Loading…</p></div>`;
-  if (app.guide.isLesson) return app.ui.isPhone ? nothing : controls(parts);
-  const { silence } = app.playback.beats;
-  const skipped = duration(Math.round(silence));
+  const silence = app.playback.beats.silence || app.idle.skipped_ms;
+  const later = html`<small class="skipped-time">${duration(Math.round(silence))} later</small>`;
+  if (app.guide.isLesson) {
+    return html`<div class="lesson-time">${silence ? later : nothing}</div>
+      ${app.ui.isPhone ? nothing : controls(parts)}`;
+  }
   return html`${controls(parts)}<div class="narration">
-    ${silence ? html`<small class="skipped-time">${skipped} later</small>` : nothing}
+    ${silence ? later : nothing}
     ${isFirstMinute(app) ? firstMinute.template() : transport(parts)}</div>`;
 }
 
@@ -73,7 +76,7 @@ function transport(parts: Parts): TemplateResult {
       ${ui.view && ui.view !== 'ring' ? backToRing : nothing}
       <button class="quiet" aria-expanded=${ui.areControlsOpen} @click=${toggleControls}
         >Controls</button>
-      ${playButton(parts)}
+      ${hasTasks ? taskButtons(app, 'quiet') : nothing} ${playButton(parts)}
       <button class="go" @click=${next}>Next</button>
     </div>`;
 }

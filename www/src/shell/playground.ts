@@ -26,6 +26,9 @@ import { Steps } from './steps';
 import styles from './styles.css?inline';
 import { grant, type Wish } from './wish';
 
+const wasReloaded = (): boolean =>
+  performance.getEntriesByType('navigation').some((one) => Reflect.get(one, 'type') === 'reload');
+
 export class DynamoPlayground extends LitElement {
   static override styles = [unsafeCSS(styles)];
 
@@ -153,6 +156,9 @@ export class DynamoPlayground extends LitElement {
         trouble = error;
       }
     }
+    // After a reload the lesson continues, although the address still names its beginning.
+    if (!trouble && wish.lesson && this.isWhole && wasReloaded() && (await app.past.recall()))
+      return;
     const isAsked = Boolean(wish.scenario || wish.lesson);
     if (trouble || (!isAsked && !(await app.past.recall()))) {
       const isGuided = isLearn(app) && !wish.view;

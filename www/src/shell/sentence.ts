@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../state/app';
+import { captionEvents } from '../state/caption';
 import { toDo } from '../state/guide/todo';
 import { isFirst, toTry } from '../state/prompt';
 import { duration } from '../state/text';
@@ -24,9 +25,10 @@ export function sentence(
   const isAway = isPhone && !isScripted && !snap?.ops.length;
   const next = isAway ? toDo(app.guide).half : '';
   const first = !instead && isFirst(app);
-  const { silence, text } = app.playback.beats;
+  const { text } = app.playback.beats;
+  const silence = app.playback.beats.silence || app.idle.skipped_ms;
   return html`<p class="say" data-testid="sentence" ?hidden=${first && isTold}>
-    ${first ? toTry(app) : instead || text || next || app.playback.sentence()}${
+    ${first ? toTry(app) : instead || text || next || app.playback.sentence(captionEvents(app))}${
       silence ? html`<small class="silence">${quiet(silence)}</small>` : nothing
     }</p>`;
 }

@@ -93,6 +93,8 @@ export function checksSummary(app: App): TemplateResult {
   if (app.run.fatal) return html`Checks ${sign('bad')}<span class="n">stopped</span>`;
   const tally = tallyOf(app);
   if (tally.bad) return html`Checks ${sign('bad')}<span class="n">${tally.bad} failed</span>`;
+  if (tally.excused)
+    return html`Checks ${sign('old')}<span class="n">${tally.excused} not met</span>`;
   if (!tally.ok && !tally.wait)
     return html`Checks ${sign('off')}<span class="n">none run yet</span>`;
   return html`Checks ${figure('ok', tally.ok, 'hold')} ${figure('wait', tally.wait, 'waiting')}

@@ -76,4 +76,28 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     isAskedFor: true,
     load: () => import('../features/futures/futures'),
   },
+  {
+    id: 'placement',
+    name: 'Placement',
+    title: 'How many keys move when a node joins: hash mod n and consistent hashing',
+    isForReal: false,
+    isForLessons: true,
+    load: () => import('../features/placement/placement'),
+  },
+  {
+    id: 'growth',
+    name: 'Growth',
+    title: 'Throughput as machines are added',
+    isForReal: false,
+    isForLessons: true,
+    load: () => import('../features/experiments/growth-view'),
+  },
+  {
+    id: 'table',
+    name: 'Table',
+    title: 'The table of the lesson’s step',
+    isForReal: false,
+    isForLessons: true,
+    load: () => import('../features/lessons/table-view'),
+  },
 ];

@@ -6,6 +6,7 @@ import { peerWorker } from '../engine/peer/start';
 import { Actions } from './actions';
 import { Going } from './going';
 import { Guide } from './guide/guide';
+import { IdleSkipper } from './idle';
 import { lessonRun } from './lesson-run';
 import { Past } from './past';
 import { Playback } from './playback';
@@ -24,6 +25,7 @@ export interface App {
   /** The open lesson, and its autoplay. */
   readonly guide: Guide;
   readonly going: Going;
+  readonly idle: IdleSkipper;
 }
 
 /** The four stores, with write access to the run. */
@@ -44,5 +46,6 @@ export function createApp(
   const actions: Actions = new Actions({ ...stores, guide, past });
   session.on('pulled', () => guide.moved());
   playback.on('goal', () => ui.guard(guide.reached()));
-  return { ...stores, guide, going, past, actions };
+  const idle = new IdleSkipper({ ...stores, guide });
+  return { ...stores, guide, going, idle, past, actions };
 }

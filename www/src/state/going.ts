@@ -69,7 +69,7 @@ export class Going {
     const verdict = verdictOf(step, trace);
     // A sentence was read while its step played; an answer has only just come.
     const read = verdict ? 0 : performance.now() - this.#read.since;
-    const words = wordsOf(verdict || step.say) * WORD_MS;
+    const words = wordsOf(verdict || [step.say, ...(step.recap ?? [])].join(' ')) * WORD_MS;
     this.wait_ms = Math.round(Math.max(SENTENCE_MS, words - read));
     this.#timer = setTimeout(() => this.#on(), this.wait_ms);
     this.#app.ui.changed();

@@ -5,6 +5,7 @@ import type { Look } from './content/format';
 import { keepDone } from './guide/done';
 import { readingOf } from './guide/kept';
 import type { Run } from './guide/reading';
+import { SIGHT_MS } from './guide/step';
 
 /** `late` returns the parts that are constructed after this adapter. */
 export function lessonRun(
@@ -17,6 +18,8 @@ export function lessonRun(
   let awaited: Look | null = null;
   /** The speed before the guide changed it. */
   let userRate: number | null = null;
+  /** The view that a step's table replaced. */
+  let covered = '';
 
   function show(look: Look): void {
     const { node: name = '', key = '', op = '', speed_ms } = look;
@@ -36,6 +39,16 @@ export function lessonRun(
 
   return {
     show,
+    showTable(isShown) {
+      if (isShown === (ui.view === 'table')) return;
+      if (isShown) covered = ui.view;
+      ui.view = isShown ? 'table' : covered;
+    },
+    isWaiting: () => run.snap?.ops.some(({ outcome }) => outcome === 'pending') ?? false,
+    async foresee(goal) {
+      const to_ms = Math.min(run.frame.now + SIGHT_MS, run.frame.until);
+      return (await session.ask('foresee', { goal: JSON.stringify(goal), to_ms })) ?? null;
+    },
     now: () => run.frame.now,
     script: () => run.kept,
     seek: (ms) => playback.seek(ms),
@@ -46,7 +59,9 @@ export function lessonRun(
     changed: () => ui.changed(),
     tell: () => ui.emit('step'),
     aim(goal) {
-      playback.goal = goal;
+      // A deadline after the end of the scenario would never come.
+      const at_ms = goal?.at_ms && Math.min(goal.at_ms, run.frame.until);
+      playback.goal = goal && { ...goal, at_ms };
     },
     begin() {
       if (late().guide.isLesson) ui.emit('step');

@@ -1,6 +1,6 @@
 /** Controls virtual time: play, pause, step and seek, and when the next frame is drawn. */
 
-import type { StepKind } from '../engine/types';
+import type { LogEvent, StepKind } from '../engine/types';
 import { Beats } from './beats';
 import type { Goal } from './content/format';
 import { Emitter } from './emitter';
@@ -147,9 +147,9 @@ export class Playback extends Emitter<'pause' | 'goal'> {
   }
 
   /** The caption: the text of the most significant recent event. */
-  sentence(): string {
+  sentence(events: readonly LogEvent[] = this.run.marks): string {
     const windowMs = Math.max(20, Math.min(2000, this.player.rate * CAPTION_S));
-    return this.beats.text || (telling(this.run.marks, windowMs)?.text ?? '');
+    return this.beats.text || (telling(events, windowMs)?.text ?? '');
   }
 
   #halt(): Promise<void> {

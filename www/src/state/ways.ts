@@ -11,12 +11,25 @@ export async function pressNext(app: Deps): Promise<void> {
   else await app.playback.beats.next();
 }
 
+/** A clicker never waits: it reveals a question's answer, and shows a task's solution. */
+export async function clickOn(app: Deps): Promise<void> {
+  const { guide, ui } = app;
+  if (guide.phase === 'asked') {
+    if (!ui.room?.next?.()) guide.choose(-1);
+  } else if (guide.phase !== 'task') await onward(app);
+  else if (!guide.canShow) await guide.skip();
+  else {
+    await guide.showSolution().catch(async (error: unknown) => {
+      await guide.skip();
+      throw error;
+    });
+  }
+}
+
 /** On; after the last step comes the next lesson. A lecture and the last lesson end at the list. */
 export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
   if (app.ui.room?.next?.()) return;
-  // A class has seen it done: a new ring is asked for with a button.
-  if (guide.isAgain && guide.isPresented) return guide.skip();
   if (!guide.isLast || guide.phase !== 'over') return guide.next();
   const { LECTURE, lessonAfter } = await import('./content/lessons');
   const next = lessonAfter(guide.scenario);

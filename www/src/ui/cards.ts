@@ -73,30 +73,23 @@ export function covered(
     ${all.map((siblings, i) => {
       const many = siblings.length > 1 ? (siblings.length > 2 ? 'all ' : 'both ') : '';
       const next = all[i + 1]?.length ?? alive;
-      // What is put on from one version by two who know nothing of each other is a fork; what has
-      // seen both joins it again.
+      // Of several later versions, each may supersede only some of these.
+      const by = next > 1 ? ' one or more of' : '';
       return html`<li class=${siblings.length > 1 ? 'fork' : ''}><div class="side">${siblings.map(
         ({ version, op }) => html`<div class="gone"><s>${content(version)}</s>
           <code>${clockText(version.clock)}</code><span>${op.id}</span></div>`,
       )}</div>
-        <p>${arrow(siblings.length, next)}${many}${word} by${next > 1 ? ' each' : ''}</p></li>`;
+        <p>${arrow(next === 1 && siblings.length > 1)}${many}${word} by${by}</p></li>`;
     })}</ol>`;
 }
 
-/** From one to one, one to two, or two to one. */
-function arrow(from: number, to: number): TemplateResult {
-  const heads = 'M2 10.5L5 14.5L8 10.5';
-  if (from > 1 && to === 1) {
-    return html`<svg class="joins" viewBox="0 0 26 16" aria-hidden="true"
-      ><path d="M3 1C3 7 13 5 13 14M23 1C23 7 13 5 13 14M10 10.5L13 14.5L16 10.5" /></svg>`;
-  }
-  if (from === 1 && to > 1) {
-    return html`<svg class="joins" viewBox="0 0 26 16" aria-hidden="true"
-      ><path d="M13 1C13 8 4 6 4 14M13 1C13 8 22 6 22 14
-        M1.5 11L4 14.5L7 11.5M19 11.5L22 14.5L24.5 11"
-      /></svg>`;
-  }
-  return html`<svg viewBox="0 0 10 16" aria-hidden="true"><path d="M5 1V14${heads}" /></svg>`;
+/** A plain arrow, or one that joins two branches. */
+function arrow(isJoin: boolean): TemplateResult {
+  return isJoin
+    ? html`<svg class="joins" viewBox="0 0 26 16" aria-hidden="true"
+      ><path d="M3 1C3 7 13 5 13 14M23 1C23 7 13 5 13 14M10 10.5L13 14.5L16 10.5" /></svg>`
+    : html`<svg viewBox="0 0 10 16" aria-hidden="true"
+      ><path d="M5 1V14M2 10.5L5 14.5L8 10.5" /></svg>`;
 }
 
 /** In words, for two that are siblings: which column each is ahead in. */

@@ -48,6 +48,8 @@ export interface ViewRow {
   isForReal: boolean;
   /** It has a tab only while it is open: the menu leads there, and Esc away. */
   isAskedFor?: boolean;
+  /** It has a tab only while a lesson or a link shows it. */
+  isForLessons?: boolean;
   /** Its many elements take long to make, so they are kept while another view is open. */
   stays?: boolean;
   /** All but the first come when somebody looks at them. */

@@ -21,8 +21,16 @@ const LINES = [
   { name: 'mean', of: ({ mean_ms }: Latencies) => mean_ms },
 ] as const;
 
+interface Scale {
+  low: number;
+  high: number;
+}
+
+/** A lesson's axis spans at least 1 ms to 1 s, so that its steps can be compared. */
+const LESSON_SPAN = [1, 1000];
+
 /** The powers of ten between which all of these lie. */
-export function scaleOf(values: readonly number[]): { low: number; high: number } {
+export function scaleOf(values: readonly number[]): Scale {
   const exponent = (value: number) => Math.log10(Math.max(value, 0.01));
   const low = Math.floor(Math.min(0, ...values.map(exponent)));
   return { low, high: Math.max(low + 1, Math.ceil(Math.max(...values.map(exponent), 1))) };
@@ -48,6 +56,8 @@ export function pathOf(values: readonly (number | null)[], { low, high } = scale
 class Charts implements View {
   readonly styles = styles;
   #app: Deps;
+  /** The extremes of the lesson's steps so far: its axis never shrinks. */
+  #span = LESSON_SPAN;
 
   constructor(app: Deps) {
     this.#app = app;
@@ -61,31 +71,41 @@ class Charts implements View {
     const course = this.#app.run.snap?.answers?.course;
     return html`<section class="charts whole" aria-label="Charts" tabindex="0">${
       course?.slices.length
-        ? (['writes', 'reads'] as const).map((kind) => this.#chart(course, kind))
+        ? (['writes', 'reads'] as const).map((kind) =>
+            this.#chart(course, kind, this.#scale(course)),
+          )
         : html`<p class="none">${this.#none()}</p>`
     }</section>`;
   }
 
   #none(): string {
     // A lesson brings its clients itself, once its reader has made a guess.
-    if (this.#app.guide.isLesson) return 'The clients have not begun.';
-    return `No load has run yet. A load is many clients who put and get at once: start one below the
-      ring, or open a scenario that has one.`;
+    if (this.#app.guide.isLesson) return 'The clients have not started yet.';
+    return `No load has run yet. A load is many clients that read and write at once. Start one
+      below the ring, or open a scenario that has one.`;
   }
 
-  #chart({ slices, width_ms }: LatencySeries, kind: Kind): TemplateResult {
+  /** One scale for reads and writes. */
+  #scale({ slices }: LatencySeries): Scale {
+    const all = slices.flatMap(({ reads, writes }) => [reads, writes]);
+    const values = all.flatMap((one) => LINES.flatMap(({ of }) => of(one) ?? []));
+    if (!this.#app.guide.isLesson) return scaleOf(values);
+    this.#span = [Math.min(...this.#span, ...values), Math.max(...this.#span, ...values)];
+    return scaleOf(this.#span);
+  }
+
+  #chart({ slices, width_ms }: LatencySeries, kind: Kind, scale: Scale): TemplateResult {
     const all = slices.map((slice) => slice[kind]);
+    const whole = this.#app.run.snap?.state.load?.[kind];
     const lines = LINES.map((line) => ({ ...line, values: all.map(line.of) }));
-    const known = lines.flatMap(({ values }) => values).filter((value) => value !== null);
-    const scale = scaleOf(known);
     const { low, high } = scale;
     const decades = Array.from({ length: high - low + 1 }, (_, i) => high - i);
     const first = slices[0]?.at_ms ?? 0;
     const last = (slices.at(-1)?.at_ms ?? 0) + width_ms;
     const count = all.reduce((sum, one) => sum + one.count, 0);
     return html`<figure class=${kind}>
-      <figcaption><b>${kind === 'writes' ? 'Puts' : 'Gets'}</b> ${figure(count)} answers, each step
-        ${duration(width_ms)}</figcaption>
+      <figcaption><b>${kind === 'writes' ? 'Write' : 'Read'} latency</b>
+        ${figure(count)} requests, in ${duration(width_ms)} intervals</figcaption>
       <div class="plot"><ol class="decades" aria-hidden="true">${decades.map(
         (power) => html`<li>${duration(10 ** power)}</li>`,
       )}</ol>
@@ -96,11 +116,11 @@ class Charts implements View {
         )}</svg></div>
       <p class="ends" aria-hidden="true"><span>${duration(first)}</span>
         <span>${duration(last)}</span></p>
-      <ul>${lines.map(({ name, values }, i) => {
-        const newest = values.findLast((value) => value !== null);
+      <ul><li class="scope">Whole run so far</li>${lines.map(({ name, of }, i) => {
+        const ms = whole ? of(whole) : null;
         return html`<li><svg viewBox="0 0 24 6" aria-hidden="true"
             ><path class="line-${i}" d="M0 3H24" /></svg>${name}
-          ${newest == null ? '–' : duration(newest)}</li>`;
+          <b>${ms === null ? '–' : duration(ms)}</b></li>`;
       })}</ul></figure>`;
   }
 }

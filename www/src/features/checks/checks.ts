@@ -22,10 +22,16 @@ interface Row {
 
 /** What students read where the engine's name has a word of mathematicians. */
 const PLAIN: Record<string, string> = {
-  'siblings-are-an-antichain': 'No sibling covers another',
-  'a-dot-names-one-value': 'One number names one version',
-  'contexts-never-shrink': 'Later contexts know no less',
+  'reads-its-writes': 'Reads see acknowledged writes',
+  'siblings-are-an-antichain': 'Siblings are concurrent',
+  'a-dot-names-one-value': 'Version counters are never reused',
+  'what-was-deleted-stays-deleted': 'Deleted values stay deleted',
+  'no-false-dominance': 'No unread version is overwritten',
+  'contexts-never-shrink': 'Contexts never go backwards',
 };
+
+/** This check keeps its row even if the settings do not promise it. */
+const SURVIVAL = 'acknowledged-writes-survive';
 
 const words = (name: string): string => {
   const plain = PLAIN[name];
@@ -38,7 +44,7 @@ const COUNTED: readonly [string, string][] = [
   ['siblings_seen', 'Siblings seen'],
   ['stale_reads', 'Stale reads'],
   ['false_suspicions', 'False suspicions'],
-  ['false_dominance', 'Versions lost unseen'],
+  ['false_dominance', 'Overwritten unread'],
   ['false_siblings', 'False siblings'],
 ];
 
@@ -65,6 +71,11 @@ function plainRow(one: Invariant, wounded: boolean): Row {
   const since = one.armed_since_ms;
   const name = words(one.name);
   if (one.class === 'always' && !one.ok) return { sign: 'bad', name, detail: 'broken' };
+  if (one.count) {
+    const what = one.name === SURVIVAL ? 'lost' : 'missed';
+    return { sign: 'old', name, detail: `${one.count} ${what}, not promised` };
+  }
+  if (one.class === 'not promised') return { sign: 'off', name, detail: 'not promised' };
   if (since === undefined && wounded && one.class === 'eventually') {
     return { sign: 'wait', name, detail: 'after heal' };
   }
@@ -75,15 +86,18 @@ function plainRow(one: Invariant, wounded: boolean): Row {
 }
 
 function rows(app: Deps): Row[] {
-  const promised = (app.run.snap?.state.invariants ?? []).filter((i) => i.class !== 'not promised');
+  const all = app.run.snap?.state.invariants ?? [];
+  const shown = all.filter((one) => one.class !== 'not promised' || one.name === SURVIVAL);
   const wounded = (app.run.snap?.faults.length ?? 0) > 0;
-  return promised.map((one) => rowOf(app, one, wounded));
+  return shown.map((one) => rowOf(app, one, wounded));
 }
 
 export interface CheckTally {
   ok: number;
   wait: number;
   bad: number;
+  /** Checks that were violated in a way that the settings allow. */
+  excused: number;
   counted: number;
 }
 
@@ -92,13 +106,13 @@ export function tallyOf(app: Deps): CheckTally {
   const of = (kind: SignKind) => all.filter((row) => row.sign === kind).length;
   const counters = app.run.snap?.state.counters ?? {};
   const counted = COUNTED.reduce((sum, [name]) => sum + (counters[name] ?? 0), 0);
-  return { ok: of('ok'), wait: of('wait'), bad: of('bad'), counted };
+  return { ok: of('ok'), wait: of('wait'), bad: of('bad'), excused: of('old'), counted };
 }
 
 /** What the sign says, for whoever does not see it; a count and an unarmed check say it all. */
 const HEARD: Partial<Record<SignKind, string>> = {
-  ok: 'holds, armed since ',
-  wait: 'waits, armed ',
+  ok: 'holds, checked since ',
+  wait: 'waiting, ',
 };
 
 export function checksBox(app: Deps): TemplateResult {
@@ -119,7 +133,7 @@ export function checksBox(app: Deps): TemplateResult {
     if (at_ms !== undefined) await goTo(app, at_ms);
   };
   return html`<section class="checksbox" aria-label="Checks">
-    <details open><summary><h3>Checks<span>armed since</span></h3></summary>
+    <details open><summary><h3>Checks<span>checked since</span></h3></summary>
     <div role="list" aria-label="Checks">${rows(app).map(row)}
     ${counted.map(([name, text]) =>
       row({

@@ -63,14 +63,30 @@ export class GrowthExperiment implements Experiment {
       ${rows.length ? this.#table(rows) : nothing}`;
   }
 
-  #chart(rows: readonly Growth[]) {
+  /** The chart and one sentence, for a lesson. */
+  summary(): TemplateResult {
+    const rows = SIZES.flatMap((size) => found.get(size) ?? []);
+    const [few, many] = [rows[0], rows.at(-1)].map(
+      (one) => one && `${one.machines} machines serve ${whole(one.ops_per_second)}`,
+    );
+    return html`${this.#chart(rows, 'Throughput against the number of machines')}${
+      rows.length < SIZES.length
+        ? this.#runs.progress(rows.length, SIZES.length, 'rings', this.#play)
+        : html`<p>${few} requests per second; ${many}.</p>`
+    }`;
+  }
+
+  #chart(
+    rows: readonly Growth[],
+    label = 'Answers a second against machines; the table below has the figures',
+  ) {
     const points = rows.map((one) => ({ x: one.machines, y: one.ops_per_second }));
     const straight = points.filter((point) => point.x >= BEND);
     const of = straight.length < STRAIGHT_MIN ? null : lineThrough(straight);
     const [three] = rows;
     const isNarrow = this.#app.ui.isPhone;
     return chart({
-      label: 'Answers a second against machines; the table below has the figures',
+      label,
       points,
       line: of && {
         of,

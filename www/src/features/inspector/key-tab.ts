@@ -99,7 +99,7 @@ function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
   const title = versions.length > 1 ? count(versions.length, 'sibling') : 'Newest version';
   return html`<section><h3>${title}</h3>
     <div class="asks">${why(app, { key: view.key }, 'does it have these versions')}</div>
-    ${past.length ? covered(past, compares ? versions.length : 1, versioning) : nothing}
+    ${past.length ? covered(past, versions.length, versioning) : nothing}
     ${cards(versions, ops, compares)}
     <p class="note">${compares ? disagreement(versions) : WHAT[versioning]}${
       versions.some((version) => version.deleted) ? TOMBSTONE : nothing

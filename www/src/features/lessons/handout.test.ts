@@ -13,8 +13,27 @@ test('a handout asks what the lesson asks, and has what happens at its foot', ()
   const page = handout({ title: '<b>A</b>', guide }, 'http://here/');
   expect(page).toContain('Is 1 &#60; 2? (§4.6)');
   expect(page).toContain('<li>Yes</li>');
-  expect(page).toContain('What happens. 1: It is.');
+  expect(page).toContain('<p>1: It is.</p>');
   expect(page).not.toContain('<b>A</b>');
+});
+
+test('a handout has the recap, the table, the terms and the answer to a quiz', () => {
+  const choices = [
+    { text: 'No', why: 'Wrong.' },
+    { text: 'Yes', why: 'Neither descends.', right: true },
+  ];
+  const table = { columns: ['Version'], rows: [{ cells: ['D<3'], lesson: 6 }] };
+  const guide = [
+    { say: 'Two [[vector clock|clocks]].', table, quiz: { question: 'Concurrent?', choices } },
+    { say: 'Recap.', recap: ['One.', 'Two.'] },
+  ];
+  const [body = '', answers] = handout({ guide }, '').split('<footer>');
+  for (const part of ['Two clocks.', '<td>D&#60;3</td><td>Lesson 6</td>', '<li>Two.</li>']) {
+    expect(body).toContain(part);
+  }
+  expect(body).toContain('<b>vector clock</b>: ');
+  expect(body).not.toContain('Neither descends.');
+  expect(answers).toContain('1: “Yes” Neither descends.');
 });
 
 test('lessons are numbered like their files, each with a question for a title', () => {

@@ -1,6 +1,7 @@
-/** A lesson on one printed page: its questions to answer by hand, and the answers at its foot. */
+/** A lesson to print: its questions to answer by hand, then its terms and the answers. */
 
-import type { Step } from '../../state/content/format';
+import { plain, type Step, type Table, withAsk } from '../../state/content/format';
+import { termsIn } from '../../state/content/glossary';
 import type { ScenarioJson } from '../../state/content/scenarios';
 
 const STYLE = `
@@ -12,28 +13,58 @@ const STYLE = `
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
   .do { border-left: 1mm solid; padding-left: 3mm; }
+  .recap { list-style: disc; }
+  table { border-collapse: collapse; margin: 1mm 0; }
+  th, td { border: .2mm solid; padding: 1mm 2mm; text-align: left; }
+  h2 { font-size: 11pt; margin: 3mm 0 1mm; }
+  footer p, .terms p { margin: 0 0 1mm; }
+  .terms { font-size: 9pt; margin-bottom: 3mm; }
   footer { border-top: .3mm solid; padding-top: 2mm; font-size: 8pt; }`;
 
 /** Texts are texts, whatever stands in them. */
 const escaped = (text: string): string =>
-  text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  plain(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-function stepOf({ say, paper, ask, do: task }: Step): string {
-  const section = paper ? ` (§${escaped(paper)})` : '';
-  const choices = ask?.choices.map(({ text }) => `<li>${escaped(text)}</li>`).join('');
-  const asked = ask ? `<br><b>${escaped(ask.question)}</b><ul>${choices}</ul>` : '';
-  const done = task ? `<div class="do"><b>${escaped(task.task)}</b></div>` : '';
-  return `<li>${escaped(say)}${section}${asked}${done}</li>`;
+const each = (tag: string, texts: readonly string[]): string =>
+  texts.map((text) => `<${tag}>${escaped(text)}</${tag}>`).join('');
+
+function tableOf({ columns, rows }: Table): string {
+  const body = rows.map(({ cells, lesson }) => {
+    return `<tr>${each('td', lesson ? [...cells, `Lesson ${lesson}`] : cells)}</tr>`;
+  });
+  return `<table><tr>${each('th', columns)}</tr>${body.join('')}</table>`;
+}
+
+function stepOf({ say, paper, ask, do: task, recap, table }: Step): string {
+  const choices = ask?.choices.map(({ text }) => text) ?? [];
+  const parts = [
+    escaped(say),
+    paper && ` (§${escaped(paper)})`,
+    table && tableOf(table),
+    recap && `<ul class="recap">${each('li', recap)}</ul>`,
+    ask && `<br><b>${escaped(ask.question)}</b><ul>${each('li', choices)}</ul>`,
+    task && `<div class="do"><b>${escaped(task.task)}</b></div>`,
+  ];
+  return `<li>${parts.filter(Boolean).join('')}</li>`;
+}
+
+function answerOf({ ask, quiz }: Step): string | undefined {
+  const right = quiz?.choices.find((choice) => choice.right);
+  return right ? `“${right.text}” ${right.why}` : ask?.wrong;
 }
 
 /** The page as HTML; `address` is where the lesson can be played. */
 export function handout({ title = '', note = '', guide = [] }: ScenarioJson, address: string) {
-  const answers = guide.flatMap(({ ask }, i) => (ask ? `${i + 1}: ${escaped(ask.wrong)}` : []));
+  const answers = guide.flatMap((step, i) => (answerOf(step) ? `${i + 1}: ${answerOf(step)}` : []));
+  const terms = termsIn(guide).map(
+    ({ term, definition }) => `<p><b>${escaped(term)}</b>: ${escaped(definition)}</p>`,
+  );
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title>
     <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)}</p>
-    <ol>${guide.map(stepOf).join('')}</ol>
-    <footer>What happens. ${answers.join(' ')}<br>Dynamo is the store of the SOSP 2007 paper;
-    Amazon’s DynamoDB is another system. Play this lesson: ${escaped(address)}</footer></html>`;
+    <ol>${guide.map(withAsk).map(stepOf).join('')}</ol>
+    ${terms.length ? `<div class="terms"><h2>Terms</h2>${terms.join('')}</div>` : ''}
+    <footer><h2>Answers</h2>${each('p', answers)}Dynamo is the store of the SOSP 2007 paper;
+    Amazon’s DynamoDB is another system. Run this lesson at ${escaped(address)}</footer></html>`;
 }
 
 /** Opens it in a tab of its own, ready to print. */

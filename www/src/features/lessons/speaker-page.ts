@@ -2,9 +2,9 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { type Step, verdictOf } from '../../state/content/format';
-import { LECTURE, LESSONS, lessonAfter } from '../../state/content/lessons';
-import { onward } from '../../state/ways';
+import { plain, type Step, verdictOf } from '../../state/content/format';
+import { LECTURE, lessonAfter, lessonOf } from '../../state/content/lessons';
+import { clickOn } from '../../state/ways';
 import { lessonDeed } from './keys';
 import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
@@ -60,15 +60,15 @@ function pressed(event: KeyboardEvent, app: Deps): void {
 }
 
 const alone = (): TemplateResult =>
-  html`<main><p role="status" class="now">The wall was closed or loaded again.</p>
-    <p>Press S on the wall, and this window follows it again.</p></main>`;
+  html`<main><p role="status" class="now">The presentation was closed or reloaded.</p>
+    <p>Press S in the presentation to reconnect this window.</p></main>`;
 
 function speakerPage(app: Deps, passed: number): TemplateResult {
   const { guide } = app;
   const { step, steps, at, scenario } = guide;
   if (!step) return alone();
-  const number = LESSONS.findIndex(({ title }) => title === scenario.title) + 1;
-  const lesson = LESSONS[number - 1];
+  const lesson = lessonOf(scenario);
+  const number = lesson?.number;
   const clock = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
   const minutes = Math.floor(passed / MINUTE_MS);
   return html`<header><b>${number ? `Lesson ${number}, ` : ''}step ${at + 1} of ${steps.length}</b>
@@ -76,8 +76,9 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
       <span>${minutes} min since the start</span>
       <b role="timer" aria-label="Time of day">${clock}</b></header>
     <main>
-    <section aria-labelledby="now"><h1 id="now">On the wall</h1>
-      <p class="now">${step.say}</p>${question(app, step)} ${task(step)}</section>
+    <section aria-labelledby="now"><h1 id="now">On the screen</h1>
+      <p class="now">${plain(step.say)}</p>${recap(step)}
+      ${question(app, step)} ${task(step)}</section>
     <section aria-labelledby="then"><h1 id="then">Next</h1>${next(app)}</section>
     ${controls(app)}</main>`;
 }
@@ -88,8 +89,9 @@ function question(app: Deps, step: Step): TemplateResult | typeof nothing {
   const { trace } = guide;
   if (!ask || !trace) return nothing;
   const isOpen = guide.phase === 'asked';
+  const truth = trace.truth ?? step.quiz?.choices.findIndex(({ right }) => right);
   const row = (text: string, i: number) => {
-    const state = trace.truth === i ? 'true' : trace.bet === i ? 'bet' : '';
+    const state = truth === i ? 'true' : trace.bet === i ? 'bet' : '';
     return html`<li class=${state}><button aria-disabled=${!isOpen}
         @click=${() => guide.choose(i)}><kbd>${i + 1}</kbd> ${text}</button>
       <label><span class="unseen">Hands for “${text}”</span><input type="number" min="0" max="999"
@@ -98,8 +100,11 @@ function question(app: Deps, step: Step): TemplateResult | typeof nothing {
   };
   return html`<h2>${ask.question}</h2><ol>${ask.choices.map(({ text }, i) => row(text, i))}</ol>
     <p class="answer"><b>${trace.truth === null ? 'The answer to come' : 'The answer'}.</b>
-      ${trace.truth === -1 ? verdictOf(step, trace) : ask.wrong}</p>`;
+      ${plain(trace.truth === -1 ? verdictOf(step, trace) : ask.wrong)}</p>`;
 }
+
+const recap = ({ recap = [] }: Step): TemplateResult[] =>
+  recap.map((line) => html`<p>• ${plain(line)}</p>`);
 
 /** How many hands were up: the wall shows it together with the answer. */
 function count(app: Deps, choice: number, event: Event): void {
@@ -113,7 +118,9 @@ function count(app: Deps, choice: number, event: Event): void {
 }
 
 const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
-  task ? html`<h2>${task.task}</h2><p class="answer"><b>Hint.</b> ${task.hint}</p>` : nothing;
+  task
+    ? html`<h2>${task.task}</h2><p class="answer"><b>Hint.</b> ${plain(task.hint)}</p>`
+    : nothing;
 
 function next({ guide }: Deps): TemplateResult {
   const { steps, at, scenario } = guide;
@@ -124,27 +131,32 @@ function next({ guide }: Deps): TemplateResult {
     return html`<p>${isEnd ? 'The end.' : `Lesson ${after.number}: ${after.title}`}</p>`;
   }
   const more = step.ask?.question ?? step.do?.task;
-  return html`<p>${step.say}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
+  return html`<p>${plain(step.say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
 }
 
 function controls(app: Deps): TemplateResult {
   const { guide } = app;
-  const isWaiting = guide.phase === 'asked' || guide.phase === 'task';
-  const on = () => app.ui.guard(onward(app));
+  const on = () => app.ui.guard(clickOn(app));
+  const labels: Record<string, string> = {
+    asked: app.ui.room ? 'Next' : 'Show the answer',
+    task: guide.canShow ? 'Show me' : 'Skip',
+    playing: 'To the end',
+  };
+  const skip = html`<button @click=${() => app.ui.guard(guide.skip())}>Skip</button>`;
   const play = () => (app.going.isOn ? app.ui.guard(app.playback.pause()) : void app.going.start());
   return html`<footer>
     <button ?disabled=${guide.at === 0} @click=${() => app.ui.guard(guide.back())}>Back</button>
-    <button @click=${() => app.ui.guard(guide.again())}>Again</button>
+    <button @click=${() => app.ui.guard(guide.again())}>Replay</button>
     ${
       guide.isAgain
-        ? html`<button @click=${() => app.ui.guard(guide.next())}>New ring</button>`
+        ? html`<button @click=${() => app.ui.guard(guide.tryFresh())}>Try on a new ring</button>`
         : nothing
     }
+    ${guide.canShow ? skip : nothing}
     <button aria-pressed=${app.going.isOn} @click=${play}>Play</button>
     <button aria-pressed=${app.speaker.isDark} @click=${() => app.speaker.darken()}
-      >Dark wall</button>
-    <button class="next" aria-disabled=${isWaiting} @click=${on}
-      >${guide.phase === 'playing' ? 'To the end' : 'Next'}</button></footer>
+      >Blank screen</button>
+    <button class="next" @click=${on}>${labels[guide.phase] ?? 'Next'}</button></footer>
     <p class="keys">A clicker works here too. Space or Page Down: next. Page Up: back. 1 to 4: the
-      answer of the class. B: dark wall. Esc: end.</p>`;
+      class’s answer. B or full stop: blank the screen. Esc: end.</p>`;
 }

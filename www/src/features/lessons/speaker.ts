@@ -11,7 +11,7 @@ type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'>;
 /** The browser finds the same window by it, also after the wall was loaded again. */
 const NAME = 'dynamo-speaker';
 const SIZE = 'popup,width=760,height=620';
-const BLOCKED = 'The browser blocked the speaker’s window. Allow windows for this page, press S.';
+const BLOCKED = 'The browser blocked the speaker’s window. Allow pop-ups, then press S.';
 const CLOSED = 'The speaker’s window is closed. S opens it again.';
 const WATCH_MS = 500;
 

@@ -9,13 +9,25 @@ import { sign } from '../../ui/sign';
 
 type Deps = Pick<App, 'guide'>;
 
-/** Those that have all these words somewhere. */
+/** The lessons whose title, note or terms contain all these words. "CAP" is not "capacity". */
 export function fitting(lessons: readonly Lesson[], search: string): readonly Lesson[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return lessons.filter(({ title, note }) => {
-    const text = `lesson ${title} ${note}`.toLowerCase();
-    return words.every((word) => text.includes(word));
-  });
+  const having = (fits: (text: string, word: string) => boolean) =>
+    lessons.filter(({ title, note, terms }) => {
+      const text = `lesson ${title} ${note} ${terms.join(' ')}`.toLowerCase();
+      return words.every((word) => fits(text, word));
+    });
+  const exact = having((text, word) => text.split(/[^\w-]+/).includes(word));
+  const isAbbreviation = exact.length > 0 && words.every((word) => word.length <= 3);
+  return isAbbreviation ? exact : having((text, word) => text.includes(word.replace(/s$/, '')));
+}
+
+/** A lesson that was finished under its former title stays finished. */
+export function statusOf({ title, steps, minutes, former }: Lesson, doneOf = stepsDone): string {
+  const done = doneOf(title);
+  const doneBefore = former && former[0] !== title ? doneOf(former[0]) : 0;
+  if (done >= steps || (former && doneBefore >= former[1])) return 'done';
+  return done ? `step ${done} of ${steps}` : doneBefore ? 'started' : `${minutes} min`;
 }
 
 export function lessonsPart(
@@ -29,12 +41,14 @@ export function lessonsPart(
     if (first) choose(first);
     app.guide.present(true);
   };
-  const isWhole = first?.number === 1;
+  // A search leaves only some of the lessons.
+  const isWhole = lessons[6]?.number === 7;
+  const minutes = lessons.slice(0, 7).reduce((sum, lesson) => sum + lesson.minutes, 0);
   return html`<h3>Lessons</h3><section class="offers">
     ${
       isWhole
         ? html`<button class="offer" @click=${teach}><b>Teach this tomorrow</b>
-          <span>Lessons 1 to 7 as one lecture on the wall, about 45 minutes</span>
+          <span>Lessons 1 to 7 as one lecture for a projector, about ${minutes} minutes</span>
         </button>`
         : nothing
     }
@@ -43,11 +57,10 @@ export function lessonsPart(
 }
 
 function row(app: Deps, lesson: Lesson, choose: (lesson: Lesson) => void): TemplateResult {
-  const { number, title, note, minutes, steps, papers } = lesson;
-  const done = stepsDone(title);
+  const { number, title, note, papers } = lesson;
+  const status = statusOf(lesson);
   const isHere = app.guide.isOpen && app.guide.scenario.title === title;
-  const state =
-    done >= steps ? html`${sign('ok')} done` : done ? `step ${done} of ${steps}` : `${minutes} min`;
+  const state = status === 'done' ? html`${sign('ok')} done` : status;
   return html`<button class="offer lessonrow" aria-current=${isHere ? 'true' : nothing}
     @click=${() => choose(lesson)}><b>${number}. ${title}</b>
     <span>${note.replace(/ The paper, section.*/, '')} <i>${state}</i></span></button>

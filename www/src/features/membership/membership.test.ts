@@ -21,5 +21,5 @@ test('a cell that differs from the truth is marked, and who does not run believe
 });
 
 test('when all are right it says that too', () => {
-  expect(verdict([node('A', 'up'), node('B', 'up')])).toBe('All nodes believe what is true.');
+  expect(verdict([node('A', 'up'), node('B', 'up')])).toBe('Every node’s view is up to date.');
 });

@@ -35,7 +35,7 @@ export const rowOf = (row: Named, nodes: readonly Named[]): Cell[] =>
 export function verdict(nodes: readonly Named[]): string {
   const rows = nodes.map((row) => ({ name: row[0], cells: rowOf(row, nodes) }));
   const wrong = rows.filter(({ cells }) => cells.some((cell) => cell.wrong));
-  if (!wrong.length) return 'All nodes believe what is true.';
+  if (!wrong.length) return 'Every node’s view is up to date.';
   const about = new Set(
     wrong.flatMap(({ cells }) => cells.filter((c) => c.wrong)).map((c) => c.about),
   );
@@ -94,7 +94,7 @@ class Membership implements View {
       <ul class="key">
         <li>${pip('up')} up</li><li>${pip('suspect')} suspect</li><li>${pip('unknown')} unknown</li>
         <li><i></i> differs from the truth</li>
-        <li>seconds: when it was heard of last</li>
+        <li>seconds since the last heartbeat</li>
       </ul></div>${this.#spread(nodes)}</div>`;
   }
 
@@ -118,7 +118,7 @@ class Membership implements View {
 
   #cell(name: string, { about, text, wrong }: Cell, runs: boolean, phi?: number): TemplateResult {
     if (name === about || !runs) {
-      return html`<td><span class="unseen">${runs ? 'itself' : 'does not run'}</span></td>`;
+      return html`<td><span class="unseen">${runs ? 'itself' : 'not running'}</span></td>`;
     }
     const app = this.#app;
     const [node, whom] = [app.run.nodeIndex(name), app.run.nodeIndex(about)];
@@ -131,7 +131,7 @@ class Membership implements View {
     };
     return html`<td class=${wrong ? 'off' : ''}><button type="button" @click=${ask}
       aria-label="${name} believes ${about} ${text}${wrong ? ', wrong' : ''}${
-        heard && `, heard of it ${heard} ago`
+        heard && `, last heartbeat ${heard} ago`
       }. Why?">
       ${pip(text)}<small>${small || text}</small></button></td>`;
   }

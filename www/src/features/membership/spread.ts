@@ -57,8 +57,8 @@ export function spread(news: Spread | null, nodes: number): TemplateResult | typ
   const points = Array.from({ length: 41 }, (_, i) => (i / 40) * last);
   const theory = points.map((round) => `${x(round)} ${y(expected(nodes, round))}`).join('L');
   return html`<figure class="spread"><figcaption>
-      ${what}: ${rounds.length} of ${nodes} others know it.
-      ${last} rounds of gossip, dashed is theory</figcaption>
+      ${what}. ${rounds.length} of ${nodes} other nodes know after
+      ${(rounds.at(-1) ?? 0).toFixed(1)} gossip rounds. Dashed: the expected curve.</figcaption>
     <svg viewBox="0 -2 ${WIDE} ${HIGH + 4}" preserveAspectRatio="none" aria-hidden="true">${svg`
       <path class="theory" d="M${theory}" vector-effect="non-scaling-stroke" />
       <path d="M0 ${HIGH}${steps}${rest}" vector-effect="non-scaling-stroke" />`}</svg></figure>`;

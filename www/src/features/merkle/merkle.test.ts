@@ -15,8 +15,9 @@ const trees = (more: Partial<Trees>): Trees => ({
 
 test('equal roots say at once that everything is the same', () => {
   const level = { hashes: [['9f2c', '9f2c', true]], open: null, equal_keys: 34 };
-  expect(told(level as never, 'Roots')).toBe(
-    'The roots are equal: one hash says that all 34 keys are the same.',
+  expect(told(level as never, 'Roots')).toBe('The roots are equal, so all 34 keys match.');
+  expect(told({ ...level, equal_keys: 1 } as never, 'Roots')).toBe(
+    'The roots are equal, so both replicas hold the same data.',
   );
   expect(verdict(trees({ compared: 1, differing: 0 }))).toBe('Nothing has to be sent.');
 });
@@ -28,12 +29,12 @@ test('what differs is counted, and so is what needs no look', () => {
     [null, null, true],
   ];
   expect(told({ hashes, open: 0, equal_keys: 12 } as never, 'Branches')).toBe(
-    '1 of 3 branches differs. 12 keys below the others need no look.',
+    '1 of 3 branches differs. 12 keys are ruled out.',
   );
 });
 
 test('the bytes are those of the fuller copy', () => {
   expect(verdict(trees({}))).toBe(
-    '35 hashes find 1 key to send. A full copy would be 34 keys, 1.1 kB.',
+    'Comparing 35 hashes finds 1 key to send. A full copy would be 34 keys, 1.1 kB.',
   );
 });

@@ -6,14 +6,16 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { TreeLevel, TreeSide, Trees, Version } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { Step } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
+import { isLearn } from '../../state/layout';
 import { bytes, count, figure } from '../../state/text';
 import { valued } from '../../ui/cards';
 import { nodeTag } from '../../ui/node-tag';
 import type { MakeView, View } from '../../ui/view';
 import styles from './merkle.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
 /** The hashes of both, nothing where no key is, and whether they are equal. */
 type Pair = TreeLevel['hashes'][number];
@@ -25,16 +27,14 @@ export function told(level: TreeLevel, name: string): string {
   const { hashes, equal_keys } = level;
   const differing = hashes.filter(([, , isEqual]) => !isEqual).length;
   if (hashes.length === 1) {
-    return differing
-      ? 'The roots differ: at least one key is not the same.'
-      : `The roots are equal: one hash says that all ${count(equal_keys, 'key')} are the same.`;
+    if (differing) return 'The roots differ, so at least one key differs.';
+    if (equal_keys < 2) return 'The roots are equal, so both replicas hold the same data.';
+    return `The roots are equal, so all ${equal_keys} keys match.`;
   }
-  const rest = equal_keys
-    ? `${count(equal_keys, 'key')} below the others ${equal_keys === 1 ? 'needs' : 'need'} no look.`
-    : '';
+  const skipped = `${count(equal_keys, 'key')} ${equal_keys === 1 ? 'is' : 'are'} ruled out.`;
   const verb = differing === 1 ? 'differs' : 'differ';
   const differ = `${differing} of ${hashes.length} ${name.toLowerCase()} ${verb}.`;
-  return `${differ} ${rest}`.trim();
+  return equal_keys ? `${differ} ${skipped}` : differ;
 }
 
 /** The whole comparison in a sentence. */
@@ -42,7 +42,7 @@ export function verdict({ sides, compared, differing }: Trees): string {
   const [one, other] = sides;
   const full = one.bytes > other.bytes ? one : other;
   if (!differing) return 'Nothing has to be sent.';
-  const found = `${figure(compared)} hashes find ${count(differing, 'key')} to send.`;
+  const found = `Comparing ${figure(compared)} hashes finds ${count(differing, 'key')} to send.`;
   return `${found} A full copy would be ${count(full.keys, 'key')}, ${bytes(full.bytes)}.`;
 }
 
@@ -51,6 +51,10 @@ class Merkle implements View {
   #app: Deps;
   /** So many levels are shown; all of them unless somebody goes down step by step. */
   #depth = Number.POSITIVE_INFINITY;
+  /** The lesson's step that `#depth` was last set for. */
+  #step: Step | undefined;
+  /** The snapshot for which a differing key was last searched. */
+  #searched: unknown;
 
   constructor(app: Deps) {
     this.#app = app;
@@ -66,32 +70,51 @@ class Merkle implements View {
   }
 
   template(): TemplateResult {
-    const trees = this.#app.run.snap?.answers?.trees;
-    return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0">${
-      trees
-        ? this.#both(trees)
-        : html`<p class="none">With one copy of each key there is nothing to compare.</p>`
-    }</section>`;
+    const { run, guide } = this.#app;
+    const trees = run.snap?.answers?.trees;
+    const step = guide.isLesson ? guide.step : undefined;
+    if (step !== this.#step) this.#depth = (step?.look?.depth ?? Number.POSITIVE_INFINITY) + 1;
+    this.#step = step;
+    const none = trees === null ? 'With one replica of each key, there is nothing to compare.' : '';
+    return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0"
+      >${trees ? this.#both(trees) : html`<p class="none">${none}</p>`}</section>`;
+  }
+
+  /** If a lesson names no key, the view moves to a key that differs. */
+  rendered(): void {
+    const { run, ui, session } = this.#app;
+    const { snap } = run;
+    const isEqual = snap?.answers?.trees?.differing === 0;
+    if (!this.#step || this.#step.look?.key || !isEqual || snap === this.#searched) return;
+    this.#searched = snap;
+    const search = async () => {
+      const key = await session.ask('difference', { key: '' });
+      if (key !== undefined && key !== ui.selection.key) ui.select({ key });
+    };
+    ui.guard(search());
   }
 
   #both(trees: Trees): TemplateResult {
     const { levels, keys, partition } = trees;
     const shown = levels.slice(0, this.#depth);
     const isWhole = this.#depth > levels.length || levels.length === 1;
+    const buttons = html`<p class="acts">${this.#steps(levels.length)}
+      <button class="btn" type="button" @click=${() => this.#next()}
+        >Next key that differs</button></p>`;
+    // Naming the key would give away where a lesson's descent ends.
+    const key = this.#step ? nothing : html`, which holds <code>${this.#key}</code>`;
     return html`<div class="trees">
-      <p>Partition ${partition}, with <code>${this.#key}</code></p>
+      <p>Merkle trees of partition ${partition}${key}</p>
       <div class="heads">${trees.sides.map((side) => this.#head(side))}</div>
       ${shown.map((level, i) => this.#level(level, i, levels[i - 1]))}
       ${isWhole && keys.length ? this.#keys(trees) : nothing}
-      <p class="verdict" role="status">${isWhole ? verdict(trees) : 'Next: one level down.'}</p>
-      <p class="acts">${this.#steps(levels.length)}
-        <button class="btn" type="button" @click=${() => this.#next()}
-          >Next key that differs</button></p></div>`;
+      <p class="verdict" role="status">${isWhole ? verdict(trees) : nothing}</p>
+      ${this.#step && isLearn(this.#app) ? nothing : buttons}</div>`;
   }
 
   async #next(): Promise<void> {
     const key = await this.#app.session.ask('difference', { key: this.#key });
-    if (key === undefined) this.#app.ui.say('No key differs: all its homes hold the same.');
+    if (key === undefined) this.#app.ui.say('No key differs: all replicas agree.');
     else this.#app.ui.select({ tab: 'key', key });
   }
 
@@ -132,7 +155,7 @@ class Merkle implements View {
       <thead class="unseen"><tr><th>${left}</th><th>key</th><th>${right}</th></tr></thead>
       <tbody>${keys.map(({ key, versions }) => {
         const held = (of: Version[]) =>
-          html`<td>${of.length ? of.map(valued) : html`<em>has none</em>`}</td>`;
+          html`<td>${of.length ? of.map(valued) : html`<em>missing</em>`}</td>`;
         const show = () => this.#app.ui.select({ tab: 'key', key });
         return html`<tr>${held(versions[0])}
           <th scope="row"><button type="button" @click=${show}>${key}</button></th>

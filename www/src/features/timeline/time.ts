@@ -325,13 +325,15 @@ export class TimeBar {
     const since = always.map((i) => i.armed_since_ms).filter((ms) => ms !== undefined);
     const armed = since.length ? Math.min(...since) : frame.now;
     const broken = always.some((i) => !i.ok);
-    const kind = broken ? 'bad' : 'ok';
+    // A count means violations that the settings allow, such as writes lost from a buffer.
+    const isExcused = always.some((i) => i.count);
+    const kind = broken ? 'bad' : isExcused ? 'old' : 'ok';
     return html`<span class="bar-t chkbar" .style=${bar(0, Math.min(armed, frame.now))}></span>
       ${
         armed < frame.now
           ? html`<span class="bar-t chkbar ${kind}" .style=${bar(armed, frame.now)}></span>
               <span class="mk cm" .style=${at(armed)}>${sign(kind)}${
-                broken ? 'failed' : 'checked'
+                broken ? 'failed' : isExcused ? 'not met' : 'checked'
               }</span>`
           : nothing
       }`;

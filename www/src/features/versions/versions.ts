@@ -1,6 +1,6 @@
 /**
  * Where the versions of a key come from: left to right is who knew what, and an arrow goes from a
- * version to the one that covers it. The engine says what covers what.
+ * version to the one that supersedes it. The engine says what covers what.
  */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
@@ -8,19 +8,20 @@ import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { Lineage, LineageEntry, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
-import { clockText, count, seconds } from '../../state/text';
+import { isLearn } from '../../state/layout';
+import { clockText, count, duration, seconds } from '../../state/text';
 import { clockColumns, content } from '../../ui/cards';
 import type { MakeView, View } from '../../ui/view';
 import { type Cell, cellsOf } from './graph';
 import styles from './versions.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui'>;
+type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
 /** More of them are history that nobody scrolls to. */
 const COLUMNS = 12;
 /** What a card needs, and room for its arrow. */
 const WIDE_PX = 168;
-const NARROW_PX = 150;
+const NARROW_PX = 116;
 /** So many pixels to the left are a card that somebody may not know of. */
 const OLDER_PX = 12;
 
@@ -52,14 +53,26 @@ class Versions implements View {
       this.#watched = box;
     } else if (newest !== this.#shown) this.#toNewest();
     this.#shown = newest;
+    this.#fit();
   }
 
   stop(): void {
     this.#size.disconnect();
   }
 
+  /** Sizes the grid so that whole columns fill the box and no two cards overlap. */
+  #fit(): void {
+    const box = this.#box.value;
+    if (!box) return;
+    const fitting = Math.floor(box.clientWidth / (this.#isNarrow ? NARROW_PX : WIDE_PX));
+    box.style.setProperty('--column', `${box.clientWidth / Math.max(1, fitting)}px`);
+    const heights = [...box.querySelectorAll('li')].map((card) => card.offsetHeight);
+    box.style.setProperty('--card', `${Math.max(0, ...heights)}px`);
+  }
+
   #toNewest(): void {
     const box = this.#box.value;
+    this.#fit();
     if (box) box.scrollLeft = box.scrollWidth;
     this.#look();
   }
@@ -73,7 +86,7 @@ class Versions implements View {
 
   #back = (): void => {
     const box = this.#box.value;
-    box?.scrollBy({ left: -box.clientWidth * 0.8 });
+    box?.scrollBy({ left: -box.clientWidth });
   };
 
   get #told(): Lineage | undefined {
@@ -99,7 +112,7 @@ class Versions implements View {
     const hidden = (this.#told?.earlier ?? 0) + made.length - shown;
     return html`<section class="lineage" aria-label="Versions of ${this.#key}">
       <div class="lead"><p>Versions of <code>${this.#key}</code>. <span class="long">An arrow goes
-        from a version to the one that covers it.</span> ${
+        from a version to the one that supersedes it.</span> ${
           hidden ? html`<b>${count(hidden, 'more version')}</b> not drawn.` : nothing
         }</p>
         ${
@@ -135,10 +148,9 @@ class Versions implements View {
     const isCovered = (i: number) => made.some(({ covers }) => covers.includes(i));
     const beside = (cell: Cell) =>
       made.flatMap(({ version }, i) => (cells[i]?.column === cell.column ? version : []));
-    const least = used * (this.#isNarrow ? NARROW_PX : WIDE_PX);
-    // Three cards one above the other have as little room as two on a phone.
-    const isLow = this.#isNarrow || rows > 2;
-    const size = `min-width:${least}px;--rows:${rows}`;
+    // Learn writes clocks as its lessons do. Elsewhere the text replaces the bars to save room.
+    const isLow = isLearn(this.#app) || this.#isNarrow || rows > 2;
+    const size = `--columns:${used};--rows:${rows}`;
     return html`<div class="graph ${isLow ? 'low' : ''}" .style=${size}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
       <ol>${made.map((one, i) => {
@@ -156,20 +168,22 @@ class Versions implements View {
     const [version] = made.version;
     const show = () => this.#app.ui.select({ tab: 'op', op, key: this.#key });
     const value = isCovered ? html`<s>${content(version)}</s>` : content(version);
-    const from = context ? `, with ${context}` : ', blind';
+    const ending = { ok: '', pending: ', pending' }[outcome as string] ?? `, ${outcome}`;
+    const route = `via ${via ?? 'no node'}`;
+    const origin = isLearn(this.#app)
+      ? `Written ${route} at ${duration(at_ms)}${context ? '' : ', with no context'}`
+      : `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}`;
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
       <span class="val">${value}</span>
       ${this.#clock(version, beside, isLow)}
-      <span class="cf">${seconds(at_ms)} s: ${op} via ${via ?? 'nobody'}${from}${
-        outcome === 'ok' ? '' : `, ${outcome === 'pending' ? 'no answer yet' : outcome}`
-      }</span>
+      <span class="cf">${origin}${ending}</span>
       <span class="held">${this.#held(made)}</span></button>`;
   }
 
   /** Columns to compare; where the cards must be low, the same in letters. */
   #clock(version: Version, beside: readonly Version[], isLow: boolean): TemplateResult {
     const text = clockText(version.clock);
-    if (isLow) return html`<code>${text}</code>`;
+    if (isLow) return html`<code>[${text.replaceAll(' ', ', ')}]</code>`;
     return html`<span class="clock" role="img" aria-label="clock ${text}"
       >${clockColumns(version, beside)}</span>`;
   }
@@ -177,9 +191,9 @@ class Versions implements View {
   #held({ holders }: LineageEntry): string {
     const name = (node: number) => this.#app.run.nodeName(node);
     const told = holders.map(({ node, hint_for }) =>
-      hint_for === null ? name(node) : `${name(node)} (for ${name(hint_for)})`,
+      hint_for === null ? name(node) : `${name(node)} (hint for ${name(hint_for)})`,
     );
-    return told.length ? `held by ${told.join(', ')}` : 'no copy is left';
+    return told.length ? `Stored on ${told.join(', ')}` : 'No longer stored';
   }
 }
 

@@ -10,12 +10,37 @@ export interface Look {
   op?: string;
   /** Virtual milliseconds in a second on screen. */
   speed_ms?: number;
+  /** How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys. */
+  depth?: number;
 }
 
 export interface Choice {
   text: string;
   /** At the end of the step this is so for exactly one of the choices. */
   when: Predicate;
+}
+
+export interface ScriptEntry {
+  at_ms: number;
+  [action: string]: unknown;
+}
+
+export interface Task {
+  task: string;
+  hint: string;
+  solution?: ScriptEntry[];
+  progress?: { text: string; when: Predicate }[];
+  feedback?: { when: Predicate; say: string }[];
+}
+
+export interface Quiz {
+  question: string;
+  choices: { text: string; why: string; right?: boolean }[];
+}
+
+export interface Table {
+  columns: string[];
+  rows: { cells: string[]; lesson?: number }[];
 }
 
 export interface Step {
@@ -28,8 +53,27 @@ export interface Step {
   at_ms?: number;
   until?: Predicate;
   ask?: { question: string; choices: Choice[]; right: string; wrong: string };
-  do?: { task: string; hint: string };
+  do?: Task;
   try_again?: number;
+  quiz?: Quiz;
+  recap?: string[];
+  table?: Table;
+}
+
+/** Matches `[[term]]` and `[[term|shown text]]`. */
+export const TERM = /\[\[([^\]|]+)(?:\|([^\]]+))?\]\]/g;
+
+/** The text as a reader sees it, without the marks around terms. */
+export const plain = (text: string): string =>
+  text.replace(TERM, (_, term: string, shown?: string) => shown ?? term);
+
+/** Gives a quiz an `ask` too, so that keys, votes and hand counts treat it like a prediction. */
+export function withAsk(step: Step): Step {
+  if (!step.quiz) return step;
+  const { question, choices } = step.quiz;
+  const why = choices.find(({ right }) => right)?.why ?? '';
+  const options = choices.map(({ text }) => ({ text: plain(text), when: {} }));
+  return { ...step, ask: { question: plain(question), choices: options, right: why, wrong: why } };
 }
 
 /** Where time stops for a step: at a moment, at the event that meets a goal, or at either. */
@@ -68,18 +112,19 @@ export const paperLink = (): string => PAPER;
 const WORDS_A_MINUTE = 100;
 const ASK_MIN = 0.25;
 const TASK_MIN = 2;
-export const wordsOf = (text: string): number => text.split(/\s+/).length;
+export const wordsOf = (text: string): number => plain(text).split(/\s+/).length;
 
 /** About how long a person takes for it. */
 export function minutesOf(steps: readonly Step[]): number {
   let minutes = 0;
   let now = 0;
-  for (const { say, look, from_ms, at_ms, ask, do: task, with: settings } of steps) {
+  for (const step of steps.map(withAsk)) {
+    const { say, look, from_ms, at_ms, ask, do: task, with: settings, recap = [] } = step;
     now = from_ms ?? (settings ? 0 : now);
     const end = at_ms ?? now;
     const asked = ask ? [ask.question, ...ask.choices.map(({ text }) => text), ask.right] : [];
     minutes +=
-      wordsOf([say, ...asked].join(' ')) / WORDS_A_MINUTE +
+      wordsOf([say, ...asked, ...recap].join(' ')) / WORDS_A_MINUTE +
       (end - now) / (look?.speed_ms ?? 100) / 60;
     minutes += (ask ? ASK_MIN : 0) + (task ? TASK_MIN : 0);
     now = end;
@@ -93,39 +138,14 @@ export function verdictOf(
   { bet = null, truth = null }: { bet?: number | null; truth?: number | null } = {},
 ): string {
   if (truth === null || !ask) return '';
-  if (truth < 0) return 'This run went another way, because something else was done in it.';
+  if (truth < 0)
+    return 'Your changes gave this run a different outcome. Restart the step to retry.';
   return bet === truth ? ask.right : ask.wrong;
 }
 
 /** The key that a predicate is about; empty where it names none. */
 export const keyIn = (when: Predicate): string =>
   /"key":"([^"]+)"/.exec(JSON.stringify(when))?.[1] ?? '';
-
-interface Counter {
-  name: string;
-  equals?: number;
-  at_most?: number;
-}
-
-/** What must not have happened more often, or the goal is out of reach for good. */
-export function limitsOf(goal: Predicate = {}): { counter: { name: string; at_most: number } }[] {
-  const { all = [], counter } = goal as { all?: Predicate[]; counter?: Counter };
-  const most = counter?.equals ?? counter?.at_most;
-  const here = counter && most !== undefined ? [{ name: counter.name, at_most: most }] : [];
-  return [...here.map((one) => ({ counter: one })), ...all.flatMap(limitsOf)];
-}
-
-const MISSED: Record<string, string> = {
-  forwards: 'A node had to pass a put on.',
-  crashes: 'Too many nodes have crashed.',
-  restarts: 'Too many nodes were started again.',
-  puts_acknowledged: 'Too many puts were accepted.',
-  disks_lost: 'A disk was lost.',
-};
-
-/** Why a task cannot be done any more in this run, and what helps. */
-export const missedBy = (name: string): string =>
-  `${MISSED[name] ?? 'More has happened than the task allows.'} Choose “This step again”.`;
 
 /** A letter and its number stay in one line: “N = 3”. */
 export const tied = (text: string): string =>

@@ -1,6 +1,8 @@
 /** The lessons, in the order to take them. Loaded when somebody looks for one. */
 
 import { minutesOf } from './format';
+import { FORMER } from './former-lessons';
+import { termsIn } from './glossary';
 import type { ScenarioJson } from './scenarios';
 
 export interface Lesson {
@@ -12,6 +14,9 @@ export interface Lesson {
   steps: number;
   /** Sections of the paper. */
   papers: readonly string[];
+  /** The glossary terms that it marks, and their synonyms. */
+  terms: readonly string[];
+  former: (typeof FORMER)[number] | undefined;
   scenario: ScenarioJson;
 }
 
@@ -29,10 +34,13 @@ export const LESSONS: readonly Lesson[] = Object.entries(files)
     const { title = '', note = '', guide = [] } = scenario;
     const [minutes, steps] = [minutesOf(guide), guide.length];
     const papers = [...new Set(guide.flatMap(({ paper }) => paper ?? []))].sort();
-    return { number: i + 1, title, note, minutes, steps, papers, scenario };
+    const terms = termsIn(guide).flatMap(({ term, also }) => [term, ...also]);
+    const former = FORMER[i];
+    return { number: i + 1, title, note, minutes, steps, papers, terms, former, scenario };
   });
 
-export const lessonAfter = ({ title }: ScenarioJson): Lesson | undefined => {
-  const here = LESSONS.findIndex((lesson) => lesson.title === title);
-  return here < 0 ? undefined : LESSONS[here + 1];
-};
+export const lessonOf = ({ title }: ScenarioJson): Lesson | undefined =>
+  LESSONS.find((lesson) => lesson.title === title || (title && lesson.former?.[0] === title));
+
+export const lessonAfter = (scenario: ScenarioJson): Lesson | undefined =>
+  LESSONS[lessonOf(scenario)?.number ?? -1];

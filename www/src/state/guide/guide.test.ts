@@ -45,6 +45,9 @@ class FakeRun implements Run {
   };
   holds = async (all: readonly Predicate[]) =>
     all.map((one) => (one as { after: number }).after <= this.at);
+  foresee = async () => null;
+  isWaiting = () => false;
+  showTable = () => {};
   keep = vi.fn();
   show = ({ key = '' }) => void this.shown.push(key);
   release = () => {};
@@ -145,7 +148,7 @@ test('a task begins with the first act, and comes once more on a fresh ring', as
   expect(run.isPlaying).toBe(true);
   await run.finish();
   expect([guide.phase, guide.isAgain]).toEqual(['over', true]);
-  await guide.next();
+  await guide.tryFresh();
   expect([guide.isFresh, run.scenario.seed, run.scenario.config]).toEqual([
     true,
     'teal-1',
@@ -165,9 +168,9 @@ test('the hint comes when it is asked for, or after a while', async () => {
   vi.advanceTimersByTime(19_000);
   guide.acted();
   vi.advanceTimersByTime(19_000);
-  expect(guide.isHinted).toBe(false);
+  expect(guide.attempt?.isHinted).toBe(false);
   vi.advanceTimersByTime(2_000);
-  expect(guide.isHinted).toBe(true);
+  expect(guide.attempt?.isHinted).toBe(true);
   vi.useRealTimers();
 });
 

@@ -4,26 +4,16 @@
  * else; whatever the reader does meanwhile is allowed.
  */
 
-import {
-  isList,
-  isTimed,
-  keyIn,
-  limitsOf,
-  missedBy,
-  type Step,
-  settingsAt,
-  under,
-} from '../content/format';
+import { isList, isTimed, type Step, settingsAt, under, withAsk } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { animationMode } from './animations';
+import { Attempt } from './attempt';
 import type { Phase, Reading, Run, Trace } from './reading';
+import { demonstrationOf } from './solution';
+import { goalOf, revealedBy, ringOf } from './step';
 
 /** Between two looks whether a step has begun or ended. */
 const BUSY_MS = 20;
-/** A reader who does nothing for so long may want the hint. */
-const HINT_MS = 20_000;
-/** A goal without a moment is looked for so far. */
-const SIGHT_MS = 60_000;
 
 export class Guide {
   /** The scenario whose guide this is, as it was before anybody acted. */
@@ -31,9 +21,8 @@ export class Guide {
   steps: readonly Step[] = [];
   at = 0;
   phase: Phase = 'over';
-  isHinted = false;
-  /** Why the task cannot be done any more in this run; empty while it can. */
-  missed = '';
+  /** Set while a task waits for the reader. */
+  attempt: Attempt | null = null;
   /** The task is being done once more, on a ring that nobody has seen. */
   isFresh = false;
   /** On a wall: one sentence, large, beside the ring. */
@@ -44,14 +33,11 @@ export class Guide {
   #traces: Trace[] = [];
   /** Where to come back to after a fresh ring. */
   #home = { script: '', at_ms: 0 };
-  /** The reader has acted in this task: time goes on by itself. */
-  #isMoving = false;
   /** A step begins or ends: nothing else may begin meanwhile. */
   #isBusy = false;
   #isHurried = false;
   /** What is opened now is opened by the guide itself. */
   #isLoading = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(run: Run) {
     this.#run = run;
@@ -78,11 +64,21 @@ export class Guide {
     return this.#traces[this.at];
   }
 
-  get isLast(): boolean {
-    return this.at === this.steps.length - 1 && !this.isAgain;
+  traceAt(at: number): Trace | undefined {
+    return this.#traces[at];
   }
 
-  /** The task is done here and waits to be done on another ring. */
+  get isLast(): boolean {
+    return this.at === this.steps.length - 1;
+  }
+
+  /** Whether "Show me" has something to run. A task without `do` only needs time to pass. */
+  get canShow(): boolean {
+    const { do: task, until } = this.step ?? {};
+    return this.phase === 'task' && Boolean(task ? task.solution : until);
+  }
+
+  /** The task is solved, and can be repeated on another ring. */
   get isAgain(): boolean {
     return this.phase === 'over' && (this.trace?.again ?? 0) > 0;
   }
@@ -131,8 +127,9 @@ export class Guide {
   /** For a page that is loaded again; nothing where nobody reads. */
   get reading(): Reading | null {
     if (!this.isOpen || this.phase === 'ready') return null;
-    const { scenario, at, phase, isFresh, isHinted, isPresented } = this;
-    const [traces, home, isMoving] = [this.#traces, this.#home, this.#isMoving];
+    const { scenario, at, phase, isFresh, isPresented } = this;
+    const { isHinted = false, hasActed: isMoving = false } = this.attempt ?? {};
+    const [traces, home] = [this.#traces, this.#home];
     return { scenario, at, phase, traces, home, isFresh, isHinted, isMoving, isPresented };
   }
 
@@ -152,11 +149,11 @@ export class Guide {
       if (isUnderWay && now !== trace.start_ms) await this.#run.seek(trace.start_ms);
       await this.#run.begin();
       if (isUnderWay && now !== trace.start_ms) await this.#run.seek(now);
-      if (step.look) this.#run.show(step.look);
+      this.#show(step);
       if (phase === 'task') this.#set(step);
       if (phase === 'playing') this.#play();
-      this.isHinted = reading.isHinted;
-      this.#isMoving = reading.isMoving;
+      if (reading.isHinted) this.attempt?.hint();
+      if (reading.isMoving) this.attempt?.acted();
       this.#run.changed();
     });
   }
@@ -171,6 +168,7 @@ export class Guide {
     this.steps = [];
     this.isPresented = false;
     this.#rest();
+    this.#run.showTable(false);
     this.#run.aim(null);
     this.#run.release();
     this.#run.changed();
@@ -189,17 +187,26 @@ export class Guide {
     if (this.phase === 'ready') return this.start();
     if (this.phase === 'playing') return this.#run.finish();
     if (this.phase !== 'over') return;
-    await this.#alone(async () => {
-      if (this.isAgain) await this.#tryFresh();
-      else if (this.at + 1 < this.steps.length) await this.#enter(this.at + 1);
-    });
+    if (!this.isLast) await this.#alone(() => this.#enter(this.at + 1));
     await this.#goOn();
   }
 
-  /** On, without doing the task once more on another ring. */
+  /** Replays the task with its reference solution in place of the reader's commands. */
+  async showSolution(): Promise<void> {
+    if (this.canShow) await this.#alone(() => this.#demonstrate('shown'));
+  }
+
+  /** Leaves a task. Its solution runs unseen, because the later steps may build on it. */
   async skip(): Promise<void> {
-    if (this.trace) this.trace.again = 0;
-    await this.next();
+    const { trace, at } = this;
+    if (this.phase !== 'task' || !trace || this.#isBusy) return;
+    Object.assign(trace, { ending: 'skipped', again: 0 });
+    // A solution that cannot run must not block the way on.
+    if (this.canShow && !this.isList) {
+      await this.#alone(() => this.#demonstrate('skipped')).catch(() => {});
+    }
+    await (this.attempt ? this.reached() : this.#run.finish());
+    if (this.at === at && !this.isList) await this.next();
   }
 
   async back(): Promise<void> {
@@ -219,12 +226,13 @@ export class Guide {
     const { trace, step } = this;
     if (!trace || !step) return;
     const isLost = trace.truth === -1;
+    const bet = isLost || step.quiz ? null : trace.bet;
     await this.#alone(async () => {
       await this.#run.pause();
-      await this.#load(isLost ? this.#planned() : trace.before);
+      await this.#load(isLost ? JSON.stringify(this.#planned()) : trace.before);
       await this.#run.seek(trace.start_ms);
       this.#traces.length = this.at + 1;
-      Object.assign(trace, { end_ms: null, truth: null, bet: isLost ? null : trace.bet });
+      Object.assign(trace, { end_ms: null, truth: null, bet });
       await this.#begin(step);
     });
   }
@@ -234,7 +242,9 @@ export class Guide {
     const { trace, step } = this;
     if (this.phase !== 'asked' || !trace || bet >= (step?.ask?.choices.length ?? 0)) return;
     trace.bet = bet;
-    this.#play();
+    if (step?.quiz) trace.truth = step.quiz.choices.findIndex(({ right }) => right);
+    if (step?.quiz) this.#finish();
+    else this.#play();
   }
 
   present(isPresented: boolean): void {
@@ -242,19 +252,11 @@ export class Guide {
     this.#run.changed();
   }
 
-  hint(): void {
-    if (this.phase !== 'task') return;
-    this.isHinted = true;
-    this.#run.changed();
-  }
-
-  /** The reader has done something to the run. */
+  /** The reader has issued a command. The first one in a task starts the clock. */
   acted(): void {
-    if (this.phase !== 'task' || this.isList) return;
-    const isFirst = !this.#isMoving;
-    this.#isMoving = true;
-    this.#wait();
-    if (isFirst) this.#run.play();
+    const isFirst = this.attempt?.hasActed === false;
+    this.attempt?.acted();
+    if (isFirst && !this.isList) this.#run.play();
   }
 
   /** Time stands where the step aimed at. */
@@ -268,10 +270,13 @@ export class Guide {
     try {
       await this.#run.pause();
       trace.after = this.#run.script();
+      const isUnsolved = trace.ending && !(await this.#run.holds([step.until ?? {}]))[0];
+      if (isUnsolved) trace.ending = 'skipped';
       if (step.ask) {
         const so = await this.#run.holds(step.ask.choices.map(({ when }) => when));
         trace.truth = so.filter(Boolean).length === 1 ? so.indexOf(true) : -1;
-        this.#reveal(step, trace.truth);
+        const look = revealedBy(step, trace.truth);
+        if (look) this.#run.show(look);
       }
     } finally {
       this.#isBusy = false;
@@ -279,27 +284,11 @@ export class Guide {
     this.#finish();
   }
 
-  /** What stood hidden, as it would have answered, is shown together with the answer. */
-  #reveal({ look, ask }: Step, truth: number): void {
-    const key = keyIn(ask?.choices[truth]?.when ?? {});
-    if (key && !look?.key && !look?.node && !look?.op) this.#run.show({ view: look?.view, key });
-  }
-
-  /** Something has happened: perhaps once too often for the task. */
-  async #limit(): Promise<void> {
-    const limits = this.phase === 'task' && !this.missed ? limitsOf(this.step?.until) : [];
-    if (!limits.length) return;
-    const { step } = this;
-    const passed = limits[(await this.#run.holds(limits)).indexOf(false)];
-    if (!passed || step !== this.step || this.phase !== 'task') return;
-    this.missed = missedBy(passed.counter.name);
-    this.#run.changed();
-  }
-
   /** Time has passed, or the reader has gone to another moment. */
   moved(): void {
     if (this.#isBusy) return;
-    if (!this.isList) return void this.#limit().catch(() => {});
+    this.attempt?.check().catch(() => {});
+    if (!this.isList) return;
     const now = this.#run.now();
     const before = this.#traces.findIndex((trace) => (trace?.end_ms ?? 0) > now);
     if (before < 0) return;
@@ -312,7 +301,7 @@ export class Guide {
   #take(scenario: ScenarioJson): void {
     this.#rest();
     this.scenario = scenario;
-    this.steps = (scenario.guide ?? []) as readonly Step[];
+    this.steps = (scenario.guide ?? []).map(withAsk);
     this.#traces = [];
     this.isFresh = false;
     this.at = 0;
@@ -328,6 +317,8 @@ export class Guide {
     if (this.isList) return this.#begin(step);
     // On its way there it is neither asked nor done.
     this.#isHurried = false;
+    this.#rest();
+    this.#run.aim(null);
     this.phase = 'playing';
     await this.#run.pause();
     if (known && known.end_ms !== null) return this.#revisit(step, known);
@@ -351,13 +342,13 @@ export class Guide {
     try {
       await this.#load(JSON.stringify(under(so, this.steps[at]?.with)));
     } catch {
-      await this.#load(this.#planned());
+      await this.#load(JSON.stringify(this.#planned()));
     }
   }
 
   /** The scenario as it was written, under the settings of this step. */
-  #planned(): string {
-    return JSON.stringify(under(this.scenario, settingsAt(this.steps, this.at)));
+  #planned(): ScenarioJson {
+    return under(this.scenario, settingsAt(this.steps, this.at));
   }
 
   async #begin(step: Step): Promise<void> {
@@ -367,30 +358,57 @@ export class Guide {
     const again = step.try_again ?? 0;
     const blank = { end_ms: null, bet: null, truth: null, again };
     this.#traces[this.at] = known ?? { before, after: before, start_ms, ...blank };
-    this.isHinted = false;
-    this.missed = '';
-    this.#isMoving = false;
-    if (step.look) this.#run.show(step.look);
+    if (known) Object.assign(known, { ticked: undefined, ending: undefined });
+    this.#show(step);
     await this.#run.begin();
     if (step.ask && this.trace?.bet === null) this.phase = 'asked';
     else if (step.do || this.isList) this.#set(step);
-    else if (isTimed(step)) return this.#play();
+    else if (step.until || step.at_ms !== undefined) return this.#play();
     else return this.#finish();
     this.#run.changed();
   }
 
+  #show({ look, table }: Step): void {
+    this.#run.showTable(false);
+    if (look) this.#run.show(look);
+    if (table) this.#run.showTable(true);
+  }
+
   /** A task waits for its reader. */
-  #set({ until }: Step): void {
+  #set(step: Step): void {
+    this.#rest();
     this.phase = 'task';
-    this.#run.aim({ until });
-    this.#wait();
+    this.#run.aim({ until: step.until });
+    if (this.trace) this.attempt = new Attempt(this.#run, step, this.trace, this.isList);
+  }
+
+  async #demonstrate(ending: Trace['ending']): Promise<void> {
+    const { step, trace } = this;
+    if (!step || !trace) return;
+    await this.#run.pause();
+    if (step.do) {
+      const shown = demonstrationOf(this.#planned(), this.steps, this.at, trace.start_ms);
+      const { before, solved, start_ms } = shown;
+      await this.#load(solved);
+      await this.#run.seek(start_ms);
+      await this.#run.begin();
+      this.#show(step);
+      this.#traces.length = this.at + 1;
+      // A list reopens every task that ended after the present.
+      for (const done of this.isList ? this.#traces : []) {
+        if (done?.end_ms) done.end_ms = Math.min(done.end_ms, start_ms);
+      }
+      Object.assign(trace, { before, start_ms });
+    }
+    this.#rest();
+    this.isFresh = this.#isHurried = false;
+    Object.assign(trace, { ending, again: 0, ticked: undefined });
+    this.#play();
   }
 
   #play(): void {
-    const { at_ms, until } = this.step ?? {};
-    const sight = until && at_ms === undefined ? { at_ms: this.#run.now() + SIGHT_MS } : { at_ms };
     this.phase = 'playing';
-    this.#run.aim({ until, ...sight });
+    this.#run.aim(goalOf(this.step, this.#run.now()));
     if (animationMode() !== 'hold') this.#run.play();
     this.#run.changed();
     if (this.#isHurried || animationMode() === 'skip') void this.#run.finish();
@@ -411,7 +429,7 @@ export class Guide {
   async #revisit(step: Step, { after, end_ms }: Trace): Promise<void> {
     if (this.#run.script() !== after) await this.#load(after);
     if (end_ms !== null && this.#run.now() !== end_ms) await this.#run.seek(end_ms);
-    if (step.look) this.#run.show(step.look);
+    this.#show(step);
     this.phase = 'over';
     this.#run.changed();
   }
@@ -423,14 +441,18 @@ export class Guide {
     else this.#finish();
   }
 
-  /** The same task on a ring with other places, without what was done before. */
+  /** Repeats a solved task on a ring with other tokens. */
+  async tryFresh(): Promise<void> {
+    if (this.isAgain) await this.#alone(() => this.#tryFresh());
+  }
+
   async #tryFresh(): Promise<void> {
     const { trace, step } = this;
     if (!trace || !step) return;
     if (!this.isFresh) this.#home = { script: this.#run.script(), at_ms: this.#run.now() };
     const seed = await this.#run.freshSeed();
     const { start_ms } = trace;
-    const fresh = { ...(JSON.parse(this.#planned()) as ScenarioJson), seed };
+    const fresh = { ...this.#planned(), seed };
     await this.#load(JSON.stringify(fresh));
     await this.#run.seek(start_ms);
     this.isFresh = true;
@@ -454,7 +476,7 @@ export class Guide {
   async #load(scenario: string): Promise<void> {
     this.#isLoading = true;
     try {
-      await this.#run.load(scenario, JSON.parse(this.#planned()));
+      await this.#run.load(scenario, this.#planned());
     } finally {
       this.#isLoading = false;
     }
@@ -464,15 +486,8 @@ export class Guide {
     this.#run.keep(this.scenario.title ?? '', this.at + 1);
   }
 
-  #wait(): void {
-    this.#rest();
-    if (!this.isList) this.#timer = setTimeout(() => this.hint(), HINT_MS);
-  }
-
   #rest(): void {
-    clearTimeout(this.#timer);
+    this.attempt?.stop();
+    this.attempt = null;
   }
 }
-
-/** What makes two runs of one scenario differ before anybody acts. */
-const ringOf = ({ seed, config }: ScenarioJson): string => JSON.stringify([seed, config]);

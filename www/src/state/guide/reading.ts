@@ -21,9 +21,15 @@ export interface Run {
   begin(): Promise<unknown>;
   /** Which of these are so now. */
   holds(questions: readonly Predicate[]): Promise<boolean[]>;
+  /** When the goal will be met if nobody acts; null if not soon. */
+  foresee(goal: Predicate): Promise<number | null>;
+  /** Whether a client is waiting for a reply. */
+  isWaiting(): boolean;
   /** So many steps of this lesson are done. */
   keep(title: string, steps: number): void;
   show(look: Look): void;
+  /** Shows the step's table in place of the view, or brings the view back. */
+  showTable(isShown: boolean): void;
   /** The reader has the run back, at the speed that it had. */
   release(): void;
   freshSeed(): Promise<string>;
@@ -56,6 +62,10 @@ export interface Trace {
   hands?: (number | null)[];
   /** On how many fresh rings the task waits to be done again. */
   again: number;
+  /** Which items of the task's checklist are done. */
+  ticked?: boolean[];
+  /** Set if the reader did not solve the task. */
+  ending?: 'shown' | 'skipped';
 }
 
 /** All that a reader has come to in a guide: with it another page goes on where this one was. */

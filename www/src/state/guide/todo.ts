@@ -1,18 +1,18 @@
 /** What the guide wants to be done, in one line. */
 
-import type { Step } from '../content/format';
+import { plain, type Step } from '../content/format';
 import type { Guide } from './guide';
 
-export const END = 'That was the whole story: every put was accepted, and nothing was lost.';
+export const END = 'You have reached the end of the tasks.';
 const ANY_RING = 'Click a node and kill it, then put something in the cart';
 
-export const taskOf = (step: Step): string => step.do?.task ?? step.say;
+export const taskOf = (step: Step): string => plain(step.do?.task ?? step.say);
 
 export function lineOf({ step, phase, isList, scenario }: Guide): string {
   if (!step || phase === 'ready') return scenario.title ?? '';
   if (isList) return phase === 'over' ? END : taskOf(step);
   if (phase === 'task' && step.do) return step.do.task;
-  return phase === 'asked' && step.ask ? step.ask.question : step.say;
+  return phase === 'asked' && step.ask ? step.ask.question : plain(step.say);
 }
 
 /** What to try first, and what comes next once that is begun. */

@@ -1,0 +1,118 @@
+/** One step of a lesson: its text, its question, task or recap, and the buttons that lead on. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
+import { paperLink, type Step } from '../../state/content/format';
+import { onward } from '../../state/ways';
+import { adopt } from '../../ui/adopt';
+import styles from './lesson.css?inline';
+import { type Deps, taskButtons } from './panel';
+import { question } from './question';
+import { task } from './task';
+import { withTerms } from './terms';
+
+const styled = new WeakSet<Node>();
+
+/** The element is still detached when its `ref` is set. */
+function style(element?: Element): void {
+  queueMicrotask(() => {
+    const root = element?.getRootNode();
+    if (!(root instanceof ShadowRoot) || styled.has(root)) return;
+    styled.add(root);
+    adopt(root, styles);
+  });
+}
+
+export function lesson(app: Deps, controls: unknown): TemplateResult {
+  const { guide, speaker } = app;
+  const { step, steps, at, phase, scenario } = guide;
+  if (!step) return html``;
+  // A class does its tasks in Explore, whose controls the presenter screen would hide.
+  const isWall = guide.isPresented && (phase !== 'task' || !app.ui.room);
+  const isTextOnly = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  const classes = [
+    isWall ? 'wall' : guide.isPresented && 'shown',
+    guide.isPresented && speaker.isDark && 'dark',
+    step.quiz && 'quiz',
+    isTextOnly && 'text-only',
+  ];
+  return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
+      ${ref(style)}>
+    <div class="bars" aria-hidden="true">${steps.map(
+      (_, i) => html`<i class=${i < at ? 'done' : i === at ? 'cur' : ''}></i>`,
+    )}</div>
+    ${head(app, `Step ${at + 1} of ${steps.length}`)}
+    ${speaker.told ? html`<p class="aside" role="status">${speaker.told}</p>` : nothing}
+    ${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
+    <p class="told" role="status">${withTerms(app.ui, step.say, section(step))}</p>
+    ${recap(app, step)} ${question(app, step)} ${task(app, step)} ${controls}
+    ${app.ui.room?.votes?.() ?? nothing}
+    ${guide.isLast && phase === 'over' ? html`<p class="source">${scenario.note}</p>` : nothing}
+    ${buttons(app, step)}</section>`;
+}
+
+/** When presenting, it appears only on hover or keyboard focus. */
+function head(app: Deps, where: string): TemplateResult {
+  const { guide } = app;
+  const print = async () => (await import('./handout')).openHandout(guide.scenario);
+  const present = (event: Event) => {
+    // Or Space, which goes on, would press it again.
+    (event.currentTarget as HTMLElement).blur();
+    guide.present(!guide.isPresented);
+  };
+  const teach = () => app.ui.emit('class');
+  const lead = app.ui.room ? nothing : html`<button class="link" @click=${teach}>Class</button>`;
+  const others = guide.isPresented
+    ? html`<button class="link" @click=${() => app.speaker.open()}>Speaker’s window</button>`
+    : html`<button class="link" @click=${() => app.ui.guard(print())}>Print</button>
+      <button class="link" @click=${() => guide.close()}>Close</button>`;
+  return html`<div class="lhead"><span>${where}</span>
+    <button class="link" @click=${present}
+      >${guide.isPresented ? 'End presenting' : 'Present'}</button>
+    ${lead}${others}</div>`;
+}
+
+const section = ({ paper }: Step): TemplateResult | typeof nothing =>
+  paper
+    ? html` <a class="sec" href=${paperLink()} target="_blank" rel="noreferrer"
+        title="Section ${paper} of the paper">§${paper}</a>`
+    : nothing;
+
+const recap = ({ ui }: Deps, step: Step): TemplateResult | typeof nothing =>
+  step.recap
+    ? html`<ul class="recap" aria-label="Recap">${step.recap.map(
+        (line) => html`<li>${withTerms(ui, line)}</li>`,
+      )}</ul>`
+    : nothing;
+
+/** Back, repeat and Next keep their places from step to step. In a task, Skip replaces Next. */
+function buttons(app: Deps, step: Step): TemplateResult {
+  const { guide, ui } = app;
+  const { phase, at, isAgain, isLast, trace } = guide;
+  const button = (label: string, action: () => Promise<void>) =>
+    html`<button class="btn" @click=${() => ui.guard(action())}>${label}</button>`;
+  const isRunning = (step.at_ms ?? step.until) !== undefined;
+  // On the way to a question or a task, nothing is running yet.
+  const hasBegun = step.do ? trace?.ending : !step.ask || (trace?.bet ?? null) !== null;
+  const hasEnd = phase === 'playing' && isRunning && hasBegun;
+  const label = hasEnd ? 'To the end' : isLast && phase === 'over' ? 'Next lesson' : 'Next';
+  const { wait_ms } = app.going;
+  const again = isRunning ? againLabel(app, step) : '';
+  const next = html`<button class="go ${wait_ms ? 'soon' : ''}"
+    .style=${wait_ms ? `--wait:${wait_ms}ms` : ''} aria-disabled=${phase === 'asked' && !ui.room}
+    @click=${() => ui.guard(onward(app))}>${label}</button>`;
+  return html`<div class="ways">
+    <button class="btn" ?disabled=${at === 0} @click=${() => ui.guard(guide.back())}>Back</button>
+    ${again ? button(again, () => (isAgain ? guide.tryFresh() : guide.again())) : nothing}
+    ${phase === 'task' ? taskButtons(app, 'btn') : next}</div>`;
+}
+
+/** The label of the button that repeats the step; empty if there is nothing to repeat yet. */
+function againLabel({ guide }: Deps, step: Step): string {
+  const { phase, trace, attempt } = guide;
+  if (phase === 'asked') return '';
+  if (phase === 'task') return attempt?.hasActed ? 'Restart step' : '';
+  if (guide.isAgain) return 'Try on a new ring';
+  if (step.do) return trace?.ending ? 'Try it yourself' : 'Try again';
+  return trace?.truth === -1 ? 'Restart step' : 'Replay';
+}

@@ -1,0 +1,59 @@
+/** A prediction or a quiz: the choices, and the verdict once there is one. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { ref } from 'lit/directives/ref.js';
+import { type Step, tied, verdictOf } from '../../state/content/format';
+import { reveal } from '../../ui/reveal';
+import { sign } from '../../ui/sign';
+import type { Deps } from './panel';
+import { withTerms } from './terms';
+
+/** Scrolls a new message into view; on a phone it may appear below the fold. */
+export const revealed = (element?: Element): void =>
+  void requestAnimationFrame(() => reveal(element));
+
+export function question(app: Deps, step: Step): TemplateResult | typeof nothing {
+  const { guide } = app;
+  const { room } = app.ui;
+  const { ask, quiz } = step;
+  const { bet = null, truth = null, hands } = guide.trace ?? {};
+  if (!ask) return nothing;
+  const isOpen = guide.phase === 'asked';
+  const row = (text: string, i: number) => {
+    const isBet = bet === i;
+    const isTrue = truth === i && i >= 0;
+    const state = isTrue ? 'true' : isBet ? 'bet' : isOpen ? '' : 'pale';
+    const isWrong = isBet && truth !== null && !isTrue;
+    const told = isTrue ? (quiz ? ', correct' : ', this happened') : isWrong ? ', your choice' : '';
+    return html`<li><button class="choice ${state}" aria-disabled=${!isOpen}
+        aria-pressed=${isBet} @click=${() => guide.choose(i)}>
+      <kbd>${i < 0 ? '0' : i + 1}</kbd><span>${tied(text)}<span class="unseen">${told}</span></span>
+      ${room ? room.counts?.(i) : counted(truth === null ? null : hands?.[i])}
+      ${isTrue ? sign('ok') : isWrong && i >= 0 ? sign('bad') : nothing}</button></li>`;
+  };
+  // A lecturer who reveals the answer with a clicker has not chosen "Not sure".
+  const hasNotSure = room || isOpen || (bet === -1 && !guide.isPresented);
+  return html`<h2 class="question">${tied(ask.question)}</h2>
+    <ol class="choices" aria-label="Answers to choose from">
+      ${ask.choices.map(({ text }, i) => row(text, i))}
+      ${hasNotSure ? row('Not sure', -1) : nothing}</ol>
+    ${truth === null ? nothing : keyed(guide.at, verdict(app, step, bet ?? -1, truth))}`;
+}
+
+function verdict({ ui }: Deps, step: Step, bet: number, truth: number): TemplateResult {
+  const line = (label: string, text = '') =>
+    html`<p>${label ? html`<b>${label}</b> ` : nothing}${withTerms(ui, text)}</p>`;
+  const choices = step.quiz?.choices;
+  const lines = choices
+    ? [
+        bet >= 0 && bet !== truth ? line('Not quite.', choices[bet]?.why) : nothing,
+        line(bet === truth ? 'Correct.' : `The answer is ${truth + 1}.`, choices[truth]?.why),
+      ]
+    : line('', verdictOf(step, { bet, truth }));
+  return html`<div class="why2" role="status" ${ref(revealed)}>${lines}</div>`;
+}
+
+/** How many hands were up for a choice. */
+const counted = (hands: number | null = null): TemplateResult | typeof nothing =>
+  hands === null ? nothing : html`<b class="hands">${hands}<span class="unseen"> hands</span></b>`;

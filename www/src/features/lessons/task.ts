@@ -1,0 +1,67 @@
+/** A lesson's task: what to do, how far the reader is, and what the reference solution does. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { ref } from 'lit/directives/ref.js';
+import { type Step, type Task, tied } from '../../state/content/format';
+import { checklistOf } from '../../state/guide/conditions';
+import { sign } from '../../ui/sign';
+import type { Deps } from './panel';
+import { revealed } from './question';
+import { withTerms } from './terms';
+
+const ENDINGS = { solved: 'Done.', shown: 'That is one solution.', skipped: 'Skipped.' };
+
+export function task(app: Deps, step: Step): TemplateResult | typeof nothing {
+  const { phase, trace, attempt, isFresh } = app.guide;
+  if (!step.do) return nothing;
+  const ending = trace?.ending;
+  // A command at this point would still go to the ring of the previous step.
+  if (phase === 'playing' && !ending) return html`<p class="note" role="status">One moment…</p>`;
+  const isOver = phase === 'over';
+  const isSolved = isOver && ending !== 'skipped';
+  const remark = [attempt?.feedback, attempt?.missed].filter(Boolean).join(' ');
+  const feedback = html`<p class="feedback" role="status" ${ref(revealed)}
+    >${withTerms(app.ui, remark)}</p>`;
+  return html`<div class="todo ${isOver ? 'done' : ''}">${isSolved ? sign('ok') : nothing}
+      <p><b>${isFresh && !isOver ? 'Once more, on a new ring. ' : ''}${tied(step.do.task)}</b></p>
+    </div>
+    ${ending ? commands(app, step.do) : progress(app, step)}
+    ${remark ? keyed(remark, feedback) : nothing} ${attempt ? hint(app, step.do) : nothing}
+    ${isOver ? html`<p class="didit" role="status">${ENDINGS[ending ?? 'solved']}</p>` : nothing}`;
+}
+
+function hint({ guide: { attempt }, ui }: Deps, { hint }: Task): TemplateResult {
+  if (attempt?.isHinted) {
+    return html`<p class="hint" ${ref(revealed)}><b>Hint.</b> ${withTerms(ui, hint)}</p>`;
+  }
+  return html`<p><button class="link" @click=${() => attempt?.hint()}>Show a hint</button></p>`;
+}
+
+function progress({ guide }: Deps, step: Step): TemplateResult | typeof nothing {
+  const items = checklistOf(step);
+  if (!items.length) return nothing;
+  const ticked = items.map((_, i) => guide.phase === 'over' || Boolean(guide.trace?.ticked?.[i]));
+  const count = `${ticked.filter(Boolean).length} of ${items.length}`;
+  const tally = (what: string) =>
+    html`<p class="tally" role="status" ${ref(revealed)}>${count} ${what}</p>`;
+  if (!step.do?.progress) return tally('conditions met');
+  return html`<div class="checklist">${tally('done')}
+    <ul aria-label="Progress">${items.map(
+      ({ text }, i) => html`<li class=${ticked[i] ? 'ticked' : ''}
+        >${ticked[i] ? sign('ok') : html`<i class="box"></i>`}
+        <span>${text}${ticked[i] ? html`<span class="unseen">, done</span>` : nothing}</span></li>`,
+    )}</ul></div>`;
+}
+
+/** The commands of the solution that have run so far, in the words of the log. */
+function commands({ run }: Deps, { solution = [] }: Task): TemplateResult | typeof nothing {
+  const times = new Set(solution.map(({ at_ms }) => at_ms));
+  const events = run.marks.filter(
+    ({ kind, at_ms }) => (kind === 'fault' || kind === 'client') && times.has(at_ms),
+  );
+  if (!events.length) return nothing;
+  return html`<ol class="solution" aria-label="Solution" aria-live="polite">${events.map(
+    ({ text }) => html`<li>${text}</li>`,
+  )}</ol>`;
+}

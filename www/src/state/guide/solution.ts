@@ -1,0 +1,42 @@
+/** Builds the run in which a task's reference solution is shown. */
+
+import type { Step } from '../content/format';
+import type { ScenarioJson } from '../content/scenarios';
+
+/** The step starts at least this long before its solution, so that its counters see all of it. */
+const LEAD_MS = 1;
+
+export interface Demonstration {
+  /** The scenario with the solutions of the earlier tasks, and with this one's too. */
+  before: string;
+  solved: string;
+  start_ms: number;
+}
+
+/**
+ * The reader's own commands are left out, because a solution is only known to work in the run that
+ * its author tested. `start_ms` is where the step began for the reader.
+ */
+export function demonstrationOf(
+  planned: ScenarioJson,
+  steps: readonly Step[],
+  at: number,
+  start_ms: number,
+): Demonstration {
+  const earlier = steps.slice(0, at).flatMap((step) => step.do?.solution ?? []);
+  const own = steps[at]?.do?.solution ?? [];
+  const script = planned.script ?? [];
+  // A run that was saved as a file may already contain a solution.
+  const known = new Set(script.map((entry) => JSON.stringify(entry)));
+  const plus = (entries: typeof own) => {
+    const added = entries.filter((entry) => !known.has(JSON.stringify(entry)));
+    return JSON.stringify({ ...planned, script: [...script, ...added] });
+  };
+  const earliest = steps[at]?.with ? 0 : (earlier.at(-1)?.at_ms ?? -LEAD_MS) + LEAD_MS;
+  const latest = Math.max(0, (own[0]?.at_ms ?? Number.POSITIVE_INFINITY) - LEAD_MS);
+  return {
+    before: plus(earlier),
+    solved: plus([...earlier, ...own]),
+    start_ms: Math.min(steps[at]?.from_ms ?? Math.max(start_ms, earliest), latest),
+  };
+}
