@@ -4,6 +4,8 @@
 //! solutions of tasks that have no `do.solution`.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "lessons/course.rs"]
+mod course;
 #[path = "lessons/visitor.rs"]
 mod visitor;
 

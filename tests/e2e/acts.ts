@@ -1,8 +1,7 @@
 /** What each lesson asks to be done, as a person does it: by what the page shows. */
 
 import { expect } from '@playwright/test';
-import type { Face } from './page';
-import { type Reader, solutionOf } from './reader';
+import type { Reader } from './reader';
 
 type Act = (reader: Reader) => Promise<void>;
 
@@ -56,20 +55,8 @@ async function join({ page, ring }: Reader, name: string, via: string): Promise<
   await expect(ring.node(name)).toBeVisible();
 }
 
-/** For a lesson without an entry in `ACTS`: runs its solutions through the scripting API. */
-export function bySolution(file: string): Act {
-  const tasks = Object.values(solutionOf(file).tasks ?? {});
-  return ({ page }) =>
-    page.locator('dynamo-playground').evaluate(async (element, script) => {
-      const { playground } = element as unknown as { playground: Face };
-      for (const { at_ms, ...command } of script) {
-        await playground.pause();
-        await playground.seek(at_ms);
-        await playground.command(command);
-      }
-      await playground.run();
-    }, tasks.shift() ?? []);
-}
+/** For a lesson without an entry in `ACTS`. */
+export const showMe: Act = ({ ring }) => ring.button('Show me').click();
 
 /** By the number of the lesson. */
 export const ACTS: Record<string, Act> = {
@@ -96,12 +83,10 @@ export const ACTS: Record<string, Act> = {
   },
   '05': async (reader) => {
     const { ring } = reader;
-    await ring.put('one', 'A');
-    await ring.accepted(/accepted/);
-    await cutOff(reader, 'A', 'C', 'D');
-    await ring.put('two', 'A');
-    await ring.accepted(/p2.*accepted/s);
-    await ring.get('B');
+    await cutOff(reader, 'C', 'D', 'E');
+    await ring.put('jam', 'C');
+    await ring.accepted(/p1.*accepted/s);
+    await ring.get('A');
   },
   '06': async ({ ring }) => {
     await ring.get('A');
@@ -137,14 +122,8 @@ export const ACTS: Record<string, Act> = {
     await join(reader, 'Z', 'F');
   },
   '11': async (reader) => {
-    await cutOff(reader, 'E');
-    const belongs: string[] = [];
-    for (let i = 0; belongs.length < 3; i++) {
-      const keepers = await keepersOf(reader, `cart:${i}`);
-      if (!keepers.includes('E') || !keepers.includes('B')) continue;
-      belongs.push(`cart:${i}`);
-      await reader.ring.put('x', 'B');
-    }
+    await cutOff(reader, 'C');
+    await reader.ring.put('tea', 'B');
   },
   '12': async (reader) => {
     const { ring } = reader;

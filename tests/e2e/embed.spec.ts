@@ -7,7 +7,7 @@ import type { DynamoPlaygroundElement } from '../../www/src/shell/public';
 import { violations } from './accessible';
 import { SECRET } from './nodes';
 import { type Face, face, Playground, preferExplore } from './page';
-import { LESSONS } from './reader';
+import { LESSONS, lessonNumber } from './reader';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 /** A teacher's own page: three elements and a frame, two of the four in sight. */
@@ -58,7 +58,7 @@ test('three elements and a frame share a page under a strict policy', {
   await expect(ring(page, 'wide').getByRole('button', { name: /^Node A, up/ })).toBeVisible();
   await expect(tabs('wide')).toHaveCount(0);
   await expect(ring(page, 'wide').getByRole('button', { name: 'Scenario: My ring' })).toBeVisible();
-  await expect(ring(page, 'second')).toContainText('Does she get an error?');
+  await expect(ring(page, 'second')).toContainText(lessonNumber(2).title);
 
   // What is out of sight has not begun.
   expect(await ring(page, 'last').evaluate((it) => it.shadowRoot?.childElementCount)).toBe(0);

@@ -23,7 +23,9 @@ for (const [width, height] of [
     await ring.button(`Kill ${name}`).click();
     await expect(toTry).toBeHidden();
     // What is left to do stands where it is seen without a click.
-    await expect(page.getByText(`${name} is dead. Now press Send, in the desk.`)).toBeVisible();
+    await expect(
+      page.getByText(`${name} is down. Now press Send to write the cart.`),
+    ).toBeVisible();
     if (isPhone) await page.getByRole('tab', { name: 'Client' }).click();
     await ring.button('Send').click();
     await ring.accepted(/p1.*accepted/s);

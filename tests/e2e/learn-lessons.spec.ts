@@ -1,7 +1,7 @@
 /** Every lesson in the Learn layout, with legible labels on a projector and on a phone. */
 
 import { expect, test } from '@playwright/test';
-import { ACTS, bySolution } from './acts';
+import { ACTS, showMe } from './acts';
 import { expectLegible } from './drawing';
 import { animations, Playground } from './page';
 import { LESSONS, Reader } from './reader';
@@ -18,7 +18,8 @@ for (const [i, lesson] of LESSONS.entries()) {
     const reader = new Reader(new Playground(page));
     const number = lesson.file.slice(0, 2);
     reader.look = async (step) => {
-      if (step === 'question') return;
+      // A recap, an exam question or a table has no drawing to check.
+      if (step !== 'task' && !lesson.guide[Number(step) - 1]?.look) return;
       await reader.ring.button('Present').press('Enter');
       await expect(page.locator('.learn .wall')).toBeVisible();
       if (step === 'task') await expect(reader.ring.button('Send')).toBeVisible();
@@ -29,7 +30,7 @@ for (const [i, lesson] of LESSONS.entries()) {
       await page.setViewportSize(PROJECTOR);
       await expect(page.locator('.guide .desk')).toHaveCount(0);
     };
-    await reader.take(lesson, ACTS[number] ?? bySolution(lesson.file));
+    await reader.take(lesson, ACTS[number] ?? showMe);
     await expect(reader.ring.button('Next lesson')).toBeVisible();
   });
 }

@@ -43,7 +43,7 @@ for (const [width, height] of [
       await expectLegible(page, `first-${i}`);
       await ring.button(name).click();
     }
-    await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Nobody is in charge');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Consistent hashing');
   });
 }
 

@@ -2,9 +2,9 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from './accessible';
-import { Reader } from './reader';
+import { lessonNumber, Reader } from './reader';
 
-const TITLE = 'A machine with Ann’s cart dies';
+const { title: TITLE, guide: STEPS } = lessonNumber(2);
 
 async function speakerOf(lesson: Reader): Promise<Page> {
   const opened = lesson.page.waitForEvent('popup');
@@ -27,7 +27,7 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   const lesson = await Reader.open(page, TITLE);
   await lesson.ring.button('Present').click();
   const speaker = await speakerOf(lesson);
-  await expect(speaker.getByRole('banner')).toContainText('Lesson 2, step 1 of 6');
+  await expect(speaker.getByRole('banner')).toContainText(`Lesson 2, step 1 of ${STEPS.length}`);
   // What comes next stands there before the wall shows it.
   await expect(speaker.getByRole('region', { name: 'Next' })).toContainText('How many nodes have');
   await expect(lesson.panel).not.toContainText('How many nodes have');
@@ -50,7 +50,7 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   // The wall goes on by itself too, and the window follows.
   await page.bringToFront();
   await page.keyboard.press('ArrowRight');
-  await expect(speaker.getByRole('banner')).toContainText('step 3 of 6');
+  await expect(speaker.getByRole('banner')).toContainText('step 3 of');
   await page.keyboard.press('b');
   await expect(speaker.getByRole('button', { name: 'Blank screen' })).toHaveAttribute(
     'aria-pressed',
@@ -90,5 +90,5 @@ test('a wall that is loaded again is the same wall, and finds its speaker', asyn
     'The presentation was closed or reloaded.',
   );
   await page.keyboard.press('s');
-  await expect(speaker.getByRole('banner')).toContainText('step 2 of 6');
+  await expect(speaker.getByRole('banner')).toContainText('step 2 of');
 });

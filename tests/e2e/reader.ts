@@ -2,18 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { plain, type Quiz, type Step } from '../../www/src/state/content/format';
 import { animations, Playground } from './page';
-
-interface Asked {
-  question: string;
-  choices: { text: string }[];
-  right: string;
-}
 
 export interface Lesson {
   file: string;
   title: string;
-  guide: { say: string; ask?: Asked; do?: { task: string }; at_ms?: number; until?: object }[];
+  guide: Step[];
 }
 
 const json = (path: string) => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
@@ -29,11 +24,24 @@ export const LESSONS: readonly Lesson[] = readdirSync(
     ...json(`../../www/content/lessons/${name}`),
   }));
 
-/** A lesson's right answers and task solutions, by step. The Rust tests verify them. */
-export const solutionOf = (
-  file: string,
-): { answers?: Record<string, number>; tasks?: Record<string, { at_ms: number }[]> } =>
-  json(`../solutions/${file}.json`);
+/** The lesson with this number, counted from 1. */
+export function lessonNumber(number: number): Lesson {
+  const lesson = LESSONS[number - 1];
+  if (!lesson) throw new Error(`there is no lesson ${number}`);
+  return lesson;
+}
+
+/** The prediction in a step, which is counted from 1, with its texts as the page shows them. */
+export function questionOf({ file, guide }: Lesson, step: number) {
+  const ask = guide[step - 1]?.ask;
+  if (!ask) throw new Error(`step ${step} of ${file} has no prediction`);
+  const choices = ask.choices.map(({ text }) => text);
+  return { question: ask.question, choices, right: plain(ask.right), wrong: plain(ask.wrong) };
+}
+
+/** The numbers of a lesson's right predictions, by step. The Rust tests verify them. */
+const answersOf = (file: string): Record<string, number> =>
+  json(`../solutions/${file}.json`).answers;
 
 export class Reader {
   readonly page: Page;
@@ -112,13 +120,14 @@ export class Reader {
 
   /** From the first step to the last, with the right answers, and `act` for each task. */
   async take({ file, guide }: Lesson, act: (reader: Reader) => Promise<void>): Promise<void> {
-    for (const [i, { say, ask, do: task, ...ends }] of guide.entries()) {
+    for (const [i, { say, ask, quiz, do: task, ...ends }] of guide.entries()) {
       await this.step(i + 1);
-      await this.told(say);
+      await this.told(plain(say));
       this.#isTyping = this.hands === 'both' ? i % 2 > 0 : this.hands === 'keys';
-      if (ask) await this.#bet(ask, solutionOf(file).answers?.[i + 1] ?? 0);
+      if (ask) await this.#bet(ask, answersOf(file)[i + 1] ?? 0);
+      else if (quiz) await this.#quiz(quiz);
       else if (task) await this.#work(task.task, act);
-      else if (ends.at_ms || ends.until) await this.finish();
+      else if (ends.until || (ends.at_ms && ends.at_ms !== ends.from_ms)) await this.finish();
       await this.look(`${i + 1}`);
       if (i + 1 < guide.length) await this.#on();
     }
@@ -131,30 +140,37 @@ export class Reader {
     await expect(this.ring.button('To the end')).toBeHidden({ timeout: 30_000 });
   }
 
-  async #bet({ question, right }: Asked, number: number): Promise<void> {
+  async #pick(question: string, number: number): Promise<void> {
     await this.told(question);
     const choice = this.panel.getByRole('button', { name: new RegExp(`^${number} `) });
     await expect(choice).toHaveAttribute('aria-disabled', 'false');
     await this.look('question');
     if (this.#isTyping) await this.page.keyboard.press(`${number}`);
     else await choice.click();
+  }
+
+  async #quiz({ question, choices }: Quiz): Promise<void> {
+    const right = choices.findIndex((choice) => choice.right);
+    await this.#pick(question, right + 1);
+    await this.told(`Correct. ${plain(choices[right]?.why ?? '')}`);
+  }
+
+  async #bet({ question, right }: NonNullable<Step['ask']>, number: number): Promise<void> {
+    await this.#pick(question, number);
     await expect(this.ring.button('To the end')).toBeVisible();
     await this.finish();
-    await this.told(right);
+    await this.told(plain(right));
   }
 
   async #work(task: string, act: (reader: Reader) => Promise<void>): Promise<void> {
     await this.told(task);
     await this.look('task');
     await act(this);
-    await this.told('Done.');
+    await this.told(/Done\.|That is one solution\./);
   }
 
-  /** On; a task that is done once is enough. */
   async #on(): Promise<void> {
-    const onward = this.ring.button('Go on');
-    if (await onward.isVisible()) await onward.click();
-    else if (this.#isTyping) await this.page.keyboard.press('PageDown');
+    if (this.#isTyping) await this.page.keyboard.press('PageDown');
     else await this.next();
   }
 }

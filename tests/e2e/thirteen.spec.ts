@@ -5,14 +5,14 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from './accessible';
-import { ACTS, bySolution } from './acts';
+import { ACTS, showMe } from './acts';
 import { LESSONS, Reader } from './reader';
 
 for (const lesson of LESSONS) {
   test(`lesson ${lesson.file} is played to its end`, async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     const reader = await Reader.open(page, lesson.title);
-    const act = ACTS[lesson.file.slice(0, 2)] ?? bySolution(lesson.file);
+    const act = ACTS[lesson.file.slice(0, 2)] ?? showMe;
     let isSeen = false;
     reader.look = async (what) => {
       // An analysis is seconds, and one question has all that the others have.

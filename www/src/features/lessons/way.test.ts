@@ -36,6 +36,6 @@ test('progress that an earlier release saved under the old title still counts', 
 });
 
 test('every term that a lesson marks is in the glossary', () => {
-  const marks = [...JSON.stringify(LESSONS.map(({ scenario }) => scenario.guide)).matchAll(TERM)];
+  const marks = LESSONS.flatMap(({ scenario }) => [...JSON.stringify(scenario).matchAll(TERM)]);
   expect(marks.filter(([, term = '']) => !entryOf(term)).map(([mark]) => mark)).toEqual([]);
 });
