@@ -109,7 +109,8 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Focus, take
   }
 
   const hasClocks = !g.phone && (view?.alive.length ?? 0) > 1;
-  for (const { node, ...one } of view ? replicaLabels(run, view, hasClocks) : loadLabels(run)) {
+  const detail = { hasClocks, isNumbered: g.onCircle };
+  for (const { node, ...one } of view ? replicaLabels(run, view, detail) : loadLabels(run)) {
     const label = typeset(one, size);
     const at = nodeAt(g, node);
     const placed = placer.beside(at, g.disc + 11, label);

@@ -6,7 +6,7 @@ import { clockText, count, valueText } from '../../state/text';
 import { nameOf } from '../../state/versions';
 import { stateWord } from '../../ui/names';
 import type { Label, Line } from '../../ui/ring/label';
-import { tintOf } from '../../ui/ring/tint';
+import { tintOf } from '../../ui/tint';
 
 export type NodeLabel = Label & { node: number };
 export type ClientLabel = Label & { op?: OpView };
@@ -33,8 +33,14 @@ function freshness(versions: readonly Version[], { alive }: KeyView) {
   return alive.length > 1 ? 'concurrent' : 'current';
 }
 
+export interface ReplicaDetail {
+  hasClocks: boolean;
+  /** Only nodes at their true positions are numbered, so that the numbers run clockwise. */
+  isNumbered: boolean;
+}
+
 /** One label for each node that stores the key, or should. */
-export function replicaLabels(run: RunView, view: KeyView, hasClocks: boolean): NodeLabel[] {
+export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
   const n = run.snap?.ring.n ?? 0;
   const byNode = new Map<number, Holder[]>();
   // A real node cannot see what the others store.
@@ -48,17 +54,19 @@ export function replicaLabels(run: RunView, view: KeyView, hasClocks: boolean): 
     const state = freshness(versions, view);
     const owners = held.flatMap((one) => one.hint_for ?? []).map((i) => run.nodeName(i));
     const place = view.walk.find((step) => step.node === node)?.place ?? Infinity;
-    const replica = place <= n ? `replica ${place}` : 'copy';
+    const numbered = detail.isNumbered ? `replica ${place}` : 'replica';
+    const replica = place <= n ? numbered : 'copy';
     const role = owners.length ? `hint for ${owners.join(', ')}` : replica;
     const isDown = stateWord(run.frame.nodeState(node)) === 'crashed';
     const notes = [isDown && 'down', (state === 'stale' || state === 'concurrent') && state];
     const note = notes.filter(Boolean).join(', ');
-    const text = note ? `${role.replace('replica ', '')} · ${note}` : role;
+    const short = role.replace(/^replica ?/, '');
+    const text = note ? [short, note].filter(Boolean).join(' · ') : role;
     return {
       node,
       of: run.nodeName(node),
       look: `stored is-${state} ${tintOf(node)} ${owners.length ? 'is-hint' : ''}`,
-      lines: [{ kind: 'role', text }, ...valueLines(versions, hasClocks)],
+      lines: [{ kind: 'role', text }, ...valueLines(versions, detail.hasClocks)],
     };
   });
 }
