@@ -67,7 +67,7 @@ fn assert_refused(rows: Vec<Row>) -> usize {
 fn shapes() -> Vec<Row> {
     vec![
         whole("", "", "nothing", "one JSON object"),
-        whole("{", "line 1, column 1", "the end of the JSON", "one JSON object"),
+        whole("{", "line 1, column 1", "JSON that ends in the middle", "one JSON object"),
         whole("{\n  \"version\": 1,,\n}", "line 2, column 16", "key must be a string", "JSON"),
         whole("[]", "", "a list", "an object with version"),
         whole("7", "", "7", "an object with version"),
@@ -97,7 +97,7 @@ fn shapes() -> Vec<Row> {
         whole(
             r#"{ "version": 1, "until_ms": 1 } x"#,
             "line 1, column 33",
-            "more after the end",
+            "extra text after the JSON",
             "JSON",
         ),
         whole(r#"{ "version": 1, "until_ms": 1e999 }"#, "line 1, column 33", "range", "JSON"),
@@ -119,9 +119,14 @@ fn rings() -> Vec<Row> {
             r#""nodes": [{"name": "A"}, {"name": "A"}]"#,
             "config.nodes[1].name",
             "\"A\"",
-            "a name of its own",
+            "a unique name",
         ),
-        config(r#""nodes": [{"name": "A~2"}]"#, "config.nodes[0].name", "A~2", "without ~"),
+        config(
+            r#""nodes": [{"name": "A~2"}]"#,
+            "config.nodes[0].name",
+            "A~2",
+            "without control characters or ~",
+        ),
         config(
             r#""nodes": [{"name": "A", "weight": 0}]"#,
             "config.nodes[0].weight",
@@ -148,7 +153,7 @@ fn rings() -> Vec<Row> {
             r#""partitioning": {"strategy": 1, "partitions": 64}"#,
             "config.partitioning.partitions",
             "64",
-            "none: strategy 1 has one for each token",
+            "no value, because strategy 1 has one partition per token",
         ),
         config(
             r#""partitioning": {"strategy": 2, "tokens_per_node": 0}"#,
@@ -195,7 +200,7 @@ fn rings() -> Vec<Row> {
             r#""partitioning": {"strategy": 3, "tokens_per_node": 8}"#,
             "config.partitioning.tokens_per_node",
             "8",
-            "none: strategy 3 deals its tokens",
+            "no value, because strategy 3 has one token per partition",
         ),
         config(
             r#""partitioning": {"strategy": 3, "partitions": 0}"#,
@@ -357,7 +362,7 @@ fn a_place_that_no_key_has_is_refused_with_the_nearest_lists() {
     let config = r#""nodes": 40, "n": 4, "partitioning": { "strategy": 3, "partitions": 64 }"#;
     let refused = refusal(&scenario(config, entry));
     assert_eq!(refused.path, "script[0].put.key_for");
-    assert!(refused.allowed.contains("the nearest are ["), "{refused}");
+    assert!(refused.allowed.contains("the closest matches are ["), "{refused}");
 }
 
 #[test]

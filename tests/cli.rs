@@ -169,9 +169,9 @@ fn the_event_that_broke_an_expectation_is_found() {
     let output = run_text(text, &["run", "-"]);
     assert_eq!(output.status.code(), Some(1));
     let said: Vec<&str> = err(&output).lines().collect();
-    assert!(said[0].contains("it held until event ") && said[0].ends_with("at 2000.5 ms broke it"));
+    assert!(said[0].contains("it held until event ") && said[0].ends_with("at 2000.5 ms"));
     assert!(said[1].contains("it held until event ") && said[1].contains("at 10"), "{}", said[1]);
-    assert!(said[2].ends_with("it never held before"), "{}", said[2]);
+    assert!(said[2].ends_with("it did not hold earlier either"), "{}", said[2]);
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn bad_input_exits_2_with_path_found_and_allowed_and_nothing_on_standard_output(
     let rows = [
         (r#"{ "version": 9, "until_ms": 1 }"#, "version: found 9, allowed 1\n"),
         (" \n", "the input: found nothing, allowed one JSON object\n"),
-        ("{ nonsense", "line 1, column 3: found a mistake in the JSON: key must be a string"),
+        ("{ nonsense", "line 1, column 3: found a JSON syntax error: key must be a string"),
     ];
     for (text, said) in rows {
         let output = run_text(text, &["run", "-", "--json"]);
@@ -226,10 +226,13 @@ fn a_scenario_is_read_in_every_encoding_that_people_save_it_in() {
 #[test]
 fn bytes_that_are_no_text_are_bad_input_with_their_place() {
     let rows: [(&[u8], &str); 4] = [
-        (b"{ \xff }", "line 1, column 3: found the byte 0xFF, which is no UTF-8"),
-        (b"{\n  \"caf\xe9\": 1 }", "line 2, column 7: found the byte 0xE9, which is no UTF-8"),
-        (b"{\0 \0\0", "line 1, column 3: found the end in the middle of a character of UTF-16"),
-        (b"\xff\xfe{\0\n\0\0\xd8 \0", "line 2, column 1: found half a character of UTF-16"),
+        (b"{ \xff }", "line 1, column 3: found the byte 0xFF, which is not valid UTF-8"),
+        (
+            b"{\n  \"caf\xe9\": 1 }",
+            "line 2, column 7: found the byte 0xE9, which is not valid UTF-8",
+        ),
+        (b"{\0 \0\0", "line 1, column 3: found an incomplete UTF-16 character at the end"),
+        (b"\xff\xfe{\0\n\0\0\xd8 \0", "line 2, column 1: found an unpaired UTF-16 surrogate"),
     ];
     for (bytes, said) in rows {
         let output = run_bytes(bytes, &["run", "-"]);
@@ -245,7 +248,7 @@ fn for_people_it_prints_what_happened_in_words() {
     assert_eq!((output.status.code(), err(&output)), (Some(0), ""));
     let text = out(&output);
     for part in [
-        "The story: a node dies",
+        "Overview: a crash, hinted handoff",
         "N=3 R=2 W=2",
         "put \"cart:ann\": ok by",
         "F (for C)",

@@ -9,19 +9,19 @@ import { demandNode } from './provision/node.mjs';
 
 const TASKS = {
   start: 'build what is missing and serve the page on 127.0.0.1 (--port N)',
-  test: 'run the quick tier, or: all, rest, or parts such as rust wasm e2e',
-  edge: 'a ring of three nodes on workerd (--port N, --data FOLDER)',
-  node: 'a node of a real ring, or a simulated world, under Node (--help)',
+  test: 'run the quick tests; or name all, rest, or parts such as rust wasm e2e',
+  edge: 'start a ring of three nodes on workerd (--port N, --data FOLDER)',
+  node: 'start a real node, or a simulation server, under Node (--help)',
   ring: 'operate a real ring: status, remove, keys, export, import (--help)',
-  soak: 'what takes long, outside CI: swarm, saboteurs, mutants, ring, migration, class',
-  wasm: 'build the module and its JavaScript face into www/pkg',
-  build: 'write the site into dist/ and hold its sizes to their limits (--url ADDRESS)',
-  single: 'write the page as one HTML file that needs no server and no network',
-  prepare: 'npm asks for it: builds what the package carries, when it is to be packed',
-  bench: 'the two standard workloads natively and as wasm under Node (--json, --runs N)',
-  instructions: 'instructions per message, held against what is committed (--update)',
-  verify: 'all tests and lints, then the audits of dependencies',
-  fix: 'repair what a tool can repair: formats, lints',
+  soak: 'run a long test outside CI: swarm, saboteurs, mutants, ring, migration, class',
+  wasm: 'build the wasm module and its JavaScript bindings into www/pkg',
+  build: 'build the site into dist/ and check its size budgets (--url ADDRESS)',
+  single: 'build the page as one HTML file that works offline',
+  prepare: 'build the package’s contents (npm runs this before packing)',
+  bench: 'benchmark two workloads, natively and as wasm under Node (--json, --runs N)',
+  instructions: 'compare instructions per message with the committed baseline (--update)',
+  verify: 'run all tests and lints, then audit the dependencies',
+  fix: 'apply automatic formatting and lint fixes',
 };
 
 async function main() {

@@ -16,19 +16,19 @@ pub struct BenchArguments {
     /// Print one JSON object and nothing else.
     #[arg(long)]
     json: bool,
-    /// How often each is played; the fastest counts, after one that warms up.
+    /// The number of timed runs after one warm-up run. The fastest is reported.
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..=100))]
     runs: u32,
-    /// Only this one: w1 is gossip, w2 the store.
+    /// Run only this workload: w1 is gossip, and w2 is reads and writes.
     #[arg(long, value_enum)]
     workload: Option<Which>,
-    /// Rings of so many nodes, in place of 100 and 1000 (w1), 5 and 50 (w2).
+    /// The ring sizes to measure [default: 100,1000 for w1; 5,50 for w2].
     #[arg(long, value_delimiter = ',', requires = "workload")]
     nodes: Vec<u32>,
-    /// Of w2: how many keys there are.
+    /// For w2: the number of keys.
     #[arg(long, default_value_t = KEYS, value_parser = clap::value_parser!(u32).range(1..))]
     keys: u32,
-    /// How long each lasts, in virtual seconds, in place of 60 (w1) and 10 (w2).
+    /// The length of each run in virtual seconds [default: 60 for w1; 10 for w2].
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=36_000))]
     seconds: Option<u64>,
 }

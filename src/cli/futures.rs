@@ -22,16 +22,16 @@ pub struct FuturesArguments {
     /// The scenario, a JSON file; - reads standard input.
     #[arg(value_name = "FILE.json")]
     file: PathBuf,
-    /// The futures begin at this moment. From there on chance is different in each.
+    /// The time at which the futures diverge. Each is reseeded differently.
     #[arg(long, value_name = "T", value_parser = ms)]
     from_ms: Instant,
-    /// How many futures to play.
+    /// The number of futures to run.
     #[arg(long, default_value_t = 400, value_parser = runs())]
     runs: u32,
-    /// The question to each future: a predicate, written as in an `expect`.
+    /// The predicate to test in each future, written as in an `expect` entry.
     #[arg(long, value_name = "PREDICATE")]
     ask: String,
-    /// The moment at which the question is asked.
+    /// The time at which the predicate is tested.
     #[arg(long, value_name = "U", value_parser = ms)]
     at_ms: Instant,
     /// Print one JSON object and nothing else.
@@ -46,7 +46,7 @@ fn runs() -> clap::builder::RangedI64ValueParser<u32> {
 fn ms(text: &str) -> Result<Instant, String> {
     match text.parse::<f64>() {
         Ok(ms) if (0.0..=36e6).contains(&ms) => Ok(Instant::from_ms_f64(ms)),
-        _ => Err("allowed is a number of milliseconds from 0 to 36000000".into()),
+        _ => Err("expected a number of milliseconds from 0 to 36000000".into()),
     }
 }
 

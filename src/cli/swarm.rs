@@ -25,19 +25,19 @@ const SEEDS_MAX: u64 = 10_000_000;
 
 #[derive(Args)]
 pub struct SwarmArguments {
-    /// The seeds: A and those after it, without B.
+    /// The range of seeds, from A up to but not including B.
     #[arg(long, value_name = "A..B", default_value = "0..100", value_parser = seeds)]
     seeds: Range<u64>,
-    /// How many runs at the same time. If left out, one for each processor.
+    /// The number of parallel runs [default: one per processor].
     #[arg(long)]
     jobs: Option<NonZeroUsize>,
-    /// End each run after so many events.
+    /// Stop each run after this many events.
     #[arg(long, default_value_t = u64::MAX, hide_default_value = true)]
     events: u64,
-    /// Begin no new run after so many seconds.
+    /// Start no new runs after this many seconds.
     #[arg(long)]
     seconds: Option<u64>,
-    /// Send every message through the wire format and back.
+    /// Encode and decode every message in the wire format.
     #[arg(long)]
     paranoid: bool,
     /// Print one JSON object and nothing else.
@@ -47,25 +47,25 @@ pub struct SwarmArguments {
 
 #[derive(Args)]
 pub struct ReplayArguments {
-    /// The seed of the run, or a scenario as a JSON file, such as one of `tests/seeds`.
+    /// A swarm seed, or a scenario file such as those in `tests/seeds`.
     #[arg(value_name = "SEED | FILE.json")]
     of: String,
-    /// Print every event, also messages and timers.
+    /// Print every event, including messages and timers.
     #[arg(long)]
     all: bool,
-    /// Stop at the event that broke a check.
+    /// Stop at the first event that violates an invariant.
     #[arg(long)]
     until_break: bool,
-    /// Print the scenario instead of playing it. `run` can play it.
+    /// Print the scenario as JSON for `run`, instead of running it.
     #[arg(long, conflicts_with_all = ["all", "until_break"])]
     scenario: bool,
-    /// Print the smallest scenario found that still breaks the same check.
+    /// Shrink the scenario, and print the smallest one found that violates the same invariant.
     #[arg(long, conflicts_with_all = ["all", "until_break", "scenario"])]
     shrink: bool,
 }
 
 fn seeds(text: &str) -> Result<Range<u64>, String> {
-    let allowed = "A..B with A below B, at most ten million seeds";
+    let allowed = "expected A..B with A less than B, and at most ten million seeds";
     let (from, to) = text.split_once("..").ok_or(allowed)?;
     let number = |text: &str| text.parse::<u64>().map_err(|_| allowed.to_owned());
     let seeds = number(from)?..number(to)?;
@@ -94,10 +94,12 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
             progress.set(done, format!("seed {} of {count}", done + 1));
             let verdict = try_seed(seed, *events, *paranoid);
             if let Some(broken) = &verdict.broken {
-                progress.say(&format!("seed {seed} breaks {}: {}", broken.check, broken.why));
-                progress.say(&format!("  under {}", draw::knobs(seed)));
-                progress.say(&format!("  with {}", verdict.classes.join(", ")));
-                progress.say(&format!("  again: dynamo-playground replay {seed} --until-break"));
+                progress.say(&format!("seed {seed} violates {}: {}", broken.check, broken.why));
+                progress.say(&format!("  settings: {}", draw::knobs(seed)));
+                progress.say(&format!("  faults: {}", verdict.classes.join(", ")));
+                progress.say(&format!(
+                    "  reproduce with: dynamo-playground replay {seed} --until-break"
+                ));
             }
             summary.lock().expect("no run holds it when it panics").add(verdict);
         }
@@ -146,7 +148,7 @@ pub fn replay(arguments: &ReplayArguments) -> ExitCode {
     };
     match judge::broken(&world) {
         Some(broken) => {
-            say(&format!("{name} breaks {}: {}", broken.check, broken.why));
+            say(&format!("{name} violates {}: {}", broken.check, broken.why));
             ExitCode::from(FAILED)
         }
         None => ExitCode::SUCCESS,

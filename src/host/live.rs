@@ -90,10 +90,10 @@ pub enum Refused {
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Refused::NotAHello => "the first message is no greeting",
-            Refused::OtherRelease => "another release: update all nodes",
-            Refused::Unwelcome => "the secret is another",
-            Refused::OtherRing => "the ring has another name",
+            Refused::NotAHello => "the first message is not a valid handshake",
+            Refused::OtherRelease => "incompatible release: update all nodes",
+            Refused::Unwelcome => "the secret does not match",
+            Refused::OtherRing => "the ring name does not match",
             Refused::OtherSettings => "n, r, w, versioning or partitioning differ from this ring's",
             Refused::Oneself => "a node of this name is here already",
         })

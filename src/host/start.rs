@@ -46,13 +46,17 @@ impl Start {
             Err(BadStart::Field { field, found, allowed })
         };
         if !wire::is_ring_name(&self.ring) {
-            return bad("ring", &self.ring, "1 to 32 of a to z, 0 to 9 and -");
+            return bad("ring", &self.ring, "1 to 32 characters from a-z, 0-9 and -");
         }
         if !wire::is_node_name(&self.name) {
-            return bad("name", &self.name, "1 to 16 of A to Z, a to z, 0 to 9, _ and -");
+            return bad("name", &self.name, "1 to 16 characters from A-Z, a-z, 0-9, _ and -");
         }
         if !wire::is_address(&self.address) {
-            return bad("address", &self.address, "nothing, or a URL that begins ws:// or wss://");
+            return bad(
+                "address",
+                &self.address,
+                "an empty string, or a URL that begins with ws:// or wss://",
+            );
         }
         Ok(())
     }
@@ -113,7 +117,7 @@ impl fmt::Display for BadStart {
             BadStart::Journal(bad) => bad.fmt(f),
             BadStart::Versioning { found, kept } => write!(
                 f,
-                "config.versioning: found {found}, allowed {kept}, with which the journal was kept"
+                "config.versioning: found {found}, allowed {kept}, which the existing journal uses"
             ),
         }
     }

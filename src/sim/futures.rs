@@ -27,7 +27,7 @@ impl Futures {
     ) -> Result<Futures, BadInput> {
         let mut scenario = Scenario::parse(scenario)?;
         if asked_at <= from {
-            let allowed = format!("a moment after {} ms", plain(from.as_ms_f64()));
+            let allowed = format!("a time after {} ms", plain(from.as_ms_f64()));
             return Err(BadInput::new("at-ms", plain(asked_at.as_ms_f64()), allowed));
         }
         let question = format!(r#"{{ "expect": {predicate} }}"#);
@@ -70,11 +70,11 @@ impl Futures {
             return format!("{result}\n");
         }
         let share = 100.0 * count as f64 / f64::from(runs);
-        let mut text = format!("It holds in {count} of {runs} futures ({share:.1}%).\n");
+        let mut text = format!("The predicate holds in {count} of {runs} futures ({share:.1}%).\n");
         for (what, number) in [("It holds", holding.first().copied()), ("It fails", failing)] {
             if let Some(number) = number {
                 let entry = format!(r#"{{ "at_ms": {from_ms}, "chance": "{number}" }}"#);
-                text += &format!("{what} with {entry} at the end of the script.\n");
+                text += &format!("{what} if you append {entry} to the script.\n");
             }
         }
         text

@@ -124,7 +124,9 @@ impl Wake {
 
 pub fn thrown(error: &JsValue) -> JsError {
     let message = error.dyn_ref::<js_sys::Error>().map(|error| String::from(error.message()));
-    JsError::new(&message.unwrap_or_else(|| "the browser refused, and did not say why".to_owned()))
+    JsError::new(
+        &message.unwrap_or_else(|| "the browser reported an error without a reason".to_owned()),
+    )
 }
 
 /// Ties the handle to the JavaScript object that it serves, so that the handle is reachable for as

@@ -19,7 +19,7 @@ pub fn compared(name: &str, part: u32) -> Result<JsValue, JsError> {
 fn case(network: &str, n: u32, r: u32, w: u32) -> Result<Case, JsError> {
     let environment = Environment::named(network).ok_or_else(|| said("no such network"))?;
     if !(1..=N_MAX).contains(&n) || !(1..=n).contains(&r) || !(1..=n).contains(&w) {
-        return Err(said("allowed is 1 to 13 for N, and 1 to N for R and W"));
+        return Err(said("N must be 1 to 13, and R and W must be 1 to N"));
     }
     Ok(Case { environment, n, r, w })
 }

@@ -212,7 +212,11 @@ impl Peer {
     #[wasm_bindgen(js_name = nodeView, unchecked_return_type = "NodeView")]
     pub fn node_view(&self, index: u32) -> Result<JsValue, JsError> {
         let view = PeerView::new(&self.host).node_view(index as usize);
-        to_js(&view.ok_or_else(|| JsError::new(&format!("node: found {index}, which is nobody")))?)
+        to_js(
+            &view.ok_or_else(|| {
+                JsError::new(&format!("node: found {index}, which is not a member"))
+            })?,
+        )
     }
 
     #[wasm_bindgen(js_name = keyView, unchecked_return_type = "KeyView")]
@@ -316,7 +320,7 @@ impl Peer {
 
 /// An object of texts as metadata: sorted by name, as it is kept.
 fn texts(metadata: &str) -> Result<Vec<(String, String)>, JsError> {
-    let refused = || JsError::new("metadata: found something else, allowed an object of texts");
+    let refused = || JsError::new("metadata: must be an object whose values are strings");
     let mut texts = Vec::new();
     if matches!(metadata, "" | "{}") {
         return Ok(texts);

@@ -35,15 +35,19 @@ impl fmt::Display for ContextError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ContextError::TooLong { found } => {
-                write!(f, "a context has at most {CONTEXT_TEXT_MAX} characters, and this {found}")
+                write!(f, "the context has {found} characters; the limit is {CONTEXT_TEXT_MAX}")
             }
-            ContextError::Mangled => {
-                f.write_str("this is no context: hand back what a get or a put gave, unchanged")
-            }
+            ContextError::Mangled => f.write_str(
+                "the context is not valid; pass the one from a read or write response, \
+                     unchanged",
+            ),
             ContextError::OtherVersion { found } => {
-                write!(f, "this context is of version {found}; this node reads version {VERSION}")
+                write!(
+                    f,
+                    "the context has format version {found}; this node reads version {VERSION}"
+                )
             }
-            ContextError::OtherKey => f.write_str("this context is of another key"),
+            ContextError::OtherKey => f.write_str("the context belongs to a different key"),
         }
     }
 }

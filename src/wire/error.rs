@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::base::prose::count;
 use crate::wire::{FORMAT_VERSION, FRAME_BYTES_MAX};
 
 /// Why bytes are no frame, no hello or no write. Nothing was taken from them.
@@ -34,26 +35,27 @@ impl fmt::Display for DecodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         use DecodeError::*;
         match self {
-            WrongMagic => f.write_str("these bytes do not begin as those of this program do"),
+            WrongMagic => f.write_str("the data is not in this program's wire format"),
             OtherVersion { found } => write!(
                 f,
-                "they are of format version {found}; this node speaks version {FORMAT_VERSION}"
+                "the data has format version {found}; this node uses version {FORMAT_VERSION}"
             ),
             Truncated { needed, found } => {
-                write!(f, "they end too early: {needed} bytes are needed, {found} came")
+                write!(f, "the data is truncated: expected {needed} bytes, but got {found}")
             }
-            Damaged => f.write_str("they were damaged on their way: their check says so"),
+            Damaged => f.write_str("the data is corrupted: its checksum does not match"),
             TooLong { found, allowed } => {
-                write!(f, "they announce {found} bytes; at most {allowed} are allowed")
+                write!(f, "the header announces {found} bytes; the limit is {allowed}")
             }
             BodyEndsEarly => f.write_str("the body ends in the middle of a value"),
-            Mangled { at } => write!(
-                f,
-                "what ends at byte {at} of the body is of no known kind or breaks a law of its type"
-            ),
-            Trailing { extra } => write!(f, "the body goes on for {extra} bytes after its value"),
-            NotCanonical => f.write_str("the body is not written the one way that it may be"),
-            BadField { field } => write!(f, "its {field} is none that a node may have"),
+            Mangled { at } => {
+                write!(f, "the body has an unknown or invalid value that ends at byte {at}")
+            }
+            Trailing { extra } => {
+                write!(f, "the body has {} after its value", count(extra, "extra byte"))
+            }
+            NotCanonical => f.write_str("the body is not in canonical form"),
+            BadField { field } => write!(f, "the handshake has an invalid {field}"),
         }
     }
 }
@@ -66,7 +68,7 @@ pub struct TooLong;
 
 impl fmt::Display for TooLong {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a frame may have {FRAME_BYTES_MAX} bytes, and this message needs more")
+        write!(f, "the message exceeds the frame limit of {FRAME_BYTES_MAX} bytes")
     }
 }
 

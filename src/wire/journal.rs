@@ -49,7 +49,7 @@ pub enum BadJournal {
 impl fmt::Display for BadJournal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            BadJournal::NotAJournal => "the journal is not one, or of another format",
+            BadJournal::NotAJournal => "the file is not a journal, or has an unsupported format",
             BadJournal::Alien => "the journal belongs to another node, ring or secret",
             BadJournal::Unreadable => "the journal has a record that this build cannot read",
         })

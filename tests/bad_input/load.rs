@@ -37,8 +37,8 @@ pub fn workloads() -> Vec<Row> {
         with(
             r#""ops_per_second": 5, "think_ms": [0, 1]"#,
             "script[0].workload.think_ms",
-            "beside ops_per_second",
-            "nobody waits",
+            "both think_ms and ops_per_second",
+            "clients do not wait",
         ),
         with(r#""think_ms": [2, 1]"#, "script[0].workload.think_ms", "[2, 1]", "low ≤ high"),
         with(r#""zipf": 5"#, "script[0].workload.zipf", "5", "0 to 4"),
@@ -53,7 +53,7 @@ pub fn workloads() -> Vec<Row> {
         with(r#""via": "Q""#, "script[0].workload.via", "\"Q\"", "A, B, C"),
         with(r#""rate": 5"#, "script[0].workload.rate", "unknown field", "ops_per_second"),
         load(&many(10_000, 101), "script[0].workload", "1010000", "up to 1000000"),
-        entry(&twice, "script[1].workload", "1200000", "of all loads together"),
-        entry(&crowd, "script[64].workload", "65 loads", "up to 64"),
+        entry(&twice, "script[1].workload", "1200000", "summed over all workloads"),
+        entry(&crowd, "script[64].workload", "65 workloads", "up to 64"),
     ]
 }

@@ -26,7 +26,7 @@ pub fn actions() -> Vec<Row> {
             r#"{ "at_ms": 1, "join": {"name": "G~2"} }"#,
             "script[0].join.name",
             "\"G~2\"",
-            "without ~",
+            "without control characters or ~",
         ),
         entry(
             r#"{ "at_ms": 1, "join": {"name": "G", "via": "Q"} }"#,
@@ -61,34 +61,34 @@ pub fn actions() -> Vec<Row> {
         entry(
             r#"{ "at_ms": 1, "join": {"name": "A", "zone": "west"} }"#,
             "script[0].join.zone",
-            "one for \"A\", which was there before",
-            "a new node alone",
+            "a value for \"A\", which already exists",
+            "only for a new node",
         ),
         entry(
             r#"{ "at_ms": 1, "join": {"name": "A", "seed_node": false} }"#,
             "script[0].join.seed_node",
-            "one for \"A\", which was there before",
-            "a new node alone",
+            "a value for \"A\", which already exists",
+            "only for a new node",
         ),
         entry(
             r#"{ "at_ms": 9, "join": {"name": "G", "zone": "west"} },
                { "at_ms": 5, "join": {"name": "G"} }"#,
             "script[0].join.zone",
-            "one for \"G\", which was there before",
-            "a new node alone",
+            "a value for \"G\", which already exists",
+            "only for a new node",
         ),
         entry(
             r#"{ "at_ms": 5, "join": {"name": "G"} }, { "at_ms": 2, "crash": {"node": "G"} }"#,
             "script[1]",
             "G, which joins at 5 ms",
-            "there by then",
+            "have joined by then",
         ),
         entry(
             r#"{ "at_ms": 5, "join": {"name": "G"} },
                { "at_ms": 2, "expect": {"not": {"members": {"equals": ["A", "G"]}}} }"#,
             "script[1]",
             "G, which joins at 5 ms",
-            "there by then",
+            "have joined by then",
         ),
         entry(
             r#"{ "at_ms": 1, "leave": {"node": "Q"} }"#,
@@ -155,7 +155,7 @@ pub fn operations() -> Vec<Row> {
             r#"{ "at_ms": 1, "put": {"key": "k", "value": "v", "context": "g1"} },
                { "at_ms": 2, "get": {"as": "g1", "key": "k"} }"#,
             "script[0].put.context",
-            "does not start before",
+            "does not start earlier",
             "an earlier",
         ),
         entry(
@@ -176,7 +176,7 @@ pub fn operations() -> Vec<Row> {
             r#"{ "at_ms": 1, "get": {"key": "k", "key_for": ["A"]} }"#,
             "script[0].get",
             "key and key_for",
-            "one of the two",
+            "exactly one of them",
         ),
         entry(
             r#"{ "at_ms": 1, "get": {"key_for": ["A", "Q"]} }"#,
@@ -241,12 +241,12 @@ pub fn faults() -> Vec<Row> {
             r#"{ "at_ms": 1, "cut": {"from": [], "to": ["B"]} }"#,
             "script[0].cut.from",
             "an empty list",
-            "one node or more",
+            "at least one node",
         ),
         entry(
             r#"{ "at_ms": 1, "cut": {"from": ["A"], "to": ["B", "A"]} }"#,
             "script[0].cut.to[1]",
-            "in from as well",
+            "also listed in \"from\"",
             "other side",
         ),
         entry(
@@ -258,7 +258,7 @@ pub fn faults() -> Vec<Row> {
         entry(
             r#"{ "at_ms": 1, "clog": {"from": ["A"], "to": ["A"], "for_ms": 9} }"#,
             "script[0].clog.to[0]",
-            "in from as well",
+            "also listed in \"from\"",
             "other side",
         ),
         entry(

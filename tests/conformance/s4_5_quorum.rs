@@ -166,7 +166,7 @@ fn under_a_strict_quorum_two_homes_down_refuse_w_2_at_once_though_five_nodes_are
         let world = with_two_homes_down(quorum, 2);
         for name in ["p", "g"] {
             let why = refusal(&world, name).expect("definite");
-            assert!(why.contains("it needs 2 answers, and 1 node of the first N"), "{why}");
+            assert!(why.contains("the quorum is 2, but only 1 primary replica"), "{why}");
             let op = op(&world, name);
             let taken = op.finished.expect("it is answered") - op.started;
             assert!(taken.as_ms_f64() < 100.0, "nobody waits for what cannot come: {taken:?}");

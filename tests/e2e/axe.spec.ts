@@ -87,8 +87,8 @@ for (const width of [1440, 390]) {
     await animations(page, 'hold');
     await offer.press('Enter');
     const lesson = page.getByRole('region', { name: 'Lesson' });
-    await expect(lesson).toContainText('so every get sees the last put');
-    for (const question of [/Watch it ask F/, /What does Bob get/]) {
+    await expect(lesson).toContainText('guarantee that a read sees the last write');
+    for (const question of [/Watch it fall back to F/, /What does Bob get/]) {
       await ring.button('To the end').press('Enter');
       await lesson.getByRole('button', { name: 'Next', exact: true }).press('Enter');
       await expect(lesson).toContainText(question);
@@ -96,7 +96,7 @@ for (const width of [1440, 390]) {
     expect(await violations(page), 'a question').toEqual([]);
     await lesson.getByRole('button', { name: 'Milk only' }).press('Enter');
     await ring.button('To the end').press('Enter');
-    await expect(lesson).toContainText('They never heard of the eggs.');
+    await expect(lesson).toContainText('neither has received the eggs.');
     expect(await violations(page), 'its answer').toEqual([]);
   });
 }

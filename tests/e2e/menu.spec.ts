@@ -56,7 +56,7 @@ test('a search, arrows and Enter are enough, and Escape gives the focus back', a
   await expect(all.locator('.offer')).toBeFocused();
   await page.keyboard.press('Enter');
   const guide = page.getByRole('complementary', { name: 'Guide' });
-  await expect(guide).toContainText('Three nodes keep a hundred carts.');
+  await expect(guide).toContainText('Three nodes each store a hundred carts.');
   // Whoever opens a scenario wants to see it.
   const transport = page.getByRole('toolbar', { name: 'Transport' });
   await expect(transport.getByRole('button', { name: 'Pause' })).toBeVisible();

@@ -123,7 +123,7 @@ for (const [width, height] of [
     const ring = await Playground.open(page);
     await ring.at(STORY, 0);
     await animations(page, 'skip');
-    await nextUntil(ring, /read.* returned "milk,eggs"/);
+    await nextUntil(ring, /read.* returned "milk"/);
     await nextUntil(ring, /Nothing more happens/);
   });
 }

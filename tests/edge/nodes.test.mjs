@@ -123,7 +123,7 @@ for (const torn of [false, true]) {
     await until(async () => (await hints()) > 0, 15_000, 'a hint for the dead node');
     if (torn) truncateSync(`${b.data}/journal`, statSync(`${b.data}/journal`).size - 3);
     await b.start();
-    if (torn) assert.match(b.process.out, /B: the journal's last \d+ bytes were torn/);
+    if (torn) assert.match(b.process.out, /B: discarded an incomplete write of \d+ bytes/);
     await load.more(50);
     await load.stop();
     await until(async () => (await hints()) === 0, 60_000, 'the hints to be handed over');
@@ -210,7 +210,7 @@ test('a node that is told to stop stops, and its folder is free', async (t) => {
   assert.equal((await second.over).code, 1);
   assert.match(
     second.out,
-    /^✕ \S+: held by the running process \d+; --data names another folder$/m,
+    /^✕ \S+: locked by the running process \d+; stop it, or choose another folder with --data$/m,
   );
   assert.doesNotMatch(second.out, /^ +at /m, 'no stack');
   const data2 = [program, ...member.args, '--data', folder(t)];
@@ -218,7 +218,7 @@ test('a node that is told to stop stops, and its folder is free', async (t) => {
   assert.equal((await third.over).code, 1);
   assert.match(
     third.out,
-    /^✕ --listen: found 127\S+, where a program listens, allowed a free port/m,
+    /^✕ --listen: found 127\S+, which is already in use, allowed a free port/m,
   );
   assert.deepEqual(await member.process.stop(), { code: 0, signal: null });
   await member.start();
@@ -234,7 +234,10 @@ test('a second process of one name is refused while the first answers', async (t
     const env = { DYNAMO_SECRET: SECRET };
     const refused = new Program(t, process.execPath, [program, ...second.args], env);
     assert.deepEqual(await refused.over, { code: 2, signal: null }, refused.out);
-    assert.match(refused.out, /--name: found B, which a running process of the ring ducks has/);
+    assert.match(
+      refused.out,
+      /--name: found B, which a running node of the ring ducks already uses/,
+    );
   }
   assert.equal((await b.client.put('k', 'v')).status, 204);
   // What it was given is free for another node.
@@ -264,7 +267,7 @@ test('a node with another secret says why it does not join', async (t) => {
   const member = new Member(t, 'B', { port: await freePort(), data: folder(t), join: a.port });
   const env = { DYNAMO_SECRET: SECRET.replaceAll('0', 'f') };
   const stranger = new Program(t, process.execPath, [program, ...member.args], env);
-  await stranger.said(/B: cannot join through ws:\S+: the secret is another/);
+  await stranger.said(/B: cannot join through ws:\S+: the secret does not match/);
   const elsewhere = [
     program,
     ...member.args,
@@ -276,7 +279,7 @@ test('a node with another secret says why it does not join', async (t) => {
     '127.0.0.1:0',
   ];
   const lost = new Program(t, process.execPath, elsewhere, { DYNAMO_SECRET: SECRET });
-  await lost.said(/B: cannot join through ws:\S+: no such ring is there/);
+  await lost.said(/B: cannot join through ws:\S+: there is no such ring at this address/);
 });
 
 test('a node that npm started ends when npm is told to stop', async (t) => {

@@ -45,7 +45,7 @@ async function inWorkerd(t, bindings) {
 async function underNode(t, env = {}) {
   const args = [programs.node, '--world', '--listen', '127.0.0.1:0'];
   const program = new Program(t, process.execPath, args, env);
-  const [, url] = await program.said(/world is at (http:\S+?)\. Try/);
+  const [, url] = await program.said(/simulation server is at (http:\S+?)\. Try/);
   return { program, url };
 }
 
@@ -57,7 +57,7 @@ test('every scenario ends in its golden digest in a Durable Object on workerd', 
 test('every scenario ends in its golden digest under Deno', async (t) => {
   const args = ['run', '--allow-net=127.0.0.1', '--allow-read', 'www/edge/deno.ts', '0'];
   const program = new Program(t, inRoot('node_modules/.bin/deno'), args, { NO_COLOR: '1' });
-  const [, url] = await program.said(/world is at (\S+)/);
+  const [, url] = await program.said(/simulation server is at (\S+)/);
   await assertGolden(url);
 });
 
@@ -120,7 +120,10 @@ test('a deployment without a secret serves nothing and says what to do', async (
     for (const path of ['/', '/run', '/rings/edge', '/rings/edge/keys/a']) {
       const response = await fetch(url + path);
       assert.equal(response.status, 503, path);
-      assert.match((await response.json()).error, /no secret.*wrangler secret put DYNAMO_SECRET/);
+      assert.match(
+        (await response.json()).error,
+        /no valid secret.*wrangler secret put DYNAMO_SECRET/,
+      );
     }
   }
 });
@@ -131,7 +134,10 @@ test('a flag that is wrong is told with what was found and what is allowed', asy
     [['--world', '--listen', '127.0.0.1'], /--listen: found 127.0.0.1, allowed HOST:PORT/],
     [['--world', '--listen', '127.0.0.1:70000'], /--listen: found 127.0.0.1:70000, allowed/],
     [['--world', '--listen', '0.0.0.0:0'], /--listen: found 0.0.0.0, allowed .* --lan/],
-    [['--world', '--listen', '127.0.0.1:0', '--ring', 'r'], /--ring: found r, allowed nothing/],
+    [
+      ['--world', '--listen', '127.0.0.1:0', '--ring', 'r'],
+      /--ring: found r, allowed only without --world/,
+    ],
     [['--frobnicate'], /--frobnicate/],
   ];
   for (const [args, pattern] of refusals) {

@@ -83,7 +83,7 @@ fn a_journal_is_refused_under_settings_with_which_puts_to_its_keys_would_vanish(
     let refused = open("vector-clock").unwrap_err();
     assert_eq!(refused, BadStart::Versioning { found, kept });
     let said =
-        "config.versioning: found vector-clock, allowed dotted, with which the journal was kept";
+        "config.versioning: found vector-clock, allowed dotted, which the existing journal uses";
     assert_eq!(refused.to_string(), said);
 }
 

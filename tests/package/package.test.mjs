@@ -156,6 +156,9 @@ test('what is missing is told in one line, and an install in a clone builds noth
   const bare = { PATH: place, DYNAMO_BUILT: '' };
   const refused = prepare({ ...bare, npm_package_resolved: root });
   assert.equal(refused.status, 1);
-  assert.match(refused.stderr.trim(), /^✕ dynamo-playground is built here: .*not found\..*$/);
+  assert.match(
+    refused.stderr.trim(),
+    /^✕ dynamo-playground has to be built from source: .*not found\..*$/,
+  );
   assert.deepEqual([prepare(bare).status, prepare(bare).stdout], [0, '']);
 });

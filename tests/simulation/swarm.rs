@@ -47,7 +47,7 @@ fn too_little_put_to_the_test_is_complained_of_and_too_few_runs_are_not() {
     assert_eq!(times(199, none_armed).complaints(), Vec::<String>::new());
     let all = times(200, none_armed);
     assert_eq!(all.complaints().len(), checks);
-    let said = "messages-add-up was put to the test in 0 of 200 runs: too few";
+    let said = "messages-add-up was checked in only 0 of 200 runs, which is too few";
     assert!(all.complaints().iter().any(|complaint| complaint == said), "{:?}", all.complaints());
     assert!(all.to_text(Duration::from_secs(1)).contains(said));
     let cut = times(200, |verdict| verdict.is_over = false);

@@ -41,7 +41,7 @@ test('what an engine’s known flaw has ended is played again, and nothing else 
   const once = plays(flawed, { code: 0, out: summary(100) });
   const { isGood, text } = await counted(once.play, /trapped/);
   assert.deepEqual([isGood, once.left.length], [true, 0]);
-  assert.match(text, /^100 passed, 0 failed, at the 2\. try/);
+  assert.match(text, /^100 passed, 0 failed, on attempt 2/);
   const wrong = plays({ code: 1, out: summary(99, 1) }, { code: 0, out: summary(100) });
   assert.equal((await counted(wrong.play, /trapped/)).isGood, false);
   assert.equal((await counted(plays(flawed, flawed, flawed).play, /trapped/)).isGood, false);
@@ -55,5 +55,5 @@ test('an engine without its driver says which program was not found', () => {
 test('an engine whose driver is there and whose browser is not says so', () => {
   process.env.SOME_DRIVER = process.execPath;
   const engine = { driver: ['SOME_DRIVER', 'x'], browser: () => undefined, env: {} };
-  assert.equal(find(engine).missing, 'its driver is here, the browser is not');
+  assert.equal(find(engine).missing, 'its driver is installed, but the browser is not');
 });

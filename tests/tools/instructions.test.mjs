@@ -27,5 +27,5 @@ test('what valgrind counted is spread over the messages of both plays', () => {
   const json = JSON.stringify({ w1: [], w2: [{ messages: 100 }] });
   assert.equal(perMessage('==7== I   refs:      1,234,567\n', json, 'w2'), 6173);
   assert.equal(perMessage('==7== I refs:        1,234,567', json, 'w2'), 6173);
-  assert.throws(() => perMessage('killed', json, 'w2'), /counted nothing/);
+  assert.throws(() => perMessage('killed', json, 'w2'), /no instruction count/);
 });

@@ -7,7 +7,7 @@ const report = (counts, vulnerabilities = {}) =>
   JSON.stringify({ vulnerabilities, metadata: { vulnerabilities: { ...NONE, ...counts } } });
 
 test('an audit that finds nothing says so', () => {
-  assert.deepEqual(readAudit(report({})), { code: 0, text: '✓ nothing known' });
+  assert.deepEqual(readAudit(report({})), { code: 0, text: '✓ no known vulnerabilities' });
 });
 
 test('a grave finding fails and is named, a slight one is named only', () => {
@@ -23,5 +23,5 @@ test('a registry that cannot be asked is told as skipped, with its reason', () =
 });
 
 test('an answer that is no JSON is not taken for a clean one', () => {
-  assert.throws(() => readAudit(''), /did not answer with JSON/);
+  assert.throws(() => readAudit(''), /did not return JSON/);
 });

@@ -85,7 +85,7 @@ export async function counted(play, flaw, triesMax = 3) {
   for (let tries = 1; ; tries++) {
     const { code, out } = await play();
     const count = judge(code, out);
-    const again = tries > 1 ? `, at the ${tries}. try: the engine trapped before` : '';
+    const again = tries > 1 ? `, on attempt ${tries} after the engine crashed` : '';
     if (count.isGood || tries === triesMax || !flaw?.test(out)) {
       return { ...count, text: count.text + again };
     }
@@ -107,12 +107,12 @@ export function find({ driver, browser, needsScreen = false, env }) {
   const [variable, ...programs] = driver;
   const path = process.env[variable] ?? programs.map(findCargoTool).find(Boolean);
   if (!path || !isProgram(path)) return { missing: `its driver, ${programs[0]}, was not found` };
-  if (browser && !browser()) return { missing: 'its driver is here, the browser is not' };
+  if (browser && !browser()) return { missing: 'its driver is installed, but the browser is not' };
   const found = { env: { ...env, [variable]: path } };
   if (!needsScreen || process.env.DISPLAY) return found;
   // A screen of its own, on which nobody looks.
   if (which('xvfb-run')) return { ...found, through: ['xvfb-run', '-a'] };
-  return { missing: 'there is no screen (DISPLAY), and no xvfb-run to make one' };
+  return { missing: 'there is no display (DISPLAY is unset), and xvfb-run is not installed' };
 }
 
 function run(runner, { env, through = [] }) {

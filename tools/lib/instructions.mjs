@@ -23,7 +23,7 @@ const WORKLOADS = [
 /** Builds the release program, if valgrind is there to count its instructions. */
 export async function buildForCounting() {
   if (!which('valgrind')) return;
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
 }
 
 /** A part of the tests: prints a line for each workload, and answers with an exit status. */
@@ -31,8 +31,9 @@ export async function instructions(args) {
   const other = args.find((arg) => arg !== '--update');
   if (other) throw new Trouble(`instructions: found ${other}, allowed --update`, 2);
   if (!which('valgrind')) {
-    if (process.env.CI) throw new Trouble('CI counts instructions, and valgrind was not found.');
-    skip('valgrind counts the instructions, and was not found');
+    if (process.env.CI)
+      throw new Trouble('CI requires valgrind to count instructions, but it was not found.');
+    skip('valgrind, which counts the instructions, was not found');
     return 0;
   }
   await buildForCounting();
@@ -62,10 +63,10 @@ export function judge(name, counted, committed) {
   if (!(Number.isFinite(ratio) && ratio > 0)) return { isKept: false, text: `✕ ${told}` };
   const times = `${told} (${ratio.toFixed(3)} times)`;
   if (ratio > MOST) {
-    const text = `✕ ${times}, more than ${MOST}. If it is worth that: ${UPDATE}`;
+    const text = `✕ ${times}, above the limit of ${MOST}. To accept the slowdown, run: ${UPDATE}`;
     return { isKept: false, text };
   }
-  const hint = ratio < LEAST ? `. Hold on to it: ${UPDATE}` : '';
+  const hint = ratio < LEAST ? `. To record the improvement, run: ${UPDATE}` : '';
   return { isKept: true, text: `✓ ${times}${hint}` };
 }
 
@@ -73,7 +74,8 @@ export function judge(name, counted, committed) {
 export function perMessage(report, json, workload) {
   const total = /I\s+refs:\s+([\d,]+)/.exec(report)?.[1].replaceAll(',', '');
   const messages = JSON.parse(json)[workload][0].messages;
-  if (!total || !(messages > 0)) throw new Trouble(`valgrind counted nothing: ${report}`);
+  if (!total || !(messages > 0))
+    throw new Trouble(`valgrind reported no instruction count: ${report}`);
   return Math.round(Number(total) / (2 * messages));
 }
 

@@ -25,7 +25,7 @@ export async function writePage(url) {
   const args = ['build', 'www', '--config', 'www/vite.config.ts', '--logLevel', 'warn'];
   const env = url ? { SITE_URL: url } : {};
   if ((await tool('vite', args, { env })) !== 0)
-    throw new Trouble('The page does not build; see above.');
+    throw new Trouble('The page failed to build; see above.');
   // In a clone that npm made to pack it, nothing has been built yet.
   mkdirSync(inRoot('target'), { recursive: true });
   writeFileSync(STAMP, fingerprint(INPUTS));
@@ -39,6 +39,6 @@ export async function ensurePage() {
     await ensureWasm({ optimised: true });
     if (readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
   }
-  console.log('The page is being built, which takes some minutes the first time.');
+  console.log('Building the page. The first build takes a few minutes.');
   await buildPage();
 }

@@ -36,7 +36,7 @@ export async function runParts(parts) {
   console.log(`  ${'in all'.padEnd(24)} ${duration(total).padStart(12)}`);
   for (const reason of omissions.splice(0)) console.log(`– skipped: ${reason}`);
   if (failed.length > 0) console.error(`\n✕ failed: ${failed.join(', ')}`);
-  if (skipped.length > 0) console.error(`  not run, because that failed: ${skipped.join(', ')}`);
+  if (skipped.length > 0) console.error(`  skipped because of that failure: ${skipped.join(', ')}`);
   return failed.length === 0 ? 0 : 1;
 }
 

@@ -50,7 +50,8 @@ export async function singlePage() {
     },
   });
   const [{ code }, ...others] = output;
-  if (others.length > 0) throw new Error(`beside the file: ${others.map((one) => one.fileName)}`);
+  if (others.length > 0)
+    throw new Error(`the single-file build left extra files: ${others.map((one) => one.fileName)}`);
   return page(readFileSync(inRoot('www/index.html'), 'utf8'), code);
 }
 

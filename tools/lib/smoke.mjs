@@ -17,11 +17,13 @@ export async function checkModule(one) {
   const file = wasmFile(one);
   const foreign = foreignImports(readFileSync(file));
   if (foreign.length > 0) {
-    throw new Error(`the module imports what no page provides: ${foreign.join(', ')}`);
+    throw new Error(
+      `the module has imports that a browser does not provide: ${foreign.join(', ')}`,
+    );
   }
   const face = pathToFileURL(`${pkg}/${one.name}.js`).href;
   const args = ['--input-type=module', '-e', SCRIPT, face, file];
-  await must(process.execPath, args, `${one.name} was written but does not start in Node.`);
+  await must(process.execPath, args, `${one.name} was built but does not start in Node.`);
 }
 
 const OWN_FACE = /^\.\/dynamo_(playground|peer|swarm)_bg\.js$/;

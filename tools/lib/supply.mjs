@@ -19,7 +19,7 @@ export async function cargoDeny() {
   const env = { PATH: pathWith() };
   const kept = await status('cargo', ['deny', '--locked', 'check', ...KEPT], { env });
   if (!capture('cargo', ['deny', 'fetch', 'db'], { env }).ok) {
-    skip('the database of advisories (RustSec) cannot be reached from here.');
+    skip('the RustSec advisory database is unreachable.');
     return kept;
   }
   const known = await status('cargo', ['deny', 'check', '--disable-fetch', 'advisories'], { env });
@@ -38,17 +38,17 @@ export function readAudit(out) {
   try {
     report = JSON.parse(out);
   } catch {
-    throw new Trouble(`npm audit did not answer with JSON: ${out.slice(0, 200)}`);
+    throw new Trouble(`npm audit did not return JSON: ${out.slice(0, 200)}`);
   }
   const counts = report.metadata?.vulnerabilities;
   if (!counts) {
     const why = report.message ?? report.error?.summary ?? 'no reason given';
-    return { code: 0, text: `– skipped: npm’s advisories cannot be reached from here: ${why}` };
+    return { code: 0, text: `– skipped: npm’s advisory database is unreachable: ${why}` };
   }
   const found = Object.entries(counts).filter(([kind, count]) => kind !== 'total' && count > 0);
   const listed = found.map(([kind, count]) => `${count} ${kind}`).join(', ');
   const names = Object.keys(report.vulnerabilities ?? {}).join(', ');
   const isBad = counts.high + counts.critical > 0;
-  const text = found.length === 0 ? '✓ nothing known' : `${listed}: ${names}`;
+  const text = found.length === 0 ? '✓ no known vulnerabilities' : `${listed}: ${names}`;
   return { code: isBad ? 1 : 0, text };
 }

@@ -115,7 +115,10 @@ async function buildRelease() {
 async function compile(one, isBehind) {
   const target = targetFolder();
   const args = [...(isBehind ? ['--quiet'] : []), ...building(one, target)];
-  await must('cargo', args, 'A wasm module does not build.', { env: envOf(one, target), isBehind });
+  await must('cargo', args, 'A wasm module failed to build; see above.', {
+    env: envOf(one, target),
+    isBehind,
+  });
   return moduleOf(one, target);
 }
 
@@ -125,7 +128,7 @@ async function compile(one, isBehind) {
  */
 async function buildBindgen(isQuiet) {
   const args = [...(isQuiet ? ['--quiet'] : []), 'build', '-p', 'bindgen'];
-  await must('cargo', args, 'tools/bindgen does not build; see above.');
+  await must('cargo', args, 'tools/bindgen failed to build; see above.');
   mkdirSync(pkg, { recursive: true });
   const program = `${targetFolder()}/debug/bindgen${exe}`;
   return (file, { name }) => must(program, [file, pkg, name], `bindgen failed on ${name}.`);

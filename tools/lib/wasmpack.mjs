@@ -47,5 +47,7 @@ export function driversFor(mode, find = driver) {
 function driver(name) {
   const path = which(name) ?? findCargoTool(name);
   if (path) return path;
-  throw new Trouble(`${name} was not found; wasm-pack would fetch one of its own choice.`);
+  throw new Trouble(
+    `${name} was not found. Install it, or wasm-pack would download an unpinned version.`,
+  );
 }

@@ -30,7 +30,8 @@ const FIREFOXES = [
 /** The system's Firefox, or undefined: it is used where it is, and not fetched. */
 export function findFirefox() {
   const path = process.env.FIREFOX_PATH;
-  if (path && !isProgram(path)) throw new Trouble(`FIREFOX_PATH names no program: ${path}`);
+  if (path && !isProgram(path))
+    throw new Trouble(`FIREFOX_PATH does not point to a program: ${path}`);
   return path || which('firefox') || which('firefox-esr') || FIREFOXES.find(isProgram);
 }
 
@@ -44,7 +45,9 @@ export async function findPlayableFirefox() {
     await browser.close();
     return path;
   } catch (error) {
-    console.log(`${path} cannot be played, a newer one may be: ${error.message.split('\n')[0]}`);
+    console.log(
+      `Playwright cannot drive ${path}; try a newer version: ${error.message.split('\n')[0]}`,
+    );
     return undefined;
   }
 }
@@ -71,7 +74,8 @@ function announce(path) {
 
 function chosen() {
   const path = process.env.CHROME_PATH;
-  if (path && !isProgram(path)) throw new Trouble(`CHROME_PATH names no program: ${path}`);
+  if (path && !isProgram(path))
+    throw new Trouble(`CHROME_PATH does not point to a program: ${path}`);
   return path || undefined;
 }
 
@@ -112,11 +116,11 @@ async function download() {
   console.log('Fetching Playwright’s Chromium …');
   if ((await tool('playwright', ['install', 'chromium'])) !== 0) {
     throw new Trouble(
-      'Playwright’s Chromium could not be fetched (npx playwright install chromium). Install a ' +
-        'Chromium or Chrome of your own, or name one in CHROME_PATH.',
+      'Playwright’s Chromium could not be fetched (npx playwright install chromium). ' +
+        'Install Chromium or Chrome yourself, or set CHROME_PATH.',
     );
   }
   const path = await playwrightsOwn();
-  if (!path) throw new Trouble('Playwright installed a Chromium but does not find it.');
+  if (!path) throw new Trouble('Playwright installed Chromium but cannot find it.');
   return path;
 }

@@ -30,7 +30,7 @@ export async function provisionCargoTool(name) {
   const version = VERSIONS[name];
   const there = installed(name) === version ? `${cargoTools}/bin/${name}${exe}` : which(name);
   if (there) return there;
-  if (!(await consent(`${name} ${version} is not here. Install it under target/tools now?`))) {
+  if (!(await consent(`${name} ${version} is not installed. Install it under target/tools now?`))) {
     return undefined;
   }
   // A machine of CI is there for this alone, and may be kept for the next run.

@@ -24,5 +24,5 @@ export function demandLinker() {
 function installLine() {
   if (process.platform === 'darwin') return 'xcode-select --install';
   const known = LINES.find(([manager]) => which(manager));
-  return known ? known[1] : 'your system’s package of gcc or clang';
+  return known ? known[1] : 'your system’s gcc or clang package';
 }

@@ -8,7 +8,7 @@ export async function provisionCrates() {
   const host = /host: (\S+)/.exec(capture('rustc', ['-vV']).out)[1];
   const targets = ['--target', host, '--target', wasmTarget];
   if (capture('cargo', ['fetch', '--offline', ...targets]).ok) return;
-  console.log('Fetching the crates of Cargo.lock …');
+  console.log('Fetching the crates in Cargo.lock …');
   await must(
     'cargo',
     ['fetch', ...targets],

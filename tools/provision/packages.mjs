@@ -12,7 +12,9 @@ export async function provisionPackages({ forPage = false } = {}) {
   if (isFresh(forPage)) return;
   // Whoever has the others keeps them: an editor needs them too.
   const isFew = forPage && !existsSync(inRoot('node_modules'));
-  console.log(`Installing the npm packages ${isFew ? 'of the page' : 'of package-lock.json'} …`);
+  console.log(
+    `Installing the npm packages ${isFew ? 'that the page needs' : 'in package-lock.json'} …`,
+  );
   await must(
     'npm',
     ['ci', ...(isFew ? ['--omit=dev'] : []), '--no-audit', '--no-fund', '--loglevel=error'],

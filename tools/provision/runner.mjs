@@ -9,6 +9,6 @@ export const RUNNER_ON_PATH = `--config=target.${wasmTarget}.runner='wasm-bindge
 
 /** Gives the runner's path. Beside it stands `wasm-bindgen`, for wasm-pack. */
 export async function provisionRunner() {
-  await must('cargo', ['build', '-p', 'runner'], 'tools/runner does not build; see above.');
+  await must('cargo', ['build', '-p', 'runner'], 'tools/runner failed to build; see above.');
   return `${targetFolder()}/debug/wasm-bindgen-test-runner${exe}`;
 }

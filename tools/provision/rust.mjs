@@ -50,7 +50,7 @@ async function installRustup() {
   const folder = mkdtempSync(join(tmpdir(), 'rustup-'));
   const file = join(folder, 'rustup-init.sh');
   writeFileSync(file, script);
-  const sorry = `The Rust toolchain ${pinned()} could not be fetched. Once the network is back:`;
+  const sorry = `The Rust toolchain ${pinned()} could not be fetched. Check the network, then run:`;
   await must('sh', [file, ...arguments_.split(' ')], `${sorry}\n\n    ${line}\n`);
   rmSync(folder, { recursive: true });
   lookInCargoHome();
@@ -60,11 +60,11 @@ async function installRustup() {
 async function fetchRustupScript() {
   try {
     const answer = await fetch(RUSTUP_SCRIPT);
-    if (!answer.ok) throw new Error(`it answered ${answer.status}`);
+    if (!answer.ok) throw new Error(`the server returned status ${answer.status}`);
     return await answer.text();
   } catch (error) {
     const why = error.cause?.message ?? error.message;
-    throw new Trouble(`The installer of Rust could not be fetched from ${RUSTUP_SCRIPT}: ${why}.`);
+    throw new Trouble(`The Rust installer could not be fetched from ${RUSTUP_SCRIPT}: ${why}.`);
   }
 }
 
@@ -111,7 +111,7 @@ function hasTarget() {
 function demandTargetWithoutRustup() {
   if (hasTarget()) return;
   throw new Trouble(
-    `cargo is here without rustup and without the target ${wasmTarget}. Install your ` +
-      `distribution’s package of it (Debian: libstd-rust-dev-wasm32), or rustup.`,
+    `cargo is installed, but rustup and the target ${wasmTarget} are not. Install rustup, ` +
+      'or your distribution’s package for the target (Debian: libstd-rust-dev-wasm32).',
   );
 }

@@ -37,7 +37,7 @@ export default async function bench(args) {
   if (args[0] === 'peers') return peers(args.slice(1));
   const { json, runs } = options(args);
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
   await ensureWasm({ optimised: true });
   const native = measuredNatively(runs);
   const rows = [];
@@ -124,9 +124,9 @@ async function ring(args) {
 /** How cost grows: writes the numbers, the plot and the table; takes some minutes. */
 async function growth(args) {
   const other = args.find((arg) => arg !== '--yes');
-  if (other) throw new Trouble(`bench growth: found ${other}, allowed nothing more`, 2);
+  if (other) throw new Trouble(`bench growth: found ${other}, allowed no arguments`, 2);
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
   const { measureGrowth, tableOf } = await import('../../tests/bench/growth.mjs');
   console.log(tableOf(measureGrowth(program())));
   return 0;
@@ -136,7 +136,7 @@ async function growth(args) {
 async function peers(args) {
   const { json, runs } = options(args.filter((arg) => arg !== '--yes'));
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
   const { complaints, measurePeers, tableOf } = await import('../../tests/bench/peers.mjs');
   const measured = await measurePeers(runs);
   console.log(json ? JSON.stringify(measured) : tableOf(measured));

@@ -74,7 +74,8 @@ export default async function edge(args) {
 function chooseSecret(file, hasJournals) {
   const given = process.env.DYNAMO_SECRET?.trim().toLowerCase();
   if (given !== undefined && !/^[0-9a-f]{32}$/.test(given)) {
-    const found = given.length === 32 ? 'another character' : `${given.length} characters`;
+    const found =
+      given.length === 32 ? 'a character that is not a hex digit' : `${given.length} characters`;
     throw new Trouble(`DYNAMO_SECRET: found ${found}, allowed 32 hex digits (0-9, a-f, A-F)`, 2);
   }
   if (existsSync(file)) {
@@ -116,7 +117,7 @@ async function founded(address, secret) {
   for (const name of NODES) {
     const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, name);
     const said = await response.text();
-    if (!response.ok) throw new Trouble(`Node ${name} does not start: ${said}`);
+    if (!response.ok) throw new Trouble(`Node ${name} failed to start: ${said}`);
   }
 }
 
@@ -128,7 +129,7 @@ async function asked(url, headers, name) {
       return await fetch(url, { headers, signal });
     } catch (thrown) {
       const why = thrown.cause?.message ?? thrown.message;
-      if (signal.aborted) throw new Trouble(`Node ${name} does not answer: ${why}`);
+      if (signal.aborted) throw new Trouble(`Node ${name} is not responding: ${why}`);
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
     }
   }
@@ -139,13 +140,14 @@ function tell(address, data, secret) {
   const at = (name) => `${address}/nodes/${name}/rings/${RING}`;
   console.log(`\nThe ring ${RING} has three nodes on workerd:`);
   for (const name of NODES) console.log(`  ${name}  ${at(name)}`);
-  console.log(`Its secret is ${secret}, kept in ${data}/secret. Try:`);
+  console.log(`Its secret is ${secret}, stored in ${data}/secret. Try:`);
   console.log(`  curl ${header} -X PUT -d hello ${at('A')}/keys/greeting`);
   console.log(`  curl ${header} ${at('B')}/keys/greeting`);
   console.log(`  curl ${header} ${at('C')}`);
   const via = `${at('A').replace('http', 'ws')}/socket`;
   console.log(
-    `A tab of the page that npm start serves joins it at #ring=${RING}.${secret}&via=${via}`,
+    'To join from a browser tab, run npm start and open the page with ' +
+      `#ring=${RING}.${secret}&via=${via}`,
   );
   console.log('Stop it with Ctrl+C. It keeps its data for the next start.');
 }

@@ -21,7 +21,9 @@ export default async function prepare() {
     } catch (error) {
       if (!(error instanceof Trouble)) throw error;
       // Whoever installs a package reads one line of it at most.
-      throw new Trouble(`dynamo-playground is built here: ${error.message.replace(/\s+/g, ' ')}`);
+      throw new Trouble(
+        `dynamo-playground has to be built from source: ${error.message.replace(/\s+/g, ' ')}`,
+      );
     }
     await ensureWasm({ optimised: true });
   }

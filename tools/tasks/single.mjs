@@ -15,5 +15,5 @@ export default async function single(args) {
   await ensureWasm({ optimised: true });
   const text = await singlePage();
   writeFileSync(inRoot(FILE), text);
-  console.log(`\n${FILE}: ${(text.length / 1e6).toFixed(1)} MB. Open it by a double click.\n`);
+  console.log(`\n${FILE}: ${(text.length / 1e6).toFixed(1)} MB. Double-click it to open it.\n`);
 }

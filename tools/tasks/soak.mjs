@@ -45,13 +45,13 @@ async function swarm(args) {
       '--events',
       `${EVENTS}`,
     ]);
-    add(place, parsed(out, `seeds ${seeds} were not played: ${err}`), commit);
+    add(place, parsed(out, `seeds ${seeds} failed to run: ${err}`), commit);
     savePlace(place);
     const { next, events, breaks } = place;
-    console.log(`seeds up to ${next}: ${events} events, ${breaks.length} broke something`);
+    console.log(`seeds up to ${next}: ${events} events, violations: ${breaks.length}`);
   }
   for (const { seed, check, why, commit } of place.breaks) {
-    console.log(`✕ seed ${seed} broke ${check} (at ${commit}): ${why}`);
+    console.log(`✕ seed ${seed} violated ${check} (at ${commit}): ${why}`);
   }
   for (const complaint of place.complaints) console.log(`✕ ${complaint}`);
   return place.breaks.length + place.complaints.length > 0 ? 1 : 0;
@@ -113,7 +113,8 @@ async function migration() {
 
 /** Forty devices of a class as one ring, whose lids are shut and opened. */
 async function classroom(args) {
-  if (args.length > 0) throw new Trouble(`soak class: found ${args.join(' ')}, allowed nothing`, 2);
+  if (args.length > 0)
+    throw new Trouble(`soak class: found ${args.join(' ')}, allowed no arguments`, 2);
   await provisionBuild();
   await ensureWasm();
   const { soakClass } = await import('../../tests/edge/support/class-soak.mjs');

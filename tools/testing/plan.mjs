@@ -37,7 +37,7 @@ export function plan(given, known) {
     throw new Trouble(`test: found ${unknown}, allowed ${allowed}`, 2);
   }
   if (names.length !== 1 && args.length > 0) {
-    throw new Trouble(`test: ${args.join(' ')} goes to one part: name exactly one`, 2);
+    throw new Trouble(`test: name exactly one part to receive the arguments ${args.join(' ')}`, 2);
   }
   const tier = named ?? (names.length > 0 ? 'all' : 'quick');
   const empty = names.find((name) => tier !== 'all' && !known[name][tier]);

@@ -37,7 +37,7 @@ function targets(tier) {
 export async function buildRustTests(args, tier) {
   // Arguments may select fewer targets.
   if (args.length > 0) return;
-  await must('cargo', [...TEST, '--no-run', ...targets(tier)], 'The Rust tests do not build.');
+  await must('cargo', [...TEST, '--no-run', ...targets(tier)], 'The Rust tests failed to build.');
 }
 
 /**
@@ -67,7 +67,7 @@ export async function saboteurs(args) {
 export function swarm(args) {
   const first = Math.floor(Date.now() / 1000) * 1000;
   const seeds = `${first}..${first + 1_000_000}`;
-  console.log(`Fresh seeds from ${first} on, for ${SWARM_SECONDS} seconds`);
+  console.log(`Running new seeds from ${first} for ${SWARM_SECONDS} seconds`);
   const limits = ['--seconds', `${SWARM_SECONDS}`, '--events', `${SWARM_EVENTS}`];
   return status('cargo', ['run', '--', 'swarm', '--seeds', seeds, ...limits, ...args]);
 }

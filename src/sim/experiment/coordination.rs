@@ -100,11 +100,10 @@ fn modes([server, client]: [Row; 2]) -> Json {
 
 fn text(rows: [Row; 2]) -> String {
     let mut text = format!(
-        "Client-driven and server-driven coordination, in ms: Table 2\n\
-         {NODES} nodes, N=3 R=2 W=2, {OPS_PER_SECOND} requests a second, half of them reads;\n\
-         0.3 ms of work for each message and request, 0.2 to 0.8 ms of network, 0.1 to 0.5 ms of\n\
-         disk\n\n\
-         {:>28}99.9th read    write  mean read    write\n",
+        "Client-driven and server-driven coordination, in ms: Table 2\n{NODES} nodes, N=3 R=2 \
+         W=2, {OPS_PER_SECOND} requests per second, half of them reads.\nEach message or request \
+         takes 0.3 ms of CPU; the network takes 0.2 to 0.8 ms, and the disk\n0.1 to 0.5 \
+         ms.\n\n{:>28}99.9th read    write  mean read    write\n",
         ""
     );
     for (whose, [server, client]) in [("here", rows), ("paper", PAPER)] {
@@ -119,13 +118,14 @@ fn text(rows: [Row; 2]) -> String {
         let _ = writeln!(
             text,
             "{whose:<6} {:<20} {:>10.2} {:>8.2} {:>10.2} {:>8.2}",
-            "the first / the other",
+            "server / client",
             server.read.p999 / client.read.p999,
             server.write.p999 / client.write.p999,
             server.read.mean / client.read.mean,
             server.write.mean / client.write.mean
         );
     }
-    text + "\nHere a client chooses a home of the key, which coordinates, and its own link takes \
-            no time.\nIn the paper it reads from the replicas itself, so a read saves more.\n"
+    text + "\nHere the client picks a replica as coordinator, and the client's own link has no \
+         latency.\nIn the paper the client reads from the replicas directly, so reads gain \
+         more.\n"
 }

@@ -119,11 +119,11 @@ pub fn table() -> Table {
 
 fn text(rows: &[(Case, [f64; VERSIONS_TOLD])]) -> String {
     let mut text = format!(
-        "How many versions the readers of carts find, in percent: §6.3\n\
-         12 nodes, N=3 R=2 W=2; {CLIENTS} clients, {RATE} requests of each a second for {} s. A \
-         node that\ncrashes is back after 5 s, when the next one does; \
-         a cut ring is in halves for 10 s.\
-         \n\n{:<26}   carts       one      two    three     more\n",
+        "Number of versions returned by cart reads, in percent: §6.3\n12 nodes, N=3 R=2 W=2; \
+         {CLIENTS} clients make {RATE} requests per second each, for {} s. A crashed\nnode \
+         restarts after 5 s, when the next one crashes. A network partition (ring cut) \
+         splits\nthe ring in half for 10 s.\n\n{:<26}   carts       one      two    three     \
+         more\n",
         LASTS_MS / 1_000,
         ""
     );
@@ -137,10 +137,10 @@ fn text(rows: &[(Case, [f64; VERSIONS_TOLD])]) -> String {
         let _ = write!(text, "{:<26} {:>7} ", case.what, case.carts);
         line(&mut text, *found);
     }
-    let _ = write!(text, "{:<34} ", "paper, a day of carts");
+    let _ = write!(text, "{:<34} ", "paper, over 24 hours");
     line(&mut text, PAPER);
-    text + "\nAs in the paper, what makes versions many is writers who write at once, not nodes \
-            that fail:\na hundred times as many writers to a cart make far more siblings, and \
-            crashes change little,\nfor a put goes to the same replicas and their stand-ins. Only \
-            a ring cut in two, where both\nsides go on writing, comes near.\n"
+    text + "\nAs in the paper, divergent versions come from concurrent writers, not from failures. \
+         A\nhundred times as many writers per cart create far more siblings. Crashes change \
+         little,\nbecause writes still reach the same replicas or their fallback nodes. Only a \
+         network\npartition with writes on both sides has a comparable effect.\n"
 }

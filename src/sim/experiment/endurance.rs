@@ -100,7 +100,7 @@ pub fn scenario(plan: Endurance) -> String {
         script.extend(troubles(plan, hour));
     }
     json!({
-        "version": 1, "title": "A busy ring for hours", "seed": "endurance",
+        "version": 1, "title": "A ring under load for hours", "seed": "endurance",
         "config": {
             "nodes": (0..nodes).map(|at| json!({ "name": name(at) })).collect::<Vec<_>>(),
             "versioning": "dotted", "reap_after_ms": 30_000,
@@ -174,8 +174,9 @@ fn to_json(samples: &[Sample]) -> Json {
 }
 
 fn to_text(samples: &[Sample]) -> String {
-    let mut text =
-        String::from("How much each table holds after each hour; of nodes the fullest\n\n");
+    let mut text = String::from(
+        "Entries in each in-memory table after each hour (per-node tables: the largest)\n\n",
+    );
     let mut line = |name: &str, cell: &dyn Fn(&Sample) -> String, max: &str| {
         let _ = write!(text, "{name:<30}");
         samples.iter().for_each(|sample| _ = write!(text, "{:>10}", cell(sample)));

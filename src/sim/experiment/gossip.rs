@@ -169,10 +169,10 @@ pub fn table(measured: &[(u32, Vec<u32>)]) -> Table {
         ("rows", rows.iter().map(Row::to_json).collect()),
     ]);
     let mut text = String::from(
-        "Rounds of gossip until every node has a heartbeat, counted from the moment when its\n\
-         node tells the first. In a round each node calls one other, and both learn what\n\
-         either knew.\n\n\
-         \x20 nodes  heartbeats   mean   99th   model      %   log3 n\n",
+        "Gossip rounds until a heartbeat has reached every node, counted from its \
+         first\ntransmission. In each round, every node contacts one peer and the two \
+         exchange\nwhat they know.\n\n\x20 nodes  heartbeats   mean   99th   model      %   log3 \
+         n\n",
     );
     for Row { nodes, count, mean, rare, model, theory } in &rows {
         let more = 100.0 * (mean / model - 1.0);
@@ -181,7 +181,8 @@ pub fn table(measured: &[(u32, Vec<u32>)]) -> Table {
             "{nodes:>7} {count:>11} {mean:>6.2} {rare:>6} {model:>7.2} {more:>+6.1} {theory:>8.2}"
         );
     }
-    text += "\nThe model has no messages: the nodes call in a fixed order, the first knows. By\n\
-             theory the rounds grow as log3 n + O(log log n), where all call at the same moment.\n";
+    text += "\nThe model is a simplified push-pull process: nodes take turns in a fixed order, \
+         and\nthere are no messages. In theory, synchronous rounds grow as log3 n + O(log log \
+         n).\n";
     Table { json, text }
 }

@@ -123,7 +123,7 @@ pub const ENVIRONMENTS: [Environment; 5] = [
     },
     Environment {
         name: "LNKD-SSD",
-        about: "the same on solid-state disks",
+        about: "LinkedIn's store on solid-state disks",
         network: legs!(ssd!(), ssd!(), ""),
         step: Span(250_000),
         published: &[
@@ -150,14 +150,14 @@ pub const ENVIRONMENTS: [Environment; 5] = [
     },
     Environment {
         name: "WAN",
-        about: "LNKD-DISK, with a replica in each of N zones, 75 ms from one another",
+        about: "LNKD-DISK with one replica in each of N zones, 75 ms apart",
         network: legs!(disk!(), ssd!(), r#", "between_zones_ms": 75"#),
         step: Span::from_ms(15),
         published: &[],
     },
     Environment {
         name: "RING",
-        about: "1 to 10 ms for each message, as a scenario has it that says nothing",
+        about: "1 to 10 ms per message, the default of a scenario",
         network: r#"{ "latency_ms": [1, 10] }"#,
         step: Span::from_ms(2),
         published: &[],

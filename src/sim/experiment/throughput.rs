@@ -27,10 +27,11 @@ pub fn table() -> Table {
 
 fn text(many: &[Growth], few: &[Growth]) -> String {
     let mut text = format!(
-        "Throughput against the number of machines: N=3 R=2 W=2, half reads, {SERVICE} ms of\n\
-         work for each message and request, clients that each wait for their answer\n\n\
-         {:>19} {CLIENTS_PER_MACHINE:>3} clients to a machine {:>19} {FEW_CLIENTS} clients in all\n\
-         machines    ops/s  per machine  handled/op  busy    99.9%      ops/s  busy\n",
+        "Throughput by number of machines: N=3 R=2 W=2, half reads, {SERVICE} ms of CPU per \
+         message\nor request. Each client waits for a response before it sends its next \
+         request.\n\n{:>19} {CLIENTS_PER_MACHINE:>3} clients per machine  {:>19} {FEW_CLIENTS} \
+         clients in all\nmachines    ops/s  per machine  handled/op  busy    99.9%      ops/s  \
+         busy\n",
         "", ""
     );
     for (many, few) in many.iter().zip(few) {
@@ -47,10 +48,10 @@ fn text(many: &[Growth], few: &[Growth]) -> String {
             100.0 * few.busy
         );
     }
-    text + "\nWhat a machine does for others it cannot do for itself: with three machines each has \
-            a copy\nof every key and an operation takes 5 messages and requests; with S, whoever \
-            is asked has\nnone S-3 times in S, passes a put on (3 more) or asks all three for a \
-            get (2 more), up to\n7.5. That is the bend before ten machines; after it the line is \
-            straight. On the right the\nknee is the clients': 40 that wait cannot keep all \
-            machines busy, and more add little.\n"
+    text + "\nWith three machines, each is a replica of every key, and an operation costs 5 \
+         messages and\nrequests. With S machines, the one that is contacted is not a replica S-3 \
+         times out of S. It\nthen forwards a write (3 more messages) or reads from all three \
+         replicas (2 more), so the cost\nrises towards 7.5. This explains the bend below ten \
+         machines; above that, throughput grows\nlinearly. On the right, the clients are the \
+         limit: 40 of them cannot keep more machines busy.\n"
 }

@@ -130,10 +130,10 @@ pub fn table() -> Table {
 
 fn text(rows: &[Row]) -> String {
     let mut text = format!(
-        "A write buffer against none: Figure 5\n\
-         {NODES} nodes, N=3 R=2 W=2, {OPS_PER_SECOND} requests a second, half of them writes; a \
-         flush takes\n2 to 20 ms. Then all machines fail at once, in the midst of {PUTS} puts.\n\n\
-         objects  durable replica  mean write  99.9th     acknowledged, and then lost\n"
+        "Writes with and without a write buffer: Figure 5\n{NODES} nodes, N=3 R=2 W=2, \
+         {OPS_PER_SECOND} requests per second, half of them writes; a flush takes\n2 to 20 ms. \
+         To count lost writes, all machines then crash at once during {PUTS} writes.\n\nobjects  \
+         durable replica  mean write  99.9th     acknowledged, and then lost\n"
     );
     for row in rows {
         let durable = if row.is_durable { "yes" } else { "no" };
@@ -146,10 +146,10 @@ fn text(rows: &[Row]) -> String {
     let ratio = rows[0].p999_ms / rows[3].p999_ms;
     let _ = writeln!(
         text,
-        "\nA thousand objects lower the 99.9th percentile {ratio:.1} times (in the paper 5 times). \
-         What a buffer\ncosts is what it held when the power failed. The durable replica buys it \
-         back, but for the puts of\nthe last milliseconds: a client waits for W answers, not for \
-         that one's."
+        "\nA buffer of 1,000 objects lowers the 99.9th percentile by a factor of {ratio:.1} (5 \
+         in the paper).\nThe price is that a power failure loses the buffered writes. A durable \
+         replica saves all but those\nof the last few milliseconds, because a client waits for \
+         any W replicas, not for the durable one."
     );
     text
 }

@@ -171,7 +171,7 @@ pub fn listed<S: AsRef<str>>(names: impl ExactSizeIterator<Item = S>) -> String 
     let total = names.len();
     let shown: Vec<String> = names.take(ENOUGH).map(|name| name.as_ref().to_owned()).collect();
     match total {
-        0 => "there is none".into(),
+        0 => "none exists".into(),
         _ if total > ENOUGH => format!("{} … ({total} in all)", joined(&shown, ", ")),
         _ => joined(&shown, ", "),
     }
@@ -228,13 +228,13 @@ pub fn wanted(field: &str) -> &'static str {
         "key" => "text of 1 to 1024 bytes",
         "node" | "whom" => "the name of a node",
         "name" => "a name",
-        "from" | "to" | "on" => "a list of names of nodes",
+        "from" | "to" | "on" => "a list of node names",
         "factor" => "a number from 0.01 to 10000",
         "ms" => "a number of milliseconds",
-        "op" => "the name of a put or get of the script",
+        "op" => "the name of an operation in the script",
         "is" => {
-            "\"ok\", \"refused\" or \"timeout\"; of a suspicion true or false; of a disk \"well\", \
-             \"full\" or \"failing\""
+            "\"ok\", \"refused\" or \"timeout\" for an outcome; true or false for a suspicion; \
+             \"well\", \"full\", \"failing\" or \"slow\" for a disk"
         }
         "count" => "a whole number",
         "base64" => "bytes in base64",

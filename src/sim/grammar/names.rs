@@ -37,7 +37,7 @@ impl Names {
             let at = format!("[{index}].name");
             check(name).map_err(|refusal| refusal.under(&at))?;
             if let Some(other) = names.indexes.get(name) {
-                let allowed = format!("a name of its own ([{other}] has this one)");
+                let allowed = format!("a unique name ([{other}] already has this one)");
                 return Err(BadInput::new(&at, quoted(name), allowed));
             }
             names.indexes.insert(name.to_owned(), index);
@@ -98,8 +98,9 @@ fn check(name: &str) -> Result<(), BadInput> {
     if !name.contains(|c: char| c == '~' || c.is_control()) {
         return Ok(());
     }
-    let allowed = "a name without ~ (which sets off a node's later lives in clocks) \
-                   and without control characters";
+    let allowed = "a name without control characters or ~ (which marks a node's later actors in \
+        vector \
+         clocks)";
     Err(BadInput::new("", quoted(name), allowed))
 }
 

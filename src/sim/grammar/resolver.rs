@@ -110,7 +110,7 @@ impl Resolver<'_> {
             other => {
                 let what = match other {
                     None => String::new(),
-                    Some(other) if !is_earlier(other) => ", which does not start before".into(),
+                    Some(other) if !is_earlier(other) => ", which does not start earlier".into(),
                     Some(other) => format!(", whose key is {}", quoted(&key_text(&other.key))),
                 };
                 let fits = |other: &OpInfo| is_earlier(other) && other.key == me.key;
@@ -132,14 +132,14 @@ impl Resolver<'_> {
         let side = |field: &str, given: &[Name]| {
             let found = self.names.find_all(given).map_err(|refusal| refusal.under(field))?;
             match found.is_empty() {
-                true => Err(BadInput::new(field, "an empty list", "one node or more")),
+                true => Err(BadInput::new(field, "an empty list", "at least one node")),
                 false => Ok(found),
             }
         };
         let (from, others) = (side("from", from)?, side("to", to)?);
         if let Some(both) = others.iter().position(|node| from.contains(node)) {
-            let found = format!("{}, which is in from as well", quoted(&to[both].0));
-            let allowed = "nodes of the other side";
+            let found = format!("{}, which is also listed in \"from\"", quoted(&to[both].0));
+            let allowed = "only nodes that are not in \"from\"";
             return Err(BadInput::new(&format!("to[{both}]"), found, allowed));
         }
         Ok((from, others))

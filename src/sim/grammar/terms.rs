@@ -21,38 +21,50 @@ pub type Quorum = Whole<1, 16>;
 pub type Count = Whole<0, COUNT_MAX>;
 
 object! {
-    /// One-way latency, loss, duplication and damage; in a script what is left out stays as it is.
+    /// Network latency, loss, duplication and corruption. In a script, omitted fields keep their
+    /// current values.
     NetworkForm, "an object with latency_ms, loss, duplicate, corrupt and others" {
+        /// The one-way latency of a message, as [low, high] in milliseconds. Default: [1, 10].
         latency_ms: Option<Between> = default,
-        /// How long a put takes from its coordinator to a replica, in place of `latency_ms`: parts
-        /// whose shares add up to 1. An empty list takes that back.
+        /// The latency distribution of a write from coordinator to replica, overriding
+        /// `latency_ms`. The probabilities must add up to 1. An empty list removes the override.
         put_ms: Option<Vec<PartForm>> = default,
+        /// Like `put_ms`, for write acknowledgements.
         put_answer_ms: Option<Vec<PartForm>> = default,
+        /// Like `put_ms`, for read requests.
         get_ms: Option<Vec<PartForm>> = default,
+        /// Like `put_ms`, for read responses.
         get_answer_ms: Option<Vec<PartForm>> = default,
-        /// What a message takes longer from one zone to another.
+        /// Extra latency for messages between zones. Default: 0.
         between_zones_ms: Option<Millis<0, INTERVAL_MS_MAX>> = default,
+        /// The probability that a message is lost. Default: 0.
         loss: Option<Fraction> = default,
+        /// The probability that a message arrives twice. Default: 0.
         duplicate: Option<Fraction> = default,
-        /// Bytes of a message are damaged, or missing: its receiver refuses it.
+        /// The probability that a message is corrupted, so that its receiver discards it. Default:
+        /// 0.
         corrupt: Option<Fraction> = default,
     }
 
-    /// A part of a distribution: its share, and either of the two laws.
+    /// One component of a latency distribution. Give either `pareto` or `exponential`.
     PartForm, "an object with p, and with pareto or exponential" {
+        /// The probability of this component.
         p: Fraction,
         pareto: Option<ParetoForm> = default,
         exponential: Option<ExponentialForm> = default,
     }
 
-    /// Longer than x with the probability (xm / x)^alpha; xm, the shortest, in milliseconds.
+    /// A Pareto distribution: the latency exceeds x ms with probability (xm / x)^alpha.
     ParetoForm, "an object with xm and alpha" {
+        /// The minimum latency, in milliseconds.
         xm: Shape,
+        /// The shape: smaller values give a longer tail.
         alpha: Shape,
     }
 
-    /// Longer than x with the probability e^(-lambda x): the mean is 1 / lambda milliseconds.
+    /// An exponential distribution with a mean of 1 / lambda ms.
     ExponentialForm, "an object with lambda" {
+        /// The rate per millisecond.
         lambda: Shape,
     }
 }

@@ -9,8 +9,8 @@ pub const RULE: Rule = Rule {
     name: "siblings-are-an-antichain",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "no record or hint on a disk has two versions of which one covers the other; with \
-           `record-clock`, none has a version twice",
+    says: "no stored record or hint contains a version that supersedes one of its siblings; with \
+         `record-clock`, none contains a version twice",
     promised: "always",
 };
 
@@ -27,7 +27,7 @@ impl Antichain {
         let hints = disk.stored.hints.targets().flat_map(|(_, records)| records.iter());
         for (key, siblings) in disk.stored.records.iter().chain(hints) {
             if !is_antichain(siblings) {
-                let what = format!("siblings of {key:?} of which one covers another");
+                let what = format!("one sibling of {key:?} supersedes another");
                 self.broken = Some(moment.broken(what));
                 return;
             }

@@ -85,13 +85,13 @@ impl Conduct {
     /// A client gave up. `has_excuse`: the node was down, stopped, at work or writing, so that it
     /// could not say so in time.
     pub fn on_given_up(&mut self, moment: CheckedAt, node: &str, has_excuse: bool) {
-        let what = || format!("{node} was up, and left a client waiting");
+        let what = || format!("{node} was up, but did not respond to a client");
         self.answers.see(moment, has_excuse, what);
     }
 
     /// A node whose disk knows of one incarnation started in another.
     pub fn on_started(&mut self, moment: CheckedAt, node: &str, before: u32, now: u32) {
-        let what = || format!("{node} was in incarnation {before}, and started in {now}");
+        let what = || format!("{node} restarted with incarnation {now} after incarnation {before}");
         self.lives.see(moment, now > before, what);
     }
 
@@ -100,11 +100,11 @@ impl Conduct {
         let Execution { node, origin, .. } = execution;
         let Copies { sent, due } = copies;
         let due = due.unwrap_or(0);
-        let what = || format!("node {} sent {sent} of {due} copies", node.0);
+        let what = || format!("node {} sent a write to {sent} of {due} replicas", node.0);
         self.sends_all.see(moment, sent >= due, what);
         let before = self.known.insert(execution, moment.at);
         let is_new = before.is_none_or(|before| moment.at >= before + self.remembered_for);
-        let what = || format!("node {} made two versions of {origin:?}", node.0);
+        let what = || format!("node {} created two versions for the request {origin:?}", node.0);
         self.executes_once.see(moment, is_new, what);
         if before.is_none() {
             self.remember(execution);

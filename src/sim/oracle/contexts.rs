@@ -10,8 +10,9 @@ pub const RULE: Rule = Rule {
     name: "contexts-never-shrink",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "the context that a put gives back covers the context that it was given",
-    promised: "not with `last-write-wins`, whose clocks hold no past; else until a clock was cut",
+    says: "the context that a write returns descends from the context that it was given",
+    promised: "until a vector clock is truncated. Not with `last-write-wins`, which records no \
+        history",
 };
 
 fn is_promised(past: &Past) -> bool {
@@ -39,7 +40,10 @@ impl Contexts {
         }
         self.first.get_or_insert(moment.at);
         if self.broken.is_none() && !back.covers(given) {
-            let what = format!("a put of {key:?} gave back less than it was given");
+            let what = format!(
+                "a write to {key:?} returned a context that does not descend from the one it was \
+                 given"
+            );
             self.broken = Some(moment.broken(what));
         }
     }

@@ -10,10 +10,11 @@ pub const RULE: Rule = Rule {
     name: "what-was-deleted-stays-deleted",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "no disk holds a value that a forgotten tombstone covered",
-    promised: "until a disk is rolled back; with `last-write-wins` until a clock is moved. Not for \
-               a value that was still on the disk of a node that had left, or of the node that \
-               forgot the tombstone last",
+    says: "no disk holds a value that a garbage-collected tombstone superseded",
+    promised: "until a disk is rolled back; with `last-write-wins`, until a wall clock is skewed. \
+        Not \
+         for a value that remained on a node that had left, or on the last node to collect the \
+         tombstone",
 };
 
 /// A disk that was rolled back has what all agreed to forget; and where the greatest stamp wins, a
@@ -50,7 +51,10 @@ impl Deleted {
             let is_back =
                 |old: &Acknowledged| has_older(past, disk.copies_of(key), &old.version.clock);
             if forgotten.iter().any(is_back) {
-                let what = format!("{key:?} was deleted, its tombstone reaped, and it is back");
+                let what = format!(
+                    "{key:?} reappeared after it was deleted and its tombstone was \
+                     garbage-collected"
+                );
                 self.broken = Some(moment.broken(what));
                 return;
             }

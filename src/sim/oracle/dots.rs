@@ -14,8 +14,8 @@ pub const RULE: Rule = Rule {
     name: "a-dot-names-one-value",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "two acknowledged values of a key never have the same counter of the same actor",
-    promised: "always with `dotted` and `safe_recovery`; else until a disk is rolled back",
+    says: "two acknowledged values of a key never share the same actor and counter",
+    promised: "always with `dotted` and `safe_recovery`; otherwise until a disk is rolled back",
 };
 
 /// Acknowledged versions that are remembered, the newest.
@@ -47,7 +47,7 @@ impl Dots {
         if past.may_reuse_counters() {
             self.reused += 1;
         } else if self.broken.is_none() {
-            let what = format!("two values of {key:?} were written under one counter");
+            let what = format!("two values of {key:?} were written with the same counter");
             self.broken = Some(moment.broken(what));
         }
     }

@@ -10,16 +10,19 @@ pub const DOMINANCE: Rule = Rule {
     name: "no-false-dominance",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "a version is replaced only by a version whose client had seen it",
-    promised: "with `dotted`, until a disk is rolled back without `safe_recovery`; else counted",
+    says: "a write supersedes only versions that its client had seen",
+    promised: "with `dotted`, until a disk is rolled back without `safe_recovery`; otherwise \
+         violations are only counted",
 };
 
 pub const SIBLINGS: Rule = Rule {
     name: "no-false-siblings",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "a version does not stay beside one whose client had seen it",
-    promised: "with `dotted`, until a disk is rolled back or a context is pruned; else counted",
+    says: "a write supersedes every version that its client had seen",
+    promised: "with `dotted`, until a disk is rolled back or a context is pruned; otherwise \
+        violations \
+         are only counted",
 };
 
 /// A backup or a pruned context can bring a superseded version back as a sibling.
@@ -42,11 +45,12 @@ impl Pasts {
             return wrongs;
         }
         if wrongs.false_dominance > 0 && self.false_dominance.is_none() {
-            let what = "a version vanished that nothing left there descends from".into();
+            let what =
+                "a version was discarded although no remaining version descends from it".into();
             self.false_dominance = Some(moment.broken(what));
         }
         if wrongs.false_siblings > 0 && has_whole_history(past) && self.false_siblings.is_none() {
-            let what = "a version stays beside one that descends from it".into();
+            let what = "a version was kept as a sibling of its own descendant".into();
             self.false_siblings = Some(moment.broken(what));
         }
         wrongs

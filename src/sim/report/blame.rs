@@ -26,7 +26,7 @@ pub fn blame(setup: &Rc<Setup>, failed: &[&Expected], events: u64) -> Vec<String
     find_last_good_steps(&mut questions, setup, stride);
     let mut by_step: Vec<usize> = (0..questions.len()).collect();
     by_step.sort_by_key(|&at| questions[at].good);
-    let mut said = vec![String::from("; it never held before"); failed.len()];
+    let mut said = vec![String::from("; it did not hold earlier either"); failed.len()];
     let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     for at in by_step {
         let Some(good) = questions[at].good else { continue };
@@ -85,7 +85,7 @@ impl<'s> Question<'s> {
         }
         match broke {
             Some((event, at)) => {
-                format!("; it held until event {event} at {} ms broke it", at.as_ms_f64())
+                format!("; it held until event {event} at {} ms", at.as_ms_f64())
             }
             None => format!("; it held until {} ms", self.before.as_ms_f64()),
         }

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use super::blame::blame;
 use super::json::{class_word, in_list_order, outcome_word, state_word};
 use crate::base::id::NodeId;
+use crate::base::prose;
 use crate::base::time::Span;
 use crate::data::version::Version;
 use crate::sim::op::{OpRecord, Outcome};
@@ -47,7 +48,7 @@ pub fn verdict(world: &World, scenario: &Scenario) -> Verdict {
                 format!(" at {at_ms} ms, by event {}: {}", broken.event, broken.what)
             }
         };
-        format!("invariant {} ({}) was broken{what}", check.name, check.paper)
+        format!("invariant {} ({}) was violated{what}", check.name, check.paper)
     });
     Verdict { complaints: expects.chain(invariants).collect() }
 }
@@ -124,7 +125,7 @@ fn idle(out: &mut String, world: &World) {
     if idle.is_empty() {
         return;
     }
-    line!(out, "\nCommands without effect");
+    line!(out, "\nCommands that had no effect");
     for idle in idle.iter().take(ROWS) {
         line!(out, "  {:>10} ms  {}", idle.at.as_ms_f64(), idle.why);
     }
@@ -135,11 +136,11 @@ fn ending(world: &World, op: &OpRecord) -> String {
     let setup = world.setup();
     let took = op
         .finished
-        .map_or(String::new(), |at| format!(" after {} ms", (at - op.started).as_ms_f64()));
+        .map_or(String::new(), |at| format!(" after {}", prose::duration(at - op.started)));
     let by = op.coordinator.map_or(String::new(), |node| format!(" by {}", setup.name(node)));
     let word = outcome_word(&op.outcome);
     match &op.outcome {
-        Outcome::Pending => "no answer yet".into(),
+        Outcome::Pending => "no response yet".into(),
         Outcome::Refused(why) | Outcome::Timeout(why) => format!("{word}{took}: {why}"),
         Outcome::Ok => {
             let value = |version: &Version| match version.content.is_tombstone {
@@ -177,11 +178,11 @@ fn nodes(out: &mut String, world: &World) {
         };
         line!(
             out,
-            "  {:<6} {:<8} {} keys, {} hints{suspects}",
+            "  {:<6} {:<8} {}, {}{suspects}",
             setup.name(node),
             state_word(world.machine_state(node)),
-            world.replicas(node).len(),
-            world.hints(node).len()
+            prose::count(world.replicas(node).len(), "key"),
+            prose::count(world.hints(node).len(), "hint")
         );
     }
     more(out, world.node_count());
@@ -192,7 +193,7 @@ fn load(out: &mut String, world: &World) {
     if stats.period.is_none() {
         return;
     }
-    line!(out, "\nLoad           count    mean ms     99% ms   99.9% ms     max ms");
+    line!(out, "\nWorkload       count    mean ms     99% ms   99.9% ms     max ms");
     for (name, histogram) in [("reads", &stats.reads), ("writes", &stats.writes)] {
         let ms = |span: Option<Span>| span.unwrap_or_default().as_ms_f64();
         let (count, mean) = (histogram.count(), ms(histogram.mean()));
@@ -202,16 +203,16 @@ fn load(out: &mut String, world: &World) {
     }
     let (per_second, refused) = (stats.per_second(world.now()), stats.refused);
     let (late, dropped) = (stats.timed_out, stats.dropped);
-    line!(out, "  {per_second:.1}/s, {refused} refused, {late} timed out, {dropped} dropped");
+    line!(out, "  {per_second:.1}/s, {refused} rejected, {late} timed out, {dropped} dropped");
     let [one, two, three, more] = stats.versions;
-    line!(out, "  reads that found one version {one}, two {two}, three {three}, more {more}");
+    line!(out, "  reads by versions returned: one {one}, two {two}, three {three}, more {more}");
     if stats.own_writes_missed > 0 {
         let missed = stats.own_writes_missed;
-        line!(out, "  reads that missed what their client had just written: {missed}");
+        line!(out, "  reads that missed their client's own write: {missed}");
     }
     let (returned, lost) = (stats.items_returned, stats.items_lost);
     if !stats.carts.is_empty() {
-        line!(out, "  items of carts: {returned} deleted and back, {lost} gone undeleted");
+        line!(out, "  cart items: {returned} reappeared after deletion, {lost} lost");
     }
 }
 
@@ -234,7 +235,7 @@ fn invariants(out: &mut String, world: &World) {
         };
         let since = check
             .armed_since
-            .map_or(String::new(), |at| format!(", put to the test since {} ms", at.as_ms_f64()));
+            .map_or(String::new(), |at| format!(", checked since {}", prose::duration(Span(at.0))));
         let count = check.count.map_or(String::new(), |count| format!(": {count}"));
         let (name, class, paper) = (check.name, class_word(check.class), check.paper);
         line!(out, "  {state:<9} {name} ({class}, {paper}){count}{since}");
@@ -258,6 +259,6 @@ fn expects(out: &mut String, world: &World, scenario: &Scenario) {
 
 fn more(out: &mut String, total: usize) {
     if total > ROWS {
-        line!(out, "  … and {} more (--json has them all)", total - ROWS);
+        line!(out, "  … and {} more (use --json to see all)", total - ROWS);
     }
 }

@@ -18,7 +18,7 @@ pub fn decode(name: &str, bytes: &[u8]) -> Result<String, BadInput> {
 fn utf_8(name: &str, bytes: &[u8]) -> Result<String, BadInput> {
     std::str::from_utf8(bytes).map(String::from).map_err(|error| {
         let (good, rest) = bytes.split_at(error.valid_up_to());
-        let found = format!("the byte 0x{:02X}, which is no UTF-8", rest[0]);
+        let found = format!("the byte 0x{:02X}, which is not valid UTF-8", rest[0]);
         refusal(name, &String::from_utf8_lossy(good), &found)
     })
 }
@@ -29,12 +29,12 @@ fn utf_16(name: &str, bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, 
     for char in char::decode_utf16(pairs.iter().map(|&pair| unit(pair))) {
         match char {
             Ok(char) => text.push(char),
-            Err(_) => return Err(refusal(name, &text, "half a character of UTF-16")),
+            Err(_) => return Err(refusal(name, &text, "an unpaired UTF-16 surrogate")),
         }
     }
     match rest {
         [] => Ok(text),
-        _ => Err(refusal(name, &text, "the end in the middle of a character of UTF-16")),
+        _ => Err(refusal(name, &text, "an incomplete UTF-16 character at the end")),
     }
 }
 

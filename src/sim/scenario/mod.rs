@@ -247,7 +247,7 @@ fn remove_entry(json: &mut Json, refusal: &BadInput) -> usize {
 fn command_form(json: &Json) -> Result<EntryForm, BadInput> {
     let form: EntryForm = form::read(json)?;
     if let Some(at) = form.at_ms {
-        let allowed = "no at_ms: a command happens now";
+        let allowed = "no at_ms, because a command takes effect immediately";
         return Err(BadInput::new("at_ms", plain(at.0), allowed));
     }
     form.exactly_one()?;
@@ -281,7 +281,7 @@ fn build(form: &ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     let short = ring.partitions().map(|p| ring.homes(p).len());
     if let Some(short) = short.into_iter().find(|&len| len < n.min(founders)) {
         let found = format!("{}, owned by {short} nodes", ring.partition_count());
-        let allowed = format!("enough for at least {n} nodes to own one (N is {n})");
+        let allowed = format!("enough partitions for at least {n} nodes to own one (N is {n})");
         return Err(BadInput::new("config.partitioning.partitions", found, allowed));
     }
     let entries = &form.script.0;
@@ -386,7 +386,11 @@ fn next_free(letter: char, next: &mut u64, is_taken: impl Fn(&str) -> bool) -> S
 }
 
 fn name_taken(verb: &str, name: &str, by: &str) -> BadInput {
-    BadInput::new(&format!("{verb}.as"), quoted(name), format!("a name that {by} does not have"))
+    BadInput::new(
+        &format!("{verb}.as"),
+        quoted(name),
+        format!("a name that {by} does not already use"),
+    )
 }
 
 #[cfg(test)]

@@ -40,8 +40,9 @@ impl Newcomers {
                 let given =
                     [("zone", join.zone.is_some()), ("seed_node", join.seed_node.is_some())];
                 if let Some((field, _)) = given.into_iter().find(|&(_, is_given)| is_given) {
-                    let found = format!("one for {}, which was there before", quoted(&join.name.0));
-                    let refusal = BadInput::new(field, found, "it for a new node alone");
+                    let found =
+                        format!("a value for {}, which already exists", quoted(&join.name.0));
+                    let refusal = BadInput::new(field, found, "this field only for a new node");
                     return Err(refusal.under("join").at(line).under("script"));
                 }
                 continue;
@@ -76,7 +77,7 @@ impl Newcomers {
             let since = node.index().checked_sub(self.first).map(|at| self.since[at]);
             if let Some(since) = since.filter(|&since| since > now) {
                 let found = format!("{}, which joins at {} ms", names.of(&[node]), since.0);
-                return Err(BadInput::new("", found, "nodes that are there by then"));
+                return Err(BadInput::new("", found, "only nodes that have joined by then"));
             }
         }
         Ok(())

@@ -77,11 +77,11 @@ impl PeerOptions {
         if let Some(config) = json.get("config")
             && let Some(name) = SIMULATED.into_iter().find(|&name| config.get(name).is_some())
         {
-            let found = "a setting of a simulated world";
+            let found = "a setting that applies only to simulations";
             return Err(BadInput::new(
                 &format!("config.{name}"),
                 found,
-                "nothing: it is real here",
+                "only settings of real rings; remove it",
             ));
         }
         form.config.versioning.get_or_insert(VersioningWord::Dotted);
@@ -128,7 +128,10 @@ mod tests {
     #[test]
     fn what_only_a_simulated_world_has_is_refused_by_its_path() {
         let refused = parse(r#"{ "network": { "loss": 0.1 } }"#).unwrap_err();
-        assert!(refused.starts_with("config.network: found a setting of a simulated"), "{refused}");
+        assert!(
+            refused.starts_with("config.network: found a setting that applies only"),
+            "{refused}"
+        );
         assert!(parse(r#"{ "r": 4 }"#).unwrap_err().starts_with("config.r: found 4"));
         assert!(parse(r#"{ "colour": 1 }"#).unwrap_err().starts_with("config.colour"));
     }

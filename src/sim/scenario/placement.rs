@@ -54,8 +54,11 @@ impl<'r> Placement<'r> {
             lists.iter().take(3).map(|list| format!("[{}]", self.names.of(list))).collect();
         BadInput::new(
             "",
-            format!("[{}], which no key has together among its first nodes", self.names.of(wanted)),
-            format!("nodes of one preference list; the nearest are {}", joined(&nearest, ", ")),
+            format!("[{}], which are not replicas of any one key", self.names.of(wanted)),
+            format!(
+                "nodes that share a preference list; the closest matches are {}",
+                joined(&nearest, ", ")
+            ),
         )
     }
 }
@@ -88,6 +91,9 @@ mod tests {
         let (ring, names) = (ring(), names());
         let refusal = Placement::new(&ring, &names).key_for(vec![NodeId(0), NodeId(2)]);
         let text = refusal.unwrap_err().to_string();
-        assert!(text.contains("[A, C]") && text.contains("the nearest are [A, B]"), "{text}");
+        assert!(
+            text.contains("[A, C]") && text.contains("the closest matches are [A, B]"),
+            "{text}"
+        );
     }
 }

@@ -66,7 +66,7 @@ schema! {
     impl[] Between, "Between", |_| {
         let bound = json_schema!({ "type": "number", "minimum": 0, "maximum": INTERVAL_MS_MAX });
         json_schema!({
-            "description": "[low, high] in milliseconds, low not above high",
+            "description": "A range in milliseconds, as [low, high].",
             "type": "array", "items": bound, "minItems": 2, "maxItems": 2
         })
     };
@@ -88,7 +88,7 @@ schema! {
     impl[] NodesForm, "Nodes", |generator| {
         let node = generator.subschema_for::<NodeForm>();
         json_schema!({
-            "description": "How many nodes, named A to Z, then A1 to Z1; or each of them",
+            "description": "A number of nodes (named A to Z, then A1 to Z1), or a list of nodes.",
             "anyOf": [
                 { "type": "integer", "minimum": 1, "maximum": NODES_MAX },
                 { "type": "array", "items": node, "minItems": 1, "maxItems": NODES_MAX }

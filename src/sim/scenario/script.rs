@@ -25,7 +25,7 @@ pub fn key_of(
     let found = match (key, key_for) {
         (Some(Text(key)), None) => Ok(Key::new(key.as_bytes())),
         (None, Some(nodes)) => placed(nodes, names, placement, n),
-        (Some(_), Some(_)) => Err(BadInput::new("", "key and key_for", "one of the two")),
+        (Some(_), Some(_)) => Err(BadInput::new("", "both key and key_for", "exactly one of them")),
         (None, None) => Err(BadInput::new("key", "nothing", "a key, or key_for with nodes")),
     };
     found.map(Some).map_err(|refusal| refusal.under(verb))
@@ -71,11 +71,11 @@ pub fn few_loads<'e>(script: impl Iterator<Item = &'e Entry>) -> Result<(), BadI
     }
     if loads > LOADS_MAX {
         let allowed = format!("up to {LOADS_MAX} in a script");
-        return Err(BadInput::new("workload", format!("{loads} loads"), allowed));
+        return Err(BadInput::new("workload", format!("{loads} workloads"), allowed));
     }
     if contexts > CONTEXTS_MAX {
-        let found = format!("{contexts} clients times keys");
-        let allowed = format!("up to {CONTEXTS_MAX}, of all loads together");
+        let found = format!("clients × keys = {contexts}");
+        let allowed = format!("up to {CONTEXTS_MAX}, summed over all workloads");
         return Err(BadInput::new("workload", found, allowed));
     }
     Ok(())

@@ -147,8 +147,14 @@ fn partitioning(form: &ConfigForm, nodes: usize, salt: u64) -> Result<Partitioni
     let enough = (PARTITIONS_PER_NODE * nodes as u64).next_power_of_two();
     let partitions = given.map_or(enough.clamp(PARTITIONS_MIN, PARTITIONS_MAX), |q| q.0) as u32;
     match (strategy, tokens_per_node, given) {
-        (1, _, Some(q)) => refused("partitions", q.0, "none: strategy 1 has one for each token"),
-        (3, Some(t), _) => refused("tokens_per_node", t.0, "none: strategy 3 deals its tokens"),
+        (1, _, Some(q)) => {
+            refused("partitions", q.0, "no value, because strategy 1 has one partition per token")
+        }
+        (3, Some(t), _) => refused(
+            "tokens_per_node",
+            t.0,
+            "no value, because strategy 3 has one token per partition",
+        ),
         (3, ..) => Ok(Partitioning::Equal { partitions }),
         (_, tokens, _) => {
             let tokens_per_node = tokens.map_or(TOKENS_PER_NODE, |tokens| tokens.0) as u32;

@@ -35,9 +35,9 @@ fn not_json(error: &serde_json::Error, strict: &str) -> BadInput {
     let message = text.strip_suffix(&format!(" at line {line} column {column}")).unwrap_or(&text);
     // The parser's own words, but for the two that only programmers say.
     let found = match message.strip_prefix("EOF while parsing ") {
-        Some(what) => format!("the end of the JSON in the middle of {what}"),
-        None if message == "trailing characters" => "more after the end of the JSON".into(),
-        None => format!("a mistake in the JSON: {message}"),
+        Some(what) => format!("JSON that ends in the middle of {what}"),
+        None if message == "trailing characters" => "extra text after the JSON".into(),
+        None => format!("a JSON syntax error: {message}"),
     };
     let before: usize = strict.split('\n').take(line.saturating_sub(1)).map(|l| l.len() + 1).sum();
     // The parser counts bytes, people letters.
@@ -81,7 +81,7 @@ impl<'de> Visitor<'de> for Strict<'_> {
     type Value = Json;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("JSON with each name once")
+        f.write_str("JSON without duplicate field names")
     }
 
     fn visit_unit<E: Error>(self) -> Result<Json, E> {

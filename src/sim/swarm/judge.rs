@@ -38,7 +38,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "every-operation-ends",
             "§5",
-            "every client gets an answer within `request_timeout_ms`",
+            "every client gets a response within `request_timeout_ms`",
             "always",
         ),
         is_armed: |world| !world.ops().is_empty(),
@@ -48,8 +48,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "who-is-asked-answers",
             "§5",
-            "a node that is up and not busy answers every client, if only to say that the time is \
-             over",
+            "a node that is up and not busy responds to every client, if only with a timeout error",
             "always",
         ),
         is_armed: |world| !world.ops().is_empty(),
@@ -69,10 +68,10 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "operations-succeed-again",
             "§2.3",
-            "each put and get through a member succeeds",
-            "from 45 seconds after a heal. There must be enough members for R and W, the links and \
-             disks must be fast enough for `request_timeout_ms`, some node must know who has left, \
-             and no record may be full. Not with `suspect_phi`",
+            "every read and write sent to a member succeeds",
+            "from 45 seconds after a heal. There must be enough members for R and W, links and \
+             disks must be fast enough for `request_timeout_ms`, every departure must be known \
+             to some node, and no record may be full. Not with `suspect_phi`",
         ),
         is_armed: |world| asked_again(world).next().is_some() && can_agree(world),
         judge: operations_succeed_again,
@@ -81,8 +80,9 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "a-put-is-executed-once",
             "§5",
-            "a process makes one version for one request, however often the request is repeated",
-            "while the process remembers the request. A put that came by two ways is two requests",
+            "a process creates one version per request, however often the request is retried",
+            "while the process remembers the request. A write that arrives by two routes counts \
+             as two requests",
         ),
         is_armed: |world| world.conduct().executes_once.is_armed(),
         judge: |world| world.conduct().executes_once.verdict(),
@@ -92,7 +92,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "all-homes-are-sent-a-copy",
             "§4.5",
             "a coordinator sends a new version to N nodes at once, itself included",
-            "while it suspects nobody and no partition moves",
+            "while it suspects no node and no partition is moving",
         ),
         is_armed: |world| world.conduct().sends_all.is_armed(),
         judge: |world| world.conduct().sends_all.verdict(),
@@ -101,7 +101,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "messages-add-up",
             "§4.6",
-            "each copy of a message was delivered, was lost for a known reason, or is on its way",
+            "every message was delivered, was lost for a known reason, or is in flight",
             "always",
         ),
         is_armed: |_| true,
@@ -112,8 +112,8 @@ pub const END_CHECKS: &[EndCheck] = &[
             "suspicions-end",
             "§4.8.3",
             "no node suspects a node that is up",
-            "65 seconds after a heal, if some node knows who has left. Not with `suspect_phi`, \
-             which is sometimes wrong by design",
+            "65 seconds after a heal, if every departure is known to some node. Not with \
+             `suspect_phi`, which allows false positives by design",
         ),
         is_armed: |world| {
             let is_by_chance = world.setup().config.suspect_phi.is_some();
@@ -126,8 +126,8 @@ pub const END_CHECKS: &[EndCheck] = &[
             "hints-go-home",
             "§4.6",
             "no node holds a hint",
-            "65 seconds after a heal, with `hinted_handoff`, if some node knows who has left and \
-             no record is full",
+            "65 seconds after a heal, with `hinted_handoff`, if every departure is known to some \
+             node and no record is full",
         ),
         is_armed: |world| {
             let has_hints = world.counters().hints_stored > 0;
@@ -139,8 +139,10 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "all-know-the-same-ring",
             "§4.8.1",
-            "all members know the same ring, no partition moves, and nodes that left are gone",
-            "65 seconds after a heal, if some node knows who has left and no record is full",
+            "all members agree on the ring, no partition is moving, and departed nodes have \
+             stopped",
+            "65 seconds after a heal, if every departure is known to some node and no record is \
+             full",
         ),
         is_armed: can_agree,
         judge: all_know_the_same_ring,
@@ -149,9 +151,9 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "records-are-at-home",
             "§4.9",
-            "each record is at its homes and nowhere else",
-            "65 seconds after a heal, where partitions have moved, if some node knows who has left \
-             and no record is full",
+            "every record is stored on its replicas and nowhere else",
+            "65 seconds after a heal, if partitions have moved, every departure is known to some \
+             node and no record is full",
         ),
         is_armed: |world| world.counters().homes_passed > 0 && can_agree(world),
         judge: records_are_at_home,
@@ -160,9 +162,9 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "replicas-agree",
             "§4.7",
-            "all homes of a key hold the same record",
-            "65 seconds after a heal, with `anti_entropy`, once every two members had time to \
-             compare, if some node knows who has left and no record is full",
+            "all replicas of a key hold the same record",
+            "65 seconds after a heal, with `anti_entropy`, once every pair of members has had \
+             time to compare, if every departure is known to some node and no record is full",
         ),
         is_armed: |world| all_have_compared(world) && can_agree(world),
         judge: World::convergence,
@@ -171,7 +173,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "trees-follow-their-records",
             "§4.7",
-            "each Merkle tree equals one that is built anew from the records",
+            "every Merkle tree equals a tree rebuilt from its records",
             "with `anti_entropy`",
         ),
         is_armed: |world| world.setup().config.anti_entropy,
@@ -181,7 +183,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "tables-within-their-limits",
             "§6.5",
-            "no table of a node or of the world holds more than its limit",
+            "no table in a node or in the simulator exceeds its size limit",
             "always",
         ),
         is_armed: |_| true,
@@ -191,8 +193,8 @@ pub const END_CHECKS: &[EndCheck] = &[
         rule: end_rule(
             "homes-are-the-first-of-the-walk",
             "§4.3",
-            "the homes of a partition are the first N nodes of its preference list",
-            "while no partition moves",
+            "the replicas of a partition are the first N nodes of its preference list",
+            "while no partition is moving",
         ),
         is_armed: |world| !world.ring().is_moving(),
         judge: homes_are_the_first_of_the_walk,
@@ -276,9 +278,11 @@ pub fn every_operation_ends(world: &World) -> Result<(), String> {
     for op in world.ops() {
         let taken = op.finished.map(|at| at - op.started);
         match (&op.outcome, taken) {
-            (Outcome::Pending, _) | (_, None) => return Err(format!("{} hangs", op.name)),
+            (Outcome::Pending, _) | (_, None) => {
+                return Err(format!("operation {} never finished", op.name));
+            }
             (_, Some(taken)) if taken.0 > bound.0 + 1 => {
-                return Err(format!("{} took {taken} ms", op.name));
+                return Err(format!("operation {} took {taken} ms", op.name));
             }
             _ => {}
         }
@@ -308,7 +312,7 @@ fn asked_again(world: &World) -> impl Iterator<Item = &OpRecord> {
 
 fn operations_succeed_again(world: &World) -> Result<(), String> {
     match asked_again(world).find(|op| op.outcome != Outcome::Ok) {
-        Some(op) => Err(format!("{} came to {:?}", op.name, op.outcome)),
+        Some(op) => Err(format!("operation {} ended with {:?}", op.name, op.outcome)),
         None => Ok(()),
     }
 }
@@ -322,7 +326,10 @@ pub fn messages_add_up(world: &World) -> Result<(), String> {
     if copies == ended + in_flight {
         return Ok(());
     }
-    Err(format!("{copies} copies were sent, {ended} ended and {in_flight} are in flight"))
+    Err(format!(
+        "{copies} messages were sent, but {ended} arrived or were lost and {in_flight} are in \
+         flight"
+    ))
 }
 
 fn name(world: &World, node: NodeId) -> &str {
@@ -353,20 +360,20 @@ fn hints_go_home(world: &World) -> Result<(), String> {
 fn all_know_the_same_ring(world: &World) -> Result<(), String> {
     let truth = world.truth();
     if truth.ring().is_moving() {
-        return Err("partitions still move".into());
+        return Err("partitions are still moving".into());
     }
     for node in world.nodes() {
         let name = name(world, node);
         match (truth.has_joined(node), world.view(node)) {
             (true, None) => return Err(format!("{name} is down")),
             (true, Some(view)) if view.membership() != truth => {
-                return Err(format!("{name} knows less than all together"));
+                return Err(format!("{name}'s membership view is out of date"));
             }
             (false, _)
                 if truth.member(node).is_some()
                     && world.machine_state(node) != MachineState::Left =>
             {
-                return Err(format!("{name} has left and is still there"));
+                return Err(format!("{name} has left but is still running"));
             }
             _ => {}
         }
@@ -379,7 +386,10 @@ fn records_are_at_home(world: &World) -> Result<(), String> {
     for node in world.nodes() {
         for (key, _) in world.view(node).into_iter().flat_map(|view| view.store().records()) {
             if !ring.is_home(ring.partition_of(key.position()), node) {
-                return Err(format!("{} keeps {key:?} and is no home of it", name(world, node)));
+                return Err(format!(
+                    "{} stores {key:?} but is not one of its replicas",
+                    name(world, node)
+                ));
             }
         }
     }
@@ -395,7 +405,10 @@ pub fn trees_follow(world: &World) -> Result<(), String> {
             let records = store.partition(partition);
             if trees.hash(partition, records, 0) != records.map_or(0, root_of) {
                 let name = name(world, node);
-                return Err(format!("{name}'s tree of partition {} is of the past", partition.0));
+                return Err(format!(
+                    "{name}'s Merkle tree for partition {} is out of date",
+                    partition.0
+                ));
             }
         }
     }

@@ -72,7 +72,7 @@ impl Summary {
         let runs = self.runs;
         let rare = |(_, armed): &(_, &u64)| has(ARMED_RUNS_MIN) && **armed * ARMED_ONE_IN < runs;
         let rare = self.armed.iter().filter(rare).map(|(name, armed)| {
-            format!("{name} was put to the test in {armed} of {runs} runs: too few")
+            format!("{name} was checked in only {armed} of {runs} runs, which is too few")
         });
         let never = |name: &&str| has(MARKS_RUNS_MIN) && !self.reached.contains_key(name);
         let never = MARKS.iter().map(|mark| mark.name).filter(never);
@@ -93,13 +93,13 @@ impl Summary {
         let _ = writeln!(
             text,
             "{runs} runs (seeds {first} to {last}), {events} events in {seconds:.1} s \
-             ({per_second:.0} a second)\n"
+             ({per_second:.0} per second)\n"
         );
         let _ = writeln!(text, "Commands");
         for (word, count) in &self.commands {
             let _ = writeln!(text, "{count:>12}  {word}");
         }
-        let _ = writeln!(text, "\nClasses of faults, and in how many runs each was there");
+        let _ = writeln!(text, "\nFault classes, with the number of runs that included each");
         for (name, runs) in &self.classes {
             let _ = writeln!(text, "{runs:>12}  {name}");
         }
@@ -107,26 +107,27 @@ impl Summary {
         for (name, count) in &self.counters {
             let _ = writeln!(text, "{count:>12}  {}", name.replace('_', " "));
         }
-        let _ = writeln!(text, "\nChecks, and in how many runs each was put to the test");
+        let _ = writeln!(text, "\nChecks, with the number of runs that exercised each");
         for (name, armed) in &self.armed {
             let _ = writeln!(text, "{armed:>12}  {name}");
         }
-        let _ = writeln!(text, "\nRare paths, and how many runs took each");
+        let _ = writeln!(text, "\nRare paths, with the number of runs that took each");
         for (name, runs, says) in self.marks() {
             let _ = writeln!(text, "{runs:>12}  {name}: {says}");
         }
         if self.runs < MARKS_RUNS_MIN || self.cut_short > 0 {
             let _ = writeln!(
                 text,
-                "\nJudged by whole runs alone: a check that fewer than one in {ARMED_ONE_IN} of \
-                 {ARMED_RUNS_MIN} puts to the test, a path that none of {MARKS_RUNS_MIN} takes"
+                "\nCoverage requirements apply only to full-length runs: each check must be \
+                 exercised in one run out of {ARMED_ONE_IN} (from {ARMED_RUNS_MIN} runs on), and \
+                 each path taken at least once (from {MARKS_RUNS_MIN} runs on)"
             );
         }
         for complaint in self.complaints() {
             let _ = writeln!(text, "\n{complaint}");
         }
         for (seed, (check, why)) in &self.broken {
-            let _ = writeln!(text, "\nSeed {seed} breaks {check}: {why}");
+            let _ = writeln!(text, "\nSeed {seed} violates {check}: {why}");
         }
         text
     }

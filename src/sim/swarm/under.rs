@@ -44,7 +44,7 @@ pub fn text(scenario: &str, seed: u64) -> Result<String, BadInput> {
     let setup = bare.setup();
     let mut nodes: Vec<_> = setup.nodes.iter().filter(|node| !node.joins_later()).collect();
     if nodes.len() > NODES_MAX {
-        let allowed = format!("at most {NODES_MAX} for hostile runs");
+        let allowed = format!("at most {NODES_MAX} for fault-injection runs");
         return Err(BadInput::new("config.nodes", nodes.len().to_string(), allowed));
     }
     // The first never leaves: seeds come first, or who joins would find nobody.
@@ -61,7 +61,7 @@ pub fn text(scenario: &str, seed: u64) -> Result<String, BadInput> {
     let until_ms = draw::FAULTS_UNTIL_MS as f64 + settle(&setup.config).as_ms_f64();
     let config = if config.is_null() { json!({}) } else { config };
     let drawn = json!({
-        "version": 1, "title": format!("Hostile run of seed {seed}"), "seed": seed,
+        "version": 1, "title": format!("Fault-injection run, seed {seed}"), "seed": seed,
         "config": config, "script": script, "until_ms": until_ms.min(36_000_000.0),
     });
     Ok(drawn.to_string())
@@ -130,7 +130,7 @@ mod tests {
     fn what_cannot_be_played_is_refused_by_name() {
         let many = RING.replace("\"nodes\": 5", "\"nodes\": 61");
         let refusal = text(&many, 1).expect_err("too many").to_string();
-        assert_eq!(refusal, "config.nodes: found 61, allowed at most 60 for hostile runs");
+        assert_eq!(refusal, "config.nodes: found 61, allowed at most 60 for fault-injection runs");
         assert!(text("{", 1).is_err());
     }
 

@@ -14,7 +14,9 @@ pub fn homes_are_the_first_of_the_walk(world: &World) -> Result<(), String> {
         !met.take(n).map(|step| step.node).eq(ring.homes(partition).iter().copied())
     };
     match ring.partitions().find(is_other) {
-        Some(PartitionId(at)) => Err(format!("the walk of partition {at} meets others first")),
+        Some(PartitionId(at)) => Err(format!(
+            "the replicas of partition {at} are not the first nodes of its preference list"
+        )),
         None => Ok(()),
     }
 }

@@ -13,12 +13,15 @@ use crate::sim::verbs::{Acts, Change, Named, Verb, names, side};
 const CLOG_MS_MAX: u64 = 60_000;
 
 object! {
-    /// Messages are held for a while. They arrive in another order than they were sent.
+    /// Holds up the messages between two groups of nodes. They then arrive out of order.
     ClogForm, "an object with from, to, for_ms and one_way" {
+        /// The nodes on one side.
         from: Vec<Name>,
+        /// The nodes on the other side.
         to: Vec<Name>,
-        /// Messages that are sent in this time leave only at its end.
+        /// How long the link is clogged. Messages sent during this time are released at its end.
         for_ms: Millis<1, CLOG_MS_MAX>,
+        /// If true, only messages from `from` to `to` are affected. Default: false.
         one_way: Option<bool> = default,
     }
 }

@@ -22,11 +22,13 @@ words!(
 );
 
 object! {
+    /// Crashes a node, which loses everything in its memory.
     CrashForm, "an object with node and disk" {
+        /// The name of the node.
         node: Name,
-        /// What happens to the disk. "keep", also if left out: it has what was durable. "lose": it
-        /// is empty. "torn": it also has the first part of the last flush. "old": it is as it was
-        /// at the last backup, or empty if there was none.
+        /// What happens to the disk. "keep" (default): flushed data survives. "lose": the disk is
+        /// wiped. "torn": part of the last flush survives too. "old": the disk is restored from its
+        /// last backup, or wiped if there is none.
         disk: Option<DiskFate> = default,
     }
 }

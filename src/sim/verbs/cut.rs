@@ -8,9 +8,13 @@ use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb, names, side};
 
 object! {
+    /// Starts a network partition between two groups of nodes. `heal` ends it.
     CutForm, "an object with from, to and one_way" {
+        /// The nodes on one side.
         from: Vec<Name>,
+        /// The nodes on the other side.
         to: Vec<Name>,
+        /// If true, only messages from `from` to `to` are affected. Default: false.
         one_way: Option<bool> = default,
     }
 }

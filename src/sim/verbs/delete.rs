@@ -11,20 +11,25 @@ use crate::sim::verbs::put::PutCommand;
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 
 object! {
-    /// A put of a tombstone by a client.
+    /// Deletes a key by writing a tombstone.
     DeleteForm, "an object with key" {
-        /// The name of the operation; d1, d2 … if left out.
+        /// The operation's name, for later references. Default: d1, d2 and so on.
         name as "as": Option<Name> = default,
         /// The client's name in captions and on the ring, such as "Ann". For display only.
         client: Option<Name> = default,
+        /// The key to delete.
         key: Option<KeyText> = default,
+        /// Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+        /// replicas.
         key_for: Option<Vec<Name>> = default,
+        /// The node that the client contacts. Default: a random node.
         via: Option<Name> = default,
-        /// An earlier operation on the same key: the client gives its context back.
+        /// The name of an earlier operation on the same key. The delete supersedes the versions
+        /// that it saw.
         context: Option<Name> = default,
-        /// W for this one operation.
+        /// The write quorum for this operation only.
         w: Option<Quorum> = default,
-        /// As of a put.
+        /// The client retries the request after this time, as if it had received no response.
         again_ms: Option<Interval> = default,
     }
 }

@@ -9,10 +9,13 @@ use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
 object! {
+    /// Changes the health of a node's disk.
     DiskForm, "an object with node and is" {
+        /// The name of the node.
         node: Name,
-        /// Full: the node reads from it, and it takes no more copies. Failing: the process ends
-        /// with the first flush, which fails, and starts again when the disk is well.
+        /// The disk's new state. "well": healthy. "slow": flushes take longer. "full": the node
+        /// serves reads but rejects writes. "failing": the node stops at its next flush, and
+        /// restarts when the disk is well.
         is: Health,
     }
 }

@@ -10,13 +10,15 @@ use crate::sim::grammar::terms::{Name, ZoneText};
 use crate::sim::verbs::{Acts, Named, Verb};
 
 object! {
-    /// A node joins the ring: a new one, or one that is outside it.
+    /// Adds a node to the ring: a new node, or an existing one that is not a member.
     JoinForm, "an object with name, via, weight, zone, seed_node" {
+        /// The name of the node.
         name: Name,
-        /// The member that the administrator tells. If left out, the new node itself is told. It
-        /// knows only the seeds.
+        /// The member that records the join. Default: the new node itself, which knows only the
+        /// seed nodes.
         via: Option<Name> = default,
-        /// How many tokens it gets, compared with the others: 2 means twice as many as 1.
+        /// The node's relative share of the tokens: weight 2 gets twice as many as weight 1.
+        /// Default: 1.
         weight: Option<Factor> = default,
         /// The data centre of a new node.
         zone: Option<ZoneText> = default,

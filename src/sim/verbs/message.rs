@@ -25,14 +25,17 @@ words!(
 );
 
 object! {
-    /// One message that is on its way, and what happens to it.
+    /// Drops, holds, delivers or duplicates one message that is in flight.
     MessageForm, "an object with from, to, kind, nth and do" {
+        /// The sender.
         from: Name,
+        /// The receiver.
         to: Name,
-        /// As the log calls it.
+        /// The type of the message.
         kind: MessageKind,
-        /// Which one, if there are several: 1 is the oldest; 1 if left out.
+        /// Which message, if several match: 1 is the oldest. Default: 1.
         nth: Option<Whole<1, 100_000>> = default,
+        /// What to do with the message.
         act as "do": HandWord,
     }
 }

@@ -114,12 +114,13 @@ macro_rules! verbs {
         pub enum Command { $($kind($type)),+ }
 
         object! {
-            /// A moment and exactly one of the others. Boxed, because a script may be long.
+            /// A script entry: `at_ms` and exactly one command or `expect`.
             #[cfg_attr(
                 all(test, not(target_arch = "wasm32")),
                 schemars(extend("required" = ["at_ms"], "minProperties" = 2, "maxProperties" = 2))
             )]
             EntryForm, "an object with at_ms and one action" {
+                /// When the entry runs, in virtual milliseconds.
                 at_ms: Option<Moment> = default,
                 $($verb: Option<Box<<$type as Verb>::Form>> = default,)+
                 expect: Option<Box<PredicateForm>> = default,
@@ -217,8 +218,9 @@ verbs! {
 }
 
 object! {
-    /// Which node.
+    /// A command that applies to one node.
     NodeOnly, "an object with node" {
+        /// The name of the node.
         node: Name,
     }
 }

@@ -55,8 +55,9 @@ fn mixture(parts: &[PartForm]) -> Result<Mixture, BadInput> {
     }
     let is_whole = parts.is_empty() || (sum - 1.0).abs() < 1e-6;
     if !is_whole || parts.len() > PARTS_MAX {
-        let found = format!("a list of {} whose p add up to {}", parts.len(), plain(sum));
-        let allowed = format!("up to {PARTS_MAX} parts whose p add up to 1, or an empty list");
+        let found = format!("a list of {} whose p values add up to {}", parts.len(), plain(sum));
+        let allowed =
+            format!("up to {PARTS_MAX} components whose p values add up to 1, or an empty list");
         return Err(BadInput::new("", found, allowed));
     }
     Ok(read.into())

@@ -11,9 +11,11 @@ use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
 object! {
+    /// Skews a node's wall clock. Its timers are not affected.
     SkewForm, "an object with node and ms" {
+        /// The name of the node.
         node: Name,
-        /// By how much the node's clock is moved: forward, or back if negative.
+        /// How far the wall clock jumps: forward if positive, back if negative.
         ms: SignedMillis,
     }
 }

@@ -9,9 +9,11 @@ use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
 object! {
+    /// Slows a node down.
     SlowForm, "an object with node and factor" {
+        /// The name of the node.
         node: Name,
-        /// Everything takes this many times as long; 1 is normal.
+        /// The slowdown: 2 means that everything takes twice as long, and 1 is normal speed.
         factor: Factor,
     }
 }

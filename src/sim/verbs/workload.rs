@@ -19,33 +19,36 @@ const VALUE_BYTES_MAX: u64 = 65_536;
 const VALUE_BYTES: u32 = 16;
 
 object! {
-    /// Clients that keep asking. Clients times keys are at most 1,000,000, of all loads together.
+    /// Starts clients that send requests continuously. Clients × keys, summed over all workloads,
+    /// must not exceed 1,000,000.
     WorkloadForm, "an object with clients, keys, read_fraction, ops_per_second, for_ms and others" {
+        /// The number of clients.
         clients: Whole<1, CLIENTS_MAX>,
-        /// How many keys: key-0, key-1 and so on, the same in all loads; for carts cart-0 and so
-        /// on.
+        /// The number of keys. All workloads share the names key-0, key-1 and so on (cart-0 and so
+        /// on with `cart`).
         keys: Whole<1, KEYS_MAX>,
-        /// What part of the requests are gets; 0.5 if left out.
+        /// The fraction of requests that are reads. Default: 0.5.
         read_fraction: Option<Fraction> = default,
-        /// What part of the other requests are deletes; 0 if left out.
+        /// The fraction of writes that are deletes. Default: 0.
         delete_fraction: Option<Fraction> = default,
-        /// Requests a second from all clients together, also while others wait for their answers.
-        /// If left out, each client waits for its answer before its next request.
+        /// The total request rate, regardless of pending responses. If omitted, each client waits
+        /// for a response before it sends its next request.
         ops_per_second: Option<Factor> = default,
-        /// How long a client that waits for its answer then pauses before its next request.
+        /// The range of a client's pause between a response and its next request.
         think_ms: Option<Between> = default,
-        /// After this time the clients make no new requests.
+        /// How long the clients keep sending requests.
         for_ms: Interval,
-        /// The exponent of Zipf's law: some keys get more requests than others. 0: all get the
-        /// same.
+        /// The exponent of a Zipf distribution of key popularity. Default: 0, which is uniform.
         zipf: Option<Exponent> = default,
+        /// The size of each value. Default: 16.
         value_bytes: Option<Whole<1, VALUE_BYTES_MAX>> = default,
-        /// The node that all clients ask; any, by chance, for each request if left out.
+        /// The node that all clients contact. Default: a random node for each request.
         via: Option<Name> = default,
-        /// Values are lists of items. Before a client writes, it reads, merges siblings, and adds
-        /// or deletes one item.
+        /// If true, values are shopping carts: a client reads one, merges its siblings, adds or
+        /// removes an item, and writes it back.
         cart: Option<bool> = default,
-        /// A client that wrote a key reads it at once. Reads that miss the new value are counted.
+        /// If true, a client reads each key right after writing it. Reads that miss the write are
+        /// counted.
         read_back: Option<bool> = default,
     }
 }
@@ -62,15 +65,27 @@ impl Verb for Workload {
             Err(BadInput::new(field, found.to_owned(), allowed.to_owned()))
         };
         if form.ops_per_second.is_some() && form.think_ms.is_some() {
-            let found = "think_ms beside ops_per_second";
-            return refused("think_ms", found, "one of the two: at a rate nobody waits");
+            let found = "both think_ms and ops_per_second";
+            return refused(
+                "think_ms",
+                found,
+                "only one of them, because clients do not wait at a fixed request rate",
+            );
         }
         if is_cart && form.value_bytes.is_some() {
-            return refused("value_bytes", "a size", "none: the value of a cart is its items");
+            return refused(
+                "value_bytes",
+                "a size",
+                "no value with cart, because a cart's size depends on its items",
+            );
         }
         let reads_back = form.read_back.unwrap_or(false);
         if is_cart && reads_back {
-            return refused("read_back", "true", "false: whoever changes a cart has just read it");
+            return refused(
+                "read_back",
+                "true",
+                "false with cart, because a client already reads a cart before changing it",
+            );
         }
         let fraction = |given: Option<Fraction>, default| {
             Probability::from_f64(given.map_or(default, |given| given.0))

@@ -37,26 +37,26 @@ export class BadFlag extends Mistake {
 /** `called` is the command as people type it: in a clone, and with the package, they differ. */
 export const usage = (
   called: string,
-) => `A node of a real ring, or a whole simulated world, under Node.
+) => `Starts a node of a real ring, or a server that runs simulations.
 
   ${called} --ring RING --name NAME --listen HOST:PORT [--join ADDRESS]
   ${called} --world --listen HOST:PORT
 
-  --ring RING          the ring's name: a-z, 0-9 and -, at most 32
-  --name NAME          this node's name in it: letters, digits, _ and -, at most 16
-  --listen HOST:PORT   where it serves HTTP and sockets (port 0: any that is free)
+  --ring RING          the ring's name: up to 32 characters from a-z, 0-9 and -
+  --name NAME          this node's name: up to 16 letters, digits, _ and -
+  --listen HOST:PORT   the address for HTTP and WebSockets (port 0 picks a free port)
   --join ADDRESS       a node to join through: HOST:PORT, or a URL (https, wss, http, ws).
-                       May be repeated. Without it the node founds the ring
-  --secret-file FILE   holds the ring's secret, 32 hex digits; or the variable DYNAMO_SECRET.
-                       Without either a founder makes one and keeps it in its folder
-  --data DIR           its folder, made when missing (default: .dynamo/RING/NAME)
-  --n N --r R --w W    copies of each key, and answers that a get and a put wait for;
-                       the same for every node of the ring. Default: the values stored in its
+                       May be repeated. Without it, the node founds a new ring
+  --secret-file FILE   the file with the ring's secret, 32 hex digits (default: DYNAMO_SECRET).
+                       Without either, a founding node generates one in its data folder
+  --data DIR           the data folder, created if missing (default: .dynamo/RING/NAME)
+  --n N --r R --w W    the replication factor, read quorum and write quorum, which must be
+                       the same on every node. Default: the values stored in the data
                        folder, or 3, 2, 2. N cannot change after the ring is founded
-  --advertise URL      where others reach it, such as https://HOST (default: its --listen address)
-  --origin ORIGIN      a page that may speak to it, beside those of this machine
-  --lan                allows --listen on something else than loopback
-  --world              serve POST /run instead: a scenario in, its result out
+  --advertise URL      the URL that other nodes use, such as https://HOST (default: --listen)
+  --origin ORIGIN      allow browser requests from this origin, as well as from localhost
+  --lan                allow a --listen address other than loopback
+  --world              serve POST /run instead, which runs a scenario and returns its result
 `;
 
 const OPTIONS = {
@@ -85,25 +85,25 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   const { values } = parseFlags({ args, options: OPTIONS });
   const listen = address('listen', required('listen', values.listen, 'HOST:PORT'));
   if (!values.lan && !isLoopback(listen.host)) {
-    throw bad('listen', listen.host, 'a loopback address; --lan opens it to the network');
+    throw bad('listen', listen.host, 'a loopback address; add --lan to listen on the network');
   }
   const isEverywhere = /^(0\.0\.0\.0|\[::\])$/.test(listen.host);
   if (isEverywhere && !values.world && values.advertise === undefined) {
-    const allowed = `ws://…: nobody can dial ${listen.host}`;
+    const allowed = `a ws://… URL, because other nodes cannot connect to ${listen.host}`;
     throw bad('advertise', 'nothing', allowed);
   }
   const origins = values.origin ?? [];
   const secretFile = values['secret-file'];
   if (values.world) {
     for (const flag of NODES_OWN) {
-      if (values[flag] !== undefined) throw bad(flag, String(values[flag]), 'nothing with --world');
+      if (values[flag] !== undefined) throw bad(flag, String(values[flag]), 'only without --world');
     }
     return { kind: 'world', listen, origins, secretFile };
   }
   const ring = required('ring', values.ring, 'a name');
-  if (!RING.test(ring)) throw bad('ring', ring, 'a-z, 0-9 and -, 1 to 32 of them');
+  if (!RING.test(ring)) throw bad('ring', ring, '1 to 32 characters from a-z, 0-9 and -');
   const name = required('name', values.name, 'a name');
-  if (!NAME.test(name)) throw bad('name', name, 'letters, digits, _ and -, 1 to 16 of them');
+  if (!NAME.test(name)) throw bad('name', name, '1 to 16 letters, digits, _ and -');
   const { data = `.dynamo/${ring}/${name}` } = values;
   const advertise = values.advertise === undefined ? undefined : advertised(values.advertise, ring);
   const join = (values.join ?? []).map((text) => ({
@@ -114,7 +114,7 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   for (const flag of ['n', 'r', 'w'] as const) {
     const found = values[flag];
     if (found === undefined) continue;
-    if (!/^[1-9]\d{0,2}$/.test(found)) throw bad(flag, found, 'a whole number from 1');
+    if (!/^[1-9]\d{0,2}$/.test(found)) throw bad(flag, found, 'a positive integer');
     config[flag] = Number(found);
   }
   return { kind: 'node', ring, name, listen, join, origins, secretFile, data, advertise, config };
@@ -141,7 +141,7 @@ function bad(flag: string, found: string, allowed: string): BadFlag {
 export function address(flag: string, text: string): Address {
   const found = /^(\[[0-9a-fA-F:]+\]|[^:\s/]+):(\d{1,5})$/.exec(text);
   const port = Number(found?.[2] ?? -1);
-  const allowed = 'HOST:PORT, the port from 0 to 65535';
+  const allowed = 'HOST:PORT with a port from 0 to 65535';
   if (!found?.[1] || port < 0 || port > 65_535) throw bad(flag, text, allowed);
   return { host: found[1], port };
 }
@@ -158,7 +158,7 @@ export function socketUrl(flag: string, text: string, ring: string): string {
   }
   const [, prefix, named = ring] =
     /^(.*?)(?:\/rings\/([^/]+)(?:\/socket)?)?\/?$/.exec(url.pathname) ?? [];
-  if (named !== ring) throw bad(flag, `a URL of the ring ${named}`, `one of the ring ${ring}`);
+  if (named !== ring) throw bad(flag, `a URL for the ring ${named}`, `a URL for the ring ${ring}`);
   url.pathname = `${prefix}/rings/${ring}/socket`;
   return url.href.replace(/^http/, 'ws');
 }

@@ -18,8 +18,8 @@ export async function listening(
   server.listen(port, host.replace(/^\[|\]$/g, ''));
   await once(server, 'listening').catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EADDRINUSE') throw error;
-    const allowed = 'allowed a free port; port 0 is any';
-    throw new Mistake(`${flag}: found ${host}:${port}, where a program listens, ${allowed}`);
+    const allowed = 'allowed a free port (port 0 picks one)';
+    throw new Mistake(`${flag}: found ${host}:${port}, which is already in use, ${allowed}`);
   });
   return `${host}:${(server.address() as AddressInfo).port}`;
 }

@@ -61,12 +61,12 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     targets: flags.join,
     rejoins: !found,
     onTrap: (thrown) => {
-      console.error('The module stopped, and this process with it:', thrown);
+      console.error('The wasm module crashed, so the process is exiting:', thrown);
       process.exit(70);
     },
     onTaken: () => {
-      const found = `found ${name}, which a running process of the ring ${ring} has`;
-      console.error(`✕ --name: ${found}, allowed a name that is free`);
+      const found = `found ${name}, which a running node of the ring ${ring} already uses`;
+      console.error(`✕ --name: ${found}, allowed an unused name`);
       void end(2);
     },
     log: (line) => console.error(`${name}: ${line}`),
@@ -125,12 +125,14 @@ function tell(
   file: string,
 ): void {
   const through = joined.map((seed) => seed.name).join(', ');
-  const how = through ? `joins ${ring} through ${through}` : `founds ${ring}, or is in it already`;
+  const how = through
+    ? `joins ${ring} through ${through}`
+    : `founds ${ring}, or resumes its membership`;
   const header = `-H "Authorization: Bearer $(cat ${file})"`;
   const key = `http://${at}/rings/${ring}/keys/greeting`;
   console.log(`Node ${name} at http://${at} ${how}. Its secret is in ${file}. Try:`);
   console.log(`  curl ${header} -X PUT -d hello ${key}`);
   console.log(`  curl ${header} ${key}`);
   const fragment = `#ring=${ring}.SECRET&via=${address}`;
-  console.log(`A tab of the page joins it at ${fragment}`);
+  console.log(`To join from a browser tab, open the page with ${fragment}`);
 }

@@ -28,7 +28,7 @@ export function nodeSecret(flags: NodeFlags): { secret: string; file: string; is
     );
   }
   if (!given && flags.join.length > 0) {
-    const where = 'the founder stores it in its folder, in the file "secret"';
+    const where = 'the founding node stores it in the file "secret" in its data folder';
     throw new BadFlag(`--secret-file: found nothing, allowed the ring’s secret: ${where}`);
   }
   return { secret: given ?? randomBytes(16).toString('hex'), file, isStored: false };

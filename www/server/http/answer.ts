@@ -111,7 +111,7 @@ export async function readBody(
 
 /** The client has gone in the middle, or its chunks are none: no fault of this host. */
 function brokenOff(): never {
-  throw new Refusal(400, 'body: found only a part of it, allowed the whole');
+  throw new Refusal(400, 'body: the upload ended early; send the request again');
 }
 
 export function joined(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
@@ -137,7 +137,7 @@ export function isSame(one: string, other: string): boolean {
 export function checkSecret(request: Request, secret: string): void {
   const token = /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '')?.[1];
   if (token && isSame(token.toLowerCase(), secret.toLowerCase())) return;
-  const found = token ? 'another secret than the one kept here' : 'no secret';
+  const found = token ? 'a different secret' : 'no secret';
   const why = `Authorization: found ${found}, allowed Bearer and the secret, 32 hex digits`;
   throw new Refusal(401, why, { 'WWW-Authenticate': 'Bearer' });
 }

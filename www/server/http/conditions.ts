@@ -6,7 +6,7 @@
 
 import { Refusal } from './answer.ts';
 
-const CONTEXT = 'X-Dynamo-Context says which versions a write replaces, and nothing else does';
+const CONTEXT = 'use X-Dynamo-Context to say which versions a write supersedes';
 
 const UNHONOURED: readonly { header: string; status: number; instead: string }[] = [
   { header: 'Content-Range', status: 400, instead: 'a put replaces the whole value' },
@@ -19,13 +19,12 @@ const UNHONOURED: readonly { header: string; status: number; instead: string }[]
 /** Refuses a put or a delete that counts on what would not happen. */
 export function checkWrite(headers: Headers): void {
   for (const { header, status, instead } of UNHONOURED) {
-    const found = headers.get(header);
-    if (found === null) continue;
-    throw new Refusal(status, `${header}: found ${found}, allowed nothing: ${instead}`);
+    if (!headers.has(header)) continue;
+    throw new Refusal(status, `${header}: this header is not supported; ${instead}`);
   }
   const coding = headers.get('Content-Encoding');
   if (coding === null || coding.toLowerCase() === 'identity') return;
-  const why = 'allowed identity: say it in X-Dynamo-Meta-Encoding, and decode what you get';
+  const why = 'allowed identity; store the encoding in X-Dynamo-Meta-Encoding and decode on read';
   const accepted = { 'Accept-Encoding': 'identity' };
   throw new Refusal(415, `Content-Encoding: found ${coding}, ${why}`, accepted);
 }
@@ -37,7 +36,7 @@ export function conditional(request: Request, found: Response): Response {
   if (found.status !== 200 || tag === null) return found;
   const wanted = request.headers.get('If-Match');
   if (wanted !== null && !isAmong(tag, wanted)) {
-    throw new Refusal(412, `If-Match: found ${wanted}, but the value here has ${tag}`, {
+    throw new Refusal(412, `If-Match: found ${wanted}, but the current value has the ETag ${tag}`, {
       ETag: tag,
     });
   }

@@ -4,15 +4,15 @@ import { Refusal } from './answer.ts';
 
 export const KEY_BYTES_MAX = 1024;
 /** Clients and proxies take them for the way to another folder, also when written %2E. */
-const DOTS = 'the keys . and .. go into the query: /rings/RING/keys?key=..';
+const DOTS = 'pass the keys . and .. in the query: /rings/RING/keys?key=..';
 
 /** The key of `/keys/KEY`, or of `/keys?key=KEY`, which can name every key. */
 export function keyOf(segment: string | undefined, search: string): Uint8Array {
   const named = /[?&]key=([^&]*)/.exec(search)?.[1];
   if (segment !== undefined && named !== undefined) {
-    throw new Refusal(400, 'key: found one in the path and one in the query, allowed one');
+    throw new Refusal(400, 'key: give it either in the path or in the query, not in both');
   }
-  if (segment?.includes('/')) throw new Refusal(400, 'key: found a /, which is written %2F');
+  if (segment?.includes('/')) throw new Refusal(400, 'key: found a /; write it as %2F');
   // In a query a plus is a space.
   const bytes = decoded(segment ?? named?.replaceAll('+', ' ') ?? '');
   if (bytes.length === 0) throw new Refusal(400, `key: found nothing, allowed a key; ${DOTS}`);

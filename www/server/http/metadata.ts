@@ -35,15 +35,15 @@ export function metadataOf(headers: Headers, isDecoded: boolean): Record<string,
     const isExtended = header.endsWith('*');
     const name = header.slice(PREFIX.length, isExtended ? -1 : undefined);
     if (!TOKEN.test(name) || name === CONTENT_TYPE || name === '__proto__') {
-      throw new Refusal(400, `${header}: found this name, which no answer can have`);
+      throw new Refusal(400, `${header}: this name is not valid in a response header`);
     }
     metadata[name] = isExtended ? extended(header, value) : utf8(header, value, isDecoded);
   }
   const pairs = metadataHeaders(metadata);
   const length = pairs.reduce((sum, pair) => sum + pair.join(': \r\n').length, 0);
   if (length <= HEADERS_BYTES_MAX) return metadata;
-  const found = `found ${length} bytes as headers of an answer, allowed ${HEADERS_BYTES_MAX}`;
-  throw new Refusal(413, `metadata: ${found}; keep the rest in the value`);
+  const found = `found ${length} bytes of response headers, allowed ${HEADERS_BYTES_MAX}`;
+  throw new Refusal(413, `metadata: ${found}; move the rest into the value`);
 }
 
 function extended(header: string, value: string): string {

@@ -16,11 +16,11 @@ const SCHEMAS = {
     required: ['error'],
     additionalProperties: false,
     properties: {
-      error: text('What was found, and what is allowed'),
-      deleted: { type: 'boolean', description: 'With 404: whether a delete is known of' },
-      definite: { type: 'boolean', description: 'Whether the request surely had no effect' },
-      needed: { type: 'integer', description: 'Answers of nodes that were needed' },
-      reached: { type: 'integer', description: 'Nodes that were reached' },
+      error: text('What went wrong'),
+      deleted: { type: 'boolean', description: 'With 404: whether the key has a tombstone' },
+      definite: { type: 'boolean', description: 'Whether the request definitely had no effect' },
+      needed: { type: 'integer', description: 'The number of responses that the quorum required' },
+      reached: { type: 'integer', description: 'The number of nodes that were reached' },
     },
   },
   Siblings: {
@@ -32,7 +32,7 @@ const SCHEMAS = {
       properties: {
         value_base64: text('The value'),
         metadata: { type: 'object', additionalProperties: { type: 'string' } },
-        deleted: { type: 'boolean', description: 'This sibling is a delete' },
+        deleted: { type: 'boolean', description: 'This sibling is a tombstone' },
         clock: { type: 'object', additionalProperties: { type: 'integer' } },
       },
     },
@@ -43,8 +43,11 @@ const SCHEMAS = {
     properties: {
       nodes: { type: 'array', items: { type: 'object' } },
       beliefs: { type: 'object', additionalProperties: { type: 'string' } },
-      keys: { type: 'integer', description: 'Keys that this node holds' },
-      hints: { type: 'integer', description: 'Hints that this node holds' },
+      keys: { type: 'integer', description: 'The number of keys that this node stores' },
+      hints: {
+        type: 'integer',
+        description: 'The number of hinted replicas that this node stores',
+      },
       counts: { type: 'object', additionalProperties: { type: 'integer' } },
       transport: { type: 'object' },
     },
@@ -52,12 +55,12 @@ const SCHEMAS = {
 };
 
 const HEADERS: Record<string, Json> = {
-  'X-Dynamo-Context': text('The versions that this answer has seen: for the next put'),
-  'X-Dynamo-Deleted': text('Whether the key was deleted or never there', {
+  'X-Dynamo-Context': text('The context of this response; pass it with the next write'),
+  'X-Dynamo-Deleted': text('Whether the key was deleted, as opposed to never written', {
     enum: ['true', 'false'],
   }),
-  ETag: text('Changes with the value and its metadata'),
-  Allow: text('The methods of this address'),
+  ETag: text('Changes whenever the value or its metadata changes'),
+  Allow: text('The methods that this path supports'),
   'Retry-After': text('Seconds'),
   'WWW-Authenticate': text('Bearer'),
   'Accept-Encoding': text('identity'),
@@ -71,8 +74,8 @@ export const failed = (description: string, headers: Json = {}) => {
   return { description, headers, content: asJson(ref('Error')) };
 };
 const COMMON = {
-  400: failed('The request is wrong; the error says what is allowed'),
-  403: failed('The page that asks is not on the list'),
+  400: failed('The request is invalid; the error says what is allowed'),
+  403: failed('The request’s origin is not allowed'),
   429: failed('Too many requests', header('Retry-After')),
   503: failed('A definite failure: nothing was written', header('Retry-After', false)),
 };

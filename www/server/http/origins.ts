@@ -30,7 +30,7 @@ function isRequestAllowed({ headers, url }: Request, allowed: readonly string[])
 export function checkOrigin(request: Request, allowed: readonly string[]): void {
   const origin = request.headers.get('Origin');
   if (origin === null || isRequestAllowed(request, allowed)) return;
-  throw new Refusal(403, `Origin: found ${origin}, which is not on this host’s list`);
+  throw new Refusal(403, `Origin: found ${origin}, which this server does not allow`);
 }
 
 /** The answer to a page's question beforehand, or to a plain `OPTIONS`. */

@@ -40,7 +40,7 @@ export function router<Service extends RouterOptions>(
     try {
       const seconds = buckets?.take(address);
       if (seconds) {
-        const error = `requests: more than ${rate?.perSecond} a second from one address`;
+        const error = `too many requests: the limit is ${rate?.perSecond} per second per address`;
         throw new Refusal(429, error, { 'Retry-After': String(seconds) });
       }
       checkOrigin(request, origins);

@@ -21,6 +21,6 @@ test('a text is read in every encoding that people save it in, with a mark and w
 });
 
 test('bytes that are no text are refused by what they are not', () => {
-  expect(() => textOf(Uint8Array.of(0x7b, 0xe9, 0x7d))).toThrow('bytes that are no UTF-8');
-  expect(() => textOf(Uint8Array.of(0x7b, 0, 0x7d))).toThrow('bytes that are no UTF-16');
+  expect(() => textOf(Uint8Array.of(0x7b, 0xe9, 0x7d))).toThrow('bytes that are not valid UTF-8');
+  expect(() => textOf(Uint8Array.of(0x7b, 0, 0x7d))).toThrow('bytes that are not valid UTF-16');
 });

@@ -8,7 +8,7 @@ export function textOf(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encoding, STRICT).decode(bytes);
   } catch {
-    throw new Error(`bytes that are no ${encoding.slice(0, 6).toUpperCase()}`);
+    throw new Error(`bytes that are not valid ${encoding.slice(0, 6).toUpperCase()}`);
   }
 }
 

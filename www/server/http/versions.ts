@@ -28,9 +28,7 @@ export async function versionsAnswer(
 
 /** The header tells it to a `HEAD` too. Another 404, of a wrong address, has none. */
 export function nothing(deleted: boolean): Response {
-  const error = deleted
-    ? 'what was under this key is deleted'
-    : 'nothing is under this key, and no delete is known of';
+  const error = deleted ? 'the key was deleted' : 'the key was not found';
   return json({ error, deleted }, 404, { 'X-Dynamo-Deleted': String(deleted) });
 }
 

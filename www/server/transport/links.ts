@@ -138,13 +138,16 @@ export class Links {
   add(wire: Wire, target: Target | null = null): Link | null {
     if (this.#all.size >= LINKS_MAX || !this.#owner.isReady()) {
       this.counters.sockets_refused += 1;
-      wire.close(CLOSE.later, 'come again later');
+      wire.close(CLOSE.later, 'try again later');
       if (target) this.#dialler.failed(target);
       return null;
     }
     const link = new Link(wire, target, { ms: Date.now() - this.#begunAt, id: this.#id });
     this.#all.add(link);
-    link.timer = setTimeout(() => this.#refuse(link, CLOSE.noGreeting, 'no greeting'), GREETING_MS);
+    link.timer = setTimeout(
+      () => this.#refuse(link, CLOSE.noGreeting, 'no handshake received'),
+      GREETING_MS,
+    );
     // The hello contains the secret, so a caller must prove that it knows the secret first.
     if (target) this.#sendHello(link);
     return link;
@@ -163,7 +166,7 @@ export class Links {
   /** What came over a link. The first message is the greeting. */
   message(link: Link, data: Uint8Array | string): void {
     if (!this.#all.has(link)) return;
-    if (typeof data === 'string') this.#refuse(link, CLOSE.notBytes, 'bytes are wanted');
+    if (typeof data === 'string') this.#refuse(link, CLOSE.notBytes, 'expected a binary message');
     else if (data.length > PACKET_BYTES_MAX) this.oversized(link);
     else if (link.claim === null) this.#greet(link, data);
     else if (this.#isHurried(link, data)) this.counters.packets_hurried += 1;
@@ -224,7 +227,7 @@ export class Links {
     this.#byNode.clear();
     for (const { timer, wire } of all) {
       if (timer) clearTimeout(timer);
-      wire.close(CLOSE.goingAway, 'going away');
+      wire.close(CLOSE.goingAway, 'shutting down');
     }
   }
 
@@ -275,7 +278,7 @@ export class Links {
     this.#byNode.set(node, links);
     const [oldest] = links;
     if (oldest && links.length > LINKS_PER_NODE_MAX) {
-      this.#drop(oldest, CLOSE.superseded, 'a newer socket took its place');
+      this.#drop(oldest, CLOSE.superseded, 'replaced by a newer connection');
     }
     this.#owner.linked(node);
   }
@@ -303,7 +306,7 @@ export class Links {
     const { claim, life, own } = link;
     if (claim === null) return;
     if (claim === this.#owner.node()) {
-      if (life?.id === own.id) this.#refuse(link, CLOSE.refused, 'this is you');
+      if (life?.id === own.id) this.#refuse(link, CLOSE.refused, 'the node connected to itself');
       else if (life && isOlder(own, life)) this.#refuse(link, CLOSE.taken, TAKEN);
       else if (isLate) this.#refuse(link, CLOSE.refused, TAKEN);
       return;
@@ -314,7 +317,7 @@ export class Links {
     else if (!life && !isLate) return;
     else if (others.some(({ isAlive }) => isAlive)) this.#refuse(link, CLOSE.taken, TAKEN);
     // When the last of them is gone, this one is let in.
-    else if (isLate) for (const other of others) this.#drop(other, CLOSE.superseded, 'no answer');
+    else if (isLate) for (const other of others) this.#drop(other, CLOSE.superseded, 'no response');
   }
 
   #pass(packet: Uint8Array): void {

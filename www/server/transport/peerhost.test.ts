@@ -118,7 +118,7 @@ test('a failed append is an indefinite failure, and the node starts from its jou
   journal.appends.at(-1)?.fail(new Error('the disk is full'));
   expect(await put).toMatchObject({ outcome: 'failed', definite: false });
   expect(await node.get(bytes('kept'), HOW)).toMatchObject({ outcome: 'failed', definite: true });
-  expect(() => node.view()).toThrow('starting again');
+  expect(() => node.view()).toThrow('restarting');
   journal.isFree = true;
   await soon(() => node.isMember());
   const got = await node.get(bytes('kept'), HOW);
@@ -156,7 +156,7 @@ test('a request that takes too long is an indefinite failure', async () => {
   journal.isFree = false;
   const reply = await node.put(bytes('k'), bytes('v'), {}, { ...HOW, timeoutMs: 30 });
   expect(reply).toMatchObject({ outcome: 'failed', definite: false });
-  expect(reply.error).toBe('no answer within 30 ms');
+  expect(reply.error).toBe('no response within 30 ms');
   journal.isFree = true;
   journal.appends.at(-1)?.done();
 });

@@ -44,7 +44,7 @@ const PATIENCE_MS = 60_000;
 const AGAIN_MS = 1_000;
 /** Who is refused tries again for ever; what is new of that is told, so often at most. */
 const TOLD_MAX = 100;
-const STARTING = 'the node is starting again';
+const STARTING = 'the node is restarting';
 
 type Waiting = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTimeout> };
 
@@ -77,13 +77,13 @@ export class PeerHost implements RingNode {
         if (this.#isJoining) this.join(node);
       },
       alien: (address: string, why: string) => {
-        const how = this.isMember() ? 'has no link to' : 'cannot join through';
+        const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
         this.#tellOnce(`${how} ${address}: ${why}`);
       },
       taken: () => {
         if (this.#isStopped) return;
         if (options.onTaken) options.onTaken();
-        else this.#tellOnce('another process has the name of this node, and answers');
+        else this.#tellOnce('another running process already uses this node’s name');
       },
     };
     this.links = new Links(owner, options.connect);
@@ -141,7 +141,7 @@ export class PeerHost implements RingNode {
   async stop(): Promise<void> {
     this.#isStopped = true;
     const stopped = this.#driver?.stop();
-    this.#discard('the node is going away');
+    this.#discard('the node is shutting down');
     await stopped;
   }
 
@@ -164,7 +164,9 @@ export class PeerHost implements RingNode {
       const torn = bytes.length - kept;
       // A journal that is discarded whole held nothing.
       if (kept > 0)
-        this.#options.log(`the journal's last ${torn} bytes were torn, and are cut off`);
+        this.#options.log(
+          `discarded an incomplete write of ${torn} bytes at the end of the journal`,
+        );
       await journal.cut(kept);
     }
     const damagedAt = peer.journalDamagedAt();
@@ -224,7 +226,7 @@ export class PeerHost implements RingNode {
     return new Promise((resolve) => {
       const request = this.#call(submit);
       const ms = how.timeoutMs || PATIENCE_MS;
-      const expire = () => this.#answer(failed(request, `no answer within ${ms} ms`, false));
+      const expire = () => this.#answer(failed(request, `no response within ${ms} ms`, false));
       this.#waiting.set(request, { resolve, timer: setTimeout(expire, ms) });
     });
   }
@@ -248,12 +250,12 @@ export class PeerHost implements RingNode {
 
   /** An append failed for good: what this node believes is no longer what it has written. */
   #startAgain(error: unknown): void {
-    this.#options.log(`the journal could not be written, so the node starts again: ${error}`);
+    this.#options.log(`the journal could not be written, so the node is restarting: ${error}`);
     this.#discard('the journal could not be written');
     const again = () => {
       if (this.#isStopped) return;
       this.#begin().catch((thrown: unknown) => {
-        this.#options.log(`the node could not start again: ${thrown}`);
+        this.#options.log(`the node failed to restart: ${thrown}`);
         setTimeout(again, AGAIN_MS);
       });
     };

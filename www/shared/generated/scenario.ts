@@ -123,7 +123,7 @@ export interface ConfigForm {
    */
   admission_p99_ms?: number | null;
   /**
-   * [low, high] in milliseconds, low not above high
+   * A range in milliseconds, as [low, high].
    *
    * @minItems 2
    * @maxItems 2
@@ -172,60 +172,92 @@ export interface PartitioningForm {
   partitions?: number | null;
 }
 /**
- * One-way latency, loss, duplication and damage; in a script what is left out stays as it is.
+ * Network latency, loss, duplication and corruption. In a script, omitted fields keep their
+ * current values.
  */
 export interface NetworkForm {
   /**
-   * [low, high] in milliseconds, low not above high
+   * The one-way latency of a message, as [low, high] in milliseconds. Default: [1, 10].
    *
    * @minItems 2
    * @maxItems 2
    */
   latency_ms?: number[] | null;
   /**
-   * How long a put takes from its coordinator to a replica, in place of `latency_ms`: parts
-   * whose shares add up to 1. An empty list takes that back.
+   * The latency distribution of a write from coordinator to replica, overriding
+   * `latency_ms`. The probabilities must add up to 1. An empty list removes the override.
    */
   put_ms?: PartForm[] | null;
+  /**
+   * Like `put_ms`, for write acknowledgements.
+   */
   put_answer_ms?: PartForm[] | null;
+  /**
+   * Like `put_ms`, for read requests.
+   */
   get_ms?: PartForm[] | null;
+  /**
+   * Like `put_ms`, for read responses.
+   */
   get_answer_ms?: PartForm[] | null;
   /**
-   * What a message takes longer from one zone to another.
+   * Extra latency for messages between zones. Default: 0.
    */
   between_zones_ms?: number | null;
+  /**
+   * The probability that a message is lost. Default: 0.
+   */
   loss?: number | null;
+  /**
+   * The probability that a message arrives twice. Default: 0.
+   */
   duplicate?: number | null;
   /**
-   * Bytes of a message are damaged, or missing: its receiver refuses it.
+   * The probability that a message is corrupted, so that its receiver discards it. Default:
+   * 0.
    */
   corrupt?: number | null;
 }
 /**
- * A part of a distribution: its share, and either of the two laws.
+ * One component of a latency distribution. Give either `pareto` or `exponential`.
  */
 export interface PartForm {
+  /**
+   * The probability of this component.
+   */
   p: number;
   pareto?: ParetoForm | null;
   exponential?: ExponentialForm | null;
 }
 /**
- * Longer than x with the probability (xm / x)^alpha; xm, the shortest, in milliseconds.
+ * A Pareto distribution: the latency exceeds x ms with probability (xm / x)^alpha.
  */
 export interface ParetoForm {
+  /**
+   * The minimum latency, in milliseconds.
+   */
   xm: number;
+  /**
+   * The shape: smaller values give a longer tail.
+   */
   alpha: number;
 }
 /**
- * Longer than x with the probability e^(-lambda x): the mean is 1 / lambda milliseconds.
+ * An exponential distribution with a mean of 1 / lambda ms.
  */
 export interface ExponentialForm {
+  /**
+   * The rate per millisecond.
+   */
   lambda: number;
 }
 /**
- * A moment and exactly one of the others. Boxed, because a script may be long.
+ * A script entry: `at_ms` and exactly one command or `expect`.
  */
 export interface EntryForm {
+  /**
+   * When the entry runs, in virtual milliseconds.
+   */
   at_ms: number | null;
   put?: PutForm | null;
   get?: GetForm | null;
@@ -257,6 +289,10 @@ export interface PutForm {
    * The name of the operation; p1, p2 … if left out.
    */
   as?: string | null;
+  /**
+   * The client's name in captions and on the ring, such as "Ann". For display only.
+   */
+  client?: string | null;
   key?: string | null;
   /**
    * Instead of `key`: nodes that are all among the first N of the key's preference list.
@@ -299,6 +335,10 @@ export interface GetForm {
    * The name of the operation; g1, g2 … if left out.
    */
   as?: string | null;
+  /**
+   * The client's name in captions and on the ring, such as "Ann". For display only.
+   */
+  client?: string | null;
   key?: string | null;
   key_for?: string[] | null;
   via?: string | null;
@@ -308,41 +348,60 @@ export interface GetForm {
   r?: number | null;
 }
 /**
- * A put of a tombstone by a client.
+ * Deletes a key by writing a tombstone.
  */
 export interface DeleteForm {
   /**
-   * The name of the operation; d1, d2 … if left out.
+   * The operation's name, for later references. Default: d1, d2 and so on.
    */
   as?: string | null;
+  /**
+   * The client's name in captions and on the ring, such as "Ann". For display only.
+   */
+  client?: string | null;
+  /**
+   * The key to delete.
+   */
   key?: string | null;
+  /**
+   * Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+   * replicas.
+   */
   key_for?: string[] | null;
+  /**
+   * The node that the client contacts. Default: a random node.
+   */
   via?: string | null;
   /**
-   * An earlier operation on the same key: the client gives its context back.
+   * The name of an earlier operation on the same key. The delete supersedes the versions
+   * that it saw.
    */
   context?: string | null;
   /**
-   * W for this one operation.
+   * The write quorum for this operation only.
    */
   w?: number | null;
   /**
-   * As of a put.
+   * The client retries the request after this time, as if it had received no response.
    */
   again_ms?: number | null;
 }
 /**
- * A node joins the ring: a new one, or one that is outside it.
+ * Adds a node to the ring: a new node, or an existing one that is not a member.
  */
 export interface JoinForm {
+  /**
+   * The name of the node.
+   */
   name: string;
   /**
-   * The member that the administrator tells. If left out, the new node itself is told. It
-   * knows only the seeds.
+   * The member that records the join. Default: the new node itself, which knows only the
+   * seed nodes.
    */
   via?: string | null;
   /**
-   * How many tokens it gets, compared with the others: 2 means twice as many as 1.
+   * The node's relative share of the tokens: weight 2 gets twice as many as weight 1.
+   * Default: 1.
    */
   weight?: number | null;
   /**
@@ -355,57 +414,106 @@ export interface JoinForm {
   seed_node?: boolean | null;
 }
 /**
- * Which node.
+ * A command that applies to one node.
  */
 export interface NodeOnly {
+  /**
+   * The name of the node.
+   */
   node: string;
 }
+/**
+ * Crashes a node, which loses everything in its memory.
+ */
 export interface CrashForm {
+  /**
+   * The name of the node.
+   */
   node: string;
   /**
-   * What happens to the disk. "keep", also if left out: it has what was durable. "lose": it
-   * is empty. "torn": it also has the first part of the last flush. "old": it is as it was
-   * at the last backup, or empty if there was none.
+   * What happens to the disk. "keep" (default): flushed data survives. "lose": the disk is
+   * wiped. "torn": part of the last flush survives too. "old": the disk is restored from its
+   * last backup, or wiped if there is none.
    */
   disk?: 'keep' | 'lose' | 'torn' | 'old' | null;
 }
+/**
+ * Changes the health of a node's disk.
+ */
 export interface DiskForm {
+  /**
+   * The name of the node.
+   */
   node: string;
   /**
-   * Full: the node reads from it, and it takes no more copies. Failing: the process ends
-   * with the first flush, which fails, and starts again when the disk is well.
+   * The disk's new state. "well": healthy. "slow": flushes take longer. "full": the node
+   * serves reads but rejects writes. "failing": the node stops at its next flush, and
+   * restarts when the disk is well.
    */
   is: 'well' | 'full' | 'failing' | 'slow';
 }
+/**
+ * Slows a node down.
+ */
 export interface SlowForm {
+  /**
+   * The name of the node.
+   */
   node: string;
   /**
-   * Everything takes this many times as long; 1 is normal.
+   * The slowdown: 2 means that everything takes twice as long, and 1 is normal speed.
    */
   factor: number;
 }
+/**
+ * Skews a node's wall clock. Its timers are not affected.
+ */
 export interface SkewForm {
+  /**
+   * The name of the node.
+   */
   node: string;
   /**
-   * By how much the node's clock is moved: forward, or back if negative.
+   * How far the wall clock jumps: forward if positive, back if negative.
    */
   ms: number;
 }
+/**
+ * Starts a network partition between two groups of nodes. `heal` ends it.
+ */
 export interface CutForm {
+  /**
+   * The nodes on one side.
+   */
   from: string[];
+  /**
+   * The nodes on the other side.
+   */
   to: string[];
+  /**
+   * If true, only messages from `from` to `to` are affected. Default: false.
+   */
   one_way?: boolean | null;
 }
 /**
- * Messages are held for a while. They arrive in another order than they were sent.
+ * Holds up the messages between two groups of nodes. They then arrive out of order.
  */
 export interface ClogForm {
+  /**
+   * The nodes on one side.
+   */
   from: string[];
+  /**
+   * The nodes on the other side.
+   */
   to: string[];
   /**
-   * Messages that are sent in this time leave only at its end.
+   * How long the link is clogged. Messages sent during this time are released at its end.
    */
   for_ms: number;
+  /**
+   * If true, only messages from `from` to `to` are affected. Default: false.
+   */
   one_way?: boolean | null;
 }
 /**
@@ -413,67 +521,80 @@ export interface ClogForm {
  */
 export interface Nothing {}
 /**
- * Clients that keep asking. Clients times keys are at most 1,000,000, of all loads together.
+ * Starts clients that send requests continuously. Clients × keys, summed over all workloads,
+ * must not exceed 1,000,000.
  */
 export interface WorkloadForm {
+  /**
+   * The number of clients.
+   */
   clients: number;
   /**
-   * How many keys: key-0, key-1 and so on, the same in all loads; for carts cart-0 and so
-   * on.
+   * The number of keys. All workloads share the names key-0, key-1 and so on (cart-0 and so
+   * on with `cart`).
    */
   keys: number;
   /**
-   * What part of the requests are gets; 0.5 if left out.
+   * The fraction of requests that are reads. Default: 0.5.
    */
   read_fraction?: number | null;
   /**
-   * What part of the other requests are deletes; 0 if left out.
+   * The fraction of writes that are deletes. Default: 0.
    */
   delete_fraction?: number | null;
   /**
-   * Requests a second from all clients together, also while others wait for their answers.
-   * If left out, each client waits for its answer before its next request.
+   * The total request rate, regardless of pending responses. If omitted, each client waits
+   * for a response before it sends its next request.
    */
   ops_per_second?: number | null;
   /**
-   * How long a client that waits for its answer then pauses before its next request.
+   * The range of a client's pause between a response and its next request.
    *
    * @minItems 2
    * @maxItems 2
    */
   think_ms?: number[] | null;
   /**
-   * After this time the clients make no new requests.
+   * How long the clients keep sending requests.
    */
   for_ms: number;
   /**
-   * The exponent of Zipf's law: some keys get more requests than others. 0: all get the
-   * same.
+   * The exponent of a Zipf distribution of key popularity. Default: 0, which is uniform.
    */
   zipf?: number | null;
+  /**
+   * The size of each value. Default: 16.
+   */
   value_bytes?: number | null;
   /**
-   * The node that all clients ask; any, by chance, for each request if left out.
+   * The node that all clients contact. Default: a random node for each request.
    */
   via?: string | null;
   /**
-   * Values are lists of items. Before a client writes, it reads, merges siblings, and adds
-   * or deletes one item.
+   * If true, values are shopping carts: a client reads one, merges its siblings, adds or
+   * removes an item, and writes it back.
    */
   cart?: boolean | null;
   /**
-   * A client that wrote a key reads it at once. Reads that miss the new value are counted.
+   * If true, a client reads each key right after writing it. Reads that miss the write are
+   * counted.
    */
   read_back?: boolean | null;
 }
 /**
- * One message that is on its way, and what happens to it.
+ * Drops, holds, delivers or duplicates one message that is in flight.
  */
 export interface MessageForm {
+  /**
+   * The sender.
+   */
   from: string;
+  /**
+   * The receiver.
+   */
   to: string;
   /**
-   * As the log calls it.
+   * The type of the message.
    */
   kind:
     | 'put'
@@ -509,9 +630,12 @@ export interface MessageForm {
     | 'bury'
     | 'bury-answer';
   /**
-   * Which one, if there are several: 1 is the oldest; 1 if left out.
+   * Which message, if several match: 1 is the oldest. Default: 1.
    */
   nth?: number | null;
+  /**
+   * What to do with the message.
+   */
   do: 'drop' | 'hold' | 'deliver' | 'duplicate';
 }
 /**
@@ -647,12 +771,31 @@ export interface StepForm {
    * How many new seeds the task is given with.
    */
   try_again?: number | null;
+  quiz?: QuizForm | null;
+  /**
+   * The main points of the lesson, one per line.
+   *
+   * @minItems 2
+   * @maxItems 5
+   */
+  recap?: string[] | null;
+  table?: TableForm | null;
 }
 /**
  * What the page shows and what is selected there. What is left out is not selected.
  */
 export interface LookForm {
-  view?: 'ring' | 'sequence' | 'membership' | 'merkle' | 'versions' | 'charts' | 'compare' | null;
+  view?:
+    | 'ring'
+    | 'sequence'
+    | 'membership'
+    | 'merkle'
+    | 'versions'
+    | 'charts'
+    | 'compare'
+    | 'placement'
+    | 'growth'
+    | null;
   node?: string | null;
   key?: string | null;
   op?: string | null;
@@ -660,6 +803,10 @@ export interface LookForm {
    * Virtual milliseconds in a second on screen.
    */
   speed_ms?: number | null;
+  /**
+   * How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys.
+   */
+  depth?: number | null;
 }
 /**
  * A prediction, before the run shows what happens.
@@ -719,4 +866,99 @@ export interface TaskForm {
    * 1 to 30 words
    */
   hint: string;
+  /**
+   * Script entries that solve the task. "Show me" runs them.
+   *
+   * @minItems 1
+   * @maxItems 50
+   */
+  solution?: EntryForm[] | null;
+  /**
+   * The parts of the task, shown as a checklist.
+   *
+   * @minItems 1
+   * @maxItems 6
+   */
+  progress?: ProgressForm[] | null;
+  /**
+   * After an attempt that did not solve the task, the first entry that holds is shown.
+   *
+   * @minItems 1
+   * @maxItems 4
+   */
+  feedback?: FeedbackForm[] | null;
+}
+export interface ProgressForm {
+  /**
+   * 1 to 30 words
+   */
+  text: string;
+  when: PredicateForm;
+}
+export interface FeedbackForm {
+  when: PredicateForm;
+  /**
+   * 1 to 40 words
+   */
+  say: string;
+}
+/**
+ * An exam-style question, whose answer does not depend on the run.
+ */
+export interface QuizForm {
+  /**
+   * 1 to 60 words
+   */
+  question: string;
+  /**
+   * @minItems 2
+   * @maxItems 4
+   */
+  choices: QuizChoiceForm[];
+}
+export interface QuizChoiceForm {
+  /**
+   * 1 to 30 words
+   */
+  text: string;
+  /**
+   * Why this choice is right or wrong.
+   */
+  why: string;
+  /**
+   * True for exactly one of the choices.
+   */
+  right?: boolean | null;
+}
+/**
+ * A table that is shown in place of the view.
+ */
+export interface TableForm {
+  /**
+   * @minItems 1
+   * @maxItems 4
+   *
+   * Items: 1 to 30 words
+   */
+  columns: string[];
+  /**
+   * @minItems 1
+   * @maxItems 8
+   */
+  rows: RowForm[];
+}
+export interface RowForm {
+  /**
+   * One for each column.
+   *
+   * @minItems 1
+   * @maxItems 4
+   *
+   * Items: 1 to 30 words
+   */
+  cells: string[];
+  /**
+   * The number of a built-in lesson to link to.
+   */
+  lesson?: number | null;
 }

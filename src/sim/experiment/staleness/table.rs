@@ -130,9 +130,9 @@ fn to_json(row: &Row) -> Json {
 
 fn text(rows: &[Row]) -> String {
     let mut text = String::from(
-        "How stale is a get? A put, and so long after its answer a get: the chance that it misses\n\
-         the put. Who coordinates keeps no copy, and nothing repairs. The model is WARS, with the\n\
-         same latencies; published is Table 4 of the same paper (PVLDB 5(8), 2012).\n",
+        "Probability of a stale read, by the time since a write was acknowledged. The \
+         coordinator is\nnot a replica, and repair is off. \"model\" is the WARS model with the \
+         same latencies, and\n\"published\" is Table 4 of the PBS paper (PVLDB 5(8), 2012).\n",
     );
     let mut before = "";
     for row in rows {

@@ -30,11 +30,11 @@ initSync({ module: bytes });
 const face = worldApi({
   build: (scenario) => new Sim(scenario),
   onTrap: (thrown) => {
-    console.error('The module stopped, and this process with it:', thrown);
+    console.error('The wasm module crashed, so the process is exiting:', thrown);
     setTimeout(() => Deno.exit(70), 100);
   },
   origins: LOOPBACK,
 });
 const onListen = (at: { port: number }) =>
-  console.log(`A simulated world is at http://127.0.0.1:${at.port}`);
+  console.log(`The simulation server is at http://127.0.0.1:${at.port}`);
 Deno.serve({ hostname: '127.0.0.1', port, onListen }, (request) => face(request));

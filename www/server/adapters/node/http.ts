@@ -38,5 +38,5 @@ function errorHandler(error: unknown): Response {
     return json({ error: `malformed request: ${error.message}` }, 400, { Connection: 'close' });
   }
   console.error(error);
-  return json({ error: 'internal error; see the log of this server' }, 500);
+  return json({ error: 'internal error; see the server log' }, 500);
 }

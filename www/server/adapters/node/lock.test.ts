@@ -15,7 +15,7 @@ beforeEach(() => {
 
 test('a folder has one owner, and is free when it lets go', () => {
   const letGo = lockFolder(folder);
-  expect(() => lockFolder(folder)).toThrow(`held by the running process ${process.pid}`);
+  expect(() => lockFolder(folder)).toThrow(`locked by the running process ${process.pid}`);
   letGo();
   lockFolder(folder)();
 });
@@ -44,7 +44,7 @@ onLinux('a killed process holds no lock, also when its parent never asks for it'
   const patiently = { timeout: 4_000 };
   await expect.poll(() => stat(parent.pid)[1], patiently).toBe('(sleep)');
   writeFileSync(join(folder, 'lock'), JSON.stringify({ pid, started: stat()[21] }));
-  expect(() => lockFolder(folder)).toThrow('held by the running process');
+  expect(() => lockFolder(folder)).toThrow('locked by the running process');
   process.kill(pid, 'SIGKILL');
   await expect.poll(() => stat()[2], patiently).toBe('Z');
   lockFolder(folder)();
@@ -59,7 +59,7 @@ test('without /proc, a lock is stale if it is older than the process with its id
     );
   for (const lockedAt of [Date.now() + HOUR, undefined]) {
     leave(lockedAt);
-    expect(() => lockFolder(folder)).toThrow('held by the running process');
+    expect(() => lockFolder(folder)).toThrow('locked by the running process');
   }
   leave(Date.now() - HOUR);
   lockFolder(folder)();

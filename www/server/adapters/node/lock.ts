@@ -26,13 +26,17 @@ export function lockFolder(folder: string): () => void {
     if (found === null) continue;
     const holder = holderIn(found);
     if (holder && isAlive(holder)) {
-      const why = `held by the running process ${holder.pid}; --data names another folder`;
+      const why =
+        `locked by the running process ${holder.pid}; stop it, or choose another folder with ` +
+        '--data';
       throw new Mistake(`${folder}: ${why}`);
     }
     // Left by a process that is gone. Another process that sees this too may be a step ahead.
     letGo(path, found);
   }
-  throw new Mistake(`${path}: cannot be taken; if no node runs in this folder, remove it`);
+  throw new Mistake(
+    `${path}: cannot acquire the lock; if no node is running in this folder, delete the file`,
+  );
 }
 
 /** What Linux tells of a process. Other systems tell nothing. */

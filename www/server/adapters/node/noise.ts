@@ -8,7 +8,7 @@ const ANSWERS: Record<string, readonly [status: string, error: string]> = {
     '431 Request Header Fields Too Large',
     `headers: found more than ${maxHeaderSize} bytes, allowed ${maxHeaderSize}`,
   ],
-  ERR_HTTP_REQUEST_TIMEOUT: ['408 Request Timeout', 'the request did not come whole in time'],
+  ERR_HTTP_REQUEST_TIMEOUT: ['408 Request Timeout', 'the request was not received in time'],
 };
 const NO_REQUEST = ['400 Bad Request', 'the request is not HTTP/1.1'] as const;
 

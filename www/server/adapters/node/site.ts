@@ -62,10 +62,10 @@ export function serveSite(folder: string): RequestListener {
     }
     const path = decoded(url.replace(/[?#].*/s, ''));
     const file = files.get(path?.endsWith('/') ? `${path}index.html` : (path ?? ''));
-    if (!file) return say(out, 404, 'nothing is here');
+    if (!file) return say(out, 404, 'not found');
     file.answer(path ?? '', headers, out).catch((error: unknown) => {
       console.error(error);
-      if (!out.headersSent) say(out, 500, 'this file cannot be read; the log says more');
+      if (!out.headersSent) say(out, 500, 'the file cannot be read; see the server log');
       else out.destroy();
     });
   };

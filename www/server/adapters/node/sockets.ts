@@ -65,7 +65,10 @@ export const dial: Connect = (target, failed, links) => {
   socket.once('unexpected-response', (request, { statusCode }) => {
     request.destroy();
     const isElsewhere = statusCode === 404;
-    links.turnedAway(target, isElsewhere ? 'no such ring is there' : `it answers ${statusCode}`);
+    links.turnedAway(
+      target,
+      isElsewhere ? 'there is no such ring at this address' : `it returned status ${statusCode}`,
+    );
     failed();
   });
   socket.once('open', () => {

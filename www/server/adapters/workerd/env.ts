@@ -45,7 +45,7 @@ const STORE_MIB = 16;
 export function checkReady(env: Env): void {
   const error = secretError(secret(env));
   if (!error) return;
-  const cause = `this deployment has no secret that it can use (DYNAMO_SECRET: ${error})`;
+  const cause = `this deployment has no valid secret (DYNAMO_SECRET: ${error})`;
   const advice = 'save 32 hex digits in a file, then: npx wrangler secret put DYNAMO_SECRET < FILE';
   throw new Refusal(503, `${cause}; ${advice}`);
 }

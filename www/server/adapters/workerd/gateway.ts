@@ -9,13 +9,16 @@ import { RING_ROUTES, WORLD_ROUTES } from '../../http/routes/api.ts';
 import { ALTERNATIVES, type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
 
 const SUMMARY =
-  '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run for a ' +
-  'simulated world.';
+  '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run to ' +
+  'run a simulation.';
 const PATHS = '/, /run, /rooms, /rings/… and /nodes/NAME/rings/…';
 const NAMED_NODE_ROUTES = RING_ROUTES.map((route) => ({
   ...route,
   path: `/nodes/{node}${route.path}`,
-  parameters: [parameter('path', 'node', 'The node to ask'), ...(route.parameters ?? [])],
+  parameters: [
+    parameter('path', 'node', 'The node that handles the request'),
+    ...(route.parameters ?? []),
+  ],
 }));
 const ROUTES = [...RING_ROUTES, ...NAMED_NODE_ROUTES, ...WORLD_ROUTES];
 
@@ -68,6 +71,6 @@ async function toNode(request: Request, env: Env, requested?: string): Promise<R
   } catch (error) {
     console.error(`${name}: ${error}`);
     const details = { definite: false, needed: 0, reached: 0 };
-    throw new Refusal(504, 'the node ended before it answered', {}, details);
+    throw new Refusal(504, 'the node stopped before it responded', {}, details);
   }
 }

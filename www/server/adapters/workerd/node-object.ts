@@ -145,7 +145,7 @@ export class NodeObject extends DurableObject<Env> {
       // Of the settings, or of a journal that is not for them.
       const why = thrown instanceof Error ? thrown.message : String(thrown);
       const more = { definite: true, needed: 0, reached: 0 };
-      throw new Refusal(503, `the node does not start: ${why}`, {}, more);
+      throw new Refusal(503, `the node failed to start: ${why}`, {}, more);
     });
     return this.#starting;
   }
@@ -154,7 +154,7 @@ export class NodeObject extends DurableObject<Env> {
     const { env, ctx } = this;
     const name = this.#name;
     if (name === undefined) {
-      throw new Refusal(503, `this node is not among those of the ring: ${nodes(env).join(', ')}`);
+      throw new Refusal(503, `this node is not in the ring’s node list: ${nodes(env).join(', ')}`);
     }
     const Peer = ownModule();
     const options = {
@@ -178,14 +178,14 @@ export class NodeObject extends DurableObject<Env> {
       journal: new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written')),
       connect: dial(env),
       targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),
-      onTrap: () => ctx.abort('the module stopped'),
+      onTrap: () => ctx.abort('the wasm module crashed'),
       log: (line) => console.error(`${name}: ${line}`),
     });
     this.#host = host;
     this.#startedAt = Date.now();
     // Sockets of a node that is no more: what was greeted over them is forgotten.
     for (const socket of ctx.getWebSockets()) {
-      if (!this.#links.has(socket)) close(socket, 1001, 'the node has started again');
+      if (!this.#links.has(socket)) close(socket, 1001, 'the node has restarted');
     }
     this.#stay(this.#startedAt + AT_LEAST_MS);
     this.#watch();

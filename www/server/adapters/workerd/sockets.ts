@@ -23,7 +23,7 @@ async function open(env: Env, target: Target): Promise<WebSocket> {
     : await fetch(target.address.replace(/^ws/, 'http'), { headers });
   if (response.webSocket) return response.webSocket;
   await response.body?.cancel();
-  throw new Error(`no socket but ${response.status}`);
+  throw new Error(`the WebSocket upgrade failed with status ${response.status}`);
 }
 
 function attach(socket: WebSocket, target: Target, links: Links): void {

@@ -16,7 +16,7 @@ export { RoomsObject } from './rooms-object.ts';
 export class WorldObject extends DurableObject<Env> {
   readonly #face = worldApi({
     build: ownModule(),
-    onTrap: () => this.ctx.abort('the module stopped'),
+    onTrap: () => this.ctx.abort('the wasm module crashed'),
     secret: secret(this.env),
     origins: origins(this.env),
     wallMsMax: runMs(this.env),

@@ -28,7 +28,7 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
   const face = worldApi({
     build: (scenario) => new Sim(scenario),
     onTrap: (thrown) => {
-      console.error('The module stopped, and this process with it:', thrown);
+      console.error('The wasm module crashed, so the process is exiting:', thrown);
       setTimeout(() => process.exit(70), 100);
     },
     secret,
@@ -44,6 +44,6 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
     });
   }
   const header = secret ? ' -H "Authorization: Bearer $SECRET"' : '';
-  console.log(`A simulated world is at http://${at}. Try:`);
+  console.log(`The simulation server is at http://${at}. Try:`);
   console.log(`  curl http://${at}/run${header} --data-binary @www/content/scenarios/story.json`);
 }

@@ -332,7 +332,8 @@ test('a write that counts on what nobody does is refused by name', async () => {
       const headers = { [name]: value };
       const { node, status, response } = await ask({}, KEY, { ...init, headers });
       expect(status, name).toBe(name === 'Content-Encoding' ? 415 : 400);
-      expect((await response.json()).error).toContain(`${name}: found ${value}, allowed`);
+      const why = status === 415 ? `found ${value}, allowed` : 'this header is not supported; ';
+      expect((await response.json()).error).toContain(`${name}: ${why}`);
       expect(node.asked).toEqual([]);
     }
   }
@@ -407,14 +408,14 @@ test('errors say what was found and what is allowed', async () => {
   };
   const long = { method: 'PUT', body: 'x'.repeat((1 << 20) + 1) };
   expect(await error(long)).toBe(
-    'body: found more than 1048576 bytes, allowed 1048576; put it under several keys',
+    'body: found more than 1048576 bytes, allowed 1048576; split it across several keys',
   );
   const full = { ...long, body: 'x'.repeat(1 << 20), headers: { 'X-Dynamo-Meta-Who': 'ann' } };
   expect(await error(full)).toMatch(/found 1048618 bytes with its metadata, allowed 1048576/);
   const key = `/rings/ducks/keys/${'k'.repeat(1025)}`;
   expect(await error({}, key)).toBe('key: found 1025 bytes, allowed 1 to 1024');
   const wrong = { headers: { Authorization: `Bearer ${SECRET.replace('0', 'f')}` } };
-  expect(await error(wrong)).toMatch(/found another secret than the one kept here/);
+  expect(await error(wrong)).toMatch(/found a different secret/);
   expect(await error({ headers: { Authorization: '' } })).toMatch(/found no secret/);
 });
 

@@ -41,7 +41,7 @@ export function ringApi(service: RingService): Handler {
 /** The HTTP API of the simulator. */
 export function worldApi(options: WorldOptions): Handler {
   const about = aboutRoutes(
-    'a simulated world. POST a scenario’s JSON to /run and get its result.',
+    'a simulation server. POST a scenario’s JSON to /run to get its result.',
     (own) => openapi([...own, ...WORLD_ROUTES]),
   );
   return router([...about, ...WORLD_ROUTES], { ...options, running: 0 }, '/ and /run');

@@ -14,7 +14,7 @@ import type { RequestOptions, RingService } from '../service.ts';
 import { nothing, versionsAnswer } from '../versions.ts';
 
 const TIMEOUT_MS_MAX = 60_000;
-const SPLIT_ADVICE = 'put it under several keys';
+const SPLIT_ADVICE = 'split it across several keys';
 const DISK_FULL = 'the disk is full, and this delete supersedes no stored version';
 /** Failure reasons that are the client's error, so that a retry cannot help. */
 const CLIENT_ERRORS: Record<string, number> = { 'too large': 413, 'bad quorum': 400 };
@@ -53,13 +53,13 @@ const get: Operation<RingService> = {
       headers: CONTEXT_HEADER,
       content: { 'multipart/mixed': {}, ...asJson(ref('Siblings')) },
     },
-    304: { description: 'The value has a tag in If-None-Match', headers: VALUE_HEADERS },
+    304: { description: 'The value’s ETag matches If-None-Match', headers: VALUE_HEADERS },
     ...ERRORS,
-    404: failed('The key has no value. Without X-Dynamo-Deleted, the URL is wrong', {
+    404: failed('The key has no value. If X-Dynamo-Deleted is absent, the URL is wrong', {
       ...header('X-Dynamo-Context', false),
       ...header('X-Dynamo-Deleted', false),
     }),
-    412: failed('The value has no tag in If-Match', header('ETag')),
+    412: failed('The value’s ETag does not match If-Match', header('ETag')),
   },
   async handle(call, service) {
     const { node, key, options } = await parse(call, service);

@@ -48,7 +48,7 @@ export const member: Route<RingService> = {
     ],
     responses: {
       202: { description: 'The node is leaving, or has been removed', content },
-      409: failed('The ring cannot do without the node'),
+      409: failed('Removing the node would lose data or quorums'),
       ...NODE_ERRORS,
     },
     async handle({ url, params }, service) {

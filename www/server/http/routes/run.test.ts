@@ -37,7 +37,7 @@ test('a world that takes too long is ended, freed, and says how far it came', as
   const response = await face({ build: () => endless, wallMsMax: 20 })(post());
   expect(response.status).toBe(503);
   const { error } = (await response.json()) as { error: string };
-  expect(error).toMatch(/^0\.02 s of wall time were over when the world stood at 123 of 1000 ms/);
+  expect(error).toMatch(/^the time limit of 0\.02 s was reached after 123 of 1000 simulated ms/);
   expect(endless.freed).toBe(true);
 });
 

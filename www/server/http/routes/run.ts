@@ -54,7 +54,9 @@ export const run: Route<WorldOptions & { running: number }> = {
     async handle({ request }, worlds) {
       const { bodyBytesMax = BODY_BYTES_MAX, wallMsMax = WALL_MS_MAX, runsMax = RUNS_MAX } = worlds;
       if (worlds.running >= runsMax) {
-        throw new Refusal(429, `${runsMax} worlds are running already`, { 'Retry-After': '1' });
+        throw new Refusal(429, `${runsMax} simulations are already running`, {
+          'Retry-After': '1',
+        });
       }
       worlds.running += 1;
       try {
@@ -93,16 +95,16 @@ async function play(
     while (!world.advance(until, SLICE_EVENTS)) {
       await othersTurn();
       // Nobody waits for the result any more.
-      if (signal.aborted) throw new Refusal(GONE, 'the client has gone');
+      if (signal.aborted) throw new Refusal(GONE, 'the client disconnected');
       const now = performance.now();
       spentMs += now - previous || ASSUMED_SLICE_MS;
       previous = now;
       if (spentMs < wallMsMax) continue;
       const at = Math.floor(world.frame()[NOW] ?? 0);
-      const limit = `${wallMsMax / 1000} s of wall time were over`;
+      const limit = `the time limit of ${wallMsMax / 1000} s was reached`;
       throw new Refusal(
         503,
-        `${limit} when the world stood at ${at} of ${until} ms; try a smaller one`,
+        `${limit} after ${at} of ${until} simulated ms; try a smaller scenario`,
       );
     }
     return json(world.state());
