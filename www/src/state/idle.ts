@@ -1,5 +1,6 @@
 /** Skips the stretches of a lesson in which nothing visible happens. */
 
+import { isBackground } from '../engine/frame';
 import type { App } from './app';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
@@ -35,7 +36,9 @@ export class IdleSkipper {
   get #isIdle(): boolean {
     const { run, ui, playback, guide } = this.app;
     const isGuided = guide.phase === 'playing' || (guide.isLesson && guide.phase === 'task');
-    if (!isGuided || !playback.goal || playback.beats.isPlaying || !playback.isCalm) return false;
+    if (!isGuided || !playback.goal || playback.beats.isPlaying) return false;
+    if (!playback.player.playing) return false;
+    for (let i = 0; i < run.frame.messages; i++) if (!isBackground(run.frame.kind(i))) return false;
     const isLoaded = run.snap?.loads.some((one) => one.at_ms + one.workload.for_ms > run.frame.now);
     return VIEWS.includes(ui.view) && !isLoaded;
   }
