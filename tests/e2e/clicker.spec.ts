@@ -54,8 +54,9 @@ test('a reload under ?lesson= keeps the step and the task’s progress', async (
   await expect(panelOf(page)).toContainText(/\b1 of \d (done|conditions)/);
   await page.reload();
   await expect(panelOf(page)).toContainText(/\b1 of \d (done|conditions)/);
-  await button(page, 'Skip').click();
+  await button(page, 'Skip').press('Enter');
   await expect(button(page, 'Next')).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toBeFocused();
   await page.goto('/?lesson=3');
   await expect(panelOf(page)).toContainText('Step 1 of');
 });

@@ -105,7 +105,7 @@ class Charts implements View {
     const count = all.reduce((sum, one) => sum + one.count, 0);
     return html`<figure class=${kind}>
       <figcaption><b>${kind === 'writes' ? 'Write' : 'Read'} latency</b>
-        ${figure(count)} requests, in ${duration(width_ms)} intervals</figcaption>
+        ${figure(count)} requests</figcaption>
       <div class="plot"><ol class="decades" aria-hidden="true">${decades.map(
         (power) => html`<li>${duration(10 ** power)}</li>`,
       )}</ol>

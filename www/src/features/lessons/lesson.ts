@@ -23,6 +23,15 @@ function style(element?: Element): void {
   });
 }
 
+/** If this render removes the focused button, the panel takes the focus, so keys keep working. */
+function keepFocus(element?: Element): void {
+  const focused = (element?.getRootNode() as Partial<ShadowRoot> | undefined)?.activeElement;
+  if (!focused || !element?.contains(focused)) return;
+  queueMicrotask(() => {
+    if (!focused.isConnected) element.closest<HTMLElement>('.guide')?.focus();
+  });
+}
+
 export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { guide, speaker } = app;
   const { step, steps, at, phase, scenario } = guide;
@@ -37,7 +46,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     isTextOnly && 'text-only',
   ];
   return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
-      ${ref(style)}>
+      ${ref(style)} ${ref((element) => keepFocus(element))}>
     <div class="bars" aria-hidden="true">${steps.map(
       (_, i) => html`<i class=${i < at ? 'done' : i === at ? 'cur' : ''}></i>`,
     )}</div>

@@ -116,7 +116,9 @@ class Versions implements View {
           hidden ? html`<b>${count(hidden, 'more version')}</b> not drawn.` : nothing
         }</p>
         ${
-          this.#hasOlder ? html`<button class="btn" @click=${this.#back}>‹ older</button>` : nothing
+          this.#hasOlder && made.length
+            ? html`<button class="btn" @click=${this.#back}>‹ older</button>`
+            : nothing
         }
       </div>
       ${made.length ? this.#scrolled(made, cells) : html`<p class="none">No version yet</p>`}

@@ -202,11 +202,10 @@ export class Guide {
     if (this.phase !== 'task' || !trace || this.#isBusy) return;
     Object.assign(trace, { ending: 'skipped', again: 0 });
     // A solution that cannot run must not block the way on.
-    if (this.canShow && !this.isList) {
-      await this.#alone(() => this.#demonstrate('skipped')).catch(() => {});
-    }
+    if (this.canShow) await this.#alone(() => this.#demonstrate('skipped')).catch(() => {});
     await (this.attempt ? this.reached() : this.#run.finish());
-    if (this.at === at && !this.isList) await this.next();
+    if (this.isList) this.#run.play();
+    else if (this.at === at) await this.next();
   }
 
   async back(): Promise<void> {
