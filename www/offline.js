@@ -40,5 +40,7 @@ async function answer({ request }) {
   const here = await caches.open(NAME);
   // Files of other releases have names of their own.
   const kept = (await here.match(asked)) ?? (isHome ? null : await caches.match(asked));
-  return kept ?? fetch(request);
+  if (!kept) return fetch(request);
+  // Some hosts redirect `x.html` to `x`, and a browser refuses to navigate to a stored redirect.
+  return kept.redirected ? new Response(kept.body, kept) : kept;
 }

@@ -30,6 +30,7 @@ test('a preloaded chunk counts as first load, whatever its name', () => {
   const names = ['worker.js', 'later-lit.js', 'later-menu.js'];
   const later = names.filter((name) => loadsLater(`dist/assets/${name}`, html));
   assert.deepEqual(later, ['later-menu.js']);
+  assert.equal(loadsLater('dist/manual/player.js', html), true);
 });
 
 test('one byte more breaks the limit', () => {

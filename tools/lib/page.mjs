@@ -10,8 +10,9 @@ import { Trouble } from './trouble.mjs';
 import { ensureWasm } from './wasm.mjs';
 
 const STAMP = inRoot('target/page.stamp');
+const MANUAL = ['docs', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'];
 // dist/ counts too, because other commands write it.
-const INPUTS = ['www', 'src/sim/scenario/schema.json', 'package-lock.json', 'dist'];
+const INPUTS = ['www', 'src/sim/scenario/schema.json', 'package-lock.json', 'dist', ...MANUAL];
 
 /** `url` is where it will be, for previews of its links. */
 export async function buildPage(url) {

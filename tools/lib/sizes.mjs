@@ -6,7 +6,7 @@ import { filesUnder } from './files.mjs';
 import { inRoot } from './paths.mjs';
 
 const KIB = 1024;
-const LATER = /(^|\/)(later-[^/]*|offline\.js)$/;
+const LATER = /(^|\/)(later-[^/]*|offline\.js|manual\/[^/]*)$/;
 // These caps catch accidents. The real budget is the load time: `npm run bench -- load`.
 export const LIMITS = [
   { what: 'each wasm module', ending: '.wasm', packing: 'brotli', limit: 512 * KIB, each: true },
@@ -35,7 +35,9 @@ export function reportSizes() {
     isLater: loadsLater(path, html),
   }));
   console.log(`\n${'KiB'.padStart(54)}${'gzip'.padStart(9)}${'brotli'.padStart(9)}`);
-  for (const { path, raw, gzip, brotli } of files) {
+  const manual = files.filter(({ path }) => path.startsWith('dist/manual/'));
+  const rows = [...files.filter((file) => !manual.includes(file)), total('dist/manual/', manual)];
+  for (const { path, raw, gzip, brotli } of rows) {
     console.log(`${path.padEnd(45)}${[raw, gzip, brotli].map(kib).join('')}`);
   }
   const verdicts = LIMITS.map((limit) => judge(limit, files));
@@ -64,6 +66,11 @@ export function judge({ what, ending, isLater, packing, limit, each = false }, f
   const isKept = chosen.length > 0 && size <= limit;
   const text = `${what}: ${kib(size).trim()} KiB ${packing}, at most ${limit / KIB} KiB`;
   return { isKept, text };
+}
+
+function total(path, files) {
+  const sum = (packing) => files.reduce((bytes, file) => bytes + file[packing], 0);
+  return { path, raw: sum('raw'), gzip: sum('gzip'), brotli: sum('brotli') };
 }
 
 function weigh(path) {

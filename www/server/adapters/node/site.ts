@@ -14,6 +14,7 @@ import { Mistake } from './mistake.ts';
 
 const TYPES: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
+  '.gif': 'image/gif',
   '.html': 'text/html; charset=utf-8',
   '.ico': 'image/x-icon',
   '.js': 'text/javascript; charset=utf-8',
@@ -25,7 +26,7 @@ const TYPES: Record<string, string> = {
   '.webmanifest': 'application/manifest+json',
   '.xml': 'application/xml',
 };
-const PACKED_ALREADY = new Set(['.ico', '.png']);
+const PACKED_ALREADY = new Set(['.gif', '.ico', '.png']);
 
 /** The names that the build gives by content: what is in such a file never changes. */
 const HASHED = /(^|\/)assets\/.*-[\w-]{8}\.\w+$/;

@@ -1,0 +1,113 @@
+/** The HTML around a page of the manual, and around the article. */
+
+import { type Figure, readFigure } from './figures.ts';
+
+export const ARTICLE = 'how-dynamo-works.html';
+
+/** What Eleventy passes to a layout. `permalink` is the page's published name. */
+export interface PageData {
+  title: string;
+  permalink: string;
+  content: string;
+}
+
+interface Chapter {
+  title: string;
+  pages: { title: string; href: string }[];
+}
+
+const ICON = '../icon.svg';
+
+/** The table of contents: the README's "Manual" section, with its subheadings and table rows. */
+export function contentsOf(readme: string): Chapter[] {
+  const section = readme.split('\n## Manual\n')[1]?.split('\n## ')[0] ?? '';
+  return section
+    .split('\n### ')
+    .slice(1)
+    .map((text) => ({
+      title: text.slice(0, text.indexOf('\n')),
+      pages: [...text.matchAll(/^\| \[(.+?)\]\((.+?)\)/gm)].map(([, title = '', href = '']) => ({
+        title,
+        href,
+      })),
+    }));
+}
+
+export function manualLayout(page: PageData, contents: readonly Chapter[]): string {
+  const chapters = contents.map(({ title, pages }) => {
+    const items = pages.map((one) => `<li>${link(one.href, one.title, page)}</li>`);
+    return `<p>${escaped(title)}</p><ul>${items.join('')}</ul>`;
+  });
+  const body = `<div class="manual">
+<main id="main-text">${scrollable(page.content)}</main>
+<nav id="all-pages" class="contents" aria-label="Pages of the manual">${chapters.join('')}</nav>
+</div>`;
+  return document(page, '', body, '<a class="to-contents" href="#all-pages">Contents</a>');
+}
+
+/** Each `##` section of the article is a row, with its text beside its figure. */
+export function articleLayout(page: PageData): string {
+  let number = 0;
+  const [opening, ...sections] = scrollable(page.content)
+    .replace(/<!-- figure: ([\w-]+) -->/g, (_, name) => figure(readFigure(name), ++number))
+    .split(/(?=<h2)/);
+  const head = `<meta name="description" content="Amazon’s Dynamo paper in fifteen minutes, \
+with a live simulation of each idea.">
+<link rel="stylesheet" href="article.css">
+<script type="module" src="player.js"></script>`;
+  const body = `<main id="main-text" class="article"><header>${opening}</header>
+${sections.map((section) => `<section>${section}</section>`).join('\n')}
+<footer><p><a href="../?lesson=1">Start lesson 1</a></p></footer></main>`;
+  return document(page, head, body);
+}
+
+/** Without JavaScript, and in print, a figure is its list of steps. player.ts adds the ring. */
+function figure({ title, lesson, steps }: Figure, number: number): string {
+  const played = steps.map(({ text: _text, expect: _expect, ...step }) => step);
+  return `<figure class="live" data-steps="${escaped(JSON.stringify(played))}">
+<div class="screen"></div>
+<figcaption><p class="figure-title"><b>Example ${number}.</b> ${escaped(title)}</p>
+<ol>${steps.map(({ text }) => `<li>${escaped(text)}</li>`).join('')}</ol>
+<p class="figure-controls"><a href="../?lesson=${lesson}">Lesson ${lesson}</a></p>
+</figcaption></figure>`;
+}
+
+function document(page: PageData, head: string, body: string, extraLink = ''): string {
+  const title = page.permalink === 'index.html' ? 'Manual' : page.title;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${escaped(title)} · Dynamo Playground</title>
+<link rel="icon" href="${ICON}">
+<link rel="stylesheet" href="manual.css">
+${head}
+</head>
+<body>
+<header class="site"><a class="skip" href="#main-text">Skip to the text</a>
+<a class="home" href="../"><img src="${ICON}" alt="" width="24" height="24">Dynamo Playground</a>
+<nav aria-label="Site">${link(ARTICLE, 'How Dynamo works', page)}
+${link('index.html', 'Manual', page)} ${link('glossary.html', 'Glossary', page)} ${extraLink}</nav>
+</header>
+${body}
+</body>
+</html>
+`;
+}
+
+function link(href: string, text: string, { permalink }: PageData): string {
+  const current = href === permalink ? ' aria-current="page"' : '';
+  return `<a href="${escaped(href)}"${current}>${escaped(text)}</a>`;
+}
+
+/** Wide tables and code scroll sideways, so the keyboard must be able to reach them. */
+const scrollable = (html: string): string =>
+  html
+    .replaceAll('<table>', '<div class="table" tabindex="0"><table>')
+    .replaceAll('</table>', '</table></div>')
+    .replaceAll('<pre>', '<pre tabindex="0">');
+
+const escaped = (text: string): string =>
+  text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
