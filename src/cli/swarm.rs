@@ -182,5 +182,5 @@ fn told(scenario: &Scenario, arguments: &ReplayArguments) -> std::io::Result<Wor
 }
 
 fn line(event: u64, at: Instant, text: &str) -> String {
-    format!("{:>12} ms  #{event:<8} {text}\n", at.to_string())
+    format!("{:>12.1} ms  #{event:<8} {text}\n", at.as_ms_f64())
 }

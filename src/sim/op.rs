@@ -151,6 +151,7 @@ pub fn of_failure(failure: &Failure, config: &Config) -> String {
             let verb = if reached == 1 { "appears" } else { "appear" };
             format!("the quorum is {needed}, but only {nodes} {verb} to be up")
         }
+        FailureReason::Timeout if reached == 0 => "no replica responded in time".into(),
         FailureReason::Timeout => {
             format!("{reached} of {} arrived in time", count(needed, "required response"))
         }

@@ -179,7 +179,7 @@ impl Timeline {
         let entry = scenario.with(json, at)?;
         let moves = |command: &Command| matches!(command, Command::Join(_) | Command::Leave(_));
         if !matches!(&entry.action, Action::Command(command) if moves(command)) {
-            return Err(BadInput::new("", "another entry", "join or leave"));
+            return Err(BadInput::new("", "a different command", "join or leave"));
         };
         world.set_setup(scenario.setup());
         world.run_to(at, u64::MAX);

@@ -167,7 +167,7 @@ impl Sim {
     #[wasm_bindgen(unchecked_return_type = "WorldState")]
     pub fn state(&self) -> Result<JsValue, JsError> {
         let json = Report::new(self.world()).to_json();
-        js_sys::JSON::parse(&json).map_err(|_| JsError::new("the report is no JSON"))
+        js_sys::JSON::parse(&json).map_err(|_| JsError::new("the report is not valid JSON"))
     }
 
     /// The same, but not what each node believes of the others.
@@ -363,7 +363,7 @@ impl Sim {
 }
 
 fn no_op(name: &str) -> JsError {
-    JsError::new(&format!("no operation is called {}", quoted(name)))
+    JsError::new(&format!("there is no operation named {}", quoted(name)))
 }
 
 /// Dabbling and diving ducks, for seeds that people can say aloud.

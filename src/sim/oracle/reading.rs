@@ -12,12 +12,11 @@ pub const RULE: Rule = Rule {
     name: "reads-its-writes",
     class: CheckClass::Always,
     paper: "§4.5",
-    says: "a get finds what an acknowledged put wrote before it, if R and W are together more than \
-           N",
-    promised: "with a `strict` or `primaries` quorum, where acknowledged writes survive. Not after \
-               another home filled the place of a lost one (D9), nor after a disk was lost that \
-               knew of moved places. Not for a write after which a disk or write buffer was lost, \
-               nor for a key of which a clock has lost a version",
+    says: "if R + W > N, a read sees every write that was acknowledged before it began",
+    promised: "with a `strict` or `primaries` quorum, as long as acknowledged writes survive. Not \
+         after a node replaces a lost replica (D9), or after the loss of a disk that recorded \
+         partition moves. Not for a write that was followed by the loss of a disk or write \
+         buffer, or for a key whose vector clock has lost a version",
 };
 
 /// A get that was answered.
@@ -83,7 +82,7 @@ impl Reading {
         if self.broken.is_none()
             && let Some(Acknowledged { at, .. }) = missed.find(|old| is_kept(old))
         {
-            let what = format!("a get of {key:?} misses what was acknowledged at {at} ms");
+            let what = format!("a read of {key:?} missed the write that was acknowledged at {at} ms");
             self.broken = Some(moment.broken(what));
         }
     }

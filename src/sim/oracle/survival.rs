@@ -10,11 +10,11 @@ pub const RULE: Rule = Rule {
     name: "acknowledged-writes-survive",
     class: CheckClass::Always,
     paper: "§2.3",
-    says: "each acknowledged version, or one that covers it, is on some disk",
-    promised: "with `vector-clock` and `dotted`; with `record-clock` until a clock was cut. Not \
-               after a disk was rolled back, except with `dotted` and `safe_recovery`. Not for a \
-               write after which so many disks (or write buffers) were lost or rolled back that \
-               all its copies may be gone",
+    says: "every acknowledged version, or a version that supersedes it, is on some disk",
+    promised: "with `vector-clock` and `dotted`; with `record-clock`, until a clock is truncated. Not \
+         after a disk is rolled back, except with `dotted` and `safe_recovery`. Not for a write \
+         if enough disks or write buffers were later lost or rolled back to destroy all its \
+         replicas",
 };
 
 /// Whether anything is promised. The greatest stamp promises nothing to the other writes; a
@@ -64,7 +64,8 @@ impl Survival {
                 if lost_since < version.copies.min(past.homes_min.unwrap_or(usize::MAX)) {
                     let at_ms = version.at;
                     let what =
-                        format!("no disk holds {key:?} as it was acknowledged at {at_ms} ms");
+                        format!("the write to {key:?} that was acknowledged at {at_ms} ms is not on \
+                             any disk");
                     self.broken = Some(moment.broken(what));
                     return;
                 }

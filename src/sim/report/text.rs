@@ -229,8 +229,8 @@ fn invariants(out: &mut String, world: &World) {
         let state = match (check.class, check.ok, check.armed_since) {
             (CheckClass::NotPromised, ..) => "counted",
             (_, false, _) if check.class == CheckClass::Eventually => "not yet",
-            (_, false, _) => "BROKEN",
-            (_, true, None) => "unproved",
+            (_, false, _) => "VIOLATED",
+            (_, true, None) => "unchecked",
             (_, true, Some(_)) => "holds",
         };
         let since = check
