@@ -173,7 +173,7 @@ test('axe finds nothing where two runs or 400 futures are shown, in every theme'
   const ring = await Playground.open(page);
   await ring.at(FULL, 5440);
   for (const [name, shown] of [
-    ['Compare', /^One run until/],
+    ['Compare', /^The runs diverge/],
     ['Futures', /^400 futures from/],
   ] as const) {
     await page.getByRole('button', { name: /^Scenario: / }).press('Enter');

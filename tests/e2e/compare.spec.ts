@@ -26,15 +26,18 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
   page,
 }) => {
   await compare(page, DOWN, 8500);
-  await expect(told(page)).toHaveText(/^One run until 4\.3\d\d s\. .*succeeded: fallback node/, {
-    timeout: 60_000,
-  });
+  await expect(told(page)).toHaveText(
+    /^The runs diverge at 4\.3\d\d s\. .*succeeded: fallback node/,
+    {
+      timeout: 60_000,
+    },
+  );
   await expect(page.getByRole('timer')).toHaveText(/^4\.3/);
   await expect(side(page, 'sloppy')).toContainText('write to cart:ann succeeded');
   await expect(side(page, 'strict').getByLabel('W = 2: 1 of 2')).toBeVisible();
   const ends = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*no answer/);
-  await expect(ends).toContainText('Both keep cart:ann: milk, eggs, tea');
+  await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*timed out/);
+  await expect(ends).toContainText('Both store cart:ann: milk, eggs, tea');
   // On to what the client of the other side is told.
   await side(page, 'strict')
     .getByRole('button', { name: /^Node A/ })
@@ -49,7 +52,7 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
 
 test('an act is done to both, and the other run can take this one’s place', async ({ page }) => {
   const ring = await compare(page, { ...DOWN, script: [] }, 1000);
-  await expect(told(page)).toContainText('nothing differs', { timeout: 60_000 });
+  await expect(told(page)).toContainText('are identical', { timeout: 60_000 });
   await side(page, 'strict')
     .getByRole('button', { name: /^Node B/ })
     .click();
@@ -58,9 +61,23 @@ test('an act is done to both, and the other run can take this one’s place', as
     const node = side(page, name).getByRole('button', { name: /^Node B/ });
     await expect(node).toHaveAccessibleName(/crashed/, { timeout: 20_000 });
   }
-  await ring.button('Go on with the other').click();
+  await ring.button('Switch to the other run').click();
   await expect(page.getByRole('tab', { name: 'Compare' })).toHaveCount(0);
   const scenario = JSON.parse(await face(page, (playground) => playground.scenario()));
   expect(scenario.config.quorum).toBe('strict');
   expect(scenario.script).toHaveLength(1);
+});
+
+test('the comparison follows actions while time runs, and survives a reload', async ({ page }) => {
+  const ring = await compare(page, { ...DOWN, script: [], until_ms: 600_000 }, 1000);
+  await expect(told(page)).toContainText('are identical', { timeout: 60_000 });
+  await ring.button('Play').click();
+  await face(page, async (it) => {
+    for (const node of ['B', 'C']) await it.command({ crash: { node } });
+    await it.command({ put: { key: 'cart:ann', value: 'tea', via: 'A' } });
+  });
+  await expect(told(page)).toContainText('The runs diverge', { timeout: 60_000 });
+  await expect(ring.button('Pause')).toBeVisible();
+  await page.reload();
+  await expect(told(page)).toContainText('The runs diverge', { timeout: 60_000 });
 });

@@ -21,8 +21,9 @@ test('a put around a crashed node stands message by message, and follows time an
   await ring.at(STORY, 3000);
   await page.getByRole('tab', { name: 'Sequence' }).click();
   await expect(drawing(page)).toHaveAccessibleName(/p2.*2 lost; accepted/);
-  await expect(drawing(page)).toContainText('2 of W 2');
+  await expect(drawing(page)).toContainText('2 of W = 2');
   await expect(drawing(page)).toContainText('hint for C');
+  await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
 
   // One Tab stop; arrows go on from the nodes to the messages, and Enter chooses.
   await ring.node('A').focus();
@@ -36,4 +37,18 @@ test('a put around a crashed node stands message by message, and follows time an
   // Another operation is chosen beside it, and the past is drawn as it was.
   await ring.answers.getByRole('button', { name: 'Operation p1' }).click();
   await expect(drawing(page)).toHaveAccessibleName(/^p1.*0 lost; accepted/);
+  await expect(ring.node('C')).toHaveAccessibleName('Node C, up during this operation');
+});
+
+test('a held message is marked, and has no arrowhead', async ({ page }) => {
+  const script = [
+    { at_ms: 100, put: { key: 'cart:ann', value: 'milk', via: 'C' } },
+    { at_ms: 110, message: { from: 'C', to: 'A', kind: 'put', do: 'hold' } },
+  ];
+  await (await Playground.open(page)).at({ ...STORY, script, guide: undefined }, 2500);
+  await page.getByRole('tab', { name: 'Sequence' }).click();
+  await expect(drawing(page)).toContainText('held on its way to A');
+  const held = drawing(page).getByRole('button', { name: /: held$/ });
+  await expect(held.locator('.padlock')).toBeVisible();
+  await expect(held.locator('.tip')).toHaveCount(0);
 });

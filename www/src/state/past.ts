@@ -79,6 +79,10 @@ export class Past {
     const run = this.runs.recall();
     this.#id = run?.id ?? this.#id;
     if (run) await this.#restore(run);
+    if (run?.view) {
+      this.#app.ui.asked[run.view.id] = run.view.asked;
+      this.#app.ui.showView(run.view.id);
+    }
     return run !== null;
   }
 
@@ -102,7 +106,9 @@ export class Past {
   /** For when this tab is loaded again, or comes back from a real ring. */
   save = (): void => {
     if (this.#app.run.link) return;
-    this.runs.save(this.here);
+    const { view: id, asked } = this.#app.ui;
+    const { here } = this;
+    this.runs.save(here && id ? { ...here, view: { id, asked: asked[id] } } : here);
     if (this.#app.ui.isWhole) keepReading(this.#app.guide.reading, this.#app.run.kept);
   };
 

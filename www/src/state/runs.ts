@@ -21,6 +21,8 @@ export interface KeptRun {
   end_ms?: number;
   /** What its reader had come to in its guide. */
   reading?: Reading;
+  /** The view that was open, and its parameters. Stored only for a reload. */
+  view?: { id: string; asked?: unknown };
 }
 
 /** What the browser keeps for this tab. */

@@ -56,7 +56,9 @@ export function choicesOf(app: Deps): Against[] {
   const counts = Object.entries({ r, w }).flatMap(([name, now]) =>
     Array.from({ length: n }, (_, i) => i + 1)
       .filter((count) => count !== now)
-      .map((count) => one(name, count, [`${name} ${now}`, `${name} ${count}`].map(upper) as Pair)),
+      .map((count) =>
+        one(name, count, [`${name} = ${now}`, `${name} = ${count}`].map(upper) as Pair),
+      ),
   );
   const flags = FLAGS.map(([name, words]) => {
     const isOn = config[name] !== false;
@@ -64,7 +66,7 @@ export function choicesOf(app: Deps): Against[] {
     return one(name, !isOn, isOn ? names : [names[1], names[0]]);
   });
   const futures = app.past.branches.futures.map(({ run, name }) => ({
-    ...{ id: `future=${name}`, names: ['as it is', name] as const, run },
+    ...{ id: `future=${name}`, names: ['current', name] as const, run },
   }));
   return [...words, ...counts, ...flags, ...futures];
 }
@@ -79,7 +81,7 @@ export function againstOf(app: Deps, given: unknown): Against {
   if (id === OWN && typeof config === 'object' && config) return ownOf(app, config);
   const choices = choicesOf(app);
   const found = choices.find((one) => one.id === id) ?? choices[0];
-  if (!found) throw new Error('There is nothing to hold it against.');
+  if (!found) throw new Error('There is no other run to compare with.');
   return found;
 }
 
@@ -96,7 +98,7 @@ function ownOf(app: Deps, config: Config): Against {
 
 const wordOf = (value: unknown): string =>
   value === undefined || value === null
-    ? 'by default'
+    ? 'default'
     : typeof value === 'string'
       ? value
       : JSON.stringify(value);

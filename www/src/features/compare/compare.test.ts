@@ -44,7 +44,7 @@ test('what clients were told differs; how long they waited does not', () => {
   ] as unknown as Comparison['ends'];
   const rows = rowsOf(ends).filter(differs);
   expect(rows.map(({ id }) => id)).toEqual(['p1']);
-  expect(rows[0]?.ops.map(ending)).toEqual(['90 ms', 'no answer']);
+  expect(rows[0]?.ops.map(ending)).toEqual(['90 ms', 'timed out']);
   expect(rows[0] && seenAt(rows[0])).toBe(190);
   expect(alike(ends)).toEqual([]);
 });

@@ -24,6 +24,8 @@ const AFTER_MS = 3000;
 const SOON_MS = 1;
 /** A moment is in sight for about so long. */
 const SEEN_S = 1.2;
+/** While time runs, each comparison reaches this much further, so that few are needed. */
+const HEADROOM = 1.5;
 const ROWS_MAX = 5;
 
 type Ring = Required<Omit<View, 'aside' | 'styles'>>;
@@ -37,10 +39,11 @@ export class Compare implements View {
   /** This run's scenario when the two were laid beside each other, and against what. */
   #first = { kept: '', id: '' };
   #other = { of: '', text: '' };
-  /** What has been held against each other, and what came of it. */
-  #asked = '';
+  /** The latest comparison that was started: both scenarios, and up to when. */
+  #request = { runs: '', to_ms: 0, isPending: false };
+  /** The latest result, and the request that it answers. */
   #found: Comparison | null = null;
-  #to = 0;
+  #answered = this.#request;
   #trouble = '';
   /** Where they lie on each other: which of them is on top. */
   #top = 0;
@@ -68,12 +71,13 @@ export class Compare implements View {
 
   rendered(): void {
     for (const stage of this.#stages) stage.rendered();
-    if (!this.#app.playback.player.playing || !this.#asked) this.#look();
+    this.#update();
   }
 
   draw(realMs: number): void {
     if (this.#app.run.kept) this.#twin.follow(this.#otherText(), this.#app.run.given, realMs);
     for (const stage of this.#stages) stage.draw(realMs);
+    if (this.#app.run.frame.now > this.#request.to_ms) this.#update();
   }
 
   get #against(): Against {
@@ -91,39 +95,42 @@ export class Compare implements View {
     return this.#other.text;
   }
 
-  /** Finds the first difference, and the ends; where an act has changed them, anew. */
-  #look(): void {
-    const { kept, frame } = this.#app.run;
-    const { past } = this.#app;
+  /** Whether an action or another choice has made the result obsolete. */
+  get #isStale(): boolean {
+    return this.#answered.runs !== this.#otherText() + this.#app.run.kept;
+  }
+
+  /** Compares the runs again if either has changed, or time has passed the result's end. */
+  #update(): void {
+    const { run, past, playback } = this.#app;
+    const { kept, frame } = run;
     if (!kept) return;
-    const { script = [] } = JSON.parse(kept) as { script?: { at_ms: number }[] };
-    const acts = script.map(({ at_ms }) => at_ms + AFTER_MS);
-    const to = Math.min(
-      frame.until,
-      Math.max(AFTER_MS, frame.now, past.later?.end_ms ?? 0, ...acts),
-    );
     const other = this.#otherText();
-    const asked = other + kept;
-    if (asked === this.#asked && to <= this.#to) return;
-    const isNew = this.#first.id !== this.#shown;
-    this.#asked = asked;
-    this.#to = to;
-    const runs = { one: alone(kept), other, to_ms: to };
+    const reached = Math.min(frame.until, Math.max(frame.now, past.later?.end_ms ?? 0));
+    const last = this.#request;
+    if (last.runs === other + kept && (last.isPending || reached <= last.to_ms)) return;
+    const { script = [] } = JSON.parse(kept) as { script?: { at_ms: number }[] };
+    const lastAction = script.reduce((latest, { at_ms }) => Math.max(latest, at_ms), 0);
+    const ahead = playback.player.playing ? Math.ceil((frame.now * HEADROOM) / 1000) * 1000 : 0;
+    const to_ms = Math.min(frame.until, Math.max(lastAction + AFTER_MS, reached, ahead));
+    const request = { runs: other + kept, to_ms, isPending: true };
+    const { id } = this.#first;
+    this.#request = request;
     void this.#pool
       .run([0], async (engine) => {
-        const found = await engine.call('compareRuns', runs);
-        if (asked !== this.#asked) return;
-        this.#found = found;
-        this.#shown = this.#first.id;
-        // Who compares wants to see where the two part; a lesson leads there by itself.
+        const found = await engine.call('compareRuns', { one: alone(kept), other, to_ms });
+        if (request !== this.#request) return;
+        const isNew = id !== this.#shown;
+        [this.#found, this.#answered, this.#shown] = [found, request, id];
+        // A new comparison opens at the first difference. A lesson chooses the time itself.
         const at = this.#seenAt;
-        if (isNew && at !== undefined && !this.#app.guide.isLesson)
-          await this.#app.playback.seek(at);
+        if (isNew && at !== undefined && !this.#app.guide.isLesson) await playback.seek(at);
       })
-      .then((trouble) => {
-        if (asked !== this.#asked) return;
-        this.#trouble = trouble;
-        if (trouble) this.#found = null;
+      .then((error) => {
+        if (request !== this.#request) return;
+        request.isPending = false;
+        this.#trouble = error;
+        if (error) this.#found = null;
         this.#app.ui.changed();
       });
   }
@@ -136,13 +143,14 @@ export class Compare implements View {
   template(): TemplateResult {
     const against = this.#against;
     const { names } = against;
-    return html`<section class="compare" aria-label="Compare" @keydown=${this.#keys}>
-      <div class="line"><div class="seg turn" role="group" aria-label="Which run is on top"
+    return html`<section class="compare" aria-label="Compare" aria-busy=${this.#isStale}
+      @keydown=${this.#keys}>
+      <div class="line"><div class="seg turn" role="group" aria-label="Run to show"
         >${names.map(
           (name, i) => html`<button aria-pressed=${this.#top === i}
             @click=${() => this.#turn(i)}>${name}</button>`,
         )}</div>
-        <p class="question"><span class="long">This run, <b>${names[0]}</b>, </span>beside
+        <p class="question"><span class="long">This run, <b>${names[0]}</b>, </span>versus
           ${this.#choice(against)}</p></div>
       <div class="pair">${this.#stages.map(
         (stage, i) => html`<section class="side ${this.#top === i ? 'shown' : ''}"
@@ -153,7 +161,8 @@ export class Compare implements View {
       ${
         this.#found
           ? axis({
-              ...{ found: this.#found, names, to_ms: this.#to, now_ms: this.#app.run.frame.now },
+              ...{ found: this.#found, names, to_ms: this.#answered.to_ms },
+              now_ms: this.#app.run.frame.now,
               seek: (ms) => this.#seek(ms),
             })
           : nothing
@@ -167,7 +176,7 @@ export class Compare implements View {
       this.#app.ui.asked[ID] = { id: (event.target as HTMLSelectElement).value };
       this.#app.ui.changed();
     };
-    return html`<select aria-label="beside what" @change=${choose}>${all.map(
+    return html`<select aria-label="Compare with" @change=${choose}>${all.map(
       ({ id, names }) =>
         html`<option value=${id} .selected=${id === against.id}>${names[1]}</option>`,
     )}</select>`;
@@ -187,16 +196,17 @@ export class Compare implements View {
 
   #sentence(names: readonly [string, string]): string {
     if (this.#trouble) return this.#trouble;
-    if (!this.#found) return 'Looking for the first difference…';
+    if (!this.#found || this.#isStale) return 'Comparing the runs…';
     const { parted } = this.#found;
-    if (!parted) return `Up to ${seconds(this.#to)} s nothing differs. Act, and you act on both.`;
+    const end = seconds(this.#answered.to_ms);
+    if (!parted) return `The runs are identical up to ${end} s. Your actions apply to both.`;
     const at = seconds(parted.at_ms);
     const only = this.#only;
-    if (!only) return `One run until ${at} s. No event tells of the difference.`;
+    if (!only) return `The runs diverge at ${at} s, but their logs do not differ yet.`;
     const { side, event } = only;
     const isLater = event.at_ms > parted.at_ms + SOON_MS;
-    const then = isLater ? `Seen first at ${seconds(event.at_ms)} s,` : 'Then,';
-    return `One run until ${at} s. ${then} in “${names[side]}” alone: ${event.text}`;
+    const then = isLater ? `At ${seconds(event.at_ms)} s, only` : 'Only';
+    return `The runs diverge at ${at} s. ${then} in “${names[side]}”: ${event.text}`;
   }
 
   /** The moment at which the difference is there to be seen. */
@@ -209,11 +219,11 @@ export class Compare implements View {
     const at = this.#seenAt;
     const { now } = this.#app.run.frame;
     const seen = Math.max(SOON_MS, this.#app.playback.player.rate * SEEN_S);
-    if (at === undefined || now < at - 1e-6 || now > at + seen) return nothing;
+    if (at === undefined || this.#isStale || now < at - 1e-6 || now > at + seen) return nothing;
     const only = this.#found?.parted?.only[side];
     const isHere = only && only.at_ms <= at + SOON_MS;
     return html`<p class="verdict"><b aria-hidden="true">≠</b><span>${
-      isHere ? short(only.text) : 'not here'
+      isHere ? short(only.text) : 'not in this run'
     }</span></p>`;
   }
 
@@ -230,30 +240,30 @@ export class Compare implements View {
       const ops = rows.flatMap((row) => row.ops[side] ?? []);
       return `${ops.filter((op) => op.outcome === 'ok').length} of ${ops.length}`;
     };
-    return html`<section class="ends"><h2>What differs in the end</h2>
-      <p class="isub">at ${seconds(this.#to)} s</p>
+    return html`<section class="ends" aria-busy=${this.#isStale}><h2>Differences</h2>
+      <p class="isub">${this.#isStale ? 'Updating…' : `at ${seconds(this.#answered.to_ms)} s`}</p>
       ${
         other.length
           ? html`<table><thead><tr><td></td>${heads}
             </tr></thead><tbody>${other.slice(0, ROWS_MAX).map(
               (row) => html`<tr><th scope="row">${row.id} <span>${row.kind}</span></th>
                 ${row.ops.map((op) => html`<td>${ending(op)}</td>`)}</tr>`,
-            )}<tr><th scope="row">answered</th><td>${answered(0)}</td><td>${answered(1)}</td></tr>
+            )}<tr><th scope="row">succeeded</th><td>${answered(0)}</td><td>${answered(1)}</td></tr>
             </tbody></table>`
-          : html`<p>No client is told anything else.</p>`
+          : html`<p>Clients get the same responses in both runs.</p>`
       }
       ${other.length > ROWS_MAX ? html`<p>and ${other.length - ROWS_MAX} more</p>` : nothing}
-      <h3>What is the same</h3>
+      <h3>The same in both</h3>
       <ul>${same.map(
-        ({ key, alive = [] }) => html`<li>Both keep <code>${key}</code>:
+        ({ key, alive = [] }) => html`<li>Both store <code>${key}</code>:
           ${alive.map((one) => valueText(one.value)).join(' | ') || 'nothing'}</li>`,
       )}
-        <li>${count(rows.length - other.length, 'request')} of ${rows.length} had the same answer
+        <li>${rows.length - other.length} of ${count(rows.length, 'request')} got the same response
         </li>
       </ul>
       <div class="acts2"><button class="btn" @click=${() => this.#next(false)}>First difference
         </button><button class="btn" @click=${() => this.#next(true)}>Next difference</button>
-        <button class="btn" @click=${this.#goOn}>Go on with the other</button></div></section>`;
+        <button class="btn" @click=${this.#goOn}>Switch to the other run</button></div></section>`;
   }
 
   // ── moving ──────────────────────────────────────────────────────────────────────────────────

@@ -39,10 +39,10 @@ export function seenAt({ ops }: Row): number {
 
 /** Of one request, in a few words. */
 export function ending(op: OpView | undefined): string {
-  if (!op) return 'never asked';
-  const words = { pending: 'not yet', ok: duration(op.latency_ms ?? 0), refused: 'refused' };
-  const told = op.outcome === 'timeout' ? 'no answer' : words[op.outcome];
-  return op.kind === 'get' && op.outcome === 'ok' ? `${read(op) || 'nothing'}, ${told}` : told;
+  if (!op) return 'not sent';
+  const words = { pending: 'pending', ok: duration(op.latency_ms ?? 0), refused: 'refused' };
+  const told = op.outcome === 'timeout' ? 'timed out' : words[op.outcome];
+  return op.kind === 'get' && op.outcome === 'ok' ? `${read(op) || 'not found'}, ${told}` : told;
 }
 
 const copies = (key: KeyView): string =>

@@ -2,11 +2,12 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Hop, OpView, Redirect, Sequence } from '../../engine/types';
-import { duration, seconds } from '../../state/text';
+import { count, duration, seconds } from '../../state/text';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf, LOST } from '../../ui/glyphs';
 import type { Box } from '../../ui/ring/words';
 import { type Piece, ticksOf, yOf } from './scale';
+import type { Condition } from './states';
 import { reply, tally } from './story';
 
 /** Where all is: lanes by the nodes' indexes, and time from top to bottom. */
@@ -101,6 +102,7 @@ export class Words {
 const NAMED = new Set([6, 7, 20]);
 
 export function nameOf(hop: Hop, names: readonly string[]): string {
+  if (hop.end === 'held') return `held on its way to ${names[hop.to]}`;
   if (!NAMED.has(hop.kind)) return '';
   const whom = hop.for === undefined ? '' : ` for ${names[hop.for]}`;
   return glyphOf(hop.kind).name + whom;
@@ -126,10 +128,28 @@ export function drawTime(plan: Plan): SVGTemplateResult {
         bottom - top < WORDS_PX
           ? nothing
           : svg`<text class="r quiet" x=${right - 8} y=${(top + bottom) / 2 + 4}
-              >${duration(Number((to - from).toPrecision(2)))} of silence</text>`
+              >${duration(Number((to - from).toPrecision(2)))} idle</text>`
       }`,
   )}`;
 }
+
+/** A node's lifeline, with the periods in which the node was crashed, paused or slow. */
+export function drawLifeline(plan: Plan, x: number, conditions: Condition[], words: Words) {
+  const begin = plan.pieces[0]?.from ?? 0;
+  const period = ({ state, from, to }: Condition) => {
+    const top = from > begin ? yOf(plan.pieces, from) : plan.top - 12;
+    const bottom = yOf(plan.pieces, to);
+    const d = `M${x} ${top.toFixed(1)}V${bottom.toFixed(1)}`;
+    return svg`<path class="life gap" d=${d} /><path class="life ${state}" d=${d} />
+      ${words.beside(x, top + 14, state, 6)}`;
+  };
+  return svg`<path class="life" d="M${x} ${plan.top - 12}V${plan.height}" />
+    ${[...conditions].reverse().map(period)}`;
+}
+
+/** The ring marks a held message with a padlock too. */
+const PADLOCK = svg`<g class="padlock"><circle r="10" /><path d="M-3 -1V-3a3 3 0 0 1 6 0V-1" />
+  <rect x="-4.5" y="-1" width="9" height="7" rx="1" /></g>`;
 
 /** A way: solid as far as time has come, dotted beyond; an arrow where it arrives. */
 export function drawWay(line: Line, hop: Hop): SVGTemplateResult {
@@ -138,6 +158,10 @@ export function drawWay(line: Line, hop: Hop): SVGTemplateResult {
   const { family } = glyphOf(hop.kind);
   const angle = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   const at = `translate(${x2.toFixed(1)} ${y2.toFixed(1)})`;
+  if (hop.end === 'held') {
+    return svg`<path class="hit" d=${d} /><path class="way ${family}" d=${d} />
+      <g transform=${at}>${PADLOCK}</g>`;
+  }
   return svg`<path class="hit" d=${d} />
     ${hop.end === 'lost' ? nothing : svg`<path class="ahead ${family}" d=${d} />`}
     <g clip-path="url(#past)"><path class="way ${family}" d=${d} />
@@ -166,7 +190,7 @@ export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
   words.keep(middle, start, 12);
   const asked = svg`${arrow(plan.client, x, start)}
     <g transform="translate(${middle} ${start.toFixed(1)})">${drawGlyph(asks, { scale: 0.74 })}</g>
-    ${words.beside(middle, start - 13, `${op.id}, ${op.kind}`, -16, [1])}`;
+    ${words.beside(middle, start - 13, `${op.kind} (${op.id})`, -16, [1])}`;
   if (op.latency_ms === undefined) return asked;
   const end = yOf(plan.pieces, op.started_ms + op.latency_ms);
   const isGood = op.outcome === 'ok';
@@ -203,9 +227,7 @@ export function drawNote(plan: Plan, note: Redirect, names: readonly string[], w
   const y = yOf(plan.pieces, note.at_ms);
   const whom = names[note.to] ?? '';
   const text =
-    note.silent === null
-      ? `passes it to ${whom}`
-      : `no answer from ${names[note.silent]}: asks ${whom}`;
+    note.silent === null ? `forwards to ${whom}` : `${names[note.silent]} timed out; tries ${whom}`;
   return svg`<circle class="come" cx=${x} cy=${y.toFixed(1)} r="4" />
     ${words.beside(x, y, text, 9)}`;
 }
@@ -213,6 +235,8 @@ export function drawNote(plan: Plan, note: Redirect, names: readonly string[], w
 /** What a reader hears of the whole, before its messages. */
 export function summary({ op, hops }: Sequence): string {
   const lost = hops.filter(({ end }) => end === 'lost').length;
-  const heard = reply(op) || 'waits';
-  return `${op.id}, ${op.kind} of ${op.key}: ${hops.length} messages, ${lost} lost; ${heard}`;
+  const held = hops.filter(({ end }) => end === 'held').length;
+  const fates = `${lost} lost${held ? `, ${held} held` : ''}`;
+  const heard = reply(op) || 'pending';
+  return `${op.id}, ${op.kind} of ${op.key}: ${count(hops.length, 'message')}, ${fates}; ${heard}`;
 }

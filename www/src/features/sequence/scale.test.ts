@@ -57,3 +57,7 @@ test('one moment alone has a place', () => {
   expect(yOf(pieces, 5)).toBeGreaterThanOrEqual(10);
   expect(ticksOf(pieces).length).toBeLessThan(2);
 });
+
+test('ticks are at least a millisecond apart, so that no label repeats', () => {
+  expect(ticksOf(piecesOf([[20_000, 20_003]], 0, 600))).toEqual([20_000, 20_001, 20_002, 20_003]);
+});

@@ -75,7 +75,8 @@ export function ticksOf(pieces: readonly Piece[]): number[] {
   const shown = pieces.filter(({ short, top, bottom }) => !short && bottom > top);
   const widest = shown.sort((a, b) => b.bottom - b.top - (a.bottom - a.top))[0];
   if (!widest) return [];
-  const least = (TICK_PX * (widest.to - widest.from)) / (widest.bottom - widest.top);
+  // Labels show whole milliseconds, so a finer step would repeat them.
+  const least = Math.max(1, (TICK_PX * (widest.to - widest.from)) / (widest.bottom - widest.top));
   const tens = 10 ** Math.floor(Math.log10(least));
   const step = (STEPS.find((one) => one * tens >= least) ?? 10) * tens;
   const ticks: number[] = [];

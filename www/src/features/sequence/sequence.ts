@@ -7,7 +7,7 @@ import type { Hop, Sequence } from '../../engine/types';
 import type { App } from '../../state/app';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';
-import { lookOf, nodeLabel } from '../../ui/names';
+import { lookOf } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
 import { nodeBody } from '../../ui/ring/nodes';
 import { Roving } from '../../ui/roving';
@@ -16,6 +16,7 @@ import type { MakeView, View } from '../../ui/view';
 import {
   along,
   drawClient,
+  drawLifeline,
   drawNote,
   drawTally,
   drawTime,
@@ -30,6 +31,7 @@ import {
 } from './draw';
 import { piecesOf, yOf } from './scale';
 import styles from './sequence.css?inline';
+import { conditionsOf, initialState } from './states';
 import { busy, lanes } from './story';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
@@ -122,7 +124,7 @@ class SequenceView implements View {
   }
 
   #empty(): TemplateResult {
-    return html`<p class="first">Put or get something, and see who tells whom.</p>`;
+    return html`<p class="first">Send a put or a get to see its messages.</p>`;
   }
 
   #planOf(told: Sequence): Plan {
@@ -160,9 +162,10 @@ class SequenceView implements View {
       rest: rests[i] as number,
     }));
     const words = new Words(width);
-    for (const { line, rest } of this.#moving) {
+    for (const { line, rest, hop } of this.#moving) {
       const at = along(line, rest);
       words.keep(at.x, at.y, 11);
+      if (hop.end === 'held') words.keep(line.x2, line.y2, 11);
     }
     const coordinator = names.indexOf(op.coordinator ?? op.via ?? '');
     // What counts has the first choice of a place for its words, and stands above all signs.
@@ -170,6 +173,8 @@ class SequenceView implements View {
       drawTally(plan, op, coordinator, words),
       ...notes.map((note) => drawNote(plan, note, names, words)),
     ];
+    const client = drawClient(plan, op, via, words);
+    const signs = this.#moving.map((one) => this.#sign(one, names, words));
     return html`<svg class="ring seq ${this.#app.run.frame.nodes <= SMALL_RING ? 'tinted' : ''}"
         viewBox="0 0 ${width} ${height}" role="group"
         aria-label=${summary(told)} @keydown=${this.#keys} @click=${this.#click}
@@ -178,19 +183,23 @@ class SequenceView implements View {
       ${drawTime(plan)}
       <text class="head" x=${plan.client} y="30">client</text>
       <path class="life" d="M${plan.client} ${TOP - 12}V${height}" />
-      ${[...plan.lanes].map(([node, x], i) => this.#lane(plan, node, x, i === 0))}
+      ${[...plan.lanes].map(([node, x], i) => this.#lane(plan, node, x, i === 0, words))}
       ${this.#moving.map(({ line, hop }) => this.#way(line, hop))}
       <g class="now"><path d="M${plan.client - 14} 0H${width - 10}" />
         <text class="r" x=${width - 12} y="-6">now</text></g>
-      ${drawClient(plan, op, via, words)}
-      ${this.#moving.map((one) => this.#sign(one, names, words))}
-      ${counted}
+      ${client} ${signs} ${counted}
     </svg>`;
   }
 
-  #lane(plan: Plan, node: number, x: number, isFirst: boolean) {
+  #lane(plan: Plan, node: number, x: number, isFirst: boolean, words: Words) {
     const app = this.#app;
-    const look = lookOf(app, node);
+    const name = app.run.nodeName(node);
+    const begin = plan.pieces[0]?.from ?? 0;
+    const end = Math.min(this.#end(plan), app.run.frame.now);
+    const conditions = conditionsOf(app.run.snap?.faults ?? [], name, [begin, end]);
+    const look = this.#hadLeft(node, begin) ? 'left' : initialState(conditions, begin);
+    const later = conditions.filter(({ from }) => from > begin).map(({ state }) => state);
+    const label = `Node ${name}, ${[look, ...later].join(', then ')} during this operation`;
     const disc = plan.phone ? 14 : 17;
     const box = { width: plan.width, height: plan.height, phone: plan.phone, inset: 0 };
     const g: Geometry = { ...measure(box, 1, 1), disc };
@@ -198,10 +207,10 @@ class SequenceView implements View {
     const selected = app.ui.selection.tab === 'node' && app.ui.selection.node === node;
     const body = nodeBody(g, {
       index: node,
-      name: app.run.nodeName(node),
+      name,
       label: '',
       look,
-      diskLost: app.run.frame.nodeDiskLost(node),
+      diskLost: false,
       away: false,
       selected,
       stop: false,
@@ -211,21 +220,26 @@ class SequenceView implements View {
       queue: 0,
       hit: 22,
     });
-    return svg`<path class="life ${look === 'crashed' ? 'down' : ''}"
-        d="M${x} ${TOP - 12}V${plan.height}" />
+    return svg`${drawLifeline(plan, x, conditions, words)}
       <g class="node ${look} ${tintOf(node)} ${selected ? 'sel' : ''}"
         role="button" data-thing=${thing}
-        tabindex=${this.#roving.index(thing, isFirst)} aria-label=${nodeLabel(app, node)}
+        tabindex=${this.#roving.index(thing, isFirst)} aria-label=${label}
         aria-pressed=${selected} transform="translate(${x} 27)">
         <circle class="hit" r="22" />${body}
         <circle class="chosen" r=${disc + 4} fill="none" />
         <circle class="focus1" r=${disc + 4} /><circle class="focus2" r=${disc + 7} /></g>`;
   }
 
+  #hadLeft(node: number, at_ms: number): boolean {
+    const { run } = this.#app;
+    const change = run.snap?.ring.changes?.find((one) => one.node === run.nodeName(node));
+    return lookOf(this.#app, node) === 'left' && (change?.at_ms ?? 0) <= at_ms;
+  }
+
   #way(line: Line, hop: Hop) {
     const thing = `hop-${hop.id}`;
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
-    const ends = { due: 'on its way', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
+    const ends = { due: 'in flight', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
     return svg`<g class="hop ${isChosen ? 'sel' : ''}" role="button" data-thing=${thing}
       tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
       aria-label="${hop.text.replace(/\.$/, '')}: ${ends}">${drawWay(line, hop)}</g>`;
@@ -237,7 +251,7 @@ class SequenceView implements View {
     const turn = (Math.atan2(line.y2 - line.y1, line.x2 - line.x1) * 180) / Math.PI;
     const letter = hop.for === undefined ? '' : (names[hop.for] ?? '');
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
-    const at = along(line, rest);
+    const at = along(line, hop.end === 'held' ? 1 : rest);
     const name = nameOf(hop, names);
     return svg`<g data-sign class="hop ${isChosen ? 'sel' : ''}" data-of="hop-${hop.id}">
         <circle class="knock" r="12" /><circle class="ring-1" r="15" />

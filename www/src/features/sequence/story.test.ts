@@ -40,18 +40,18 @@ const sequence = (more: Partial<Sequence>): Sequence => ({
 test('answers are counted where they come in, and only as far as they are needed', () => {
   const answers = ['A', 'B', 'C'].map((node, i) => ({ node, at_ms: 100 + i }));
   expect(tally(op({ answers }))).toEqual([
-    { at_ms: 100, text: '1 of W 2', enough: false },
-    { at_ms: 101, text: '2 of W 2', enough: true },
+    { at_ms: 100, text: '1 of W = 2', enough: false },
+    { at_ms: 101, text: '2 of W = 2', enough: true },
     { at_ms: 102, text: '', enough: false },
   ]);
-  expect(tally(op({ kind: 'get', need: 1, answers }))[0]?.text).toBe('1 of R 1');
+  expect(tally(op({ kind: 'get', need: 1, answers }))[0]?.text).toBe('1 of R = 1');
 });
 
 test('the client hears how it ended', () => {
   expect(reply(op({}))).toBe('');
   expect(reply(op({ outcome: 'ok' }))).toBe('accepted');
-  expect(reply(op({ kind: 'get', outcome: 'ok' }))).toBe('nothing found');
-  expect(reply(op({ outcome: 'timeout' }))).toBe('no answer in time');
+  expect(reply(op({ kind: 'get', outcome: 'ok' }))).toBe('not found');
+  expect(reply(op({ outcome: 'timeout' }))).toBe('timed out');
 });
 
 test('while it waits the present is a moment of it, later its end is', () => {

@@ -11,12 +11,12 @@ export interface Tick {
   enough: boolean;
 }
 
-/** Each answer where it comes in: `1 of W 2`, `2 of W 2`, and those after that without a word. */
+/** Each answer where it comes in: `1 of W = 2`, `2 of W = 2`; later ones have no text. */
 export function tally(op: OpView): Tick[] {
   const letter = op.kind === 'get' ? 'R' : 'W';
   return op.answers.map(({ at_ms }, i) => ({
     at_ms,
-    text: i < op.need ? `${i + 1} of ${letter} ${op.need}` : '',
+    text: i < op.need ? `${i + 1} of ${letter} = ${op.need}` : '',
     enough: i + 1 === op.need,
   }));
 }
@@ -28,11 +28,11 @@ export function reply(op: OpView): string {
       return '';
     case 'ok':
       if (op.kind !== 'get') return 'accepted';
-      return op.versions.length ? count(op.versions.length, 'version') : 'nothing found';
+      return op.versions.length ? count(op.versions.length, 'version') : 'not found';
     case 'refused':
       return 'refused';
     case 'timeout':
-      return 'no answer in time';
+      return 'timed out';
   }
 }
 
