@@ -48,7 +48,7 @@ export class Tab {
 
   async isMember(): Promise<void> {
     await expect(
-      this.page.getByRole('status').filter({ hasText: /It is (a member|alone)/ }),
+      this.page.getByRole('status').filter({ hasText: /It (shares the ring|is the only node)/ }),
     ).toBeVisible({ timeout: 20_000 });
   }
 

@@ -10,9 +10,9 @@ test('nobody lives twice', async ({ context }) => {
   const a = await Tab.found(context);
   const link = await a.invitation();
   const again = await Tab.open(context, `${link}&as=A`);
-  await expect(again.page.getByRole('heading', { name: 'This tab is no node' })).toBeVisible();
+  await expect(again.page.getByRole('heading', { name: 'This tab could not join' })).toBeVisible();
   await expect(again.page.getByRole('complementary', { name: 'Guide' })).toContainText(
-    'A lives in another tab already',
+    'Node A is already running in another tab',
   );
   await again.page.getByRole('button', { name: 'Join as another' }).click();
   await again.isMember();
@@ -44,7 +44,7 @@ test('without Web Locks a lease keeps a node from living twice', async ({
   await b.isMember();
   await expect(b.page.getByRole('complementary', { name: 'Guide' })).toContainText('a lease');
   const again = await Tab.open(context, `${link}&as=Bee`);
-  await expect(again.page.getByRole('heading', { name: 'This tab is no node' })).toBeVisible({
+  await expect(again.page.getByRole('heading', { name: 'This tab could not join' })).toBeVisible({
     timeout: 15_000,
   });
   await again.page.close();

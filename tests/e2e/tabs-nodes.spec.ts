@@ -101,7 +101,7 @@ test('a link with another secret lets nobody in', async ({ context }) => {
   await member.knows(1);
   const wrong = SECRET.replace(/^../, 'ff');
   const tab = await Tab.open(context, `/#ring=ducks.${wrong}&via=${member.socket}`);
-  const ways = tab.page.getByRole('list', { name: 'Ways' }).getByRole('listitem');
-  await expect(ways).toContainText('no answer', { timeout: 15_000 });
+  const ways = tab.page.getByRole('list', { name: 'Connections' }).getByRole('listitem');
+  await expect(ways).toContainText('unreachable', { timeout: 15_000 });
   await member.knows(1);
 });

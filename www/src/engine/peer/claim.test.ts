@@ -43,7 +43,7 @@ test('a tab that is loaded again is who it was', async () => {
 test('who is asked for by name lives once', async () => {
   const { open } = browser(['A']);
   expect(await open({ as: 'A' })).toBe('A');
-  await expect(open({ as: 'A' })).rejects.toThrow('A lives in another tab already');
+  await expect(open({ as: 'A' })).rejects.toThrow('Node A is already running in another tab');
 });
 
 test('beside nodes of other machines a tab is called by no letter', async () => {

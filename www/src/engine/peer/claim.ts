@@ -36,9 +36,7 @@ export async function identify(
   if (as) {
     const mine = await take(as, patience);
     if (mine) return mine;
-    throw new Error(
-      `${as} lives in another tab already, and one node lives once. Close that tab first.`,
-    );
+    throw new Error(`Node ${as} is already running in another tab. Close that tab first.`);
   }
   const known = (await journals.nodes(ring)).sort();
   if (prefer && known.includes(prefer)) {
@@ -56,7 +54,7 @@ export async function identify(
     const mine = await take(name, 0);
     if (mine) return mine;
   }
-  throw new Error(`This browser has ${TRIES} tabs of this ring already.`);
+  throw new Error(`This browser already runs ${TRIES} nodes of this ring, which is the limit.`);
 }
 
 /** Two tabs that find nobody must not both found the ring: the other waits, and then joins. */

@@ -189,14 +189,14 @@ export class Links {
       if (link.socket === null) return;
     }
     if (socket.state() < CLOSING) return;
-    const before = link.node === null ? ' before it was said who is there' : '';
+    const before = link.node === null ? ' before the handshake' : '';
     this.#lose(link, `The connection was closed${before}.`);
   }
 
   #greeted(link: Link, hello: Uint8Array): void {
     const node = this.#greet(hello);
     if (node === null) {
-      this.#lose(link, `It was not let in: ${this.refusal}.`);
+      this.#lose(link, `The handshake failed: ${this.refusal}.`);
       return;
     }
     link.node = node;
@@ -264,7 +264,7 @@ export class Links {
       return;
     }
     link.timer = self.setTimeout(() => {
-      if (link.node === null) this.#lose(link, 'It did not say who is there.');
+      if (link.node === null) this.#lose(link, 'The handshake timed out.');
     }, GREETING_MS);
   }
 

@@ -33,7 +33,7 @@ export const webLocks: Locks = {
         return new Promise<void>((release) => resolve({ release, lost }));
       });
       held.catch((error: unknown) => {
-        if (isHeld) tell('Another tab has taken the lock of this node.');
+        if (isHeld) tell('Another tab has taken over this node.');
         // It waited for as long as it was told to.
         else if (isTimeout(error)) resolve(null);
         else reject(error);
@@ -97,7 +97,7 @@ function leased(db: IDBPDatabase<Leases>, name: string, holder: string): Claim {
     const isLate = performance.now() - renewed > LEASE_MS;
     if (isLate || !(await take(db, name, holder).catch(() => false))) {
       clearInterval(timer);
-      tell('The lease of this node ran out, and another tab may live it now.');
+      tell('This node’s lease expired, so another tab may be running it now.');
     } else {
       renewed = performance.now();
     }

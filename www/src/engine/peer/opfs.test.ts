@@ -113,7 +113,7 @@ test('a journal without a whole head is not taken for an empty one', () => {
   const [a, b] = [new Memory(), new Memory()];
   openJournal(a, b).append(bytes('kept'));
   a.data[5] = 0xff;
-  expect(() => openJournal(a, b)).toThrow(/damaged: 16 bytes without a whole head/);
+  expect(() => openJournal(a, b)).toThrow(/damaged: 16 bytes without a complete header/);
   expect(a.data).toHaveLength(16);
 });
 

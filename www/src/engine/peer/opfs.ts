@@ -75,7 +75,7 @@ export function openJournal(first: SyncFile, second: SyncFile): Journal {
     // The first head is written before anything else: what has more than a head has lost it.
     const length = Math.max(live.getSize(), spare.getSize());
     if (length > HEAD_BYTES) {
-      throw new Error(`the journal is damaged: ${length} bytes without a whole head`);
+      throw new Error(`the journal is damaged: ${length} bytes without a complete header`);
     }
     generation = 1;
     live.truncate(0);

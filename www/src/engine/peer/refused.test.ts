@@ -3,7 +3,7 @@ import { inWords } from './refused';
 
 test('a browser that refuses storage is told as what people can mend', () => {
   const refused = new DOMException('Access is denied for this document.', 'SecurityError');
-  expect(inWords(refused).message).toMatch(/stores nothing .* open the page in a tab of its own/);
+  expect(inWords(refused).message).toMatch(/needs storage .* Open the page in its own tab/);
   expect(inWords(refused).cause).toBe(refused);
   const denied = new DOMException('The user denied permission to access the database.');
   expect(inWords(denied).message).toBe(inWords(refused).message);

@@ -1,9 +1,8 @@
 /** Why a browser lets a page have no node, in words for whoever sits before it. */
 
 const NO_STORAGE =
-  'This browser stores nothing for this page here, and a real node keeps a journal. ' +
-  'That is so in frames of other sites and in some private windows: open the page in a tab of ' +
-  'its own.';
+  'A real node needs storage for its journal, but the browser denies it here, as it does in ' +
+  'embedded frames and some private windows. Open the page in its own tab.';
 
 /** Chromium has no name of its own for a database that it gives to no frame of another site. */
 const isRefusal = ({ name, message }: DOMException) =>

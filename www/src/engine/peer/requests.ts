@@ -36,7 +36,8 @@ export class Requests {
   contextOf(name: string | undefined): string {
     if (!name) return '';
     const one = this.#all.find((kept) => kept.view.id === name);
-    if (!one?.context) throw new Error(`${name} has no answer whose context could go along.`);
+    // A get that found nothing has an empty context.
+    if (one?.view.outcome !== 'ok') throw new Error(`The request ${name} returned no context.`);
     return one.context;
   }
 

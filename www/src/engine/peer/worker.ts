@@ -44,7 +44,7 @@ console.error = (...args: unknown[]) => {
 };
 
 function here(): Home {
-  if (!home) throw new Error('this tab is no node of a ring yet');
+  if (!home) throw new Error('This tab has not joined a ring yet.');
   return home;
 }
 
@@ -53,7 +53,7 @@ const peer = (): ShownPeer => here().life.peer;
 // ── the beginning ─────────────────────────────────────────────────────────────────────────────
 
 async function join({ link, prefer }: PeerCalls['join']['in']): Promise<Moved> {
-  if (home) throw new Error('this worker has a node already');
+  if (home) throw new Error('This worker already runs a node.');
   const hasLocks = 'locks' in navigator && !link.without.includes('locks');
   const locks = hasLocks ? webLocks : leases();
   const stores = await journals(link.without);
@@ -64,7 +64,7 @@ async function join({ link, prefer }: PeerCalls['join']['in']): Promise<Moved> {
   try {
     const others = (await stores.nodes(link.ring)).filter((name) => name !== me.name);
     const journal = await stores.open(link.ring, me.name).catch((error: Error) => {
-      const left = 'It is left as it is. To be another node, add &as= and a new name to the link.';
+      const left = 'It was not changed. To join as a new node, add &as=NAME to the link.';
       throw new Error(`The journal of ${me.name} cannot be read: ${error.message}. ${left}`);
     });
     const life = new Life({
@@ -120,7 +120,7 @@ function command(json: string): Moved {
   if (gone) return add({ kind: 'delete', ...gone }, peer().delete(bytes(gone.key), context, 0), w);
   if (get) return add({ kind: 'get', ...get }, peer().get(bytes(get.key), 0), r);
   throw new Error(
-    'A real ring takes put, get and delete: what else befalls it is not ours to say.',
+    'A real ring accepts only put, get and delete. Faults can be injected in the simulator.',
   );
 }
 
@@ -154,7 +154,7 @@ function real(): RealView {
 }
 
 const NOT_TAKEN_OVER =
-  'The others have not taken over all that it has: keep this tab open, and leave again later.';
+  'This node has not transferred all its data yet. Keep this tab open and try again later.';
 
 const pause = (ms: number) => new Promise((wait) => setTimeout(wait, ms));
 
@@ -223,7 +223,7 @@ function died(error: unknown): void {
   const why = error instanceof Error ? error : new Error(String(error));
   const message = isTrap(why)
     ? trapText(why, panic)
-    : `Its journal could not be written: ${why.message}.`;
+    : `The journal could not be written: ${why.message}.`;
   fail({ started: true, message });
 }
 
@@ -255,7 +255,7 @@ self.onmessage = async (message: MessageEvent<PeerRequest>) => {
   const handle = HANDLERS[call] as ((args: PeerRequest['args']) => unknown) | undefined;
   try {
     if (!handle)
-      throw new Error(`A real ring has no “${call}”: it has one present, and no past to go to.`);
+      throw new Error(`“${call}” is available only in the simulator, not in a real ring.`);
     send({ id, ok: true, value: await handle(args) });
   } catch (thrown) {
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));

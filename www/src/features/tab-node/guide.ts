@@ -46,8 +46,8 @@ export class RealGuide {
     if (this.#refusal) return this.#refused();
     if (!real) return html`<div><h2>A real ring</h2><p>The node is starting.</p></div>`;
     return html`<div><h2>This tab is node ${real.name}</h2>
-        <p>It is a node of the ring <b>${real.ring}</b>, a real one: every member keeps its own
-          journal and its own clock. What you see is what ${real.name} believes.</p>
+        <p>It is a member of the real ring <b>${real.ring}</b>. Each member has its own journal and
+          clock. This page shows only what ${real.name} knows.</p>
         <p role="status" class="standing">${standingOf(this.#app, real)}</p></div>
       ${damageOf(real)} ${this.#invite()}
       ${lifeHere(real)} ${linksOf(this.#app, real)} ${this.#end(real)}`;
@@ -55,11 +55,12 @@ export class RealGuide {
 
   #refused(): TemplateResult {
     const { link } = this.#app.run;
-    return html`<div><h2>This tab is no node</h2><p>${this.#refusal}</p></div>
+    return html`<div><h2>This tab could not join</h2><p>${this.#refusal}</p></div>
       <div class="acts2">
         ${
           link?.as
-            ? html`<button class="btn" @click=${this.#deeds.asAnother}>Join as another</button>`
+            ? html`<button class="btn" @click=${this.#deeds.asAnother}
+                >Join as another node</button>`
             : html`<button class="btn" @click=${() => location.reload()}>Try again</button>`
         }
         <button class="btn" @click=${this.#deeds.back}>Back to the simulation</button></div>`;
@@ -67,15 +68,16 @@ export class RealGuide {
 
   #invite(): TemplateResult {
     const { link } = this.#app.run;
-    if (!link) return html``;
+    // A class's ring admits only its participants.
+    if (!link || this.#app.ui.room) return html``;
     const address = addressOf(link);
     return html`<section><h3>Invite</h3>
       <label class="f"><span>link to this ring</span>
         <input readonly .value=${address} @focus=${(e: Event) => {
           (e.target as HTMLInputElement).select();
         }} /></label>
-      <p class="note">It carries the ring’s secret after the #, which no browser sends to a
-        server. Whoever has it can read and write.</p>
+      <p class="note">Anybody with this link can read and write. The ring’s secret follows
+        the #, so browsers do not send it to the web server.</p>
       <div class="acts2"><button class="btn" @click=${() => this.#copy(address)}>${
         this.#copied === 'yes' ? 'Copied' : 'Copy link'
       }</button>
@@ -111,22 +113,22 @@ export class RealGuide {
       this.#app.ui.changed();
     };
     if (this.#isGoing) {
-      return html`<section><h3>Leaving</h3><p class="note" role="status">The others take over what
-        ${real.name} has. It stays until they have it.</p></section>`;
+      return html`<section><h3>Leaving</h3><p class="note" role="status">${real.name} is
+        transferring its data to the other nodes. Keep this tab open.</p></section>`;
     }
     if (this.#isLeaving) {
-      return html`<section><h3>Leave for good?</h3>
-        <p class="note">The others take over what ${real.name} owns, and its journal here is
-          dropped.</p>
+      return html`<section><h3>Leave permanently?</h3>
+        <p class="note">The other nodes take over ${real.name}’s partitions, and its journal is
+          deleted.</p>
         <div class="acts2"><button class="btn" @click=${() => this.#leave()}>Leave ${
           real.ring
         }</button><button class="btn" @click=${ask(false)}>Stay</button></div></section>`;
     }
-    return html`<section><h3>End</h3><div class="acts2">
+    return html`<section><h3>Stop this node</h3><div class="acts2">
         <button class="btn" @click=${this.#deeds.close}>Close this node</button>
         <button class="btn" @click=${ask(true)}>Leave the ring…</button></div>
-      <p class="note">A closed node stays a member. Opened again it has what it had, and is handed
-        what it missed.</p></section>`;
+      <p class="note">A closed node stays a member. When you reopen it, it recovers its data and
+        receives the writes that it missed.</p></section>`;
   }
 }
 
@@ -134,33 +136,33 @@ function damageOf({ wasDamaged, name }: RealView): TemplateResult | typeof nothi
   if (!wasDamaged) return nothing;
   return html`<section role="alert"><h3>The journal was damaged</h3>
     <p>${name} kept what it could read, and gets the rest from the other replicas. Keep this tab
-      and the other nodes open. What only ${name} had may be lost.</p></section>`;
+      and the other nodes open. Data that only ${name} stored may be lost.</p></section>`;
 }
 
 const row = (term: string, what: unknown): TemplateResult =>
   html`<div><dt>${term}</dt><dd>${what}</dd></div>`;
 
-const REDUCED = 'this page has no secure context: no Web Locks, no file, no clipboard';
+const REDUCED = 'without HTTPS, Web Locks, OPFS and the clipboard are unavailable';
 
 const KEPT = 'the browser keeps it until you clear this site’s data';
-const CLEARED = 'the browser may clear it when space is short';
-const TOGETHER =
-  'All tabs of this browser then lose their journals together: only a node elsewhere has a copy';
+const CLEARED =
+  'the browser may clear it when space is short, and Safari after 7 days without a visit';
+const TOGETHER = 'All tabs of this browser then lose their journals, so run a node elsewhere too';
 
 /** How its promises are kept in this browser, and what of them is reduced. */
 function lifeHere(real: RealView): TemplateResult {
   const storage =
     real.storage === 'opfs'
-      ? 'a file of this browser (OPFS), flushed before an answer leaves'
-      : 'IndexedDB, as this browser gives no file; each write is a strict transaction';
+      ? 'a file in this browser (OPFS), flushed before each acknowledgement'
+      : 'IndexedDB, because OPFS is unavailable; each write is a strict transaction';
   const identity =
     real.held === 'lock'
-      ? `a Web Lock: ${real.name} lives in one tab`
-      : `a lease of a few seconds: ${real.name} lives in one tab, and one that dies is waited for`;
-  return html`<section><h3>How it lives here</h3><dl class="defs narrow">
+      ? `a Web Lock ensures that only one tab runs ${real.name}`
+      : `a lease of a few seconds ensures that only one tab runs ${real.name}`;
+  return html`<section><h3>Storage</h3><dl class="defs narrow">
     ${row('journal', `${storage}; ${kib(real.journalBytes)} now`)} ${row('identity', identity)}
-    ${real.isSecure ? nothing : row('reduced', REDUCED)}
-    ${row('storage', `${real.isPersisted ? KEPT : CLEARED}. ${TOGETHER}`)}</dl></section>`;
+    ${real.isSecure ? nothing : row('limits', REDUCED)}
+    ${row('retention', `${real.isPersisted ? KEPT : CLEARED}. ${TOGETHER}`)}</dl></section>`;
 }
 
 const kib = (bytes: number): string =>
@@ -171,18 +173,29 @@ const nameOf = (app: Deps, id: number): string =>
 
 const STATES = { open: 'ok', dialling: 'wait', 'no answer': 'bad' } as const;
 
+const STATE_WORDS = { open: 'connected', dialling: 'connecting', 'no answer': 'unreachable' };
+
+const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
+
+/** A public page needs the browser's permission to connect to the local network. */
+function permissionHint({ links }: RealView): TemplateResult | typeof nothing {
+  const isBlocked = links.some((one) => one.state === 'no answer' && LOCAL_HOST.test(one.address));
+  if (!isBlocked || location.protocol !== 'https:') return nothing;
+  return html`<p class="note">If the browser asks for access to your local network, allow it.</p>`;
+}
+
 function linksOf(app: Deps, real: RealView): TemplateResult | typeof nothing {
   const refused = real.refused > 0 || real.dropped > 0;
   if (real.links.length === 0 && !refused) return nothing;
-  return html`<section><h3>Ways</h3>
-    <ul aria-label="Ways">${real.links.map(
+  return html`<section><h3>Connections</h3>
+    <ul aria-label="Connections">${real.links.map(
       ({ address, state, node, why }) => html`<li class="way">${sign(STATES[state])}
-        <span>${node === null ? state : nameOf(app, node)}
+        <span>${node === null ? STATE_WORDS[state] : nameOf(app, node)}
           <code>${address}</code> ${why}</span></li>`,
-    )}</ul>
+    )}</ul> ${permissionHint(real)}
     ${
       refused
-        ? html`<p class="note">Not taken: ${count(real.refused, 'greeting')}${
+        ? html`<p class="note">Rejected: ${count(real.refused, 'handshake')}${
             real.refusal ? ` (${real.refusal})` : ''
           }, ${count(real.dropped, 'packet')}.</p>`
         : nothing
