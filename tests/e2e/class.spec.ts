@@ -1,5 +1,6 @@
 /** A class: one wall and its phones play the same run, behind the server that a lecture has. */
 
+import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, expect, type Page, test } from '@playwright/test';
@@ -36,8 +37,7 @@ async function openWall(page: Page): Promise<string> {
   await expect(lesson.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
   await animations(page, 'play');
   await page.getByRole('button', { name: 'Class', exact: true }).click();
-  const code = await page.locator('.wayin .code').textContent();
-  return `${url}#room=${code?.replace(' ', '')}`;
+  return `http://${await page.locator('.wayin .address').textContent()}`;
 }
 
 async function openPhone(browser: Browser, link: string): Promise<Page> {
@@ -63,8 +63,15 @@ async function agree(pages: Page[]): Promise<void> {
 
 const phones = { tag: '@emulated' };
 test('a phone votes, plays the wall’s run, and returns', phones, async ({ page, browser }) => {
-  const link = await openWall(page);
-  const first = await openPhone(browser, link);
+  await openWall(page);
+  const first = await openPhone(browser, url);
+  await first.getByRole('button', { name: 'Join a class' }).click();
+  const form = first.getByRole('dialog', { name: 'Join a class' });
+  await form.getByRole('textbox').fill('12345');
+  await first.keyboard.press('Enter');
+  await expect(form.getByRole('alert')).toHaveText('A class code has six digits.');
+  await form.getByRole('textbox').fill(await page.locator('.wayin .code').innerText());
+  await first.keyboard.press('Enter');
   await expect(first.getByText('You are K1.')).toBeVisible(soon);
 
   // On to the question of the second step.
@@ -73,9 +80,13 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await expect(answers.getByRole('button')).toHaveCount(4, soon);
   await answers.getByRole('button', { name: 'Three' }).click();
   await first.keyboard.press('2');
-  await expect(page.getByRole('button', { name: 'K1, here, has answered' })).toBeVisible(soon);
+  await expect(page.getByRole('button', { name: 'K1, connected, has voted' })).toBeVisible(soon);
   expect(await violations(page), 'the wall').toEqual([]);
   expect(await violations(first), 'the phone').toEqual([]);
+
+  await Promise.all([page.reload(), first.reload()]);
+  await expect(page.getByText('1 of 1 voted')).toBeVisible(soon);
+  await expect(answers.getByRole('button', { pressed: true })).toContainText('Two', soon);
 
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');
@@ -83,6 +94,15 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('button', { name: /this happened/ })).toBeVisible(soon);
   await agree([page, first]);
+
+  // The controls appear when the pointer moves anywhere.
+  const controls = page.getByRole('toolbar', { name: 'Class' });
+  await expect(controls).toHaveCSS('opacity', '0', soon);
+  await page.mouse.move(200, 200);
+  await expect(controls).toHaveCSS('opacity', '1');
+  const download = page.waitForEvent('download');
+  await controls.getByRole('button', { name: 'Download votes' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/,1,"Two[^"]*","\w+",1\r\n/);
 
   await first.getByRole('button', { name: 'Try it myself' }).click();
   await face(first, (it) => it.command({ crash: { node: 'A' } }));
@@ -96,9 +116,9 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   // The wall goes on to another lesson: another ring, and another run.
   await page.keyboard.press('q');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await page.getByRole('button', { name: /dead machine is back/ }).click();
+  await page.getByRole('button', { name: /recovered node catch up/ }).click();
   const title = async () => JSON.parse(await face(first, (it) => it.scenario())).title;
-  await expect.poll(title, soon).toContain('dead machine is back');
+  await expect.poll(title, soon).toContain('recovered node catch up');
   await agree([page, first]);
 });
 
@@ -117,13 +137,13 @@ test(
       await route.continue();
     });
     await slow.goto(link, { waitUntil: 'commit' });
-    await expect(page.getByRole('button', { name: 'K1, here' })).toBeVisible(soon);
+    await expect(page.getByRole('button', { name: 'K1, connected' })).toBeVisible(soon);
     letCome();
     await expect(slow.getByText('You are K1.')).toBeVisible(soon);
 
     // Sent out, it does not come back when it is loaded again.
-    await page.getByRole('button', { name: 'K1, here' }).click();
-    await page.getByRole('button', { name: 'Send K1 out' }).click();
+    await page.getByRole('button', { name: 'K1, connected' }).click();
+    await page.getByRole('button', { name: 'Remove K1' }).click();
     const out = slow.getByRole('alert').filter({ hasText: 'The presenter removed you' });
     await expect(out).toBeVisible(soon);
     await slow.reload();
@@ -138,9 +158,9 @@ test(
     const link = await openWall(page);
     const phone = await openPhone(browser, link);
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
-    await page.getByRole('button', { name: 'Be one ring' }).click();
+    await page.getByRole('button', { name: 'Form a ring' }).click();
     await expect(phone.getByText('This tab is node K1')).toBeVisible(soon);
-    await expect(page.getByRole('heading', { name: '2 devices, one ring.' })).toBeVisible(soon);
+    await expect(page.getByRole('heading', { name: 'A ring of 2 devices.' })).toBeVisible(soon);
     expect(await violations(page)).toEqual([]);
 
     await phone.getByRole('tab', { name: 'Client' }).click();
@@ -150,20 +170,22 @@ test(
     // What nobody took from the shelf waits until the teacher looks.
     await phone.getByLabel('value').fill('<b>x</b>');
     await phone.getByRole('button', { name: 'Send' }).click();
-    await expect(page.getByText('K1 put 8 letters into cart:ann')).toBeVisible(soon);
-    await page.getByRole('button', { name: 'Show what was written' }).click();
+    await expect(page.getByText('K1 put (8 characters) into cart:ann')).toBeVisible(soon);
+    await page.reload();
+    await page.getByRole('button', { name: 'Show typed text' }).click();
     await expect(page.getByText('K1 put <b>x</b> into cart:ann')).toBeVisible();
 
     // Who comes late is a node too.
     const late = await openPhone(browser, link);
     await expect(late.getByText('This tab is node K2')).toBeVisible(soon);
 
-    await page.getByRole('button', { name: 'Open what was done' }).click();
+    await page.getByRole('button', { name: 'Replay in the simulator' }).click();
     const scenario = () => face(page, async (it) => JSON.parse(await it.scenario()));
     await expect(async () => {
       const { title, script } = await scenario();
-      expect(title).toContain('the same acts on a simulated network');
+      expect(title).toContain('a replay on a simulated network');
       expect(script.filter((line: object) => 'put' in line)).toHaveLength(2);
+      expect(script.findLast((line: object) => 'put' in line).put.context).toBe('K1-p1');
     }).toPass(soon);
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
     await agree([page, phone]);

@@ -1,6 +1,7 @@
 /** The parts of the Learn layout that surround the stage. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { askForCode, hostsClasses } from '../features/classroom/entry';
 import { guidePanel, taskButtons } from '../features/lessons/panel';
 import { hasControls, isFirstMinute } from '../state/layout';
 import { duration } from '../state/text';
@@ -22,7 +23,13 @@ export function learnHeader(parts: Parts): TemplateResult {
       <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
         @click=${toggleKeys}>?</button>
     </div>
+    ${joinButton(parts)}
   </header>`;
+}
+
+function joinButton({ app }: Parts): TemplateResult | typeof nothing {
+  if (!hostsClasses(app) || app.guide.isLesson) return nothing;
+  return html`<div><button class="btn" @click=${askForCode(app)}>Join a class</button></div>`;
 }
 
 export function learnLesson(parts: Parts): TemplateResult | typeof nothing {

@@ -1,18 +1,20 @@
 /** Explore's links to the other modes: Learn, Compare, Futures, a class and a real ring. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { askForCode } from '../features/classroom/entry';
 import { canLearn } from '../state/layout';
 import type { Parts } from './parts';
 
 export function modes(parts: Parts): TemplateResult | typeof nothing {
   const { app, door } = parts;
   if (!canLearn(app)) return nothing;
-  const items: [string, () => void][] = [
+  const items: [string, (event: Event) => void][] = [
     ['Compare two runs', () => app.ui.showView('compare')],
     ['Possible futures', () => app.ui.showView('futures')],
   ];
   if (app.ui.isWhole) {
     items.push(['Teach a class', () => app.ui.emit('class')]);
+    items.push(['Join a class', askForCode(app)]);
     items.push(['Join as a node', () => parts.enter(null)]);
   }
   return html`<div class="modes">

@@ -20,8 +20,8 @@ interface Command {
 const COMMANDS: Command[] = [
   {
     name: 'serve',
-    synopsis: '[--port N]',
-    summary: 'serve the page on this machine (the default command)',
+    synopsis: '[--port N] [--lan]',
+    summary: 'serve the page, with --lan to a class (the default command)',
     load: () => import('./serve.ts'),
   },
   {

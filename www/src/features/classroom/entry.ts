@@ -1,12 +1,24 @@
-/** The ways into a class. What they need is loaded when somebody takes one. */
+/** The entry points of a class. Each loads its code on demand. */
 
+import { HOSTS_CLASSES } from '../../../shared/class-page';
 import type { RingLink } from '../../engine/link';
 import type { App } from '../../state/app';
-import { TICKET } from './kept';
-import { roomIn } from './link';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
 
+/** Whether this page comes from a server that was started to hold a class. */
+export const hostsClasses = ({ ui }: Pick<App, 'ui'>): boolean =>
+  ui.isWhole && document.querySelector(`meta[name=${HOSTS_CLASSES}]`) !== null;
+
+/** Returns a click handler that opens the form for a class code. */
+export const askForCode =
+  ({ ui }: Pick<App, 'ui'>, typed = '') =>
+  ({ target }: Event): void => {
+    const root = (target as Node).getRootNode() as ShadowRoot;
+    ui.guard(import('./join').then(({ openJoinForm }) => openJoinForm(root, typed)));
+  };
+
+/** Makes this page a participant of the class in its URL. */
 export async function sitIn(app: Deps, root: ShadowRoot | null): Promise<void> {
   try {
     await (await import('./panel')).follow(app, root);
@@ -16,25 +28,22 @@ export async function sitIn(app: Deps, root: ShadowRoot | null): Promise<void> {
   }
 }
 
-/** A ring whose packets a room passes on is a class's. */
+/** Connects a real node's page to its class, if a room relays the ring's packets. */
 export async function joinClass(app: Deps, link: RingLink, root: ShadowRoot | null): Promise<void> {
-  const code = roomIn(link.via);
+  const code = /\/rooms\/(\d{6})\/ring$/.exec(link.via)?.[1];
   if (code) await (await import('./ring')).enter(app, link, code, root);
 }
 
-/** The wall was loaded again, or comes back from a real ring: the class goes on. */
+/** Resumes the class that this tab presented before a reload, or before it was a real node. */
 export function goOn(app: Deps, root: ShadowRoot | null): void {
   try {
-    // A run that was asked for is what the class wants to see.
-    const isCodeShown = !location.hash.startsWith('#run=');
-    if (sessionStorage.getItem(TICKET)) teach(app, root, isCodeShown);
+    if (sessionStorage.getItem('dynamo-playground.class')) teach(app, root);
   } catch {
-    // A page that keeps nothing has no class to go on with.
+    // Without storage there is no class to resume.
   }
 }
 
-/** This page becomes the wall. */
-export function teach(app: Deps, root: ShadowRoot | null, isCodeShown = true): void {
-  const open = async () => (await import('./wall')).openClass(app, root, isCodeShown);
-  open().catch(app.ui.say);
+/** Makes this page the presenter screen. */
+export function teach(app: Deps, root: ShadowRoot | null): void {
+  app.ui.guard(import('./lesson-presenter').then(({ openClass }) => openClass(app, root)));
 }

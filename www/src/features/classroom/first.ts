@@ -3,7 +3,7 @@
  * are still on their way.
  */
 
-import { leadsToSeat, sit } from './seat';
+import { connect } from './participant';
 
 // What is wrong with the link the page says, once there is one.
-if (leadsToSeat()) sit().catch(() => {});
+if (location.hash.startsWith('#room=')) connect().catch(() => {});

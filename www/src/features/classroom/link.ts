@@ -1,28 +1,32 @@
-/** Links that lead through a room. */
+/** The addresses of a class: what participants type, and the links of its real ring. */
 
 import { newSecret, writeLink } from '../../engine/link';
 
-/** The node of the wall: it founds the ring, and takes the others in. */
-export const WALL = 'W';
+/** The presenter's node. It founds the ring, and the others join through it. */
+export const PRESENTER = 'W';
 
 /** Six digits are read in two groups. */
 export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`;
 
-/** The room whose packets go by this address; nothing where it is no room's. */
-export const roomIn = (via: string): string | undefined => /\/rooms\/(\d{6})\/ring$/.exec(via)?.[1];
+/** The short link to a class. `server` is an origin, or a host that serves plain HTTP. */
+export const joinUrl = (server: string, code: string): string =>
+  `${server.includes('://') ? '' : 'http://'}${server}/${code}`;
+
+/** The link as people type it: browsers add `http://` themselves. */
+export const typedForm = (url: string): string => url.replace(/^http:\/\//, '');
 
 const viaOf = (code: string): string =>
   `${location.origin.replace(/^http/, 'ws')}/rooms/${code}/ring`;
 
-/** Another one each time: what a device still has of the last does not go with it. */
+/** Each ring gets a new name, so that no device reuses the journal of an earlier one. */
 export function newRing(code: string): string {
   const secret = newSecret();
   return writeLink({ ring: `class-${code}-${secret.slice(0, 4)}`, secret, via: viaOf(code) });
 }
 
-/** The same ring as `name`, by the origin that this page comes from. */
+/** The link that joins the same ring as the node `name`, through this page's origin. */
 export function linkAs(link: string, code: string, name: string): string {
   const ring = /^#ring=[^&]*/.exec(link)?.[0] ?? '';
-  const founds = name === WALL ? '&founds' : '';
+  const founds = name === PRESENTER ? '&founds' : '';
   return `${ring}&via=${viaOf(code)}&as=${name}${founds}`;
 }

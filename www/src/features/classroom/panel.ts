@@ -1,4 +1,4 @@
-/** What a device in a class shows: its seat, the vote, and the wall's run or one of its own. */
+/** What a participant sees: the vote, and the presenter's run or a private copy of it. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ToSeat, Vote } from '../../../shared/room-texts';
@@ -6,158 +6,164 @@ import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { KeyPress } from '../../state/keys';
 import { dress } from './dress';
+import { askForCode } from './entry';
 import { Follower } from './follower';
 import { linkAs, spaced } from './link';
-import { type Seat, takeSeat } from './seat';
+import { type Participant, participantIn } from './participant';
+import { load, store } from './storage';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
-/** Gives the page to the class that its address names. */
+/** The latest question and this participant's choice; 0 is "Not sure". */
+interface OwnVote {
+  ask: Vote;
+  choice: number | null;
+}
+
+/** Makes the page follow the class in its URL. */
 export async function follow(app: Deps, root: ShadowRoot | null): Promise<void> {
-  const panel = new SeatPanel(app, takeSeat());
+  const panel = new ParticipantPanel(app, participantIn());
   app.ui.room = panel;
   dress(root);
   await panel.begin();
 }
 
-class SeatPanel implements Classroom {
+class ParticipantPanel implements Classroom {
   readonly #app: Deps;
-  readonly #seat: Seat;
+  readonly #me: Participant;
   readonly #follower: Follower;
-  #drawn: Promise<void> = Promise.resolve();
-  #ask: Vote | null = null;
-  #isClosed = false;
-  #choice: number | null = null;
-  #hands = false;
+  #loaded: Promise<void> = Promise.resolve();
+  #vote: OwnVote | null;
+  #isVoteOpen = false;
+  #isFollowOnly = false;
 
-  constructor(app: Deps, seat: Seat) {
+  constructor(app: Deps, me: Participant) {
     this.#app = app;
-    this.#seat = seat;
-    this.#follower = new Follower(app, (at) => seat.say({ at }));
-    app.ui.on('change', this.#touched);
+    this.#me = me;
+    this.#vote = load(`vote.${me.code}`);
+    this.#follower = new Follower(app, (at) => me.say('at', at));
+    app.ui.on('change', this.#changed);
   }
 
   get title(): string {
-    return `Room ${spaced(this.#seat.code)}`;
+    return `Class ${spaced(this.#me.code)}`;
   }
 
   async begin(): Promise<void> {
-    // Something is to be seen until the wall begins.
-    this.#drawn = this.#app.actions.load(this.#app.run.source);
-    this.#seat.attend((told) => this.#heard(told));
+    // Shows the default ring until the presenter sends a run.
+    this.#loaded = this.#app.actions.load(this.#app.run.source);
+    this.#me.listen((message) => this.#heard(message));
     this.#app.ui.emit('step');
-    await this.#drawn;
+    await this.#loaded;
     this.#follower.begin();
   }
 
-  /** The page shows something else: the seat waits for it to come back. */
   end(): void {
-    this.#app.ui.off('change', this.#touched);
+    this.#app.ui.off('change', this.#changed);
     this.#follower.stop();
-    this.#seat.leave();
+    this.#me.leave();
   }
 
-  /** Who acts has a branch of one's own. */
-  #touched = (): void => {
+  /** A participant who acts on the run gets a private copy of it. */
+  #changed = (): void => {
     if (this.#follower.isTouched && !this.#follower.isPrivate) this.#follower.leave();
   };
 
-  #heard(told: Partial<ToSeat>): void {
-    if (told.ask) this.#asked(told.ask);
-    if (told.close && told.close.id === this.#ask?.id) this.#isClosed = true;
-    if (told.hands !== undefined) this.#handsOff(told.hands);
+  #heard(message: Partial<ToSeat>): void {
+    const { you, ask, close, hands, ring, run, line, go } = message;
     const follower = this.#follower;
-    if (told.ring) void this.#enter(told.ring);
-    else if (told.run) follower.run(told.run).catch(this.#app.ui.say);
-    else if (told.line) follower.line(told.line);
-    else if (told.go) follower.go(told.go);
-    if (!told.go) this.#app.ui.changed();
+    // After a reconnect the room repeats the question if its vote is still open.
+    if (you || this.#me.isOver || (close && close.id === this.#vote?.ask.id)) {
+      this.#isVoteOpen = false;
+    }
+    if (ask) this.#asked(ask);
+    if (hands !== undefined) this.#isFollowOnly = hands;
+    if (hands && follower.isPrivate) follower.comeBack();
+    if (ring) void this.#becomeNode(ring);
+    else if (run) follower.run(run).catch(this.#app.ui.say);
+    else if (line) follower.line(line);
+    else if (go) follower.go(go);
+    if (!go) this.#app.ui.changed();
   }
 
-  /** From now on this page is a node of the class's ring. */
-  async #enter({ link }: ToSeat['ring']): Promise<void> {
-    await this.#drawn;
-    location.hash = linkAs(link, this.#seat.code, this.#seat.name);
+  async #becomeNode({ link }: ToSeat['ring']): Promise<void> {
+    await this.#loaded;
+    location.hash = linkAs(link, this.#me.code, this.#me.name);
   }
-
-  // ── votes ───────────────────────────────────────────────────────────────────────────────────
 
   #asked(ask: Vote): void {
-    const isKnown = this.#ask?.id === ask.id;
-    this.#ask = ask;
-    this.#isClosed = false;
-    if (!isKnown) this.#choice = null;
-    // A room that has begun anew has no votes.
-    else if (this.#choice !== null) this.#vote(this.#choice);
+    const choice = this.#vote?.ask.id === ask.id ? this.#vote.choice : null;
+    this.#vote = { ask, choice };
+    this.#isVoteOpen = true;
+    // Sends the choice again, in case it was lost or the server has restarted.
+    this.#choose(choice);
     this.#app.ui.emit('step');
   }
 
-  #vote(choice: number): void {
-    if (!this.#ask || this.#isClosed) return;
-    this.#choice = choice;
-    this.#seat.say({ vote: { ask: this.#ask.id, choice } });
+  #choose(choice: number | null): void {
+    const vote = this.#vote;
+    if (!vote || !this.#isVoteOpen) return;
+    vote.choice = choice;
+    store(`vote.${this.#me.code}`, vote);
+    if (choice !== null) this.#me.say('vote', { ask: vote.ask.id, choice });
     this.#app.ui.changed();
   }
 
-  #handsOff(isOff: boolean): void {
-    this.#hands = isOff;
-    if (isOff && this.#follower.isPrivate) this.#follower.comeBack();
+  deed({ key, typing }: KeyPress): (() => void) | null {
+    const most = this.#vote?.ask.choices.length ?? -1;
+    if (typing || !this.#isVoteOpen || !/^\d$/.test(key) || Number(key) > most) return null;
+    return () => this.#choose(Number(key));
   }
 
-  // ── what is seen ────────────────────────────────────────────────────────────────────────────
-
   guide(): TemplateResult {
-    const { name, trouble } = this.#seat;
+    const { name, error, isOver } = this.#me;
+    const isIn = name !== '' && !isOver;
     const look = this.#follower.isPrivate ? '' : 'follows';
     return html`<section class="lesson seatpanel ${look}" aria-label="Class">
-      <p>${
-        name
-          ? html`<b>You are ${name}.</b> The wall counts votes, not names.`
-          : 'This page looks for its seat.'
-      }</p>
-      ${trouble ? html`<p class="trouble" role="alert">${trouble}</p>` : nothing}
-      ${this.#question()} ${this.#ways()}</section>`;
+      ${isIn ? html`<p><b>You are ${name}.</b> Your votes are anonymous.</p>` : nothing}
+      ${error ? html`<p class="trouble" role="alert">${error}</p>` : nothing}
+      ${isIn ? [this.#question(), this.#buttons()] : this.#outside()}</section>`;
+  }
+
+  #outside(): TemplateResult {
+    if (!this.#me.error) return html`<p role="status">Joining the class…</p>`;
+    const leave = () => {
+      location.hash = '';
+    };
+    return html`<p><button class="btn" @click=${askForCode(this.#app)}>Enter another code</button>
+      <button class="btn" @click=${leave}>Open the playground</button></p>`;
   }
 
   #question(): TemplateResult | typeof nothing {
-    const ask = this.#ask;
-    if (!ask) return nothing;
-    const mine = this.#choice === null ? 'nothing' : ['Not sure', ...ask.choices][this.#choice];
-    if (this.#isClosed) {
-      return html`<p role="status">The vote is closed. Asked “${ask.question}” you said:
-        <b>${mine}</b>. Look what the run does.</p>`;
+    if (!this.#vote) return nothing;
+    const { ask, choice: chosen } = this.#vote;
+    if (!this.#isVoteOpen) {
+      const answer = chosen === null ? 'none' : ['Not sure', ...ask.choices][chosen];
+      return html`<p role="status">The vote is closed. ${ask.question}
+        Your answer: <b>${answer}</b></p>`;
     }
     const row = (text: string, choice: number) => html`<li><button
-        class="choice ${this.#choice === choice ? 'bet' : ''}"
-        aria-pressed=${this.#choice === choice} @click=${() => this.#vote(choice)}
+        class="choice ${chosen === choice ? 'bet' : ''}"
+        aria-pressed=${chosen === choice} @click=${() => this.#choose(choice)}
         ><kbd>${choice}</kbd><span>${text}</span></button></li>`;
-    const told =
-      this.#choice === null
-        ? 'Time stands still until the vote is closed.'
-        : 'Sent. You can still change it.';
+    const delivery = this.#me.error ? 'will be sent when you reconnect' : 'was sent';
     return html`<h2 class="question">${ask.question}</h2>
       <ol class="choices" aria-label="Answers to choose from">
         ${ask.choices.map((text, i) => row(text, i + 1))} ${row('Not sure', 0)}</ol>
-      <p role="status">${told}</p>`;
+      <p role="status">${
+        chosen === null ? 'Choose an answer.' : `Your vote ${delivery}. You can still change it.`
+      }</p>`;
   }
 
-  #ways(): TemplateResult | typeof nothing {
+  #buttons(): TemplateResult | typeof nothing {
     const follower = this.#follower;
-    if (!follower.hasRun) {
-      return html`<p class="note">What the wall plays is played here too, once it begins.</p>`;
-    }
+    if (!follower.hasRun) return html`<p class="note">Waiting for the presenter to start.</p>`;
     if (follower.isPrivate) {
-      return html`<p>This run is yours: do with it what you like.</p>
+      return html`<p>This is your own copy of the run. Nobody else sees your changes.</p>
         <p><button class="btn" @click=${() => follower.comeBack()}>Back to the class</button></p>`;
     }
-    if (this.#hands) return html`<p class="note">Hands off: the wall alone acts just now.</p>`;
-    if (this.#ask && !this.#isClosed) return nothing;
+    if (this.#isVoteOpen) return nothing;
+    if (this.#isFollowOnly) return html`<p class="note">The presenter has locked all devices.</p>`;
     return html`<p><button class="btn" @click=${() => follower.leave()}>Try it myself</button></p>`;
-  }
-
-  deed({ key, typing }: KeyPress): (() => void) | null {
-    const most = this.#ask?.choices.length ?? -1;
-    if (typing || this.#isClosed || !/^\d$/.test(key) || Number(key) > most) return null;
-    return () => this.#vote(Number(key));
   }
 }

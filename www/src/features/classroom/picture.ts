@@ -4,7 +4,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import qrcode from 'qrcode-generator';
 import type { State, ToWall } from '../../../shared/room-texts';
 import type { Roving } from '../../ui/roving';
-import { spaced } from './link';
+import { PRESENTER, spaced, typedForm } from './link';
 
 export type Seats = ToWall['here'];
 
@@ -15,7 +15,7 @@ const DISC_MAX = 20;
 /** White around a code, in modules; without it phones do not find it. */
 const MARGIN = 4;
 
-const STATES: Record<State, string> = { here: 'here', asleep: 'asleep', gone: 'gone' };
+const STATES: Record<State, string> = { here: 'connected', asleep: 'asleep', gone: 'disconnected' };
 
 interface Circle {
   seats: Seats;
@@ -47,7 +47,7 @@ export function circle(all: Circle, middle: TemplateResult | typeof nothing): Te
   const passed = [...(all.passed ?? [])].sort(([, , a], [, , b]) => familyOf(a) - familyOf(b));
   const disc = Math.min(DISC_MAX, (Math.PI * ORBIT * 0.86) / Math.max(1, seats.length));
   return html`<svg class="circle" viewBox="0 0 ${SIZE} ${SIZE}" role="group"
-      aria-label="Seats" @focusin=${roving.focused} @keydown=${(event: KeyboardEvent) => {
+      aria-label="Participants" @focusin=${roving.focused} @keydown=${(event: KeyboardEvent) => {
         if (!roving.key(event) && event.key === 'Enter') chosenBy(event, all);
       }}>
     <circle class="orbit" cx=${SIZE / 2} cy=${SIZE / 2} r=${ORBIT} />
@@ -61,7 +61,9 @@ const chosenBy = (event: KeyboardEvent, { choose }: Circle): void => {
 };
 
 function placeOf(seats: Seats, i: number): [number, number] {
-  const angle = (2 * Math.PI * (i + 0.5)) / Math.max(12, seats.length);
+  // A ring spreads over the whole circle. In a vote, participants stay put while others join.
+  const places = seats[0]?.seat === PRESENTER ? seats.length : Math.max(12, seats.length);
+  const angle = (2 * Math.PI * (i + 0.5)) / places;
   return [SIZE / 2 + ORBIT * Math.sin(angle), SIZE / 2 - ORBIT * Math.cos(angle)];
 }
 
@@ -96,18 +98,20 @@ function one(all: Circle, { seat, state }: Seats[number], i: number, r: number) 
 }
 
 /** Black on white in every theme. */
-export function wayIn(address: string, code: string): TemplateResult {
+export function wayIn(url: string, code: string): TemplateResult {
   const qr = qrcode(0, 'M');
-  qr.addData(`http${location.protocol === 'https:' ? 's' : ''}://${address}/#room=${code}`);
+  qr.addData(url);
   qr.make();
   const n = qr.getModuleCount();
   const rows = Array.from({ length: n }, (_, y) => y);
   const dark = rows.flatMap((y) => rows.filter((x) => qr.isDark(y, x)).map((x) => `M${x} ${y}h1`));
+  const address = typedForm(url);
   const size = n + 2 * MARGIN;
-  return html`<div class="wayin"><p class="address">${address}</p>
+  return html`<div class="wayin"><p class="caption-line">Scan, or open</p>
+    <p class="address" .style=${`--characters:${address.length}`}>${address}</p>
     <svg class="qr" viewBox="${-MARGIN} ${-MARGIN} ${size} ${size}" role="img"
       aria-label="The address as a QR code" shape-rendering="crispEdges">
       <rect x=${-MARGIN} y=${-MARGIN} width=${size} height=${size} fill="#fff" />
       <path d=${dark.join('')} transform="translate(0 .5)" stroke="#000" fill="none" /></svg>
-    <p class="code">${spaced(code)}</p></div>`;
+    <p class="caption-line">Class code</p><p class="code">${spaced(code)}</p></div>`;
 }

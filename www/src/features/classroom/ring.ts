@@ -1,11 +1,11 @@
 /** Gives a node's page to the class that its ring belongs to. */
 
-import { type RingLink, writeLink } from '../../engine/link';
+import type { RingLink } from '../../engine/link';
 import type { App } from '../../state/app';
 import { dress } from './dress';
-import { WALL } from './link';
-import { RingSeat } from './ring-seat';
-import { RingWall } from './ring-wall';
+import { PRESENTER } from './link';
+import { RingParticipant } from './ring-participant';
+import { RingPresenter } from './ring-presenter';
 import { openRoom } from './ticket';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
@@ -17,9 +17,9 @@ export async function enter(
   root: ShadowRoot | null,
 ): Promise<void> {
   dress(root);
-  const isWall = link.as === WALL;
-  app.ui.room = isWall
-    ? new RingWall(app, await openRoom(), writeLink(link))
-    : new RingSeat(app, code);
+  app.ui.room =
+    link.as === PRESENTER
+      ? new RingPresenter(app, await openRoom(), link)
+      : new RingParticipant(app, code, link.ring);
   app.ui.changed();
 }

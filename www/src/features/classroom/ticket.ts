@@ -1,51 +1,44 @@
-/** A room's code and key, for as long as this tab lives. */
+/** Opens a room, and stores its code and key for as long as this tab lives. */
 
-import { TICKET } from './kept';
+import { secretError } from '../../../shared/secret';
+import { load, store } from './storage';
 
 export interface Ticket {
   code: string;
-  /** Whoever has it is the wall. */
+  /** Identifies the presenter. */
   key: string;
-  /** Where devices find the page. */
+  /** The server's addresses for other devices; empty if it is this page's origin. */
   at: string[];
-  /** Of a deployment: without it nobody may open a room there. */
+  /** Needed unless the server runs on this machine. */
   secret?: string;
 }
 
 const NO_ROOMS =
-  'This page comes from a server without rooms. For a class, start it with: npm start -- --lan';
-const ASK = 'This deployment opens a class for whoever has its secret, 32 hex digits:';
+  'This site does not host classes. To hold one, run “npx dynamo-playground --lan”, ' +
+  'or “npm start -- --lan” in a clone.';
+const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
 
-/** A new room, or the one of this tab again. Throws a sentence where there can be none. */
-export async function openRoom(known = kept()): Promise<Ticket> {
+/** Opens this tab's room again, or a new one. Asks for the secret if needed and `canAsk`. */
+export async function openRoom(known = load<Ticket>('class'), canAsk = true): Promise<Ticket> {
   const { code, key, secret } = known ?? {};
   const body = code && key ? JSON.stringify({ code, key }) : null;
   const headers: HeadersInit = secret ? { Authorization: `Bearer ${secret}` } : {};
-  const answer = await fetch('/rooms', { method: 'POST', body, headers }).catch(() => null);
-  const isJson = answer?.headers.get('Content-Type')?.includes('json');
-  if (!answer || !isJson) throw new Error(NO_ROOMS);
-  const told = (await answer.json()) as Ticket & { error?: string };
-  const typed = answer.status === 401 && prompt(ASK)?.trim();
-  if (typed) return openRoom({ code: '', key: '', at: [], ...known, secret: typed });
-  if (!answer.ok) throw new Error(`No class was opened: ${told.error}`);
-  const ticket = secret ? { ...told, secret } : told;
-  keep(ticket);
+  const response = await fetch('/rooms', { method: 'POST', body, headers }).catch(() => null);
+  const isJson = response?.headers.get('Content-Type')?.includes('json');
+  if (!response || !isJson) throw new Error(NO_ROOMS);
+  const reply = (await response.json()) as Ticket & { error?: string };
+  if (response.status === 401) {
+    const typed = canAsk && askForSecret(secret !== undefined);
+    if (!typed) throw new Error('The class was not opened: it needs the server’s secret.');
+    return openRoom({ code: '', key: '', at: [], ...known, secret: typed });
+  }
+  if (!response.ok) throw new Error(`The class was not opened. ${reply.error}`);
+  const ticket = secret ? { ...reply, secret } : reply;
+  store('class', ticket);
   return ticket;
 }
 
-function kept(): Ticket | null {
-  try {
-    return JSON.parse(sessionStorage.getItem(TICKET) ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
-export function keep(ticket: Ticket | null): void {
-  try {
-    if (ticket) sessionStorage.setItem(TICKET, JSON.stringify(ticket));
-    else sessionStorage.removeItem(TICKET);
-  } catch {
-    // Then a wall that is loaded again opens another room.
-  }
+function askForSecret(wasWrong: boolean): string | undefined {
+  const typed = prompt(wasWrong ? `That secret is wrong. ${ASK}` : ASK)?.trim();
+  return typed && secretError(typed) ? askForSecret(true) : typed;
 }

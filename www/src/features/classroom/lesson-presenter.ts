@@ -1,0 +1,250 @@
+/** The presenter screen of a lesson or a simulated run: it holds votes and shares the run. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { ToWall } from '../../../shared/room-texts';
+import type { App } from '../../state/app';
+import type { Classroom } from '../../state/classroom';
+import type { KeyPress } from '../../state/keys';
+import { count } from '../../state/text';
+import { clickOn } from '../../state/ways';
+import { dress } from './dress';
+import { linkAs, newRing, PRESENTER } from './link';
+import { Mirror } from './mirror';
+import { circle, wayIn } from './picture';
+import { mostChosen, Polls, type Question } from './polls';
+import { button, Presenter } from './presenter';
+import { store } from './storage';
+import { openRoom, type Ticket } from './ticket';
+import { hasVotes } from './votes-csv';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
+
+/** If nobody has joined after this long, the screen suggests what to check. */
+const ALONE_MS = 30_000;
+const CONFIRM_END = 'End the class? Vote counts that you have not downloaded will be deleted.';
+
+export async function openClass(app: Deps, root: ShadowRoot | null): Promise<void> {
+  // After a reload the lesson must be back at its step, or its open vote would be closed.
+  const [ticket] = await Promise.all([openRoom(), app.session.ready.catch(() => {})]);
+  if (app.ui.room) return;
+  dress(root);
+  app.ui.room = new LessonPresenter(app, ticket);
+  app.ui.changed();
+}
+
+class LessonPresenter implements Classroom {
+  readonly title = '';
+  readonly #app: Deps;
+  readonly #presenter: Presenter;
+  readonly #mirror: Mirror;
+  readonly #polls: Polls;
+  /** Who has voted in the round with this id. */
+  #voters = { id: '', by: [] as string[] };
+  #outOfSync = 0;
+  #isLate = false;
+
+  constructor(app: Deps, ticket: Ticket) {
+    this.#app = app;
+    this.#presenter = new Presenter(app.ui, ticket, {
+      connected: () => {
+        this.#mirror.again();
+        this.#polls.resend();
+      },
+      heard: this.#heard,
+      ended: this.#leave,
+    });
+    this.#mirror = new Mirror(app, this.#presenter.say);
+    this.#polls = new Polls(this.#presenter.state.votes, this.#presenter.send);
+    app.ui.on('change', this.#followLesson);
+    if (app.guide.isLesson && !this.#presenter.isResumed) app.guide.present(true);
+    setTimeout(() => {
+      this.#isLate = true;
+      app.ui.changed();
+    }, ALONE_MS);
+  }
+
+  end(): void {
+    this.#app.ui.off('change', this.#followLesson);
+    this.#mirror.stop();
+    this.#presenter.stop();
+  }
+
+  #heard = ({ agree, votes }: Partial<ToWall>): void => {
+    if (agree) this.#outOfSync = agree.other;
+    if (!votes) return;
+    if ('by' in votes) this.#voters = votes;
+    else {
+      this.#polls.setCounts(votes.id, votes.counts);
+      this.#presenter.update();
+    }
+  };
+
+  #leave = (): void => {
+    this.end();
+    this.#app.ui.room = null;
+    store('class', null);
+    this.#app.ui.changed();
+  };
+
+  #endClass = (): void => {
+    if (hasVotes(this.#presenter.state.votes.polls) && !confirm(CONFIRM_END)) return;
+    this.#presenter.say('end', true);
+    store('class.presenter', null);
+    this.#leave();
+  };
+
+  /** Makes this page the first node of a real ring, which the participants then join. */
+  #formRing = (): void => {
+    const { code } = this.#presenter.ticket;
+    this.#closeVote();
+    store('class.record', null);
+    location.hash = linkAs(newRing(code), code, PRESENTER);
+  };
+
+  // ── votes ───────────────────────────────────────────────────────────────────────────────────
+
+  /** The question of the current step, whether or not it has been answered. */
+  get #question(): Question | null {
+    const { step, at, scenario } = this.#app.guide;
+    const asked = step?.ask;
+    if (!asked) return null;
+    const choices = asked.choices.map(({ text }) => text);
+    return { lesson: scenario.title ?? '', step: at + 1, question: asked.question, choices };
+  }
+
+  /** Opens a vote when the lesson asks a question, and notes the answer once it is revealed. */
+  #followLesson = (): void => {
+    const { phase, trace } = this.#app.guide;
+    const question = this.#question;
+    if (this.#polls.follow(phase === 'asked' ? question : null)) {
+      this.#presenter.update({ isCodeShown: this.#polls.stage === 'open' });
+    }
+    const poll = this.#polls.about(question);
+    const correct = trace?.truth ?? -1;
+    if (!poll || correct < 0 || poll.correct !== undefined) return;
+    poll.correct = correct;
+    this.#presenter.update();
+  };
+
+  #closeVote(): void {
+    this.#polls.close();
+    this.#presenter.update({ isCodeShown: false });
+  }
+
+  #voteAgain = (): void => {
+    this.#polls.openRound();
+    this.#presenter.update({ isCodeShown: true });
+  };
+
+  /** The first press closes the vote, and the second gives the lesson the class's answer. */
+  next(): boolean {
+    const { stage, round } = this.#polls;
+    this.#closeVote();
+    if (stage === 'closed') this.#app.guide.choose(mostChosen(round?.counts));
+    return stage !== 'done';
+  }
+
+  deed(press: KeyPress): (() => void) | null {
+    const isAgain = !press.typing && press.key.toLowerCase() === 'v';
+    if (isAgain && this.#polls.stage === 'closed') return this.#voteAgain;
+    return this.#presenter.shortcut(press);
+  }
+
+  get #voted(): string[] {
+    const { stage, round } = this.#polls;
+    return stage === 'open' && round?.id === this.#voters.id ? this.#voters.by : [];
+  }
+
+  /** The counts of each closed round on the current question. */
+  get #rounds(): number[][] {
+    const rounds = this.#polls.about(this.#question)?.rounds ?? [];
+    return rounds.flatMap(({ counts }) => (counts ? [counts] : []));
+  }
+
+  // ── rendering ───────────────────────────────────────────────────────────────────────────────
+
+  counts(choice: number): TemplateResult | typeof nothing {
+    const rounds = this.#rounds;
+    if (!rounds.length) return nothing;
+    const most = Math.max(1, ...rounds.flat());
+    const n = (round: number[]) => round[choice + 1] ?? 0;
+    const height = 10 * rounds.length;
+    return html`<b class="hands">${rounds.map(n).join(' → ')}<span class="unseen"> votes</span></b>
+      <svg class="vote-bars" height=${height} aria-hidden="true">${rounds.map(
+        (round, i) => html`<svg y=${i * 10} height="8"><rect height="8"
+          width="${(100 * n(round)) / most}%" /></svg>`,
+      )}</svg>`;
+  }
+
+  votes(): TemplateResult {
+    const { participants, state, isReconnecting } = this.#presenter;
+    const join = state.isCodeShown && !isReconnecting ? nothing : this.#presenter.joinLine();
+    if (this.#polls.stage === 'open') {
+      const voted = this.#voted;
+      const all = participants.filter(
+        ({ seat, state }) => state !== 'gone' || voted.includes(seat),
+      );
+      return html`<p class="answered" role="status"><i class="dot"></i><b>${voted.length}</b> of
+        ${all.length} voted</p>${join}`;
+    }
+    const total = this.#rounds.at(-1)?.reduce((sum, n) => sum + n, 0);
+    if (total === undefined) return html`${join}`;
+    const advice = this.#polls.stage === 'closed' ? 'Discuss, then vote again (V) or go on.' : '';
+    return html`<p class="answered" role="status">${count(total, 'vote')}. ${advice}</p>${join}`;
+  }
+
+  stage(): TemplateResult {
+    const presenter = this.#presenter;
+    const { isCodeShown } = presenter.state;
+    const all = {
+      seats: presenter.participants,
+      full: new Set(this.#voted),
+      word: 'has voted',
+      ...presenter.selection,
+    };
+    const code = () => html`<h1 class="unseen">Class</h1>
+      <div class="dial">${circle(all, wayIn(presenter.joinUrl, presenter.ticket.code))}</div>
+      ${this.#problem()}`;
+    return html`<section class="room ${isCodeShown ? '' : 'folded-room'}" aria-label="Class">
+      ${isCodeShown ? code() : nothing} ${this.#toolbar()}</section>`;
+  }
+
+  #toolbar(): TemplateResult {
+    const app = this.#app;
+    const { stage } = this.#polls;
+    const next = () => app.ui.guard(clickOn(app));
+    const before = [
+      app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
+      stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
+    ];
+    return this.#presenter.toolbar(before, [
+      button('Lessons', () => app.ui.emit('lessons')),
+      button('Form a ring', this.#formRing),
+      button('End class', this.#endClass),
+    ]);
+  }
+
+  #problem(): TemplateResult | typeof nothing {
+    const presenter = this.#presenter;
+    if (presenter.isReconnecting) {
+      return html`<p class="trouble" role="alert">The server does not respond. Reconnecting…</p>`;
+    }
+    if (this.#outOfSync) {
+      return html`<p class="trouble" role="status">${count(this.#outOfSync, 'device')} out of
+        sync. Reload the page there.</p>`;
+    }
+    if (!this.#isLate || presenter.participants.length) return nothing;
+    const { protocol, port } = new URL(presenter.joinUrl);
+    const another = () => presenter.update({ address: presenter.state.address + 1 });
+    const advice =
+      protocol === 'https:'
+        ? 'Check that the address opens on a phone.'
+        : `Check that the firewall allows port ${port || 80}. Some Wi-Fi networks isolate
+          devices from each other; then use a phone’s hotspot.`;
+    return html`<p class="trouble" role="status">Nobody has joined yet. ${advice} ${
+      presenter.ticket.at.length > 1
+        ? html`<button class="link" @click=${another}>Try another address</button>`
+        : nothing
+    }</p>`;
+  }
+}

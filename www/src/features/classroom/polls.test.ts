@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { codeIn } from './join';
+import { mostChosen, type PollHistory, Polls } from './polls';
+import { votesCsv } from './votes-csv';
+
+const QUESTION = { lesson: 'Hints', step: 2, question: 'How many?', choices: ['None', 'Two'] };
+/** A history as released versions store it: a second round is open. */
+const STORED = `{"stage":"open","polls":[{"lesson":"Hints","step":2,"question":"How many?",
+  "choices":["None","Two"],"correct":1,"rounds":[
+  {"id":"1-2","opened":"2026-01-05T09:00:00.000Z","counts":[1,0,2]},
+  {"id":"3-4","opened":"2026-01-05T09:02:00.000Z"}]}]}`;
+
+function open(history: PollHistory = { polls: [], stage: 'done' }) {
+  const sent: object[] = [];
+  return { history, sent, polls: new Polls(history, (message) => sent.push(message)) };
+}
+
+test('a question opens one vote, which closes when the lesson moves on', () => {
+  const { polls, sent } = open();
+  expect([null, QUESTION, QUESTION].map((one) => polls.follow(one))).toEqual([false, true, false]);
+  const id = polls.round?.id;
+  polls.follow(null);
+  const { question, choices } = QUESTION;
+  expect(sent).toEqual([{ ask: { id, question, choices } }, { close: { id } }]);
+  polls.follow(QUESTION);
+  expect([polls.stage, polls.round?.id === id]).toEqual(['open', false]);
+});
+
+test('after a reload the same vote is open, and earlier counts are kept', () => {
+  const { polls, sent } = open(JSON.parse(STORED));
+  expect(polls.follow(QUESTION)).toBe(false);
+  polls.resend();
+  polls.close();
+  polls.setCounts('3-4', [0, 0, 3]);
+  polls.resend();
+  expect(sent).toMatchObject([{ ask: { id: '3-4' } }, { close: { id: '3-4' } }]);
+  expect(polls.about(QUESTION)?.rounds.map(({ counts }) => counts)).toEqual([
+    [1, 0, 2],
+    [0, 0, 3],
+  ]);
+});
+
+test('the answer of the class is the most chosen one', () => {
+  expect([[1, 0, 2], [2, 1, 0], [0, 0], undefined].map(mostChosen)).toEqual([1, -1, -1, -1]);
+});
+
+test('the CSV has a row for each choice of each counted round', () => {
+  const head = '"2026-01-05T09:00:00.000Z","Hints",2,"How many?",1';
+  expect(votesCsv(JSON.parse(STORED).polls).split('\r\n')).toEqual([
+    '\ufeff"time","lesson","step","question","round","answer","correct","votes"',
+    `${head},"None","no",0`,
+    `${head},"Two","yes",2`,
+    `${head},"Not sure","",1`,
+    '',
+  ]);
+});
+
+test.each([
+  ['=1+1', `"'=1+1"`],
+  ['\t@SUM(A1)', `"' @SUM(A1)"`],
+  ['-2', `"'-2"`],
+  ['a;+1', `"a;'+1"`],
+  ['say "no",\n=1', `"say ""no"", =1"`],
+])('the text %j stays text in a spreadsheet', (text, cell) => {
+  const rounds = [{ id: '', opened: '', counts: [0, 1] }];
+  expect(votesCsv([{ ...QUESTION, choices: [text], rounds }])).toContain(`,1,${cell},"",1\r\n`);
+});
+
+test('a class code is read as people type or paste it', () => {
+  const typed = [' 885 146 ', '885-146', '８８５１４６', '10.0.0.2:5173/885146', '/#room=885146'];
+  expect(new Set(typed.map(codeIn))).toEqual(new Set(['885146']));
+  expect(['', '88514', '8851467', 'abcdef'].map(codeIn)).toEqual([null, null, null, null]);
+});

@@ -1,0 +1,107 @@
+/** The presenter's history of questions and vote counts. It is plain JSON, so it can be stored. */
+
+import type { Vote } from '../../../shared/room-texts';
+
+const POLLS_MAX = 500;
+
+export interface Question {
+  lesson: string;
+  /** Counted from 1. */
+  step: number;
+  question: string;
+  choices: string[];
+}
+
+export interface Round {
+  id: string;
+  /** When the vote was opened, as an ISO date. */
+  opened: string;
+  /** Votes per choice, starting with "Not sure". Absent until the room has sent them. */
+  counts?: number[];
+}
+
+export interface Poll extends Question {
+  /** The index of the correct choice, once it is revealed. */
+  correct?: number;
+  rounds: Round[];
+}
+
+export interface PollHistory {
+  polls: Poll[];
+  /** The stage of the last poll. While it is `closed`, the class may vote again. */
+  stage: 'open' | 'closed' | 'done';
+}
+
+const isSame = (one: Question | undefined, other: Question | null): boolean =>
+  one?.lesson === other?.lesson && one?.step === other?.step && one?.question === other?.question;
+
+export class Polls {
+  readonly #history: PollHistory;
+  readonly #send: (message: { ask: Vote } | { close: { id: string } }) => void;
+
+  /** Updates `history` in place, and calls `send` after each change that the room must know. */
+  constructor(
+    history: PollHistory,
+    send: (message: { ask: Vote } | { close: { id: string } }) => void,
+  ) {
+    this.#history = history;
+    this.#send = send;
+  }
+
+  get stage(): PollHistory['stage'] {
+    return this.#history.stage;
+  }
+
+  get round(): Round | undefined {
+    return this.#history.polls.at(-1)?.rounds.at(-1);
+  }
+
+  /** The latest poll on this question. */
+  about(question: Question | null): Poll | undefined {
+    return this.#history.polls.findLast((poll) => isSame(poll, question));
+  }
+
+  /** Follows the lesson, given the question that awaits an answer. Returns true on a change. */
+  follow(question: Question | null): boolean {
+    const { polls, stage } = this.#history;
+    if (stage === 'done' ? !question : isSame(polls.at(-1), question)) return false;
+    this.close();
+    this.#history.stage = 'done';
+    if (!question) return true;
+    polls.push({ ...question, rounds: [] });
+    if (polls.length > POLLS_MAX) polls.shift();
+    this.openRound();
+    return true;
+  }
+
+  openRound(): void {
+    const id = crypto.getRandomValues(new Uint32Array(2)).join('-');
+    this.#history.polls.at(-1)?.rounds.push({ id, opened: new Date().toISOString() });
+    this.#history.stage = 'open';
+    this.resend();
+  }
+
+  close(): void {
+    if (this.stage !== 'open') return;
+    this.#history.stage = 'closed';
+    this.resend();
+  }
+
+  /** Sends the state of the last round, which the room may have missed. */
+  resend(): void {
+    const [poll, round] = [this.#history.polls.at(-1), this.round];
+    if (!poll || !round || round.counts) return;
+    const { id } = round;
+    const { question, choices } = poll;
+    this.#send(this.stage === 'open' ? { ask: { id, question, choices } } : { close: { id } });
+  }
+
+  setCounts(id: string, counts: number[]): void {
+    const round = this.#history.polls.flatMap(({ rounds }) => rounds).find((one) => one.id === id);
+    if (round) round.counts ??= counts;
+  }
+}
+
+/** The index of the choice with most votes, or -1 for "Not sure" and for no votes. */
+export const mostChosen = (counts: readonly number[] = [0]): number =>
+  counts.indexOf(Math.max(...counts)) - 1;
