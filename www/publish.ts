@@ -8,9 +8,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type LibraryOptions, type Plugin, type Rolldown } from 'vite';
+import { manual } from './site/plugin.ts';
 
 const PICTURE = './preview.png';
 const OFFLINE = 'offline.js';
+/** Of the manual, only the article and the glossary are stored for offline use. */
+const ONLINE_ONLY = /^manual\/(?!how-dynamo-works\.|glossary\.).*\.(html|gif|png)$/;
 
 /** Whoever posts a link names no page that its picture could be relative to. */
 const preview: Plugin = {
@@ -34,6 +37,7 @@ export function writeOffline(folder: string): void {
     const name = path.replaceAll('\\', '/');
     // Only who posts a link asks for the picture.
     if (!/\.\w+$/.test(name) || name === OFFLINE || `./${name}` === PICTURE) continue;
+    if (ONLINE_ONLY.test(name)) continue;
     const bytes = readFileSync(join(folder, path));
     const digest = `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
     // Some hosts lead from the page's file to its folder.
@@ -77,4 +81,4 @@ const first: Plugin = {
   },
 };
 
-export const site = [preview, offline, first];
+export const site = [preview, manual, offline, first];

@@ -68,7 +68,7 @@ export default defineConfig({
   preview: { host: '127.0.0.1' },
   // Without `css`, Vitest imports every stylesheet as an empty string.
   test: {
-    include: ['{src,server,shared,api}/**/*.test.ts'],
+    include: ['{src,server,shared,api,site}/**/*.test.ts'],
     environment: 'node',
     css: true,
     testTimeout: 60_000,

@@ -72,6 +72,9 @@ test('a release is kept whole, and another takes its place whole or not at all',
     // What is loaded later is there too.
     await page.getByRole('tab', { name: 'Merkle' }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
+    await page.goto(`${home}manual/glossary.html`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
+    await page.goto(home);
 
     // A host that is half updated: the page's file is still the old one.
     const old = readFileSync(`${info.outputPath('first')}/index.html`);

@@ -5,6 +5,7 @@ import { ref } from 'lit/directives/ref.js';
 import { TERM, tied } from '../../state/content/format';
 import { type Entry, entryOf, glossaryLink } from '../../state/content/glossary';
 import type { UiState } from '../../state/ui-state';
+import { hasManual, manualLink } from '../../ui/manual';
 import { reveal } from '../../ui/reveal';
 
 /** Each element on a page has at most one open definition. */
@@ -42,10 +43,8 @@ export function withTerms(ui: UiState, text: string, after: unknown = nothing): 
   return html`${rendered}${after}${open ? definition(ui, open) : nothing}`;
 }
 
-/** Only the site's own page has the manual beside it; an embed or a single file does not. */
 function definition(ui: UiState, entry: Entry): TemplateResult {
-  const hasManual = ui.isWhole && location.protocol.startsWith('http');
-  const link = html`<a href=${glossaryLink(entry)} target="_blank">Glossary</a>`;
+  const link = hasManual(ui) ? manualLink(glossaryLink(entry), 'Glossary') : nothing;
   return html`<span class="definition" role="note" ${ref(show)}><dfn>${entry.term}</dfn>:
-    ${entry.definition} ${hasManual ? link : nothing}</span>`;
+    ${entry.definition} ${link}</span>`;
 }
