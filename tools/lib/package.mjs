@@ -47,7 +47,7 @@ async function bundle(name, entry, { minify = false, plugins = [] }) {
       rolldownOptions: {
         input: { [name]: inRoot(entry) },
         external: ['ws'],
-        output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
+        output: { entryFileNames: '[name].mjs', chunkFileNames: `${name}-[name].mjs` },
       },
     },
   });
