@@ -90,12 +90,20 @@ export async function simulate(scenario: Scenario | string): Promise<Simulation>
     if (typeof ms === 'number' && ms >= 0) return Math.min(ms, header(FrameHead.Until));
     throw new RangeError(`time: found ${ms}, allowed a number of milliseconds from 0`);
   };
+  const step = (kind = 'event'): boolean => {
+    const end = header(FrameHead.Until);
+    const hasMoved = sim().step(String(kind));
+    // The engine itself would go on past the scenario's end.
+    if (header(FrameHead.Now) <= end) return hasMoved;
+    sim().seek(end);
+    return false;
+  };
   return {
     get now() {
       return header(FrameHead.Now);
     },
     command: (command) => sim().command(textOf(command)),
-    step: (kind = 'event') => sim().step(String(kind)),
+    step,
     seek: (ms) => sim().seek(clamp(ms)),
     runUntil(predicate, limitMs = Number.POSITIVE_INFINITY) {
       const [goal, limit] = [textOf(predicate), clamp(limitMs)];
@@ -104,7 +112,7 @@ export async function simulate(scenario: Scenario | string): Promise<Simulation>
     wait(name) {
       for (;;) {
         const op = sim().op(String(name));
-        if (op.outcome !== 'pending' || !sim().step('event')) return op;
+        if (op.outcome !== 'pending' || !step()) return op;
       }
     },
     holds: (predicate) => sim().holds(textOf(predicate)),
