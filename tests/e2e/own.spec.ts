@@ -77,7 +77,7 @@ test('a mistake stands at its place, and its repair is a key away', async ({ pag
   await (await chooser).setFiles(file);
   const alert = page.getByRole('alert');
   await expect(alert).toHaveText('config.w found 4, allowed 1 to 3 (N is 3)');
-  await expect(ring.sentence).toContainText('last text without a mistake');
+  await expect(ring.sentence).toContainText('last valid version of your text');
   // The ring from before is still there.
   await expect(ring.node('F')).toBeVisible();
   expect(await violations(page)).toEqual([]);
@@ -103,6 +103,45 @@ test('the ring plays what is written, and a reload keeps the text', async ({ pag
   await write(page);
   await expect(editor(page)).toContainText('// k w ?');
   await expect(editor(page)).toContainText('// For Monday');
+});
+
+test('the editor completes, explains, marks a failed expect and records actions', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  await write(page);
+  const text = editor(page);
+  await expect(text).toContainText('"expect": { "hints": { "count": 1 } }');
+  const runs = () => face(page, (face) => face.scenario());
+  await expect.poll(runs).toContain('My scenario');
+  await face(page, (face) => face.pause().then(() => face.seek(2000)));
+  await expect(page.getByText('The ring runs this text')).toBeVisible();
+
+  await ring.node('A').click();
+  await page.getByRole('button', { name: 'Kill A' }).click();
+  await expect(text).toContainText(
+    /"restart": .* \},\s*\{ "at_ms": [\d.]+, "crash": \{ "node": "A"/,
+  );
+  await expect(text).toContainText('// A fallback node stores a hint for C.');
+
+  await text.getByText('"until_ms"').hover();
+  await expect(page.locator('.field-help')).toContainText('number from 0 to 36,000,000');
+
+  await text.getByText('// A fallback node').click();
+  await page.keyboard.press('End');
+  await page.keyboard.type('\nex');
+  // Typing above the error's note must keep the line break.
+  await expect(text.getByRole('alert')).toBeVisible();
+  await page.keyboard.type('p');
+  await expect(text.locator('.cm-line.at')).toHaveText('exp');
+  await expect(page.getByRole('option', { name: 'expect' })).toBeVisible();
+  await page.getByRole('option', { name: 'expect' }).click();
+  await page.keyboard.type('1500');
+  await page.keyboard.press('Tab');
+  await page.keyboard.insertText('"hints": { "count": 7 }');
+  await expect(text.getByRole('alert')).toContainText(/^expect failed: .*7/);
+  await expect(text.locator('.cm-line.at')).toContainText('"at_ms": 1500');
+  expect(await runs()).toContain('"node": "A"');
 });
 
 test('a program may hand over the same text', async ({ page }) => {

@@ -82,7 +82,7 @@ export class Door {
       search
         ? nothing
         : html`${row('Open a file…', 'Or drop it onto the page, or paste its text', this.#pick)}
-          ${row('Write a scenario', 'Its text, beside the ring that it makes', this.write)}`
+          ${row('Write a scenario', 'Edit its JSON while the ring runs it', this.write)}`
     }${found.map((own) => row(own.title, '', () => this.#app.ui.guard(this.#open(own))))}
     </ul></section>`;
   }
@@ -112,7 +112,7 @@ export class Door {
 
   #demandWorld(): void {
     if (!this.#app.run.link) return;
-    throw new Error('A real ring plays no scenarios: go back to the simulation first.');
+    throw new Error('A real ring cannot run scenarios. Go back to the simulation first.');
   }
 
   /** Plays it, or shows what hinders that. */
@@ -138,6 +138,8 @@ export class Door {
     const { Writing } = await import('./writing').catch(() => {
       throw new Error(notLoaded('The editor'));
     });
+    // The menu is usable before the first run has opened.
+    await this.#app.session.ready;
     this.writing?.stop();
     this.writing = new Writing(this.#app, this.#host, own, this.#changed, this.close);
     this.#app.ui.emit('step');

@@ -1,6 +1,6 @@
 /** What stands beside and between the lines of a scenario's text: colours, time, mistakes. */
 
-import { type Range, StateEffect, StateField } from '@codemirror/state';
+import { type Range, StateEffect, StateField, type Text } from '@codemirror/state';
 import {
   Decoration,
   type DecorationSet,
@@ -13,7 +13,7 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import { html, nothing, render } from 'lit';
-import type { ScenarioError } from '../../engine/types';
+import type { Expectation, ScenarioError } from '../../engine/types';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
 import { sign } from '../../ui/sign';
@@ -27,13 +27,15 @@ export interface Shown {
   mistake: ScenarioError | null;
   entries: readonly Entry[];
   now: number;
+  /** The results of the `expect` entries that have run, in the order of time. */
+  expects: readonly Expectation[];
 }
 
 export const tell = StateEffect.define<Partial<Shown>>();
 
 /** What was told last, its places moved along by what was typed since. */
 export const shown = StateField.define<Shown>({
-  create: () => ({ mistake: null, entries: [], now: 0 }),
+  create: () => ({ mistake: null, entries: [], now: 0, expects: [] }),
   update(value, { effects, changes, docChanged }) {
     let next = value;
     if (docChanged) {
@@ -49,6 +51,16 @@ export const shown = StateField.define<Shown>({
     return next;
   },
 });
+
+/** Returns each failed `expect` with its place in the text. */
+export function failures({ entries, expects }: Shown): { place: [number, number]; why: string }[] {
+  const inOrder = entries.filter(({ entry }) => entry.expect);
+  inOrder.sort((a, b) => a.entry.at_ms - b.entry.at_ms);
+  return inOrder.flatMap(({ place }, i) => {
+    const result = expects[i];
+    return place && result && !result.ok ? [{ place, why: result.why }] : [];
+  });
+}
 
 // ── colours: names and signs are paler than what they hold ─────────────────────────────────────
 
@@ -105,6 +117,7 @@ function beside(view: EditorView, from: number, to: number): string {
   const { mistake, entries, now } = view.state.field(shown);
   const isAt = (place: number) => place >= from && place <= to;
   if (mistake && isAt(mistake.place[0])) return 'mistake';
+  if (failures(view.state.field(shown)).some(({ place }) => isAt(place[0]))) return 'mistake done';
   const past = entries.filter(({ entry }) => entry.at_ms <= now);
   const here = past.find(({ place }) => place && place[0] <= to && place[1] >= from);
   if (!here?.place) return '';
@@ -145,8 +158,8 @@ class Below extends WidgetType {
     const repair = this.#mistake.nearest;
     const below = document.createElement('div');
     below.className = 'below';
-    const offer = html`<button class="btn" @click=${this.#repair}>Make it ${repair}<kbd>Ctrl .</kbd
-      ></button>`;
+    const offer = html`<button class="btn" @click=${this.#repair}
+      >Change to ${repair}<kbd>Ctrl .</kbd></button>`;
     render(
       html`<p role="alert"><b>${path || 'the input'}</b> found ${found}, allowed ${allowed}</p>
         ${repair ? offer : nothing}`,
@@ -160,8 +173,42 @@ class Below extends WidgetType {
   }
 }
 
+class Failure extends WidgetType {
+  constructor(private readonly why: string) {
+    super();
+  }
+
+  override eq(other: Failure): boolean {
+    return other.why === this.why;
+  }
+
+  override toDOM(): HTMLElement {
+    const below = document.createElement('div');
+    below.className = 'below';
+    render(html`<p role="alert"><b>expect</b> failed: ${this.why}</p>`, below);
+    return below;
+  }
+}
+
+/**
+ * Places a note below a line by attaching it to the next line. Attached to the line itself, it
+ * makes CodeMirror 6.44 drop the line break when the user types at the end of the line.
+ */
+function noteBelow(doc: Text, offset: number, widget: WidgetType): Range<Decoration> {
+  const { to } = doc.lineAt(offset);
+  const [at, side] = to < doc.length ? [to + 1, -1] : [to, 1];
+  return Decoration.widget({ widget, block: true, side }).range(at);
+}
+
 export const mistakes = (repair: () => void) => [
   shown,
+  EditorView.decorations.compute([shown], (state) => {
+    const marks = failures(state.field(shown)).flatMap(({ place: [from, to], why }) => {
+      const line = Decoration.line({ class: 'at' });
+      return [line.range(state.doc.lineAt(from).from), noteBelow(state.doc, to, new Failure(why))];
+    });
+    return Decoration.set(marks, true);
+  }),
   EditorView.decorations.compute([shown], (state) => {
     const { mistake } = state.field(shown);
     if (!mistake) return Decoration.none;
@@ -172,8 +219,7 @@ export const mistakes = (repair: () => void) => [
     const marks: Range<Decoration>[] = [Decoration.line({ class: 'at' }).range(line.from)];
     if (from !== undefined && to > from)
       marks.push(Decoration.mark({ class: 'wrong' }).range(from, to));
-    const widget = new Below(mistake, repair);
-    marks.push(Decoration.widget({ widget, block: true, side: 1 }).range(line.to));
+    marks.push(noteBelow(state.doc, line.to, new Below(mistake, repair)));
     return Decoration.set(marks, true);
   }),
 ];

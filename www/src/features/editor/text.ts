@@ -2,10 +2,13 @@
 
 const LETTERS = 66;
 
+/** Line breaks inside strings are escaped, so only those between tokens are replaced. */
+export const oneLine = (json: unknown): string =>
+  JSON.stringify(json, null, 1).replace(/\n\s*/g, ' ');
+
 /** As people write JSON by hand: what fits into one line stands in one. */
 export function laidOut(json: unknown, indent = ''): string {
-  // A line's end within a text is written as two letters, so these are all between its parts.
-  const flat = JSON.stringify(json, null, 1).replace(/\n\s*/g, ' ');
+  const flat = oneLine(json);
   const fits = indent.length + flat.length <= LETTERS;
   if (fits || typeof json !== 'object' || json === null) return flat;
   const inner = `${indent}  `;

@@ -3,18 +3,23 @@
  * mistake; a mistake stands below its line, in the words of the command line.
  */
 
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { EditorState } from '@codemirror/state';
+import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
+import { EditorState, type StateEffect } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { ScenarioError } from '../../engine/types';
 import type { App } from '../../state/app';
-import type { ScenarioJson } from '../../state/content/scenarios';
+import { FIRST_MINUTE, opening, type ScenarioJson } from '../../state/content/scenarios';
+import { siteOf } from '../../state/embed';
+import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
 import { save } from '../../ui/save';
 import { sign } from '../../ui/sign';
-import { coloured, margin, mistakes, type Shown, shown, tell } from './marks';
+import { appendEntry, type Entry } from './append';
+import { help } from './help';
+import { coloured, failures, margin, mistakes, type Shown, shown, tell } from './marks';
 import { keepOwn, markOf, newOwn, type Own, owned } from './own';
+import { STARTER } from './starter';
 import { laidOut } from './text';
 import styles from './writing.css?inline';
 
@@ -22,6 +27,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'
 
 /** Nobody is told of a mistake while still typing the word. */
 const WAIT_MS = 400;
+/** Completion lists no more names of nodes. */
+const NODES_MAX = 200;
 
 export class Writing {
   #app: Deps;
@@ -39,6 +46,11 @@ export class Writing {
   #isOpening = false;
   /** The run before the first change is kept, as any that is left. */
   #hasLeft = false;
+  /** Actions on the ring that are added to the text as soon as it is valid. */
+  #pending: Entry[] = [];
+  /** The run's entries that have been seen, as JSON. */
+  #known = new Set<string>();
+  readonly #manual: URL | null;
 
   /** Without a text of one's own, that of the run in view. */
   constructor(
@@ -53,6 +65,11 @@ export class Writing {
     this.#close = close;
     this.#own = own ?? ownOf(app);
     this.#root = host.shadowRoot;
+    const site = siteOf(host);
+    this.#manual = site?.protocol.startsWith('http')
+      ? new URL('manual/scenarios.html', site)
+      : null;
+    this.#newEntries();
     this.#view = new EditorView({
       ...(this.#root && { root: this.#root }),
       state: EditorState.create({ doc: this.#own.text, extensions: this.#extensions() }),
@@ -60,6 +77,7 @@ export class Writing {
     this.#removeStyles = adopt(this.#root, styles);
     app.ui.on('change', this.#moved);
     app.ui.on('opened', this.#opened);
+    app.ui.on('command', this.#acted);
     window.addEventListener('pagehide', this.#keep);
     void this.#check();
     requestAnimationFrame(() => this.#view.focus());
@@ -69,6 +87,7 @@ export class Writing {
     this.#keep();
     this.#app.ui.off('change', this.#moved);
     this.#app.ui.off('opened', this.#opened);
+    this.#app.ui.off('command', this.#acted);
     window.removeEventListener('pagehide', this.#keep);
     this.#view.destroy();
     this.#removeStyles();
@@ -89,6 +108,11 @@ export class Writing {
     ];
     return [
       ...[margin, lineNumbers(), history(), coloured, mistakes(this.#repair)],
+      help(() => {
+        const { snap, frame } = this.#app.run;
+        const nodes = snap?.ring.nodes.slice(0, NODES_MAX).map(({ name }) => name) ?? [];
+        return { nodes, now: frame.now };
+      }),
       keymap.of([...keys, ...defaultKeymap, ...historyKeymap]),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
@@ -123,16 +147,39 @@ export class Writing {
     if (!this.#isOpening) this.#close();
   };
 
+  /** Returns the entries that the run's script has gained since the last call. */
+  #newEntries(): Entry[] {
+    const { script = [] } = JSON.parse(this.#app.run.kept) as ScenarioJson;
+    const added = script.filter((entry) => !this.#known.has(JSON.stringify(entry)));
+    this.#known = new Set(script.map((entry) => JSON.stringify(entry)));
+    return added;
+  }
+
+  #acted = (): void => void this.#check();
+
+  #append(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      const changes = this.#view.state.changes(appendEntry(this.#text, entry));
+      const effects: StateEffect<unknown>[] = [];
+      changes.iterChangedRanges((_a, _b, _c, end) => effects.push(EditorView.scrollIntoView(end)));
+      this.#view.dispatch({ changes, effects, annotations: isolateHistory.of('full') });
+    }
+  }
+
   async #check(): Promise<void> {
     this.#keep();
     const text = this.#text;
     try {
       const told = await this.#app.session.ask('check', { text });
-      // Whoever has typed on is told of the newer text.
+      // Ignore the result if the text has changed since.
       if (text !== this.#text) return;
+      if (!this.#isOpening) this.#pending.push(...this.#newEntries());
       this.#mistake = 'place' in told ? told : null;
       if ('place' in told) this.#show({ mistake: told });
-      else {
+      else if (this.#pending.length > 0) {
+        this.#append(this.#pending.splice(0));
+        return await this.#check();
+      } else {
         const source = JSON.parse(told.scenario) as ScenarioJson;
         const entries = (source.script ?? []).map((entry, i) => ({ entry, place: told.lines[i] }));
         this.#show({ mistake: null, entries });
@@ -150,36 +197,48 @@ export class Writing {
     const plays = markOf(source);
     const { title = '', script = [], until_ms } = source;
     const shown = JSON.parse(app.run.kept) as ScenarioJson;
-    if (plays === markOf(shown)) return;
+    const isRunning = plays === markOf(shown);
+    // A text that was only looked at is not listed among the user's own.
+    if (!isRunning || owned().some(({ id }) => id === this.#own.id)) {
+      this.#own = { ...this.#own, title: title || this.#own.title, plays };
+      keepOwn(this.#own);
+    }
+    if (isRunning) return;
+    const isStarter = !this.#hasLeft && this.#text === STARTER;
     // What somebody has done with the ring is a run of its own.
     const hasActs = (shown.script ?? []).length > app.run.given;
     if (!this.#hasLeft || hasActs) app.past.leave();
     this.#hasLeft = true;
-    this.#own = { ...this.#own, title: title || this.#own.title, plays };
-    keepOwn(this.#own);
-    const at_ms = Math.min(app.run.frame.now, Number(until_ms));
+    const at_ms = isStarter ? 0 : Math.min(app.run.frame.now, Number(until_ms));
     this.#isOpening = true;
     try {
       await app.actions.restore({ name: this.#own.title, scenario, given: script.length, at_ms });
     } finally {
+      this.#newEntries();
       this.#isOpening = false;
     }
+    if (isStarter) app.playback.go();
   }
 
   #show(change: Partial<Shown>): void {
-    this.#view.dispatch({ effects: tell.of({ ...change, now: this.#app.run.frame.now }) });
+    const { frame, snap } = this.#app.run;
+    const expects = snap?.state.expects ?? [];
+    this.#view.dispatch({ effects: tell.of({ ...change, now: frame.now, expects }) });
   }
 
-  /** Time has moved on; it is drawn anew only where that passes an entry of the script. */
+  /** Redraws the marks when time passes an entry, or the result of an `expect` changes. */
   #moved = (): void => {
-    const { entries, now } = this.#view.state.field(shown);
+    const { entries, now, expects } = this.#view.state.field(shown);
+    const results = this.#app.run.snap?.state.expects ?? [];
     const to = this.#app.run.frame.now;
     const [low, high] = [Math.min(now, to), Math.max(now, to)];
-    if (entries.some(({ entry }) => entry.at_ms > low && entry.at_ms <= high)) this.#show({});
+    const hasPassed = entries.some(({ entry }) => entry.at_ms > low && entry.at_ms <= high);
+    if (hasPassed || JSON.stringify(results) !== JSON.stringify(expects)) this.#show({});
   };
 
   #goTo = (): void => {
-    const [anchor] = this.#view.state.field(shown).mistake?.place ?? [];
+    const marks = this.#view.state.field(shown);
+    const [anchor] = (marks.mistake ?? failures(marks)[0])?.place ?? [];
     if (anchor === undefined) return;
     this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
     this.#view.focus();
@@ -211,7 +270,7 @@ export class Writing {
 
   /** What stands under the ring while it plays another text than the one that is seen. */
   get sentence(): string {
-    return this.#mistake ? 'The ring plays your last text without a mistake.' : '';
+    return this.#mistake ? 'The ring runs the last valid version of your text.' : '';
   }
 
   /** `guide` is what stands there for readers. */
@@ -231,14 +290,27 @@ export class Writing {
   }
 
   #foot(): TemplateResult {
-    const state = this.#mistake
-      ? html`<span>${sign('bad')}1 mistake</span><button class="quiet" @click=${this.#goTo}
+    const failed = failures(this.#view.state.field(shown)).length;
+    const problem = this.#mistake ? '1 error' : failed && `${count(failed, 'expectation')} failed`;
+    const state = problem
+      ? html`<span>${sign('bad')}${problem}</span><button class="quiet" @click=${this.#goTo}
           >Go to it<kbd>F8</kbd></button>`
-      : html`<span>${sign('ok')}The ring plays this text</span>`;
+      : html`<span>${sign('ok')}The ring runs this text</span>`;
+    const href = this.#manual?.href;
+    const manual = href && html`<a href=${href} target="_blank">Scenario manual</a>`;
     return html`<div class="edf">${state}<span class="gap"></span>
-      <button class="btn" title="From the start (Ctrl Enter)" @click=${this.#replay}
-        >Play again</button>
-      <button class="btn" title="As a file (Ctrl S)" @click=${this.#save}>Save</button></div>`;
+      <button class="btn" title="Run from the start (Ctrl Enter)" @click=${this.#replay}
+        >Run again</button>
+      <button class="btn" title="Save as a file (Ctrl S)" @click=${this.#save}>Save</button>
+      <p class="tip">${this.#tip()} ${manual ?? nothing}</p></div>`;
+  }
+
+  #tip(): TemplateResult | string {
+    const { length } = this.#pending;
+    if (length > 0) return `${count(length, 'action')} will be added when the text is valid.`;
+    if (this.#app.ui.isPhone) return '';
+    return html`<kbd>Ctrl Space</kbd> completes, and <kbd>F1</kbd> or hovering explains a field.
+      Your actions on the ring are added to the script.`;
   }
 }
 
@@ -248,5 +320,9 @@ function ownOf({ run: { kept } }: Deps): Own {
   const mark = markOf(scenario);
   const typed = owned().find(({ plays }) => plays === mark);
   if (typed) return typed;
+  const isOpening = [opening().title, FIRST_MINUTE.title].includes(scenario.title);
+  if (isOpening && !scenario.script?.length) {
+    return owned().find(({ text }) => text === STARTER) ?? newOwn('My scenario', STARTER);
+  }
   return newOwn(scenario.title || 'My scenario', `${laidOut(scenario)}\n`);
 }

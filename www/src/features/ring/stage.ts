@@ -221,14 +221,14 @@ export class Stage implements View {
         @pointercancel=${this.#cancel}>
         ${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
         ${snap ? this.#ring() : nothing}
+        ${this.#menu.template(this.#geometry())}
         ${this.#isPlain ? this.#learnOverlays() : this.#exploreOverlays()}
     </div>`;
   }
 
   #learnOverlays(): TemplateResult {
     const tools = () => html`<div class="br">${this.tools.buttons()}</div>${this.tools.panel()}`;
-    return html`${this.#menu.template(this.#geometry())}
-      ${hasControls(this.#app) ? tools() : nothing}`;
+    return html`${hasControls(this.#app) ? tools() : nothing}`;
   }
 
   #exploreOverlays(): TemplateResult {
@@ -448,7 +448,10 @@ export class Stage implements View {
       this.#hand.choose(Number(message));
       return;
     }
-    if (node !== undefined && this.#isPlain) this.#menu.open(Number(node), thing);
+    // The editor hides the inspector, which has a node's actions.
+    const hasMenu =
+      this.#isPlain || this.#host.shadowRoot?.querySelector('.app > .insp')?.clientWidth === 0;
+    if (node !== undefined && hasMenu) this.#menu.open(Number(node), thing);
     if (key !== undefined) this.#app.ui.select({ tab: 'key', key });
     else this.#app.ui.select({ tab: 'node', node: Number(node) });
     this.#app.ui.emit('inspect');
