@@ -25,8 +25,8 @@ test('three to thirty machines serve nearly in proportion, in a table and a char
 }) => {
   await Playground.open(page);
   const panel = await growth(page);
-  await expect(panel.getByRole('status')).toHaveText('10 of 10 rings played', { timeout: 280_000 });
-  const rows = panel.getByRole('table', { name: 'What each ring served' }).locator('tbody tr');
+  await expect(panel.getByRole('status')).toHaveText('10 of 10 rings done', { timeout: 280_000 });
+  const rows = panel.getByRole('table', { name: 'Throughput by ring size' }).locator('tbody tr');
   await expect(rows).toHaveCount(10);
   const figures = await rows.evaluateAll((all) =>
     all.map((row) =>
@@ -44,8 +44,8 @@ test('three to thirty machines serve nearly in proportion, in a table and a char
     .evaluateAll((points) => points.map((point) => -Number(point.getAttribute('cy'))));
   expect(heights).toHaveLength(10);
   expect(heights).toEqual([...heights].sort((a, b) => a - b));
-  await expect(panel.locator('.chart')).toContainText(/nearly linear: \d{3} for each machine/);
-  await expect(panel).toContainText('nearly all requests pay for that hop');
+  await expect(panel.locator('.chart')).toContainText(/nearly linear: \d{3} per machine/);
+  await expect(panel).toContainText('most requests pay for that hop');
 });
 
 test('an experiment can be cancelled and gone on with, and the ring plays meanwhile', async ({
@@ -54,16 +54,16 @@ test('an experiment can be cancelled and gone on with, and the ring plays meanwh
   await stallExperiments(page);
   const ring = await Playground.open(page);
   const panel = await growth(page);
-  await expect(panel.getByRole('status')).toHaveText(/^[1-9] of 10 rings played$/, {
+  await expect(panel.getByRole('status')).toHaveText(/^[1-9] of 10 rings done$/, {
     timeout: 30_000,
   });
   await panel.getByRole('button', { name: 'Cancel' }).press('Enter');
-  await expect(panel.getByRole('status')).toHaveText(/^\d of 10 rings played, stopped$/);
+  await expect(panel.getByRole('status')).toHaveText(/^\d of 10 rings done, stopped$/);
   await expect(panel.getByRole('alert')).toHaveCount(0);
   const before = await page.getByRole('timer').textContent();
   await expect(page.getByRole('timer')).not.toHaveText(before ?? '');
   await expect(ring.node('A')).toHaveAccessibleName(/, up/);
-  await panel.getByRole('button', { name: 'Go on' }).press('Enter');
+  await panel.getByRole('button', { name: 'Continue' }).press('Enter');
   await expect(panel.getByRole('button', { name: 'Cancel' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(panel).toHaveCount(0);
@@ -74,21 +74,21 @@ test('gets are stale as often as the model says, on one scale, and one opens on 
   page,
 }) => {
   await Playground.open(page);
-  const panel = await experiment(page, 'How stale is a get?');
-  const plots = panel.getByRole('group', { name: /^Stale gets/ });
+  const panel = await experiment(page, 'How stale are reads?');
+  const plots = panel.getByRole('group', { name: /^Stale reads/ });
   await expect(panel.locator('.progress')).toContainText('24 of 24 runs', { timeout: 180_000 });
   await plots.focus();
   await page.keyboard.press('1');
   const told = panel.locator('.told');
-  await expect(told).toContainText('R 1, W 1, 2 ms after the put: ');
+  await expect(told).toContainText('R 1, W 1, 2 ms after the write: ');
   const words = ((await told.textContent()) ?? '').replace(/\s+/g, ' ');
-  const figures = /([\d.]+)%\. .* from ([\d.]+) to ([\d.]+)% with 95%; the model says ([\d.]+)%/;
+  const figures = /([\d.]+)% \(.*: ([\d.]+) to ([\d.]+)%\)\. The model predicts ([\d.]+)%/;
   const [share = 0, low = 0, high = 0, model = 0] = figures.exec(words)?.slice(1).map(Number) ?? [];
   expect(low).toBeLessThan(share);
   expect(share).toBeLessThan(high);
   expect(Math.abs(share - model)).toBeLessThan(4);
   await page.keyboard.press('3');
-  await expect(told).toContainText('R 2, W 2, 2 ms after the put: 0 of 4,000 gets stale');
+  await expect(told).toContainText('R 2, W 2, 2 ms after the write: 0 of 4,000 reads were stale');
   await expect(panel.locator('.large h3')).toContainText('both wait for two: this ring');
   await page.keyboard.press('1');
   const save = panel.getByRole('button', { name: 'Save as SVG' });
@@ -119,10 +119,10 @@ test('a hundred hostile runs of the ring are played, and one opens where it refu
   await panel.getByLabel('first seed').fill('500');
   await panel.getByRole('button', { name: 'Try 100 seeds' }).press('Enter');
   const status = panel.getByRole('status');
-  await expect(status).toContainText('100 of 100 runs played:', { timeout: 280_000 });
-  await expect(status).toContainText('none broke a promise');
+  await expect(status).toContainText('100 of 100 runs done:', { timeout: 280_000 });
+  await expect(status).toContainText('none violated an invariant');
   const first = panel.locator('tbody tr').first();
-  await expect(first).toContainText(/\d+ refused|\d+ unanswered/);
+  await expect(first).toContainText(/\d+ refused|\d+ timed out/);
   const seed = Number(await first.getByRole('rowheader').textContent());
   expect(seed).toBeGreaterThanOrEqual(500);
   expect(seed).toBeLessThan(600);
@@ -149,11 +149,11 @@ test('hostile runs can be given up, and what cannot be played says why', async (
   await expect(panel.getByRole('alert')).toContainText('allowed a whole number from 0 to 1000000');
   await panel.getByLabel('first seed').fill('3');
   await page.keyboard.press('Enter');
-  await expect(panel.getByRole('status')).toContainText(/^[1-9]\d* of 100 runs played: /, {
+  await expect(panel.getByRole('status')).toContainText(/^[1-9]\d* of 100 runs done: /, {
     timeout: 30_000,
   });
   await panel.getByRole('button', { name: 'Cancel' }).press('Enter');
-  await expect(panel.getByRole('status')).toContainText(/runs played, stopped: /);
+  await expect(panel.getByRole('status')).toContainText(/runs done, stopped: /);
   await expect(panel.getByRole('alert')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await ring.at({ ...THREE, config: { nodes: 61 } }, 0);

@@ -69,7 +69,7 @@ test('keys go from dot to dot, words make another question, and Esc closes', asy
   await expect(chosen).toBeFocused();
   await page.getByLabel('question', { exact: true }).selectOption('Are all hints');
   await expect(dots(page, 'yes')).toHaveCount(400, { timeout: 60_000 });
-  await expect(page.getByText('No single moment')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('No single event')).toBeVisible({ timeout: 60_000 });
   await page.keyboard.press('Escape');
   await expect(ring.node('A')).toBeVisible();
   await expect(page.getByRole('tab', { name: 'Futures' })).toHaveCount(0);

@@ -27,9 +27,7 @@ export function readLink(fragment: string): RingLink | null {
   if (named === null) return null;
   const [, ring = '', secret = ''] = RING.exec(named) ?? [];
   if (!secret) {
-    throw new Error(
-      'This ring link is incomplete: “ring=” must be followed by a name, a dot and 32 hex digits.',
-    );
+    throw new Error('This ring link is incomplete: “ring=” needs a name, a dot and 32 hex digits.');
   }
   const via = fields.get('via') ?? '';
   if (via && !/^wss?:\/\//.test(via)) {

@@ -17,28 +17,28 @@ export type ExperimentName = 'staleness' | 'gossip' | 'paper' | 'growth' | 'seed
 export const EXPERIMENTS: readonly { name: ExperimentName; title: string; about: string }[] = [
   {
     name: 'staleness',
-    title: 'How stale is a get?',
-    about: 'How often a get misses the newest put, by R, W and time, beside the model of PBS.',
+    title: 'How stale are reads?',
+    about: 'How often a read misses the latest write, by R, W and time, against the PBS model.',
   },
   {
     name: 'gossip',
     title: 'How fast does gossip spread?',
-    about: 'Rounds until every node knows, in rings of 10 to 3,000 nodes.',
+    about: 'Rounds until every node is informed, in rings of 10 to 3,000 nodes.',
   },
   {
     name: 'paper',
-    title: 'The paper’s figures, made anew',
-    about: 'Figures 5 and 8, Table 2 and §6.3: measured here, beside what the paper has.',
+    title: 'Reproduce the paper’s figures',
+    about: 'Figures 5 and 8, Table 2 and §6.3: measured here and compared with the paper.',
   },
   {
     name: 'growth',
     title: 'Throughput against machines',
-    about: 'How many requests rings of 3 to 30 machines serve, and where the line bends.',
+    about: 'How throughput scales from 3 to 30 machines.',
   },
   {
     name: 'seeds',
     title: 'Try 100 seeds',
-    about: 'Hostile runs of this ring’s settings: what broke a promise, and what was refused.',
+    about: 'Runs this ring’s settings under random faults, and checks the invariants.',
   },
 ];
 

@@ -64,19 +64,19 @@ export class GossipExperiment implements Experiment {
       theory(one.nodes).toFixed(2),
     ];
     const heads = ['Nodes', 'Heartbeats', 'Rounds, mean', 'Slowest', 'Model', 'Difference'];
-    return html`<p class="note">Once a second each node calls one other, drawn by chance, and both
-        learn what either knew (§4.8.1). How many rounds pass until a heartbeat has come to every
-        node? A hundred times as many nodes need only four or five rounds more.</p>
+    return html`<p class="note">Once a second, each node exchanges its state with one random peer
+        (§4.8.1). How many rounds does a heartbeat need to reach every node? A hundred times as
+        many nodes need only four or five more rounds.</p>
       ${this.#runs.progress(rows.length, SIZES.length, 'rings', this.#play)}
       <figure>${gossipPlot(rows)}</figure>
       ${pictures('gossip')}
       <div class="tabled">${table(
-        'Rounds until everybody knows',
-        [...heads, 'Known', 'log₃ n'],
+        'Rounds until every node is informed',
+        [...heads, 'Published', 'log₃ n'],
         rows.map(cells),
       )}</div>
-      <p class="note">The model has no messages: the nodes call one after another, the first knows.
-        By theory, with all calls at the same moment, the rounds grow as log₃ n + O(log log n).
+      <p class="note">In the model, the nodes call in turn and messages take no time. If all
+        call at the same moment, theory predicts log₃ n + O(log log n) rounds.
         <code>experiment gossip</code> on the command line goes up to 10,000 nodes.</p>`;
   }
 }

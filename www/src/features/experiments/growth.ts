@@ -22,7 +22,7 @@ const BEND = 12;
 const STRAIGHT_MIN = 4;
 
 const HEADS = [
-  ...['Machines', 'Answers a second', 'for each machine', 'Work for one answer'],
+  ...['Machines', 'Requests per second', 'Per machine', 'Messages per request'],
   ...['Busy', 'Mean, ms', '99.9th, ms'],
 ];
 
@@ -54,9 +54,9 @@ export class GrowthExperiment implements Experiment {
 
   body(): TemplateResult {
     const rows = SIZES.flatMap((size) => found.get(size) ?? []);
-    return html`<p class="note">Rings of 3 to 30 machines, N 3, R 2, W 2. A machine works 0.2 ms on
-        each message and request; 16 clients to a machine each wait for an answer before they ask
-        again.</p>
+    return html`<p class="note">Rings of 3 to 30 machines with N 3, R 2, W 2. Each message or
+        request costs a machine 0.2 ms. There are 16 clients per machine, each with one request
+        outstanding.</p>
       ${this.#runs.progress(rows.length, SIZES.length, 'rings', this.#play)}
       <figure>${this.#chart(rows)}<figcaption class="note">${told(rows)}</figcaption></figure>
       ${pictures('throughput')}
@@ -78,7 +78,7 @@ export class GrowthExperiment implements Experiment {
 
   #chart(
     rows: readonly Growth[],
-    label = 'Answers a second against machines; the table below has the figures',
+    label = 'Requests per second against machines; the table below has the figures',
   ) {
     const points = rows.map((one) => ({ x: one.machines, y: one.ops_per_second }));
     const straight = points.filter((point) => point.x >= BEND);
@@ -91,18 +91,18 @@ export class GrowthExperiment implements Experiment {
       line: of && {
         of,
         from: BEND,
-        text: `nearly linear: ${whole(of.slope)} ${isNarrow ? 'each' : 'for each machine'}`,
+        text: `nearly linear: ${whole(of.slope)} ${isNarrow ? 'each' : 'per machine'}`,
       },
       pace:
         three?.machines === 3
-          ? { slope: three.per_machine, text: isNarrow ? 'pace of 3' : 'at the pace of three' }
+          ? { slope: three.per_machine, text: isNarrow ? 'ideal' : 'ideal scaling from 3' }
           : null,
       xs: [0, ...SIZES],
       // Known before the last ring is played, so that no point moves.
       yMax: Math.max(20_000, ...points.map((point) => point.y)),
       xName: 'machines',
-      yName: 'answers a second',
-      mark: { x: BEND, text: 'the bend' },
+      yName: 'requests per second',
+      mark: { x: BEND, text: 'knee' },
       narrow: isNarrow,
     });
   }
@@ -117,7 +117,7 @@ export class GrowthExperiment implements Experiment {
       milliseconds(one.mean_ms),
       milliseconds(one.p999_ms),
     ];
-    const served = table('What each ring served', HEADS, rows.map(cells));
+    const served = table('Throughput by ring size', HEADS, rows.map(cells));
     return html`<div class="tabled">${served}</div>`;
   }
 }
@@ -127,8 +127,8 @@ function told(rows: readonly Growth[]): string {
   const [first, last] = [rows[0], rows.at(-1)];
   if (!first || !last || first.machines > 3 || last.machines < BEND) return '';
   const [few, many] = [first.inputs_per_op.toFixed(1), last.inputs_per_op.toFixed(1)];
-  return `With three machines each is a home of every key, and an answer takes ${few} messages and
-    requests. With more, whoever is asked is ever less often a home and passes the request on: with
-    ${last.machines} it takes ${many}. From about ${BEND} machines on nearly all requests pay for
-    that hop, so the line is straight, and less steep than before.`;
+  return `With three machines, each is a replica of every key, and a request costs ${few} messages.
+    In a larger ring, the node that receives a request is less often a replica and must forward it:
+    with ${last.machines} machines it costs ${many}. From about ${BEND} machines on, most requests
+    pay for that hop, so the line is straight but less steep.`;
 }

@@ -15,33 +15,33 @@ const FIGURES = [
     name: 'partitioning',
     parts: 10,
     title: 'Figure 8: how evenly the strategies spread the load',
-    text: `30 nodes, N 3. The mean load of a node over that of the hottest, for the same size of
+    text: `30 nodes, N 3. The mean load divided by the maximum load, for the same size of
       metadata under each strategy (§6.2).`,
     x: 'metadata: tokens or partitions in all',
   },
   {
     name: 'coordination',
     parts: 1,
-    title: 'Table 2: clients that coordinate',
-    text: `30 nodes. How many times as long requests take where servers coordinate, and not the
-      clients (§6.4).`,
+    title: 'Table 2: client-driven coordination',
+    text: `30 nodes. Latency with server-driven coordination, divided by latency with
+      client-driven coordination (§6.4).`,
     x: 'latency',
   },
   {
     name: 'write-buffer',
     parts: 1,
     title: 'Figure 5: a write buffer',
-    text: `Six nodes at peak traffic. How many times shorter the 99.9th percentile of puts is with a
-      buffer in memory (§6.1). The paper tells the factor of one size.`,
+    text: `Six nodes at peak traffic. The factor by which a write buffer lowers the 99.9th
+      percentile of write latency (§6.1). The paper gives the factor for one size.`,
     x: 'objects in the buffer',
   },
   {
     name: 'divergence',
     parts: 5,
-    title: '§6.3: how many gets find one version',
-    text: `Shopping carts, in percent of the gets that found any. The paper counted a day of carts
-      at Amazon, most of them with one writer.`,
-    x: 'who writes, and what goes wrong',
+    title: '§6.3: how many reads return one version',
+    text: `The percentage of reads of a shopping cart that return exactly one version. The paper
+      measured one day at Amazon, where most carts have one writer.`,
+    x: 'writers and faults',
   },
 ] as const;
 
@@ -50,7 +50,7 @@ type Shown = (typeof FIGURES)[number];
 const found = new Map<string, readonly PaperPoint[]>();
 
 export class PaperExperiment implements Experiment {
-  readonly title = 'The paper’s figures, made anew';
+  readonly title = 'Reproduce the paper’s figures';
   #runs: Runs<number>;
   #shown: Shown = FIGURES[0];
 

@@ -39,10 +39,10 @@ export class Runs<Task> {
     const isDone = done === all;
     const button = this.isRunning
       ? html`<button class="btn" @click=${() => this.stop()}>Cancel</button>`
-      : html`<button class="btn" @click=${goOn}>Go on</button>`;
+      : html`<button class="btn" @click=${goOn}>Continue</button>`;
     return html`<div class="progress"><progress max=${all} value=${done}
-        aria-label=${`${what[0]?.toUpperCase()}${what.slice(1)} played`}></progress>
-      <span role="status">${done} of ${all} ${what} played${
+        aria-label=${`${what[0]?.toUpperCase()}${what.slice(1)} done`}></progress>
+      <span role="status">${done} of ${all} ${what} done${
         this.isRunning || isDone ? nothing : ', stopped'
       }</span> ${isDone ? nothing : button}</div>
       ${

@@ -19,7 +19,7 @@ const RUNS = 100;
 const SEED_MAX = 1_000_000;
 /** More rows than this nobody goes through. */
 const ROWS_MAX = 30;
-const HEADS = ['Seed', 'What happened', 'At, in s', 'Look'];
+const HEADS = ['Seed', 'What happened', 'Time, s', 'Run'];
 
 export class SeedsExperiment implements Experiment {
   readonly title = `Try ${RUNS} seeds`;
@@ -48,10 +48,9 @@ export class SeedsExperiment implements Experiment {
 
   body(): TemplateResult {
     const alert = html`<p class="why" role="alert">${sign('bad')}${this.#trouble}</p>`;
-    return html`<p class="note">Hostile runs of this ring’s own settings. Each seed draws clients
-        and faults: crashes that keep, lose, tear or set back a disk, pauses, slow nodes, cuts, bad
-        networks, joins and leaves. After 25 s all is healed, and what the ring promises is looked
-        at.</p>
+    return html`<p class="note">Runs this ring’s settings under random faults. Each seed chooses
+        clients, crashes, disk faults, pauses, slow nodes, network partitions, message loss, joins
+        and leaves. After 25 s every fault is healed, and the invariants are checked.</p>
       <form class="progress" @submit=${this.#submit}>
         <label class="pick"><span>first seed</span><input inputmode="numeric" autocomplete="off"
           .value=${this.#first} ?disabled=${this.#isRunning} @input=${(event: Event) => {
@@ -62,7 +61,7 @@ export class SeedsExperiment implements Experiment {
             ? html`<button type="button" class="btn" @click=${() => this.stop()}>Cancel</button>`
             : html`<button class="go">${this.title}</button>`
         }
-        <progress max=${RUNS} value=${this.#tried.length} aria-label="Runs played"></progress>
+        <progress max=${RUNS} value=${this.#tried.length} aria-label="Runs done"></progress>
       </form>
       <p class="note" role="status">${this.#summary()}</p>
       ${this.#trouble ? alert : nothing}
@@ -75,22 +74,22 @@ export class SeedsExperiment implements Experiment {
     const broke = this.#tried.filter((run) => run.broken).length;
     const refused = this.#tried.filter((run) => failed(run) > 0).length;
     const stopped = this.#isRunning || played === RUNS ? '' : ', stopped';
-    return `${played} of ${RUNS} runs played${stopped}: ${broke || 'none'} broke a promise, ${
+    return `${played} of ${RUNS} runs done${stopped}: ${broke || 'none'} violated an invariant, ${
       refused || 'none'
-    } refused some requests or had no answer in time`;
+    } had requests that were refused or timed out`;
   }
 
   #table(): TemplateResult {
     const worst = worstFirst(this.#tried);
     const more = worst.length - ROWS_MAX;
     return html`<div class="tabled"><table role="table">
-      <caption>What did not go well${more > 0 ? `: the worst ${ROWS_MAX} of ${worst.length}` : ''}
+      <caption>Runs with failures${more > 0 ? `: the worst ${ROWS_MAX} of ${worst.length}` : ''}
       </caption>${headsOf(HEADS)}
       <tbody role="rowgroup">${worst.slice(0, ROWS_MAX).map((run) => this.#row(run))}
         ${
           worst.length
             ? nothing
-            : html`<tr role="row"><td role="cell" colspan=${HEADS.length}>Nothing yet.</td></tr>`
+            : html`<tr role="row"><td role="cell" colspan=${HEADS.length}>None so far.</td></tr>`
         }</tbody></table></div>`;
   }
 
@@ -176,6 +175,6 @@ export const worstFirst = (tried: readonly Tried[]): Tried[] =>
 const failed = (run: Tried): number => run.refused + run.unanswered;
 
 function served({ refused, unanswered }: Tried): string {
-  const parts = [refused && `${refused} refused`, unanswered && `${unanswered} unanswered`];
+  const parts = [refused && `${refused} refused`, unanswered && `${unanswered} timed out`];
   return parts.filter(Boolean).join(', ');
 }

@@ -1,5 +1,5 @@
 /**
- * How stale is a get? Three settings of R and W on one scale, measured on the engine, with the
+ * How stale are reads? Three settings of R and W on one scale, measured on the engine, with the
  * model WARS beside it. The chosen one is large; the others change places with it.
  */
 
@@ -20,8 +20,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
 
 const N = 3;
 const SETTINGS = [
-  { r: 1, w: 1, text: 'a get waits for one, a put for one' },
-  { r: 1, w: 2, text: 'a put waits for two' },
+  { r: 1, w: 1, text: 'both wait for one replica' },
+  { r: 1, w: 2, text: 'writes wait for two' },
   { r: 2, w: 2, text: 'both wait for two' },
 ] as const;
 const NETWORKS = [
@@ -29,7 +29,7 @@ const NETWORKS = [
   ['LNKD-SSD', 'solid-state disks, at LinkedIn'],
   ['YMMR', 'a store at Yammer'],
   ['WAN', 'disks in three zones, 75 ms apart'],
-  ['RING', '1 to 10 ms, as in most rings here'],
+  ['RING', '1 to 10 ms, the default network'],
 ] as const;
 const POINTS = 9;
 const PUTS = 500 * POINTS;
@@ -58,7 +58,7 @@ interface Task {
 const found = new Map<string, Found>();
 
 export class StalenessExperiment implements Experiment {
-  readonly title = 'How stale is a get?';
+  readonly title = 'How stale are reads?';
   #app: Deps;
   #changed: () => void;
   #close: () => void;
@@ -116,14 +116,14 @@ export class StalenessExperiment implements Experiment {
     const done = SETTINGS.reduce((sum, s) => sum + Math.min(this.#wanted, this.#of(s).runs), 0);
     const all = this.#wanted * SETTINGS.length;
     const others = SETTINGS.filter((setting) => setting !== this.#setting);
-    return html`<p class="note">A put, and so many milliseconds after its answer a get of the same
-        key, each through a node that keeps no copy. The get is stale when it does not see the put.
-        Three nodes keep copies, and nothing repairs them.</p>
+    return html`<p class="note">Each trial writes a key, waits, and reads it. The read is stale if
+        it misses the write. There are three replicas, none coordinates, and repair is off.</p>
       ${this.#choice()}
       ${this.#runs.progress(done, all, 'runs', this.#play)}
+      <p class="told" role="status">${this.#told()}</p>
       <figure class="stales" tabindex="0" role="group" @keydown=${this.#keys}
-        aria-label="Stale gets. 1, 2 and 3 choose a setting, arrows go from point to point, Enter
-        opens a stale get on the ring">
+        aria-label="Stale reads. 1, 2 and 3 choose a setting, the arrow keys choose a point, and
+        Enter opens a stale read on the ring">
         ${this.#plot(this.#setting, true)}${others.map((setting) => this.#plot(setting, false))}
       </figure>
       ${
@@ -133,9 +133,9 @@ export class StalenessExperiment implements Experiment {
       }
       ${pictures(
         'staleness',
-        html`<button class="btn" @click=${this.#open}>Open a stale get</button>
+        html`<button class="btn" @click=${this.#open}>Open a stale read</button>
           <button class="btn" ?disabled=${this.#runs.isRunning || done < all} @click=${this.#more}>
-            Play ${figure(RUNS * PUTS * SETTINGS.length)} more</button>`,
+            Run ${figure(RUNS * PUTS * SETTINGS.length)} more trials</button>`,
       )}
       ${this.#tables()}`;
   }
@@ -178,7 +178,7 @@ export class StalenessExperiment implements Experiment {
           : html`<p class="sum">${gets ? `${figure(stale)} of ${figure(gets)} stale` : '…'}</p>`
       }
       ${stalePlot({
-        label: `Stale gets with R ${setting.r}, W ${setting.w}; the table below has the figures`,
+        label: `Stale reads with R ${setting.r}, W ${setting.w}; the table below has the figures`,
         points: of.gets,
         model: of.model?.stale ?? [],
         stepMs: of.model?.step_ms ?? 1,
@@ -189,8 +189,7 @@ export class StalenessExperiment implements Experiment {
           choose();
         },
       })}
-      ${prices(of)}
-      ${isLarge ? html`<p class="told" role="status">${this.#told()}</p>` : nothing}</section>`;
+      ${prices(of)}</section>`;
   }
 
   #isOwn({ r, w }: Setting): boolean {
@@ -209,8 +208,8 @@ export class StalenessExperiment implements Experiment {
     const after = Number((this.#point * model.step_ms).toPrecision(4));
     const share = ((100 * stale) / all).toFixed(1);
     const known = (100 * (model.stale[4 * this.#point] ?? 0)).toFixed(1);
-    return `R ${r}, W ${w}, ${after} ms after the put: ${figure(stale)} of ${figure(all)} gets
-      stale, ${share}%. The true share lies from ${low} to ${high}% with 95%; the model says
+    return `R ${r}, W ${w}, ${after} ms after the write: ${figure(stale)} of ${figure(all)} reads
+      were stale, ${share}% (95% confidence interval: ${low} to ${high}%). The model predicts
       ${known}%.`;
   }
 
@@ -227,11 +226,11 @@ export class StalenessExperiment implements Experiment {
       }),
     ]);
     return html`<div class="tabled">${table(
-      'Stale gets, by the time since the put',
-      ['After, ms', ...heads],
+      'Stale reads by time since the write',
+      ['Delay, ms', ...heads],
       rows,
     )}</div><div class="tabled">${table(
-      'The slowest of a thousand, ms: measured beside published',
+      '99.9th percentile latency in ms',
       ['', 'Measured', 'Model', 'Published', 'Difference'],
       all.flatMap(({ setting: { r, w }, of }) => {
         const published = of.model?.published;
@@ -249,7 +248,7 @@ export class StalenessExperiment implements Experiment {
       }),
     )}</div>
     <p class="note">Model and published figures: Bailis and others, “Probabilistically bounded
-      staleness”, PVLDB 5(8), 2012. The model has no ring, only four latencies for each copy.</p>`;
+      staleness”, PVLDB 5(8), 2012. The model has no ring, only four latencies per replica.</p>`;
   }
 
   #more = (): void => {
@@ -275,13 +274,13 @@ export class StalenessExperiment implements Experiment {
     const { gets, model } = this.#of(this.#setting);
     const after_ms = this.#point * (model?.step_ms ?? 0);
     const isStale = (gets[this.#point]?.[1] ?? 0) > 0;
-    this.#trouble = isStale ? '' : `With R ${r}, W ${w} no get was stale so long after the put.`;
+    this.#trouble = isStale ? '' : `With R ${r}, W ${w} no read was stale at this delay.`;
     if (!isStale) return this.#changed();
     const engine = experimentsEngine(() => {});
     try {
       const asked = { network: this.#network, n: N, r, w, after_ms };
       const scenario = await engine.call('staleRun', asked);
-      if (!scenario) throw new Error('No such get was found again.');
+      if (!scenario) throw new Error('No stale read was found at this delay. Try a shorter one.');
       this.#close();
       await this.#app.playback.pause();
       await this.#app.actions.load(scenario);

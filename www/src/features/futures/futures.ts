@@ -17,7 +17,7 @@ import { firstWords, type Plan, sentencesAt, WAITS_MS, type Words, wordsOf } fro
 import { askedFrom, chanceOf, expectsOf, future, type Here, hereOf, planOf } from './run';
 import { type Known, nextIndex, noiseOf, stepsOf } from './turning';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'past'>;
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'past' | 'guide'>;
 
 const ID = 'futures';
 const RUNS = 400;
@@ -168,7 +168,9 @@ class Futures implements View {
     app.past.runs.tell(lineName(chanceOf(here, number)), `future ${number}`);
     const { given } = here;
     const name = [here.scenario.title || 'A ring', `future ${number}`].join(', ');
-    const run = { name, scenario: JSON.stringify(scenario), given, at_ms: plan.at_ms };
+    // An open lesson continues in the future, at the same step.
+    const reading = structuredClone(app.guide.reading) ?? undefined;
+    const run = { name, scenario: JSON.stringify(scenario), given, at_ms: plan.at_ms, reading };
     try {
       await app.past.return(run);
       app.ui.showView('');
@@ -249,8 +251,8 @@ class Futures implements View {
   #status(): string {
     const played = this.#answers.size;
     const from = `from ${seconds(this.#here?.now_ms ?? this.#app.run.frame.now)} s on`;
-    if (played < RUNS) return this.#trouble ? '' : `Playing ${RUNS} futures ${from}…`;
-    return `${RUNS} futures ${from}: what has happened stays, and chance is drawn anew in each.`;
+    if (played < RUNS) return this.#trouble ? '' : `Running ${RUNS} futures ${from}…`;
+    return `${RUNS} futures ${from}: each has the same past and a different random seed.`;
   }
 
   #dots(x: number, width: number, height: number, isWide: boolean) {
@@ -332,7 +334,7 @@ class Futures implements View {
       y: Math.min(bottom - 26, Math.max(top + 22, y(((before ?? 0) + (after ?? 0)) / 2))) + dy,
     });
     return svg`<text class="strong" x=${x(0)} y=${top - 34}>When was this decided?</text>
-      <text x=${x(0)} y=${top - 17}>yes of ${RUNS}, from each earlier moment</text>
+      <text x=${x(0)} y=${top - 17}>“yes” of ${RUNS}, by starting time</text>
       ${[0, RUNS / 2, RUNS].map(
         (yes) => svg`<path class="grid" d="M${x(0)} ${y(yes)}H${right}" />
           <text class="r" x=${x(0) - 6} y=${y(yes) + 4}>${yes}</text>`,
@@ -369,11 +371,11 @@ class Futures implements View {
     const isDone = this.#answers.size === RUNS;
     const decided = turn
       ? html`Decided at ${seconds(turn.moment.at_ms)} s: <b>${turn.moment.text}</b>
-        From before it ${turn.before} of ${RUNS} say yes, from after it ${turn.after}.`
+        Of ${RUNS} futures, ${turn.before} say yes if started before it, and ${turn.after} after.`
       : this.#isLooking
-        ? 'Looking for the moment that decided…'
+        ? 'Looking for the deciding event…'
         : this.#known.size
-          ? 'No single moment of the run so far decided it.'
+          ? 'No single event so far decided the outcome.'
           : '';
     return html`<div class="chosen1"><p>${decided}</p>${
       answer === undefined || !isDone
@@ -385,7 +387,7 @@ class Futures implements View {
           }</button>
           ${
             turn
-              ? html`<button class="btn" @click=${this.#toTurn}>Before it was decided</button>`
+              ? html`<button class="btn" @click=${this.#toTurn}>Rewind to before it</button>`
               : nothing
           }</div>`
     }</div>`;

@@ -115,14 +115,14 @@ const SENTENCES: readonly Sentence[] = [
   },
   {
     id: 'agree',
-    first: 'Do all copies',
+    first: 'Do all replicas',
     rest: 'agree WAIT from now?',
     plan: (words, at) => later({ converged: {} }, words, at),
   },
   {
     id: 'hints',
     first: 'Are all hints',
-    rest: 'home WAIT from now?',
+    rest: 'delivered WAIT from now?',
     plan: (words, at) => later({ hints: { count: 0 } }, words, at),
   },
   {
