@@ -59,7 +59,7 @@ const offline: Plugin = {
   closeBundle: () => writeOffline(folder),
 };
 
-const FIRST = fileURLToPath(new URL('./src/features/classroom/first.ts', import.meta.url));
+const FIRST = fileURLToPath(new URL('./src/first.ts', import.meta.url));
 
 /** The first script has a file that imports nothing: a strict policy forbids it within the page. */
 const first: Plugin = {
@@ -67,10 +67,11 @@ const first: Plugin = {
   apply: 'build',
   async buildStart() {
     const lib: LibraryOptions = { entry: FIRST, formats: ['iife'], name: 'first' };
+    // Browsers that are too old for the page must parse this script, which tells them so.
     const built = await build({
       configFile: false,
       logLevel: 'warn',
-      build: { write: false, copyPublicDir: false, target: 'es2022', lib },
+      build: { write: false, copyPublicDir: false, target: 'es2017', lib },
     });
     const [{ output }] = built as [Rolldown.RolldownOutput];
     this.emitFile({ type: 'asset', name: 'first.js', source: output[0].code });

@@ -46,7 +46,13 @@ export default defineConfig({
   build: {
     outDir: here('../dist'),
     emptyOutDir: true,
-    target: 'es2022',
+    // Safari 16.0 cannot run the element, but must parse it to show the minimum versions.
+    target: ['es2022', 'safari16'],
+    cssTarget: 'es2022',
+    modulePreload: {
+      // A list of chunks inside a script is wrong once another project has bundled that script.
+      resolveDependencies: (_, chunks, { hostType }) => (hostType === 'html' ? chunks : []),
+    },
     rolldownOptions: {
       output: {
         // The element is in every page, though a chunk of its own.

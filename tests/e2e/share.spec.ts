@@ -138,7 +138,7 @@ test('by keyboard: open, copy, close; the run is a file that plays alike', async
   await panel.getByRole('button', { name: 'Copy link' }).focus();
   await page.keyboard.press('Enter');
   // Where the browser lets nobody write to its clipboard, the field has it.
-  await expect(panel).toContainText(/Copied|Copy them from the field/);
+  await expect(panel).toContainText(/Copied|Copy the link from the field/);
   const saved = await savedBy(page, () =>
     panel.getByRole('button', { name: 'Save run' }).press('Enter'),
   );

@@ -132,6 +132,14 @@ test('a bundler takes the element along, with its workers and modules', () => {
   const { stdout } = run('find', ['dist', '-type', 'f'], folder);
   assert.match(stdout, /dynamo_playground_bg-.*\.wasm/);
   assert.match(stdout, /worker-.*\.js/);
+  // A file that a script names and the bundler did not write would be a 404.
+  const files = stdout.trim().split('\n');
+  for (const script of files.filter((file) => file.endsWith('.js'))) {
+    const code = readFileSync(join(folder, script), 'utf8');
+    for (const [name] of code.matchAll(/[\w-]+-[\w-]{8}\.(?:js|wasm)\b/g)) {
+      assert.ok(files.includes(`dist/assets/${name}`), `${script} names ${name}`);
+    }
+  }
 });
 
 test('a git address builds', () => {

@@ -1,8 +1,10 @@
 import { leadsToSeat, sit } from './features/classroom/seat';
 import { define } from './shell/element';
+import { isSupported, showTooOld } from './ui/supported';
 
+if (!isSupported()) showTooOld();
 // A device of a class has its seat before the page asks for anything else.
-if (leadsToSeat()) sit().then(define, define);
+else if (leadsToSeat()) sit().then(define, define);
 else define();
 
 /**

@@ -43,6 +43,7 @@ export class DynamoPlayground extends LitElement {
   #layout = new Layout(() => this.requestUpdate());
   #theme: Theme = 'dark';
   #letters = true;
+  #connection?: AbortController;
   #sized = new ResizeObserver(() => this.#measure());
   #forced = matchMedia('(forced-colors: active)');
   #steps = new Steps(() => this.#parts.app);
@@ -74,10 +75,24 @@ export class DynamoPlayground extends LitElement {
     }
     this.#forced.addEventListener('change', this.#recoloured);
     window.addEventListener('keydown', this.#keys);
+    this.#connection = new AbortController();
+    if (!this.isWhole || parent !== window) this.#embed(this.#connection.signal).catch(() => {});
+  }
+
+  async #embed(signal: AbortSignal): Promise<void> {
+    const { fixHeight, followLinks, submitForms } = await import('./embedded');
+    if (parent !== window) submitForms(this.renderRoot, signal);
+    const open = (scenario: string) => {
+      this.playground.ready.then(() => this.show({ scenario })).catch(() => {});
+    };
+    if (this.isWhole) return;
+    fixHeight(this, signal);
+    followLinks(this, open, signal);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#connection?.abort();
     this.#sized.disconnect();
     this.#forced.removeEventListener('change', this.#recoloured);
     window.removeEventListener('keydown', this.#keys);

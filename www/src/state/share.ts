@@ -89,7 +89,7 @@ export async function pack(text: string): Promise<string> {
 
 /** Throws a sentence when the fragment is no whole run of this format. */
 export async function readRun(fragment: string): Promise<Run> {
-  const [, format, packed = ''] = /^#run=(\d+)\.([\w-]*)$/.exec(fragment) ?? [];
+  const [, format, packed = ''] = /^#run=(\d+)\.([\w-]*)(?:&element=.*)?$/.exec(fragment) ?? [];
   if (!format) throw notWhole('after “run=” come a number, a full stop, letters and digits.');
   if (format !== FORMAT) {
     throw new Error(`This link to a run has format ${format}; this page reads format ${FORMAT}.`);

@@ -5,11 +5,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { urlOfRun } from '../../state/embed';
 import { type Run, runOf, writeRun } from '../../state/share';
 import { figure, seconds } from '../../state/text';
 import { pictureOf, pixelsOf } from '../../ui/picture';
 import { save, saveJson } from '../../ui/save';
 import { sign } from '../../ui/sign';
+import { copy } from './clipboard';
 import { csvOf, rowsOf } from './logfile';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
@@ -19,7 +21,7 @@ const NOT_IN_PICTURE = '.desk, .tools, .hand, .notice';
 
 export class ShareForm {
   #app: Deps;
-  #page: ParentNode;
+  #page: ShadowRoot;
   #changed: () => void;
   #close: () => void;
   #run: Run | null = null;
@@ -29,7 +31,7 @@ export class ShareForm {
 
   constructor(app: Deps, page: ParentNode, changed: () => void, close: () => void) {
     this.#app = app;
-    this.#page = page;
+    this.#page = page as ShadowRoot;
     this.#changed = changed;
     this.#close = close;
     void this.#make(app);
@@ -42,8 +44,7 @@ export class ShareForm {
       // The link keeps its moment, and the ring goes on.
       if (playing) app.playback.play();
       const link = await writeRun(this.#run);
-      // The address around one element of several leads to none of them.
-      this.#address = app.ui.isWhole ? new URL(link, location.href).href : link;
+      this.#address = urlOfRun(this.#page.host, link);
     } catch (error) {
       this.#trouble = error instanceof Error ? error.message : String(error);
     }
@@ -74,14 +75,14 @@ export class ShareForm {
     const address = this.#address.replaceAll('&', '&amp;');
     const look = 'title="Dynamo playground" width="100%" height="640" loading="lazy"';
     return this.#app.ui.isWhole
-      ? `<iframe src="${address}" ${look}></iframe>`
+      ? `<iframe src="${address}" ${look} allow="clipboard-write"></iframe>`
       : `<dynamo-playground scenario="${address}"></dynamo-playground>`;
   }
 
   #files(): TemplateResult {
     const button = (name: string, label: string, act: () => Promise<void>) =>
       html`<button class="btn" aria-label=${label} @click=${() => this.#do(act)}>${name}</button>`;
-    return html`<div class="acts2"><span>picture of the stage</span>
+    return html`<div class="acts2"><span>picture of this view</span>
         ${button('PNG', 'Save the picture as PNG', async () => {
           save('dynamo.png', await pixelsOf(this.#picture()));
         })}
@@ -121,25 +122,21 @@ export class ShareForm {
 
   #link(): TemplateResult {
     const run = this.#run;
-    if (!run || !this.#address) return html`<p class="note" role="status">Packing…</p>`;
+    if (!run || !this.#address) return html`<p class="note" role="status">Creating the link…</p>`;
     const whole = (event: Event) => (event.target as HTMLInputElement).select();
-    return html`<p>This run at ${seconds(run.at_ms)} s, with all that was done so far and what is
-        selected. Whoever opens it can go back, on, and act.</p>
+    return html`<p>This run at ${seconds(run.at_ms)} s, with every action so far and your
+        selection. Anyone with the link can rewind it, continue it and act in it.</p>
       <label class="f"><span>link to this moment</span>
         <input readonly .value=${this.#address} @focus=${whole} /></label>
       <p class="note">${figure(this.#address.length)} characters. ${
-        this.#copied === 'no' ? 'Copy them from the field.' : nothing
-      } The file is a scenario: the command line plays it too.</p>`;
+        this.#copied === 'no'
+          ? 'The browser refused to copy. Copy the link from the field.'
+          : nothing
+      } Save run writes a scenario file, which the command line also runs.</p>`;
   }
 
   async #copy(what: 'link' | 'embed', text: string): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(text);
-      this.#copied = what;
-    } catch {
-      // No clipboard without a secure context, or not allowed: the field has it.
-      this.#copied = 'no';
-    }
+    this.#copied = (await copy(text)) ? what : 'no';
     this.#changed();
   }
 
