@@ -22,6 +22,10 @@ for (const [i, lesson] of LESSONS.entries()) {
       if (step !== 'task' && !lesson.guide[Number(step) - 1]?.look) return;
       await reader.ring.button('Present').press('Enter');
       await expect(page.locator('.learn .wall')).toBeVisible();
+      // The time that the answer quotes is on the ring.
+      if (number === '10' && step === '2') {
+        await expect(page.locator('.centre')).toContainText(/after (2\.[5-9]|3\.[0-4]) s/);
+      }
       if (step === 'task') await expect(reader.ring.button('Send')).toBeVisible();
       await expectLegible(page, `${number}-${step}`);
       await page.keyboard.press('Escape');

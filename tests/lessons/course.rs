@@ -142,6 +142,9 @@ fn quoted_gossip_times_are_those_of_the_run() {
 #[test]
 fn quoted_vector_clocks_are_those_of_the_run() {
     let clocks = Lesson::number(6);
+    let state = clocks.after(2);
+    let (laptop, phone) = (clock(&state, "laptop"), clock(&state, "phone"));
+    clocks.says(3, format!("{laptop} leads on C and {phone} on A"));
     let state = clocks.after(8);
     let in_paper = |op| clock(&state, op).replace('A', "Sx").replace('B', "Sy").replace('C', "Sz");
     for row in clocks.steps()[5]["table"]["rows"].as_array().expect("Figure 3") {
@@ -161,11 +164,11 @@ fn quoted_vector_clocks_are_those_of_the_run() {
 #[test]
 fn the_durable_replica_is_the_one_that_lesson_12_names() {
     let tail = Lesson::number(12);
-    let mut timeline = tail.run_of(4, &[]);
-    timeline.advance(at(32_001.0), u64::MAX);
-    let only_c = json!({ "replicas": { "key": "cart:ann", "on": ["C"] } });
-    assert!(holds(&timeline, &only_c, &Since::default()));
-    tail.says(4, "Only C kept the milk".into());
+    let state = tail.after(4);
+    let nodes = state["nodes"].as_object().expect("nodes").iter();
+    let holders = nodes.filter(|(_, node)| node["keys"]["cart:ann"].is_array());
+    let names: Vec<&str> = holders.map(|(name, _)| name.as_str()).collect();
+    tail.says(4, format!("only {} still has the milk", names.join(" and ")));
 }
 
 #[test]

@@ -14,6 +14,8 @@ export interface News {
   about: number;
   /** When the last node learned it, or else when it happened. */
   updated_ms: number;
+  /** For a join or leave: the time from the first node that learned it to the latest. */
+  spread_ms: number;
   informed: Informed[];
   /** The other running nodes. */
   uninformed: number[];
@@ -86,10 +88,12 @@ export class NewsTracker {
         origin ? learned.has(index) : suspecting.has(name) === (kind === 'failure'),
       )
       .map(({ index }) => ({ node: index, from: learned.get(index)?.from }));
-    const updated_ms = Math.max(subject.at_ms, ...[...learned.values()].map((one) => one.at_ms));
+    const times = [...learned.values()].map((one) => one.at_ms);
+    const updated_ms = Math.max(subject.at_ms, ...times);
+    const spread_ms = origin ? Math.max(...times) - Math.min(...times) : 0;
     const knowing = new Set(informed.map(({ node }) => node));
     const uninformed = audience.map(({ index }) => index).filter((node) => !knowing.has(node));
-    return { kind, about, updated_ms, informed, uninformed };
+    return { kind, about, updated_ms, spread_ms, informed, uninformed };
   }
 
   #scan(sim: Sim, subject: Subject, about: number, limit: number): void {

@@ -110,6 +110,8 @@ export function drawNews(g: Geometry, news: News, name: string, size: number): S
   const small = Math.max(11, size * 0.75);
   const style = `font-size:${small}px`;
   const hasTimeouts = news.kind === 'failure' && news.informed.length > 0;
+  const elapsed = news.spread_ms ? `after ${(news.spread_ms / 1000).toFixed(1)} s` : '';
+  const note = hasTimeouts ? 'by own timeout' : elapsed;
   return svg`<g class="news ${news.kind}">
     ${(g.plain ? news.uninformed : []).map((node) => {
       const { x, y } = nodeAt(g, node);
@@ -124,6 +126,6 @@ export function drawNews(g: Geometry, news: News, name: string, size: number): S
     <g class="centre" role="img" aria-label="${count} ${phrase}">
       <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
       <text y=${small * 1.3} .style=${style}>${phrase}</text>
-      ${hasTimeouts ? svg`<text y=${small * 2.6} .style=${style}>by own timeout</text>` : nothing}
+      ${note ? svg`<text y=${small * 2.6} .style=${style}>${note}</text>` : nothing}
     </g></g>`;
 }
