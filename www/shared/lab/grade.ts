@@ -1,0 +1,106 @@
+/** Grades a solution. The page and the command line share this, so their results are the same. */
+
+import { type Case, type Lab, LabError, type RandomHistories, type Scoring } from './file.ts';
+import { type History, runHistory, type Setup } from './history.ts';
+import { findViolation, LAWS, type Law, sampleCarts } from './laws.ts';
+import type { Problem } from './problem.ts';
+import { runRandom } from './random.ts';
+import { plannedTests, problemText, type Report, type Verdict } from './report.ts';
+import { Ring, type Simulator } from './ring.ts';
+import type { Sandbox } from './sandbox.ts';
+import {
+  type Cart,
+  EMPTY_SOLUTION,
+  itemsText,
+  SolutionError,
+  sameItems,
+  solutionIn,
+} from './solution.ts';
+
+/** Throws a `LabError` if the lab is invalid, whatever the solution does. */
+export async function grade(simulator: Simulator, lab: Lab, sandbox: Sandbox): Promise<Report> {
+  await validate({ simulator, lab, solution: EMPTY_SOLUTION });
+  const problem = await sandbox.load();
+  const verdicts = problem ? [] : await runTests({ simulator, lab, solution: solutionIn(sandbox) });
+  const tests = plannedTests(lab).map((test, i) => ({
+    ...test,
+    ...(verdicts[i] ?? { passed: false, message: 'Not run: the code could not be loaded.' }),
+  }));
+  const score = total(tests.filter(({ passed }) => passed));
+  return { score, maxScore: total(tests), problem, tests };
+}
+
+async function validate(setup: Setup): Promise<void> {
+  new Ring(setup.simulator, setup.lab).free();
+  for (const [i, { steps, name }] of setup.lab.cases.entries()) {
+    await runHistory(setup, steps, name).catch((error) => {
+      throw error instanceof LabError ? new LabError(`cases[${i}].${error.message}`) : error;
+    });
+  }
+}
+
+/** Returns the verdicts in the order of `plannedTests`. */
+async function runTests(setup: Setup): Promise<Verdict[]> {
+  const { cases, random, laws, seed } = setup.lab;
+  const histories: History[] = [];
+  const verdicts: Verdict[] = [];
+  for (const { steps, name, items } of cases) {
+    const history = await runHistory(setup, steps, `Lab: ${name}`);
+    histories.push(history);
+    verdicts.push(judge(history, items));
+  }
+  if (random) verdicts.push(await checkRandom(setup, random, histories));
+  const samples = sampleCarts(histories, seed);
+  for (const law of laws ? LAWS : []) verdicts.push(await checkLaw(setup, law, samples));
+  return verdicts;
+}
+
+function judge({ outcome, trace, scenario }: History, items?: Case['items']): Verdict {
+  if ('problem' in outcome) return { ...failedWith(outcome.problem), trace, scenario };
+  const expected = items ? [...new Set(items)].sort() : outcome.expected;
+  const got = itemsText(outcome.actual);
+  if (sameItems(expected, outcome.actual)) return { passed: true, message: `Got ${got}.` };
+  return {
+    passed: false,
+    message: `Expected ${itemsText(expected)}; got ${got}.`,
+    trace,
+    scenario,
+  };
+}
+
+/** Appends the histories that it runs to `all`. */
+async function checkRandom(
+  setup: Setup,
+  random: RandomHistories,
+  all: History[],
+): Promise<Verdict> {
+  const { histories, failure } = await runRandom(setup, random);
+  all.push(...histories);
+  if (!failure)
+    return { passed: true, message: `${histories.length} of ${histories.length} passed.` };
+  const verdict = judge(failure);
+  const { length } = failure.steps;
+  const before = histories.at(-1)?.steps.length ?? length;
+  const shrunk = length < before ? `, shrunk from ${before} steps to ${length}` : '';
+  return { ...verdict, message: `${verdict.message} (History ${histories.length}${shrunk}.)` };
+}
+
+async function checkLaw({ solution }: Setup, law: Law, samples: Cart[][]): Promise<Verdict> {
+  try {
+    const violation = await findViolation(law, solution, samples);
+    return violation ? { passed: false, ...violation } : { passed: true, message: law.meaning };
+  } catch (error) {
+    if (error instanceof SolutionError) return failedWith(error.problem);
+    throw error;
+  }
+}
+
+const failedWith = (problem: Problem): Verdict => ({
+  passed: false,
+  message: problemText(problem),
+  problem,
+});
+
+/** Rounds away the error of adding fractions such as 0.1. */
+const total = (tests: readonly Scoring[]): number =>
+  Number(tests.reduce((sum, { points }) => sum + points, 0).toFixed(6));

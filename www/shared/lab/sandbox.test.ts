@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { Sandbox } from './sandbox.ts';
+import { solutionIn } from './solution.ts';
+import { decodeText, STARTER } from './source.ts';
+
+/** The body is line 3. It runs only for a non-empty argument. */
+const merging = (body: string) =>
+  new Sandbox(
+    `// A comment.\nfunction merge(siblings) { if (!siblings.length) return 'fine';\n${body}\n}`,
+  );
+
+test.each([
+  ['return siblings.a.b;', 'exception', 3, "TypeError: cannot read property 'b' of undefined"],
+  ['throw "no";', 'exception', 2, 'merge() threw "no".'],
+  ['while (true) siblings.pop();', 'loop', 3, 'endless loop'],
+  ['try { for (;;) siblings.pop(); } catch { return 1; }', 'loop', 3, 'endless loop'],
+  ['/(a+)+$/.test("a".repeat(50) + "b");', 'loop', 3, 'endless loop'],
+  ['for (;;) siblings.push(new Array(1e5).fill(0));', 'memory', 3, 'out of memory'],
+  ['for (let text = "x"; ; ) text += text;', 'memory', 3, 'out of memory'],
+  ['return merge(siblings);', 'stack', 3, 'recursion'],
+  ['return Date.now();', 'exception', 3, 'Date is not available'],
+  ['return Math.random();', 'exception', 3, 'Math.random is not available'],
+  ['siblings.flat();', 'value', 2, 'returned nothing'],
+  ['return { tags: new Set() };', 'value', 2, 'returned a Set'],
+  ['return "é".repeat(9000);', 'value', 2, '18002 bytes of JSON'],
+])('%s fails clearly, and the next call works', async (body, kind, line, message) => {
+  const sandbox = merging(body);
+  expect(await sandbox.call('merge', '[[1]]')).toMatchObject({
+    problem: { kind, line, message: expect.stringContaining(message) },
+  });
+  expect(await sandbox.call('merge', '[[]]')).toEqual({ json: '"fine"', log: '' });
+});
+
+test.each([
+  ['\n\nfunction merge( {\n  return 1;\n}', 'syntax', 4, 'Syntax error: '],
+  ['\nexport function merge() {}', 'syntax', 2, 'without import or export'],
+  [STARTER.replace('function items', 'function names'), 'missing', undefined, 'items is missing'],
+  ['\nrequire("fs");', 'exception', 2, "The code threw ReferenceError: 'require' is not defined"],
+  [' '.repeat(50_001), 'syntax', undefined, 'the limit is 50000'],
+])('code that cannot load says why (%#)', async (source, kind, line, message) => {
+  const problem = await new Sandbox(source).load();
+  expect([problem?.kind, problem?.line]).toEqual([kind, line]);
+  expect(problem?.message).toContain(message);
+});
+
+test('calls share no state, and arrow functions count', async () => {
+  const sandbox = new Sandbox('let calls = 0; const merge = () => ++calls;');
+  for (const args of ['[1]', '[2]'])
+    expect(await sandbox.call('merge', args)).toHaveProperty('json', '1');
+});
+
+test('console.log is captured up to a limit, also before an error', async () => {
+  const short = await merging('console.log("got", siblings); throw 1;').call('merge', '[[1]]');
+  expect(short.log).toBe('got [1]');
+  const long = await merging('for (;;) console.log("again");').call('merge', '[[1]]');
+  expect(long.log).toHaveLength(1001);
+});
+
+test('items must return names', async () => {
+  const solution = solutionIn(new Sandbox('function items(cart) { return cart; }'));
+  await expect(solution.items('{"a":1}')).rejects.toThrow('returned {"a":1}, not an array');
+});
+
+test('UTF-16, a byte-order mark and CRLF give the same source', () => {
+  const text = '// é\r\nlet a;\r\n';
+  for (const mark of ['', '\ufeff']) {
+    const little = Buffer.from(mark + text, 'utf16le');
+    for (const bytes of [Buffer.from(mark + text), little, Buffer.from(little).swap16()]) {
+      expect(decodeText(bytes)).toBe('// é\nlet a;\n');
+    }
+  }
+});
