@@ -9,7 +9,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 /** What is loaded when somebody asks for it goes by this name, and is weighed apart. */
 const LATER = 'assets/later-[name]-[hash].js';
 /** Workers that wait for a click. */
-const LATER_WORKERS = ['experiments-worker'];
+const LATER_WORKERS = ['experiments-worker', 'lab-worker'];
 
 /** Of these, and no other texts, a line's end and indent may become one space. */
 const MARKUP = new Set(['html', 'svg', 'css']);
@@ -67,6 +67,7 @@ export default defineConfig({
       output: {
         entryFileNames: ({ name }) =>
           LATER_WORKERS.includes(name) ? LATER : 'assets/[name]-[hash].js',
+        chunkFileNames: LATER,
       },
     },
   },

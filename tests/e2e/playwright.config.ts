@@ -40,6 +40,7 @@ const RESTING_ON_IT = [
     'fit',
     'golden',
     'keyboard',
+    'lab',
   ],
   ...['offline', 'own', 'present', 'share', 'single', 'tabs', 'tabs-identity', 'tabs-kept'],
 ];

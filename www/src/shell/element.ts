@@ -5,9 +5,17 @@ import type { DynamoPlaygroundElement, Theme } from './public';
 import type { Wish } from './wish';
 
 export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
-  static override properties = { scenario: {}, lesson: {}, view: {}, theme: {}, layout: {} };
+  static override properties = {
+    scenario: {},
+    lesson: {},
+    lab: {},
+    view: {},
+    theme: {},
+    layout: {},
+  };
   declare scenario: string | null;
   declare lesson: string | null;
+  declare lab: string | null;
   declare view: string | null;
   declare theme: Theme | null;
   declare layout: DynamoPlaygroundElement['layout'];
@@ -25,8 +33,8 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
   }
 
   protected override wish(): Wish {
-    const { scenario, lesson, view, layout } = this;
-    return { scenario, lesson, view, layout };
+    const { scenario, lesson, lab, view, layout } = this;
+    return { scenario, lesson, lab, view, layout };
   }
 
   protected override updated(changed: Map<PropertyKey, unknown>): void {

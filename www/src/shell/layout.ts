@@ -49,7 +49,8 @@ export class Layout {
           after: nothing,
         }
       : this.#explore(preferences);
-    return html`<div class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
+    return html`${app.ui.lab?.template()}
+    <div class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
       ${link ? 'real' : ''} ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}
       <main class="stage" id="stage" aria-label="Stage">

@@ -103,11 +103,12 @@ export class ScenarioMenu {
     const [begin, behaviours, traces] = [[all.OPENING], all.BEHAVIOURS, all.TRACES].map(found);
     const others = found([all.OTHERS]);
     const lessons = fitting(all.LESSONS, this.#search);
+    const lab = this.#lab();
     const many =
-      [begin, behaviours, traces, others, lessons].flat().length + this.#fitting().length;
+      [begin, behaviours, traces, others, lessons, lab].flat().length + this.#fitting().length;
     const own = html`${this.#part('Start here', begin ?? [])}
       ${this.#ways.own.rows(this.#search, this.close)}`;
-    const course = lessonsPart(this.#app, lessons, this.#learn);
+    const course = [lessonsPart(this.#app, lessons, this.#learn), lab];
     return html`${isLearn(this.#app) ? [this.#firstMinute(), course, own] : [own, course]}
       ${this.#part('Mechanisms from the paper', behaviours ?? [])}
       ${this.#part('Well-known failures', traces ?? [])} ${this.#part('More scenarios', others)}
@@ -125,6 +126,23 @@ export class ScenarioMenu {
     };
     return html`<button class="offer" @click=${open}><b>The first minute</b>
       <span>A write survives the failure of a replica.</span></button>`;
+  }
+
+  #lab(): TemplateResult[] {
+    const [name, about] = ['Lab: the shopping cart', 'Write the merge in JavaScript and test it'];
+    if (this.#app.run.link || !this.#fits(`${name} ${about}`)) return [];
+    const open = () => {
+      this.close();
+      this.#app.ui.emit('lab');
+    };
+    return [
+      html`<button class="offer" @click=${open}><b>${name}</b><span>${about}</span></button>`,
+    ];
+  }
+
+  #fits(text: string): boolean {
+    const words = this.#search.toLowerCase().split(/\s+/);
+    return words.every((word) => text.toLowerCase().includes(word));
   }
 
   #part(title: string, groups: readonly Group[]): TemplateResult | typeof nothing {
@@ -150,8 +168,6 @@ export class ScenarioMenu {
 
   /** Views that are asked for, of this very run, and experiments that are played aside. */
   #fitting() {
-    const words = this.#search.toLowerCase().split(/\s+/).filter(Boolean);
-    const fits = (text: string) => words.every((word) => text.toLowerCase().includes(word));
     const views = VIEWS.filter((row) => row.isAskedFor).map(({ id, name, title }) => ({
       ...{ title: name, about: title },
       open: () => {
@@ -165,7 +181,7 @@ export class ScenarioMenu {
       ...{ title, about },
       open: () => this.#ways.experiment(name),
     }));
-    return [...views, ...played].filter(({ title, about }) => fits(`${title} ${about}`));
+    return [...views, ...played].filter(({ title, about }) => this.#fits(`${title} ${about}`));
   }
 
   #experiments(): TemplateResult | typeof nothing {

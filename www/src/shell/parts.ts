@@ -7,6 +7,7 @@ import { Door } from '../features/editor/door';
 import { ExperimentPanel } from '../features/experiments/experiments';
 import { FirstMinute } from '../features/first-minute/first-minute';
 import { Inspector } from '../features/inspector/inspector';
+import { enterLab } from '../features/lab/entry';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
 import { Desk } from '../features/requests/desk';
 import { deedsIn } from '../features/tab-node/deeds';
@@ -113,6 +114,7 @@ export class Parts {
     app.ui.on('change', this.#changed);
     app.ui.on('step', scrollToTop);
     app.ui.on('class', () => teach(app, host.shadowRoot));
+    app.ui.on('lab', () => app.ui.guard(enterLab(app, host)));
     app.ui.on('told', () => {
       void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
       live.say(app.ui.why?.sentences[0]?.text ?? 'No event explains this yet.');
@@ -144,6 +146,7 @@ export class Parts {
   stop(): void {
     this.app.ui.off('change', this.#changed);
     this.app.ui.room?.end();
+    this.app.ui.lab?.close();
     this.live.stop();
     this.experiments.close();
     this.views.stop();

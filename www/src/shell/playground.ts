@@ -7,6 +7,7 @@ import { LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
 import { type RingLink, readLink } from '../engine/link';
 import { goOn, joinClass, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
+import { enterLab } from '../features/lab/entry';
 import { lessonDeed } from '../features/lessons/keys';
 import { type App, createApp } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
@@ -191,6 +192,7 @@ export class DynamoPlayground extends LitElement {
     if (app.ui.notice) app.ui.dismissNotice();
     try {
       await grant(app, wish);
+      if (wish.lab) await enterLab(app, this, wish.lab);
     } catch (error) {
       if (!app.run.snap && !app.run.fatal) await app.actions.load(app.run.source);
       app.ui.say(error);

@@ -52,6 +52,8 @@ export interface DynamoPlaygroundElement extends HTMLElement {
   scenario: string | null;
   /** Its number, from 1 on. */
   lesson: string | null;
+  /** `cart`, or the address of a lab file. */
+  lab: string | null;
   /** The id of a tab: ring, sequence, membership … */
   view: string | null;
   theme: Theme | null;

@@ -11,6 +11,8 @@ export interface Wish {
   scenario?: string | null;
   /** Its number. */
   lesson?: string | null;
+  /** `cart`, or the address of a lab file. */
+  lab?: string | null;
   view?: string | null;
   layout?: string | null;
 }

@@ -20,6 +20,7 @@ type UiEvent =
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
   | 'lessons' // Show the list of lessons.
+  | 'lab' // Open the shopping-cart lab.
   | 'class'; // Open a classroom.
 
 export class UiState extends Emitter<UiEvent> {
@@ -44,6 +45,8 @@ export class UiState extends Emitter<UiEvent> {
   /** Partitions that the previewed join or leave would move. */
   planned: ReadonlySet<number> = new Set();
   room: Classroom | null = null;
+  /** The open lab, which is drawn over the layout. */
+  lab: { template(): unknown; close(): void } | null = null;
   /** The element's width in pixels, which decides the layout. */
   width = 0;
 

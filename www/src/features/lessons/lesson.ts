@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { paperLink, type Step } from '../../state/content/format';
+import { lessonOf } from '../../state/content/lessons';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import styles from './lesson.css?inline';
@@ -57,7 +58,14 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${recap(app, step)} ${question(app, step)} ${task(app, step)} ${controls}
     ${app.ui.room?.votes?.() ?? nothing}
     ${guide.isLast && phase === 'over' ? html`<p class="source">${scenario.note}</p>` : nothing}
-    ${buttons(app, step)}</section>`;
+    ${labOffer(app)} ${buttons(app, step)}</section>`;
+}
+
+/** The lesson on siblings ends with a removed item that comes back. The lab has the cure. */
+function labOffer({ guide, ui }: Deps): TemplateResult | typeof nothing {
+  if (!guide.isLast || guide.isPresented || lessonOf(guide.scenario)?.number !== 6) return nothing;
+  return html`<p><button class="btn" @click=${() => ui.emit('lab')}
+    >Lab: write a merge that keeps the eggs out</button></p>`;
 }
 
 /** When presenting, it appears only on hover or keyboard focus. */

@@ -1,0 +1,25 @@
+/** The learner's code, saved in this browser as plain text. */
+
+export const DRAFT_KEY = 'dynamo-playground.lab.cart';
+
+/** Holds the draft while the page lives, if the browser refuses to. */
+let unsaved: string | null = null;
+
+export function loadDraft(): string | null {
+  try {
+    return unsaved ?? localStorage.getItem(DRAFT_KEY);
+  } catch {
+    return null;
+  }
+}
+
+/** Returns whether the draft will survive a reload. */
+export function saveDraft(source: string): boolean {
+  try {
+    localStorage.setItem(DRAFT_KEY, source);
+    unsaved = null;
+  } catch {
+    unsaved = source;
+  }
+  return unsaved === null;
+}

@@ -1,0 +1,304 @@
+/** The lab page. It covers the playground, and shrinks to a bar while a failed run is shown. */
+
+import { html, type LitElement, nothing, type TemplateResult } from 'lit';
+import cart from '../../../content/labs/cart.json?raw';
+import { LAB_BYTES_MAX, type Lab, parseLab } from '../../../shared/lab/file.ts';
+import { plannedTests, type TestResult } from '../../../shared/lab/report.ts';
+import { decodeText, SOURCE_BYTES_MAX, STARTER } from '../../../shared/lab/source.ts';
+import type { Outcome } from '../../../shared/lab/watchdog.ts';
+import type { App } from '../../state/app';
+import { adopt } from '../../ui/adopt';
+import { reveal } from '../../ui/reveal';
+import { save } from '../../ui/save';
+import { sign } from '../../ui/sign';
+import { startCheck } from './check';
+import { CodeEditor } from './code-editor';
+import { DRAFT_KEY, loadDraft, saveDraft } from './draft';
+import styles from './lab.css?inline';
+import { blockingError, lineButton, resultsOf, summary, testList } from './results';
+import { HINTS, SOLVED, TASK } from './task';
+
+type Deps = Pick<App, 'ui' | 'playback' | 'actions'>;
+
+/** Virtual milliseconds in a second: about one step of a case. */
+const REPLAY_RATE = 700;
+
+/** Opens the built-in lab `cart`, or the lab file at an address. */
+export async function openLab(app: Deps, host: LitElement, name: string): Promise<void> {
+  const text = name === 'cart' ? cart : await fetchLab(name);
+  let lab: Lab;
+  try {
+    lab = parseLab(text);
+  } catch (error) {
+    throw new Error(`The lab file ${name} is invalid: ${(error as Error).message}`);
+  }
+  app.ui.lab?.close();
+  app.ui.lab = new LabPage(app, host, lab, name);
+  app.ui.changed();
+}
+
+async function fetchLab(address: string): Promise<string> {
+  const allowed = 'allowed cart, or the address of a lab file';
+  if (!/\/|\.json$/.test(address)) throw new Error(`lab: found ${address}, ${allowed}`);
+  const response = await fetch(new URL(address, document.baseURI)).catch(() => null);
+  const bytes = response?.ok ? new Uint8Array(await response.arrayBuffer()) : null;
+  if (bytes && bytes.length <= LAB_BYTES_MAX) return decodeText(bytes);
+  const found = bytes ? 'more than 1 MB' : response ? `status ${response.status}` : 'no response';
+  throw new Error(`lab: found ${found} at ${address}, ${allowed}`);
+}
+
+class LabPage {
+  #editor: CodeEditor;
+  #removeStyles: () => void;
+  #listeners = new AbortController();
+  #cancelCheck: (() => void) | null = null;
+  #outcome: Outcome | null = null;
+  /** The code that `#outcome` is about. */
+  #checked = '';
+  #hints = 0;
+  #isSaved = true;
+  /** A message about the code as a whole. `undo` is the code that was replaced. */
+  #notice: { text: string; undo?: string } | null = null;
+  #watched: TestResult | null = null;
+
+  constructor(
+    private readonly app: Deps,
+    private readonly host: LitElement,
+    private readonly lab: Lab,
+    name: string,
+  ) {
+    const root = host.renderRoot as ShadowRoot;
+    this.#editor = new CodeEditor(root, loadDraft() ?? STARTER, this.#edited);
+    this.#removeStyles = adopt(root, styles);
+    const { signal } = this.#listeners;
+    window.addEventListener('storage', this.#editedElsewhere, { signal });
+    // The playground would take a dropped file for a scenario.
+    window.addEventListener('drop', this.#dropped, { signal, capture: true });
+    app.ui.guard(app.playback.pause());
+    this.#setAddress(name);
+    this.#focus('.lab');
+  }
+
+  close = (): void => {
+    this.#cancelCheck?.();
+    this.#listeners.abort();
+    this.#editor.destroy();
+    this.#removeStyles();
+    this.#setAddress(null);
+    this.app.ui.lab = null;
+    this.app.ui.changed();
+    this.#focus('button.scenario');
+  };
+
+  /** A reload returns to the lab for as long as it is open. */
+  #setAddress(name: string | null): void {
+    if (!this.app.ui.isWhole) return;
+    const url = new URL(location.href);
+    if (name) url.searchParams.set('lab', name);
+    else {
+      url.searchParams.delete('lab');
+      this.host.removeAttribute('lab');
+    }
+    try {
+      history.replaceState(history.state, '', url);
+    } catch {
+      // A sandboxed frame may not change its address.
+    }
+  }
+
+  #edited = (): void => {
+    this.#isSaved = saveDraft(this.#editor.source);
+    this.#notice = null;
+    this.app.ui.changed();
+  };
+
+  /** Keeps tabs in step, so that an old tab cannot overwrite newer work. */
+  #editedElsewhere = ({ key }: StorageEvent): void => {
+    const source = key === DRAFT_KEY ? loadDraft() : null;
+    if (source !== null && source !== this.#editor.source) this.#editor.replace(source);
+  };
+
+  #check = (): void => {
+    const { source } = this.#editor;
+    this.#cancelCheck?.();
+    this.#editor.showError(undefined);
+    this.#cancelCheck = startCheck({ lab: this.lab, source }, (outcome) => {
+      this.#cancelCheck = null;
+      this.#outcome = outcome;
+      this.#checked = source;
+      const problem = resultsOf(outcome)?.find((test) => test.problem)?.problem;
+      if (source === this.#editor.source) this.#editor.showError(blockingError(outcome) ?? problem);
+      this.app.ui.changed();
+      this.#afterRender('.lab-summary', reveal);
+    });
+    this.app.ui.changed();
+  };
+
+  #stop = (): void => {
+    this.#cancelCheck?.();
+    this.#cancelCheck = null;
+    this.app.ui.changed();
+  };
+
+  #replace(source: string, text: string): void {
+    const undo = this.#editor.source;
+    this.#editor.replace(source);
+    this.#notice = { text, undo };
+    this.app.ui.changed();
+  }
+
+  #pickFile = (): void => {
+    const input = document.createElement('input');
+    Object.assign(input, { type: 'file', accept: '.js,.txt,text/javascript,text/plain' });
+    input.addEventListener('change', () => void this.#openFile(input.files?.[0]));
+    input.click();
+  };
+
+  #dropped = (event: DragEvent): void => {
+    const file = event.dataTransfer?.files[0];
+    if (!file || this.#watched || !event.composedPath().includes(this.host)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void this.#openFile(file);
+  };
+
+  async #openFile(file: File | undefined): Promise<void> {
+    if (!file) return;
+    const bytes = file.size > SOURCE_BYTES_MAX ? null : await file.arrayBuffer().catch(() => null);
+    const source = bytes && decodeText(new Uint8Array(bytes));
+    if (source !== null && !source.includes('\0')) {
+      this.#replace(source, `Opened ${file.name}.`);
+      return;
+    }
+    this.#notice = { text: `${file.name} was not opened. Choose a text file of up to 200 kB.` };
+    this.app.ui.changed();
+  }
+
+  #save = (): void => save('cart.js', new Blob([this.#editor.source], { type: 'text/javascript' }));
+
+  async #watch(test: TestResult): Promise<void> {
+    const { ui, actions, playback } = this.app;
+    const scenario = test.scenario ?? '';
+    this.#watched = test;
+    ui.changed();
+    this.#focus('.lab-bar .go');
+    await actions.load(scenario);
+    ui.showView('versions');
+    await playback.seek(JSON.parse(scenario).until_ms);
+  }
+
+  #replay = (): void => {
+    const { ui, playback } = this.app;
+    playback.setRate(REPLAY_RATE);
+    ui.guard(playback.seek(0).then(() => playback.play()));
+  };
+
+  #back = (): void => {
+    this.#focus(`.lab [data-test="${CSS.escape(this.#watched?.name ?? '')}"]`);
+    this.#watched = null;
+    this.app.ui.guard(this.app.playback.pause());
+    this.app.ui.changed();
+  };
+
+  #showHint = (): void => {
+    this.#hints += 1;
+    this.app.ui.changed();
+    this.#focus('.lab-hints li:last-child');
+  };
+
+  #keys = (event: KeyboardEvent): void => {
+    // The playground's shortcuts must not act on the ring behind the lab.
+    event.stopPropagation();
+    const action = { Enter: this.#check, s: this.#save }[event.key];
+    if (!action || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    action();
+  };
+
+  #afterRender(selector: string, action: (element: HTMLElement) => void): void {
+    this.host.requestUpdate();
+    void this.host.updateComplete.then(() => {
+      const element = this.host.renderRoot.querySelector<HTMLElement>(selector);
+      if (element) action(element);
+    });
+  }
+
+  #focus(selector: string): void {
+    this.#afterRender(selector, (element) => element.focus());
+  }
+
+  /** The page stays in the document behind the bar, so that it keeps its state. */
+  template(): TemplateResult {
+    return html`<div class="lab" tabindex="-1" ?hidden=${this.#watched !== null}
+        @keydown=${this.#keys} @paste=${(event: Event) => event.stopPropagation()}>
+      <header class="lab-head"><h1>Lab: ${this.lab.title}</h1>
+        <button class="btn" @click=${this.close}>Close the lab</button></header>
+      <main class="lab-body">${TASK} ${this.#code()} ${this.#results()}</main></div>
+      ${this.#watched ? this.#bar(this.#watched) : nothing}`;
+  }
+
+  #code(): TemplateResult {
+    const reset = () => this.#replace(STARTER, 'The starting code is back.');
+    return html`<section class="lab-code" aria-label="Editor">${this.#editor.dom}
+      <div class="lab-tools">
+        <button class="go" aria-keyshortcuts="Control+Enter Meta+Enter" title="Ctrl+Enter"
+          @click=${this.#check}>Check</button>
+        <button class="quiet" @click=${this.#save}>Save file</button>
+        <button class="quiet" @click=${this.#pickFile}>Open file</button>
+        <button class="quiet" @click=${reset}>Start over</button></div>
+      <div class="lab-notice">${this.#noticeLine()}</div></section>`;
+  }
+
+  #noticeLine(): TemplateResult {
+    const usual = this.#isSaved
+      ? 'Your code is saved in this browser only.'
+      : 'This browser is not saving your code. Use Save file.';
+    const { text = usual, undo } = this.#notice ?? {};
+    const restore = () => {
+      this.#editor.replace(undo ?? '');
+      this.#editor.goTo(1);
+    };
+    return html`<p role="status">${text}</p>
+      ${undo === undefined ? nothing : html`<button class="btn" @click=${restore}>Undo</button>`}`;
+  }
+
+  #results(): TemplateResult {
+    const outcome = this.#outcome;
+    const results = resultsOf(outcome);
+    const isChecking = this.#cancelCheck !== null;
+    const isCurrent = !isChecking && this.#checked === this.#editor.source;
+    const error = isChecking ? undefined : blockingError(outcome);
+    const isSolved = !isChecking && results?.every(({ passed }) => passed);
+    const actions = {
+      watch: (test: TestResult) => this.app.ui.guard(this.#watch(test)),
+      goTo: (line: number) => this.#editor.goTo(line),
+    };
+    const status = outcome ? summary(outcome) : 'Press Check to run the tests on a simulated ring.';
+    const stop = html`<button class="btn" @click=${this.#stop}>Stop</button>`;
+    return html`<section class="lab-results" aria-labelledby="lab-results">
+      <h2 id="lab-results">Tests</h2>
+      <div class="lab-summary">${error ? sign('bad') : isSolved ? sign('ok') : nothing}
+        <p role="status" data-testid="lab-summary">${isChecking ? 'Checking…' : status}</p>
+        ${isChecking ? stop : lineButton(error?.line, actions)}</div>
+      ${outcome && !isChecking && !isCurrent ? html`<p>The code has changed since.</p>` : nothing}
+      ${isSolved && isCurrent && this.lab.random ? html`<p>${SOLVED}</p>` : nothing}
+      ${testList(results ?? plannedTests(this.lab), actions)} ${this.#hintList()}</section>`;
+  }
+
+  #hintList(): TemplateResult {
+    const shown = HINTS.slice(0, this.#hints);
+    const more = html`<button class="btn" @click=${this.#showHint}
+      >Show hint ${shown.length + 1} of ${HINTS.length}</button>`;
+    return html`<h2>Hints</h2>
+      <ol class="lab-hints">${shown.map((hint) => html`<li tabindex="-1">${hint}</li>`)}</ol>
+      ${shown.length < HINTS.length ? more : nothing}`;
+  }
+
+  #bar({ name, message }: TestResult): TemplateResult {
+    return html`<section class="lab-bar" aria-label="Lab">
+      <p><b>${name}.</b> ${message}
+        <small>This is a recording: new faults do not run your code again.</small></p>
+      <button class="btn" @click=${this.#replay}>Replay</button>
+      <button class="go" @click=${this.#back}>Back to the lab</button></section>`;
+  }
+}
