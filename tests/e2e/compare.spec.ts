@@ -33,7 +33,7 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
     },
   );
   await expect(page.getByRole('timer')).toHaveText(/^4\.3/);
-  await expect(side(page, 'sloppy')).toContainText('write to cart:ann succeeded');
+  await expect(side(page, 'sloppy')).toContainText("Ann's write succeeded");
   await expect(side(page, 'strict').getByLabel('W = 2: 1 of 2')).toBeVisible();
   const ends = page.getByRole('complementary', { name: 'Inspector' });
   await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*timed out/);

@@ -124,7 +124,7 @@ test('a quorum that is strict is chosen in the settings and told by the ring', a
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^Settings: / })).toContainText('strict');
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
-    'others may still hold hints',
+    'fallback nodes may still store hints',
   );
 });
 

@@ -15,7 +15,7 @@ test('Why has an answer for a request that the log has long forgotten', async ({
   await ring.at(story, 3_000_000);
   await page.getByRole('tab', { name: 'Request', exact: true }).click();
   await ring.button('both').click();
-  await page.getByRole('button', { name: 'Why? did both end so' }).click();
+  await page.getByRole('button', { name: 'Why? did both end this way' }).click();
   const why = page.getByRole('region', { name: 'Why' }).getByRole('listitem');
   await expect(why.first()).toContainText(/writes .* to cart:ann via B/);
   await expect(why.last()).toContainText('returned 2 concurrent versions');

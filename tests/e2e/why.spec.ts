@@ -61,7 +61,7 @@ test('a suspicion, a refusal and a repair each have an answer', async ({ page })
   await ring.at(read('refused'), 22_000);
   await page.getByRole('tab', { name: 'Request' }).click();
   await page.getByRole('button', { name: 'late', exact: true }).first().press('Enter');
-  await ask(page, /^Why\? did late end so/);
+  await ask(page, /^Why\? did late end this way/);
   await expect(sentences(page).last()).toContainText('write to cart:bob was rejected');
   expect(await sentences(page).count()).toBeLessThanOrEqual(5);
   await ring.at(read('read-repair'), 23_000);

@@ -43,7 +43,7 @@ fn a_hint_is_told_from_the_crash_over_the_silence_to_the_stand_in() {
         told,
         [
             "C crashed. Its disk is intact.",
-            "A client writes \"milk,eggs\" to cart:ann via E, with the context of an earlier write \
+            "Ann writes \"milk,eggs\" to cart:ann via E, with the context of an earlier write \
              (p1).",
             "C is unavailable, so E tries B.",
             "C is unavailable, so B falls back to F.",

@@ -82,7 +82,8 @@ impl Reading {
         if self.broken.is_none()
             && let Some(Acknowledged { at, .. }) = missed.find(|old| is_kept(old))
         {
-            let what = format!("a read of {key:?} missed the write that was acknowledged at {at} ms");
+            let what =
+                format!("a read of {key:?} missed the write that was acknowledged at {at} ms");
             self.broken = Some(moment.broken(what));
         }
     }

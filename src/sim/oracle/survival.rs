@@ -63,9 +63,10 @@ impl Survival {
                 // A ring of fewer than W nodes keeps fewer copies.
                 if lost_since < version.copies.min(past.homes_min.unwrap_or(usize::MAX)) {
                     let at_ms = version.at;
-                    let what =
-                        format!("the write to {key:?} that was acknowledged at {at_ms} ms is not on \
-                             any disk");
+                    let what = format!(
+                        "the write to {key:?} that was acknowledged at {at_ms} ms is not on \
+                             any disk"
+                    );
                     self.broken = Some(moment.broken(what));
                     return;
                 }
