@@ -57,6 +57,8 @@ Examples:
     Replay(swarm::ReplayArguments),
     /// Play many futures of a run and count in how many a predicate holds.
     Futures(futures::FuturesArguments),
+    /// Search for the fewest faults that break a claim about a small ring.
+    Search(search::SearchArguments),
     /// Measure how fast the two standard workloads run.
     Bench(bench::BenchArguments),
     /// Measure one of the paper's tables or figures.
@@ -120,6 +122,7 @@ mod experiments;
 mod futures;
 mod memory;
 mod progress;
+mod search;
 mod swarm;
 
 const FAILED: u8 = 1;
@@ -132,6 +135,7 @@ pub fn main() -> ExitCode {
         Verb::Bench(arguments) => bench::bench(&arguments),
         Verb::Swarm(arguments) => swarm::swarm(&arguments),
         Verb::Futures(arguments) => futures::futures(&arguments),
+        Verb::Search(arguments) => search::search(&arguments),
         Verb::Replay(arguments) => swarm::replay(&arguments),
         Verb::Run { file, json, paranoid } => run(&file, json, paranoid),
         Verb::Experiment { name, json, rings, hours, puts, network, nodes } => {

@@ -20,6 +20,7 @@ mod operator;
 mod peer;
 mod report;
 mod ring;
+mod search;
 mod value;
 
 pub use events::*;
@@ -29,4 +30,5 @@ pub use operator::*;
 pub use peer::*;
 pub use report::*;
 pub use ring::*;
+pub use search::*;
 pub use value::*;

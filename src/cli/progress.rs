@@ -38,6 +38,14 @@ impl Progress {
         self.bar.suspend(|| say(line));
     }
 
+    /// Starts the bar again, for a new stage of the work.
+    pub fn set_total(&self, total: u64) {
+        if self.bar.length() != Some(total) {
+            self.bar.set_length(total);
+            self.bar.reset_eta();
+        }
+    }
+
     pub fn set(&self, done: u64, description: String) {
         self.bar.set_position(done);
         self.bar.set_message(description);

@@ -59,6 +59,10 @@ pub enum Predicate {
         at_least: Option<u64>,
         at_most: Option<u64>,
     },
+    /// No acknowledged write of this key, or of any key, is lost.
+    Kept {
+        key: Option<Key>,
+    },
     Counter {
         name: String,
         /// What it had counted before; 0 where the whole run counts.

@@ -136,6 +136,11 @@ impl Log {
         self.is_kept
     }
 
+    /// Starts to keep events, in a log that has only numbered them so far.
+    pub fn keep(&mut self) {
+        self.is_kept = true;
+    }
+
     /// From now on its window grows: for a part of a run that is played again to be asked about.
     pub fn forget_nothing(&mut self) {
         self.forgets_nothing = true;

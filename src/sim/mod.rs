@@ -29,6 +29,8 @@ pub mod plan;
 pub mod report;
 pub mod scenario;
 pub mod schedule;
+#[cfg(any(not(target_arch = "wasm32"), feature = "swarm"))]
+pub mod search;
 pub mod setup;
 #[cfg(any(not(target_arch = "wasm32"), feature = "swarm"))]
 pub mod swarm;

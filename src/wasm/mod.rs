@@ -24,6 +24,8 @@ pub mod peer;
 pub mod peer_views;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod run;
+#[cfg(all(target_arch = "wasm32", feature = "swarm"))]
+pub mod search;
 #[cfg(all(target_arch = "wasm32", feature = "world"))]
 pub mod sim;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]

@@ -7,6 +7,7 @@ pub mod names;
 pub mod questions;
 pub mod resolver;
 pub mod scalar;
+pub mod search;
 mod suggest;
 pub mod terms;
 pub mod word;

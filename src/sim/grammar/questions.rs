@@ -35,6 +35,7 @@ object! {
         members: Option<MembersForm> = default,
         suspects: Option<SuspectsForm> = default,
         keys: Option<KeysForm> = default,
+        kept: Option<KeptForm> = default,
         counter: Option<CounterForm> = default,
         latency: Option<LatencyForm> = default,
         invariants: Option<InvariantsForm> = default,
@@ -95,6 +96,13 @@ object! {
         at_least: Option<Count> = default,
         at_most: Option<Count> = default,
         equals: Option<Count> = default,
+    }
+
+    /// Every acknowledged write, or a version that supersedes it, is on a disk or in a write
+    /// buffer. Hinted replicas and the disks of crashed nodes count.
+    KeptForm, "an object with key" {
+        /// Every key if left out.
+        key: Option<KeyText> = default,
     }
 
     InvariantsForm, "an object with ok" {

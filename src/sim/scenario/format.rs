@@ -5,6 +5,7 @@ use super::guide::GuideForm;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::{Form, list, object};
 use crate::sim::grammar::scalar::{Between, Factor, Millis, Phi, Seed, Text, Whole, as_whole};
+use crate::sim::grammar::search::SearchForm;
 use crate::sim::grammar::terms::{Interval, Moment, Name, NetworkForm, Quorum, ZoneText};
 use crate::sim::grammar::word::{fixed, words};
 use crate::sim::json::Json;
@@ -37,6 +38,8 @@ object! {
         until_ms: Moment,
         /// What to look at, to ask and to do, step by step. It does not change the run.
         guide: Option<GuideForm> = default,
+        /// The question for the counterexample search. It does not change the run.
+        search: Option<SearchForm> = default,
         /// Where an editor finds this JSON Schema. The simulator ignores it.
         schema as "$schema": Option<String> = default,
     }

@@ -40,6 +40,7 @@ fn exactly_one(form: &PredicateForm) -> Result<&'static str, BadInput> {
         ("members", form.members.is_some()),
         ("suspects", form.suspects.is_some()),
         ("keys", form.keys.is_some()),
+        ("kept", form.kept.is_some()),
         ("counter", form.counter.is_some()),
         ("latency", form.latency.is_some()),
         ("invariants", form.invariants.is_some()),
@@ -96,6 +97,8 @@ impl Predicates<'_> {
             Predicate::Suspects { node, whom, is: form.is.unwrap_or(true) }
         } else if let Some(form) = &form.keys {
             self.keys(form)?
+        } else if let Some(form) = &form.kept {
+            Predicate::Kept { key: form.key.as_ref().map(key) }
         } else if let Some(form) = &form.counter {
             self.counter(form)?
         } else if let Some(form) = &form.latency {

@@ -23,7 +23,7 @@ object! {
     }
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct GetCommand {
     pub name: String,
     pub client: Option<String>,

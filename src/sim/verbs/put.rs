@@ -37,7 +37,7 @@ object! {
     }
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct PutCommand {
     /// What the script calls this operation (`as`).
     pub name: String,

@@ -49,6 +49,10 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
         Predicate::Members { node, equals } => members(world, *node, equals),
         Predicate::Suspects { node, whom, is } => suspects(world, *node, *whom, *is),
         Predicate::Keys { node, at_least, at_most } => keys(world, *node, [*at_least, *at_most]),
+        Predicate::Kept { key } => match world.lost_write(key.as_ref()) {
+            None => (true, "every acknowledged write is still stored".into()),
+            Some((key, _)) => (false, format!("no node stores an acknowledged write of {key:?}")),
+        },
         Predicate::Counter { name, since, at_least, at_most, equals } => {
             counter(world, (name, *since), [*at_least, *at_most, *equals])
         }

@@ -9,7 +9,7 @@ use crate::base::time::{Instant, Span};
 use crate::data::merkle::root_of_all;
 use crate::data::ring::Ring;
 use crate::data::store::Store;
-use crate::data::version::{Actor, Record, Siblings};
+use crate::data::version::{Actor, Record, Siblings, Version};
 use crate::data::view::View;
 use crate::node::NodeView;
 use crate::protocol::message::Message;
@@ -296,6 +296,20 @@ impl World {
     /// What nodes did, as far as somebody looked.
     pub fn conduct(&self) -> &Conduct {
         self.seen.oracle.conduct()
+    }
+
+    /// Returns an acknowledged write, of `key` or of any key, that no disk or write buffer holds
+    /// and no stored version supersedes. Unlike the invariant, this does not excuse lost disks.
+    pub fn lost_write(&self, key: Option<&Key>) -> Option<(&Key, &Version)> {
+        let is_stored = |key: &Key, version: &Version| {
+            self.machines.iter().any(|Machine { disk, .. }| {
+                disk.copies_of(key).chain(disk.pending_of(key)).any(|held| held.survives(version))
+            })
+        };
+        let owed = self.seen.oracle.owed().all();
+        owed.filter(|(other, _)| key.is_none_or(|key| key == *other))
+            .flat_map(|(key, writes)| writes.iter().map(move |write| (key, &write.version)))
+            .find(|(key, version)| !is_stored(key, version))
     }
 
     /// Every check as it stands, the disks looked at anew.

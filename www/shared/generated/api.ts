@@ -98,6 +98,23 @@ export interface Comparison {
     parted?: Divergence;
 }
 
+export interface Counterexample {
+    /**
+     * The node that each request is sent to, as one sentence.
+     */
+    requests: string;
+    faults: SearchFault[];
+    /**
+     * How the claim is broken.
+     */
+    violation: string;
+    /**
+     * The run as an ordinary scenario, with a guide and an `expect` of the violation.
+     */
+    scenario: Record<string, unknown>;
+    digest: string;
+}
+
 /**
  * A network partition.
  */
@@ -831,6 +848,50 @@ export interface ScenarioError {
      */
     nearest?: string;
 }
+
+/**
+ * What was searched. A verdict says nothing about runs outside these bounds.
+ */
+export interface SearchBounds {
+    faults: string[];
+    at_most: number;
+    from_ms: number;
+    until_ms: number;
+    nodes: number;
+    requests: number;
+    runs_max: number;
+}
+
+/**
+ * One fault of a counterexample.
+ */
+export interface SearchFault {
+    kind: string;
+    at_ms: number;
+    text: string;
+}
+
+export interface SearchProgress {
+    /**
+     * The number of faults in the runs that are being tried.
+     */
+    faults: number;
+    /**
+     * Units of work with this number of faults.
+     */
+    done: number;
+    total: number;
+    /**
+     * With any number of faults.
+     */
+    runs: number;
+    is_finished: boolean;
+    text: string;
+}
+
+export type SearchResult = { verdict: SearchVerdict; summary: string; claim: string | Record<string, unknown>; bounds: SearchBounds; complete_up_to: number | null; runs_by_faults: number[]; runs_tested: number; runs_with_failed_request: number; runs_broken: number } & (Counterexample | {});
+
+export type SearchVerdict = "none" | "found" | "stopped" | "untested";
 
 export interface Sentence {
     event: number;

@@ -88,6 +88,7 @@ const TOLD: Record<string, (asked: never) => string> = {
   },
   replicas: ({ key, on }: { key: string; on: string[] }) => `${key} is on ${listed(on)}`,
   converged: () => 'all replicas agree',
+  kept: () => 'every acknowledged write is still stored',
   invariants: () => 'no guarantee is violated',
   members: ({ node, equals }: { node?: string; equals: string[] }) =>
     `${node ?? 'every node'} lists ${listed(equals)} as members`,
