@@ -5,6 +5,7 @@ mod bounds;
 mod cli;
 mod known;
 mod method;
+mod puzzles;
 
 use dynamo_playground::api::SearchResult;
 use dynamo_playground::sim::search::{Options, Search};

@@ -130,7 +130,10 @@ fn restart_times(question: &Question, crash: Instant) -> impl Iterator<Item = In
 }
 
 fn cuts(events: &[&LogEvent], nodes: usize, faults: &mut Vec<Fault>) {
-    let sends_data = |event: &&&LogEvent| matches!(&event.what, What::Sent(Hop { kind, .. }) if is_about_data(*kind));
+    let sends_data = |event: &&&LogEvent| match &event.what {
+        What::Sent(hop) => is_about_data(hop.kind),
+        _ => false,
+    };
     let mut times: Vec<Instant> = events.iter().filter(sends_data).map(|event| event.at).collect();
     times.dedup();
     for at in times {

@@ -1,6 +1,11 @@
 // Generated from src/sim/scenario/schema.json by `npm run fix`. Do not edit.
 
 /**
+ * A named claim, or a predicate that must hold at `until_ms`.
+ */
+export type ClaimForm = ('fresh' | 'kept' | 'single' | 'writable') | PredicateForm;
+
+/**
  * A whole scenario: a ring, what happens to it, and what is expected of it.
  */
 export interface Scenario {
@@ -35,6 +40,10 @@ export interface Scenario {
    * @maxItems 30
    */
   guide?: StepForm[] | null;
+  /**
+   * The question for the counterexample search. It does not change the run.
+   */
+  search?: SearchForm | null;
   /**
    * Where an editor finds this JSON Schema. The simulator ignores it.
    */
@@ -654,6 +663,7 @@ export interface PredicateForm {
   members?: MembersForm | null;
   suspects?: SuspectsForm | null;
   keys?: KeysForm | null;
+  kept?: KeptForm | null;
   counter?: CounterForm | null;
   latency?: LatencyForm | null;
   invariants?: InvariantsForm | null;
@@ -719,6 +729,16 @@ export interface KeysForm {
   node?: string | null;
   at_least?: number | null;
   at_most?: number | null;
+}
+/**
+ * Every acknowledged write, or a version that supersedes it, is on a disk or in a write
+ * buffer. Hinted replicas and the disks of crashed nodes count.
+ */
+export interface KeptForm {
+  /**
+   * Every key if left out.
+   */
+  key?: string | null;
 }
 export interface CounterForm {
   name: string;
@@ -853,6 +873,7 @@ export interface PredicateForm1 {
   members?: MembersForm | null;
   suspects?: SuspectsForm | null;
   keys?: KeysForm | null;
+  kept?: KeptForm | null;
   counter?: CounterForm | null;
   latency?: LatencyForm | null;
   invariants?: InvariantsForm | null;
@@ -961,4 +982,38 @@ export interface RowForm {
    * The number of a built-in lesson to link to.
    */
   lesson?: number | null;
+}
+export interface SearchForm {
+  /**
+   * What the search tries to break; "fresh" if left out.
+   */
+  claim?: ClaimForm | null;
+  /**
+   * The kinds of fault to try; crashes if left out.
+   */
+  faults?: ('crash' | 'wipe' | 'cut' | 'drop')[] | null;
+  /**
+   * The most faults in one run; 2 if left out.
+   */
+  at_most?: number | null;
+  /**
+   * Faults start at this time; 1 ms before the first request if left out.
+   */
+  from_ms?: number | null;
+  puzzle?: PuzzleForm | null;
+}
+/**
+ * The texts with which the page presents the question as a puzzle.
+ */
+export interface PuzzleForm {
+  goal: string;
+  hint: string;
+  /**
+   * Shown once the puzzle is solved.
+   */
+  explanation: string;
+  /**
+   * Which setting defends the ring, and what it costs.
+   */
+  defence?: string | null;
 }
