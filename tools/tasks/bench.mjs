@@ -35,6 +35,7 @@ export default async function bench(args) {
   if (args[0] === 'growth') return growth(args.slice(1));
   if (args[0] === 'ring') return ring(args.slice(1));
   if (args[0] === 'peers') return peers(args.slice(1));
+  if (args[0] === 'search') return search(args.slice(1));
   const { json, runs } = options(args);
   await provisionBuild();
   await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
@@ -119,6 +120,21 @@ async function ring(args) {
   const rows = await measureRing();
   console.log(isJson ? JSON.stringify({ ring: rows }) : tableOf(rows));
   return 0;
+}
+
+/** The counterexample search and the puzzles: `bench search [--json]`. Needs Linux. */
+async function search(args) {
+  const other = args.find((arg) => !['--json', '--yes'].includes(arg));
+  if (other) throw new Trouble(`bench search: found ${other}, allowed --json`, 2);
+  if (process.platform !== 'linux') throw new Trouble('bench search needs the /proc of Linux', 2);
+  await provisionBuild();
+  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await ensureWasm({ optimised: true });
+  const { complaints, measureSearch, tableOf } = await import('../../tests/bench/search.mjs');
+  const measured = await measureSearch(program());
+  console.log(args.includes('--json') ? JSON.stringify(measured) : tableOf(measured));
+  for (const complaint of complaints(measured)) console.error(`✕ ${complaint}`);
+  return complaints(measured).length > 0 ? 1 : 0;
 }
 
 /** How cost grows: writes the numbers, the plot and the table; takes some minutes. */

@@ -15,8 +15,10 @@ import init, {
 } from '../../pkg/dynamo_swarm.js';
 import type { Asked, Reply, SwarmCalls, SwarmRequest } from './protocol';
 import { once, replyTo } from './reply';
+import { SEARCH_HANDLERS } from './search-calls';
 
 const HANDLERS: { [K in keyof SwarmCalls]: (args: SwarmCalls[K]['in']) => SwarmCalls[K]['out'] } = {
+  ...SEARCH_HANDLERS,
   trySeed: (a) => trySeed(a.scenario, a.seed),
   hostileScenario: (a) => hostileScenario(a.scenario, a.seed),
   throughput: (a) => throughput(a.machines),

@@ -1,6 +1,7 @@
 /** What the page and the worker say to each other: each call's arguments and its answer. */
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
+import type { SearchAnswer, SearchOptions, Step } from '../../shared/search';
 import type { RingLink } from './link';
 import type { News } from './news';
 import type { RealView } from './real';
@@ -158,8 +159,17 @@ export interface PeerCalls extends Shared {
   close: { in: { forgets?: boolean }; out: null };
 }
 
+/** Each engine opens its own copy of a search, under the same id. */
+export interface SearchCalls {
+  searchOpen: { in: { id: number; scenario: string; options: SearchOptions }; out: null };
+  searchStep: { in: { id: number; tally: string | undefined; wanted: number }; out: Step };
+  searchWork: { in: { id: number; job: string }; out: string };
+  searchResult: { in: { id: number }; out: SearchAnswer };
+  searchClose: { in: { id: number }; out: null };
+}
+
 /** What a worker with experiments answers; `scenario` is whose settings a hostile run has. */
-export interface SwarmCalls {
+export interface SwarmCalls extends SearchCalls {
   trySeed: { in: { scenario: string; seed: number }; out: Tried };
   /** The same run, to be opened. */
   hostileScenario: { in: { scenario: string; seed: number }; out: string };

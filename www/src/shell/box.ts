@@ -4,16 +4,17 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { cache } from 'lit/directives/cache.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { App } from '../state/app';
+import { isLearn } from '../state/layout';
 import { notLoaded } from '../state/text';
 import { adopt } from '../ui/adopt';
 import { reveal } from '../ui/reveal';
-import type { View, ViewRow } from '../ui/view';
+import type { ControllingView, View, ViewRow } from '../ui/view';
 import { VIEWS } from './views';
 
 export class ViewBox {
   #app: App;
   #host: HTMLElement;
-  #view: View | null = null;
+  #view: ControllingView | null = null;
   /** Whether it is one of those that stay. */
   #stays = false;
   /** Those that stay when another view is chosen. */
@@ -33,6 +34,10 @@ export class ViewBox {
     this.#host = host;
     app.playback.drawers.add((realMs) => this.#view?.draw?.(realMs));
     app.ui.questions = () => this.#view?.questions?.() ?? {};
+    app.ui.on('opened', () => {
+      const row = VIEWS.find((one) => one.opensFor?.(app.run.source));
+      if (row && isLearn(app)) app.ui.showView(row.id);
+    });
   }
 
   /** The tabs; their arrows move as in any list of tabs. */
@@ -74,6 +79,10 @@ export class ViewBox {
   /** Whether newcomers read in the view itself what to try. */
   get tellsFirst(): boolean {
     return this.#view?.tellsFirst ?? false;
+  }
+
+  get keys(): ControllingView['keys'] {
+    return this.#view?.keys;
   }
 
   /** After each render of the page. */

@@ -28,6 +28,7 @@ export function deedsOf(parts: Parts, focused: number): Deeds {
     escape: dismiss,
     kill: () => killOrRestart(app, node),
     why: () => guard(why(app, node)),
+    ...parts.views.keys,
   };
 }
 

@@ -43,7 +43,7 @@ export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
 /** Everything below the view. */
 export function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   const { app, firstMinute } = parts;
-  if (app.run.fatal) return nothing;
+  if (app.run.fatal || parts.views.keys) return nothing;
   if (!app.run.snap) return html`<div class="narration"><p class="caption">Loading…</p></div>`;
   const silence = app.playback.beats.silence || app.idle.skipped_ms;
   const later = html`<small class="skipped-time">${duration(Math.round(silence))} later</small>`;

@@ -77,6 +77,26 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     load: () => import('../features/futures/futures'),
   },
   {
+    id: 'search',
+    name: 'Break it',
+    title: 'Search for the fewest faults that break this ring',
+    isForReal: false,
+    isAskedFor: true,
+    load: () => import('../features/puzzles/ask'),
+  },
+  {
+    id: 'puzzles',
+    name: 'Puzzles',
+    title: 'Break the ring with as few faults as you can, then defend it',
+    isForReal: false,
+    isAskedFor: true,
+    opensFor: ({ search }) => Boolean((search as { puzzle?: object } | undefined)?.puzzle),
+    load: async () => {
+      const { Puzzles } = await import('../features/puzzles/puzzles');
+      return { view: (app, host) => new Puzzles(app, host, (own) => new Stage(own, host)) };
+    },
+  },
+  {
     id: 'placement',
     name: 'Placement',
     title: 'How many keys move when a node joins: hash mod n and consistent hashing',

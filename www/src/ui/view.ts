@@ -3,6 +3,8 @@
 import type { nothing, TemplateResult } from 'lit';
 import type { Question } from '../engine/protocol';
 import type { App } from '../state/app';
+import type { ScenarioJson } from '../state/content/scenarios';
+import type { Deeds } from '../state/keys';
 
 /**
  * It draws from what the app knows (`frame`, `snap`, `marks`, `selection`) and keeps no model of
@@ -33,8 +35,20 @@ export interface View {
   readonly styles?: string;
 }
 
+/** A view that may control the run itself. */
+export interface ControllingView extends View {
+  /** Its own handlers for the page's keys. A view that has them also replaces Learn's footer. */
+  readonly keys?: Partial<Deeds>;
+}
+
 /** What a view's file exports as `view`. The host is the element, whose colours a canvas reads. */
-export type MakeView = (app: App, host: HTMLElement) => View;
+export type MakeView = (app: App, host: HTMLElement) => ControllingView;
+
+/** An entry of the menu that Learn shows beside a clicked node. */
+export interface NodeAction {
+  label: string;
+  act(): unknown;
+}
 
 /** A row of the list. */
 export interface ViewRow {
@@ -50,6 +64,8 @@ export interface ViewRow {
   isAskedFor?: boolean;
   /** It has a tab only while a lesson or a link shows it. */
   isForLessons?: boolean;
+  /** Whether Learn switches to this view when such a scenario is opened. */
+  opensFor?(scenario: ScenarioJson): boolean;
   /** Its many elements take long to make, so they are kept while another view is open. */
   stays?: boolean;
   /** All but the first come when somebody looks at them. */

@@ -5,8 +5,12 @@ import type { App } from '../../state/app';
 import { hasControls } from '../../state/layout';
 import { stateWord } from '../../ui/names';
 import { type Geometry, nodeAt } from '../../ui/ring/geometry';
+import type { NodeAction } from '../../ui/view';
 
-type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'guide'> & {
+  /** Replaces the usual actions, where a puzzle limits them. */
+  nodeActions?(node: string): NodeAction[];
+};
 
 /** Keeps the menu inside the stage. */
 const HALF_WIDTH = 72;
@@ -34,29 +38,37 @@ export class NodeMenu {
     const node = run.nodeName(this.#node);
     const state = node && stateWord(run.frame.nodeState(this.#node));
     if (!state || state === 'left') return nothing;
-    const canLeave = state === 'up' && hasControls(this.app);
+    const actions = this.app.nodeActions?.(node) ?? this.#usual(node, state);
+    if (actions.length === 0) return nothing;
     const { x, y } = nodeAt(g, this.#node);
     const left = Math.max(HALF_WIDTH, Math.min(g.width - HALF_WIDTH, g.width / 2 + x));
     const inset = g.height / 2 - Math.abs(y) + g.disc + 10;
     return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
         .style=${`left:${left}px;${y > 0 ? 'bottom' : 'top'}:${inset}px`}
         @keydown=${this.#keys} @focusout=${this.#blurred}>
-      ${
-        state === 'crashed'
-          ? this.#button(`Restart ${node}`, { restart: { node } })
-          : this.#button(`Kill ${node}`, { crash: { node, disk: 'keep' } })
-      }
-      ${canLeave ? this.#button('Leave the ring', { leave: { node } }) : nothing}
+      ${actions.map((action) => this.#button(action))}
     </div>`;
   }
 
-  #button(label: string, command: object): TemplateResult {
-    const act = () => {
+  #usual(node: string, state: string): NodeAction[] {
+    const action = (label: string, command: object) => [
+      { label, act: () => this.app.actions.act(command) },
+    ];
+    if (state === 'crashed') return action(`Restart ${node}`, { restart: { node } });
+    const canLeave = state === 'up' && hasControls(this.app);
+    return [
+      ...action(`Kill ${node}`, { crash: { node, disk: 'keep' } }),
+      ...(canLeave ? action('Leave the ring', { leave: { node } }) : []),
+    ];
+  }
+
+  #button({ label, act }: NodeAction): TemplateResult {
+    const click = () => {
       this.#opener?.focus();
       this.#close();
-      void this.app.actions.act(command);
+      act();
     };
-    return html`<button class="quiet" @click=${act}>${label}</button>`;
+    return html`<button class="quiet" @click=${click}>${label}</button>`;
   }
 
   #close(): void {

@@ -1,0 +1,103 @@
+/** The puzzles and the search in the page. Each puzzle's solution is in `puzzles.test.ts`. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { violations } from './accessible';
+import { animations, Playground, stallExperiments } from './page';
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+
+async function idle(page: Page): Promise<void> {
+  await expect(page.locator('.puzzle')).toHaveAttribute('aria-busy', 'false');
+}
+
+async function press(page: Page, ...names: string[]): Promise<void> {
+  for (const name of names) {
+    await idle(page);
+    await page.getByRole('region', { name: 'Your move' }).getByRole('button', { name }).click();
+  }
+}
+
+async function openPuzzle(page: Page, title: RegExp): Promise<void> {
+  await animations(page, 'skip');
+  await page.goto('/');
+  await button(page, 'Lessons').click();
+  await button(page, /^Puzzles/).click();
+  await button(page, title).click();
+  await idle(page);
+}
+
+test('a puzzle is solved, defended, remembered and shared', async ({ page, browser }) => {
+  await openPuzzle(page, /Two sides/);
+  const status = page.getByTestId('puzzle-status');
+  await expect(page.getByTestId('best')).toHaveText('1 network partition');
+  await press(page, 'Separate A', 'Separate D', 'Partition', 'Send Ann’s write to A', 'Skip');
+  await expect(page.getByTestId('budget')).toHaveText('1 of 1 used');
+  await press(page, 'Send Bob’s read to A', 'Skip');
+  await expect(status).toContainText('Not solved.');
+  await press(page, 'Undo', 'Undo', 'Send Bob’s read to B', 'Skip');
+  await expect(status).toContainText('Solved with 1 network partition. You matched the search.');
+
+  await page.getByRole('combobox', { name: 'Quorum' }).selectOption('strict');
+  await button(page, 'Attack again').click();
+  await expect(page.getByText('The defence held.')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('requests fail more often')).toBeVisible({ timeout: 30_000 });
+  expect(await violations(page)).toEqual([]);
+
+  await button(page, 'Share').click();
+  const link = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(link).toHaveValue(/#run=/);
+  const friend = await browser.newPage();
+  await friend.goto(await link.inputValue());
+  await expect(friend.getByTestId('puzzle-status')).toContainText('Solved with 1');
+  await expect(button(friend, 'Run the search')).toBeVisible();
+  await button(friend, 'All puzzles').click();
+  await expect(friend.getByText(/^0 of \d+ solved/)).toBeVisible();
+  await friend.close();
+
+  await page.reload();
+  await button(page, 'All puzzles').click();
+  await expect(button(page, /Two sides.*Solved with 1/)).toBeVisible();
+});
+
+test('Show me steps through the search’s solution by keyboard, without a score', async ({
+  page,
+}) => {
+  await openPuzzle(page, /No quorum/);
+  await button(page, 'Show me').press('Enter');
+  await expect(page.getByText(/B crashes, just before/)).toBeVisible();
+  const status = page.getByTestId('puzzle-status');
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(status).toContainText('The search’s result.', { timeout: 300 });
+  }).toPass({ intervals: [0] });
+  await expect(button(page, 'Let me try').first()).toBeFocused();
+  await button(page, 'All puzzles').click();
+  await expect(page.getByText(/^0 of \d+ solved/)).toBeVisible();
+});
+
+async function openSearch(page: Page, nodes: number): Promise<void> {
+  const playground = await Playground.open(page);
+  await playground.at({ version: 1, config: { nodes, r: 1, w: 1 }, until_ms: 1000 }, 0);
+  await button(page, /^Scenario:/).click();
+  await button(page, /^Break it/).click();
+}
+
+test('Explore offers a smaller ring, finds a counterexample and opens it', async ({ page }) => {
+  await openSearch(page, 12);
+  await button(page, 'Use 6 nodes with the same settings').click();
+  await page.getByRole('combobox', { name: 'Kind of fault' }).selectOption('dropped messages');
+  await button(page, 'Search').click();
+  await expect(page.getByTestId('search-result')).toContainText('1 dropped message is enough');
+  await button(page, 'Show me').click();
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toContainText('Clients send');
+});
+
+test('Stop ends a search whose workers do not answer', async ({ page }) => {
+  await stallExperiments(page);
+  await openSearch(page, 4);
+  await button(page, 'Search').click();
+  await button(page, 'Stop').click();
+  await expect(page.getByRole('progressbar', { name: 'Search' })).toBeHidden();
+  await expect(button(page, 'Search')).toBeEnabled();
+});

@@ -1,0 +1,169 @@
+/** The view of the puzzles: their list, or one puzzle around the ring. */
+
+import { html, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import { FIRST_MINUTE } from '../../state/content/scenarios';
+import { isLearn } from '../../state/layout';
+import type { ControllingView, NodeAction, View } from '../../ui/view';
+import { Attempt } from './attempt';
+import { Controls } from './controls';
+import { puzzleList } from './list';
+import { Play } from './play';
+import puzzleStyles from './puzzles.css?inline';
+import type { Question } from './question';
+import resultStyles from './results.css?inline';
+import { Searcher } from './searcher';
+
+type MakeRing = (app: App & { nodeActions(node: string): NodeAction[] }) => View;
+
+export class Puzzles implements ControllingView {
+  readonly styles = resultStyles + puzzleStyles;
+  readonly keys: ControllingView['keys'];
+  readonly #searcher = new Searcher();
+  readonly #attempt: Attempt;
+  readonly #controls: Controls;
+  readonly #makeRing: () => View;
+  /** The ring exists only beside a puzzle, because its canvas goes away with it. */
+  #open: { play: Play; ring: View } | null = null;
+  #isOpening = false;
+  /** What takes the focus after the next render, unless a control still has it. */
+  #focus = '';
+
+  constructor(
+    private readonly app: App,
+    private readonly host: HTMLElement,
+    makeRing: MakeRing,
+  ) {
+    const attempt = new Attempt(app, () => {
+      this.#focus = '[data-main]';
+      this.#open?.play.acted();
+    });
+    this.#attempt = attempt;
+    this.#controls = new Controls(app, attempt);
+    this.#makeRing = () => makeRing({ ...app, nodeActions: this.#controls.nodeActions });
+    const ifOpen = (action: () => unknown) => () => void (this.#open && action());
+    this.keys = {
+      toggle: ifOpen(attempt.next),
+      next: ifOpen(attempt.next),
+      step: (way) => ifOpen(way < 0 ? attempt.undo : attempt.next)(),
+      marker: (way) => ifOpen(way < 0 ? attempt.undo : attempt.skip)(),
+      kill: ifOpen(() => this.#kill()),
+    };
+    app.ui.layout = 'learn';
+    app.ui.on('opened', this.#opened);
+    app.ui.guard(app.playback.pause());
+    if (attempt.question.search.puzzle) this.#enter();
+    else this.#focus = '[data-main]';
+  }
+
+  template(): TemplateResult {
+    if (!this.#open) {
+      return puzzleList(({ question }) => this.#choose(question), this.#back);
+    }
+    const { play, ring } = this.#open;
+    const isOver = this.#attempt.isOver && !this.#attempt.isBusy;
+    return html`<div class="puzzle" aria-busy=${this.#attempt.isBusy || this.#isOpening}>
+      <section class="brief" aria-label="Puzzle">${play.header()}</section>
+      <div class="board">${ring.template()}</div>
+      <section class="your-move" aria-label="Your move"
+        >${isOver ? play.outcome() : this.#controls.template()}</section>
+      <section class="notes" aria-label="Help and results" tabindex="0">${play.notes()}</section>
+    </div>`;
+  }
+
+  rendered(): void {
+    // Explore shows the same run with its own controls.
+    if (!isLearn(this.app)) {
+      this.app.ui.showView('');
+      return;
+    }
+    this.#open?.ring.rendered?.();
+    if (this.#isOpening) return;
+    void this.#open?.play.judge();
+    const root = this.host.shadowRoot;
+    const target = this.#focus && root?.querySelector<HTMLElement>(`.stage ${this.#focus}`);
+    if (!target) return;
+    if (!root?.activeElement?.closest('.your-move, .board')) target.focus({ preventScroll: true });
+    this.#focus = '';
+  }
+
+  draw(realMs: number): void {
+    this.#open?.ring.draw?.(realMs);
+  }
+
+  themed(): void {
+    this.#open?.ring.themed?.();
+  }
+
+  stop(): void {
+    this.app.ui.off('opened', this.#opened);
+    this.#close();
+    this.#searcher.close();
+  }
+
+  #choose(question: Question): void {
+    const open = async () => {
+      this.#isOpening = true;
+      await this.#attempt.open(question).finally(() => {
+        this.#isOpening = false;
+      });
+      this.#focus = 'h2';
+      this.host.shadowRoot?.querySelector('.puzzle')?.scrollTo(0, 0);
+      (this.host.shadowRoot?.activeElement as HTMLElement | null)?.blur();
+      void this.#open?.play.findBest();
+      this.app.ui.changed();
+    };
+    if (!this.#isOpening) this.app.ui.guard(open());
+  }
+
+  /** Any run can be opened meanwhile: from the menu, or by the browser's Back button. */
+  #opened = (): void => {
+    this.#attempt.reset();
+    if (this.#attempt.question.search.puzzle) this.#enter();
+    else if (this.app.ui.view === 'puzzles') this.app.ui.showView('');
+  };
+
+  #enter(): void {
+    if (this.#open?.play.continuesWith(this.#attempt.question)) return;
+    this.#open?.play.close();
+    this.app.ui.areControlsOpen = false;
+    const ways = {
+      open: (question: Question) => this.#choose(question),
+      list: this.#list,
+      showDefence: () => {
+        const form = this.host.shadowRoot?.querySelector('.defence');
+        form?.querySelector('select')?.focus();
+        form?.scrollIntoView({ block: 'nearest' });
+      },
+    };
+    const play = new Play(this.app, this.#attempt, this.#searcher, ways);
+    this.#open = { play, ring: this.#open?.ring ?? this.#makeRing() };
+    this.app.ui.changed();
+  }
+
+  #list = (): void => {
+    this.#close();
+    this.#focus = '[data-main]';
+    this.app.ui.changed();
+  };
+
+  /** A puzzle's run makes no sense without its controls. */
+  #back = (): void => {
+    const { ui, actions } = this.app;
+    if (this.#attempt.question.search.puzzle) ui.guard(actions.load(FIRST_MINUTE));
+    else ui.showView('');
+  };
+
+  #close(): void {
+    this.#attempt.reset();
+    this.#open?.play.close();
+    this.#open?.ring.stop?.();
+    this.#open = null;
+  }
+
+  #kill(): void {
+    const focused = this.host.shadowRoot?.activeElement?.closest<SVGElement>('[data-node]');
+    const node = this.app.run.nodeName(Number(focused?.dataset.node ?? this.app.ui.selection.node));
+    if (node) this.#controls.kill(node);
+  }
+}
