@@ -144,12 +144,12 @@ export function apiTests(folder, run) {
     t.diagnostic(`${acknowledged.length} items, up to ${siblingsMax} siblings`);
   });
 
-  test('futures and experiment print the results of the native command', () => {
+  test('futures, search and experiment print the results of the native command', () => {
     const cases = JSON.parse(readFileSync(inRoot('tests/package/commands.json'), 'utf8'));
-    for (const { args, stdout: expected } of cases) {
+    for (const { args, status: exit = 0, stdout: expected } of cases) {
       const located = args.map((arg) => (arg.endsWith('.json') ? inRoot(arg) : arg));
       const { status, stdout, stderr } = command(...located);
-      assert.equal(status, 0, stderr);
+      assert.equal(status, exit, stderr);
       assert.equal(stdout, expected);
     }
     for (const args of [['futures'], ['experiment', 'x'], ['experiment', 'gossip', '--nodes=9']]) {

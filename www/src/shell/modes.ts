@@ -11,6 +11,8 @@ export function modes(parts: Parts): TemplateResult | typeof nothing {
   const items: [string, (event: Event) => void][] = [
     ['Compare two runs', () => app.ui.showView('compare')],
     ['Possible futures', () => app.ui.showView('futures')],
+    ['Break it', () => app.ui.showView('search')],
+    ['Puzzles', () => app.ui.showView('puzzles')],
   ];
   if (app.ui.isWhole) {
     items.push(['Teach a class', () => app.ui.emit('class')]);

@@ -43,6 +43,12 @@ const COMMANDS: Command[] = [
     load: () => import('./futures.ts'),
   },
   {
+    name: 'search',
+    synopsis: 'FILE [OPTIONS]',
+    summary: 'find the fewest faults that break a claim',
+    load: () => import('./search.ts'),
+  },
+  {
     name: 'experiment',
     synopsis: 'NAME',
     summary: "measure one of the paper's tables or figures",
