@@ -13,6 +13,7 @@ const TYPED = ['www/src/shell/public.ts', 'www/api/sim.ts', 'www/api/client.ts']
 export async function buildCommand() {
   rmSync(FOLDER, { recursive: true, force: true });
   await bundle('command', 'www/server/cli/commands/main.ts', { minify: true });
+  await bundle('lab-worker', 'www/server/cli/lab/worker.ts', { minify: true });
   // Each is one file, so that a browser can import it without a bundler.
   for (const name of ['sim', 'client', 'node']) {
     await bundle(name, `www/api/${name}.ts`, { plugins: [modulesInDist] });
@@ -37,6 +38,7 @@ async function bundle(name, entry, { minify = false, plugins = [] }) {
     configFile: false,
     logLevel: 'warn',
     plugins,
+    ssr: { noExternal: /quickjs/ },
     build: {
       ssr: true,
       outDir: FOLDER,

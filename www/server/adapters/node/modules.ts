@@ -8,10 +8,13 @@ import { readdirSync, readFileSync } from 'node:fs';
  */
 const FOLDERS = ['./', '../dist/assets/'];
 
-export function readModule(name: string): Buffer {
+export const readModule = (name: string): Buffer => readWasm(`${name}_bg`);
+
+/** `name` is the start of the file's name. */
+export function readWasm(name: string): Buffer {
   for (const folder of FOLDERS) {
     const place = new URL(folder, import.meta.url);
-    const file = filesIn(place).find((one) => one.startsWith(`${name}_bg`) && /\.wasm$/.test(one));
+    const file = filesIn(place).find((one) => one.startsWith(name) && /\.wasm$/.test(one));
     if (file) return readFileSync(new URL(file, place));
   }
   throw new Error(`${name}: the module is not where this program was built to find it`);

@@ -55,6 +55,12 @@ const COMMANDS: Command[] = [
     load: () => import('./experiment.ts'),
   },
   {
+    name: 'lab',
+    synopsis: 'LAB SOLUTION.js',
+    summary: 'grade a solution of the shopping-cart lab',
+    load: () => import('./lab.ts'),
+  },
+  {
     name: 'ring status',
     synopsis: '[--json]',
     summary: 'show the settings and members of a ring',
