@@ -6,6 +6,7 @@ import { guidePanel, taskButtons } from '../features/lessons/panel';
 import { hasControls, isFirstMinute } from '../state/layout';
 import { duration } from '../state/text';
 import { pressNext } from '../state/ways';
+import { ARTICLE, hasManual, MANUAL, manualLink } from '../ui/manual';
 import { lineNow } from './guide';
 import type { Parts } from './parts';
 import { shareButton } from './top';
@@ -14,7 +15,9 @@ export function learnHeader(parts: Parts): TemplateResult {
   const { menu, share, toggleKeys } = parts;
   return html`<header class="masthead">
     <h1>Dynamo Playground</h1>
-    <p>How Amazon’s Dynamo, a key-value store, keeps accepting writes while machines fail</p>
+    <p><span>How Amazon’s Dynamo, a key-value store, keeps accepting writes while machines
+      fail</span>
+      ${hasManual(parts.app.ui) ? readingLinks() : nothing}</p>
     <div class="links">
       <button class="quiet scenario" aria-haspopup="dialog" aria-expanded=${menu.isOpen}
         @click=${menu.toggle}>Lessons</button>
@@ -31,6 +34,9 @@ function joinButton({ app }: Parts): TemplateResult | typeof nothing {
   if (!hostsClasses(app) || app.guide.isLesson) return nothing;
   return html`<div><button class="btn" @click=${askForCode(app)}>Join a class</button></div>`;
 }
+
+const readingLinks = (): TemplateResult =>
+  html`${manualLink(ARTICLE, 'Article')} ${manualLink(MANUAL, 'Manual')}`;
 
 export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
   const { app, views } = parts;

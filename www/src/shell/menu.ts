@@ -15,6 +15,7 @@ import type { Offer } from '../state/content/scenarios';
 import { isLearn } from '../state/layout';
 import { knownRings } from '../state/rings';
 import { notLoaded } from '../state/text';
+import { ARTICLE, GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
 import { sign } from '../ui/sign';
 import { VIEWS } from './views';
 
@@ -91,7 +92,13 @@ export class ScenarioMenu {
         <input type="search" aria-label="Search scenarios" placeholder="Search"
           autocomplete="off" .value=${this.#search} @input=${this.#look} />
         <button class="btn" @click=${this.close}>Close</button></div>
-      <div class="menulist">${this.#list()}</div></section>`;
+      <div class="menulist">${this.#reading()} ${this.#list()}</div></section>`;
+  }
+
+  #reading(): TemplateResult | typeof nothing {
+    if (this.#search || !hasManual(this.#app.ui)) return nothing;
+    return html`<p class="reading">${manualLink(ARTICLE, 'How Dynamo works')}
+      ${manualLink(MANUAL, 'Manual')} ${manualLink(GLOSSARY, 'Glossary')}</p>`;
   }
 
   #list(): TemplateResult {

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { UiState } from '../state/ui-state';
 
 export const ARTICLE = 'manual/how-dynamo-works.html';
+export const GLOSSARY = 'manual/glossary.html';
 export const MANUAL = 'manual/';
 
 /**
@@ -14,7 +15,7 @@ export const hasManual = (ui: UiState): boolean =>
   ui.isWhole && document.querySelector('link#manual') !== null;
 
 /** Opens in a new tab, so that the run goes on. A sandboxed frame may not open tabs. */
-export function manualLink(href: string, content: unknown, className = ''): TemplateResult {
-  return html`<a class=${className} href=${href} target=${window === top ? '_blank' : nothing}
+export function manualLink(href: string, content: unknown): TemplateResult {
+  return html`<a href=${href} target=${window === top ? '_blank' : nothing}
     >${content}</a>`;
 }
