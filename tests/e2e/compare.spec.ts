@@ -74,9 +74,11 @@ test('the comparison follows actions while time runs, and survives a reload', as
   await ring.button('Play').click();
   await face(page, async (it) => {
     for (const node of ['B', 'C']) await it.command({ crash: { node } });
-    await it.command({ put: { key: 'cart:ann', value: 'tea', via: 'A' } });
   });
+  await ring.put('tea', 'A');
   await expect(told(page)).toContainText('The runs diverge', { timeout: 60_000 });
+  // The other ring's labels follow too.
+  await expect(side(page, 'strict').locator('.label[data-of="A"]')).toContainText('tea');
   await expect(ring.button('Pause')).toBeVisible();
   await page.reload();
   await expect(told(page)).toContainText('The runs diverge', { timeout: 60_000 });

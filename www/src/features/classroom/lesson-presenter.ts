@@ -177,8 +177,8 @@ class LessonPresenter implements Classroom {
   }
 
   votes(): TemplateResult {
-    const { participants, state, isReconnecting } = this.#presenter;
-    const join = state.isCodeShown && !isReconnecting ? nothing : this.#presenter.joinLine();
+    const { participants, state } = this.#presenter;
+    const join = state.isCodeShown ? nothing : this.#presenter.joinLine();
     if (this.#polls.stage === 'open') {
       const voted = this.#voted;
       const all = participants.filter(

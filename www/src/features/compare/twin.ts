@@ -78,13 +78,19 @@ export class Twin {
       this.#loaded = scenario;
       return actions.restore({ name: '', scenario, given, at_ms }).then(() => this.#refresh());
     }
-    if (run.frame.now < at_ms && playback.player.playing) return playback.advance(at_ms);
-    if (run.frame.now !== at_ms) return playback.goTo(at_ms);
-    const isStale = run.snap?.revision !== run.frame.revision || run.snap?.now !== at_ms;
+    const isStale = run.snap?.revision !== run.frame.revision || run.snap?.now !== run.frame.now;
     const isDue = isStale && realMs - this.#pulledAt > PULL_MS;
-    if (ui.selection === this.main.ui.selection && !isDue) return null;
-    this.#pulledAt = realMs;
-    return this.#refresh();
+    const needsSnapshot = isDue || ui.selection !== this.main.ui.selection;
+    const refresh = () => {
+      this.#pulledAt = realMs;
+      return this.#refresh();
+    };
+    if (run.frame.now < at_ms && playback.player.playing) {
+      // During play there is always time to catch up with, so the snapshot cannot wait for a gap.
+      return playback.advance(at_ms).then(() => (needsSnapshot ? refresh() : undefined));
+    }
+    if (run.frame.now !== at_ms) return playback.goTo(at_ms);
+    return needsSnapshot ? refresh() : null;
   }
 
   #refresh(): Promise<void> {

@@ -63,9 +63,12 @@ const LETTER_PX = 6.4;
 export class Words {
   #taken: Box[] = [];
   #width: number;
+  #left: number;
 
-  constructor(width: number) {
+  /** The time axis has its labels before `left`. */
+  constructor(width: number, left: number) {
     this.#width = width;
+    this.#left = left;
   }
 
   /** Beside a point, on the side that is asked for if it is free. */
@@ -75,7 +78,7 @@ export class Words {
       for (const side of sides) {
         const left = side > 0 ? x + far : x - far - wide;
         const box = { left, right: left + wide, top: y + dy - 11, bottom: y + dy + 3 };
-        if (left < 2 || box.right > this.#width - 2 || !this.#isFree(box)) continue;
+        if (left < this.#left || box.right > this.#width - 2 || !this.#isFree(box)) continue;
         this.#taken.push(box);
         return svg`<text class="say-so ${side > 0 ? 'l' : 'r'}" x=${(x + side * far).toFixed(1)}
           y=${(y + dy).toFixed(1)}>${text}</text>`;
@@ -138,7 +141,7 @@ export function drawLifeline(plan: Plan, x: number, conditions: Condition[], wor
   const begin = plan.pieces[0]?.from ?? 0;
   const period = ({ state, from, to }: Condition) => {
     const top = from > begin ? yOf(plan.pieces, from) : plan.top - 12;
-    const bottom = yOf(plan.pieces, to);
+    const bottom = to < (plan.pieces.at(-1)?.to ?? 0) ? yOf(plan.pieces, to) : plan.height;
     const d = `M${x} ${top.toFixed(1)}V${bottom.toFixed(1)}`;
     return svg`<path class="life gap" d=${d} /><path class="life ${state}" d=${d} />
       ${words.beside(x, top + 14, state, 6)}`;

@@ -161,7 +161,7 @@ class SequenceView implements View {
       line: lines[i] as Line,
       rest: rests[i] as number,
     }));
-    const words = new Words(width);
+    const words = new Words(width, plan.client - 14);
     for (const { line, rest, hop } of this.#moving) {
       const at = along(line, rest);
       words.keep(at.x, at.y, 11);
