@@ -56,16 +56,15 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
     <p class="told" role="status">${withTerms(app.ui, step.say, section(step))}</p>
     ${recap(app, step)} ${question(app, step)} ${task(app, step)} ${controls}
-    ${app.ui.room?.votes?.() ?? nothing}
+    ${app.ui.room?.votes?.() ?? nothing} ${labOffer(app)}
     ${guide.isLast && phase === 'over' ? html`<p class="source">${scenario.note}</p>` : nothing}
-    ${labOffer(app)} ${buttons(app, step)}</section>`;
+    ${buttons(app, step)}</section>`;
 }
 
-/** The lesson on siblings ends with a removed item that comes back. The lab has the cure. */
+/** The lesson on siblings ends with a removed item that comes back. The lab fixes that. */
 function labOffer({ guide, ui }: Deps): TemplateResult | typeof nothing {
   if (!guide.isLast || guide.isPresented || lessonOf(guide.scenario)?.number !== 6) return nothing;
-  return html`<p><button class="btn" @click=${() => ui.emit('lab')}
-    >Lab: write a merge that keeps the eggs out</button></p>`;
+  return html`<div><button class="btn" @click=${() => ui.emit('lab')}>Open the lab</button></div>`;
 }
 
 /** When presenting, it appears only on hover or keyboard focus. */
