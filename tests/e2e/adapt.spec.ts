@@ -181,7 +181,7 @@ test('when the worker that draws fails, the page says so and goes on', async ({ 
   });
   const ring = await Playground.open(page);
   await page.evaluate(() => new BroadcastChannel('ink').postMessage(0));
-  await expect(page.getByRole('alert')).toContainText(/no longer drawn.*out of ink/);
+  await expect(page.getByRole('alert')).toContainText(/cannot be drawn.*out of ink/);
   await ring.put('milk', 'A');
   await ring.hurry();
   await ring.accepted(/p1.*accepted/s);
