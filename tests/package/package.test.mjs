@@ -145,7 +145,8 @@ test('a bundler takes the element along, with its workers and modules', () => {
 test('a git address builds', () => {
   const repository = join(place, 'clone');
   const files = ['package.json', 'package-lock.json', '.npmrc', '.gitignore', 'README.md'];
-  const folders = ['tools', 'www'];
+  const manual = ['docs', 'CONTRIBUTING.md', 'CHANGELOG.md'];
+  const folders = ['tools', 'www', ...manual];
   const rust = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml'];
   for (const path of [...files, ...folders, ...rust]) {
     const isMeant = (source) => !source.startsWith(inRoot('www/pkg'));
