@@ -5,6 +5,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RingLink } from '../engine/link';
+import { askForCode } from '../features/classroom/entry';
 import { begin, type Door } from '../features/editor/door';
 import { EXPERIMENTS, type ExperimentName } from '../features/experiments/experiments';
 import { fitting, lessonsPart } from '../features/lessons/way';
@@ -119,7 +120,7 @@ export class ScenarioMenu {
     return html`${isLearn(this.#app) ? [this.#firstMinute(), course, own] : [own, course]}
       ${this.#part('Mechanisms from the paper', behaviours ?? [])}
       ${this.#part('Well-known failures', traces ?? [])} ${this.#part('More scenarios', others)}
-      ${this.#experiments()} ${this.#search || !this.#app.ui.isWhole ? nothing : this.#rings()}
+      ${this.#experiments()} ${this.#app.ui.isWhole ? this.#together() : nothing}
       <p class=${many ? 'unseen' : 'note'} role="status">${
         this.#search && !many ? 'Nothing matches your search.' : ''
       }</p>`;
@@ -200,6 +201,17 @@ export class ScenarioMenu {
     )}</ul></section>`;
   }
 
+  /** Real rings and classes. A search for six digits is taken as a class code. */
+  #together(): TemplateResult | typeof nothing {
+    if (!this.#search) return this.#rings();
+    return /^\s*\d{3} ?\d{3}\s*$/.test(this.#search) ? this.#joinClass() : nothing;
+  }
+
+  #joinClass(): TemplateResult {
+    return html`<button class="offer" @click=${askForCode(this.#app, this.#search)}
+      ><b>Join a class</b><span>Enter the code from the presenter screen.</span></button>`;
+  }
+
   #rings(): TemplateResult {
     const row = (text: string, link: RingLink | null) => {
       const enter = () => this.#ways.enter(link);
@@ -214,7 +226,7 @@ export class ScenarioMenu {
       <section class="offers"><ul>${row('A new ring of tabs', null)} ${known}</ul></section>
       <h3>With a class</h3><section class="offers"><ul><li><button class="offer" @click=${teach}
         ><b>Open a class</b><span>Students follow along and vote by phone.</span></button>
-      </li></ul></section>`;
+      </li><li>${this.#joinClass()}</li></ul></section>`;
   }
 
   #learn = ({ scenario }: Lesson): void => {
