@@ -15,13 +15,13 @@ use dynamo_playground::sim::scenario::{BadInput, Scenario, bytes};
 use dynamo_playground::sim::world::World;
 use progress::Progress;
 
-/// Amazon's Dynamo (SOSP 2007) as a playground: whole rings in virtual time.
+/// Simulate Amazon's Dynamo (SOSP 2007): run whole rings deterministically in virtual time.
 #[derive(Parser)]
 #[command(version, about, arg_required_else_help = true)]
 struct Arguments {
     #[command(subcommand)]
     verb: Verb,
-    /// Stop with status 2 above this much memory [default: 3/4 of what is available].
+    /// Exit with status 2 if memory use exceeds this [default: 3/4 of the available memory].
     #[arg(long, global = true, value_name = "MIB")]
     #[arg(value_parser = clap::value_parser!(u32).range(16..))]
     max_memory: Option<u32>,
@@ -29,17 +29,21 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Verb {
-    /// Play a scenario and print its result.
-    #[command(after_help = "\
-Exit status:
-  0  every expect and every invariant held
-  1  one did not: which, when and why is on standard error
-  2  the input was bad, or the run needs too much memory: see standard error
+    /// Run a scenario and print its result.
+    #[command(after_help = "Exit status:
+  0  every expectation and invariant held
+  1  one failed; standard error \
+         says which, when and why
+  2  the input was invalid, or the run needs too much memory; \
+         see standard error
 
 Examples:
-  dynamo-playground run www/content/scenarios/story.json
-  dynamo-playground run www/content/scenarios/story.json --json | jq .ops
-  cat my.json | dynamo-playground run -")]
+  dynamo-playground run \
+         www/content/scenarios/story.json
+  dynamo-playground run \
+         www/content/scenarios/story.json --json | jq .ops
+  cat my.json | dynamo-playground run \
+         -")]
     Run {
         /// The scenario, a JSON file; - reads standard input.
         #[arg(value_name = "FILE.json")]
@@ -47,39 +51,39 @@ Examples:
         /// Print the result as one JSON object and nothing else.
         #[arg(long)]
         json: bool,
-        /// Send every message through the wire format and back: slower, with the same result.
+        /// Encode and decode every message in the wire format. Slower, with the same result.
         #[arg(long)]
         paranoid: bool,
     },
-    /// Play random runs full of faults, one for each seed, and check every promise of the store.
+    /// Run one random fault-injection scenario per seed and check every invariant.
     Swarm(swarm::SwarmArguments),
-    /// Play the run of one seed again and print what happens in it.
+    /// Rerun one swarm seed or scenario and print its events.
     Replay(swarm::ReplayArguments),
-    /// Play many futures of a run and count in how many a predicate holds.
+    /// Continue a run with many different seeds and count how often a predicate holds.
     Futures(futures::FuturesArguments),
     /// Search for the fewest faults that break a claim about a small ring.
     Search(search::SearchArguments),
-    /// Measure how fast the two standard workloads run.
+    /// Measure the simulator's speed on two standard workloads.
     Bench(bench::BenchArguments),
-    /// Measure one of the paper's tables or figures.
+    /// Run an experiment, such as one of the paper's tables or figures.
     Experiment {
         name: Experiment,
         /// Print one JSON object and nothing else.
         #[arg(long)]
         json: bool,
-        /// For partitioning: how many random rings to measure for each point, at most.
+        /// For partitioning: the most random rings to measure per data point.
         #[arg(long, default_value_t = 1_000, value_parser = rings())]
         rings: u32,
-        /// For endurance: how many hours to play.
+        /// For endurance: the number of virtual hours to run.
         #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=10))]
         hours: u32,
-        /// Of staleness: how many puts, each with a get, for every N, R and W.
+        /// For staleness: the number of write-then-read trials for each N, R and W.
         #[arg(long, default_value_t = 400_000, value_parser = puts())]
         puts: u32,
-        /// Of staleness: the only network that is measured.
+        /// For staleness: measure only this network.
         #[arg(long, value_parser = ENVIRONMENTS.map(|environment| environment.name))]
         network: Option<String>,
-        /// Of gossip: the largest ring.
+        /// For gossip: the size of the largest ring.
         #[arg(long, default_value_t = 10_000, value_parser = nodes())]
         nodes: u32,
     },
@@ -101,19 +105,19 @@ fn rings() -> clap::builder::RangedI64ValueParser<u32> {
 enum Experiment {
     /// Figure 8: how evenly the three strategies of §6.2 spread the load.
     Partitioning,
-    /// How many requests a ring serves with more and more machines.
+    /// How throughput grows as machines are added.
     Throughput,
-    /// Table 2: coordination by clients compared with coordination by servers.
+    /// Table 2: the latency of client-driven and server-driven coordination.
     Coordination,
-    /// Figure 5: what a write buffer gains and what it can lose.
+    /// Figure 5: the latency that a write buffer saves, and the writes that it can lose.
     WriteBuffer,
-    /// How many versions gets return (§6.3), and why there can be many.
+    /// How often reads return divergent versions (§6.3), and what causes them.
     Divergence,
-    /// How large each table in memory is, hour by hour, in a busy ring of thirty nodes.
+    /// The size of each in-memory table, hour by hour, in a 30-node ring under load.
     Endurance,
-    /// How often a get misses the newest put, by N, R, W and time; the model of PBS beside it.
+    /// The probability of a stale read by N, R, W and time, compared with the PBS model.
     Staleness,
-    /// How many rounds of gossip pass until everybody knows.
+    /// The number of gossip rounds until an update reaches every node.
     Gossip,
 }
 

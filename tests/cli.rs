@@ -125,7 +125,7 @@ fn a_failed_expect_exits_1_and_says_which_when_and_why() {
     let expects = json(&output)["expects"].clone();
     assert_eq!((&expects[0]["ok"], &expects[1]["ok"]), (&true.into(), &false.into()));
     let said = err(&output);
-    for part in ["script[0].expect", "90 ms", "event", "0 hints, wanted 7"] {
+    for part in ["script[0].expect", "90 ms", "event", "0 hints, expected 7"] {
         assert!(said.contains(part), "{part:?} is missing: {said}");
     }
     assert_eq!(said.lines().count(), 1, "only what failed is named: {said}");
@@ -265,7 +265,7 @@ fn for_people_it_prints_what_happened_in_words() {
 fn help_names_the_verb_the_file_and_the_exit_statuses() {
     let top = run(&["--help"]);
     assert_eq!(top.status.code(), Some(0));
-    assert!(out(&top).contains("run") && out(&top).contains("Play a scenario"), "{}", out(&top));
+    assert!(out(&top).contains("run") && out(&top).contains("Run a scenario"), "{}", out(&top));
     let verb = run(&["run", "--help"]);
     for part in ["FILE.json", "--json", "Exit status", "standard input"] {
         assert!(out(&verb).contains(part), "{part:?} is missing:\n{}", out(&verb));

@@ -38,7 +38,7 @@ pub fn guides() -> Vec<Row> {
         guide(&marked, "guide[0].say", "42 words", "1 to 40 words"),
         step(&quiz(true), "guide[0].quiz.choices", "2 right choices", "exactly one"),
         step(&quiz(false), "guide[0].quiz.choices", "0 right choices", "exactly one"),
-        step(&format!("{}, {task}", quiz(true)), "guide[0]", "do and quiz", "one of the two"),
+        step(&format!("{}, {task}", quiz(true)), "guide[0]", "do and quiz", "only one of them"),
         step(&format!(r#"{}, "at_ms": 9"#, quiz(true)), "guide[0]", "quiz in a step", "at_ms"),
         step(r#""recap": ["One."]"#, "guide[0].recap", "a list of 1", "2 to 5"),
         step(r#""look": { "depth": 4 }"#, "guide[0].look.depth", "4", "0 to 3"),
@@ -81,8 +81,8 @@ pub fn guides() -> Vec<Row> {
         step(r#""from_ms": 9, "at_ms": 8"#, "guide[0].at_ms", "8", "9, where the run is"),
         step(r#""at_ms": 1001"#, "guide[0].at_ms", "1001", "1000 (until_ms)"),
         step(r#""with": { "w": 4 }"#, "guide[0].with.w", "4", "N is 3"),
-        step(task, "guide[0]", "do alone", "until"),
-        step(r#""try_again": 2"#, "guide[0]", "try_again alone", "task"),
+        step(task, "guide[0]", "do without until", "until"),
+        step(r#""try_again": 2"#, "guide[0]", "try_again without do", "task"),
         step(&ask(&good), "guide[0].ask.choices", "a list of 1", "2 to 4"),
         step(
             &ask(&format!("{good}, {unknown}")),
@@ -94,7 +94,7 @@ pub fn guides() -> Vec<Row> {
             &format!("{}, {task}", ask(&format!("{good}, {good}"))),
             "guide[0]",
             "ask and do",
-            "one of the two",
+            "only one of them",
         ),
     ]
 }

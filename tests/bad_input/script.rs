@@ -247,7 +247,7 @@ pub fn faults() -> Vec<Row> {
             r#"{ "at_ms": 1, "cut": {"from": ["A"], "to": ["B", "A"]} }"#,
             "script[0].cut.to[1]",
             "also listed in \"from\"",
-            "other side",
+            "only nodes that are not in",
         ),
         entry(
             r#"{ "at_ms": 1, "cut": {"from": ["A"], "to": ["B"], "one_way": 1} }"#,
@@ -259,7 +259,7 @@ pub fn faults() -> Vec<Row> {
             r#"{ "at_ms": 1, "clog": {"from": ["A"], "to": ["A"], "for_ms": 9} }"#,
             "script[0].clog.to[0]",
             "also listed in \"from\"",
-            "other side",
+            "only nodes that are not in",
         ),
         entry(
             r#"{ "at_ms": 1, "clog": {"from": ["A"], "to": ["B"], "for_ms": 60001} }"#,

@@ -67,7 +67,7 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
     '-',
   );
   assert.equal(broken.status, 1);
-  assert.match(broken.stderr, /^script\[0\]\.expect failed at 9 ms, .* 0 hints, wanted 7/);
+  assert.match(broken.stderr, /^script\[0\]\.expect failed at 9 ms, .* 0 hints, expected 7/);
   const stranger = run('npx', ['dynamo-playground', 'walk'], folder, { ok: false });
   assert.deepEqual([stranger.status, stranger.stdout], [2, '']);
   assert.match(stranger.stderr, /found walk, allowed serve, run, node/);

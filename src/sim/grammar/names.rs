@@ -99,8 +99,7 @@ fn check(name: &str) -> Result<(), BadInput> {
         return Ok(());
     }
     let allowed = "a name without control characters or ~ (which marks a node's later actors in \
-        vector \
-         clocks)";
+        vector clocks)";
     Err(BadInput::new("", quoted(name), allowed))
 }
 

@@ -17,20 +17,24 @@ object! {
     #[derive(Copy)]
     Nothing, "{}" {}
 
-    /// A question to the world: exactly one of these.
+    /// A condition on the state of the run. Give exactly one field.
     #[cfg_attr(
         all(test, not(target_arch = "wasm32")),
         schemars(extend("minProperties" = 1, "maxProperties" = 1))
     )]
     PredicateForm, "an object with one predicate" {
+        /// True if all of these conditions hold.
         all: Option<Vec<PredicateForm>> = default,
+        /// True if at least one of these conditions holds.
         any: Option<Vec<PredicateForm>> = default,
+        /// True if this condition does not hold.
         not: Option<Box<PredicateForm>> = default,
         outcome: Option<OutcomeForm> = default,
         value: Option<ValueForm> = default,
         siblings: Option<SiblingsForm> = default,
         hints: Option<HintsForm> = default,
         replicas: Option<ReplicasForm> = default,
+        /// True if all replicas and membership views agree, and no hints remain.
         converged: Option<Nothing> = default,
         members: Option<MembersForm> = default,
         suspects: Option<SuspectsForm> = default,
@@ -41,49 +45,57 @@ object! {
         invariants: Option<InvariantsForm> = default,
     }
 
+    /// True if an operation ended with this outcome.
     OutcomeForm, "an object with op and is" {
+        /// The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
         op: OpForm,
         is: OutcomeWord,
     }
 
-    /// A get returned exactly this; a put carried it.
+    /// True if a get returned exactly this value, or a put wrote it.
     ValueForm, "an object with op and equals" {
+        /// The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
         op: OpForm,
         equals: Bytes,
     }
 
-    /// How many versions of a key live nodes hold, or how many an operation returned.
+    /// The number of versions of a key on live nodes, or in an operation's result.
     SiblingsForm, "an object with key or op, and count" {
         key: Option<KeyText> = default,
+        /// The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
         op: Option<OpForm> = default,
         count: Count,
     }
 
+    /// The number of hinted replicas.
     HintsForm, "an object with holder, for and count" {
+        /// Count only hints stored on this node.
         holder: Option<Name> = default,
+        /// Count only hints intended for this node.
         target as "for": Option<Name> = default,
         count: Count,
     }
 
-    /// Exactly these live nodes hold the key in their replica stores.
+    /// True if exactly these live nodes store a replica of the key.
     ReplicasForm, "an object with key and on" {
         key: KeyText,
         on: Vec<Name>,
     }
 
-    /// Who is a member: as one node believes, or as every live node does.
+    /// The membership list of one node, or of every live node.
     MembersForm, "an object with node and equals" {
         node: Option<Name> = default,
         equals: Vec<Name>,
     }
 
+    /// Whether `node` suspects that `whom` has failed.
     SuspectsForm, "an object with node, whom and is" {
         node: Name,
         whom: Name,
         is: Option<bool> = default,
     }
 
-    /// How long loads waited for their answers so far: the mean, the 99th or 99.9th percentile.
+    /// Bounds on the latency of workload requests so far.
     LatencyForm, "an object with of, is and at_least_ms or at_most_ms" {
         of: AskedWord,
         is: FigureWord,
@@ -91,6 +103,7 @@ object! {
         at_most_ms: Option<Moment> = default,
     }
 
+    /// Bounds on one of the run's counters, such as `read_repairs`.
     CounterForm, "an object with name and at_least, at_most or equals" {
         name: String,
         at_least: Option<Count> = default,
@@ -105,17 +118,18 @@ object! {
         key: Option<KeyText> = default,
     }
 
+    /// Whether all invariants have held so far.
     InvariantsForm, "an object with ok" {
         ok: bool,
     }
 
-    /// The newest operation of this kind; in a guide: since its step began.
+    /// The latest operation of this kind. In a guide, only operations since the step began count.
     NewestForm, "an object with last and key" {
         last: VerbWord,
         key: Option<KeyText> = default,
     }
 
-    /// How many keys a node, or each live node, keeps as a replica.
+    /// Bounds on the number of keys that one node, or each live node, stores.
     KeysForm, "an object with node and at_least or at_most" {
         node: Option<Name> = default,
         at_least: Option<Count> = default,

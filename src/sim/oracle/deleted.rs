@@ -12,9 +12,8 @@ pub const RULE: Rule = Rule {
     paper: "§4.4",
     says: "no disk holds a value that a garbage-collected tombstone superseded",
     promised: "until a disk is rolled back; with `last-write-wins`, until a wall clock is skewed. \
-        Not \
-         for a value that remained on a node that had left, or on the last node to collect the \
-         tombstone",
+        Not for a value that remained on a node that had left, or on the last node to collect \
+        the tombstone",
 };
 
 /// A disk that was rolled back has what all agreed to forget; and where the greatest stamp wins, a

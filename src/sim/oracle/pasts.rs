@@ -21,8 +21,7 @@ pub const SIBLINGS: Rule = Rule {
     paper: "§4.4",
     says: "a write supersedes every version that its client had seen",
     promised: "with `dotted`, until a disk is rolled back or a context is pruned; otherwise \
-        violations \
-         are only counted",
+        violations are only counted",
 };
 
 /// A backup or a pruned context can bring a superseded version back as a sibling.

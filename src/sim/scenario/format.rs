@@ -22,25 +22,27 @@ const QUEUE_MAX: u64 = 1_000_000;
 pub const WRITE_BUFFER_MAX: u64 = 100_000;
 
 object! {
-    /// A whole scenario: a ring, what happens to it, and what is expected of it.
+    /// A scenario: a ring's settings, a script of commands, and the expected results.
     ScenarioForm, "an object with version, title, note, seed, config, script, until_ms" {
+        /// The version of the scenario format: 1.
         version: FormatVersion,
-        /// One sentence: what the scenario shows.
+        /// A short title that says what the scenario shows.
         title: Option<Text<0, 1_024>> = default,
-        /// More about it, for people who have watched the run. It changes nothing.
+        /// A longer explanation. It does not affect the run.
         note: Option<Text<0, 4_096>> = default,
-        /// The same seed and the same script give the same run, event by event.
+        /// The random seed. The same seed and script always produce the same run.
         seed: Option<Seed> = default,
         config: ConfigForm = default,
-        /// In any order. Entries of one moment happen in the order given.
+        /// Commands and expectations, in any order. Entries with the same time run in the order
+        /// listed.
         script: Script = default,
-        /// The run ends at this moment, after everything that happens then.
+        /// When the run ends, in virtual milliseconds. Events at exactly this time still happen.
         until_ms: Moment,
-        /// What to look at, to ask and to do, step by step. It does not change the run.
+        /// A step-by-step guide with explanations, questions and tasks. It does not affect the run.
         guide: Option<GuideForm> = default,
         /// The question for the counterexample search. It does not change the run.
         search: Option<SearchForm> = default,
-        /// Where an editor finds this JSON Schema. The simulator ignores it.
+        /// The location of this JSON Schema, for editors. The simulator ignores it.
         schema as "$schema": Option<String> = default,
     }
 }
@@ -58,65 +60,89 @@ words!(VersioningWord {
 });
 
 object! {
-    /// The ring and its settings. A setting that is left out has the paper's value.
+    /// The ring's settings. Omitted settings take their defaults.
     ConfigForm, "an object with nodes, n, r, w and others" {
         nodes: Option<NodesForm> = default,
+        /// N, the number of replicas of each key. Default: 3.
         n: Option<Quorum> = default,
+        /// R, the number of responses that a read waits for. Default: 2.
         r: Option<Quorum> = default,
+        /// W, the number of acknowledgements that a write waits for. Default: 2.
         w: Option<Quorum> = default,
         partitioning: Option<PartitioningForm> = default,
-        /// Which nodes' answers count toward R and W. "sloppy": the first N healthy nodes.
-        /// "strict": the first N nodes. "primaries": the same, and no other node keeps hints for
-        /// them.
+        /// Which nodes count toward R and W. "sloppy" (default): the first N healthy nodes.
+        /// "strict": only the first N nodes. "primaries": like strict, and fallback nodes store no
+        /// hints.
         quorum: Option<QuorumWord> = default,
+        /// How versions are ordered. "vector-clock" (default): one vector clock per version, as in
+        /// the paper. "record-clock": one per record. "dotted": dotted version vectors.
+        /// "last-write-wins": timestamps.
         versioning: Option<VersioningWord> = default,
-        /// How many entries a plain clock may have. One more, and the oldest is dropped.
+        /// The most entries in a vector clock. Adding another drops the oldest (§4.4). Default: 10.
         clock_entries_max: Option<Whole<1, 256>> = default,
-        /// Who chooses the node that a client asks: a load balancer, which picks any node, or the
-        /// client, which knows the ring. `via` goes before both.
+        /// Who chooses the coordinator (§6.4). "server" (default): a load balancer picks any node.
+        /// "client": the client picks a replica. A request's `via` overrides both.
         coordination: Option<CoordinationWord> = default,
-        /// How often such a client asks a node for the members and tokens; 10,000 if left out.
+        /// With client coordination, how often a client refreshes its membership list. Default:
+        /// 10,000.
         client_poll_ms: Option<Interval> = default,
-        /// True: a node that keeps no copy of a key passes a put on to one that does. False: the
-        /// node that is asked coordinates it. If left out: true in simulated rings, false in real
+        /// If true, a node that is not a replica of the key forwards a put to one that is. If
+        /// false, it coordinates the put itself. Default: true in simulated rings, false in real
         /// ones.
         forward_puts: Option<bool> = default,
         /// True: a node never reuses a counter after its disk is restored from a backup, and does
         /// not count toward "not found" while it refills a lost disk. Default: false in simulated
         /// rings, true in real ones.
         safe_recovery: Option<bool> = default,
+        /// "gossip" (default): heartbeats spread by gossip. "local": a node relies only on its own
+        /// requests, as in the paper (§4.8.3).
         failure_detection: Option<DetectionWord> = default,
+        /// If true (default), a read updates the stale replicas that it finds (§5).
         read_repair: Option<bool> = default,
+        /// If false, hinted replicas are stored but never delivered (§4.6). Default: true.
         hinted_handoff: Option<bool> = default,
+        /// If true (default), replicas compare Merkle trees and repair differences (§4.7).
         anti_entropy: Option<bool> = default,
+        /// How often a node gossips. Default: 1,000.
         gossip_interval_ms: Option<Interval> = default,
+        /// How often a node tries to deliver its hints. Default: 1,000.
         handoff_interval_ms: Option<Interval> = default,
+        /// How often a node starts a Merkle tree comparison. Default: 10,000.
         anti_entropy_interval_ms: Option<Interval> = default,
+        /// The longest time that a client waits for a response. Default: 1,000.
         request_timeout_ms: Option<Interval> = default,
+        /// How long a coordinator waits for a replica before it tries a fallback node. Default:
+        /// 100.
         replica_timeout_ms: Option<Interval> = default,
+        /// A node is suspected when its latest heartbeat is older than this. Default: 10,000.
         suspect_after_ms: Option<Interval> = default,
-        /// A tombstone is kept at least this long. It must be longer than any message travels.
+        /// The minimum age at which a tombstone is garbage-collected. It must exceed the longest
+        /// message delay. Default: 60,000.
         reap_after_ms: Option<Interval> = default,
-        /// Instead of `suspect_after_ms`: a node whose heartbeat is late is suspected at this phi.
-        /// 8 means about 18 mean intervals.
+        /// The threshold of a phi accrual failure detector, used instead of `suspect_after_ms`. 8
+        /// corresponds to about 18 mean heartbeat intervals of silence.
         suspect_phi: Option<Phi> = default,
-        /// So many copies and hints may wait in a node's memory after their puts were answered. A
-        /// crash loses them. 0: a put is answered only when it is durable.
+        /// How many acknowledged writes a node may hold in memory (§6.1). A crash loses them.
+        /// Default: 0, so a write is acknowledged only once it is on disk.
         write_buffer: Option<Whole<0, WRITE_BUFFER_MAX>> = default,
-        /// The buffer is flushed after this time at the latest.
+        /// The longest time that a write stays in the buffer. Default: 1,000.
         write_buffer_flush_ms: Option<Interval> = default,
-        /// With a write buffer: one of the N nodes answers a put only when it is on its disk.
+        /// If true, one of the N replicas bypasses the write buffer and writes to disk before it
+        /// acknowledges. Default: false.
         durable_replica: Option<bool> = default,
-        /// Handoff, anti-entropy and transfers wait while clients wait too long.
+        /// If true (default), handoff, anti-entropy and transfers slow down while client latency is
+        /// high (§6.5).
         admission_control: Option<bool> = default,
-        /// Too long means: the 99th percentile of the last minute's answers is above this; 50 if
-        /// left out.
+        /// Admission control starts when the 99th-percentile latency of the last minute exceeds
+        /// this. Default: 50.
         admission_p99_ms: Option<Interval> = default,
+        /// The duration of a disk flush, as [low, high] in milliseconds. Default: [0.1, 1].
         disk_latency_ms: Option<Between> = default,
-        /// How long a machine works on each message and request. The others wait in its queue.
+        /// How long a machine takes to process each message or request. Others wait in its queue.
+        /// Default: 0.
         service_ms: Option<Millis<0, SERVICE_MS_MAX>> = default,
-        /// How many messages and requests may wait for one machine. When its queue is full, a
-        /// message is lost and a request is refused; 10,000 if left out.
+        /// The length of each machine's queue. When it is full, messages are dropped and requests
+        /// are rejected. Default: 10,000.
         queue_max: Option<Whole<1, QUEUE_MAX>> = default,
         network: Option<NetworkForm> = default,
     }
@@ -131,13 +157,17 @@ pub enum NodesForm {
 
 object! {
     NodeForm, "an object with name, weight, zone, seed_node, member" {
+        /// The name of the node.
         name: Name,
-        /// How many tokens it gets, compared with the others: 2 means twice as many as 1.
+        /// The node's relative share of the tokens: weight 2 gets twice as many as weight 1.
+        /// Default: 1.
         weight: Option<Factor> = default,
+        /// The node's data centre. A key's replicas are spread over as many zones as possible.
         zone: Option<ZoneText> = default,
-        /// A seed: every node knows it from the start. If no node is a seed, the first is.
+        /// Whether this is a seed node, which all nodes know from the start. Default: only the
+        /// first node.
         seed_node: Option<bool> = default,
-        /// False: the node is no member yet. It knows only itself and the seeds.
+        /// If false, the node starts outside the ring and knows only the seed nodes. Default: true.
         member: Option<bool> = default,
     }
 }
@@ -167,13 +197,14 @@ impl Form for NodesForm {
 }
 
 object! {
-    /// How the ring is divided (§6.2). 1: random tokens, partitions between them. 2: random
-    /// tokens, equal partitions. 3: equal partitions, one token for each.
+    /// How the ring is divided into partitions (§6.2).
     PartitioningForm, "an object with strategy, tokens_per_node and partitions" {
+        /// 1: random tokens, with one partition between each pair. 2: random tokens and equal-sized
+        /// partitions. 3 (default): equal-sized partitions with one token each.
         strategy: Whole<1, 3>,
-        /// For a node with weight 1. Only with strategies 1 and 2.
+        /// The number of tokens of a node with weight 1. Strategies 1 and 2 only. Default: 8.
         tokens_per_node: Option<Whole<1, TOKENS_PER_NODE_MAX>> = default,
-        /// Only with strategies 2 and 3.
+        /// The number of equal-sized partitions. Strategies 2 and 3 only.
         partitions: Option<Whole<1, PARTITIONS_MAX>> = default,
     }
 }

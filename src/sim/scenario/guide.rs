@@ -42,23 +42,22 @@ words!(ViewWord {
 
 object! {
     StepForm, "an object with say and others" {
-        /// The text of the step, in the guide and on the wall in a lecture.
+        /// The text of the step, in the guide and on the presenter screen.
         say: Words<SAY_WORDS>,
         /// The section of the paper.
         paper: Option<Section> = default,
         look: Option<LookForm> = default,
-        /// The page goes to this moment at once, then plays. If left out: where the last step
-        /// ended.
+        /// The step jumps to this time before it runs. Default: where the previous step ended.
         from_ms: Option<Moment> = default,
-        /// The run begins again with these settings. They stay for the steps that follow.
+        /// Restarts the run with these settings, which also apply to later steps.
         with: Option<Box<ConfigForm>> = default,
-        /// The step ends there at the latest.
+        /// The latest time at which the step ends.
         at_ms: Option<Moment> = default,
         /// The step ends after the first event at which this holds.
         until: Option<PredicateForm> = default,
         ask: Option<AskForm> = default,
         task as "do": Option<TaskForm> = default,
-        /// How many new seeds the task is given with.
+        /// How many times the task can be repeated with a new seed.
         try_again: Option<Whole<1, 5>> = default,
         quiz: Option<QuizForm> = default,
         /// The main points of the lesson, one per line.
@@ -66,13 +65,13 @@ object! {
         table: Option<TableForm> = default,
     }
 
-    /// What the page shows and what is selected there. What is left out is not selected.
+    /// The view to show, and the node, key or operation to select in it.
     LookForm, "an object with view, node, key, op, speed_ms, depth" {
         view: Option<ViewWord> = default,
         node: Option<Name> = default,
         key: Option<KeyText> = default,
         op: Option<Name> = default,
-        /// Virtual milliseconds in a second on screen.
+        /// The playback speed, in virtual milliseconds per second.
         speed_ms: Option<Speed> = default,
         /// How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys.
         depth: Option<Whole<0, 3>> = default,
@@ -237,7 +236,8 @@ impl<'s> Checker<'s> {
             let Some(moment) = moment else { continue };
             if !(self.reached_ms..=self.until_ms).contains(&moment.0) {
                 let (from, until) = (plain(self.reached_ms), plain(self.until_ms));
-                let allowed = format!("{from}, where the run is by then, to {until} (until_ms)");
+                let allowed =
+                    format!("{from} (where the previous step ends) to {until} (until_ms)");
                 return Err(BadInput::new(name, plain(moment.0), allowed));
             }
             // A step that has a goal may end long before its last moment.
@@ -288,7 +288,8 @@ impl<'s> Checker<'s> {
             Some(at_ms) if (earliest_ms..=self.until_ms).contains(&at_ms) => Ok(at_ms),
             found => {
                 let (from, until) = (plain(earliest_ms), plain(self.until_ms));
-                let allowed = format!("{from}, where the run is by then, to {until} (until_ms)");
+                let allowed =
+                    format!("{from} (where the previous step ends) to {until} (until_ms)");
                 Err(BadInput::new("at_ms", found.map_or("nothing".into(), plain), allowed))
             }
         }
@@ -335,19 +336,21 @@ fn exclude_each_other(step: &StepForm) -> Result<(), BadInput> {
     let refuse = |found: &str, allowed: &str| Err(BadInput::new("", found, allowed));
     let is_open = step.at_ms.is_none() && step.until.is_none();
     match (&step.ask, &step.task) {
-        (Some(_), _) if step.quiz.is_some() => refuse("ask and quiz", "one of the two"),
-        (_, Some(_)) if step.quiz.is_some() => refuse("do and quiz", "one of the two"),
+        (Some(_), _) if step.quiz.is_some() => refuse("ask and quiz", "only one of them"),
+        (_, Some(_)) if step.quiz.is_some() => refuse("do and quiz", "only one of them"),
         _ if step.quiz.is_some() && !is_open => {
             refuse("quiz in a step that runs", "quiz without at_ms and until, or ask")
         }
-        (Some(_), Some(_)) => refuse("ask and do", "one of the two"),
+        (Some(_), Some(_)) => refuse("ask and do", "only one of them"),
         (Some(_), None) if is_open => {
-            refuse("ask alone", "at_ms or until too: they show the answer")
+            refuse("ask without an end", "ask with at_ms or until, when the answer is revealed")
         }
         (None, Some(_)) if step.until.is_none() => {
-            refuse("do alone", "until too: it ends the task")
+            refuse("do without until", "do with until, which says when the task is solved")
         }
-        (_, None) if step.try_again.is_some() => refuse("try_again alone", "a task (do) too"),
+        (_, None) if step.try_again.is_some() => {
+            refuse("try_again without do", "try_again only in a task (do)")
+        }
         _ => Ok(()),
     }
 }

@@ -112,7 +112,7 @@ impl Predicates<'_> {
 
     fn several(&self, forms: &[PredicateForm]) -> Result<Vec<Predicate>, BadInput> {
         if forms.is_empty() {
-            return Err(BadInput::new("", "an empty list", "one predicate or more"));
+            return Err(BadInput::new("", "an empty list", "at least one predicate"));
         }
         let mut parts = Vec::with_capacity(forms.len());
         for (index, form) in forms.iter().enumerate() {
@@ -127,8 +127,8 @@ impl Predicates<'_> {
         match (&form.key, &form.op) {
             (Some(text), None) => Ok(Predicate::SiblingsOfKey { key: key(text), count }),
             (None, Some(op)) => Ok(Predicate::SiblingsOfOp { op: self.op(op)?, count }),
-            (Some(_), Some(_)) => Err(BadInput::new("", "key and op", "one of the two")),
-            (None, None) => Err(BadInput::new("", "neither key nor op", "one of the two")),
+            (Some(_), Some(_)) => Err(BadInput::new("", "both key and op", "exactly one of them")),
+            (None, None) => Err(BadInput::new("", "neither key nor op", "exactly one of them")),
         }
     }
 
@@ -149,7 +149,7 @@ impl Predicates<'_> {
             return Ok(WhichOp::Named(name.clone()));
         }
         let known = self.ops.names(&|_| true);
-        let allowed = format!("a put or get of the script: {}", listed(known.into_iter()));
+        let allowed = format!("an operation in the script: {}", listed(known.into_iter()));
         Err(BadInput::new("op", quoted(name), allowed))
     }
 

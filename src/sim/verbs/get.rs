@@ -9,16 +9,20 @@ use crate::sim::grammar::terms::{KeyText, Name, Quorum};
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 
 object! {
-    /// `get(key)` by a client.
+    /// Reads a key: the paper's `get(key)`.
     GetForm, "an object with key" {
-        /// The name of the operation; g1, g2 … if left out.
+        /// The operation's name, for later references. Default: g1, g2 and so on.
         name as "as": Option<Name> = default,
         /// The client's name in captions and on the ring, such as "Ann". For display only.
         client: Option<Name> = default,
+        /// The key to read.
         key: Option<KeyText> = default,
+        /// Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+        /// replicas.
         key_for: Option<Vec<Name>> = default,
+        /// The node that the client contacts. Default: a random node.
         via: Option<Name> = default,
-        /// R for this one operation.
+        /// The read quorum for this operation only.
         r: Option<Quorum> = default,
     }
 }

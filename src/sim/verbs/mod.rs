@@ -108,7 +108,7 @@ pub enum Change {
 pub type Kind = (&'static str, Option<NodeId>);
 
 macro_rules! verbs {
-    ($($verb:ident => $kind:ident($type:ty),)+) => {
+    ($($(#[$doc:meta])* $verb:ident => $kind:ident($type:ty),)+) => {
         /// What people and the nemesis do. Each is data, so that it replays.
         #[derive(Debug, PartialEq)]
         pub enum Command { $($kind($type)),+ }
@@ -122,7 +122,7 @@ macro_rules! verbs {
             EntryForm, "an object with at_ms and one action" {
                 /// When the entry runs, in virtual milliseconds.
                 at_ms: Option<Moment> = default,
-                $($verb: Option<Box<<$type as Verb>::Form>> = default,)+
+                $($(#[$doc])* $verb: Option<Box<<$type as Verb>::Form>> = default,)+
                 expect: Option<Box<PredicateForm>> = default,
             }
         }
@@ -199,20 +199,27 @@ verbs! {
     get => Get(get::GetCommand),
     delete => Delete(delete::Delete),
     join => Join(join::JoinCommand),
+    /// Removes a node from the ring. Its partitions move to the other members.
     leave => Leave(leave::Leave),
     crash => Crash(crash::Crash),
+    /// Restarts a crashed node from its disk.
     restart => Restart(restart::Restart),
+    /// Backs up a node's disk, for a later `crash` with `"disk": "old"`.
     backup => Backup(backup::Backup),
     disk => Disk(disk::Disk),
+    /// Freezes a node. Its incoming messages queue up until `resume`.
     pause => Pause(pause::Pause),
+    /// Resumes a paused node.
     resume => Resume(resume::Resume),
     slow => Slow(slow::Slow),
     skew => Skew(skew::Skew),
     cut => Cut(cut::Cut),
     clog => Clog(clog::Clog),
+    /// Ends all faults and restarts all crashed nodes. Its value is `{}`.
     heal => Heal(heal::Heal),
     network => Network(NetworkChange),
     workload => Workload(workload::Workload),
+    /// Reseeds the run with this word. The same word at the same time gives the same run.
     chance => Chance(chance::Chance),
     message => Message(message::OneMessage),
 }

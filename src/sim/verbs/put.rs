@@ -13,26 +13,31 @@ use crate::sim::grammar::terms::{Interval, KeyText, Name, Quorum};
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 
 object! {
-    /// `put(key, context, object)` by a client.
+    /// Writes a key: the paper's `put(key, context, object)`.
     PutForm, "an object with key and value" {
-        /// The name of the operation; p1, p2 … if left out.
+        /// The operation's name, for later references. Default: p1, p2 and so on.
         name as "as": Option<Name> = default,
         /// The client's name in captions and on the ring, such as "Ann". For display only.
         client: Option<Name> = default,
+        /// The key to write.
         key: Option<KeyText> = default,
-        /// Instead of `key`: nodes that are all among the first N of the key's preference list.
+        /// Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+        /// replicas.
         key_for: Option<Vec<Name>> = default,
+        /// Text, or binary data as `{ "base64": "…" }`.
         value: Bytes,
+        /// Named strings that are stored with the value.
         metadata: Option<Metadata> = default,
-        /// The node that the client asks; any, by chance, if left out.
+        /// The node that the client contacts. Default: a random node.
         via: Option<Name> = default,
-        /// An earlier operation on the same key: the client gives its context back.
+        /// The name of an earlier operation on the same key. The write supersedes the versions that
+        /// it saw. Without a context, this is a blind write.
         context: Option<Name> = default,
-        /// Has no effect: a put waits for W answers only.
+        /// Ignored: a put waits only for W acknowledgements.
         r: Option<Quorum> = default,
-        /// W for this one operation.
+        /// The write quorum for this operation only.
         w: Option<Quorum> = default,
-        /// The client repeats the request after this time, as if no answer had come.
+        /// The client retries the request after this time, as if it had received no response.
         again_ms: Option<Interval> = default,
     }
 }
@@ -62,7 +67,8 @@ impl Verb for PutCommand {
         let metadata = form.metadata.as_ref().map_or(Vec::new(), |metadata| metadata.0.clone());
         let bytes: usize = metadata.iter().map(|(name, text)| name.len() + text.len()).sum();
         if form.value.0.len() + bytes > VALUE_BYTES_MAX {
-            let allowed = format!("value and metadata of {VALUE_BYTES_MAX} bytes together");
+            let allowed =
+                format!("up to {VALUE_BYTES_MAX} bytes for the value and metadata together");
             return Err(BadInput::new("metadata", format!("{bytes} bytes"), allowed));
         }
         script.quorum("r", form.r)?;

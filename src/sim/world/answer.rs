@@ -2,6 +2,7 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::prose;
 use crate::base::time::Span;
 use crate::data::roster::Roster;
 use crate::data::version::{Content, Siblings, Version};
@@ -22,14 +23,14 @@ impl Since {
 pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
     let is_absent = |node: &NodeId| node.index() >= world.node_count();
     if predicate.nodes().iter().any(is_absent) {
-        return (false, "it is about a node that has not come yet".into());
+        return (false, "the predicate names a node that has not joined yet".into());
     }
     match predicate {
         Predicate::All(parts) => all(parts, world),
         Predicate::Any(parts) => any(parts, world),
         Predicate::Not(inner) => {
             let (holds, why) = evaluate(inner, world);
-            (!holds, format!("must not be so: {why}"))
+            (!holds, format!("expected the opposite of: {why}"))
         }
         Predicate::Outcome { op, is } => with_op(world, op, |record| outcome(record, *is)),
         Predicate::Value { op, equals } => with_op(world, op, |record| value(record, equals)),
@@ -38,7 +39,13 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
             let found = record.versions.len() as u64;
             let shown = shown_versions(&record.versions);
             let op = &record.name;
-            (found == *count, format!("{op} brought {found} versions ({shown}), wanted {count}"))
+            (
+                found == *count,
+                format!(
+                    "operation {op} has {} ({shown}), expected {count}",
+                    prose::count(found, "version")
+                ),
+            )
         }),
         Predicate::Hints { holder, target, count } => hints(world, *holder, *target, *count),
         Predicate::Replicas { key, on } => replicas(world, key, on),
@@ -84,7 +91,7 @@ fn any(parts: &[Predicate], world: &World) -> (bool, String) {
         }
         whys.push(why);
     }
-    (false, format!("none of these: {}", joined(&whys, "; ")))
+    (false, format!("no alternative holds: {}", joined(&whys, "; ")))
 }
 
 fn with_op(
@@ -103,7 +110,7 @@ fn with_op(
     };
     match record {
         Some(record) => answer(record),
-        None => (false, format!("{name} has not been started yet")),
+        None => (false, format!("operation {name} has not started yet")),
     }
 }
 
@@ -114,15 +121,15 @@ fn outcome(record: &OpRecord, wanted: Ending) -> (bool, String) {
         Outcome::Refused(_) => Some(Ending::Refused),
         Outcome::Timeout(_) => Some(Ending::Timeout),
     };
-    (found == Some(wanted), format!("{} {}", record.name, ending_in_words(record)))
+    (found == Some(wanted), format!("operation {} {}", record.name, ending_in_words(record)))
 }
 
 /// `is ok`, `was refused: …`: what follows the operation's name.
 pub fn ending_in_words(record: &OpRecord) -> String {
     match &record.outcome {
-        Outcome::Pending => "has no answer yet".into(),
-        Outcome::Ok => "is ok".into(),
-        Outcome::Refused(why) => format!("was refused: {why}"),
+        Outcome::Pending => "has no response yet".into(),
+        Outcome::Ok => "succeeded".into(),
+        Outcome::Refused(why) => format!("was rejected: {why}"),
         Outcome::Timeout(why) => format!("timed out: {why}"),
     }
 }
@@ -131,20 +138,26 @@ fn value(record: &OpRecord, wanted: &[u8]) -> (bool, String) {
     let (name, wanted_text) = (&record.name, shown(wanted));
     if record.kind == OpKind::Put {
         let found = record.value.as_deref().unwrap_or_default();
-        return (found == wanted, format!("{name} put {}, wanted {wanted_text}", shown(found)));
+        return (
+            found == wanted,
+            format!("operation {name} wrote {}, expected {wanted_text}", shown(found)),
+        );
     }
     if record.kind == OpKind::Delete {
-        return (false, format!("{name} is a delete, wanted {wanted_text}"));
+        return (false, format!("operation {name} is a delete, expected {wanted_text}"));
     }
     if record.outcome != Outcome::Ok {
-        return (false, format!("{name} {}, wanted {wanted_text}", ending_in_words(record)));
+        return (
+            false,
+            format!("operation {name} {}, expected {wanted_text}", ending_in_words(record)),
+        );
     }
     let holds = match record.versions.as_slice() {
         [only] => !only.content.is_tombstone && &*only.content.value == wanted,
         _ => false,
     };
     let found = shown_versions(&record.versions);
-    (holds, format!("{name} returned {found}, wanted {wanted_text}"))
+    (holds, format!("operation {name} returned {found}, expected {wanted_text}"))
 }
 
 fn siblings_of_key(world: &World, key: &Key, wanted: u64) -> (bool, String) {
@@ -164,7 +177,10 @@ fn siblings_of_key(world: &World, key: &Key, wanted: u64) -> (bool, String) {
     let (found, text) = (versions.len() as u64, shown_versions(versions));
     (
         found == wanted,
-        format!("{key:?} has {found} versions on live nodes ({text}), wanted {wanted}"),
+        format!(
+            "{key:?} has {} on live nodes ({text}), expected {wanted}",
+            prose::count(found, "version")
+        ),
     )
 }
 
@@ -193,7 +209,7 @@ fn hints(
         true => String::new(),
         false => format!(" ({})", shortened(&places)),
     };
-    (found == wanted, format!("{found} hints{places}, wanted {wanted}"))
+    (found == wanted, format!("{}{places}, expected {wanted}", prose::count(found, "hint")))
 }
 
 fn replicas(world: &World, key: &Key, wanted: &[NodeId]) -> (bool, String) {
@@ -201,7 +217,7 @@ fn replicas(world: &World, key: &Key, wanted: &[NodeId]) -> (bool, String) {
     let found = Roster::new(live_nodes(world).filter(holds));
     let wanted = Roster::new(wanted.iter().copied());
     let why = format!(
-        "{key:?} is on {}, wanted on {}",
+        "{key:?} is on {}, expected on {}",
         named(world, found.nodes().iter().copied()),
         named(world, wanted.nodes().iter().copied())
     );
@@ -220,14 +236,14 @@ fn members(world: &World, node: Option<NodeId>, wanted: &[NodeId]) -> (bool, Str
         if found != wanted {
             let name = world.setup().name(*believer);
             let found = named(world, found.nodes().iter().copied());
-            return (false, format!("{name} knows {found}, wanted {wanted_text}"));
+            return (false, format!("{name} lists the members {found}, expected {wanted_text}"));
         }
     }
     let who = match node {
         Some(node) => world.setup().name(node).to_owned(),
         None => format!("each of {} live nodes", believers.len()),
     };
-    (true, format!("{who} knows {wanted_text}"))
+    (true, format!("{who} lists the members {wanted_text}"))
 }
 
 fn suspects(world: &World, node: NodeId, whom: NodeId, wanted: bool) -> (bool, String) {
@@ -236,7 +252,7 @@ fn suspects(world: &World, node: NodeId, whom: NodeId, wanted: bool) -> (bool, S
     let verb = if found { "suspects" } else { "does not suspect" };
     let (node, whom) = (world.setup().name(node), world.setup().name(whom));
     let all = named(world, suspected.into_iter());
-    (found == wanted, format!("{node} {verb} {whom} (its suspects: {all})"))
+    (found == wanted, format!("{node} {verb} {whom} (it suspects: {all})"))
 }
 
 fn keys(world: &World, node: Option<NodeId>, bounds: [Option<u64>; 2]) -> (bool, String) {
@@ -270,7 +286,7 @@ fn counter(world: &World, (name, since): (&str, u64), bounds: [Option<u64>; 3]) 
         .iter()
         .filter_map(|(word, bound)| bound.map(|bound| format!("{word} {bound}")))
         .collect();
-    (holds, format!("{name} is {found}, wanted {}", joined(&wanted, " and ")))
+    (holds, format!("{name} is {found}, expected {}", joined(&wanted, " and ")))
 }
 
 fn latency(
@@ -288,14 +304,14 @@ fn latency(
         Figure::P999 => ("99.9th percentile", latencies.percentile(99_900)),
     };
     let Some(found) = found else {
-        return (false, format!("none of a load's {what} was answered"));
+        return (false, format!("no workload {what} have completed"));
     };
     let holds = at_least.is_none_or(|low| found >= low) && at_most.is_none_or(|high| found <= high);
     let words = [("at least", at_least), ("at most", at_most)];
     let wanted = words.iter().filter_map(|(word, bound)| Some(format!("{word} {}", (*bound)?)));
     let wanted: Vec<String> = wanted.collect();
     let wanted = joined(&wanted, " and ");
-    (holds, format!("the {which} of the {what} is {found} ms, wanted {wanted}"))
+    (holds, format!("the {which} latency of {what} is {found} ms, expected {wanted}"))
 }
 
 fn invariants(world: &World, wanted: bool) -> (bool, String) {
@@ -306,7 +322,7 @@ fn invariants(world: &World, wanted: bool) -> (bool, String) {
         Some(check) => {
             let broken = check.broken.as_ref();
             let what = broken.map_or(String::new(), |broken| format!(": {}", broken.what));
-            (!wanted, format!("{} is broken{what}", check.name))
+            (!wanted, format!("{} is violated{what}", check.name))
         }
     }
 }
@@ -324,7 +340,7 @@ fn live_nodes(world: &World) -> impl Iterator<Item = NodeId> + '_ {
 fn named(world: &World, nodes: impl Iterator<Item = NodeId>) -> String {
     let mut names: Vec<String> = nodes.map(|node| world.setup().name(node).to_owned()).collect();
     names.sort_unstable();
-    if names.is_empty() { "nobody".into() } else { shortened(&names) }
+    if names.is_empty() { "none".into() } else { shortened(&names) }
 }
 
 fn shortened(parts: &[String]) -> String {
@@ -354,7 +370,7 @@ pub fn shown(bytes: &[u8]) -> String {
     const ENOUGH: usize = 60;
     match std::str::from_utf8(bytes) {
         Ok(text) => quoted_up_to(text, ENOUGH),
-        Err(_) => format!("{} bytes that are no text", bytes.len()),
+        Err(_) => format!("{} bytes of binary data", bytes.len()),
     }
 }
 
@@ -398,7 +414,7 @@ mod tests {
         assert!(!value(&get_that_returned(&[]), b"milk").0);
         let (holds, why) = value(&get_that_returned(&["milk", "tea"]), b"milk");
         assert!(!holds);
-        assert_eq!(why, "g1 returned \"milk\", \"tea\", wanted \"milk\"");
+        assert_eq!(why, "operation g1 returned \"milk\", \"tea\", expected \"milk\"");
     }
 
     #[test]
@@ -413,7 +429,7 @@ mod tests {
     #[test]
     fn bytes_that_are_no_text_are_shown_by_their_length() {
         assert_eq!(shown(b"milk"), "\"milk\"");
-        assert_eq!(shown(&[0xff, 0]), "2 bytes that are no text");
+        assert_eq!(shown(&[0xff, 0]), "2 bytes of binary data");
         assert!(shown("ä".repeat(100).as_bytes()).ends_with("\"…"));
     }
 }

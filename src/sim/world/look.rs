@@ -353,7 +353,9 @@ impl World {
         for &node in &up {
             if let Some((target, key, _)) = self.hints(node).first() {
                 let (holder, target) = (self.setup.name(node), self.setup.name(*target));
-                return Err(format!("{holder} still holds a hint for {target}, of {key:?}"));
+                return Err(format!(
+                    "{holder} still holds a hinted replica of {key:?} for {target}"
+                ));
             }
             for (key, siblings) in self.replicas(node) {
                 let merged = all.or_insert_with(key, || (**siblings).clone());
@@ -361,16 +363,16 @@ impl World {
             }
             if self.members(node) != self.members(up[0]) {
                 let (one, other) = (self.setup.name(up[0]), self.setup.name(node));
-                return Err(format!("{one} and {other} know different members"));
+                return Err(format!("{one} and {other} disagree on the membership"));
             }
             let digest = |node| self.view(node).map(|view| view.membership().digest());
             if digest(node) != digest(up[0]) {
                 let (one, other) = (self.setup.name(up[0]), self.setup.name(node));
-                return Err(format!("{one} and {other} know different token maps"));
+                return Err(format!("{one} and {other} disagree on the token map"));
             }
         }
         if self.ring().is_moving() {
-            return Err("partitions are still moving to their new homes".into());
+            return Err("partitions are still moving to their new replicas".into());
         }
         for (key, merged) in all.iter() {
             self.agreement_on(key, merged, &up)?;
@@ -385,10 +387,14 @@ impl World {
             let held = self.view(node).and_then(|view| view.store().get(partition, key));
             match (self.ring().is_home(partition, node), held) {
                 (true, Some(held)) if **held == *merged => {}
-                (true, Some(_)) => return Err(format!("{name} holds an older {key:?}")),
-                (true, None) => return Err(format!("{name} should hold {key:?} and does not")),
+                (true, Some(_)) => return Err(format!("{name} holds a stale replica of {key:?}")),
+                (true, None) => {
+                    return Err(format!("{name} is a replica of {key:?} but does not store it"));
+                }
                 (false, None) => {}
-                (false, Some(_)) => return Err(format!("{name} holds {key:?} and should not")),
+                (false, Some(_)) => {
+                    return Err(format!("{name} stores {key:?} but is not one of its replicas"));
+                }
             }
         }
         Ok(())

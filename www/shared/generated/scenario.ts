@@ -6,35 +6,39 @@
 export type ClaimForm = ('fresh' | 'kept' | 'single' | 'writable') | PredicateForm;
 
 /**
- * A whole scenario: a ring, what happens to it, and what is expected of it.
+ * A scenario: a ring's settings, a script of commands, and the expected results.
  */
 export interface Scenario {
+  /**
+   * The version of the scenario format: 1.
+   */
   version: 1;
   /**
-   * One sentence: what the scenario shows.
+   * A short title that says what the scenario shows.
    */
   title?: string | null;
   /**
-   * More about it, for people who have watched the run. It changes nothing.
+   * A longer explanation. It does not affect the run.
    */
   note?: string | null;
   /**
-   * The same seed and the same script give the same run, event by event.
+   * The random seed. The same seed and script always produce the same run.
    */
   seed?: (string | number) | null;
   config?: ConfigForm;
   /**
-   * In any order. Entries of one moment happen in the order given.
+   * Commands and expectations, in any order. Entries with the same time run in the order
+   * listed.
    *
    * @maxItems 100000
    */
   script?: EntryForm[];
   /**
-   * The run ends at this moment, after everything that happens then.
+   * When the run ends, in virtual milliseconds. Events at exactly this time still happen.
    */
   until_ms: number;
   /**
-   * What to look at, to ask and to do, step by step. It does not change the run.
+   * A step-by-step guide with explanations, questions and tasks. It does not affect the run.
    *
    * @minItems 1
    * @maxItems 30
@@ -45,42 +49,57 @@ export interface Scenario {
    */
   search?: SearchForm | null;
   /**
-   * Where an editor finds this JSON Schema. The simulator ignores it.
+   * The location of this JSON Schema, for editors. The simulator ignores it.
    */
   $schema?: string | null;
 }
 /**
- * The ring and its settings. A setting that is left out has the paper's value.
+ * The ring's settings. Omitted settings take their defaults.
  */
 export interface ConfigForm {
   nodes?: (number | NodeForm[]) | null;
+  /**
+   * N, the number of replicas of each key. Default: 3.
+   */
   n?: number | null;
+  /**
+   * R, the number of responses that a read waits for. Default: 2.
+   */
   r?: number | null;
+  /**
+   * W, the number of acknowledgements that a write waits for. Default: 2.
+   */
   w?: number | null;
   partitioning?: PartitioningForm | null;
   /**
-   * Which nodes' answers count toward R and W. "sloppy": the first N healthy nodes.
-   * "strict": the first N nodes. "primaries": the same, and no other node keeps hints for
-   * them.
+   * Which nodes count toward R and W. "sloppy" (default): the first N healthy nodes.
+   * "strict": only the first N nodes. "primaries": like strict, and fallback nodes store no
+   * hints.
    */
   quorum?: 'sloppy' | 'strict' | 'primaries' | null;
+  /**
+   * How versions are ordered. "vector-clock" (default): one vector clock per version, as in
+   * the paper. "record-clock": one per record. "dotted": dotted version vectors.
+   * "last-write-wins": timestamps.
+   */
   versioning?: 'vector-clock' | 'record-clock' | 'dotted' | 'last-write-wins' | null;
   /**
-   * How many entries a plain clock may have. One more, and the oldest is dropped.
+   * The most entries in a vector clock. Adding another drops the oldest (§4.4). Default: 10.
    */
   clock_entries_max?: number | null;
   /**
-   * Who chooses the node that a client asks: a load balancer, which picks any node, or the
-   * client, which knows the ring. `via` goes before both.
+   * Who chooses the coordinator (§6.4). "server" (default): a load balancer picks any node.
+   * "client": the client picks a replica. A request's `via` overrides both.
    */
   coordination?: 'server' | 'client' | null;
   /**
-   * How often such a client asks a node for the members and tokens; 10,000 if left out.
+   * With client coordination, how often a client refreshes its membership list. Default:
+   * 10,000.
    */
   client_poll_ms?: number | null;
   /**
-   * True: a node that keeps no copy of a key passes a put on to one that does. False: the
-   * node that is asked coordinates it. If left out: true in simulated rings, false in real
+   * If true, a node that is not a replica of the key forwards a put to one that is. If
+   * false, it coordinates the put itself. Default: true in simulated rings, false in real
    * ones.
    */
   forward_puts?: boolean | null;
@@ -90,93 +109,140 @@ export interface ConfigForm {
    * rings, true in real ones.
    */
   safe_recovery?: boolean | null;
+  /**
+   * "gossip" (default): heartbeats spread by gossip. "local": a node relies only on its own
+   * requests, as in the paper (§4.8.3).
+   */
   failure_detection?: 'gossip' | 'local' | null;
+  /**
+   * If true (default), a read updates the stale replicas that it finds (§5).
+   */
   read_repair?: boolean | null;
+  /**
+   * If false, hinted replicas are stored but never delivered (§4.6). Default: true.
+   */
   hinted_handoff?: boolean | null;
+  /**
+   * If true (default), replicas compare Merkle trees and repair differences (§4.7).
+   */
   anti_entropy?: boolean | null;
+  /**
+   * How often a node gossips. Default: 1,000.
+   */
   gossip_interval_ms?: number | null;
+  /**
+   * How often a node tries to deliver its hints. Default: 1,000.
+   */
   handoff_interval_ms?: number | null;
+  /**
+   * How often a node starts a Merkle tree comparison. Default: 10,000.
+   */
   anti_entropy_interval_ms?: number | null;
+  /**
+   * The longest time that a client waits for a response. Default: 1,000.
+   */
   request_timeout_ms?: number | null;
+  /**
+   * How long a coordinator waits for a replica before it tries a fallback node. Default:
+   * 100.
+   */
   replica_timeout_ms?: number | null;
+  /**
+   * A node is suspected when its latest heartbeat is older than this. Default: 10,000.
+   */
   suspect_after_ms?: number | null;
   /**
-   * A tombstone is kept at least this long. It must be longer than any message travels.
+   * The minimum age at which a tombstone is garbage-collected. It must exceed the longest
+   * message delay. Default: 60,000.
    */
   reap_after_ms?: number | null;
   /**
-   * Instead of `suspect_after_ms`: a node whose heartbeat is late is suspected at this phi.
-   * 8 means about 18 mean intervals.
+   * The threshold of a phi accrual failure detector, used instead of `suspect_after_ms`. 8
+   * corresponds to about 18 mean heartbeat intervals of silence.
    */
   suspect_phi?: number | null;
   /**
-   * So many copies and hints may wait in a node's memory after their puts were answered. A
-   * crash loses them. 0: a put is answered only when it is durable.
+   * How many acknowledged writes a node may hold in memory (§6.1). A crash loses them.
+   * Default: 0, so a write is acknowledged only once it is on disk.
    */
   write_buffer?: number | null;
   /**
-   * The buffer is flushed after this time at the latest.
+   * The longest time that a write stays in the buffer. Default: 1,000.
    */
   write_buffer_flush_ms?: number | null;
   /**
-   * With a write buffer: one of the N nodes answers a put only when it is on its disk.
+   * If true, one of the N replicas bypasses the write buffer and writes to disk before it
+   * acknowledges. Default: false.
    */
   durable_replica?: boolean | null;
   /**
-   * Handoff, anti-entropy and transfers wait while clients wait too long.
+   * If true (default), handoff, anti-entropy and transfers slow down while client latency is
+   * high (§6.5).
    */
   admission_control?: boolean | null;
   /**
-   * Too long means: the 99th percentile of the last minute's answers is above this; 50 if
-   * left out.
+   * Admission control starts when the 99th-percentile latency of the last minute exceeds
+   * this. Default: 50.
    */
   admission_p99_ms?: number | null;
   /**
-   * A range in milliseconds, as [low, high].
+   * The duration of a disk flush, as [low, high] in milliseconds. Default: [0.1, 1].
    *
    * @minItems 2
    * @maxItems 2
    */
   disk_latency_ms?: number[] | null;
   /**
-   * How long a machine works on each message and request. The others wait in its queue.
+   * How long a machine takes to process each message or request. Others wait in its queue.
+   * Default: 0.
    */
   service_ms?: number | null;
   /**
-   * How many messages and requests may wait for one machine. When its queue is full, a
-   * message is lost and a request is refused; 10,000 if left out.
+   * The length of each machine's queue. When it is full, messages are dropped and requests
+   * are rejected. Default: 10,000.
    */
   queue_max?: number | null;
   network?: NetworkForm | null;
 }
 export interface NodeForm {
+  /**
+   * The name of the node.
+   */
   name: string;
   /**
-   * How many tokens it gets, compared with the others: 2 means twice as many as 1.
+   * The node's relative share of the tokens: weight 2 gets twice as many as weight 1.
+   * Default: 1.
    */
   weight?: number | null;
+  /**
+   * The node's data centre. A key's replicas are spread over as many zones as possible.
+   */
   zone?: string | null;
   /**
-   * A seed: every node knows it from the start. If no node is a seed, the first is.
+   * Whether this is a seed node, which all nodes know from the start. Default: only the
+   * first node.
    */
   seed_node?: boolean | null;
   /**
-   * False: the node is no member yet. It knows only itself and the seeds.
+   * If false, the node starts outside the ring and knows only the seed nodes. Default: true.
    */
   member?: boolean | null;
 }
 /**
- * How the ring is divided (§6.2). 1: random tokens, partitions between them. 2: random
- * tokens, equal partitions. 3: equal partitions, one token for each.
+ * How the ring is divided into partitions (§6.2).
  */
 export interface PartitioningForm {
+  /**
+   * 1: random tokens, with one partition between each pair. 2: random tokens and equal-sized
+   * partitions. 3 (default): equal-sized partitions with one token each.
+   */
   strategy: number;
   /**
-   * For a node with weight 1. Only with strategies 1 and 2.
+   * The number of tokens of a node with weight 1. Strategies 1 and 2 only. Default: 8.
    */
   tokens_per_node?: number | null;
   /**
-   * Only with strategies 2 and 3.
+   * The number of equal-sized partitions. Strategies 2 and 3 only.
    */
   partitions?: number | null;
 }
@@ -272,87 +338,129 @@ export interface EntryForm {
   get?: GetForm | null;
   delete?: DeleteForm | null;
   join?: JoinForm | null;
+  /**
+   * Removes a node from the ring. Its partitions move to the other members.
+   */
   leave?: NodeOnly | null;
   crash?: CrashForm | null;
+  /**
+   * Restarts a crashed node from its disk.
+   */
   restart?: NodeOnly | null;
+  /**
+   * Backs up a node's disk, for a later `crash` with `"disk": "old"`.
+   */
   backup?: NodeOnly | null;
   disk?: DiskForm | null;
+  /**
+   * Freezes a node. Its incoming messages queue up until `resume`.
+   */
   pause?: NodeOnly | null;
+  /**
+   * Resumes a paused node.
+   */
   resume?: NodeOnly | null;
   slow?: SlowForm | null;
   skew?: SkewForm | null;
   cut?: CutForm | null;
   clog?: ClogForm | null;
+  /**
+   * Ends all faults and restarts all crashed nodes. Its value is `{}`.
+   */
   heal?: Nothing | null;
   network?: NetworkForm | null;
   workload?: WorkloadForm | null;
+  /**
+   * Reseeds the run with this word. The same word at the same time gives the same run.
+   */
   chance?: string | null;
   message?: MessageForm | null;
   expect?: PredicateForm | null;
 }
 /**
- * `put(key, context, object)` by a client.
+ * Writes a key: the paper's `put(key, context, object)`.
  */
 export interface PutForm {
   /**
-   * The name of the operation; p1, p2 … if left out.
+   * The operation's name, for later references. Default: p1, p2 and so on.
    */
   as?: string | null;
   /**
    * The client's name in captions and on the ring, such as "Ann". For display only.
    */
   client?: string | null;
+  /**
+   * The key to write.
+   */
   key?: string | null;
   /**
-   * Instead of `key`: nodes that are all among the first N of the key's preference list.
+   * Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+   * replicas.
    */
   key_for?: string[] | null;
+  /**
+   * Text, or binary data as `{ "base64": "…" }`.
+   */
   value:
     | string
     | {
         base64: string;
       };
+  /**
+   * Named strings that are stored with the value.
+   */
   metadata?: {
     [k: string]: string;
   } | null;
   /**
-   * The node that the client asks; any, by chance, if left out.
+   * The node that the client contacts. Default: a random node.
    */
   via?: string | null;
   /**
-   * An earlier operation on the same key: the client gives its context back.
+   * The name of an earlier operation on the same key. The write supersedes the versions that
+   * it saw. Without a context, this is a blind write.
    */
   context?: string | null;
   /**
-   * Has no effect: a put waits for W answers only.
+   * Ignored: a put waits only for W acknowledgements.
    */
   r?: number | null;
   /**
-   * W for this one operation.
+   * The write quorum for this operation only.
    */
   w?: number | null;
   /**
-   * The client repeats the request after this time, as if no answer had come.
+   * The client retries the request after this time, as if it had received no response.
    */
   again_ms?: number | null;
 }
 /**
- * `get(key)` by a client.
+ * Reads a key: the paper's `get(key)`.
  */
 export interface GetForm {
   /**
-   * The name of the operation; g1, g2 … if left out.
+   * The operation's name, for later references. Default: g1, g2 and so on.
    */
   as?: string | null;
   /**
    * The client's name in captions and on the ring, such as "Ann". For display only.
    */
   client?: string | null;
+  /**
+   * The key to read.
+   */
   key?: string | null;
+  /**
+   * Instead of `key`: a list of nodes. The simulator picks a key that has all of them as
+   * replicas.
+   */
   key_for?: string[] | null;
+  /**
+   * The node that the client contacts. Default: a random node.
+   */
   via?: string | null;
   /**
-   * R for this one operation.
+   * The read quorum for this operation only.
    */
   r?: number | null;
 }
@@ -648,17 +756,29 @@ export interface MessageForm {
   do: 'drop' | 'hold' | 'deliver' | 'duplicate';
 }
 /**
- * A question to the world: exactly one of these.
+ * A condition on the state of the run. Give exactly one field.
  */
 export interface PredicateForm {
+  /**
+   * True if all of these conditions hold.
+   */
   all?: PredicateForm[] | null;
+  /**
+   * True if at least one of these conditions holds.
+   */
   any?: PredicateForm[] | null;
+  /**
+   * True if this condition does not hold.
+   */
   not?: PredicateForm | null;
   outcome?: OutcomeForm | null;
   value?: ValueForm | null;
   siblings?: SiblingsForm | null;
   hints?: HintsForm | null;
   replicas?: ReplicasForm | null;
+  /**
+   * True if all replicas and membership views agree, and no hints remain.
+   */
   converged?: Nothing | null;
   members?: MembersForm | null;
   suspects?: SuspectsForm | null;
@@ -668,21 +788,30 @@ export interface PredicateForm {
   latency?: LatencyForm | null;
   invariants?: InvariantsForm | null;
 }
+/**
+ * True if an operation ended with this outcome.
+ */
 export interface OutcomeForm {
+  /**
+   * The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
+   */
   op: string | NewestForm;
   is: 'ok' | 'refused' | 'timeout';
 }
 /**
- * The newest operation of this kind; in a guide: since its step began.
+ * The latest operation of this kind. In a guide, only operations since the step began count.
  */
 export interface NewestForm {
   last: 'put' | 'get' | 'delete';
   key?: string | null;
 }
 /**
- * A get returned exactly this; a put carried it.
+ * True if a get returned exactly this value, or a put wrote it.
  */
 export interface ValueForm {
+  /**
+   * The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
+   */
   op: string | NewestForm;
   equals:
     | string
@@ -691,39 +820,54 @@ export interface ValueForm {
       };
 }
 /**
- * How many versions of a key live nodes hold, or how many an operation returned.
+ * The number of versions of a key on live nodes, or in an operation's result.
  */
 export interface SiblingsForm {
   key?: string | null;
+  /**
+   * The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
+   */
   op?: (string | NewestForm) | null;
   count: number;
 }
+/**
+ * The number of hinted replicas.
+ */
 export interface HintsForm {
+  /**
+   * Count only hints stored on this node.
+   */
   holder?: string | null;
+  /**
+   * Count only hints intended for this node.
+   */
   for?: string | null;
   count: number;
 }
 /**
- * Exactly these live nodes hold the key in their replica stores.
+ * True if exactly these live nodes store a replica of the key.
  */
 export interface ReplicasForm {
   key: string;
   on: string[];
 }
 /**
- * Who is a member: as one node believes, or as every live node does.
+ * The membership list of one node, or of every live node.
  */
 export interface MembersForm {
   node?: string | null;
   equals: string[];
 }
+/**
+ * Whether `node` suspects that `whom` has failed.
+ */
 export interface SuspectsForm {
   node: string;
   whom: string;
   is?: boolean | null;
 }
 /**
- * How many keys a node, or each live node, keeps as a replica.
+ * Bounds on the number of keys that one node, or each live node, stores.
  */
 export interface KeysForm {
   node?: string | null;
@@ -740,6 +884,9 @@ export interface KeptForm {
    */
   key?: string | null;
 }
+/**
+ * Bounds on one of the run's counters, such as `read_repairs`.
+ */
 export interface CounterForm {
   name: string;
   at_least?: number | null;
@@ -747,7 +894,7 @@ export interface CounterForm {
   equals?: number | null;
 }
 /**
- * How long loads waited for their answers so far: the mean, the 99th or 99.9th percentile.
+ * Bounds on the latency of workload requests so far.
  */
 export interface LatencyForm {
   of: 'reads' | 'writes';
@@ -755,12 +902,15 @@ export interface LatencyForm {
   at_least_ms?: number | null;
   at_most_ms?: number | null;
 }
+/**
+ * Whether all invariants have held so far.
+ */
 export interface InvariantsForm {
   ok: boolean;
 }
 export interface StepForm {
   /**
-   * The text of the step, in the guide and on the wall in a lecture.
+   * The text of the step, in the guide and on the presenter screen.
    */
   say: string;
   /**
@@ -769,16 +919,15 @@ export interface StepForm {
   paper?: string | null;
   look?: LookForm | null;
   /**
-   * The page goes to this moment at once, then plays. If left out: where the last step
-   * ended.
+   * The step jumps to this time before it runs. Default: where the previous step ended.
    */
   from_ms?: number | null;
   /**
-   * The run begins again with these settings. They stay for the steps that follow.
+   * Restarts the run with these settings, which also apply to later steps.
    */
   with?: ConfigForm | null;
   /**
-   * The step ends there at the latest.
+   * The latest time at which the step ends.
    */
   at_ms?: number | null;
   /**
@@ -788,7 +937,7 @@ export interface StepForm {
   ask?: AskForm | null;
   do?: TaskForm | null;
   /**
-   * How many new seeds the task is given with.
+   * How many times the task can be repeated with a new seed.
    */
   try_again?: number | null;
   quiz?: QuizForm | null;
@@ -802,7 +951,7 @@ export interface StepForm {
   table?: TableForm | null;
 }
 /**
- * What the page shows and what is selected there. What is left out is not selected.
+ * The view to show, and the node, key or operation to select in it.
  */
 export interface LookForm {
   view?:
@@ -820,7 +969,7 @@ export interface LookForm {
   key?: string | null;
   op?: string | null;
   /**
-   * Virtual milliseconds in a second on screen.
+   * The playback speed, in virtual milliseconds per second.
    */
   speed_ms?: number | null;
   /**
@@ -858,17 +1007,29 @@ export interface ChoiceForm {
   when: PredicateForm1;
 }
 /**
- * A question to the world: exactly one of these.
+ * A condition on the state of the run. Give exactly one field.
  */
 export interface PredicateForm1 {
+  /**
+   * True if all of these conditions hold.
+   */
   all?: PredicateForm[] | null;
+  /**
+   * True if at least one of these conditions holds.
+   */
   any?: PredicateForm[] | null;
+  /**
+   * True if this condition does not hold.
+   */
   not?: PredicateForm | null;
   outcome?: OutcomeForm | null;
   value?: ValueForm | null;
   siblings?: SiblingsForm | null;
   hints?: HintsForm | null;
   replicas?: ReplicasForm | null;
+  /**
+   * True if all replicas and membership views agree, and no hints remain.
+   */
   converged?: Nothing | null;
   members?: MembersForm | null;
   suspects?: SuspectsForm | null;

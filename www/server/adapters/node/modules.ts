@@ -17,7 +17,7 @@ export function readWasm(name: string): Buffer {
     const file = filesIn(place).find((one) => one.startsWith(name) && /\.wasm$/.test(one));
     if (file) return readFileSync(new URL(file, place));
   }
-  throw new Error(`${name}: the module is not where this program was built to find it`);
+  throw new Error(`${name}: the wasm module is missing; rebuild or reinstall the program`);
 }
 
 function filesIn(folder: URL): string[] {
