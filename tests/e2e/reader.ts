@@ -127,7 +127,7 @@ export class Reader {
       if (ask) await this.#bet(ask, answersOf(file)[i + 1] ?? 0);
       else if (quiz) await this.#quiz(quiz);
       else if (task) await this.#work(task.task, act);
-      else if (ends.until || (ends.at_ms && ends.at_ms !== ends.from_ms)) await this.finish();
+      else if (ends.at_ms || ends.until) await this.finish();
       await this.look(`${i + 1}`);
       if (i + 1 < guide.length) await this.#on();
     }

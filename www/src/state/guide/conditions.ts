@@ -39,11 +39,17 @@ const EXCEEDED: Record<string, string> = {
 };
 
 /** Counters only rise, so once one of these fails, the goal can no longer be met. */
-export function limitsOf({ until }: Step): { when: Predicate; say: string }[] {
+export function limitsOf({ until, do: task }: Step): { when: Predicate; say: string }[] {
   return (until ? partsOf(until) : []).flatMap((part) => {
     const { name = '', equals, at_most = equals } = (part as { counter?: Counter }).counter ?? {};
     if (at_most === undefined) return [];
+    // The author's feedback on exceeding this very limit replaces the general message.
+    const own = task?.feedback?.find(({ when }) => {
+      const { counter } = when as { counter?: Counter };
+      return counter?.name === name && counter.at_least === at_most + 1;
+    });
     const reason = EXCEEDED[name] ?? 'More has happened than the task allows.';
-    return { when: { counter: { name, at_most } }, say: `${reason} Choose “Restart step”.` };
+    const say = own?.say ?? `${reason} Choose “Restart step”.`;
+    return { when: { counter: { name, at_most } }, say };
   });
 }
