@@ -10,6 +10,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { inRoot, pkg, root } from '../../tools/lib/paths.mjs';
 import { apiTests } from './api.mjs';
+import { labTests } from './lab.mjs';
 
 const place = mkdtempSync(join(tmpdir(), 'package-'));
 after(() => rmSync(place, { recursive: true, force: true }));
@@ -94,6 +95,8 @@ apiTests(join(place, 'file'), run);
 
 const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs');
 const TOO_LARGE = inRoot('tests/limits/too-large.json');
+
+labTests(PROGRAM, place);
 
 test('run accepts $schema, and exits 2 with advice above its memory limit', () => {
   const limited = (file, mib, input) =>
