@@ -58,7 +58,7 @@ pub fn guides() -> Vec<Row> {
             &task_with(r#""solution": [{ "at_ms": 9, "heal": {} }, { "at_ms": 8, "heal": {} }]"#),
             "guide[0].do.solution[1].at_ms",
             "8",
-            "9, where the run is",
+            "9 (the time reached so far)",
         ),
         step(
             &task_with(&format!(r#""progress": [{good}, {unknown}]"#)),
@@ -78,7 +78,7 @@ pub fn guides() -> Vec<Row> {
         step(r#""paper": "§4.6""#, "guide[0].paper", "§4.6", "such as"),
         step(r#""look": { "view": "pie" }"#, "guide[0].look.view", "pie", "membership"),
         step(r#""look": { "speed_ms": 0 }"#, "guide[0].look.speed_ms", "0", "from 0.1"),
-        step(r#""from_ms": 9, "at_ms": 8"#, "guide[0].at_ms", "8", "9, where the run is"),
+        step(r#""from_ms": 9, "at_ms": 8"#, "guide[0].at_ms", "8", "9 (the time reached so far)"),
         step(r#""at_ms": 1001"#, "guide[0].at_ms", "1001", "1000 (until_ms)"),
         step(r#""with": { "w": 4 }"#, "guide[0].with.w", "4", "N is 3"),
         step(task, "guide[0]", "do without until", "until"),

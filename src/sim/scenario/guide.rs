@@ -236,8 +236,7 @@ impl<'s> Checker<'s> {
             let Some(moment) = moment else { continue };
             if !(self.reached_ms..=self.until_ms).contains(&moment.0) {
                 let (from, until) = (plain(self.reached_ms), plain(self.until_ms));
-                let allowed =
-                    format!("{from} (where the previous step ends) to {until} (until_ms)");
+                let allowed = format!("{from} (the time reached so far) to {until} (until_ms)");
                 return Err(BadInput::new(name, plain(moment.0), allowed));
             }
             // A step that has a goal may end long before its last moment.
@@ -288,8 +287,7 @@ impl<'s> Checker<'s> {
             Some(at_ms) if (earliest_ms..=self.until_ms).contains(&at_ms) => Ok(at_ms),
             found => {
                 let (from, until) = (plain(earliest_ms), plain(self.until_ms));
-                let allowed =
-                    format!("{from} (where the previous step ends) to {until} (until_ms)");
+                let allowed = format!("{from} (the time reached so far) to {until} (until_ms)");
                 Err(BadInput::new("at_ms", found.map_or("nothing".into(), plain), allowed))
             }
         }

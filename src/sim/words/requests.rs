@@ -1,5 +1,7 @@
 //! Chooses the captions for a client's request and for its result.
 
+use std::fmt::Display;
+
 use super::captions;
 use crate::base::id::NodeId;
 use crate::base::prose::{count, list};
@@ -43,7 +45,7 @@ pub fn result(world: &World, op: &OpRecord) -> String {
     }
 }
 
-fn read(request: &String, op: &OpRecord) -> String {
+fn read(request: &dyn Display, op: &OpRecord) -> String {
     match &op.versions[..] {
         [] if op.is_stale => captions::read_stale_nothing(request),
         _ if op.is_stale => captions::read_stale(request),
@@ -57,7 +59,7 @@ fn read(request: &String, op: &OpRecord) -> String {
 }
 
 /// Mentions a fallback node only if its acknowledgement was one of the W that formed the quorum.
-fn write(world: &World, request: &String, op: &OpRecord) -> String {
+fn write(world: &World, request: &dyn Display, op: &OpRecord) -> String {
     let name = |node: NodeId| world.setup().name(node).to_owned();
     let quorum = op.quorum(world.setup().config.quorum);
     let (fallbacks, replicas): (Vec<_>, Vec<_>) =
