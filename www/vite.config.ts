@@ -8,8 +8,12 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 
 /** What is loaded when somebody asks for it goes by this name, and is weighed apart. */
 const LATER = 'assets/later-[name]-[hash].js';
-/** Workers that wait for a click. */
-const LATER_WORKERS = ['experiments-worker', 'lab-worker'];
+const FIRST = 'assets/[name]-[hash].js';
+/** The workers that every ring starts. */
+const FIRST_WORKERS = /\/(engine\/worker|painter-worker)\.ts$/;
+/** These belong to the site's page or to the embedded element, not to both. */
+const ENTRY_FILES =
+  /\/www\/(index\.html|src\/(main\.ts|elsewhere\.ts|document\.css))|modulepreload/;
 
 /** Of these, and no other texts, a line's end and indent may become one space. */
 const MARKUP = new Set(['html', 'svg', 'css']);
@@ -55,8 +59,11 @@ export default defineConfig({
     },
     rolldownOptions: {
       output: {
-        // The element is in every page, though a chunk of its own.
-        chunkFileNames: ({ name }) => (name === 'element' ? 'assets/[name]-[hash].js' : LATER),
+        // One file for all that the first screen needs: each further file costs a round trip.
+        codeSplitting: {
+          groups: [{ name: 'core', tags: ['$initial'], test: (id) => !ENTRY_FILES.test(id) }],
+        },
+        chunkFileNames: ({ name }) => (['element', 'core'].includes(name) ? FIRST : LATER),
       },
     },
   },
@@ -65,8 +72,7 @@ export default defineConfig({
     format: 'es',
     rolldownOptions: {
       output: {
-        entryFileNames: ({ name }) =>
-          LATER_WORKERS.includes(name) ? LATER : 'assets/[name]-[hash].js',
+        entryFileNames: ({ facadeModuleId: id }) => (FIRST_WORKERS.test(id ?? '') ? FIRST : LATER),
         chunkFileNames: LATER,
       },
     },
