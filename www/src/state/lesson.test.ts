@@ -3,6 +3,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { captionEvents } from './caption';
 import type { Step } from './content/format';
+import { LESSONS } from './content/lessons';
 import { openApp } from './test-engine';
 import { clickOn } from './ways';
 
@@ -164,3 +165,17 @@ test('a caption tells only of the step’s own time and key', async () => {
   const events = captionEvents(app).filter(({ op }) => op);
   expect(new Set(events.map(({ op }) => op))).toEqual(new Set(['p2']));
 });
+
+test.each(LESSONS)(
+  'a clicker passes lesson $number, and Show me solves it',
+  async (lesson) => {
+    const { guide } = app;
+    await guide.open(lesson.scenario);
+    while (!guide.isLast || guide.phase !== 'over') await clickOn(app);
+    for (const [at, step] of guide.steps.entries()) {
+      expect(guide.traceAt(at)?.ending).toBe(step.do && 'shown');
+      expect(guide.traceAt(at)?.truth).not.toBe(-1);
+    }
+  },
+  120_000,
+);
