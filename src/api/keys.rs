@@ -73,6 +73,8 @@ api! {
         pub via: Option<String>,
         pub context: Option<String>,
         pub version: [Version; 1],
+        /// The write's own identifier, such as `C:99`.
+        pub dot: String,
         /// The indices in `made` of the versions that this one directly supersedes.
         pub covers: Vec<usize>,
         pub holders: Vec<LineageHolder>,

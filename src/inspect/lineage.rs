@@ -35,6 +35,7 @@ pub fn lineage(world: &World, name: &str) -> api::Lineage {
             via: via.map(str::to_owned),
             context: op.context_of.clone(),
             version: [describe::version(world, version)],
+            dot: format!("{}:{}", world.actor_name(version.dot.actor), version.dot.counter),
             covers: parents(world, made, &holders, at),
             holders: holding(&holders, version),
         }

@@ -35,6 +35,7 @@ for (const [i, lesson] of LESSONS.entries()) {
       await expect(page.locator('.guide .desk')).toHaveCount(0);
     };
     await reader.take(lesson, ACTS[number] ?? showMe);
-    await expect(reader.ring.button('Next lesson')).toBeVisible();
+    const onward = lesson === LESSONS.at(-1) ? 'All lessons' : 'Next lesson';
+    await expect(reader.ring.button(onward)).toBeVisible();
   });
 }

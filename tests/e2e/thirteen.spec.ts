@@ -22,7 +22,8 @@ for (const lesson of LESSONS) {
     };
     await reader.take(lesson, act);
     expect(isSeen).toBe(true);
-    await expect(reader.ring.button('Next lesson')).toBeVisible();
+    const onward = lesson === LESSONS.at(-1) ? 'All lessons' : 'Next lesson';
+    await expect(reader.ring.button(onward)).toBeVisible();
     if (!lesson.file.startsWith('06')) return;
     await reader.ring.button('Open the lab').click();
     await expect(reader.ring.button('Check')).toBeVisible();

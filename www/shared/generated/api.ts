@@ -356,6 +356,10 @@ export interface LineageEntry {
     context: string | null;
     version: [Version];
     /**
+     * The write's own identifier, such as `C:99`.
+     */
+    dot: string;
+    /**
      * The indices in `made` of the versions that this one directly supersedes.
      */
     covers: number[];

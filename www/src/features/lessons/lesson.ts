@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { paperLink, type Step } from '../../state/content/format';
-import { lessonOf } from '../../state/content/lessons';
+import { lessonAfter, lessonOf } from '../../state/content/lessons';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import styles from './lesson.css?inline';
@@ -40,6 +40,8 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   // A class does its tasks in Explore, whose controls the presenter screen would hide.
   const isWall = guide.isPresented && (phase !== 'task' || !app.ui.room);
   const isTextOnly = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  // A guide without a recap ends with its scenario's note.
+  const hasNote = guide.isLast && phase === 'over' && !steps.some((one) => one.recap);
   const classes = [
     isWall ? 'wall' : guide.isPresented && 'shown',
     guide.isPresented && speaker.isDark && 'dark',
@@ -57,7 +59,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     <p class="told" role="status">${withTerms(app.ui, step.say, section(step))}</p>
     ${recap(app, step)} ${question(app, step)} ${task(app, step)} ${controls}
     ${app.ui.room?.votes?.() ?? nothing} ${labOffer(app)}
-    ${guide.isLast && phase === 'over' ? html`<p class="source">${scenario.note}</p>` : nothing}
+    ${hasNote ? html`<p class="source">${scenario.note}</p>` : nothing}
     ${buttons(app, step)}</section>`;
 }
 
@@ -111,7 +113,8 @@ function buttons(app: Deps, step: Step): TemplateResult {
   // On the way to a question or a task, nothing is running yet.
   const hasBegun = step.do ? trace?.ending : !step.ask || (trace?.bet ?? null) !== null;
   const hasEnd = phase === 'playing' && isRunning && hasBegun;
-  const label = hasEnd ? 'To the end' : isLast && phase === 'over' ? 'Next lesson' : 'Next';
+  const after = lessonAfter(guide.scenario) ? 'Next lesson' : 'All lessons';
+  const label = hasEnd ? 'To the end' : isLast && phase === 'over' ? after : 'Next';
   const { wait_ms } = app.going;
   const again = isRunning ? againLabel(app, step) : '';
   const next = html`<button class="go ${wait_ms ? 'soon' : ''}"

@@ -3,7 +3,7 @@
  * node can see it.
  */
 
-import { html, svg, type TemplateResult } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import { MEMBERS_MAX, type Question } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import { count } from '../../state/text';
@@ -64,7 +64,12 @@ class Membership implements View {
 
   /** For each node, how many milliseconds ago it heard of each other. */
   get #ages(): (number | null)[][] {
-    return this.#app.run.snap?.answers?.ages ?? [];
+    return (this.#hasHeartbeats && this.#app.run.snap?.answers?.ages) || [];
+  }
+
+  /** Local failure detection uses only a node's own requests. */
+  get #hasHeartbeats(): boolean {
+    return this.#app.run.source.config?.failure_detection !== 'local';
   }
 
   template(): TemplateResult {
@@ -94,7 +99,7 @@ class Membership implements View {
       <ul class="key">
         <li>${pip('up')} up</li><li>${pip('suspect')} suspect</li><li>${pip('unknown')} unknown</li>
         <li><i></i> differs from the truth</li>
-        <li>seconds since the last heartbeat</li>
+        ${this.#hasHeartbeats ? html`<li>seconds since the last heartbeat</li>` : nothing}
       </ul></div>${this.#spread(nodes)}</div>`;
   }
 

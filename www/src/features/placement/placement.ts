@@ -41,7 +41,8 @@ function scheme({ run }: Deps, { name, rows, expected }: Scheme, longest: number
   return html`<section><h3>${name}</h3>
     <p class="result"><b>${Math.round((moved / keys) * 100)}%</b>
       ${figure(moved)} of ${figure(keys)} keys move <small>On average ${expected}</small></p>
-    <ul>${rows.slice(0, SMALL_RING).map(bar)}</ul><p class="where">${destinations(rows)}</p></section>`;
+    <ul>${rows.slice(0, SMALL_RING).map(bar)}</ul>
+    <p class="where">${destinations(rows)}</p></section>`;
 }
 
 function comparison(app: Deps, { modulo, consistent, is_sample }: PlacementComparison) {

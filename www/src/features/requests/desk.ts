@@ -10,7 +10,7 @@ import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
 import { outcome } from '../../ui/outcome';
 
-type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
+type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'guide'>;
 
 const PUT = 0;
 const GET = 3;
@@ -27,6 +27,8 @@ export class Desk {
   #via = '';
   /** A context that people chose; null while the desk offers one. */
   #chosen: string | null = null;
+  /** The lesson's step whose key was last filled in. */
+  #step: unknown;
 
   constructor(app: Deps) {
     this.#app = app;
@@ -46,6 +48,7 @@ export class Desk {
   }
 
   template(): TemplateResult {
+    this.#followLesson();
     const { off } = this.#app.ui.room ?? {};
     if (off) return html`<p class="desk" role="status">${off}</p>`;
     return html`<form class="desk" aria-label="Request form" @submit=${this.#submit}>
@@ -65,6 +68,16 @@ export class Desk {
       </div>
       ${this.#op === 'put' ? this.#shelf() : nothing} ${this.#answers()}
     </form>`;
+  }
+
+  /** A task starts with its own key in the form. */
+  #followLesson(): void {
+    const { step, isLesson } = this.#app.guide;
+    if (step === this.#step) return;
+    this.#step = step;
+    if (!isLesson || !step?.do) return;
+    this.#key = step.look?.key ?? CART;
+    this.#chosen = null;
   }
 
   #choice(op: OpView['kind']): TemplateResult {

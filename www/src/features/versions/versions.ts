@@ -171,13 +171,16 @@ class Versions implements View {
     const show = () => this.#app.ui.select({ tab: 'op', op, key: this.#key });
     const value = isCovered ? html`<s>${content(version)}</s>` : content(version);
     const ending = { ok: '', pending: ', pending' }[outcome as string] ?? `, ${outcome}`;
+    const time = duration(at_ms).replace(' ', '\u00a0');
+    // The highest counters of a dotted clock would suggest an order that does not exist.
+    const isDotted = this.#app.run.versioning === 'dotted';
     const route = `via ${via ?? 'no node'}`;
     const origin = isLearn(this.#app)
-      ? `Written ${route} at ${duration(at_ms)}${context ? '' : ', with no context'}`
+      ? `Written ${route} at ${time}${context ? '' : ', with no context'}`
       : `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}`;
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
       <span class="val">${value}</span>
-      ${this.#clock(version, beside, isLow)}
+      ${isDotted ? html`<code>dot ${made.dot}</code>` : this.#clock(version, beside, isLow)}
       <span class="cf">${origin}${ending}</span>
       <span class="held">${this.#held(made)}</span></button>`;
   }
