@@ -34,10 +34,6 @@ export class ViewBox {
     this.#host = host;
     app.playback.drawers.add((realMs) => this.#view?.draw?.(realMs));
     app.ui.questions = () => this.#view?.questions?.() ?? {};
-    app.ui.on('opened', () => {
-      const row = VIEWS.find((one) => one.opensFor?.(app.run.source));
-      if (row && isLearn(app)) app.ui.showView(row.id);
-    });
   }
 
   /** The tabs; their arrows move as in any list of tabs. */
@@ -87,6 +83,9 @@ export class ViewBox {
 
   /** After each render of the page. */
   rendered(): void {
+    const { run, ui } = this.#app;
+    const own = isLearn(this.#app) && VIEWS.find((one) => one.opensFor?.(run.source));
+    if (own && ui.view !== own.id) ui.showView(own.id);
     const row = this.#chosen();
     const list = this.#list();
     const hasMore = list !== null && list.scrollWidth > list.clientWidth + 1;
@@ -129,7 +128,7 @@ export class ViewBox {
 
   /** Leaves a view that somebody has asked for, to the one before; false where none is open. */
   leave(): boolean {
-    if (!this.#chosen().isAskedFor) return false;
+    if (!this.#chosen().isAskedFor || this.keys) return false;
     this.#app.ui.showView(this.#before);
     return true;
   }

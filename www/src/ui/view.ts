@@ -64,7 +64,7 @@ export interface ViewRow {
   isAskedFor?: boolean;
   /** It has a tab only while a lesson or a link shows it. */
   isForLessons?: boolean;
-  /** Whether Learn switches to this view when such a scenario is opened. */
+  /** Whether Learn shows this view, and no other, while the scenario is open. */
   opensFor?(scenario: ScenarioJson): boolean;
   /** Its many elements take long to make, so they are kept while another view is open. */
   stays?: boolean;

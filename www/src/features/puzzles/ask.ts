@@ -14,6 +14,7 @@ import { asQuestion, type Claim, type FaultKind, GOALS, noun, type Question } fr
 import { progressOf, sentencesOf, share } from './results';
 import styles from './results.css?inline';
 import { Searcher, SearchTask } from './searcher';
+import { select } from './select';
 
 const KINDS: FaultKind[][] = [
   ['crash'],
@@ -164,12 +165,9 @@ class BreakIt implements View {
         <button class="go" @click=${() => this.#show(result)}>Show me</button></div>`;
   }
 
-  #defend(question: Question, at_most: number): TemplateResult {
-    this.#defence ??= new Defence(
-      { ...question, search: { ...question.search, at_most } },
-      this.#searcher,
-      this.#changed,
-      (_, result) => this.#show(result),
+  #defend(question: Question, faults: number): TemplateResult {
+    this.#defence ??= new Defence(question, faults, this.#searcher, this.#changed, (_, result) =>
+      this.#show(result),
     );
     return this.#defence.template();
   }
@@ -189,20 +187,6 @@ class BreakIt implements View {
     };
     ui.guard(open());
   }
-}
-
-function select<T>(
-  label: string,
-  choices: readonly T[],
-  chosen: T | undefined,
-  text: (choice: T) => string,
-  choose: (choice: T) => void,
-): TemplateResult {
-  const change = ({ target }: Event) =>
-    choose(choices[(target as HTMLSelectElement).selectedIndex]!);
-  return html`<select aria-label=${label} @change=${change}>${choices.map(
-    (choice) => html`<option .selected=${choice === chosen}>${text(choice)}</option>`,
-  )}</select>`;
 }
 
 export const view: MakeView = (app) => new BreakIt(app);

@@ -1,6 +1,7 @@
 /** The controls below the ring during an attempt: the allowed faults, and the way forward. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { isBackground } from '../../engine/frame';
 import type { App } from '../../state/app';
 import { count } from '../../state/text';
 import { glyphOf } from '../../ui/glyphs';
@@ -81,7 +82,12 @@ export class Controls {
     const names = flights.map(({ kind, from, to }) => `${glyphOf(kind).name} ${from} → ${to}`);
     if (names.length > 3) return `${time}: ${count(names.length, 'message')} are in flight.`;
     if (names.length) return `${time}: in flight: ${names.join(', ')}.`;
-    return `${time}: nothing is in flight${waiting ? ', and a request is still waiting' : ''}.`;
+    const { frame } = this.app.run;
+    const isLost = (_: unknown, i: number) =>
+      frame.lostDied(i) > frame.now && !isBackground(frame.lostKind(i));
+    const lost = Array.from({ length: frame.lost }).filter(isLost).length;
+    const state = lost ? `the network loses ${count(lost, 'message')}` : 'nothing is in flight';
+    return `${time}: ${state}${waiting ? ', and a request is still waiting' : ''}.`;
   }
 
   #faults(): TemplateResult {

@@ -1,11 +1,13 @@
 /** Change the settings, let the search attack both rings, and compare the price. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
 import type { SearchAnswer } from '../../../shared/search';
 import { sign } from '../../ui/sign';
 import { faultCount, type Question } from './question';
 import { progressOf, runsOf, share } from './results';
 import { type Searcher, SearchTask } from './searcher';
+import { select } from './select';
 
 type Value = string | number | boolean;
 
@@ -51,9 +53,10 @@ export class Defence {
   readonly #before: SearchTask;
   readonly #after: SearchTask;
 
-  /** `question` has the budget of the attack. `show` opens a counterexample. */
+  /** The attack starts with `faults` faults, and can rise to the question's budget. */
   constructor(
     private readonly question: Question,
+    private faults: number,
     searcher: Searcher,
     private readonly changed: () => void,
     private readonly show: (question: Question, result: SearchAnswer) => void,
@@ -71,10 +74,11 @@ export class Defence {
     event.preventDefault();
     if (this.#after.isRunning || this.#before.isRunning) return;
     const isComplete = (result: SearchAnswer | null) => result && !this.#wasStopped;
+    const options = { exhaustive: true, at_most: `${this.faults}` };
     this.#wasStopped = false;
-    const after = await this.#after.start(this.#defended, { exhaustive: true });
+    const after = await this.#after.start(this.#defended, options);
     if (!isComplete(after) || this.#before.result) return;
-    if (!isComplete(await this.#before.start(this.question, { exhaustive: true }))) {
+    if (!isComplete(await this.#before.start(this.question, options))) {
       this.#before.reset();
       this.changed();
     }
@@ -91,30 +95,41 @@ export class Defence {
   }
 
   template(): TemplateResult {
-    const { faults, at_most, puzzle } = this.question.search;
+    const { puzzle } = this.question.search;
     const advice = html`<details><summary>Which setting?</summary>${puzzle?.defence}</details>`;
     return html`<form class="defence" aria-labelledby="defence-title" @submit=${this.#attack}>
       <h3 id="defence-title">Now defend the ring</h3>
-      <p>Change a setting. The search then attacks with up to ${faultCount(faults, at_most)}.</p>
+      <p>Change a setting, and let the search attack again.</p>
       <div class="fields">${settingsOf(this.question).map((setting) => this.#field(setting))}</div>
-      <button class="btn">Attack again</button>
+      <div class="fields"><button class="btn">Attack again</button>${this.#strength()}</div>
       ${progressOf(this.#after, this.#stop)} ${progressOf(this.#before, this.#stop)}
       <div role="status">${this.#outcome()}</div>
       ${puzzle?.defence ? advice : nothing}
     </form>`;
   }
 
+  #strength(): TemplateResult {
+    const { faults: kinds, at_most } = this.question.search;
+    const counts = Array.from({ length: at_most + 1 }, (_, i) => i);
+    const choose = (faults: number) => {
+      this.faults = faults;
+      this.close();
+      this.changed();
+    };
+    const text = (n: number) => `with up to ${faultCount(kinds, n)}`;
+    const choices = counts.filter((n) => n > 0 || n === this.faults);
+    return select('Strength of the attack', choices, this.faults, text, choose);
+  }
+
   #field({ name, label, initial, choices }: Setting): TemplateResult {
-    const value = this.#changes[name] ?? initial;
-    const choose = ({ target }: Event) => {
-      const [chosen = initial] = choices[(target as HTMLSelectElement).selectedIndex] ?? [];
-      this.#changes = { ...this.#changes, [name]: chosen };
+    const chosen = choices.find(([value]) => value === (this.#changes[name] ?? initial));
+    const choose = ([value]: [Value, string]) => {
+      this.#changes = { ...this.#changes, [name]: value };
       this.#after.reset();
       this.changed();
     };
-    return html`<label>${label} <select aria-label=${label} @change=${choose}>${choices.map(
-      ([choice, text]) => html`<option .selected=${choice === value}>${text}</option>`,
-    )}</select></label>`;
+    const field = select(label, choices, chosen, ([, text]) => text, choose);
+    return html`<label>${label} ${field}</label>`;
   }
 
   #outcome(): TemplateResult | typeof nothing {
@@ -140,13 +155,24 @@ function price(before: SearchAnswer, after: SearchAnswer): TemplateResult {
   const row = (title: string, of: (result: SearchAnswer) => number) =>
     html`<tr><th scope="row">${title}</th><td>${share(of(before), before)}</td>
       <td>${share(of(after), after)}</td></tr>`;
-  const [was, is] = [before, after].map((one) => one.runs_with_failed_request / runsOf(one));
-  const change = Math.round(100 * is!) - Math.round(100 * was!);
-  const comparison = change > 0 ? 'more often' : change < 0 ? 'less often' : 'about as often';
-  return html`<table class="price">
-    <caption>The price: under these faults, requests fail ${comparison}.</caption>
+  return html`<table class="price" ${ref(reveal)}>
+    <caption>${comparison(before, after)}</caption>
     <thead><tr><th scope="col">Runs in which</th><th scope="col">Before</th>
       <th scope="col">After</th></tr></thead>
     <tbody>${row('the attack works', (one) => one.runs_broken)}
       ${row('a request fails', (one) => one.runs_with_failed_request)}</tbody></table>`;
+}
+
+/** The searches differ in their number of runs, so the count and the share must agree. */
+function comparison(before: SearchAnswer, after: SearchAnswer): string {
+  const failed = (one: SearchAnswer) => one.runs_with_failed_request;
+  const percent = (one: SearchAnswer) => Math.round((100 * failed(one)) / runsOf(one));
+  const trend = [failed, percent].reduce((sum, of) => sum + Math.sign(of(after) - of(before)), 0);
+  if (trend === 2) return 'The price: under these faults, requests fail more often.';
+  return `Under these faults, requests fail ${trend === -2 ? 'less often' : 'about as often'}.`;
+}
+
+/** The table is not in the page yet when this is called. */
+function reveal(table?: Element): void {
+  if (table) requestAnimationFrame(() => table.scrollIntoView({ block: 'nearest' }));
 }

@@ -167,21 +167,20 @@ export class Play {
     return html`<div class="helps">
         <button class="btn" aria-expanded=${this.#isHinted} @click=${hint}>Hint</button>
         <button class="btn" @click=${this.#showMe}>Show me</button>${startOver}</div>
-      <p class="puzzle-hint" role="status">${this.#isHinted ? texts?.hint : nothing}</p>
+      <p role="status">${this.#isHinted ? texts?.hint : nothing}</p>
       ${this.#wantsSolution || this.#best.error ? progressOf(this.#best) : nothing}
       ${steps(faultsOf(question).map(({ at_ms, text }) => `${Math.round(at_ms)} ms: ${text}`))}`;
   }
 
-  /** The attack uses as many faults as the best known counterexample. */
+  /** The first attack uses as many faults as the best known counterexample. */
   #defend(): Defence {
-    const at_most = this.#best.result?.faults?.length ?? faultsOf(this.attempt.question).length;
+    const faults = this.#best.result?.faults?.length ?? faultsOf(this.attempt.question).length;
     this.#defence ??= new Defence(
-      { ...this.#question, search: { ...this.#question.search, at_most } },
+      this.#question,
+      faults,
       this.searcher,
       this.#changed,
-      (defended, result) => {
-        this.ways.open(solutionOf({ ...defended, search: this.#question.search }, result));
-      },
+      (defended, result) => this.ways.open(solutionOf(defended, result)),
     );
     return this.#defence;
   }

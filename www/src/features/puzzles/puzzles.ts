@@ -50,6 +50,7 @@ export class Puzzles implements ControllingView {
       kill: ifOpen(() => this.#kill()),
     };
     app.ui.layout = 'learn';
+    if (app.guide.isLesson) app.guide.close();
     app.ui.on('opened', this.#opened);
     app.ui.guard(app.playback.pause());
     if (attempt.question.search.puzzle) this.#enter();
