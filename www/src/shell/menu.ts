@@ -13,7 +13,7 @@ import type { App } from '../state/app';
 import type { Group } from '../state/content/catalogue';
 import type { Lesson } from '../state/content/lessons';
 import type { Offer } from '../state/content/scenarios';
-import { isLearn } from '../state/layout';
+import { canLearn, isLearn } from '../state/layout';
 import { knownRings } from '../state/rings';
 import { notLoaded } from '../state/text';
 import { ARTICLE, GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
@@ -111,12 +111,12 @@ export class ScenarioMenu {
     const [begin, behaviours, traces] = [[all.OPENING], all.BEHAVIOURS, all.TRACES].map(found);
     const others = found([all.OTHERS]);
     const lessons = fitting(all.LESSONS, this.#search);
-    const lab = this.#lab();
+    const tasks = [...this.#puzzles(), ...this.#lab()];
     const many =
-      [begin, behaviours, traces, others, lessons, lab].flat().length + this.#fitting().length;
+      [begin, behaviours, traces, others, lessons, tasks].flat().length + this.#fitting().length;
     const own = html`${this.#part('Start here', begin ?? [])}
       ${this.#ways.own.rows(this.#search, this.close)}`;
-    const course = [lessonsPart(this.#app, lessons, this.#learn), lab];
+    const course = [lessonsPart(this.#app, lessons, this.#learn), tasks];
     return html`${isLearn(this.#app) ? [this.#firstMinute(), course, own] : [own, course]}
       ${this.#part('Mechanisms from the paper', behaviours ?? [])}
       ${this.#part('Well-known failures', traces ?? [])} ${this.#part('More scenarios', others)}
@@ -134,6 +134,18 @@ export class ScenarioMenu {
     };
     return html`<button class="offer" @click=${open}><b>The first minute</b>
       <span>A write survives the failure of a replica.</span></button>`;
+  }
+
+  #puzzles(): TemplateResult[] {
+    const { name = '', title = '' } = VIEWS.find(({ id }) => id === 'puzzles') ?? {};
+    if (!canLearn(this.#app) || !this.#fits(`${name} ${title}`)) return [];
+    const open = () => {
+      this.#app.ui.showView('puzzles');
+      this.close();
+    };
+    return [
+      html`<button class="offer" @click=${open}><b>${name}</b><span>${title}</span></button>`,
+    ];
   }
 
   #lab(): TemplateResult[] {
@@ -176,15 +188,17 @@ export class ScenarioMenu {
 
   /** Views that are asked for, of this very run, and experiments that are played aside. */
   #fitting() {
-    const views = VIEWS.filter((row) => row.isAskedFor).map(({ id, name, title }) => ({
-      ...{ title: name, about: title },
-      open: () => {
-        // These views need the timeline.
-        this.#app.ui.layout = 'explore';
-        this.#app.ui.showView(id);
-        this.close();
-      },
-    }));
+    const views = VIEWS.filter((row) => row.isAskedFor && row.id !== 'puzzles').map(
+      ({ id, name, title }) => ({
+        ...{ title: name, about: title },
+        open: () => {
+          // These views need the timeline.
+          this.#app.ui.layout = 'explore';
+          this.#app.ui.showView(id);
+          this.close();
+        },
+      }),
+    );
     const played = EXPERIMENTS.map(({ name, title, about }) => ({
       ...{ title, about },
       open: () => this.#ways.experiment(name),
