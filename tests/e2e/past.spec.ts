@@ -30,7 +30,7 @@ test('a count leads to the stale read, which looks stale', async ({ page }) => {
     'true',
   );
   await expect(page.getByRole('tabpanel')).toContainText(
-    'a put that was accepted before is missing',
+    'this read missed an acknowledged write',
   );
   await expect(page.locator('.stale .card')).toBeVisible();
   expect((await face(page, (face) => face.state())).now_ms).toBeLessThan(5000);
@@ -59,6 +59,6 @@ test('on a phone the pace is beside Play, and the ring can have the page', async
   const before = await wide();
   await ring.button('Details').click();
   await expect.poll(wide).toBeGreaterThan(before * 1.2);
-  await page.getByRole('tab', { name: 'Request', exact: true }).click();
+  await page.getByRole('tab', { name: 'Client', exact: true }).click();
   await expect(ring.button('Send')).toBeVisible();
 });

@@ -16,12 +16,18 @@ const CLIENTS_MAX = 2;
 /** Load bars appear once a node stores this many keys. */
 const MANY_KEYS = 10;
 
+/** A generated load writes bytes, which arrive as base64 or with unprintable characters. */
+const readable = (value: Version['value']): string =>
+  typeof value === 'object' || /(?!\s)\p{Cc}|\ufffd/u.test(value ?? '')
+    ? '(binary)'
+    : valueText(value);
+
 function valueLines(versions: readonly Version[], hasClocks: boolean): Line[] {
   if (versions.length === 0) return [{ kind: 'datum', text: 'empty' }];
   if (versions.length > VERSIONS_MAX)
     return [{ kind: 'datum', text: `${versions.length} versions` }];
   return versions.flatMap(({ value, clock }): Line[] => {
-    const line: Line = { kind: 'datum', text: valueText(value) };
+    const line: Line = { kind: 'datum', text: readable(value) };
     return hasClocks ? [line, { kind: 'detail', text: `[${clockText(clock)}]` }] : [line];
   });
 }
@@ -101,7 +107,7 @@ export function clientLabel(name: string, ops: readonly OpView[]): ClientLabel {
   const values: Line[] =
     written === undefined
       ? valueLines(seen?.versions ?? [], false)
-      : [{ kind: 'datum', text: written }];
+      : [{ kind: 'datum', text: readable(written) }];
   return {
     op,
     of: name,
