@@ -29,9 +29,7 @@ test('a count leads to the stale read, which looks stale', async ({ page }) => {
     'aria-selected',
     'true',
   );
-  await expect(page.getByRole('tabpanel')).toContainText(
-    'this read missed an acknowledged write',
-  );
+  await expect(page.getByRole('tabpanel')).toContainText('this read missed an acknowledged write');
   await expect(page.locator('.stale .card')).toBeVisible();
   expect((await face(page, (face) => face.state())).now_ms).toBeLessThan(5000);
 });
