@@ -35,7 +35,7 @@ function scheme({ run }: Deps, { name, rows, expected }: Scheme, longest: number
   const [keys, moved] = [sum(rows, (row) => row.keys), sum(rows, movedOf)];
   const width = (part: number) => `width:${(part / longest) * 100}%`;
   const bar = (row: NodeMoves) => html`<li>${nodeTag(run, row.node)}
-    <span class="track" aria-hidden="true"><i class="moves" .style=${width(movedOf(row))}></i
+    <span class="track" aria-hidden="true"><i class="moving" .style=${width(movedOf(row))}></i
       ><i .style=${width(row.keys - movedOf(row))}></i></span>
     <small>${movedOf(row)}<span class="unseen"> keys move out</span> of ${row.keys}</small></li>`;
   return html`<section><h3>${name}</h3>
@@ -54,7 +54,7 @@ function comparison(app: Deps, { modulo, consistent, is_sample }: PlacementCompa
   ];
   return html`<h2>From ${count(nodes, 'node')} to ${nodes + 1}: which keys change owner?</h2>
     <div class="schemes">${schemes.map((one) => scheme(app, one, longest))}</div>
-    <p class="key"><i class="moves"></i> moves <i></i> stays
+    <p class="key"><i class="moving"></i> moves <i></i> stays
       <span>${is_sample ? 'Sample keys' : 'This run’s keys'}, hashed with MD5${
         nodes > SMALL_RING ? `; the first ${SMALL_RING} nodes are drawn` : nothing
       }</span></p>`;
