@@ -119,7 +119,7 @@ test('axe finds nothing in an experiment, in every theme', async ({ page }) => {
   await Playground.open(page);
   await page.getByRole('button', { name: /^Scenario: / }).press('Enter');
   await page.getByRole('button', { name: /^Throughput against machines/ }).press('Enter');
-  await expect(page.getByRole('table', { name: 'What each ring served' })).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Throughput by ring size' })).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).press('Enter');
   expect(await violations(page), 'dark').toEqual([]);
   for (const theme of ['light', 'projector']) {

@@ -139,7 +139,7 @@ test('what is asked for and is not there is told, to people and to the page', as
     element.scenario = 'no-such-thing';
     return error;
   });
-  expect(told).toContain('scenario: found no-such-thing, allowed a name of the menu');
+  expect(told).toContain('scenario: found no-such-thing, allowed a built-in name');
   await page.evaluate(() => {
     const element = document.querySelector('dynamo-playground') as DynamoPlaygroundElement;
     element.scenario =
