@@ -64,7 +64,7 @@ test('a large ring that is cut in two tells of the wrong ones by their number', 
   const cut = { from: names.slice(0, 100), to: names.slice(100) };
   const script = [{ at_ms: 1000, cut }];
   await ring.at({ version: 1, config, until_ms: UNTIL_MS, script }, 8000);
-  await expect(page.getByRole('list', { name: 'Beliefs' })).toContainText('of 200 nodes');
+  await expect(page.getByRole('list', { name: 'Beliefs' })).toContainText('see 200 nodes');
   await expect(page.locator('.lanes')).toContainText('100 nodes | 100 nodes');
   await expect(page.locator('.ring .wrong')).toHaveCount(1);
   await page.getByRole('tab', { name: 'Tables' }).press('Enter');

@@ -132,6 +132,7 @@ test('a task that is half done stays half done after a reload, and says when it 
   const kill = async (name: string) => {
     await ring.node(name).click();
     await ring.button(`Kill ${name}`).click();
+    await expect(ring.node(name)).toHaveAccessibleName(/crashed/);
   };
   await toTask(lesson);
   await kill('B');

@@ -134,8 +134,10 @@ test('the editor completes, explains, marks a failed expect and records actions'
   await expect(text.getByRole('alert')).toBeVisible();
   await page.keyboard.type('p');
   await expect(text.locator('.cm-line.at')).toHaveText('exp');
-  await expect(page.getByRole('option', { name: 'expect' })).toBeVisible();
-  await page.getByRole('option', { name: 'expect' }).click();
+  // The list ignores clicks until it has been refreshed for the last letter.
+  const list = page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)');
+  await list.getByRole('option', { name: 'expect' }).click();
+  await expect(list).toBeHidden();
   await page.keyboard.type('1500');
   await page.keyboard.press('Tab');
   await page.keyboard.insertText('"hints": { "count": 7 }');

@@ -22,7 +22,7 @@ test('by keyboard a ring of five nodes with N 2 is started from the settings', a
   await expect(ring.node('A')).toHaveAccessibleName(/crashed/);
   await opener(page).press('Enter');
   await expect(panel(page)).toBeFocused();
-  await panel(page).getByLabel('nodes').fill('5');
+  await panel(page).getByLabel('nodes', { exact: true }).fill('5');
   await panel(page).getByLabel('N', { exact: true }).fill('2');
   await panel(page).getByLabel('detector').selectOption({ label: 'local: request timeouts only' });
   await panel(page).getByLabel('read repair').press('Space');
@@ -65,7 +65,7 @@ test('a script that a smaller ring cannot play is refused, and can be left out',
   await ring.at(scenario, 600);
   await expect(ring.node('F')).toHaveAccessibleName(/crashed/);
   await opener(page).click();
-  await panel(page).getByLabel('nodes').fill('4');
+  await panel(page).getByLabel('nodes', { exact: true }).fill('4');
   await ring.button('Apply and restart').click();
   await expect(panel(page).getByRole('alert')).toContainText('script[0].crash.node');
   await panel(page).getByLabel('run the scenario’s script, 1 entry').click();
@@ -158,5 +158,5 @@ test('where the last write wins, the card says that no clock decided', async ({ 
   expect(await twoBlindPuts(page, 'last-write-wins')).toEqual(['tea']);
   const key = page.getByRole('tabpanel', { name: 'Key' });
   await expect(key).toContainText('overwritten by');
-  await expect(key).toContainText('the greatest wall-clock stamp of a coordinator wins');
+  await expect(key).toContainText('the latest coordinator timestamp wins');
 });

@@ -97,7 +97,7 @@ test('a scenario that the engine refuses is refused with its words', async ({ pa
   const link = await written(page, { scenario, at_ms: 100 });
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByRole('alert')).toContainText(/link is refused: config\.nodes: found 0/);
+  await expect(page.getByRole('alert')).toContainText(/link is invalid: config\.nodes: found 0/);
   await expect(page.getByRole('button', { name: /^Node F,/ })).toBeVisible();
 });
 
