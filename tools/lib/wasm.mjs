@@ -157,13 +157,13 @@ function envOf(one, target) {
 function building(one, target) {
   const what = ['--lib', '--no-default-features', '--features', one.feature];
   const where = ['--target', wasmTarget, '--target-dir', folderOf(one, target)];
-  const rustc = ['--', ...(one.rustc ?? []), ...(one.feature === 'swarm' ? SIMD : [])];
+  const rustc = ['--', ...(one.rustc ?? []), ...(one.feature === 'peer' ? [] : SIMD)];
   // Cargo skips link-time optimisation if it also builds an rlib.
   const command = ['rustc', '--crate-type', 'cdylib'];
   return [...command, '--profile', one.profile, ...what, ...where, ...rustc];
 }
 
-// SIMD halves the time of a run with a thousand nodes. Only experiments need it.
+// SIMD halves the time of a run with a thousand nodes. Every supported browser has it.
 const SIMD = ['-C', 'target-feature=+simd128'];
 
 // What has one caller is not put into it: a whole node in one function has more locals than any
