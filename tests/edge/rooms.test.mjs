@@ -99,6 +99,7 @@ test('the room is killed and started again: all are back in their seats', async 
 test('a room is opened by this machine’s own page, or with the deployment’s secret', async (t) => {
   const { url } = await DOORS['in a local network'](t);
   assert.equal((await openRoom(url, { origin: url })).status, 201);
+  assert.equal((await openRoom(url, { origin: null })).status, 201);
   assert.equal((await openRoom(url, { origin: 'https://elsewhere.example' })).status, 403);
   const page = await fetch(`${url}/`);
   assert.equal(await page.text(), '<p>The page.</p>');
@@ -110,7 +111,7 @@ test('behind a TLS proxy a room needs the secret, and participants can join it',
   const { url } = await DOORS['in a local network'](t);
   const origin = 'https://class.example';
   const more = { 'X-Forwarded-For': '192.0.2.7', 'X-Forwarded-Host': 'class.example' };
-  for (const request of [{ origin, more }, { more }, { origin: null }]) {
+  for (const request of [{ origin, more }, { more }, { origin: null, more }]) {
     assert.equal((await openRoom(url, request)).status, 401);
   }
   const { status, code, at } = await openRoom(url, { origin, more, secret: SECRET });

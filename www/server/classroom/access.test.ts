@@ -10,8 +10,9 @@ const caller = (headers: Record<string, string | undefined>, address = '127.0.0.
   header: (name) => ({ ...BROWSER, ...headers })[name] ?? null,
 });
 
-test('only a page loaded directly on this machine is local', () => {
+test('only a page or a program that connects directly on this machine is local', () => {
   expect(isLocal(caller({ connection: 'keep-alive' }), DIRECT)).toBe(true);
+  expect(isLocal(caller({ origin: undefined }), DIRECT)).toBe(true);
   expect(isLocal(caller({}, '192.168.1.7'), DIRECT)).toBe(false);
   expect(isLocal(caller({}), PUBLISHED)).toBe(false);
 });
@@ -22,7 +23,8 @@ test.each([
   { forwarded: 'for=192.0.2.7' },
   { via: '1.1 proxy' },
   { connection: 'close' },
-  { origin: undefined },
+  { origin: undefined, connection: 'close' },
+  { origin: undefined, host: 'class.example' },
   { origin: 'http://127.0.0.1:8080' },
   { host: 'class.example', origin: 'http://class.example' },
 ])('a request with %o is not local', (headers) => {

@@ -29,16 +29,16 @@ const PROXY_HEADERS = [
 const isLoopback = (address: string): boolean => /^(::ffff:)?127\.|^::1$/.test(address);
 
 /**
- * Whether the caller is a page that a browser on this machine loaded directly. A proxy can hide
- * itself completely, so nobody is local once the server is known to be behind one.
+ * Whether the caller is a page or a program on this machine that connects directly. A proxy can
+ * hide itself completely, so nobody is local once the server is known to be behind one.
  */
 export function isLocal({ address, header }: Caller, { publicOrigin }: AccessOptions): boolean {
   if (publicOrigin || !isLoopback(address)) return false;
   if (PROXY_HEADERS.some((name) => header(name) !== null)) return false;
-  // nginx adds no header unless it is told to, but it replaces the browser's `keep-alive`.
+  // nginx adds no header unless it is told to, but it replaces the client's `keep-alive`.
   if (/close|upgrade/i.test(header('connection') ?? '')) return false;
-  const origin = header('origin');
-  return origin === `http://${header('host')}` && isAllowed(origin, LOOPBACK);
+  const own = `http://${header('host')}`;
+  return (header('origin') ?? own) === own && isAllowed(own, LOOPBACK);
 }
 
 /** Whether the caller is a page of this server, over HTTP or HTTPS, or no page at all. */
