@@ -245,7 +245,7 @@ fn operations_come_newest_first_and_an_unknown_one_is_refused() {
     good(sim.command(r#"{ "get": { "key": "cart:ann" } }"#));
     let ops = read(sim.ops());
     assert_eq!((&list(&ops)[0], list(&ops).len()), (&read(sim.op("g1")), 2));
-    assert_eq!(bad(sim.op("g7")), r#"no operation is called "g7""#);
+    assert_eq!(bad(sim.op("g7")), r#"there is no operation named "g7""#);
 }
 
 #[test]
