@@ -45,7 +45,7 @@ for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
     await first.stop();
 
     await refused(WRONG, /DYNAMO_SECRET differs from the secret stored in/);
-    await refused('g'.repeat(32), /found a character that is not a hex digit/);
+    await refused('g'.repeat(32), /found a non-hex character at position 1/);
     assert.equal(read(file), SECRET);
 
     rmSync(file);

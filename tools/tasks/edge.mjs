@@ -75,7 +75,9 @@ function chooseSecret(file, hasJournals) {
   const given = process.env.DYNAMO_SECRET?.trim().toLowerCase();
   if (given !== undefined && !/^[0-9a-f]{32}$/.test(given)) {
     const found =
-      given.length === 32 ? 'a character that is not a hex digit' : `${given.length} characters`;
+      given.length === 32
+        ? `a non-hex character at position ${given.search(/[^0-9a-f]/) + 1}`
+        : `${given.length} characters`;
     throw new Trouble(`DYNAMO_SECRET: found ${found}, allowed 32 hex digits (0-9, a-f, A-F)`, 2);
   }
   if (existsSync(file)) {
