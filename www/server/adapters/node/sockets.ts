@@ -3,6 +3,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
+import { guarded } from '../../../shared/guard.ts';
 import { isAllowed } from '../../http/origins.ts';
 import { Buckets } from '../../http/rate.ts';
 import {
@@ -93,10 +94,11 @@ function attach(socket: WebSocket, links: Links, link: Link | null): void {
   });
   if (!link) return;
   keepAlive(socket, PING_MS);
-  socket.on('message', (data: Buffer, isBinary: boolean) => {
+  const message = (data: Buffer, isBinary: boolean) =>
     links.message(link, isBinary ? data : data.toString());
-  });
-  socket.on('close', (code) => links.closed(link, code));
+  const closed = (code: number) => links.closed(link, code);
+  socket.on('message', guarded(socket, message));
+  socket.on('close', guarded(socket, closed));
 }
 
 /** Ends a socket from which nothing has come between one ping and the next. */
