@@ -30,7 +30,7 @@ export async function sitIn(app: Deps, root: ShadowRoot | null): Promise<void> {
 
 /** Connects a real node's page to its class, if a room relays the ring's packets. */
 export async function joinClass(app: Deps, link: RingLink, root: ShadowRoot | null): Promise<void> {
-  const code = /\/rooms\/(\d{6})\/ring$/.exec(link.via)?.[1];
+  const code = /\/rooms\/(\d{6})\/ring(\?|$)/.exec(link.via)?.[1];
   if (code) await (await import('./ring')).enter(app, link, code, root);
 }
 
