@@ -16,6 +16,8 @@ macro_rules! api {
 mod events;
 mod experiments;
 mod keys;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod observer;
 mod operator;
 mod peer;
 mod report;

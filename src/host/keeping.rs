@@ -59,6 +59,11 @@ impl Keeping {
         self.journal += bytes;
     }
 
+    /// Returns what the journal adds up to.
+    pub fn stored(&self) -> &Stored {
+        &self.stored
+    }
+
     /// Returns the stored N, R and W.
     pub fn replication(&self) -> Option<Replication> {
         self.stored.replication

@@ -1,6 +1,8 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+mod observer;
 mod operator;
 
 use std::collections::VecDeque;
@@ -15,10 +17,12 @@ use crate::data::view::{View, WEIGHT_ONE};
 use crate::host::actors::ActorNumbers;
 use crate::host::adopt::adopt;
 use crate::host::commit::{Append, Commit, Leaving};
+use crate::host::founders::founding_view;
 use crate::host::journal;
 use crate::host::keeping::Keeping;
 use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start};
+use crate::host::trace::Trace;
 use crate::node::{Node, NodeView};
 use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Newcomer, Notice, Op, Outbox, Recovered,
@@ -50,6 +54,8 @@ pub struct Host {
     counts: Counts,
     actors: ActorNumbers,
     scans: Scans,
+    /// Present only while an observer watches.
+    trace: Option<Box<Trace>>,
 }
 
 /// What was not taken, by reason. Each is a frame but for the last.
@@ -110,6 +116,17 @@ const DRIVER: ClientId = ClientId(0);
 impl Host {
     /// A node with what its journal holds. `seed` must differ from start to start.
     pub fn open(start: Start, journal: &[u8], now: Now, seed: u64) -> Result<Host, BadStart> {
+        Host::open_with_founders(start, journal, now, seed, &[])
+    }
+
+    /// Like [`Host::open`]. A ring that this node founds has all `founders` as its first members.
+    pub(crate) fn open_with_founders(
+        start: Start,
+        journal: &[u8],
+        now: Now,
+        seed: u64,
+        founders: &[String],
+    ) -> Result<Host, BadStart> {
         start.check()?;
         let me = wire::node_id(&start.ring, &start.name);
         let ring = RingId::of(&start.ring, &start.secret);
@@ -128,7 +145,9 @@ impl Host {
         read.stored.view.as_ref().map_or(Ok(()), |view| start.check_against(view))?;
         let stored = adopt(read.stored, start.config.versioning)?;
         let blank = || Rc::new(View::blank(start.partitioning, start.config.n));
-        let view = stored.view.clone().unwrap_or_else(blank);
+        let founds = start.founding == Founding::Found && stored.view.is_none();
+        let founded = founding_view(&start, founders)?.filter(|_| founds).map(Rc::new);
+        let view = stored.view.clone().or(founded.clone()).unwrap_or_else(blank);
         let was_member = view.member(me).is_some();
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
@@ -152,8 +171,10 @@ impl Host {
             counts: Counts::default(),
             actors,
             scans: Scans::new(seed as u32),
+            trace: None,
             start,
         };
+        host.outbox.writes.extend(founded.map(Write::View));
         host.give(now, Input::Wakeup);
         if !was_member && host.start.founding == Founding::Found {
             host.give(now, Input::Admin(Admin::Join(host.newcomer())));
@@ -387,12 +408,19 @@ impl Host {
     }
 
     fn handle(&mut self, now: Now, input: Input) {
+        self.trace.take_if(|trace| trace.has_expired(now.monotonic));
+        if let Some(trace) = &mut self.trace {
+            trace.on_input(&input);
+        }
         self.node.handle(now, input, &mut self.outbox);
         self.empty_outbox(now);
     }
 
     fn empty_outbox(&mut self, now: Now) {
         let out = &mut self.outbox;
+        if let Some(trace) = &mut self.trace {
+            trace.on_output(now.monotonic, out, self.keeping.stored());
+        }
         self.writes.clear();
         for write in out.writes.drain(..) {
             journal::append(&write, &mut self.writes);

@@ -16,10 +16,13 @@
 mod actors;
 mod adopt;
 mod commit;
+mod founders;
 mod keeping;
 mod live;
 mod scan;
 mod start;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod trace;
 
 pub use crate::wire::journal;
 pub use commit::{Append, Leaving, packed};

@@ -4,6 +4,8 @@
 pub mod beliefs;
 pub mod lineage;
 pub mod message;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod observer;
 mod operator;
 pub mod peer;
 pub mod placement;

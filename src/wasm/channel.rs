@@ -25,13 +25,24 @@ impl Channel {
     /// arguments, when something came to an empty inbox. The handle stays reachable until `close`.
     #[wasm_bindgen(unchecked_return_type = "Channel")]
     pub fn open(ring: &str, secret: &str, wake: Option<Function>) -> Result<JsValue, JsError> {
+        Channel::open_topic(ring, secret, "", wake)
+    }
+
+    /// Opens one of a ring's further channels, which `topic` tells apart.
+    #[wasm_bindgen(js_name = openTopic, unchecked_return_type = "Channel")]
+    pub fn open_topic(
+        ring: &str,
+        secret: &str,
+        topic: &str,
+        wake: Option<Function>,
+    ) -> Result<JsValue, JsError> {
         let Some(secret) = Secret::from_hex(secret) else {
             let found = secret.len();
             return Err(JsError::new(&format!(
                 "secret: found {found} bytes, allowed 32 hex digits"
             )));
         };
-        let name = name_of(&RingId::of(ring, &secret));
+        let name = name_of(&RingId::of(ring, &secret)) + topic;
         let opened = Channel::opened(&name, wake).map_err(|error| thrown(&error))?;
         let channel = opened.channel.clone();
         tie(&channel, opened.into())

@@ -3,6 +3,7 @@
 //! JavaScript feeds it and pulls: after a call, or several, it fetches what is to be made durable,
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
+mod observer;
 mod operator;
 
 use std::rc::Rc;
@@ -38,6 +39,17 @@ impl Peer {
     /// Throws when an option, or the journal, is not what it must be. Nothing was changed then.
     #[wasm_bindgen(constructor)]
     pub fn new(options: &str, journal: &[u8]) -> Result<Peer, JsError> {
+        Peer::with_founders(options, journal, Vec::new())
+    }
+
+    /// Like the constructor. A ring that this node founds has all `founders` as its first members,
+    /// each with one contiguous range.
+    #[wasm_bindgen(js_name = withFounders)]
+    pub fn with_founders(
+        options: &str,
+        journal: &[u8],
+        founders: Vec<String>,
+    ) -> Result<Peer, JsError> {
         let stored = wire::journal::replication(journal);
         let options = PeerOptions::parse_with(options, stored).map_err(said)?;
         let start = Start {
@@ -54,8 +66,8 @@ impl Peer {
             kept_bytes_max: options.kept_bytes_max,
         };
         let seed = getrandom::u64().map_err(said)?;
-        let host = Host::open(start, journal, clock::now(), seed).map_err(said)?;
-        Ok(Peer { host, dialled: None })
+        let host = Host::open_with_founders(start, journal, clock::now(), seed, &founders);
+        Ok(Peer { host: host.map_err(said)?, dialled: None })
     }
 
     /// This node's number.
@@ -126,6 +138,11 @@ impl Peer {
         destinations
     }
 
+    /// Returns the node that sent a packet, or nothing if the bytes are not a packet.
+    pub fn sender(packet: &[u8]) -> Option<u32> {
+        wire::split(packet).ok().map(|(header, ..)| header.from.0)
+    }
+
     /// Puts `value`; answers the request's number. An empty `context` is a blind put; `w` 0 is the
     /// ring's W. `metadata` is an object of texts, as JSON, or empty. Throws on a context that is
     /// none, or another key's.
@@ -183,10 +200,12 @@ impl Peer {
     pub fn pump(&mut self) -> Object {
         let append = self.host.next_append();
         let leaving = self.host.take_ready();
+        let now = clock::now().monotonic;
+        self.host.trace_replies(now, &leaving.replies);
         let packets = packed(leaving.frames);
         let packets =
             packets.iter().map(|(to, bytes)| api::Packet { to: to.0, bytes: Bytes(bytes) });
-        let wake_in = self.host.next_wakeup().map(|at| at - clock::now().monotonic);
+        let wake_in = self.host.next_wakeup().map(|at| at - now);
         let replies = leaving.replies.iter().map(|reply| PeerView::new(&self.host).reply(reply));
         let effects: Object = to_object(&api::Effects {
             append: append.as_ref().map(|append| api::Append {

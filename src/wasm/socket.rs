@@ -1,18 +1,18 @@
 //! The transport to a node with an address: a WebSocket, pulled from outside.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use js_sys::{Array, Function};
 use wasm_bindgen::prelude::*;
-use web_sys::{BinaryType, WebSocket};
+use web_sys::{BinaryType, CloseEvent, WebSocket};
 
 use crate::wasm::inbox::{Inbox, Listener, Wake, thrown, tie, untie};
 
 /// More than this unsent, and what is sent is dropped and counted: the other side does not keep up.
 pub const UNSENT_MAX: u32 = 4 << 20;
 
-/// A WebSocket. Its first message is the hello that it was opened with.
+/// A WebSocket. Its first message is the hello that it was opened with, unless that is empty.
 #[wasm_bindgen]
 pub struct Socket {
     socket: WebSocket,
@@ -20,6 +20,7 @@ pub struct Socket {
     /// Gone once the socket is closed from here.
     listeners: RefCell<Vec<Listener>>,
     unsent: RefCell<u32>,
+    close_code: Rc<Cell<u16>>,
 }
 
 #[wasm_bindgen]
@@ -56,6 +57,17 @@ impl Socket {
         self.socket.ready_state()
     }
 
+    /// Returns how many bytes wait to be sent.
+    pub fn buffered(&self) -> u32 {
+        self.socket.buffered_amount()
+    }
+
+    /// Returns the code with which the connection was closed, or 0 until then.
+    #[wasm_bindgen(js_name = closeCode)]
+    pub fn close_code(&self) -> u16 {
+        self.close_code.get()
+    }
+
     /// Packets dropped on the way in and on the way out.
     pub fn dropped(&self) -> u32 {
         self.inbox.borrow().dropped().saturating_add(*self.unsent.borrow())
@@ -78,13 +90,20 @@ impl Socket {
         let (inbox, listener) = Inbox::listening(&socket, wake.clone())?;
         let (greeting, greeted) = (socket.clone(), wake.clone());
         let open = Listener::new(&socket, "open", move |_| {
-            // An open socket that cannot send tells so by closing.
-            let _ = greeting.send_with_u8_array(&hello);
+            if !hello.is_empty() {
+                // An open socket that cannot send tells so by closing.
+                let _ = greeting.send_with_u8_array(&hello);
+            }
             greeted.call();
         })?;
-        let close = Listener::new(&socket, "close", move |_| wake.call())?;
+        let close_code = Rc::new(Cell::new(0));
+        let code = Rc::clone(&close_code);
+        let close = Listener::new(&socket, "close", move |event| {
+            code.set(event.unchecked_into::<CloseEvent>().code());
+            wake.call();
+        })?;
         let listeners = RefCell::new(vec![listener, open, close]);
-        Ok(Socket { socket, inbox, listeners, unsent: RefCell::new(0) })
+        Ok(Socket { socket, inbox, listeners, unsent: RefCell::new(0), close_code })
     }
 }
 

@@ -282,6 +282,23 @@ export interface Invariant {
 }
 
 /**
+ * Where a node places a key, and what it stores of it.
+ */
+export interface KeyReport {
+    key: string;
+    /**
+     * The key's position as a fraction of the circle.
+     */
+    angle: number;
+    partition: number;
+    /**
+     * The first N nodes of the preference list.
+     */
+    replicas: number[];
+    copies: ReportedCopy[];
+}
+
+/**
  * Where a key belongs, and which nodes store it.
  */
 export interface KeyView {
@@ -484,6 +501,36 @@ export interface NodeMoves {
      */
     to_new: number;
     to_old: number;
+}
+
+/**
+ * The state of a running node, and its events since the observer's previous request.
+ */
+export interface NodeReport {
+    /**
+     * By the node's own clock, like the times of its events.
+     */
+    now_ms: number;
+    membership: Membership;
+    is_refilling: boolean;
+    keys: number;
+    hints: number;
+    /**
+     * Client requests since the node started.
+     */
+    requests: number;
+    suspects: number[];
+    view_digest: string;
+    /**
+     * Null if the observer has this view already.
+     */
+    view: ReportedView | null;
+    key: KeyReport | null;
+    events: TraceEvent[];
+    /**
+     * The id from which to request events next time.
+     */
+    next_event: number;
 }
 
 export type NodeState = "up" | "crashed" | "paused" | "left";
@@ -701,6 +748,44 @@ export interface Reply {
 }
 
 export type ReplyKind = "put" | "got" | "failed" | "view";
+
+/**
+ * A replica, or a hinted replica.
+ */
+export interface ReportedCopy {
+    hint_for: number | null;
+    versions: ReportedVersion[];
+    /**
+     * How many further siblings there are.
+     */
+    omitted: number;
+}
+
+/**
+ * A version whose value is cut to 200 bytes.
+ */
+export interface ReportedVersion {
+    /**
+     * Identifies the version on every node. `newestVersions` compares these.
+     */
+    stamp: string;
+    version: Version;
+}
+
+/**
+ * A node's members and token map.
+ */
+export interface ReportedView {
+    ring: PeerRing;
+    /**
+     * A view that supersedes another has a higher revision.
+     */
+    revision: number;
+    /**
+     * The names of all nodes that have ever been members.
+     */
+    used_names: string[];
+}
 
 /**
  * The settings, members and token map of a simulated or real ring.
@@ -981,6 +1066,31 @@ export interface Throttle {
      */
     requests: number;
     late: number;
+}
+
+export type TraceDetail = { type: "request"; number: number; op: OpKind; key: Value; value: Value | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; found: ReportedCopy | null } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; before: ReportedCopy[]; after: ReportedCopy[] } | { type: "notice"; kind: EventKind; about: number | null; source: TracedMessage | null };
+
+export interface TraceEvent {
+    id: number;
+    at_ms: number;
+    /**
+     * The same on all nodes for the events of one request, handoff or repair.
+     */
+    exchange: string | null;
+    detail: TraceDetail;
+}
+
+export interface TracedMessage {
+    /**
+     * The receiver of a sent message, or the sender of a received one.
+     */
+    peer: number;
+    /**
+     * The same numbers as in an animation frame.
+     */
+    kind: number;
+    key: Value | null;
+    hint_for: number | null;
 }
 
 export interface TreeLevel {

@@ -1,0 +1,93 @@
+//! What a real node reports to an observer. Nodes are identified by their ids.
+
+use super::{EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
+
+api! {
+    /// The state of a running node, and its events since the observer's previous request.
+    pub struct NodeReport {
+        /// By the node's own clock, like the times of its events.
+        pub now_ms: f64,
+        pub membership: Membership,
+        pub is_refilling: bool,
+        pub keys: usize,
+        pub hints: usize,
+        /// Client requests since the node started.
+        pub requests: u64,
+        pub suspects: Vec<u32>,
+        pub view_digest: String,
+        /// Null if the observer has this view already.
+        pub view: Option<ReportedView>,
+        pub key: Option<KeyReport>,
+        pub events: Vec<TraceEvent>,
+        /// The id from which to request events next time.
+        pub next_event: u64,
+    }
+
+    /// A node's members and token map.
+    pub struct ReportedView {
+        pub ring: PeerRing,
+        /// A view that supersedes another has a higher revision.
+        pub revision: u64,
+        /// The names of all nodes that have ever been members.
+        pub used_names: Vec<String>,
+    }
+
+    /// Where a node places a key, and what it stores of it.
+    pub struct KeyReport {
+        pub key: String,
+        /// The key's position as a fraction of the circle.
+        pub angle: f64,
+        pub partition: u32,
+        /// The first N nodes of the preference list.
+        pub replicas: Vec<u32>,
+        pub copies: Vec<ReportedCopy>,
+    }
+
+    /// A replica, or a hinted replica.
+    pub struct ReportedCopy {
+        pub hint_for: Option<u32>,
+        pub versions: Vec<ReportedVersion>,
+        /// How many further siblings there are.
+        pub omitted: usize,
+    }
+
+    /// A version whose value is cut to 200 bytes.
+    pub struct ReportedVersion {
+        /// Identifies the version on every node. `newestVersions` compares these.
+        pub stamp: String,
+        pub version: Version,
+    }
+
+    pub struct TraceEvent {
+        pub id: u64,
+        pub at_ms: f64,
+        /// The same on all nodes for the events of one request, handoff or repair.
+        pub exchange: Option<String>,
+        pub detail: TraceDetail,
+    }
+
+    #[serde(tag = "type", rename_all = "kebab-case")]
+    pub enum TraceDetail {
+        /// A client's request arrives. `number` counts the node's requests.
+        Request { number: u64, op: OpKind, key: Value, value: Option<Value> },
+        /// The node coordinates a request that needs this many acknowledgements.
+        Quorum { need: u32 },
+        Acknowledgement { node: u32, stands_in_for: Option<u32> },
+        /// The response leaves. `found` is the result of a get.
+        Response { outcome: Outcome, latency_ms: f64, error: Option<String>, found: Option<ReportedCopy> },
+        Send { message: TracedMessage },
+        Receive { message: TracedMessage },
+        Change { key: Value, before: Vec<ReportedCopy>, after: Vec<ReportedCopy> },
+        /// `source` is the message that caused the event.
+        Notice { kind: EventKind, about: Option<u32>, source: Option<TracedMessage> },
+    }
+
+    pub struct TracedMessage {
+        /// The receiver of a sent message, or the sender of a received one.
+        pub peer: u32,
+        /// The same numbers as in an animation frame.
+        pub kind: u8,
+        pub key: Option<Value>,
+        pub hint_for: Option<u32>,
+    }
+}

@@ -1,0 +1,36 @@
+//! What an observer asks of a host. None of it reaches the node.
+
+use super::Host;
+use crate::base::blob::Key;
+use crate::base::time::Instant;
+use crate::host::trace::{Excerpt, Trace, excerpts};
+use crate::protocol::message::{ClientReply, Message};
+
+impl Host {
+    /// Records the node's steps for the next few seconds. `kind_of` classifies messages.
+    pub(crate) fn watch(&mut self, now: Instant, key: Option<&Key>, kind_of: fn(&Message) -> u8) {
+        self.trace.get_or_insert_with(|| Box::new(Trace::new(now, kind_of))).renew(now, key);
+    }
+
+    /// Returns the trace, unless nobody has watched lately.
+    pub(crate) fn trace(&self) -> Option<&Trace> {
+        self.trace.as_deref()
+    }
+
+    /// Records replies that the driver is about to deliver.
+    pub(crate) fn trace_replies(&mut self, now: Instant, replies: &[ClientReply]) {
+        if let Some(trace) = &mut self.trace {
+            replies.iter().for_each(|reply| trace.on_reply(now, reply));
+        }
+    }
+
+    /// Returns the node's replica of a key, and its hinted replicas.
+    pub(crate) fn copies(&self, key: &Key) -> Vec<Excerpt> {
+        excerpts(self.keeping.stored(), key)
+    }
+
+    /// Returns how many client requests the node has received since it started.
+    pub(crate) fn requests(&self) -> u64 {
+        self.next_request
+    }
+}

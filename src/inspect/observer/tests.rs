@@ -1,0 +1,221 @@
+use std::rc::Rc;
+
+use super::*;
+use crate::base::id::NodeId;
+use crate::base::time::{Now, WallTime};
+use crate::host::{Founding, Start};
+use crate::protocol::message::{Op, Put};
+use crate::sim::scenario::peer::PeerOptions;
+use crate::wire::Secret;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+const NAMES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
+const CART: &str = "cart:ann";
+const A: usize = 0;
+const C: usize = 2;
+const D: usize = 3;
+
+fn open(name: &str, founders: &[&str], journal: &[u8]) -> Result<Host, String> {
+    let json = format!(r#"{{ "ring": "demo", "secret": "", "name": "{name}" }}"#);
+    let options = PeerOptions::parse(&json).unwrap();
+    let start = Start {
+        ring: options.ring,
+        secret: Secret::new([7; 16]),
+        name: options.name,
+        address: options.address,
+        config: Rc::new(options.config),
+        partitioning: options.partitioning,
+        founding: Founding::Found,
+        kept_bytes_max: options.kept_bytes_max,
+    };
+    let founders: Vec<String> = founders.iter().map(|&name| name.into()).collect();
+    let seed = u64::from(name.as_bytes()[0]);
+    Host::open_with_founders(start, journal, at(0.0), seed, &founders).map_err(|e| e.to_string())
+}
+
+fn at(ms: f64) -> Now {
+    Now { monotonic: Instant::from_ms_f64(ms), wall: WallTime(ms as i64 * 1_000_000) }
+}
+
+/// Six founders on a network with a latency of one millisecond.
+struct Ring {
+    hosts: Vec<Host>,
+    ms: f64,
+    down: Option<usize>,
+    in_flight: Vec<(NodeId, Vec<u8>)>,
+    /// Every byte that a host has appended or sent.
+    output: Vec<u8>,
+}
+
+impl Ring {
+    fn new() -> Ring {
+        let hosts = NAMES.iter().map(|name| open(name, &NAMES, &[]).unwrap()).collect();
+        Ring { hosts, ms: 0.0, down: None, in_flight: Vec::new(), output: Vec::new() }
+    }
+
+    fn run(&mut self, ms: u32) {
+        for _ in 0..ms {
+            self.ms += 1.0;
+            let (now, arriving) = (at(self.ms), std::mem::take(&mut self.in_flight));
+            for (_, host) in self.hosts.iter_mut().enumerate().filter(|h| Some(h.0) != self.down) {
+                let id = host.id();
+                arriving.iter().filter(|one| one.0 == id).for_each(|one| host.receive(now, &one.1));
+                host.wake(now);
+                while let Some(append) = host.next_append() {
+                    self.output.extend(append.bytes);
+                    host.durable(append.batch);
+                }
+                let leaving = host.take_ready();
+                host.trace_replies(now.monotonic, &leaving.replies);
+                self.output.extend(leaving.frames.iter().flat_map(|frame| &frame.1));
+                self.in_flight.extend(leaving.frames);
+            }
+        }
+    }
+
+    fn watch(&mut self) {
+        self.hosts.iter_mut().for_each(|host| watch(host, at(self.ms).monotonic, Some(CART)));
+    }
+
+    fn put(&mut self, via: usize, key: &str, value: &str, context: Clock) {
+        let content = Content { value: value.as_bytes().into(), ..Content::default() }.into();
+        let put = Put { key: Key::new(key.as_bytes()), content, context, reader: None, w: None };
+        self.hosts[via].request(at(self.ms), Op::Put(Rc::new(put)));
+    }
+
+    fn report(&self, node: usize, from_event: u64) -> NodeReport {
+        let query = Query { key: Some(CART), from_event, view_digest: "" };
+        PeerView::new(&self.hosts[node]).report(at(self.ms).monotonic, &query)
+    }
+
+    /// The types of a node's events that belong to an exchange.
+    fn story(&self, node: usize, from_event: u64) -> String {
+        let events = self.report(node, from_event).events;
+        let types = events.iter().filter(|event| event.exchange.is_some()).map(|event| {
+            serde_json::to_value(&event.detail).unwrap()["type"].as_str().unwrap().to_owned()
+        });
+        types.collect::<Vec<_>>().join(" ")
+    }
+
+    fn stamps(&self, node: usize) -> Vec<String> {
+        let copies = self.report(node, 0).key.unwrap().copies;
+        copies.into_iter().flat_map(|copy| copy.versions).map(|one| one.stamp).collect()
+    }
+}
+
+#[test]
+fn founders_own_one_range_each_and_the_cart_belongs_to_the_first_three() {
+    let ring = Ring::new();
+    let reports: Vec<_> = (0..6).map(|node| ring.report(node, 0)).collect();
+    assert!(reports.iter().all(|report| report.view_digest == reports[0].view_digest));
+    let mut owners = reports[A].view.as_ref().unwrap().ring.ring.owners.clone();
+    owners.dedup();
+    assert_eq!(owners, [1, 2, 3, 4, 5, 0].map(Some));
+    let ids: Vec<u32> = ring.hosts.iter().map(|host| host.id().0).collect();
+    assert_eq!(reports[A].key.as_ref().unwrap().replicas, ids[..3]);
+}
+
+#[test]
+fn the_founding_view_is_stored_and_later_founders_do_not_replace_it() {
+    let journal = open("A", &NAMES, &[]).unwrap().next_append().unwrap().bytes;
+    let restarted = open("A", &["A", "Z"], &journal).unwrap();
+    assert_eq!(restarted.view().members().len(), 6);
+}
+
+#[test]
+fn founders_must_be_distinct_names_that_include_the_node() {
+    for founders in [&["B", "C"], &["A", "A"], &["A", "b c"]] {
+        assert!(open("A", founders, &[]).unwrap_err().starts_with("founders: found"));
+    }
+}
+
+#[test]
+fn a_write_is_reported_under_one_exchange_by_its_coordinator_and_its_replicas() {
+    let mut ring = Ring::new();
+    ring.watch();
+    ring.put(A, CART, "milk", Clock::default());
+    ring.run(10);
+    assert_eq!(
+        ring.story(A, 0),
+        "request change quorum acknowledgement send send \
+         receive acknowledgement receive acknowledgement response"
+    );
+    assert_eq!(ring.story(C, 0), "receive change send");
+    assert_eq!(ring.story(D, 0), "");
+    let exchange = |node| ring.report(node, 0).events.into_iter().find_map(|one| one.exchange);
+    assert_eq!(exchange(A), exchange(C));
+    assert_eq!(ring.story(A, ring.report(A, 0).next_event), "");
+}
+
+#[test]
+fn a_hint_is_reported_until_its_handoff() {
+    let mut ring = Ring::new();
+    ring.down = Some(C);
+    ring.put(A, CART, "milk", Clock::default());
+    ring.run(1_000);
+    let copies = ring.report(D, 0).key.unwrap().copies;
+    let targets: Vec<_> = copies.iter().map(|copy| copy.hint_for).collect();
+    assert_eq!(targets, [Some(ring.hosts[C].id().0)]);
+    ring.down = None;
+    ring.watch();
+    ring.run(4_000);
+    assert_eq!(ring.story(D, 0), "send receive change notice");
+    assert_eq!((ring.stamps(D), ring.stamps(C)), (Vec::new(), ring.stamps(A)));
+}
+
+#[test]
+fn watching_changes_nothing_that_a_node_stores_or_sends() {
+    let output = |is_watched: bool| {
+        let mut ring = Ring::new();
+        for round in 0..30 {
+            if is_watched {
+                ring.watch();
+            }
+            ring.down = (5..15).contains(&round).then_some(C);
+            ring.put(round % 2, CART, "milk", Clock::default());
+            ring.run(200);
+        }
+        ring.output
+    };
+    assert!(output(true) == output(false));
+}
+
+#[test]
+fn a_trace_samples_a_burst_stays_bounded_and_ends_with_its_lease() {
+    let mut ring = Ring::new();
+    let burst = |ring: &mut Ring, round: u32| {
+        ring.watch();
+        (0..20).for_each(|i| ring.put(A, &format!("{round}-{i}"), "x", Clock::default()));
+        ring.run(10);
+    };
+    burst(&mut ring, 0);
+    let story = ring.story(A, 0);
+    assert_eq!((story.matches("request").count(), story.matches("response").count()), (12, 12));
+    (1..30).for_each(|round| burst(&mut ring, round));
+    assert_eq!((ring.report(A, 0).events.len(), ring.report(A, 0).requests), (1_024, 600));
+    ring.run(7_000);
+    assert!(ring.hosts.iter().all(|host| host.trace().is_none()));
+}
+
+#[test]
+fn a_long_value_is_cut_between_two_characters() {
+    let mut ring = Ring::new();
+    ring.put(A, CART, &"€".repeat(1_000), Clock::default());
+    let copies = ring.report(A, 0).key.unwrap().copies;
+    let value = serde_json::to_value(&copies[0].versions[0].version.value).unwrap();
+    assert_eq!(value, "€".repeat(66));
+}
+
+#[test]
+fn the_newest_versions_are_those_that_no_other_supersedes() {
+    let mut ring = Ring::new();
+    ring.put(A, CART, "milk", Clock::default());
+    let milk = ring.stamps(A).remove(0);
+    let seen = decode_stamp(&milk).unwrap().1.clock.clone();
+    ring.put(A, CART, "milk, eggs", seen);
+    ring.put(C, CART, "tea", Clock::default());
+    let (eggs, tea) = (ring.stamps(A).remove(0), ring.stamps(C).remove(0));
+    let stamps = [milk, eggs.clone(), "not a stamp".into(), tea.clone()];
+    assert_eq!(newest(&stamps), [eggs, tea]);
+}

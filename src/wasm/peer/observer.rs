@@ -1,0 +1,35 @@
+//! The methods of [`Peer`] behind the observer protocol.
+
+use wasm_bindgen::prelude::*;
+
+use super::Peer;
+use crate::inspect::observer::{Query, newest, watch};
+use crate::inspect::peer::PeerView;
+use crate::wasm::{clock, to_js};
+
+#[wasm_bindgen]
+impl Peer {
+    /// Records the node's events, and every change of `key`, for the next five seconds.
+    pub fn watch(&mut self, key: Option<String>) {
+        watch(&mut self.host, clock::now().monotonic, key.as_deref());
+    }
+
+    /// Returns the node's state, and its recorded events from an id on. The view is left out if it
+    /// has this digest.
+    #[wasm_bindgen(unchecked_return_type = "NodeReport")]
+    pub fn report(
+        &self,
+        key: Option<String>,
+        from_event: f64,
+        view_digest: &str,
+    ) -> Result<JsValue, JsError> {
+        let query = Query { key: key.as_deref(), from_event: from_event as u64, view_digest };
+        to_js(&PeerView::new(&self.host).report(clock::now().monotonic, &query))
+    }
+}
+
+/// Returns the stamps of the reported versions that no other of them supersedes.
+#[wasm_bindgen(js_name = newestVersions)]
+pub fn newest_versions(stamps: Vec<String>) -> Vec<String> {
+    newest(&stamps)
+}
