@@ -22,7 +22,6 @@ const FOLDERS = [...BELOW_FEATURES, 'features/one', 'features/other', 'shell'];
 const SERVER = [
   '../shared',
   'http',
-  'transport',
   'classroom',
   'adapters/node',
   'adapters/workerd',

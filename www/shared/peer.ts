@@ -2,6 +2,7 @@
 
 import type {
   FrameCounts,
+  NodeReport,
   NodeView,
   PeerRing,
   Pumped,
@@ -31,6 +32,14 @@ export interface PeerOptions {
   found?: boolean;
   /** About how much the node may keep: so much that its runtime can read it all at a start. */
   kept_mib_max?: number;
+}
+
+/** A request's context, quorums and timeout. Zero selects the ring's default. */
+export interface RequestOptions {
+  context: string;
+  r: number;
+  w: number;
+  timeoutMs: number;
 }
 
 export interface Peer {
@@ -69,11 +78,18 @@ export interface Peer {
   frame(): ArrayLike<number>;
   /** Frames taken, and those that were not, by reason. */
   counts(): FrameCounts;
+  /** Records the node's events, and every change of `key`, for the next five seconds. */
+  watch(key: string | undefined): void;
+  report(key: string | undefined, fromEvent: number, viewDigest: string): NodeReport;
   free(): void;
 }
 
 export interface PeerClass {
   new (optionsJson: string, journal: Uint8Array): Peer;
+  /** Like the constructor. A ring that the node founds has all `founders` as its first members. */
+  withFounders(optionsJson: string, journal: Uint8Array, founders: string[]): Peer;
+  /** The node that sent a packet. */
+  sender(bytes: Uint8Array): number | undefined;
   /** The nodes that a packet's frames are for. */
   route(bytes: Uint8Array): ArrayLike<number>;
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../transport/links.ts';
+import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
 import { Room, type Voice } from './room.ts';
 import { type PacketReader, type RingLink, RoomRing } from './room-ring.ts';
 import { Rooms, roomsFace } from './rooms.ts';

@@ -3,9 +3,10 @@
  * node. What a greeting says, and whom a packet is for, the module reads.
  */
 
+import { decodeEnvelope, isEnvelope } from '../../shared/links/envelope.ts';
+import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
+import { Buckets } from '../../shared/rate.ts';
 import type { ToAll } from '../../shared/room-texts.ts';
-import { Buckets } from '../http/rate.ts';
-import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../transport/links.ts';
 import { type Room, SEATS } from './room.ts';
 
 export interface PacketReader {
@@ -146,12 +147,14 @@ export class RoomRing {
   }
 
   #pass(packet: Uint8Array): void {
-    for (const id of new Set(Array.from(this.#reader.route(packet)))) {
+    const isObserved = isEnvelope(packet);
+    const ids = isObserved ? [decodeEnvelope(packet).to] : Array.from(this.#reader.route(packet));
+    for (const id of new Set(ids)) {
       const link = this.#links.get(this.#names.get(id) ?? '');
       // As a network does: what has no way, or no room on it, is lost.
       if (link && link.wire.queued() <= QUEUED_BYTES_MAX) link.wire.send(packet);
     }
-    this.#show(packet);
+    if (!isObserved) this.#show(packet);
   }
 
   #show(packet: Uint8Array): void {

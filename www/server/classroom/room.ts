@@ -3,6 +3,7 @@
  * nothing of sockets, and reads neither runs nor lines: it passes on what the wall says.
  */
 
+import { Buckets } from '../../shared/rate.ts';
 import {
   type At,
   BadText,
@@ -20,7 +21,6 @@ import {
   wallSays,
 } from '../../shared/room-texts.ts';
 import { isSame } from '../http/answer.ts';
-import { Buckets } from '../http/rate.ts';
 import { Ballot } from './ballot.ts';
 
 /** One socket for texts, whatever kind of socket it is. */

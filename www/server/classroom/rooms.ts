@@ -1,7 +1,7 @@
 /** All rooms of one host: their codes, and who may look for one. */
 
+import { Buckets } from '../../shared/rate.ts';
 import { answered, json, Refusal, readBody, wrongMethod } from '../http/answer.ts';
-import { Buckets } from '../http/rate.ts';
 import { Room, random } from './room.ts';
 import { type PacketReader, RoomRing } from './room-ring.ts';
 

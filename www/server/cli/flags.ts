@@ -26,6 +26,7 @@ export interface NodeFlags {
   secretFile?: string;
   data: string;
   advertise?: string;
+  allowsFaults: boolean;
   /** As a scenario's; only what was given. */
   config: Record<string, number>;
 }
@@ -56,6 +57,8 @@ export const usage = (
   --advertise URL      the URL that other nodes use, such as https://HOST (default: --listen)
   --origin ORIGIN      allow browser requests from this origin, as well as from localhost
   --lan                allow a --listen address other than loopback
+  --allow-faults       let anybody with the secret kill this node, erase its journal and
+                       partition it, as the Live ring page does
   --world              serve POST /run instead, which runs a scenario and returns its result
 `;
 
@@ -72,11 +75,22 @@ const OPTIONS = {
   w: { type: 'string' },
   origin: { type: 'string', multiple: true },
   lan: { type: 'boolean' },
+  'allow-faults': { type: 'boolean' },
   world: { type: 'boolean' },
 } as const;
 
 /** What a world has no use for. */
-const NODES_OWN = ['ring', 'name', 'join', 'data', 'advertise', 'n', 'r', 'w'] as const;
+const NODES_OWN = [
+  'ring',
+  'name',
+  'join',
+  'data',
+  'advertise',
+  'n',
+  'r',
+  'w',
+  'allow-faults',
+] as const;
 
 const RING = /^[a-z0-9-]{1,32}$/;
 const NAME = /^[A-Za-z0-9_-]{1,16}$/;
@@ -117,7 +131,9 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     if (!/^[1-9]\d{0,2}$/.test(found)) throw bad(flag, found, 'a positive integer');
     config[flag] = Number(found);
   }
-  return { kind: 'node', ring, name, listen, join, origins, secretFile, data, advertise, config };
+  const allowsFaults = values['allow-faults'] ?? false;
+  const network = { listen, join, origins, advertise };
+  return { kind: 'node', ring, name, ...network, secretFile, data, config, allowsFaults };
 }
 
 /** Like `parseArgs`, but throws a `BadFlag`. */

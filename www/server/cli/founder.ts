@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RingStatus } from '../../shared/generated/api.ts';
+import { REDIAL_MS_MAX } from '../../shared/links/dialler.ts';
 import type { PeerClass } from '../../shared/peer.ts';
 import type { RingNode } from '../http/service.ts';
-import { REDIAL_MS_MAX } from '../transport/dialler.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
 import { storedSecret } from './node-secret.ts';
 

@@ -1,7 +1,7 @@
 /** Logs what a node's operator must know about its membership. */
 
 import type { RingStatus } from '../../shared/generated/api.ts';
-import type { PeerHost } from '../transport/peerhost.ts';
+import type { PeerHost } from '../../shared/host/peerhost.ts';
 import type { NodeFlags } from './flags.ts';
 import { isSoleFounder } from './founder.ts';
 

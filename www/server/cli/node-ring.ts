@@ -1,6 +1,7 @@
 /** One node of a real ring under Node: its journal is a file, its links are WebSockets. */
 
 import { existsSync, rmSync } from 'node:fs';
+import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
@@ -11,7 +12,6 @@ import { notYet } from '../http/answer.ts';
 import { LOOPBACK } from '../http/origins.ts';
 import { ringApi } from '../http/routes/api.ts';
 import type { RingNode } from '../http/service.ts';
-import { PeerHost } from '../transport/peerhost.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
 import { checkJoin, isSoleFounder, isUnusedRing, withGracePeriod } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
@@ -24,7 +24,7 @@ const KEPT_MIB_MAX = 512;
 const FAREWELL_MS = 1_000;
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
-  const { ring, name, data } = flags;
+  const { ring, name, data, allowsFaults } = flags;
   const letGo = lockFolder(data);
   process.once('exit', letGo);
   const { secret, file, isStored } = nodeSecret(flags);
@@ -44,18 +44,20 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const found = flags.join.length === 0;
   const config = flags.config;
   const kept = { kept_mib_max: KEPT_MIB_MAX };
-  const options = JSON.stringify({ ring, secret, name, address, found, config, ...kept });
+  const options = (mayFound: boolean) =>
+    JSON.stringify({ ring, secret, name, address, found: found && mayFound, config, ...kept });
   const running = await PeerHost.start({
-    ring,
-    make: (bytes) => {
+    ...{ ring, secret, name, runtime: 'process', allowsFaults },
+    make: (bytes, mayFound) => {
       isNew = bytes.length === 0;
-      const peer = open(bytes);
+      const peer = open(bytes, options(mayFound));
       checkJoin(flags, peer.status());
       // Store the secret after the journal has accepted it, and before the first append.
       if (!isStored && !existsSync(file)) writeWhole(file, `${secret}\n`, 0o600);
       return peer;
     },
-    route: (packet) => Peer.route(packet),
+    packets: Peer,
+    unavailable: notYet,
     journal,
     connect: dial,
     targets: flags.join,
@@ -82,7 +84,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   tell(flags, at, address, file);
 
   /** A joining node discards an unused ring that has another secret or other settings. */
-  function open(bytes: Uint8Array) {
+  function open(bytes: Uint8Array, options: string) {
     try {
       return made(Peer, options, bytes);
     } catch (error) {
@@ -134,5 +136,6 @@ function tell(
   console.log(`  curl ${header} -X PUT -d hello ${key}`);
   console.log(`  curl ${header} ${key}`);
   const fragment = `#ring=${ring}.SECRET&via=${address}`;
-  console.log(`To join from a browser tab, open the page with ${fragment}`);
+  console.log(`To watch the ring, open the page with ?live${fragment}`);
+  console.log('Without ?live, the tab also joins the ring as a node.');
 }

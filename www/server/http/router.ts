@@ -1,9 +1,9 @@
 /** Serves a route table, with the rate limit, origin check and authentication of every API. */
 
 import { Hono } from 'hono';
+import { Buckets, type Rate } from '../../shared/rate.ts';
 import { checkSecret, errorResponse, Refusal, wrongMethod } from './answer.ts';
 import { checkOrigin, preflight, shared } from './origins.ts';
-import { Buckets, type Rate } from './rate.ts';
 import { type Handler, METHODS, type Operation, type Route } from './route.ts';
 
 export interface RouterOptions {

@@ -1,16 +1,10 @@
 /** What the routes of a ring need from the node and from the runtime. */
 
 import type { RingStatus, ScanPage } from '../../shared/generated/api.ts';
-import type { Reply } from '../../shared/peer.ts';
+import type { Reply, RequestOptions } from '../../shared/peer.ts';
 import type { RouterOptions } from './router.ts';
 
-/** A request's context, quorums and timeout. Zero selects the ring's default. */
-export interface RequestOptions {
-  context: string;
-  r: number;
-  w: number;
-  timeoutMs: number;
-}
+export type { RequestOptions };
 
 /** A running node. Its methods reject an invalid request with a message for the client. */
 export interface RingNode {

@@ -6,8 +6,8 @@
 
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../pkg/frame.js';
 
-const HEADER = 16;
-const STRIDE = 8;
+export const HEADER = 16;
+export const STRIDE = 8;
 
 export const LAYOUT = 1;
 

@@ -2,9 +2,7 @@
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
 import type { SearchAnswer, SearchOptions, Step } from '../../shared/search';
-import type { RingLink } from './link';
 import type { News } from './news';
-import type { RealView } from './real';
 import type {
   About,
   BeatView,
@@ -107,12 +105,25 @@ export interface Snapshot {
   spots: Record<string, Spot>;
   /** To the view's questions, under the same names. */
   answers?: { [R in Reader]?: ReturnType<Sim[R]> };
-  /** Where the ring is a real one: what only its own node can tell. */
-  real?: RealView;
+  live?: LiveFacts;
+}
+
+/** What the picture of a live ring shows in addition. Nodes are given by their index. */
+export interface LiveFacts {
+  /** Where each node runs, in a word or two. Empty if that is unknown. */
+  places: string[];
+  /** The nodes that have not reported what they store of the selected key. */
+  unreported: number[];
 }
 
 /** What a worker with a simulated world answers. */
-export interface SimCalls extends Shared {
+export interface SimCalls {
+  /** `until` is a predicate: time stops after the event that meets it. */
+  tick: { in: { to: number; until?: string }; out: Moved };
+  command: { in: { json: string }; out: Moved };
+  snapshot: { in: Ask; out: Snapshot };
+  event: { in: { id: number }; out: LogEvent | null };
+  state: { in: Record<never, never>; out: WorldState };
   load: { in: { scenario: string }; out: Moved };
   /** The text of a file, whatever people's programs saved it as. */
   decode: { in: { name: string; bytes: Uint8Array }; out: string };
@@ -145,18 +156,6 @@ export interface SimCalls extends Shared {
   digest: { in: Record<never, never>; out: string };
   scenario: { in: Record<never, never>; out: string };
   seed: { in: Record<never, never>; out: string };
-}
-
-/** What a worker with one real node answers: it has no past to go to, and no world to load. */
-export interface PeerCalls extends Shared {
-  /** Becomes a node of the ring. `prefer` is whom this tab was before it was loaded again. */
-  join: { in: { link: RingLink; prefer: string }; out: Moved };
-  /** Leaves the ring for good, and drops the journal once the others know. */
-  leave: { in: Record<never, never>; out: Moved };
-  /** Takes another out of the ring, one that will not come back (§4.8.1). */
-  remove: { in: { name: string }; out: Moved };
-  /** Ends this node's life here; it stays a member. */
-  close: { in: { forgets?: boolean }; out: null };
 }
 
 /** Each engine opens its own copy of a search, under the same id. */
@@ -196,23 +195,13 @@ export interface SwarmCalls extends SearchCalls {
   gossipModel: { in: { nodes: number }; out: number };
 }
 
-interface Shared {
-  /** `until` is a predicate: time stops after the event that meets it. */
-  tick: { in: { to: number; until?: string }; out: Moved };
-  command: { in: { json: string }; out: Moved };
-  snapshot: { in: Ask; out: Snapshot };
-  event: { in: { id: number }; out: LogEvent | null };
-  state: { in: Record<never, never>; out: WorldState };
-}
-
-export type Calls = SimCalls & PeerCalls & SwarmCalls;
+export type Calls = SimCalls & SwarmCalls;
 export type CallName = keyof Calls;
 
 type RequestOf<C> = {
   [K in keyof C]: C[K] extends { in: infer In } ? { id: number; call: K; args: In } : never;
 }[keyof C];
 export type SimRequest = RequestOf<SimCalls>;
-export type PeerRequest = RequestOf<PeerCalls>;
 export type SwarmRequest = RequestOf<SwarmCalls>;
 
 /** The worker has ended: the module trapped, or it never started. */

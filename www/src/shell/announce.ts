@@ -3,7 +3,10 @@
 import type { App } from '../state/app';
 import type { DynamoPlaygroundEvents, Shown } from './public';
 
-export function announce(app: App, element: HTMLElement): void {
+/** A live ring has neither a playback nor a guide. */
+type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'playback' | 'guide'>>;
+
+export function announce(app: Deps, element: HTMLElement): void {
   const tell = <K extends keyof DynamoPlaygroundEvents>(
     name: K,
     detail: DynamoPlaygroundEvents[K]['detail'],
@@ -22,10 +25,10 @@ export function announce(app: App, element: HTMLElement): void {
   });
 }
 
-const shownBy = ({ run, playback, guide, ui }: App): Shown => ({
+const shownBy = ({ run, playback, guide, ui }: Deps): Shown => ({
   title: run.snap?.ring.title || run.source.title || '',
   at_ms: run.frame.now,
-  playing: playback.player.playing,
-  step: guide.isOpen ? guide.at : -1,
+  playing: playback?.player.playing ?? true,
+  step: guide?.isOpen ? guide.at : -1,
   view: ui.view || 'ring',
 });

@@ -120,10 +120,9 @@ export class ViewBox {
   }
 
   #rows(): readonly ViewRow[] {
-    const { link } = this.#app.run;
     const { view } = this.#app.ui;
     const hasTab = (row: ViewRow) => !(row.isAskedFor || row.isForLessons) || row.id === view;
-    return VIEWS.filter((row) => (row.isForReal || !link) && hasTab(row));
+    return VIEWS.filter(hasTab);
   }
 
   /** Leaves a view that somebody has asked for, to the one before; false where none is open. */

@@ -10,12 +10,6 @@ import type { Parts } from './parts';
 export function deedsOf(parts: Parts, focused: number): Deeds {
   const { app, time, firstMinute, toggleKeys: help, dismiss } = parts;
   const { guard } = app.ui;
-  if (app.run.link) {
-    // A real ring has no other moment and no other speed, and nobody kills but the tab itself.
-    const none = () => {};
-    const still = { toggle: none, next: none, step: none, marker: none, speed: none };
-    return { ...still, kill: none, why: none, help, escape: dismiss };
-  }
   // Or else the one that the inspector shows.
   const node = focused < 0 ? app.ui.selection.node : focused;
   return {

@@ -46,3 +46,20 @@ export function face(shown: () => App | undefined): Playground {
     scenario: () => ask((app) => app.session.ask('scenario', {})),
   };
 }
+
+/** Passes each call to the live ring while `live` returns one, and otherwise to the simulator. */
+export function either(simulator: Playground, live: () => Promise<Playground> | null): Playground {
+  const calls = Object.keys(simulator).filter((name) => name !== 'ready');
+  const pass = (name: string) => (argument: unknown) => {
+    const call = (to: Playground) => Reflect.get(to, name)(argument);
+    return live()?.then(call) ?? call(simulator);
+  };
+  return {
+    ...(Object.fromEntries(calls.map((name) => [name, pass(name)])) as unknown as Playground),
+    get ready() {
+      const ready = live()?.then((ring) => ring.ready) ?? simulator.ready;
+      ready.catch(() => {});
+      return ready;
+    },
+  };
+}

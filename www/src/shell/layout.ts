@@ -6,10 +6,10 @@ import { legend } from '../features/ring/corners';
 import { rowsOf } from '../features/timeline/branches';
 import { isLearn } from '../state/layout';
 import { keyPanel, type Settings, settingsRows } from '../ui/keyhelp';
+import { notice } from '../ui/notice';
 import { guide, lineNow, strip } from './guide';
 import { learnFooter, learnHeader, learnLesson } from './learn';
 import { modes } from './modes';
-import { notice } from './notice';
 import type { Parts } from './parts';
 import { sentence } from './sentence';
 import { Sheet } from './sheet';
@@ -40,7 +40,7 @@ export class Layout {
   template(preferences: Settings): TemplateResult {
     const parts = this.#parts;
     const { app, views, panic, live, settings, share, menu, experiments } = parts;
-    const { fatal, link } = app.run;
+    const { fatal } = app.run;
     const learn = isLearn(app);
     const { before, below, after } = learn
       ? {
@@ -51,14 +51,14 @@ export class Layout {
       : this.#explore(preferences);
     return html`${app.ui.lab?.template()}
     <div class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
-      ${link ? 'real' : ''} ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
+      ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}
       <main class="stage" id="stage" aria-label="Stage">
         ${views.template()} ${below} ${notice(app)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main>
       ${after}
       ${settings.template()} ${share.template()} ${menu.template()} ${experiments.template()}
-      ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys, link !== null) : nothing}
+      ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing}
       <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
     </div>`;
   }
@@ -84,16 +84,16 @@ export class Layout {
       ],
       after: [
         isPhone ? this.#bottomSheet(preferences) : this.#aside(),
-        app.run.link ? nothing : time.template(preferences.theme, preferences.setTheme),
+        time.template(preferences.theme, preferences.setTheme),
       ],
     };
   }
 
-  /** A real node's status, the editor and a classroom each replace the guide. */
+  /** The editor and a classroom each replace the guide. */
   #guide(withChecks: boolean): TemplateResult {
-    const { app, real, door, menu } = this.#parts;
+    const { app, door, menu } = this.#parts;
     const usual = () => app.ui.room?.guide?.() ?? guide(app, menu.name(), withChecks);
-    return real?.template() ?? door.writing?.template(usual) ?? usual();
+    return door.writing?.template(usual) ?? usual();
   }
 
   #wideGuide(): TemplateResult {
@@ -101,14 +101,13 @@ export class Layout {
   }
 
   #foldedGuide(): TemplateResult {
-    const { app, real } = this.#parts;
+    const { app } = this.#parts;
     const toggle = () => {
       this.#isDrawerOpen = !this.#isDrawerOpen;
       this.render();
     };
-    const line = real ? `This tab is node ${app.run.real?.name ?? '…'}` : lineNow(app);
     const drawer = () => html`${this.#guide(true)} ${this.#overflow()}`;
-    return strip(line, this.#isDrawerOpen, toggle, drawer);
+    return strip(lineNow(app), this.#isDrawerOpen, toggle, drawer);
   }
 
   #aside(): TemplateResult {
@@ -118,22 +117,22 @@ export class Layout {
 
   /** What does not fit into the top bar and the stage of a narrow page. */
   #overflow(): TemplateResult {
-    const { app, real, settings, share } = this.#parts;
+    const { app, settings, share } = this.#parts;
     const button = this.#isRoomy ? nothing : html`<p>${shareButton(share, 'btn')}</p>`;
     const needsLegend = app.ui.width < 860 && app.run.seen.size > 0;
-    return html`${real ? nothing : section('This run', [setup(app, settings), button])}
+    return html`${section('This run', [setup(app, settings), button])}
       ${needsLegend ? section('Message types', legend(app)) : nothing}`;
   }
 
   #bottomSheet(preferences: Settings): TemplateResult {
-    const { app, real, time, desk } = this.#parts;
+    const { app, time, desk } = this.#parts;
     return this.#sheet.template({
       guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(false)}
-        ${this.#overflow()} ${real ? nothing : section('Step by', time.stepping())}
+        ${this.#overflow()} ${section('Step by', time.stepping())}
         ${section('Page', settingsRows(preferences))}</aside>`,
       desk: () => desk.template(),
       insp: () => this.#aside(),
-      ...(real ? {} : { checks: () => checksBox(app) }),
+      checks: () => checksBox(app),
     });
   }
 }

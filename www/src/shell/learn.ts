@@ -7,6 +7,7 @@ import { hasControls, isFirstMinute } from '../state/layout';
 import { duration } from '../state/text';
 import { pressNext } from '../state/ways';
 import { ARTICLE, hasManual, MANUAL, manualLink } from '../ui/manual';
+import { liveLink } from '../ui/places';
 import { lineNow } from './guide';
 import type { Parts } from './parts';
 import { shareButton } from './top';
@@ -22,6 +23,7 @@ export function learnHeader(parts: Parts): TemplateResult {
       <button class="quiet scenario" aria-haspopup="dialog" aria-expanded=${menu.isOpen}
         @click=${menu.toggle}>Lessons</button>
       <button class="quiet switch" @click=${() => parts.switchLayout('explore')}>Explore</button>
+      ${liveLink(parts.app.ui, parts.host)}
       ${shareButton(share, 'quiet')}
       <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
         @click=${toggleKeys}>?</button>

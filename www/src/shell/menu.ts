@@ -4,7 +4,7 @@
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { RingLink } from '../engine/link';
+import { writeLink } from '../engine/link';
 import { askForCode } from '../features/classroom/entry';
 import { begin, type Door } from '../features/editor/door';
 import { EXPERIMENTS, type ExperimentName } from '../features/experiments/experiments';
@@ -24,8 +24,6 @@ type Catalogue = typeof import('../state/content/catalogue');
 
 /** Where else the menu leads. */
 interface Ways {
-  /** Makes this tab a node of the ring; without one, of a ring of its own. */
-  enter(link: RingLink | null): void;
   experiment(name: ExperimentName): void;
   own: Door;
   firstMinute(): void;
@@ -150,7 +148,7 @@ export class ScenarioMenu {
 
   #lab(): TemplateResult[] {
     const [name, about] = ['Lab: the shopping cart', 'Write the merge in JavaScript and test it'];
-    if (this.#app.run.link || !this.#fits(`${name} ${about}`)) return [];
+    if (!this.#fits(`${name} ${about}`)) return [];
     const open = () => {
       this.close();
       this.#app.ui.emit('lab');
@@ -227,17 +225,17 @@ export class ScenarioMenu {
   }
 
   #rings(): TemplateResult {
-    const row = (text: string, link: RingLink | null) => {
-      const enter = () => this.#ways.enter(link);
-      return html`<li><button class="offer" @click=${enter}><b>${text}</b></button></li>`;
-    };
-    const known = knownRings().map((link) => row(`Ring ${link.ring}`, link));
+    const known = knownRings().map((link) => {
+      const enter = () => location.assign(writeLink(link));
+      return html`<li><button class="offer" @click=${enter}><b>Ring ${link.ring}</b></button></li>`;
+    });
+    const rings = html`<h3>Rings that you have joined</h3>
+      <section class="offers"><ul>${known}</ul></section>`;
     const teach = () => {
       this.close();
       this.#app.ui.emit('class');
     };
-    return html`<h3>Join as a node</h3>
-      <section class="offers"><ul>${row('A new ring of tabs', null)} ${known}</ul></section>
+    return html`${known.length ? rings : nothing}
       <h3>With a class</h3><section class="offers"><ul><li><button class="offer" @click=${teach}
         ><b>Open a class</b><span>Students follow along and vote by phone.</span></button>
       </li><li>${this.#joinClass()}</li></ul></section>`;

@@ -1,8 +1,9 @@
-/** Explore's links to the other modes: Learn, Compare, Futures, a class and a real ring. */
+/** Explore's links to the other modes: Learn, Compare, Futures, a class and the live ring. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { askForCode } from '../features/classroom/entry';
 import { canLearn } from '../state/layout';
+import { liveLink } from '../ui/places';
 import type { Parts } from './parts';
 
 export function modes(parts: Parts): TemplateResult | typeof nothing {
@@ -17,7 +18,6 @@ export function modes(parts: Parts): TemplateResult | typeof nothing {
   if (app.ui.isWhole) {
     items.push(['Teach a class', () => app.ui.emit('class')]);
     items.push(['Join a class', askForCode(app)]);
-    items.push(['Join as a node', () => parts.enter(null)]);
   }
   return html`<div class="modes">
     <details @focusout=${closeOnBlur} @keydown=${closeOnEscape}>
@@ -28,6 +28,7 @@ export function modes(parts: Parts): TemplateResult | typeof nothing {
     </details>
     <button class="quiet switch" ?disabled=${door.writing !== null}
       @click=${() => parts.switchLayout('learn')}>Learn</button>
+    ${liveLink(app.ui, parts.host)}
   </div>`;
 }
 

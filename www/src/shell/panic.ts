@@ -24,7 +24,6 @@ export class PanicPanel {
       this.#for = report;
       this.#copied = '';
     }
-    if (this.#app.run.link && report.started) return ended(report);
     return report.started ? this.#stopped(report) : unstarted(report);
   }
 
@@ -74,18 +73,6 @@ export class PanicPanel {
     }
     this.#app.ui.changed();
   }
-}
-
-/** A real node that cannot go on: its journal is as good as its last answer. */
-function ended(report: Report): TemplateResult {
-  return html`<div class="panic" role="alert" tabindex="-1">
-    <h2>${sign('bad')} This node has stopped</h2>
-    <p>${report.what}</p>
-    <p>Its acknowledged writes are safe in this browser’s journal and on the other replicas.</p>
-    <div class="acts2">
-      <button class="go" @click=${() => location.reload()}>Restart the node</button>
-      <a class="btn" href="#">Back to the simulation</a></div>
-  </div>`;
 }
 
 function unstarted(report: Report): TemplateResult {

@@ -1,7 +1,6 @@
 /** The features of one session, wired to each other. A layout only arranges their templates. */
 
 import type { LitElement } from 'lit';
-import { newSecret, type RingLink, writeLink } from '../engine/link';
 import { teach } from '../features/classroom/entry';
 import { Door } from '../features/editor/door';
 import { ExperimentPanel } from '../features/experiments/experiments';
@@ -10,8 +9,6 @@ import { Inspector } from '../features/inspector/inspector';
 import { enterLab } from '../features/lab/entry';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
 import { Desk } from '../features/requests/desk';
-import { deedsIn } from '../features/tab-node/deeds';
-import { RealGuide } from '../features/tab-node/guide';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
 import { chooseLayout, isFirstMinute, isLearn, type LayoutName } from '../state/layout';
@@ -37,7 +34,6 @@ export class Parts {
   readonly menu: ScenarioMenu;
   readonly door: Door;
   readonly experiments: ExperimentPanel;
-  readonly real: RealGuide | null;
   readonly panels = new Panels(
     [
       { panel: () => this.settings, first: '.setpanel', opener: 'button.nrw' },
@@ -50,11 +46,9 @@ export class Parts {
   areKeysShown = false;
   #wasFatal = false;
 
-  /** `navigate` goes to a URL fragment, which starts a new session. */
   constructor(
     app: App,
-    private readonly host: LitElement,
-    private readonly navigate: (fragment: string) => void,
+    readonly host: LitElement,
   ) {
     const render = () => host.requestUpdate();
     const changed = () => {
@@ -62,7 +56,6 @@ export class Parts {
       this.panels.changed();
     };
     this.app = { ...app, speaker: new Speaker(app) };
-    this.real = app.run.link && new RealGuide(app, deedsIn(app, navigate));
     this.desk = new Desk(app);
     this.firstMinute = new FirstMinute(app);
     this.views = new ViewBox(app, host);
@@ -99,7 +92,6 @@ export class Parts {
     this.menu = new ScenarioMenu(app, changed, {
       own: this.door,
       firstMinute: this.firstMinute.open,
-      enter: this.enter,
       experiment: (name) => void this.experiments.open(name),
     });
     this.live = new LiveRegion(render);
@@ -154,15 +146,6 @@ export class Parts {
     this.time.detach();
     this.app.actions.stop();
   }
-
-  /** Joins a known ring, or founds a new one. */
-  enter = (known: RingLink | null): void => {
-    const enter = async () => {
-      const ring = known?.ring ?? (await this.app.session.ask('seed', {}));
-      this.navigate(writeLink(known ?? { ring, secret: newSecret(), via: '' }));
-    };
-    this.app.ui.guard(enter());
-  };
 
   switchLayout(layout: LayoutName): void {
     const { ui, guide } = this.app;

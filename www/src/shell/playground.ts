@@ -3,9 +3,9 @@
  * the keyboard, and exposes the scripting API as `playground`.
  */
 
-import { LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
+import { html, LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
 import { type RingLink, readLink } from '../engine/link';
-import { goOn, joinClass, sitIn } from '../features/classroom/entry';
+import { goOn, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
 import { enterLab } from '../features/lab/entry';
 import { lessonDeed } from '../features/lessons/keys';
@@ -13,14 +13,15 @@ import { type App, createApp } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
 import { deedOfPress, FIELDS } from '../state/keys';
 import { isLayoutName, isLearn, storedLayout } from '../state/layout';
-import { formerName, remember } from '../state/rings';
+import { notLoaded } from '../state/text';
 import { UiState } from '../state/ui-state';
 import { withoutLandmarks } from '../ui/landmarks';
 import { THEMES } from '../ui/theme';
 import { announce } from './announce';
 import { deedsOf } from './deeds';
-import { face } from './face';
+import { either, face } from './face';
 import { Layout } from './layout';
+import type { OpenRing } from './live-ring';
 import { Parts } from './parts';
 import type { Playground, Theme } from './public';
 import { Steps } from './steps';
@@ -34,12 +35,19 @@ export class DynamoPlayground extends LitElement {
   static override styles = [unsafeCSS(styles)];
 
   /** The same one for as long as the page lives, whatever it opens. */
-  readonly playground: Playground = face(() => {
-    if (!this.#isBegun && this.isConnected) this.#begin();
-    return this.#parts?.app;
-  });
-  /** Its ring begins when it comes into sight. */
+  readonly playground: Playground = either(
+    face(() => {
+      if (!this.#isBegun && !this.#opening && this.isConnected) this.#begin();
+      return this.#parts?.app;
+    }),
+    () => this.#opening?.then(({ playground }) => playground) ?? null,
+  );
+  /** Whether the simulator runs. Its ring begins when it comes into sight. */
   #isBegun = false;
+  /** A live ring replaces the simulator, once its code has loaded. */
+  #opening: Promise<OpenRing> | null = null;
+  #live: OpenRing['page'] | null = null;
+  #isLiveMissing = false;
   #parts!: Parts;
   #layout = new Layout(() => this.requestUpdate());
   #theme: Theme = 'dark';
@@ -47,11 +55,11 @@ export class DynamoPlayground extends LitElement {
   #connection?: AbortController;
   #sized = new ResizeObserver(() => this.#measure());
   #forced = matchMedia('(forced-colors: active)');
-  #steps = new Steps(() => this.#parts.app);
-  #recoloured = () => this.#isBegun && this.#parts.views.themed();
+  #steps = new Steps(() => (this.#isBegun ? this.#parts.app : null));
+  #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
   #seen = new IntersectionObserver((entries) => {
     const isSeen = entries.at(-1)?.isIntersecting ?? true;
-    if (isSeen && !this.#isBegun) this.#begin();
+    if (isSeen && !this.#isBegun && !this.#opening) this.#begin();
     if (this.#isBegun) this.#parts.app.playback.player.see(isSeen);
   });
 
@@ -100,17 +108,25 @@ export class DynamoPlayground extends LitElement {
     window.removeEventListener('hashchange', this.#linked);
     this.#steps.stop();
     this.#seen.disconnect();
+    this.#end();
+  }
+
+  #end(): void {
     if (this.#isBegun) this.#parts.stop();
+    this.#live?.stop();
     this.#isBegun = false;
+    this.#live = null;
+    this.#opening = null;
   }
 
   #measure(): void {
-    if (!this.#isBegun || this.#parts.app.ui.width === this.clientWidth) return;
-    this.#parts.app.ui.width = this.clientWidth;
+    const ui = this.#isBegun ? this.#parts.app.ui : this.#live?.ring.ui;
+    if (!ui || ui.width === this.clientWidth) return;
+    ui.width = this.clientWidth;
     this.requestUpdate();
   }
 
-  /** As the address says: a node of a real ring, or a simulated one. */
+  /** As the address says: a live ring, or a simulated one. */
   #begin(): void {
     let link: RingLink | null = null;
     let trouble: unknown = null;
@@ -119,7 +135,12 @@ export class DynamoPlayground extends LitElement {
     } catch (error) {
       trouble = error;
     }
-    this.#start(link);
+    const watches = this.isWhole && new URLSearchParams(location.search).has('live');
+    if (link || (watches && !location.hash)) {
+      this.#openLive(link, watches);
+      return;
+    }
+    this.#start();
     // What is loaded first wipes away what was said before.
     if (trouble)
       this.#parts.app.session.ready.then(() => this.#parts.app.ui.say(trouble)).catch(() => {});
@@ -127,28 +148,41 @@ export class DynamoPlayground extends LitElement {
 
   /** Somebody put another ring's link into this very tab. */
   #linked = (): void => {
-    this.#parts.stop();
+    this.#end();
     this.#begin();
   };
 
-  #goTo(fragment: string): void {
-    history.pushState(null, '', fragment || location.pathname + location.search);
-    this.#linked();
+  #openLive(link: RingLink | null, watches: boolean): void {
+    const opening = import('./live-ring').then(({ openRing }): OpenRing | Promise<never> => {
+      if (this.#opening !== opening)
+        return Promise.reject(new Error('The page has left the ring.'));
+      const open = openRing(this, link, watches, this.#linked);
+      this.#live = open.page;
+      return open;
+    });
+    this.#opening = opening;
+    this.#isLiveMissing = false;
+    opening
+      .catch(() => {
+        this.#isLiveMissing = this.#opening === opening;
+      })
+      .finally(() => this.requestUpdate());
+    this.requestUpdate();
   }
 
-  #start(link: RingLink | null): void {
-    const app = createApp(new UiState(this.isWhole), link);
+  #start(): void {
+    const app = createApp(new UiState(this.isWhole));
     app.ui.width = this.clientWidth;
     const { layout } = this.wish();
-    if (link || (this.isWhole && leadsToSeat())) app.ui.layout = 'explore';
+    if (this.isWhole && leadsToSeat()) app.ui.layout = 'explore';
     else if (isLayoutName(layout)) app.ui.layout = layout;
     else app.ui.layout = this.isWhole ? storedLayout() : 'learn';
     app.past.onLeave = this.#steps.parted;
     announce(app, this);
-    this.#parts = new Parts(app, this, (fragment) => this.#goTo(fragment));
+    this.#parts = new Parts(app, this);
     this.#layout.show(this.#parts);
     this.#isBegun = true;
-    app.session.open(link ? this.#join(this.#parts, link) : this.#open(app));
+    app.session.open(this.#open(app));
     app.playback.player.start();
   }
 
@@ -199,29 +233,18 @@ export class DynamoPlayground extends LitElement {
     }
   }
 
-  async #join({ app, real }: Parts, link: RingLink): Promise<void> {
-    try {
-      const name = await app.actions.join(formerName(link.ring));
-      remember(link, name);
-      await joinClass(app, link, this.shadowRoot);
-      // For whoever embeds the page: what to call this tab is theirs to say.
-      const detail = { name, ring: link.ring };
-      this.dispatchEvent(new CustomEvent('dynamo-node', { detail, bubbles: true }));
-    } catch (error) {
-      if (this.#parts.app === app) real?.refuse(error);
-      throw error;
-    }
-  }
-
   protected override updated(_changed: Map<PropertyKey, unknown>): void {
+    this.#live?.rendered();
     if (!this.#isBegun) return;
     if (!this.isWhole) withoutLandmarks(this.renderRoot);
     this.#parts.rendered();
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    if (!this.#isBegun) return nothing;
-    return this.#layout.template({
+    if (this.#isLiveMissing) return html`<p role="alert">${notLoaded('The live ring')}</p>`;
+    const page = this.#isBegun ? this.#layout : this.#live;
+    if (!page) return nothing;
+    return page.template({
       theme: this.#theme,
       letters: this.#letters,
       setTheme: this.setTheme,
@@ -253,8 +276,11 @@ export class DynamoPlayground extends LitElement {
       onStage: path.some((part) => part instanceof Element && part.classList.contains('stage')),
     };
     const focused = this.shadowRoot?.activeElement?.closest<SVGElement>('[data-node]');
-    const deeds = deedsOf(this.#parts, Number(focused?.dataset.node ?? -1));
-    const act = lessonDeed(press, this.#parts.app) ?? deedOfPress(press, deeds, this.#letters);
+    const node = Number(focused?.dataset.node ?? -1);
+    const act = this.#isBegun
+      ? (lessonDeed(press, this.#parts.app) ??
+        deedOfPress(press, deedsOf(this.#parts, node), this.#letters))
+      : this.#live?.shortcut(press, node, this.#letters);
     if (!act) return;
     event.preventDefault();
     act();

@@ -3,9 +3,10 @@
 import type { App } from '../state/app';
 
 export class Steps {
-  #app: () => App;
+  #app: () => App | null;
 
-  constructor(app: () => App) {
+  /** `app` returns null while the page shows a live ring. */
+  constructor(app: () => App | null) {
     this.#app = app;
   }
 
@@ -20,11 +21,11 @@ export class Steps {
   }
 
   /** For when this tab is loaded again. */
-  #hidden = (): void => this.#app().past.save();
+  #hidden = (): void => this.#app()?.past.save();
 
   /** Another run has taken a run's place. */
   parted = (from: string, to: string): void => {
-    if (!this.#app().ui.isWhole) return;
+    if (!this.#app()?.ui.isWhole) return;
     history.replaceState({ run: from }, '');
     history.pushState({ run: to }, '');
   };
@@ -33,6 +34,6 @@ export class Steps {
   #stepped = ({ state }: PopStateEvent): void => {
     const { run } = (state ?? {}) as { run?: string };
     const app = this.#app();
-    if (run && !app.run.link && app.ui.isWhole) app.past.stepTo(run).catch(app.ui.say);
+    if (run && app?.ui.isWhole) app.past.stepTo(run).catch(app.ui.say);
   };
 }

@@ -38,9 +38,9 @@ const RELOAD = html`<svg viewBox="0 0 16 16" aria-hidden="true">
   <path d="M13 8a5 5 0 1 1-1.6-3.7M13 1.8v3h-3" fill="none" stroke="currentColor"
     stroke-width="1.5" /></svg>`;
 
-/** A ring of tabs, and a class, have their own names, and nothing else to choose. */
+/** A class has its own name, and nothing else to choose. */
 function scenario(app: App, menu: Menu): TemplateResult {
-  const name = app.ui.room?.title || (app.run.link ? `Ring ${app.run.link.ring}` : '');
+  const name = app.ui.room?.title;
   return name ? html`<span class="scenario"><b>${name}</b></span>` : menu.button();
 }
 
@@ -76,15 +76,6 @@ export const shareButton = (share: Panel, look: 'quiet' | 'btn'): TemplateResult
   html`<button class="${look} share" aria-haspopup="dialog" aria-expanded=${share.isOpen}
     title="A link to this moment" @click=${share.toggle}>Share</button>`;
 
-/** A real ring's numbers are those that it was made with: nobody changes them from here. */
-function realSetup(app: App): TemplateResult {
-  const ring = app.run.snap?.ring;
-  if (!ring) return html``;
-  const one = (name: string, value: number) => html`<span class="k">${name}</span> <b>${value}</b>`;
-  return html`<div class="setup"><span class="nrw">${one('N', ring.n)} ${one('R', ring.r)}
-    ${one('W', ring.w)} <em>${ring.quorum}</em></span></div>`;
-}
-
 /** A figure whose sign says what it counts; whoever does not see the sign hears the word. */
 const figure = (kind: 'ok' | 'wait' | 'count', n: number, word: string): TemplateResult =>
   html`${sign(kind)}<span class="n">${n}<span class="unseen"> ${word}</span></span>`;
@@ -106,16 +97,10 @@ export function top(app: App, phone: boolean, actions: TopActions): TemplateResu
     <div class="bar" role="toolbar" aria-label="Scenario">
       <div class="brand">${MARK}${scenario(app, actions.menu)}</div>
       ${actions.tabs}
-      ${app.run.link ? realSetup(app) : phone ? '' : setup(app, actions.settings)}
+      ${phone ? '' : setup(app, actions.settings)}
       <div class="acts">
-        ${
-          app.run.link
-            ? ''
-            : html`<span class="quiet checks" role="group" aria-label="Checks"
-                >${checksSummary(app)}</span>${
-                  actions.share ? shareButton(actions.share, 'quiet') : ''
-                }`
-        }
+        <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
+        ${actions.share ? shareButton(actions.share, 'quiet') : ''}
         ${actions.modes}
       <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
           @click=${actions.toggleKeys}>?</button>

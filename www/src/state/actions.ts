@@ -40,21 +40,6 @@ export class Actions {
     });
   }
 
-  /** Joins the real ring, under the preferred name if possible. Returns the node's name. */
-  async join(prefer: string): Promise<string> {
-    const { run, ui, session, playback } = this.app;
-    if (!run.link) throw new Error('There is no ring to join.');
-    const moved = await session.ask('join', { link: run.link, prefer });
-    this.#reset();
-    session.take(moved);
-    // A real ring runs in real time.
-    playback.player.rate = 1000;
-    await session.pull();
-    ui.emit('opened');
-    playback.play();
-    return moved.name;
-  }
-
   /** After a crash, replays the run in a new engine up to the last good second. */
   recover(): void {
     const { run, session, playback } = this.app;
@@ -100,9 +85,9 @@ export class Actions {
 
   /** Selects an event, seeking back to it if it has dropped out of the log. */
   async showEvent(id: number): Promise<void> {
-    const { run, ui, session, playback } = this.app;
+    const { ui, session, playback } = this.app;
     let event = await session.ask('event', { id });
-    if (!event && !run.link) {
+    if (!event) {
       const last = (await session.ask('why', { about: { event: id } })).sentences.at(-1);
       if (last) await playback.seek(last.at_ms);
       event = await session.ask('event', { id });

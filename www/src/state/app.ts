@@ -1,8 +1,6 @@
 /** Wires the page's state together. Each feature declares the parts it needs with `Pick`. */
 
 import { Engine } from '../engine/client';
-import type { RingLink } from '../engine/link';
-import { peerWorker } from '../engine/peer/start';
 import { Actions } from './actions';
 import { Going } from './going';
 import { Guide } from './guide/guide';
@@ -33,10 +31,9 @@ export type Stores = Pick<App, 'ui' | 'playback'> & { run: RunStore; session: Se
 
 export function createApp(
   ui: UiState,
-  link: RingLink | null = null,
-  connect: Connect = (onFatal) => new Engine(onFatal, link ? peerWorker : undefined),
+  connect: Connect = (onFatal) => new Engine(onFatal),
 ): App & Stores {
-  const run = new RunStore(link);
+  const run = new RunStore();
   const session = new Session(run, ui, connect);
   const playback = new Playback(run, ui, session);
   const stores = { run, ui, session, playback };

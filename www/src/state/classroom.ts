@@ -4,7 +4,10 @@
  */
 
 import type { nothing, TemplateResult } from 'lit';
+import type { OpView } from '../engine/types';
 import type { KeyPress } from './keys';
+import type { RunView } from './run-store';
+import type { UiState } from './ui-state';
 
 type Part = TemplateResult | typeof nothing;
 
@@ -21,12 +24,44 @@ export interface Classroom {
   counts?(choice: number): Part;
   /** What a key does here before it does anything else. */
   deed?(press: KeyPress): (() => void) | null;
-  /** Values that are put with one tap. */
-  readonly shelf?: readonly string[];
   /** Why nobody acts here just now; empty while one may. */
   readonly off?: string;
   /** Next was pressed: true when that was for the class alone. */
   next?(): boolean;
   /** The page shows something else from now on. */
   end(): void;
+}
+
+/** What the page of a live ring needs of the class whose devices are its nodes. */
+export interface RingClass {
+  readonly title: string;
+  /** Whether to poll only the replicas of the key in the picture, instead of all nodes. */
+  readonly pollsReplicasOnly?: boolean;
+  /** Replaces the panel beside the ring. */
+  panel(): Part;
+  /** Drawn over the ring. */
+  overlay?(): Part;
+  /** Replaces the ring's own sentence, unless it is empty. */
+  caption(): string;
+  /** Hides a key, value or name that somebody typed. */
+  mask?(text: string): string;
+  nodeActions?(node: string): { label: string; act(): unknown }[];
+  shortcut?(press: KeyPress): (() => void) | null;
+  end(): void;
+}
+
+/** What a class needs of its live ring. */
+export interface ClassRing {
+  readonly run: RunView;
+  readonly ui: UiState;
+  /** This device's own requests, newest first. */
+  requests(): readonly OpView[];
+  /** Whom each node that reports suspects. */
+  suspects(): { name: string; suspects: string[] }[];
+  put(key: string, value: string): Promise<void>;
+  requestForm(): TemplateResult;
+  /** Rebuilds the picture, after the result of `mask` has changed. */
+  update(): void;
+  /** Deletes this device's node and its journal, and goes to a URL fragment. */
+  vanish(fragment: string): Promise<void>;
 }

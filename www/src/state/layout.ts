@@ -12,8 +12,8 @@ const STORED_AS = 'dynamo-playground.layout';
 export const isLayoutName = (name: unknown): name is LayoutName =>
   name === 'learn' || name === 'explore';
 
-/** Real rings and classes need the panels of Explore. */
-export const canLearn = ({ run, ui }: Deps): boolean => !run.link && !ui.room;
+/** A class needs the panels of Explore. */
+export const canLearn = ({ ui }: Deps): boolean => !ui.room;
 
 export const isLearn = (app: Deps): boolean =>
   canLearn(app) && (app.ui.layout === 'learn' || app.guide.isPresented);

@@ -88,8 +88,8 @@ export class Past {
 
   /** The run as it stands; nothing where nobody has done anything with it. */
   get here(): KeptRun | null {
-    const { acted, link } = this.#app.run;
-    return link || !(acted || this.runs.left.length) ? null : this.#run();
+    const { acted } = this.#app.run;
+    return acted || this.runs.left.length ? this.#run() : null;
   }
 
   #run(): KeptRun | null {
@@ -105,7 +105,6 @@ export class Past {
 
   /** For when this tab is loaded again, or comes back from a real ring. */
   save = (): void => {
-    if (this.#app.run.link) return;
     const { view: id, asked } = this.#app.ui;
     const { here } = this;
     this.runs.save(here && id ? { ...here, view: { id, asked: asked[id] } } : here);
@@ -126,8 +125,6 @@ export class Past {
 
   /** The act is done. It has the words in which the log tells it. */
   acted(old: KeptRun | null, words: string): void {
-    // A real ring has one past, and no script.
-    if (this.#app.run.link) return;
     const { script = [] } = JSON.parse(this.#app.run.kept) as ScenarioJson;
     const line = script.at(-1);
     if (line) this.runs.tell(lineName(line), inShort(words));
@@ -139,7 +136,7 @@ export class Past {
 
   /** Another run is about to take this one's place. */
   leave(): void {
-    const run = this.#app.run.link ? null : this.#run();
+    const run = this.#run();
     if (run) this.#leave(run);
   }
 

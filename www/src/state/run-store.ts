@@ -1,9 +1,7 @@
 /** The page's only model of a run: the engine's latest frame and snapshot. It does no I/O. */
 
 import { FrameView, LOST_KIND } from '../engine/frame';
-import type { RingLink } from '../engine/link';
 import { MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/protocol';
-import type { RealView } from '../engine/real';
 import type { Report } from '../engine/report';
 import type { LogEvent, OpView } from '../engine/types';
 import { opening, type ScenarioJson } from './content/scenarios';
@@ -36,9 +34,6 @@ export class RunStore {
   acted = false;
   /** The crash report, once the engine has failed. */
   fatal: Report | null = null;
-
-  /** With a `link`, this tab is a node of that real ring and nothing is simulated. */
-  constructor(readonly link: RingLink | null = null) {}
 
   reset(): void {
     this.seen.clear();
@@ -78,13 +73,7 @@ export class RunStore {
   }
 
   get versioning(): Versioning {
-    if (this.link) return 'dotted';
     return (this.source.config?.versioning as Versioning | undefined) ?? 'vector-clock';
-  }
-
-  /** The status of this tab's node; null in a simulation. */
-  get real(): RealView | null {
-    return this.snap?.real ?? null;
   }
 
   nodeName(index: number): string {

@@ -115,7 +115,7 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   /** Fetches a snapshot. All requests made in the meantime share one further fetch. */
   pull(): Promise<void> {
     // A view may ask before the first run is open.
-    if (!this.run.kept && !this.run.link) return Promise.resolve();
+    if (!this.run.kept) return Promise.resolve();
     this.#pullAgain = true;
     this.#pulling ??= this.#pullUntilCurrent()
       .catch(this.#report)

@@ -22,7 +22,7 @@ export const SCENARIO = {
 /** The page's state with `SCENARIO` open. `crash` makes the engine's worker fail. */
 export async function openApp() {
   let port: Here;
-  const app = createApp(new UiState(), null, (onFatal) => {
+  const app = createApp(new UiState(), (onFatal) => {
     port = new Here();
     return new Engine(onFatal, () => port as unknown as Worker);
   });

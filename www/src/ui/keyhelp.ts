@@ -3,8 +3,9 @@
 import { html, type TemplateResult } from 'lit';
 import { THEMES, type Theme } from './theme';
 
-/** The last three act on what is there now; the others want a world that can be moved. */
-const KEYS: readonly [string, string][] = [
+export type KeyRow = readonly [keys: string, action: string];
+
+const KEYS: readonly KeyRow[] = [
   ['Page Down', 'next'],
   ['Space', 'play, pause'],
   [', .', 'step back, forward'],
@@ -25,10 +26,8 @@ export interface Settings {
   setLetters(on: boolean): void;
 }
 
-export const keyRows = (isReal = false): TemplateResult => html`<div class="keyhelp">
-  ${KEYS.slice(isReal ? -3 : 0).map(
-    ([key, what]) => html`<div><kbd>${key}</kbd><span>${what}</span></div>`,
-  )}
+export const keyRows = (rows = KEYS): TemplateResult => html`<div class="keyhelp">
+  ${rows.map(([key, what]) => html`<div><kbd>${key}</kbd><span>${what}</span></div>`)}
 </div>`;
 
 export function settingsRows(settings: Settings): TemplateResult {
@@ -49,10 +48,10 @@ export function settingsRows(settings: Settings): TemplateResult {
 export const keyPanel = (
   settings: Settings,
   close: () => void,
-  isReal: boolean,
+  rows = KEYS,
 ): TemplateResult => html`<section
     class="allkeys" role="dialog" aria-labelledby="keys-title" tabindex="-1">
-  <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(isReal)}
+  <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(rows)}
   <p class="note">Letter shortcuts work while the ring has focus.</p>
   ${settingsRows(settings)}
   <div class="acts2"><button class="btn" @click=${close}>Close</button></div>

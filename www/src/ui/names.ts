@@ -5,7 +5,7 @@ import { count } from '../state/text';
 
 type Deps = Pick<App, 'run'>;
 
-const STATES = ['up', 'crashed', 'paused', 'left', 'suspected'] as const;
+const STATES = ['up', 'crashed', 'paused', 'left', 'unknown'] as const;
 export type NodeLook = (typeof STATES)[number] | 'slow';
 
 export const stateWord = (code: number): (typeof STATES)[number] => STATES[code] ?? 'up';
@@ -14,13 +14,9 @@ export const stateWord = (code: number): (typeof STATES)[number] => STATES[code]
 export function nodeLabel(app: Deps, index: number): string {
   const { frame } = app.run;
   const name = app.run.nodeName(index);
-  if (app.run.link && name !== app.run.real?.name) {
-    // Of another real node nothing is known but what this one believes.
-    const belief = stateWord(frame.nodeState(index)) === 'suspected' ? 'suspected' : 'believed up';
-    return `Node ${name}, ${belief}`;
-  }
+  if (stateWord(frame.nodeState(index)) === 'unknown') return `Node ${name}, unknown`;
   const parts = [
-    app.run.link ? `Node ${name}, this tab` : `Node ${name}`,
+    `Node ${name}`,
     stateWord(frame.nodeState(index)),
     count(frame.nodeKeys(index), 'key'),
     count(frame.nodeHints(index), 'hint'),
@@ -30,6 +26,8 @@ export function nodeLabel(app: Deps, index: number): string {
   if (queue) parts.push(`${queue} waiting`);
   const disk = ['', 'disk lost', 'disk full', 'disk failing', 'disk slow'][frame.nodeDisk(index)];
   if (disk) parts.push(disk);
+  const place = app.run.snap?.live?.places[index];
+  if (place) parts.push(place);
   return parts.join(', ');
 }
 

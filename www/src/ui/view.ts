@@ -22,7 +22,7 @@ export interface View {
   /**
    * What it wants to know besides the app's own JSON, each question under a name of its own: a
    * reader of the engine and its arguments. The answers stand in `run.snap.answers` under the same
-   * names. A real ring answers none.
+   * names.
    */
   questions?(): Record<string, Question>;
   /** The theme has changed: colours are to be read anew. */
@@ -47,6 +47,7 @@ export type MakeView = (app: App, host: HTMLElement) => ControllingView;
 /** An entry of the menu that Learn shows beside a clicked node. */
 export interface NodeAction {
   label: string;
+  title?: string;
   act(): unknown;
 }
 
@@ -58,8 +59,6 @@ export interface ViewRow {
   name: string;
   /** What the view shows, in a few words. */
   title: string;
-  /** Whether a real ring can show it: there a node knows only itself and what it hears. */
-  isForReal: boolean;
   /** It has a tab only while it is open: the menu leads there, and Esc away. */
   isAskedFor?: boolean;
   /** It has a tab only while a lesson or a link shows it. */

@@ -3,7 +3,7 @@
 import { constants, statfsSync, writeSync } from 'node:fs';
 import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Journal } from '../../transport/peerhost.ts';
+import type { Journal } from '../../../shared/host/peerhost.ts';
 import { makeFolder, syncFolder } from './durable.ts';
 
 /** What people keep in a ring is for its owner's eyes. */

@@ -3,11 +3,11 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { PACKET_BYTES_MAX } from '../../../shared/links/link.ts';
 import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
 import { type AccessOptions, clientAddress, isSameSite } from '../../classroom/access.ts';
 import type { Voice } from '../../classroom/room.ts';
 import { type OpenRoom, placeIn, type Rooms } from '../../classroom/rooms.ts';
-import { PACKET_BYTES_MAX } from '../../transport/links.ts';
 import { keepAlive, refuse, wireOf } from './sockets.ts';
 
 /** A phone that fell asleep answers no ping, and is shown as gone by the next. */

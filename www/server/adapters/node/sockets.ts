@@ -3,16 +3,11 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
+import type { PeerHost } from '../../../shared/host/peerhost.ts';
+import { type Link, PACKET_BYTES_MAX, type Wire } from '../../../shared/links/link.ts';
+import type { Connect, Links } from '../../../shared/links/links.ts';
+import { Buckets } from '../../../shared/rate.ts';
 import { isAllowed } from '../../http/origins.ts';
-import { Buckets } from '../../http/rate.ts';
-import {
-  type Connect,
-  type Link,
-  type Links,
-  PACKET_BYTES_MAX,
-  type Wire,
-} from '../../transport/links.ts';
-import type { PeerHost } from '../../transport/peerhost.ts';
 
 const DIAL_MS = 5_000;
 /** A socket that does not answer a ping until the next one is given up. */

@@ -29,6 +29,8 @@ export interface Env {
   ALARM_MS?: string;
   /** The most data that one node stores, in MiB. */
   STORE_MIB?: string;
+  /** `true` lets anybody with the secret kill nodes, erase their journals and partition them. */
+  ALLOW_FAULTS?: string | boolean;
 }
 
 /** What only siblings say to each other: how long the ring stays awake, and who dials. */
@@ -58,6 +60,7 @@ export function origins({ ADDRESS = '', ORIGINS }: Env): string[] {
 
 export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
 export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
+export const allowsFaults = (env: Env): boolean => String(env.ALLOW_FAULTS) === 'true';
 export const nodes = (env: Env): string[] => listed(env.NODES);
 export const awakeMs = (env: Env): number => Number(env.AWAKE_MS) || AWAKE_MS;
 export const runMs = (env: Env): number => Number(env.RUN_MS) || RUN_MS;
@@ -84,8 +87,11 @@ export function nameOf(env: Env, id: DurableObjectId): string | undefined {
 /** Where a node of this deployment says that it is reached. */
 export function addressOf(env: Env, name: string): string {
   const base = env.ADDRESS || 'http://edge.invalid';
-  return `${base.replace(/^http/, 'ws').replace(/\/$/, '')}/nodes/${name}/rings/${env.RING}/socket`;
+  return `${base.replace(/^http/, 'ws').replace(/\/$/, '')}${socketPath(env, name)}`;
 }
 
-/** The header in which the gateway names the nodes that may serve instead of a removed one. */
+export const socketPath = (env: Env, name: string): string =>
+  `/nodes/${name}/rings/${env.RING}/socket`;
+
+/** The header in which the gateway names the nodes that may serve instead of a removed or killed one. */
 export const ALTERNATIVES = 'X-Dynamo-Alternatives';

@@ -1,6 +1,6 @@
 /** A journal in a Durable Object's SQLite: rows in the order in which they were appended. */
 
-import type { Journal } from '../../transport/peerhost.ts';
+import type { Journal } from '../../../shared/host/peerhost.ts';
 
 /** A row holds at most 2 MB. */
 const ROW_BYTES_MAX = 1 << 20;

@@ -9,18 +9,20 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
+import { PeerHost } from '../../../shared/host/peerhost.ts';
+import type { Link } from '../../../shared/links/link.ts';
+import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
-import { answered, Refusal } from '../../http/answer.ts';
+import { answered, notYet, Refusal } from '../../http/answer.ts';
 import { checkOrigin } from '../../http/origins.ts';
 import { ringApi } from '../../http/routes/api.ts';
-import type { Link } from '../../transport/links.ts';
-import { PeerHost } from '../../transport/peerhost.ts';
 import {
   ALTERNATIVES,
   AWAKE_PATH,
   addressOf,
   alarmMs,
+  allowsFaults,
   awakeMs,
   type Env,
   nameOf,
@@ -29,6 +31,7 @@ import {
   origins,
   SIBLING,
   secret,
+  socketPath,
   storeMib,
 } from './env.ts';
 import { JournalTable } from './journal.ts';
@@ -44,6 +47,8 @@ const GATHER_MS = 1_000;
 const GUEST = 'guest';
 /** The storage key that lets a removed node pass requests on without waking. */
 const HAS_LEFT = 'has-left';
+/** The storage key of the injected faults, which outlast sleep and eviction. */
+const FAULTS = 'faults';
 
 export class NodeObject extends DurableObject<Env> {
   /** None while the deployment does not list this node: then the object is a journal, no more. */
@@ -82,14 +87,14 @@ export class NodeObject extends DurableObject<Env> {
     if (pathname === AWAKE_PATH) {
       this.#stay(Number(searchParams.get('until')));
       const host = await this.#started();
-      return Response.json({ isMember: host.isMember() });
+      return Response.json({ isMember: host.isMember() || host.isKilled() });
     }
     const isSocket = pathname === `/rings/${this.env.RING}/socket`;
     if (isSocket && request.headers.get('Upgrade') === 'websocket') {
       return answered(request, () => this.#accept(request));
     }
     const [alternative, ...others] = request.headers.get(ALTERNATIVES)?.split(',') ?? [];
-    if (alternative && (this.#host?.hasLeft() ?? this.ctx.storage.kv.get(HAS_LEFT))) {
+    if (alternative && this.#isUnavailable()) {
       const forwarded = new Request(request);
       forwarded.headers.set(ALTERNATIVES, others.join());
       return objectOf(this.env, alternative).fetch(forwarded);
@@ -118,6 +123,17 @@ export class NodeObject extends DurableObject<Env> {
     const isAwake = () => this.#name !== undefined && Date.now() < this.#awakeUntil;
     if (isAwake()) await this.#started();
     if (isAwake()) await this.ctx.storage.setAlarm(Date.now() + alarmMs(this.env));
+  }
+
+  /** Whether the node was removed or killed. It answers without starting the node. */
+  #isUnavailable(): boolean {
+    if (this.#host) return this.#host.hasLeft() || this.#host.isKilled();
+    const killedUntil = this.#storedFaults()?.killed?.until ?? 0;
+    return killedUntil > Date.now() || this.ctx.storage.kv.get(HAS_LEFT) === true;
+  }
+
+  #storedFaults(): FaultState | undefined {
+    return allowsFaults(this.env) ? this.ctx.storage.kv.get<FaultState>(FAULTS) : undefined;
   }
 
   /** Wakes the whole ring and returns this node. */
@@ -166,15 +182,20 @@ export class NodeObject extends DurableObject<Env> {
       kept_mib_max: storeMib(env),
     };
     const host = await PeerHost.start({
-      ring: env.RING,
-      make: async (journal) => {
+      ...{ ring: env.RING, secret: secret(env), name, runtime: 'durable-object' },
+      allowsFaults: allowsFaults(env),
+      siblingPaths: nodes(env).map((one) => socketPath(env, one)),
+      faults: this.#storedFaults(),
+      faultTarget: { store: (state) => ctx.storage.kv.put(FAULTS, state) },
+      unavailable: notYet,
+      make: async (journal, mayFound) => {
         const peer = new Peer(JSON.stringify(options), journal);
-        const isFirst = name === nodes(env)[0];
+        const isFirst = mayFound && name === nodes(env)[0];
         if (!isFirst || peer.isMember() || (await this.#isFounded())) return peer;
         peer.free();
-        return new Peer(JSON.stringify({ ...options, found: true }), journal);
+        return Peer.withFounders(JSON.stringify({ ...options, found: true }), journal, nodes(env));
       },
-      route: (packet) => Peer.route(packet),
+      packets: Peer,
       journal: new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written')),
       connect: dial(env),
       targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),

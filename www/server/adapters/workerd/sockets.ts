@@ -1,7 +1,8 @@
 /** WebSockets on workerd, as links use them. */
 
-import type { Target } from '../../transport/dialler.ts';
-import type { Connect, Links, Wire } from '../../transport/links.ts';
+import type { Target } from '../../../shared/links/dialler.ts';
+import type { Wire } from '../../../shared/links/link.ts';
+import type { Connect, Links } from '../../../shared/links/links.ts';
 import { type Env, nodes, objectOf, SIBLING } from './env.ts';
 
 /** Dials for the links of a host: a node of this deployment by its binding, others by address. */

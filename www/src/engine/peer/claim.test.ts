@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RingLink } from '../link';
 import { identify } from './claim';
-import type { Journals } from './journal';
 import type { Claim, Locks } from './locks';
 import { syllables } from './names';
 
@@ -17,9 +16,8 @@ function browser(journals: string[]) {
       return { release: () => held.delete(name), lost: new Promise(() => {}) };
     },
   };
-  const stores = { nodes: async () => journals } as unknown as Journals;
   const open = (link: Partial<RingLink> = {}, prefer = '') =>
-    identify({ ...LINK, ...link }, prefer, locks, stores).then((one) => one.name);
+    identify({ ...LINK, ...link }, prefer, locks, journals).then((one) => one.name);
   return { open, held };
 }
 
@@ -30,7 +28,7 @@ test('new tabs are A, B, C, each once', async () => {
 
 test('a node whose tab is gone is lived again before a new one comes to be', async () => {
   const { open, held } = browser(['A', 'B']);
-  held.add('dynamo/teal/A');
+  held.add('dynamo/teal/A/tab');
   expect([await open(), await open()]).toEqual(['B', 'C']);
 });
 

@@ -1,7 +1,9 @@
-/** Who this tab is: one identity lives once, and one whose tab is gone is lived again. */
+/**
+ * Decides which tab runs which node. A page holds a node's *tab lock* for as long as it supervises
+ * the node, also while that is killed. A worker holds the *journal lock* while it uses the journal.
+ */
 
 import type { RingLink } from '../link';
-import type { Journals } from './journal';
 import type { Claim, Locks } from './locks';
 import { letters, syllables } from './names';
 
@@ -10,54 +12,82 @@ export interface Identity {
   claim: Claim;
 }
 
-/** A page that is loaded again may be faster than the browser gives its old lock back. */
+/** A reloaded page may start before the browser has released its old locks. */
 const RELOAD_MS = 1500;
-/** As many tabs as anybody opens of one ring. */
+/** The most nodes of one ring in one browser. */
 const TRIES = 64;
 
-const lockName = (ring: string, node: string) => `dynamo/${ring}/${node}`;
+/** The lease of a tab that died has to expire, whereas a lock is released when the tab ends. */
+const patienceOf = (locks: Locks): number =>
+  locks.kind === 'lease' ? 2 * RELOAD_MS + 5000 : RELOAD_MS;
 
-/**
- * `prefer` is whom this very tab was before it was loaded again. Throws a sentence when the link
- * asks for somebody who lives in another tab.
- */
-export async function identify(
-  { ring, via, as }: RingLink,
-  prefer: string,
+const runningElsewhere = (name: string): Error =>
+  new Error(`Node ${name} is already running in another tab. Close that tab first.`);
+
+export async function claimJournal(ring: string, name: string, locks: Locks): Promise<Claim> {
+  // A terminated worker also takes a moment to release its lock.
+  const claim = await locks.claim(`dynamo/${ring}/${name}`, 5000 + patienceOf(locks));
+  if (!claim) throw runningElsewhere(name);
+  return claim;
+}
+
+/** Returns null if another tab has the node. `waits` allows for this tab's own earlier page. */
+export async function claimNode(
+  ring: string,
+  name: string,
   locks: Locks,
-  journals: Journals,
+  waits: boolean,
+): Promise<Identity | null> {
+  const claim = await locks.claim(`dynamo/${ring}/${name}/tab`, waits ? patienceOf(locks) : 0);
+  return claim && { name, claim };
+}
+
+/** Claims the first of these names that no tab has, and that is not `taken`. */
+export async function claimNew(
+  ring: string,
+  names: Iterable<string>,
+  taken: readonly string[],
+  locks: Locks,
 ): Promise<Identity> {
-  const take = async (name: string, waitMs: number) => {
-    const claim = await locks.claim(lockName(ring, name), waitMs);
-    return claim && { name, claim };
-  };
-  // A lease of a tab that died is waited out; a lock comes back with the tab's end.
-  const patience = locks.kind === 'lease' ? 2 * RELOAD_MS + 5000 : RELOAD_MS;
-  if (as) {
-    const mine = await take(as, patience);
-    if (mine) return mine;
-    throw new Error(`Node ${as} is already running in another tab. Close that tab first.`);
-  }
-  const known = (await journals.nodes(ring)).sort();
-  if (prefer && known.includes(prefer)) {
-    const mine = await take(prefer, patience);
-    if (mine) return mine;
-  }
-  for (const name of known) {
-    const mine = await take(name, 0);
-    if (mine) return mine;
-  }
   let tries = 0;
-  for (const name of via ? syllables() : letters()) {
+  for (const name of names) {
+    if (taken.includes(name)) continue;
     if (tries++ === TRIES) break;
-    if (known.includes(name)) continue;
-    const mine = await take(name, 0);
+    const mine = await claimNode(ring, name, locks, false);
     if (mine) return mine;
   }
   throw new Error(`This browser already runs ${TRIES} nodes of this ring, which is the limit.`);
 }
 
-/** Two tabs that find nobody must not both found the ring: the other waits, and then joins. */
-export function foundingClaim(ring: string, locks: Locks): Promise<Claim | null> {
-  return locks.claim(`${lockName(ring, '')}founding`, 60_000);
+/**
+ * Chooses the node of a tab that joins a ring: the one that the link names, else `prefer`, which
+ * this tab was before a reload, else one of the `known` nodes with a journal, else a new one.
+ */
+export async function identify(
+  { ring, via, as }: RingLink,
+  prefer: string,
+  locks: Locks,
+  known: readonly string[],
+): Promise<Identity> {
+  if (as) {
+    const mine = await claimNode(ring, as, locks, true);
+    if (!mine) throw runningElsewhere(as);
+    return mine;
+  }
+  for (const name of known.includes(prefer) ? [prefer, ...known] : known) {
+    const mine = await claimNode(ring, name, locks, name === prefer);
+    if (mine) return mine;
+  }
+  return claimNew(ring, via ? syllables() : letters(), known, locks);
+}
+
+/** Runs `work` while no other tab founds this ring or creates one of its nodes. */
+export async function exclusively<T>(
+  ring: string,
+  locks: Locks,
+  work: () => Promise<T>,
+): Promise<T> {
+  const claim = await locks.claim(`dynamo/${ring}/founding`, 60_000);
+  if (!claim) throw new Error('Another tab is still starting this ring. Reload to try again.');
+  return work().finally(claim.release);
 }

@@ -17,7 +17,11 @@ export interface Locks {
   claim(name: string, waitMs: number): Promise<Claim | null>;
 }
 
-export const webLocks: Locks = {
+/** Returns Web Locks, or leases where the browser or the link does without them. */
+export const locksFor = ({ without }: { without: readonly string[] }): Locks =>
+  'locks' in navigator && !without.includes('locks') ? webLocks : leases();
+
+const webLocks: Locks = {
   kind: 'lock',
   claim(name, waitMs) {
     const options = waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true };
@@ -54,7 +58,7 @@ export const LEASE_MS = 6000;
 const RENEW_MS = 1500;
 const RETRY_MS = 200;
 
-export function leases(): Locks {
+function leases(): Locks {
   const opened = openDB<Leases>('dynamo-leases', 1, {
     upgrade: (db) => void db.createObjectStore('leases'),
   });

@@ -41,7 +41,8 @@ export function opfsJournals(root: FileSystemDirectoryHandle): Journals {
       }
     },
     async remove(ring, node) {
-      await (await folder(ring, true)).removeEntry(node, { recursive: true });
+      const home = await folder(ring, true);
+      await whenReleased(() => home.removeEntry(node, { recursive: true }).catch(unlessMissing));
     },
   };
 }
@@ -51,9 +52,18 @@ const isMissing = (error: unknown): boolean =>
 
 async function openFile(home: FileSystemDirectoryHandle, name: string): Promise<SyncFile> {
   const file = await home.getFileHandle(name, { create: true });
+  return whenReleased(() => file.createSyncAccessHandle());
+}
+
+function unlessMissing(error: unknown): void {
+  if (!isMissing(error)) throw error;
+}
+
+/** Retries `work` until the browser has released the files of a terminated worker. */
+async function whenReleased<T>(work: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries++) {
     try {
-      return await file.createSyncAccessHandle();
+      return await work();
     } catch (error) {
       if (tries === OPEN_TRIES) throw error;
       await new Promise((wait) => setTimeout(wait, OPEN_PAUSE_MS));

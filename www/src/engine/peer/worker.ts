@@ -1,265 +1,159 @@
 /**
- * A real node's home: identity, journal, links, and the module. It runs in a worker, where a file
- * can be flushed and timers keep time while the page is hidden.
+ * The worker of one real node, with its own instance of the module, clock and journal. In a worker
+ * a file can be flushed, and timers keep time while the page is hidden.
  */
 
-import init from '../../../pkg/dynamo_peer.js';
+import init, { Peer } from '../../../pkg/dynamo_peer.js';
+import { type Journal as HostJournal, PeerHost } from '../../../shared/host/peerhost';
+import type { FaultState } from '../../../shared/observer/faults';
+import type { PeerClass, PeerOptions } from '../../../shared/peer';
 import type { RingLink } from '../link';
-import type { Fatal, Moved, PeerCalls, PeerRequest, Reply, Snapshot } from '../protocol';
-import type { RealView } from '../real';
-import { isTrap, trapText, unstartedText } from '../trap';
-import { foundingClaim, type Identity, identify } from './claim';
+import { trapText, unstartedText } from '../trap';
+import { Channels } from './channels';
+import { claimJournal } from './claim';
 import { type Journal, type Journals, journals } from './journal';
-import { Life } from './life';
-import { type Locks, leases, webLocks } from './locks';
+import { locksFor } from './locks';
+import type { NodeOptions, Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
 import { inWords } from './refused';
-import type { Asked } from './requests';
-import { frameOf, type ShownPeer, snapshotOf, stateOf } from './show';
+import { dial } from './socket';
 
-/** A node that leaves stays until the others have what it had; after so long it says so. */
-const LEAVING_MS = 30_000;
-const LEAVING_STEP_MS = 100;
-/** And its last word needs to be heard. */
-const LAST_WORD_MS = 1500;
+/** A journal may be twice as long, and is read whole into the memory of a tab. */
+const KEPT_MIB_MAX = 128;
 
-interface Home {
-  link: RingLink;
-  life: Life;
-  me: Identity;
-  journal: Journal;
-  stores: Journals;
-  locks: Locks;
-  isPersisted: boolean;
-}
+const send = (message: WorkerMessage): void => self.postMessage(message);
 
-let home: Home | null = null;
+let host: PeerHost | null = null;
+let peer: Peer | null = null;
 let panic = '';
-const started = init();
 
-// The panic hook writes to the console; the sentence is kept for the panel that people see.
+// The panic hook writes to the console. The page shows its message too.
 const consoleError = console.error.bind(console);
 console.error = (...args: unknown[]) => {
   panic = String(args[0]);
   consoleError(...args);
 };
 
-function here(): Home {
-  if (!home) throw new Error('This tab has not joined a ring yet.');
-  return home;
+function fail(reason: string): void {
+  void host?.stop().catch(() => undefined);
+  send({ event: 'fatal', reason });
 }
 
-const peer = (): ShownPeer => here().life.peer;
-
-// ── the beginning ─────────────────────────────────────────────────────────────────────────────
-
-async function join({ link, prefer }: PeerCalls['join']['in']): Promise<Moved> {
-  if (home) throw new Error('This worker already runs a node.');
-  const hasLocks = 'locks' in navigator && !link.without.includes('locks');
-  const locks = hasLocks ? webLocks : leases();
-  const stores = await journals(link.without);
-  const me = await identify(link, prefer, locks, stores).catch((error: unknown) => {
-    throw inWords(error);
+async function start(options: NodeOptions): Promise<Started> {
+  const { link, name, founds, founders = [], seed, config, faults } = options;
+  const { ring, secret, via } = link;
+  const [locks, store] = [locksFor(link), await journals(link.without)];
+  const loaded = init().catch((error: unknown) => {
+    throw new Error(unstartedText(error));
   });
-  me.claim.lost.then((why) => fail({ started: true, message: why }));
-  try {
-    const others = (await stores.nodes(link.ring)).filter((name) => name !== me.name);
-    const journal = await stores.open(link.ring, me.name).catch((error: Error) => {
-      const left = 'It was not changed. To join as a new node, add &as=NAME to the link.';
-      throw new Error(`The journal of ${me.name} cannot be read: ${error.message}. ${left}`);
-    });
-    const life = new Life({
-      link,
-      name: me.name,
-      journal,
-      hasOthers: others.length > 0,
-      founding: () => foundingClaim(link.ring, locks),
-      died: (error) => died(error),
-    });
-    home = { link, life, me, journal, stores, locks, isPersisted: await isPersisted() };
-    // What comes of it the page sees in its own time: a ring may be long in answering.
-    life.begin().catch((error: unknown) => died(error));
-  } catch (error) {
-    me.claim.release();
-    throw error;
-  }
-  return moved(me.name);
-}
-
-const isPersisted = async () =>
-  (await navigator.storage?.persisted?.().catch(() => false)) ?? false;
-
-function moved(name = ''): Moved {
-  const { revision, traffic } = here().life;
-  return { frame: frameOf(peer(), revision, traffic), moved: true, name };
-}
-
-// ── what the page asks ────────────────────────────────────────────────────────────────────────
-
-interface Command {
-  put?: { key: string; value: string; context?: string };
-  get?: { key: string };
-  delete?: { key: string; context?: string };
-}
-
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-
-function command(json: string): Moved {
-  const { put, get, delete: gone } = JSON.parse(json) as Command;
-  const { life } = here();
-  const context = life.requests.contextOf(put?.context ?? gone?.context);
-  const { r, w } = peer().ring();
-  const add = (asked: Asked, request: number, need: number) => {
-    const name = life.requests.add(asked, request, performance.now(), need);
-    life.due();
-    return moved(name);
+  const [claim] = await Promise.all([claimJournal(ring, name, locks), loaded]);
+  void claim.lost.then(fail);
+  const own: PeerOptions = {
+    ring,
+    secret,
+    name,
+    config,
+    found: founds,
+    kept_mib_max: KEPT_MIB_MAX,
   };
-  if (put) {
-    const request = peer().put(bytes(put.key), bytes(put.value), '', context, 0);
-    return add({ kind: 'put', ...put }, request, w);
-  }
-  if (gone) return add({ kind: 'delete', ...gone }, peer().delete(bytes(gone.key), context, 0), w);
-  if (get) return add({ kind: 'get', ...get }, peer().get(bytes(get.key), 0), r);
-  throw new Error(
-    'A real ring accepts only put, get and delete. Faults can be injected in the simulator.',
-  );
+  host = await PeerHost.start({
+    ...{ ring, secret, name, seed, faults, runtime: 'worker', allowsFaults: false, rejoins: true },
+    make: (journal) => {
+      peer = Peer.withFounders(JSON.stringify(own), journal, founders);
+      return peer as unknown as InstanceType<PeerClass>;
+    },
+    packets: Peer,
+    journal: hostJournal(store, ring, name),
+    connect: dial,
+    targets: via ? [{ name: via, address: via }] : [],
+    // The page does the killing and erasing, once it has heard of the fault.
+    faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
+    defer: nextTask(),
+    onTrap: (error) => fail(trapText(error as Error, panic)),
+    log: (line) => send({ event: 'log', line }),
+  });
+  new Channels(link, 'node', host.links);
+  return { id: host.id, storage: store.kind, lock: locks.kind };
 }
 
-function snapshot(ask: PeerCalls['snapshot']['in']): Snapshot {
-  const { life } = here();
-  // The page has asked for it, and the browser, or who sits before it, may take its time.
-  if (!here().isPersisted) void isPersisted().then(keptFromNowOn);
-  return { ...snapshotOf(peer(), ask, life.requests, real()), revision: life.revision };
+let faultTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Waits until the fault is fully applied and acknowledged, because the page may then terminate. */
+function reportFaults(state: FaultState): void {
+  clearTimeout(faultTimer);
+  faultTimer = setTimeout(() => send({ event: 'faults', state }));
 }
 
-function keptFromNowOn(isKept: boolean): void {
-  if (home) home.isPersisted ||= isKept;
+/** Returns a scheduler without the minimum delay of nested timers. */
+function nextTask(): (turn: () => void) => void {
+  const { port1, port2 } = new MessageChannel();
+  const turns: (() => void)[] = [];
+  port2.onmessage = () => turns.shift()?.();
+  return (turn) => {
+    turns.push(turn);
+    port1.postMessage(null);
+  };
 }
 
-function real(): RealView {
-  const { link, life, me, stores, locks, isPersisted } = here();
+function hostJournal(store: Journals, ring: string, name: string): HostJournal {
+  let open: Journal | undefined;
+  const opened = (): Journal => {
+    if (!open) throw new Error('the journal is not open');
+    return open;
+  };
   return {
-    ring: link.ring,
-    name: me.name,
-    standing: life.standing,
-    storage: stores.kind,
-    held: locks.kind,
-    isSecure: self.isSecureContext,
-    isPersisted,
-    journalBytes: life.journalBytes,
-    wasDamaged: life.peer.journalDamagedAt() !== undefined,
-    links: life.links.view(),
-    ...life.links.counts(),
-    refusal: life.links.refusal,
+    async load() {
+      open?.close();
+      open = undefined;
+      open = await store.open(ring, name).catch((error: Error) => {
+        throw new Error(`the journal cannot be read, and was not changed: ${error.message}`);
+      });
+      return open.bytes;
+    },
+    cut: async (length) => opened().cut(length),
+    append: (bytes, replace) => (replace ? opened().replace(bytes) : opened().append(bytes)),
   };
 }
 
-const NOT_TAKEN_OVER =
-  'This node has not transferred all its data yet. Keep this tab open and try again later.';
-
-const pause = (ms: number) => new Promise((wait) => setTimeout(wait, ms));
-
-/** Places of its own, or records whose heir has not said yet that it has them. */
-const holds = (): boolean => {
-  const { homes, keys } = peer().state();
-  return homes > 0 || Object.keys(keys).length > 0;
-};
-
-/** The others are told, take over, and then nothing is kept here. */
-async function leave(): Promise<Moved> {
-  const { life, stores, link, me } = here();
-  const others = peer().ring().nodes.length - 1;
-  life.leave();
-  for (let waited = 0; others > 0 && holds(); waited += LEAVING_STEP_MS) {
-    if (waited >= LEAVING_MS) throw new Error(NOT_TAKEN_OVER);
-    await pause(LEAVING_STEP_MS);
-  }
-  await pause(LAST_WORD_MS);
-  const last = moved(me.name);
-  await life.end();
-  await stores.remove(link.ring, me.name);
-  me.claim.release();
-  return last;
-}
-
-function remove(name: string): Moved {
-  peer().leave(peer().nodeNamed(name));
-  here().life.due();
-  return moved();
-}
-
-/** The node's life ends here; with `forgets` nothing of it is kept. */
-async function close({ forgets }: PeerCalls['close']['in']): Promise<null> {
-  const { life, me, stores, link } = here();
-  await life.end();
-  if (forgets) await stores.remove(link.ring, me.name);
-  me.claim.release();
+/** Runs `work` on each journal while no node can use it. */
+async function forEachJournal(
+  link: RingLink,
+  names: string[] | undefined,
+  work: (store: Journals, name: string) => Promise<void>,
+): Promise<null> {
+  const [locks, store] = [locksFor(link), await journals(link.without)];
+  const one = async (name: string) => {
+    const claim = await claimJournal(link.ring, name, locks);
+    await work(store, name).finally(claim.release);
+  };
+  await Promise.all((names ?? (await store.nodes(link.ring))).map(one));
   return null;
 }
 
-type Handlers = {
-  [K in keyof PeerCalls]: (
-    args: PeerCalls[K]['in'],
-  ) => PeerCalls[K]['out'] | Promise<PeerCalls[K]['out']>;
+const HANDLERS: {
+  [K in keyof WorkerCalls]: (args: WorkerCalls[K]['in']) => Promise<WorkerCalls[K]['out']>;
+} = {
+  start,
+  state: async () => (host?.isRunning() && peer ? peer.state() : null),
+  async list({ ring, without }) {
+    const [store, usual] = await Promise.all([journals(without), journals([])]);
+    const hasOtherStore = usual.kind !== store.kind && (await usual.nodes(ring)).length > 0;
+    return { names: (await store.nodes(ring)).sort(), hasOtherStore };
+  },
+  erase: ({ link, names }) =>
+    forEachJournal(link, names, async (store, name) => {
+      await store.remove(link.ring, name);
+      (await store.open(link.ring, name)).close();
+    }),
+  remove: ({ link, names }) =>
+    forEachJournal(link, names, (store, name) => store.remove(link.ring, name)),
 };
 
-const HANDLERS: Handlers = {
-  join,
-  leave,
-  remove: (a) => remove(a.name),
-  close,
-  tick: () => moved(),
-  command: (a) => command(a.json),
-  snapshot,
-  event: (a) =>
-    peer()
-      .events(a.id, 1)
-      .find((event) => event.id === a.id) ?? null,
-  state: () => stateOf(peer(), peer().ring(), here().life.requests, here().me.name),
-};
-
-// ── the end, and the post ─────────────────────────────────────────────────────────────────────
-
-function died(error: unknown): void {
-  const why = error instanceof Error ? error : new Error(String(error));
-  const message = isTrap(why)
-    ? trapText(why, panic)
-    : `The journal could not be written: ${why.message}.`;
-  fail({ started: true, message });
-}
-
-/** Whoever comes after needs the identity: it is let go before the page is told. */
-function fail(fatal: Fatal): void {
-  void home?.life.end();
-  home?.me.claim.release();
-  home = null;
-  send({ id: 0, fatal });
-  self.close();
-}
-
-function send(reply: Reply): void {
-  const value = 'value' in reply ? (reply.value as Partial<Moved> | null) : null;
-  const buffer = value?.frame instanceof Float64Array ? value.frame.buffer : null;
-  self.postMessage(reply, { transfer: buffer ? [buffer] : [] });
-}
-
-self.onmessage = async (message: MessageEvent<PeerRequest>) => {
-  const { id, call, args } = message.data;
+self.onmessage = async ({ data: { id, call, args } }: MessageEvent<WorkerCall>) => {
+  // The call's type ties its arguments to its handler.
+  const handle = HANDLERS[call] as (args: WorkerCall['args']) => Promise<unknown>;
   try {
-    await started;
-  } catch (thrown) {
-    send({ id, fatal: { started: false, message: unstartedText(thrown) } });
-    self.close();
-    return;
-  }
-  // One handler per call; the request's type ties its arguments to it.
-  const handle = HANDLERS[call] as ((args: PeerRequest['args']) => unknown) | undefined;
-  try {
-    if (!handle)
-      throw new Error(`“${call}” is available only in the simulator, not in a real ring.`);
-    send({ id, ok: true, value: await handle(args) });
-  } catch (thrown) {
-    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (isTrap(error)) fail({ started: true, message: trapText(error, panic) });
-    else send({ id, ok: false, error: error.message });
+    send({ id, value: await handle(args) });
+  } catch (error) {
+    send({ id, error: inWords(error).message });
   }
 };

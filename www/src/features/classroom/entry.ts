@@ -1,7 +1,6 @@
 /** The entry points of a class. Each loads its code on demand. */
 
 import { HOSTS_CLASSES } from '../../../shared/class-page';
-import type { RingLink } from '../../engine/link';
 import type { App } from '../../state/app';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
@@ -26,12 +25,6 @@ export async function sitIn(app: Deps, root: ShadowRoot | null): Promise<void> {
     await app.actions.load(app.run.source);
     app.ui.say(error);
   }
-}
-
-/** Connects a real node's page to its class, if a room relays the ring's packets. */
-export async function joinClass(app: Deps, link: RingLink, root: ShadowRoot | null): Promise<void> {
-  const code = /\/rooms\/(\d{6})\/ring$/.exec(link.via)?.[1];
-  if (code) await (await import('./ring')).enter(app, link, code, root);
 }
 
 /** Resumes the class that this tab presented before a reload, or before it was a real node. */

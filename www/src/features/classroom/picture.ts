@@ -4,7 +4,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import qrcode from 'qrcode-generator';
 import type { State, ToWall } from '../../../shared/room-texts';
 import type { Roving } from '../../ui/roving';
-import { PRESENTER, spaced, typedForm } from './link';
+import { spaced, typedForm } from './link';
 
 export type Seats = ToWall['here'];
 
@@ -25,33 +25,16 @@ interface Circle {
   roving: Roving;
   chosen: string;
   choose(seat: string): void;
-  /** Messages that have just passed: from whom, to whom, and of what kind. */
-  passed?: ToWall['passed'];
 }
-
-/** Nobody reads more at once. What people asked for comes first. */
-const PASSED_MAX = 8;
-const FAMILIES: readonly [string, RegExp][] = [
-  ['hint', /^hand|^hint/],
-  ['write', /^put|^forward/],
-  ['read', /^get|^read/],
-  ['member', /^gossip|^probe|^view|^join/],
-];
-const familyOf = (kind: string): number => {
-  const at = FAMILIES.findIndex(([, is]) => is.test(kind));
-  return at < 0 ? FAMILIES.length : at;
-};
 
 export function circle(all: Circle, middle: TemplateResult | typeof nothing): TemplateResult {
   const { seats, roving } = all;
-  const passed = [...(all.passed ?? [])].sort(([, , a], [, , b]) => familyOf(a) - familyOf(b));
   const disc = Math.min(DISC_MAX, (Math.PI * ORBIT * 0.86) / Math.max(1, seats.length));
   return html`<svg class="circle" viewBox="0 0 ${SIZE} ${SIZE}" role="group"
       aria-label="Participants" @focusin=${roving.focused} @keydown=${(event: KeyboardEvent) => {
         if (!roving.key(event) && event.key === 'Enter') chosenBy(event, all);
       }}>
     <circle class="orbit" cx=${SIZE / 2} cy=${SIZE / 2} r=${ORBIT} />
-    ${passed.slice(0, PASSED_MAX).map((message) => path(seats, message))}
     ${seats.map((seat, i) => svg`${one(all, seat, i, disc)}`)}</svg>${middle}`;
 }
 
@@ -61,22 +44,10 @@ const chosenBy = (event: KeyboardEvent, { choose }: Circle): void => {
 };
 
 function placeOf(seats: Seats, i: number): [number, number] {
-  // A ring spreads over the whole circle. In a vote, participants stay put while others join.
-  const places = seats[0]?.seat === PRESENTER ? seats.length : Math.max(12, seats.length);
+  // Participants stay put while others join.
+  const places = Math.max(12, seats.length);
   const angle = (2 * Math.PI * (i + 0.5)) / places;
   return [SIZE / 2 + ORBIT * Math.sin(angle), SIZE / 2 - ORBIT * Math.cos(angle)];
-}
-
-/** Bent towards the middle, so that there and back share no line. */
-function path(seats: Seats, [from, to, kind]: ToWall['passed'][number]) {
-  const [a, b] = [from, to].map((name) => seats.findIndex(({ seat }) => seat === name));
-  if (a === undefined || b === undefined || a < 0 || b < 0) return nothing;
-  const [[x, y], [u, v]] = [placeOf(seats, a), placeOf(seats, b)];
-  const [p, q] = [(x + u) / 2 + (v - y) * 0.1, (y + v) / 2 - (u - x) * 0.1];
-  const family = FAMILIES[familyOf(kind)]?.[0] ?? 'entropy';
-  const told = `${kind} from ${from} to ${to}`;
-  return svg`<path class="passed ${family}" d="M${x} ${y}Q${p} ${q} ${u} ${v}"
-    ><title>${told}</title></path>`;
 }
 
 function one(all: Circle, { seat, state }: Seats[number], i: number, r: number) {

@@ -149,6 +149,11 @@ export class Presenter {
     this.#ui.changed();
   };
 
+  remove(seat: string): void {
+    this.say('out', { seat });
+    this.#select('');
+  }
+
   joinLine(): TemplateResult {
     return html`<p class="small">Join at <b>${typedForm(this.joinUrl)}</b></p>
       ${
@@ -162,10 +167,7 @@ export class Presenter {
   toolbar(before: unknown, after: unknown): TemplateResult {
     const { isCodeShown, areDevicesLocked, isJoiningClosed, votes } = this.state;
     const seat = this.#selected;
-    const remove = () => {
-      this.say('out', { seat });
-      this.#select('');
-    };
+    const remove = () => this.remove(seat);
     const lock = () => this.#setRule({ areDevicesLocked: !areDevicesLocked });
     const code = button(isCodeShown ? 'Hide code' : 'Show code', this.toggleCode);
     const isActive = this.#pointer.isActive || seat !== '';

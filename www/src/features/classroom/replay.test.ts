@@ -3,8 +3,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { initSync, Peer } from '../../../pkg/dynamo_peer.js';
 import wasm from '../../../pkg/dynamo_peer_bg.wasm?url&inline';
+import type { Reply } from '../../../shared/peer';
 import { seatSays } from '../../../shared/room-texts';
-import { type Asked, Requests } from '../../engine/peer/requests';
 import type { OpView } from '../../engine/types';
 import { openApp } from '../../state/test-engine';
 import { emptyRecord, Recorder } from './recorder';
@@ -17,16 +17,44 @@ initSync({ module: await (await fetch(wasm)).arrayBuffer() });
 const SETTINGS = { n: 3, r: 2, w: 2, quorum: 'sloppy' } as const;
 const bytes = (text: string) => new TextEncoder().encode(text);
 
+type Asked = Pick<OpView, 'kind' | 'key' | 'value' | 'context'>;
+
+/** A device's requests, newest first, as the page lists them. */
+class Requests {
+  readonly #ops: OpView[] = [];
+  readonly #contexts = new Map<string | undefined, string>();
+
+  views = () => this.#ops;
+  contextOf = (name?: string) => this.#contexts.get(name) ?? '';
+
+  get isWaiting(): boolean {
+    return this.#ops[0]?.outcome === 'pending';
+  }
+
+  add(asked: Asked): void {
+    const id = `${asked.kind[0]}${this.#ops.length + 1}`;
+    this.#ops.unshift({ ...asked, id, outcome: 'pending' } as OpView);
+  }
+
+  answer({ outcome, context = '', versions = [] }: Reply): void {
+    const op = this.#ops[0] as OpView;
+    op.outcome = outcome === 'failed' ? 'timeout' : 'ok';
+    op.versions = versions.map(({ clock, deleted, value }) =>
+      deleted ? { clock, deleted } : { clock, value: new TextDecoder().decode(value) },
+    );
+    this.#contexts.set(op.id, context);
+  }
+}
+
 class Device {
   readonly peer: Peer;
-  readonly requests: Requests;
+  readonly requests = new Requests();
   readonly reporter = new Reporter();
   isAsleep = false;
 
   constructor(readonly name: string) {
     const options = { ring: 'class', secret: '0'.repeat(32), name, found: name === 'W' };
     this.peer = new Peer(JSON.stringify(options), new Uint8Array());
-    this.requests = new Requests(name);
   }
 }
 
@@ -58,7 +86,7 @@ class RealClass {
       this.recorder.sawPackets([name], Date.now());
       this.devices.find((one) => !one.isAsleep && one.peer.node() === to)?.peer.receive(bytes);
     }
-    for (const reply of replies) requests.answer(reply, performance.now());
+    for (const reply of replies) requests.answer(reply);
     if (append) peer.durable(append.batch);
     return packets.length > 0 || Boolean(append);
   }
@@ -74,7 +102,8 @@ class RealClass {
       get: () => peer.get(key, 0),
       delete: () => peer.delete(key, token, 0),
     };
-    requests.add({ ...asked, context }, send[asked.kind](), performance.now(), 2);
+    requests.add({ ...asked, context });
+    send[asked.kind]();
     reporter.observe(requests.views(), Date.now());
     while (requests.isWaiting) this.wait(1);
     reporter.observe(requests.views(), Date.now());

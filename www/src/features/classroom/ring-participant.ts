@@ -1,33 +1,28 @@
 /** A participant whose device is a node of the class's ring. It reports to the presenter. */
 
+import { html, type TemplateResult } from 'lit';
 import type { ToSeat } from '../../../shared/room-texts';
-import type { App } from '../../state/app';
-import type { Classroom } from '../../state/classroom';
-import { FORMING, isForming } from '../../state/prompt';
-import { vanish } from '../../state/rings';
+import type { ClassRing, RingClass } from '../../state/classroom';
+import { CART } from '../../state/content/scenarios';
 import { GOODS } from './goods';
 import { spaced } from './link';
 import { type Participant, participantIn } from './participant';
 import { type Report, Reporter } from './reporter';
 import { load, store } from './storage';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
-
 const REPEAT_MS = 2000;
 
-export class RingParticipant implements Classroom {
+export class RingParticipant implements RingClass {
   readonly title: string;
-  readonly shelf = GOODS;
-  readonly #app: Deps;
+  readonly pollsReplicasOnly = true;
+  readonly #app: ClassRing;
   readonly #me: Participant;
   readonly #ring: string;
   readonly #reporter: Reporter;
   readonly #timer = setInterval(() => this.#report(), REPEAT_MS);
   #isLocked = false;
-  /** The suspects that the presenter knows of, as JSON. */
-  #suspects = '';
 
-  constructor(app: Deps, code: string, ring: string) {
+  constructor(app: ClassRing, code: string, ring: string) {
     const stored = load<{ ring: string; reports: Report[] }>('class.outbox');
     this.#app = app;
     this.title = `Class ${spaced(code)}`;
@@ -38,9 +33,20 @@ export class RingParticipant implements Classroom {
     app.ui.on('change', this.#changed);
   }
 
-  get off(): string {
-    if (this.#isLocked) return 'The presenter has locked all devices.';
-    return isForming(this.#app) ? FORMING : '';
+  caption(): string {
+    return this.#isLocked ? 'The presenter has locked all devices.' : '';
+  }
+
+  panel(): TemplateResult {
+    const app = this.#app;
+    const { r = 1, w = 1, homes_min = 0 } = app.run.snap?.ring ?? {};
+    const isMember = app.run.nodeIndex(this.#me.name) >= 0;
+    const isOff = this.#isLocked || !isMember || homes_min < Math.max(r, w);
+    const button = (item: string) => html`<button class="btn"
+      @click=${() => app.ui.guard(app.put(CART, item))}>${item}</button>`;
+    return html`<fieldset ?disabled=${isOff}><legend>Put one of these into ${CART}:</legend>
+      <div class="shelf">${GOODS.map(button)}</div>
+      <details><summary>Send a request…</summary>${app.requestForm()}</details></fieldset>`;
   }
 
   end(): void {
@@ -49,9 +55,7 @@ export class RingParticipant implements Classroom {
     this.#me.leave();
   }
 
-  #heard = ({ you, ring, bye, hands, run, recorded }: Partial<ToSeat>): void => {
-    // This device or the presenter has reconnected.
-    if (you || ring) this.#suspects = '';
+  #heard = ({ ring, bye, hands, run, recorded }: Partial<ToSeat>): void => {
     if (bye) this.#app.ui.say(bye.why);
     if (hands !== undefined) this.#isLocked = hands;
     if (recorded) {
@@ -60,18 +64,13 @@ export class RingParticipant implements Classroom {
     }
     // The presenter has ended the ring, and perhaps already formed another.
     const isReplaced = ring && !ring.link.startsWith(`#ring=${this.#ring}.`);
-    if (run || isReplaced) void vanish(this.#app, `#room=${this.#me.code}`);
-    if (this.#me.isOver) void vanish(this.#app, '');
+    if (run || isReplaced) void this.#app.vanish(`#room=${this.#me.code}`);
+    if (this.#me.isOver) void this.#app.vanish('');
     this.#app.ui.changed();
   };
 
   #changed = (): void => {
-    const { snap, real } = this.#app.run;
-    if (!snap || !real) return;
-    const suspects = snap.state.nodes[real.name]?.suspects ?? [];
-    if (JSON.stringify(suspects) !== this.#suspects) this.#me.say('down', [...suspects]);
-    this.#suspects = JSON.stringify(suspects);
-    if (this.#reporter.observe(snap.ops, Date.now())) this.#outboxChanged();
+    if (this.#reporter.observe(this.#app.requests(), Date.now())) this.#outboxChanged();
   };
 
   #outboxChanged(): void {

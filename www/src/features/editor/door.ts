@@ -104,20 +104,13 @@ export class Door {
         throw new Error(`${name}: found ${size} bytes, allowed up to ${BYTES_MAX}`);
       }
       const bytes = new Uint8Array(await file.arrayBuffer());
-      this.#demandWorld();
       const text = await this.#app.session.ask('decode', { name, bytes });
       await this.#open(newOwn(name.replace(/\.\w+$/, ''), text));
     }
   }
 
-  #demandWorld(): void {
-    if (!this.#app.run.link) return;
-    throw new Error('A real ring cannot run scenarios. Go back to the simulation first.');
-  }
-
   /** Plays it, or shows what hinders that. */
   async #open(own: Own): Promise<void> {
-    this.#demandWorld();
     const told = await this.#app.session.ask('check', { text: own.text });
     if (this.writing || 'place' in told) {
       keepOwn(own);
@@ -134,7 +127,6 @@ export class Door {
   };
 
   async #write(own: Own | null): Promise<void> {
-    this.#demandWorld();
     const { Writing } = await import('./writing').catch(() => {
       throw new Error(notLoaded('The editor'));
     });

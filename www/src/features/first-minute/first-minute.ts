@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { stepOf, workInProgress } from '../../state/first-minute';
 import { isFirstMinute, isLearn } from '../../state/layout';
-import { stepOf, workInProgress } from './steps';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide'>;
 

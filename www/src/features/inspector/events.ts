@@ -1,7 +1,7 @@
 /** The event log as a list, newest first; a cause is one click away. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LogEvent, OpView } from '../../engine/types';
+import type { LogEvent } from '../../engine/types';
 import type { App } from '../../state/app';
 import { seconds } from '../../state/text';
 import { why } from './why';
@@ -9,19 +9,6 @@ import { why } from './why';
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const SHOWN = 40;
-
-const OUTCOMES = {
-  pending: 'is pending',
-  ok: 'succeeded',
-  refused: 'failed',
-  timeout: 'timed out',
-};
-
-const asEvent = ({ id, kind, key, started_ms, outcome }: OpView): LogEvent => ({
-  ...{ id: -1, at_ms: started_ms, cause: null, op: id, key, notable: true },
-  kind: 'client',
-  text: `The ${kind} of ${key} from this tab ${OUTCOMES[outcome]}.`,
-});
 
 export class EventList {
   #app: Deps;
@@ -37,10 +24,7 @@ export class EventList {
     // A request or a key has its own traffic among the marks; a node's is in the log's newest part.
     const own = selection.tab === 'op' || selection.tab === 'key';
     const everything = own ? marks : (snap?.recent ?? []);
-    const logged = this.#all ? everything : marks.filter((e) => e.notable);
-    // A real node's log has no entries for its client's requests.
-    const requests = this.#app.run.link ? (snap?.ops ?? []).map(asEvent) : null;
-    const source = requests ? [...logged, ...requests].sort((a, b) => a.at_ms - b.at_ms) : logged;
+    const source = this.#all ? everything : marks.filter((e) => e.notable);
     const events: LogEvent[] = [];
     for (let i = source.length - 1; i >= 0 && events.length < SHOWN; i--) {
       const event = source[i];

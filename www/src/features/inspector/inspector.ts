@@ -7,7 +7,6 @@ import type { Tab } from '../../state/selection';
 import { bytes, count } from '../../state/text';
 import { keyRows } from '../../ui/keyhelp';
 import { EventList } from './events';
-import { realNode, realRing } from './inspect';
 import { keyTab, type Merge } from './key-tab';
 import { Leaver } from './leave';
 import { loadRows } from './load';
@@ -93,7 +92,7 @@ export class Inspector {
       case 'ring':
         return this.#ring();
       case 'node':
-        return this.#app.run.link ? realNode(this.#app) : nodeTab(this.#app, this.#leaver);
+        return nodeTab(this.#app, this.#leaver);
       case 'key':
         return keyTab(this.#app, this.#merge);
       case 'op':
@@ -113,7 +112,6 @@ export class Inspector {
   }
 
   #ring(): TemplateResult {
-    if (this.#app.run.link) return realRing(this.#app);
     const ring = this.#app.run.snap?.ring;
     const value = (of: 'n' | 'r' | 'w') => `${of.toUpperCase()} ${ring?.[of] ?? ''}`;
     return html`<div><h2>This ring</h2>

@@ -32,13 +32,12 @@ function row(app: Deps, view: KeyView, node: number): TemplateResult {
   const mine = view.holders.filter((holder) => holder.node === node);
   const replica = mine.find((holder) => holder.kind === 'replica');
   const hints = mine.filter((holder) => holder.kind === 'hint');
-  const isOther = app.run.link !== null && app.run.nodeName(node) !== app.run.real?.name;
   const state = stateWord(app.run.frame.nodeState(node));
   const number =
     place === undefined
       ? html`<span></span>`
       : html`<span class="num ${place > n ? 'stand' : ''}">${place}</span>`;
-  const onDisk = mine.length && !app.run.link ? 'on disk,' : '';
+  const onDisk = mine.length ? 'on disk,' : '';
   return html`<div class="rr">${number}<b>${nodeTag(app.run, node)}</b><span class="what">
     ${distinct(replica?.versions ?? []).map(marked)}
     ${replica && replica.versions.length > 1 ? count(replica.versions.length, 'sibling') : nothing}
@@ -47,8 +46,8 @@ function row(app: Deps, view: KeyView, node: number): TemplateResult {
       return html`${glyph ? inlineGlyph(glyph, { letter: owner }) : nothing}
         ${hint.versions.map(marked)} for ${owner}, stored ${hintWhy(app, node, owner, view.key)}`;
     })}
-    ${mine.length ? nothing : isOther ? 'unknown here' : 'nothing'}
-    ${state === 'up' ? nothing : html`${onDisk} ${sign(app.run.link ? 'wait' : 'bad')} ${state}`}
+    ${mine.length ? nothing : 'nothing'}
+    ${state === 'up' ? nothing : html`${onDisk} ${sign('bad')} ${state}`}
   </span></div>`;
 }
 
@@ -83,10 +82,10 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
   return html`<div><div class="ih">${inlineDiamond()}<h2><code>${view.key}</code></h2></div>
       <p class="isub">partition ${view.partition} of ${ring.partitions}, at
         <code>${view.position.slice(0, 8)}…</code></p></div>
-    <section><h3>What ${app.run.link ? app.run.real?.name : 'each node'} stores</h3>
+    <section><h3>What each node stores</h3>
       ${nodesOf(view).map((node) => row(app, view, node))}</section>
     ${versionsOf(app, view)} ${mergeOf(app, view, merge)}
-    ${app.run.link ? nothing : outside(view, ring)}`;
+    ${outside(view, ring)}`;
 }
 
 function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {

@@ -8,14 +8,13 @@ import { sameAbout } from '../../state/why';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
-/** `short` is what is seen of the question. A real node keeps no log of causes. */
+/** `short` is what is seen of the question. */
 export function why(
   app: Deps,
   about: About,
   what: string,
   short = 'Why?',
 ): TemplateResult | typeof nothing {
-  if (app.run.link) return nothing;
   const isOpen = app.ui.why !== null && sameAbout(app.ui.why.about, about);
   const toggle = () => (isOpen ? app.ui.closeWhy() : void app.session.askWhy(about, what));
   return html`<button class="link" aria-expanded=${isOpen} @click=${toggle}>${short}<span

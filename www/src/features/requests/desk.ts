@@ -59,14 +59,14 @@ export class Desk {
           this.#key = v;
           this.#chosen = null;
           // The ring shows where it would lie, before anything is sent.
-          if (!this.#app.run.link) this.#app.ui.select({ key: v });
+          this.#app.ui.select({ key: v });
         })}
         ${this.#op === 'put' ? this.#text('value', this.#value, (v) => (this.#value = v)) : nothing}
-        ${this.#app.run.link ? nothing : this.#viaField()}
+        ${this.#viaField()}
         ${this.#op === 'get' ? nothing : this.#contextField()}
         <button class="go">Send</button>
       </div>
-      ${this.#op === 'put' ? this.#shelf() : nothing} ${this.#answers()}
+      ${this.#answers()}
     </form>`;
   }
 
@@ -97,18 +97,6 @@ export class Desk {
     return html`<label class="f ${name}"><span>${name}</span>
       <input .value=${value} autocomplete="off" spellcheck="false" ?required=${name === 'key'}
         @input=${input} /></label>`;
-  }
-
-  /** In a class one tap is enough. */
-  #shelf(): TemplateResult | typeof nothing {
-    const { shelf } = this.#app.ui.room ?? {};
-    if (!shelf) return nothing;
-    const put = (value: string) => () => {
-      this.#value = value;
-    };
-    return html`<div class="shelf" role="group" aria-label="Put one of these">${shelf.map(
-      (value) => html`<button class="btn" @click=${put(value)}>${value}</button>`,
-    )}</div>`;
   }
 
   #viaField(): TemplateResult {
@@ -178,8 +166,7 @@ export class Desk {
     if (!this.#key) return;
     const context = this.#op === 'get' ? '' : this.#context();
     const value = this.#op === 'put' ? { value: this.#value } : {};
-    // In a real ring the client talks to its own tab's node.
-    const via = this.#app.run.link ? '' : this.#via;
+    const via = this.#via;
     void this.#send({ key: this.#key, ...value, ...(via && { via }), ...(context && { context }) });
     this.#chosen = null;
   };

@@ -102,9 +102,6 @@ function wordsFor(app: Deps, view: KeyView, node: number, stands: boolean) {
     return { text: `fallback${owner}`, told: true };
   }
   const replica = mine.find((h) => h.kind === 'replica');
-  // What another real node holds only it can tell.
-  if (app.run.link && app.run.nodeName(node) !== app.run.real?.name)
-    return { text: '', told: false };
   return { text: holds(replica), told: false };
 }
 
@@ -153,7 +150,7 @@ export function beliefKey(app: Deps): TemplateResult | typeof nothing {
         (!isWrong && isRight(one, belief)),
     );
   return html`<ul class="lens" aria-label="Beliefs">
-    <li class="bt">${app.run.real ? `How ${app.run.real.name} sees` : 'How others see'} ${who}</li>
+    <li class="bt">How others see ${who}</li>
     ${any('up', false) ? row('thinks it is up', beliefSign('up', 5)) : nothing}
     ${any('suspect', false) ? row('suspects it', beliefSign('suspect', 5)) : nothing}
     ${any('up', true) ? row('still thinks it is up', ringed('up')) : nothing}

@@ -214,7 +214,6 @@ class SequenceView implements View {
       away: false,
       selected,
       stop: false,
-      note: '',
       place: 0,
       stand: false,
       queue: 0,

@@ -3,13 +3,11 @@
 import type { TemplateResult } from 'lit';
 import type { WorldNode } from '../../engine/types';
 import type { App } from '../../state/app';
-import { nodeLabel, stateWord } from '../../ui/names';
+import { stateWord } from '../../ui/names';
 import { listOf, ROWS_MAX, table } from '../../ui/table';
 
 type Deps = Pick<App, 'run'>;
 
-/** What another real node stores: no other one can tell. */
-const UNKNOWN = ['unknown', 'unknown'];
 const HEADS = ['Node', 'State', 'Partitions', 'Keys', 'Hints held', 'Suspected by'];
 /** As many partitions as anybody would read out. */
 const PARTITIONS_MAX = 128;
@@ -27,10 +25,6 @@ export function ringTable(app: Deps): TemplateResult {
     const name = app.run.nodeName(i);
     const by = suspectedBy(app, states, i);
     const few = (ring?.partitions ?? 0) <= PARTITIONS_MAX;
-    if (app.run.link && name !== app.run.real?.name) {
-      const parts = few ? `${mine.length}: ${mine.join(', ')}` : mine.length;
-      return [name, nodeLabel(app, i).split(', ').slice(1).join(', '), parts, ...UNKNOWN, by];
-    }
     return [
       name,
       stateOf(app, i),

@@ -54,11 +54,8 @@ class Tables implements View {
     }
     this.#writtenAt = Number.POSITIVE_INFINITY;
     this.#madeOf = of;
-    // A real node knows of no message but its own, and of nobody's belief but its own.
-    this.#made = this.#app.run.link
-      ? html`${ringTable(this.#app)} ${keyTable(this.#app)}`
-      : html`${ringTable(this.#app)} ${keyTable(this.#app)} ${messageTable(this.#app)}
-          ${membershipTable(this.#app)}`;
+    this.#made = html`${ringTable(this.#app)} ${keyTable(this.#app)} ${messageTable(this.#app)}
+      ${membershipTable(this.#app)}`;
     if (this.#app.ui.wanted.length) void this.#app.session.pull();
     return this.#made;
   }

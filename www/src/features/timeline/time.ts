@@ -64,7 +64,7 @@ export class TimeBar {
 
   /** Clock and playhead move outside of the page's own renders. */
   #draw(real: number): void {
-    // Learn and real rings show no time bar.
+    // Learn shows no time bar.
     if (!this.#clock.value && !this.#head.value) return;
     const { now } = this.#app.run.frame;
     if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.playback.isCalm) return;

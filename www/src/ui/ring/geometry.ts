@@ -25,6 +25,8 @@ export interface Geometry {
   disc: number;
   /** So many nodes that each is a dot, in rows without letters. */
   dots: boolean;
+  /** Whether nodes have their colours, and labels. */
+  isSmall: boolean;
   /** Learn's style: larger labels and no instruments. */
   plain: boolean;
   /** The paper's Figure 2: each node stands on the circle, exactly at its only token. */
@@ -73,6 +75,8 @@ export interface Box {
   /** Room that rows above and below the ring take. */
   inset: number;
   plain?: boolean;
+  /** The most nodes that still get colours and labels. */
+  smallMax?: number;
 }
 
 export function measure(
@@ -82,7 +86,7 @@ export function measure(
   ends: readonly number[] | null = null,
   tokens: readonly number[] | null = null,
 ): Geometry {
-  const { width, height, phone, plain = false } = box;
+  const { width, height, phone, plain = false, smallMax = SMALL_RING } = box;
   // Past S stand the numbers of the walk: half of them must find room at twelve as well.
   const s = Math.max(60, Math.min(width, height - box.inset) / 2 - (phone ? 2 : 17));
   const g = { ...(phone ? PHONE : WIDE), ...(plain && nodes > SMALL_RING && CROWDED) };
@@ -103,6 +107,7 @@ export function measure(
     badge: g.badge * s + (phone ? 0 : 2),
     ...placed,
     dots,
+    isSmall: nodes <= smallMax,
     plain,
     onCircle: false,
     phone,

@@ -16,8 +16,6 @@ export interface NodeDrawing {
   selected: boolean;
   /** The one Tab stop of the ring rests here. */
   stop: boolean;
-  /** Beside its name: that it is this very tab. */
-  note: string;
   place: number;
   stand: boolean;
   /** What waits for it. */
@@ -50,6 +48,10 @@ function badge(look: NodeLook, d: number) {
   if (look === 'crashed') {
     return svg`<g class="xbadge" transform=${at}><circle r=${r} />
       <path d="M${-m} ${-m}L${m} ${m}M${-m} ${m}L${m} ${-m}" /></g>`;
+  }
+  if (look === 'unknown') {
+    return svg`<g class="qbadge" transform=${at}><circle r=${r} />
+      <text y=${r * 0.52} .style=${`font-size:${r * 1.5}px`}>?</text></g>`;
   }
   if (look === 'paused') {
     const bars = `M${-m * 0.8} ${-m * 1.1}V${m * 1.1}M${m * 0.8} ${-m * 1.1}V${m * 1.1}`;
@@ -136,11 +138,11 @@ const marks = (d: number): SVGTemplateResult => svg`
     <circle class="chosen" r=${d + 5} fill="none" />
     <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
 
-const classes = (node: NodeDrawing): string =>
+const classes = (g: Geometry, node: NodeDrawing): string =>
   [
     'node',
     node.look,
-    node.index < SMALL_RING ? tintOf(node.index) : '',
+    g.isSmall || node.index < SMALL_RING ? tintOf(node.index) : '',
     node.away ? 'away' : '',
     node.selected ? 'sel' : '',
   ].join(' ');
@@ -152,7 +154,7 @@ const moved = (g: Geometry, node: NodeDrawing): string => {
 
 /** One of many hundreds: it has no more elements than it shows, so that a large ring opens fast. */
 export function drawDot(g: Geometry, node: NodeDrawing): SVGTemplateResult {
-  return svg`<g class=${classes(node)} role="button" tabindex=${node.stop ? 0 : -1}
+  return svg`<g class=${classes(g, node)} role="button" tabindex=${node.stop ? 0 : -1}
       aria-label=${node.label} aria-pressed=${node.selected} data-node=${node.index}
       transform=${moved(g, node)}><circle class="hit" r=${node.hit} />${dotBody(g, node)}${
         node.selected || node.stop ? marks(g.disc) : nothing
@@ -161,11 +163,10 @@ export function drawDot(g: Geometry, node: NodeDrawing): SVGTemplateResult {
 
 export function drawNode(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   const d = g.disc;
-  return svg`<g class=${classes(node)}
+  return svg`<g class=${classes(g, node)}
       role="button" tabindex=${node.stop ? 0 : -1} aria-label=${node.label}
       aria-pressed=${node.selected} data-node=${node.index} transform=${moved(g, node)}>
     <circle class="hit" r=${node.hit} />
     ${nodeBody(g, node)} ${marks(d)} ${queueLine(g, node)}
-    ${node.note ? svg`<text class="msub" y=${(d + 19).toFixed(1)}>${node.note}</text>` : nothing}
   </g>`;
 }

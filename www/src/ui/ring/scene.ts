@@ -4,11 +4,8 @@
  */
 
 import type { Snapshot } from '../../engine/protocol';
-import type { App } from '../../state/app';
 import type { Geometry } from './geometry';
 import type { Box } from './words';
-
-type Deps = Pick<App, 'run' | 'ui' | 'playback'>;
 
 export interface Scene {
   geometry: Geometry;
@@ -36,9 +33,6 @@ export interface Scene {
   opsTotal: number;
 }
 
-/** What of a scene the stage knows. */
-type Told = Pick<Scene, 'geometry' | 'ratio' | 'reduced' | 'flowsFrom' | 'taken'>;
-
 type Ops = Pick<Scene, 'ops' | 'opsTotal'>;
 type Words = Ops & Pick<Scene, 'names'>;
 
@@ -55,14 +49,6 @@ export function wordsOf(snap: Snapshot): Words {
   };
   WORDS.set(snap, words);
   return words;
-}
-
-export function sceneOf(app: Deps, snap: Snapshot, told: Told): Scene {
-  const { rate, playing } = app.playback.player;
-  const { acted } = app.run;
-  const { hidden, selection } = app.ui;
-  const chosen = selection.message;
-  return { ...told, ...wordsOf(snap), rate, playing, acted, chosen, hidden: [...hidden] };
 }
 
 /** The frame counts operations from the first; the list has the newest first. */

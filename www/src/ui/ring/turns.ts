@@ -1,16 +1,18 @@
 /** Where discs stand: evenly apart, or, where each node has one place on the ring, there. */
 
 import type { Ring } from '../../engine/types';
+import { SMALL_RING } from '../tint';
 
-/** In a larger ring places are too near to each other. */
-const NODES_MAX = 12;
 const ROUNDS = 40;
 
-/** In turns, by node; nothing where some node has several places. */
-export function turnsOf({ nodes, owners, partitions, ends }: Ring): number[] | null {
+/** In turns, by node; nothing where some node has several places, or there are too many. */
+export function turnsOf(
+  { nodes, owners, partitions, ends }: Ring,
+  nodesMax = SMALL_RING,
+): number[] | null {
   const { length } = nodes;
   const owned = owners.filter((owner) => owner !== null);
-  if (length > NODES_MAX || owned.length < 2 || new Set(owned).size < owned.length) return null;
+  if (length > nodesMax || owned.length < 2 || new Set(owned).size < owned.length) return null;
   const turns: (number | undefined)[] = Array.from({ length });
   // A node's token is where its range ends.
   owners.forEach((owner, i) => {

@@ -1,0 +1,178 @@
+/**
+ * The event loop of a real node, in a tab or on a server.
+ *
+ * A `Peer` does no I/O. After any input its owner calls `schedule`, and in the next turn the driver
+ * appends to the journal, sends packets, delivers replies and sets the timer. Inputs that arrive
+ * before a turn share one append (group commit), and at most one append is in flight.
+ */
+
+import type { Append, Dial, Peer, Pumped, Reply } from '../peer.ts';
+
+export type DrivenPeer = Pick<Peer, 'pump' | 'wake' | 'durable' | 'disk' | 'join' | 'isMember'>;
+
+export interface JournalWriter {
+  /** The bytes are durable on return, or when the promise resolves. `replace` drops older ones. */
+  append(bytes: Uint8Array, replace: boolean): void | Promise<void>;
+  /** Whether further appends may run out of space. */
+  isFull?(): boolean;
+}
+
+export interface Transport {
+  /** Passes buffered packets to the node at the start of a turn. */
+  take?(): void;
+  send(to: number, packet: Uint8Array): void;
+  /** Sends buffered packets at the end of a turn. */
+  flush?(): void;
+  /** Keeps connections to these members. The array is the same object until they change. */
+  dial(members: readonly Dial[]): void;
+}
+
+export interface DriverOptions {
+  peer: DrivenPeer;
+  journal: JournalWriter;
+  transport: Transport;
+  /** The connected nodes to join through while the node is not a member. */
+  seeds(): readonly number[];
+  /** How long to wait for one seed before trying the next. */
+  joinRetryMs: number;
+  /** Runs `turn` after pending network input, so that no reply that has arrived times out. */
+  defer(turn: () => void): void;
+  onReply(reply: Reply): void;
+  afterTurn(): void;
+  /** An append failed or the module trapped. The driver has stopped; discard the `Peer`. */
+  onFailure(error: unknown): void;
+}
+
+export class Driver {
+  readonly #options: DriverOptions;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+  #joinTimer: ReturnType<typeof setTimeout> | null = null;
+  #joinAttempts = 0;
+  #appending: Promise<void> | null = null;
+  #isScheduled = false;
+  #isTimerDue = true;
+  #isStopped = false;
+
+  constructor(options: DriverOptions) {
+    this.#options = options;
+  }
+
+  get isAppending(): boolean {
+    return this.#appending !== null;
+  }
+
+  /** Runs the first turn. */
+  start(): void {
+    this.#guard(() => this.#turn());
+  }
+
+  /** Requests one turn, however often it is called before that turn. */
+  schedule(): void {
+    if (this.#isScheduled || this.#isStopped) return;
+    this.#isScheduled = true;
+    this.#options.defer(() => {
+      this.#isScheduled = false;
+      this.#guard(() => this.#turn());
+    });
+  }
+
+  /** Asks `seed` to add this node to the ring, without waiting for an earlier attempt. */
+  join(seed: number): void {
+    if (this.#joinTimer) clearTimeout(this.#joinTimer);
+    this.#joinTimer = setTimeout(() => {
+      this.#joinTimer = null;
+      this.schedule();
+    }, this.#options.joinRetryMs);
+    this.#joinAttempts += 1;
+    this.#guard(() => this.#options.peer.join(seed));
+    this.schedule();
+  }
+
+  /** Makes no further call to the `Peer`. Resolves when the append in flight has ended. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    for (const timer of [this.#timer, this.#joinTimer]) if (timer) clearTimeout(timer);
+    await this.#appending;
+  }
+
+  #turn(): void {
+    const { peer, transport, seeds, onReply, afterTurn } = this.#options;
+    transport.take?.();
+    if (this.#isTimerDue) {
+      this.#isTimerDue = false;
+      this.#checkDisk();
+      peer.wake();
+    }
+    if (!this.#joinTimer && !peer.isMember()) {
+      const candidates = seeds();
+      const seed = candidates[this.#joinAttempts % candidates.length];
+      if (seed !== undefined) this.join(seed);
+    }
+    let output: Pumped;
+    do {
+      output = peer.pump();
+      // First, so that the disk works while the packets are sent.
+      if (output.append) this.#append(output.append);
+      for (const { to, bytes } of output.packets) transport.send(to, bytes);
+      for (const reply of output.replies) onReply(reply);
+      // A synchronous append releases more output at once.
+    } while (output.append && !this.#appending);
+    transport.dial(output.dials);
+    transport.flush?.();
+    this.#setTimer(output.wakeInMs);
+    afterTurn();
+  }
+
+  #append({ batch, bytes, replace }: Append): void {
+    const { peer, journal } = this.#options;
+    const confirm = () => {
+      this.#checkDisk();
+      peer.durable(batch);
+    };
+    const pending = journal.append(bytes, replace);
+    if (!pending) {
+      confirm();
+      return;
+    }
+    this.#appending = pending.then(
+      () => {
+        this.#appending = null;
+        this.#guard(confirm);
+        this.schedule();
+      },
+      (error: unknown) => {
+        this.#appending = null;
+        this.#fail(error);
+      },
+    );
+  }
+
+  #checkDisk(): void {
+    const { peer, journal } = this.#options;
+    if (journal.isFull) peer.disk(journal.isFull());
+  }
+
+  #setTimer(ms: number | null): void {
+    if (this.#timer) clearTimeout(this.#timer);
+    if (ms === null) return;
+    const expire = () => {
+      this.#isTimerDue = true;
+      this.schedule();
+    };
+    this.#timer = setTimeout(expire, Math.max(0, Math.ceil(ms)));
+  }
+
+  #guard(work: () => void): void {
+    try {
+      if (!this.#isStopped) work();
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #fail(error: unknown): void {
+    if (this.#isStopped) return;
+    void this.stop();
+    this.#options.onFailure(error);
+  }
+}

@@ -1,0 +1,421 @@
+/**
+ * A real node in a worker, a process or a Durable Object. Connects the `Driver` to the links, turns
+ * client requests into promises, and restarts the node from its journal after a failure or a kill.
+ */
+
+import type { Target } from '../links/dialler.ts';
+import { checkObserverHello } from '../links/envelope.ts';
+import { type Connect, type LinkOwner, Links } from '../links/links.ts';
+import { Agent, type AgentOptions } from '../observer/agent.ts';
+import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
+import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
+import { isTrap } from '../trap.ts';
+import { Driver, type JournalWriter } from './driver.ts';
+import { Operator } from './operator.ts';
+
+export interface Journal extends JournalWriter {
+  load(): Promise<Uint8Array>;
+  /** What follows the first `length` bytes was torn, and is cut off. */
+  cut(length: number): Promise<void>;
+  /** Keeps the journal as it is now, for people to look at, and tells where. */
+  setAside?(): Promise<string>;
+}
+
+export interface HostOptions extends AgentOptions {
+  ring: string;
+  /** `mayFound` is false after the node has lost its disk in a ring with other members. */
+  make: (journal: Uint8Array, mayFound: boolean) => Peer | Promise<Peer>;
+  packets: Pick<PeerClass, 'route' | 'sender'>;
+  journal: Journal;
+  connect: Connect;
+  /** Whom to keep a link to whatever the ring says. */
+  targets: readonly Target[];
+  /** The module is of no more use: only a new process or object helps. */
+  onTrap: (thrown: unknown) => void;
+  /** Another process has this node's name and answers. Left out, it is told, and tried again. */
+  onTaken?: () => void;
+  /** Whether a node that was removed before this start joins again. */
+  rejoins?: boolean;
+  /** The member to join through. Any linked node serves if that one has not done so soon. */
+  seed?: number;
+  /** The faults that were in effect when an earlier host of this node ended. */
+  faults?: FaultState;
+  /** Replaces parts of how faults are applied. */
+  faultTarget?: Partial<FaultTarget>;
+  /** Creates the error for a call that the node cannot serve now. */
+  unavailable?: (reason: string) => Error;
+  /** Runs `turn` after pending network input. */
+  defer?: (turn: () => void) => void;
+  log: (line: string) => void;
+}
+
+/** Requests waited for at a time; one more is refused, definitely. */
+const REQUESTS_MAX = 1_024;
+/** The node itself answers long before; this is for a node that does not. */
+const PATIENCE_MS = 60_000;
+const AGAIN_MS = 1_000;
+/** Who is refused tries again for ever; what is new of that is told, so often at most. */
+const TOLD_MAX = 100;
+const SEED_MS = 3_000;
+
+type Waiting = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTimeout> };
+
+export class PeerHost {
+  readonly ring: string;
+  readonly links: Links;
+  readonly operator: Operator;
+  n = 0;
+  /** The node's id. */
+  id = 0;
+  readonly #options: HostOptions;
+  readonly #waiting = new Map<number, Waiting>();
+  #faults!: Faults;
+  #agent!: Agent;
+  #peer: Peer | null = null;
+  #incarnation = 0;
+  #startedAt = 0;
+  #driver: Driver | null = null;
+  #dials: readonly Dial[] | null = null;
+  /** True until the node is a member. A node that is removed later does not join again. */
+  #isJoining = false;
+  #mayFound = true;
+  #isStopped = false;
+  /** The end of the restart that is in progress. */
+  #restarting: Promise<void> = Promise.resolve();
+  #restartTimer: ReturnType<typeof setTimeout> | null = null;
+  readonly #told = new Set<string>();
+
+  private constructor(options: HostOptions) {
+    this.#options = options;
+    this.ring = options.ring;
+    this.operator = new Operator((work) => this.#call(work), this.#unavailable);
+    this.links = new Links(this.#linkOwner(), options.connect);
+  }
+
+  /** Throws the node's sentence when the options or the journal are not for it. */
+  static async start(options: HostOptions): Promise<PeerHost> {
+    const host = new PeerHost(options);
+    const peer = await host.#open();
+    host.id = peer.node();
+    host.#acceptObservers();
+    if (host.isKilled()) peer.free();
+    else host.#run(peer);
+    return host;
+  }
+
+  #linkOwner(): LinkOwner {
+    const { packets, secret, onTaken } = this.#options;
+    return {
+      isReady: () => this.#peer !== null,
+      node: () => this.id,
+      hello: () => this.#living().hello(),
+      greet: (bytes) => this.#call((peer) => peer.greet(bytes)),
+      route: (packet) => packets.route(packet),
+      sender: (packet) => packets.sender(packet),
+      receive: (packet) => this.#call((peer) => peer.receive(packet)),
+      greetObserver: (hello) => checkObserverHello(hello, secret),
+      envelope: (bytes, link) => this.#agent.receive(bytes, link),
+      linked: (node) => {
+        if (this.#seeds().includes(node)) this.join(node);
+      },
+      alien: (address, why) => {
+        const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
+        this.#tellOnce(`${how} ${address}: ${why}`);
+      },
+      taken: () => {
+        if (this.#isStopped) return;
+        if (onTaken) onTaken();
+        else this.#tellOnce('another running process already uses this node’s name');
+      },
+    };
+  }
+
+  #acceptObservers(): void {
+    const { journal, log, faults, faultTarget } = this.#options;
+    const target: FaultTarget = {
+      kill: () => this.#kill(),
+      erase: () => journal.cut(0),
+      restart: () => this.#restart(),
+      partition: (sides) => this.links.partition(sides),
+      store: () => undefined,
+      log,
+      ...faultTarget,
+    };
+    this.#faults = new Faults(target, faults);
+    this.#agent = new Agent(this.#options, {
+      links: this.links,
+      faults: this.#faults,
+      id: () => this.id,
+      running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
+      request: (submit) => this.#request(submit, 0),
+      remove: (node) => this.operator.remove(node),
+    });
+  }
+
+  /** Whether an injected fault keeps the node down. */
+  isKilled(): boolean {
+    return this.#faults.isKilled;
+  }
+
+  /** False after `stop`, and while the node is killed or restarting. */
+  isRunning(): boolean {
+    return this.#peer !== null;
+  }
+
+  /** Whether the node is leaving the ring, or has left it. */
+  hasLeft(): boolean {
+    return this.isRunning() && !this.#isJoining && !this.isMember();
+  }
+
+  /** Asks a connected node to add this one to its ring. */
+  join(seed: number): void {
+    this.#driver?.join(seed);
+  }
+
+  isMember(): boolean {
+    return this.#peer?.isMember() ?? false;
+  }
+
+  /** Whether an append, or an answer to a request, is still to come. */
+  isBusy(): boolean {
+    return this.#driver?.isAppending || this.#waiting.size > 0 || this.operator.isScanning;
+  }
+
+  put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
+    const text = JSON.stringify(metadata);
+    return this.#request((peer) => peer.put(key, value, text, how.context, how.w), how.timeoutMs);
+  }
+
+  delete(key: Uint8Array, how: RequestOptions) {
+    return this.#request((peer) => peer.delete(key, how.context, how.w), how.timeoutMs);
+  }
+
+  get(key: Uint8Array, how: RequestOptions) {
+    return this.#request((peer) => peer.get(key, how.r), how.timeoutMs);
+  }
+
+  view(): object {
+    return { ...viewOf(this.#living()), transport: this.links.view() };
+  }
+
+  /** Stops everything that goes on by itself. What is being written is waited for. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#faults.stop();
+    const stopped = this.#driver?.stop();
+    this.links.close();
+    this.#discard('the node is shutting down');
+    await stopped;
+  }
+
+  /** An append in flight may still reach the journal, as it may in a crash. */
+  async #kill(): Promise<void> {
+    await this.#restarting;
+    if (this.#peer) this.#mayFound &&= this.#peer.status().members.length <= 1;
+    const stopped = this.#driver?.stop();
+    this.#discard('the node was killed');
+    await stopped;
+  }
+
+  /** Starts the node from its journal, and keeps trying if that fails. */
+  #restart(): Promise<void> {
+    if (this.#restartTimer) clearTimeout(this.#restartTimer);
+    const restart = async () => {
+      if (this.#isStopped || this.isKilled() || this.#peer) return;
+      const peer = await this.#open();
+      if (this.#isStopped || this.isKilled()) peer.free();
+      else this.#run(peer);
+    };
+    this.#restarting = this.#restarting.then(restart).catch((thrown: unknown) => {
+      this.#options.log(`the node failed to restart: ${thrown}`);
+      this.#restartSoon();
+    });
+    return this.#restarting;
+  }
+
+  #restartSoon(): void {
+    this.#restartTimer = setTimeout(() => void this.#restart(), AGAIN_MS);
+  }
+
+  /** Drops the node and its links, and fails the pending requests with `error`. */
+  #discard(error: string): void {
+    this.links.closeNodes();
+    this.#dials = null;
+    this.operator.abort(error);
+    for (const request of [...this.#waiting.keys()]) this.#answer(failed(request, error, false));
+    this.#peer?.free();
+    this.#peer = null;
+  }
+
+  /** Loads the node from its journal, and repairs the journal's end. */
+  async #open(): Promise<Peer> {
+    const { journal, make } = this.#options;
+    const bytes = await journal.load();
+    const peer = await make(bytes, this.#mayFound);
+    const kept = peer.journalKept();
+    if (kept < bytes.length) {
+      const torn = bytes.length - kept;
+      // A journal that is discarded whole held nothing.
+      if (kept > 0)
+        this.#options.log(
+          `discarded an incomplete write of ${torn} bytes at the end of the journal`,
+        );
+      await journal.cut(kept);
+    }
+    const damagedAt = peer.journalDamagedAt();
+    if (damagedAt !== undefined) await this.#tellDamage(damagedAt, bytes.length);
+    this.n = peer.status().n;
+    return peer;
+  }
+
+  #run(peer: Peer): void {
+    const { journal, defer = afterArrivals } = this.#options;
+    this.#peer = peer;
+    this.#incarnation = Math.random();
+    this.#startedAt = Date.now();
+    const { membership, keys, hints } = peer.status();
+    const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
+    this.#isJoining = membership === 'joining' || mayRejoin;
+    this.#driver = new Driver({
+      peer,
+      journal,
+      transport: {
+        send: (to, packet) => this.links.send(to, packet),
+        dial: (members) => this.#want(members),
+      },
+      seeds: () => this.#seeds(),
+      joinRetryMs: AGAIN_MS,
+      defer,
+      onReply: (reply) => this.#answer(reply),
+      afterTurn: () => {
+        this.#isJoining &&= !peer.isMember();
+        this.operator.collect(peer);
+      },
+      onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),
+    });
+    this.#driver.start();
+  }
+
+  /** Returns the linked nodes that this one may ask to add it to the ring. */
+  #seeds(): number[] {
+    if (!this.#isJoining) return [];
+    const { seed } = this.#options;
+    const isAny = seed === undefined || Date.now() > this.#startedAt + SEED_MS;
+    return this.links.nodes().filter((node) => isAny || node === seed);
+  }
+
+  async #tellDamage(at: number, length: number): Promise<void> {
+    const { journal, log } = this.#options;
+    const next = 'the node keeps what it can read, and gets the rest from other replicas';
+    log(`the journal is damaged at byte ${at} of ${length}: ${next}`);
+    if (journal.setAside) log(`the damaged journal is kept as ${await journal.setAside()}`);
+  }
+
+  #living(): Peer {
+    if (this.#peer) return this.#peer;
+    throw this.#unavailable(this.#whyDown());
+  }
+
+  #whyDown(): string {
+    const { killed } = this.#faults.status();
+    if (!killed) return 'the node is restarting';
+    return `the node was killed, and restarts by itself in ${Math.ceil(killed.leftMs / 1000)} s`;
+  }
+
+  #unavailable = (reason: string): Error =>
+    this.#options.unavailable?.(reason) ?? new Error(reason);
+
+  /** Every call of the node goes through here, for what it changed is to be acted on. */
+  #call<T>(work: (peer: Peer) => T): T {
+    try {
+      const result = work(this.#living());
+      this.#driver?.schedule();
+      return result;
+    } catch (error) {
+      if (isTrap(error)) this.#options.onTrap(error);
+      throw error;
+    }
+  }
+
+  #request(submit: (peer: Peer) => number, timeoutMs: number): Promise<Reply> {
+    const refused = this.#refusal();
+    if (refused) return Promise.resolve(refused);
+    return new Promise((resolve) => {
+      const request = this.#call(submit);
+      const ms = timeoutMs || PATIENCE_MS;
+      const expire = () => this.#answer(failed(request, `no response within ${ms} ms`, false));
+      this.#waiting.set(request, { resolve, timer: setTimeout(expire, ms) });
+    });
+  }
+
+  #refusal(): Reply | null {
+    if (!this.#peer) return failed(0, this.#whyDown(), true);
+    if (!this.#peer.isMember()) {
+      const state = this.#isJoining ? 'has not joined the ring yet' : 'was removed from the ring';
+      return failed(0, `the node ${state}`, true);
+    }
+    if (this.#waiting.size < REQUESTS_MAX) return null;
+    return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
+  }
+
+  #want(dials: readonly Dial[]): void {
+    // The node gives the same list until there is another.
+    if (dials === this.#dials) return;
+    this.#dials = dials;
+    this.links.want([...this.#options.targets, ...dials]);
+  }
+
+  /** An append failed for good: what this node believes is no longer what it has written. */
+  #startAgain(error: unknown): void {
+    this.#options.log(`the journal could not be written, so the node is restarting: ${error}`);
+    this.#discard('the journal could not be written');
+    this.#restartSoon();
+  }
+
+  #answer(reply: Reply): void {
+    const waiting = this.#waiting.get(reply.request);
+    if (!waiting) return;
+    this.#waiting.delete(reply.request);
+    clearTimeout(waiting.timer);
+    waiting.resolve(reply);
+  }
+
+  #tellOnce(line: string): void {
+    if (this.#told.has(line) || this.#told.size >= TOLD_MAX) return;
+    this.#told.add(line);
+    this.#options.log(line);
+  }
+}
+
+/** Where an own row's numbers stand in a frame: after the header, eight to a node. */
+const FRAME = { header: 16, stride: 8, keys: 2, hints: 3 };
+
+/** The ring as this node knows it, what it believes of the others, and how much it holds. */
+function viewOf(peer: Peer) {
+  const ring = peer.ring();
+  const row = FRAME.header + FRAME.stride * (ring.self ?? 0);
+  const frame = peer.frame();
+  const others = ring.nodes.filter(({ index }) => index !== ring.self);
+  const beliefs = others.map(({ name, index }) => [name, peer.nodeView(index).state]);
+  return {
+    ...ring,
+    beliefs: Object.fromEntries(beliefs) as Record<string, string>,
+    keys: frame[row + FRAME.keys] ?? 0,
+    hints: frame[row + FRAME.hints] ?? 0,
+    counts: peer.counts(),
+  };
+}
+
+/**
+ * What waits in the sockets is heard first. A process that was busy finds its timers due and
+ * answers there, and would take nodes that have answered for silent. Under Node timers come before
+ * sockets, and immediates after them.
+ */
+function afterArrivals(then: () => void): void {
+  const { setImmediate } = globalThis as { setImmediate?: (then: () => void) => void };
+  (setImmediate ?? queueMicrotask)(then);
+}
+
+function failed(request: number, error: string, definite: boolean): Reply {
+  return { request, outcome: 'failed', error, definite, needed: 0, reached: 0 };
+}

@@ -1,0 +1,60 @@
+/** One connection of the link layer, and its limits. */
+
+import { Buckets } from '../rate.ts';
+import { Budget } from './budget.ts';
+import type { Target } from './dialler.ts';
+import type { Life } from './life.ts';
+
+/** One socket, whatever kind of socket it is. */
+export interface Wire {
+  send(bytes: Uint8Array): void;
+  close(code: number, reason: string): void;
+  /** Bytes handed to `send` that have not left yet; 0 where the runtime does not tell. */
+  queued(): number;
+  /** A BroadcastChannel. Its other end is in this browser, where a lock keeps names unique. */
+  readonly isChannel?: boolean;
+}
+
+export const PACKET_BYTES_MAX = 1.25 * 1024 * 1024;
+/** Of what has been sent and not been heard of since; a fast link has some of it in its buffers. */
+const UNDERWAY_BYTES_MAX = 16 * PACKET_BYTES_MAX;
+/** Packets from one link, and signs of life; far beyond what a ring in good health sends. */
+const RATE = { perSecond: 10_000, burst: 20_000 };
+
+/** WebSocket close codes; those from 4000 on are ours. */
+export const CLOSE = {
+  goingAway: 1001,
+  notBytes: 1003,
+  tooLong: 1009,
+  later: 1013,
+  refused: 4401,
+  noGreeting: 4408,
+  superseded: 4409,
+  taken: 4410,
+} as const;
+
+export class Link {
+  /** Known once the other side has been greeted, and has its name for itself. */
+  node: number | null = null;
+  /** Which node it says that it is. */
+  claim: number | null = null;
+  /** The id of the observer at the other end, if that is not a node. */
+  observer: number | null = null;
+  /** The process at the other end; a classroom and older tabs say nothing of theirs. */
+  life: Life | null = null;
+  /** Whether it has answered since it was last asked for a sign of life. */
+  isAlive = false;
+  readonly wire: Wire;
+  readonly target: Target | null;
+  /** What was said over this link of the process at this end. */
+  readonly own: Life;
+  readonly buckets = new Buckets(RATE);
+  budget = new Budget(UNDERWAY_BYTES_MAX);
+  timer: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(wire: Wire, target: Target | null, own: Life) {
+    this.wire = wire;
+    this.target = target;
+    this.own = own;
+  }
+}

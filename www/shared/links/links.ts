@@ -1,0 +1,444 @@
+/**
+ * The link layer of every real node and observer: handshakes, redialling, limits and routing, over
+ * WebSockets and BroadcastChannels alike. A packet for this node is delivered, one for a linked
+ * node is relayed, and the rest is dropped and counted. Network partitions are applied here.
+ */
+
+import { Budget } from './budget.ts';
+import { Dialler, type Target } from './dialler.ts';
+import { isEnvelope, isObserverHello, welcome } from './envelope.ts';
+import { answerOf, isOfLife, isOlder, isQuestion, lifeIn, QUESTION } from './life.ts';
+import { CLOSE, Link, PACKET_BYTES_MAX, type Wire } from './link.ts';
+import { encodeRejection, throwIfRejection } from './rejection.ts';
+
+/** The node that the links belong to. */
+export interface LinkOwner {
+  /** Whether there is a node at all: after a failure there is none for a while. */
+  isReady(): boolean;
+  node(): number;
+  hello(): Uint8Array;
+  /** Throws a sentence when the other side may not come in. */
+  greet(bytes: Uint8Array): number;
+  route(packet: Uint8Array): ArrayLike<number>;
+  /** Returns the node that a packet comes from. */
+  sender(packet: Uint8Array): number | undefined;
+  receive(packet: Uint8Array): void;
+  /** Returns the id in an observer's hello. Throws the reason for rejecting it. */
+  greetObserver(hello: Uint8Array): number;
+  /** A message of the observer protocol has arrived. */
+  envelope(bytes: Uint8Array, link: Link): void;
+  /** There is a new link to `node`. */
+  linked(node: number): void;
+  /** Whoever is at an address that was dialled does not belong to this ring. */
+  alien(address: string, why: string): void;
+  /** Another process has this node's name, and was here first. */
+  taken(): void;
+}
+
+/** The owner of links that carry no packets: an observer's, or those of a terminated worker. */
+export const NO_NODE: LinkOwner = {
+  isReady: () => false,
+  node: () => -1,
+  hello: () => new Uint8Array(),
+  greet: () => -1,
+  route: () => [],
+  sender: () => undefined,
+  receive: () => undefined,
+  greetObserver: () => {
+    throw new Error('there is no node here');
+  },
+  envelope: () => undefined,
+  linked: () => undefined,
+  alien: () => undefined,
+  taken: () => undefined,
+};
+
+/** Starts to dial. Later it gives the wire to `links.add(wire, target)`, or calls `failed`. */
+export type Connect = (target: Target, failed: () => void, links: Links) => void;
+
+export const LINKS_MAX = 256;
+const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
+/** Two, when both sides dialled at once, and one that is about to be given up for them. */
+const LINKS_PER_NODE_MAX = 3;
+/** A packet for a node without a link is given to so many others, one of which may have one. */
+const RELAYS_MAX = 4;
+/** A further observer replaces the oldest. */
+export const OBSERVERS_MAX = 32;
+/** An observer that has sent no command for this long is disconnected. */
+const OBSERVER_IDLE_MS = 30_000;
+/** An envelope is dropped if more than this waits in its socket, so it never crowds out packets. */
+const ENVELOPE_QUEUED_BYTES_MAX = 256 * 1024;
+const OBSERVER_UNDERWAY_BYTES_MAX = 2 * PACKET_BYTES_MAX;
+const GREETING_MS = 5_000;
+/** When two processes have one name, the first keeps it if it gives a sign of life within this. */
+const LIFE_MS = 2_000;
+const TAKEN = 'a node of this name is here already';
+/** The name of what `greet` throws when the other side says that it is this very node. */
+const ONESELF = 'Oneself';
+
+/** What was refused or dropped, for eyes. */
+export interface Counters {
+  /** Sockets that did not show the ring's secret, or not in time, or were too many. */
+  sockets_refused: number;
+  packets_mangled: number;
+  packets_oversized: number;
+  /** More than a link may send in a second. */
+  packets_hurried: number;
+  /** For a node that nobody here has a link to. */
+  packets_unroutable: number;
+  /** The link's queue was full. */
+  packets_dropped: number;
+  packets_relayed: number;
+  /** To or from the other side of an injected network partition. */
+  packets_partitioned: number;
+  /** Messages of the observer protocol for which there was no link, or no room on it. */
+  reports_dropped: number;
+}
+
+export class Links {
+  readonly counters: Counters = {
+    sockets_refused: 0,
+    packets_mangled: 0,
+    packets_oversized: 0,
+    packets_hurried: 0,
+    packets_unroutable: 0,
+    packets_dropped: 0,
+    packets_relayed: 0,
+    packets_partitioned: 0,
+    reports_dropped: 0,
+  };
+  readonly #owner: LinkOwner;
+  readonly #all = new Set<Link>();
+  /** Greeted links; the newest comes last, and is the one that is sent through. */
+  readonly #byNode = new Map<number, Link[]>();
+  readonly #observers = new Map<number, Link>();
+  /** The nodes on the other side of a network partition. */
+  #unreachable: ReadonlySet<number> = new Set();
+  readonly #dialler: Dialler;
+  readonly #id = Math.random();
+  readonly #begunAt = Date.now();
+
+  constructor(owner: LinkOwner, connect: Connect) {
+    this.#owner = owner;
+    this.#dialler = new Dialler(
+      (target, failed) => connect(target, failed, this),
+      (target) => this.#isReached(target),
+    );
+  }
+
+  /** A socket that is open. `target` is what was dialled; none, when the other side dialled us. */
+  add(wire: Wire, target: Target | null = null): Link | null {
+    if (this.#all.size >= LINKS_MAX || (target && !this.#owner.isReady())) {
+      this.counters.sockets_refused += 1;
+      wire.close(CLOSE.later, 'try again later');
+      if (target) this.#dialler.failed(target);
+      return null;
+    }
+    const link = new Link(wire, target, { ms: Date.now() - this.#begunAt, id: this.#id });
+    this.#all.add(link);
+    link.timer = setTimeout(
+      () => this.#refuse(link, CLOSE.noGreeting, 'no handshake received'),
+      GREETING_MS,
+    );
+    // The hello contains the secret, so a caller must prove that it knows the secret first.
+    if (target) this.#sendHello(link);
+    return link;
+  }
+
+  #sendHello({ wire, own }: Link): void {
+    wire.send(this.#owner.hello());
+    wire.send(answerOf(own));
+  }
+
+  /** Somebody was there, and would not open a socket. */
+  turnedAway(target: Target, why: string): void {
+    this.#owner.alien(target.address, why);
+  }
+
+  /** What came over a link. The first message is the greeting. */
+  message(link: Link, data: Uint8Array | string): void {
+    if (!this.#all.has(link)) return;
+    if (typeof data === 'string') this.#refuse(link, CLOSE.notBytes, 'expected a binary message');
+    else if (data.length > PACKET_BYTES_MAX) this.oversized(link);
+    else if (link.claim === null && link.observer === null) this.#greet(link, data);
+    else if (this.#isHurried(link, data)) this.counters.packets_hurried += 1;
+    else if (isQuestion(data)) link.wire.send(answerOf(link.own));
+    else this.#hear(link, data);
+  }
+
+  /** A packet longer than any may be; some sockets find that out before the bytes are here. */
+  oversized(link: Link): void {
+    this.counters.packets_oversized += 1;
+    this.#drop(link, CLOSE.tooLong, 'the packet is too long');
+  }
+
+  /** The socket is gone; `code` is the other side's, if that has closed it. */
+  closed(link: Link, code = 0): void {
+    if (!this.#all.delete(link)) return;
+    if (link.timer) clearTimeout(link.timer);
+    const { node, target, observer } = link;
+    if (observer !== null) this.#observers.delete(observer);
+    else if (code === CLOSE.taken) this.#owner.taken();
+    if (node !== null) {
+      const left = (this.#byNode.get(node) ?? []).filter((one) => one !== link);
+      if (left.length > 0) this.#byNode.set(node, left);
+      else this.#byNode.delete(node);
+      this.#judgeAll(node);
+    }
+    if (target) this.#dialler.failed(target);
+    this.#dialler.look();
+  }
+
+  /** Whom to keep a link to. */
+  want(targets: readonly Target[]): void {
+    this.#dialler.want(targets);
+  }
+
+  send(to: number, packet: Uint8Array): void {
+    if (this.#unreachable.has(to)) {
+      this.counters.packets_partitioned += 1;
+      return;
+    }
+    const direct = this.#linkTo(to);
+    const links = direct ? [direct] : this.#relays().slice(0, RELAYS_MAX);
+    if (links.length === 0) this.counters.packets_unroutable += 1;
+    for (const link of links) this.#put(link, packet);
+  }
+
+  /** Sends an envelope to a node. It is never duplicated, and it crosses network partitions. */
+  sendEnvelope(to: number, bytes: Uint8Array, mayRelay: boolean): void {
+    this.#putEnvelope(this.#linkTo(to) ?? (mayRelay ? this.#relays()[0] : undefined), bytes);
+  }
+
+  sendToObserver(observer: number, bytes: Uint8Array): void {
+    this.#putEnvelope(this.#observers.get(observer), bytes);
+  }
+
+  /** Drops all packets to and from the side that this node is not on. Null heals the network. */
+  partition(sides: readonly (readonly number[])[] | null): void {
+    const own = sides?.find((side) => side.includes(this.#owner.node()));
+    this.#unreachable = new Set(own ? sides?.filter((side) => side !== own).flat() : []);
+  }
+
+  nodes(): number[] {
+    return [...this.#byNode.keys()];
+  }
+
+  close(): void {
+    this.#observers.clear();
+    this.closeNodes();
+  }
+
+  /** Closes all links but the observers'. It does not call the owner, whose node may be gone. */
+  closeNodes(): void {
+    this.#dialler.stop();
+    const closing = [...this.#all].filter((link) => !this.#observers.has(link.observer ?? -1));
+    this.#byNode.clear();
+    for (const link of closing) this.#all.delete(link);
+    for (const { timer, wire } of closing) {
+      if (timer) clearTimeout(timer);
+      wire.close(CLOSE.goingAway, 'shutting down');
+    }
+  }
+
+  view() {
+    return { links: this.nodes(), observers: this.#observers.size, ...this.counters };
+  }
+
+  /** A lost sign of life would end all sending, so packets do not use up its allowance. */
+  #isHurried(link: Link, data: Uint8Array): boolean {
+    return link.buckets.take(isOfLife(data) ? 'life' : 'packet') > 0;
+  }
+
+  #greet(link: Link, bytes: Uint8Array): void {
+    const isObserver = !link.target && isObserverHello(bytes);
+    if (!isObserver && !this.#owner.isReady()) {
+      this.#refuse(link, CLOSE.later, 'try again later');
+      return;
+    }
+    const me = this.#owner.node();
+    try {
+      if (link.target) throwIfRejection(bytes);
+      if (isObserver) {
+        this.#admitObserver(link, this.#owner.greetObserver(bytes));
+        return;
+      }
+      link.claim = this.#owner.greet(bytes);
+    } catch (thrown) {
+      const { name, message } = thrown as Error;
+      if (name !== ONESELF) {
+        if (link.target) this.#owner.alien(link.target.address, message);
+        else link.wire.send(encodeRejection(message));
+        this.#refuse(link, CLOSE.refused, message);
+        return;
+      }
+      link.claim = me;
+    }
+    if (!link.target) this.#sendHello(link);
+    const others = this.#byNode.get(link.claim) ?? [];
+    // A terminated worker closes no channel, so its successor's link replaces the old one.
+    const stale = others.filter(({ wire }) => wire.isChannel && link.wire.isChannel);
+    if (link.claim !== me && others.every((other) => !other.life || stale.includes(other))) {
+      this.#admit(link, link.claim);
+      for (const other of stale) this.#drop(other, CLOSE.superseded, 'replaced by a newer link');
+      return;
+    }
+    for (const other of others) {
+      other.isAlive = false;
+      this.#ask(other);
+    }
+    if (link.timer) clearTimeout(link.timer);
+    link.timer = setTimeout(() => this.#judge(link, true), LIFE_MS);
+  }
+
+  #admit(link: Link, node: number): void {
+    if (link.timer) clearTimeout(link.timer);
+    link.node = node;
+    if (link.target) this.#dialler.reached(link.target, node);
+    const links = [...(this.#byNode.get(node) ?? []), link];
+    this.#byNode.set(node, links);
+    const [oldest] = links;
+    if (oldest && links.length > LINKS_PER_NODE_MAX) {
+      this.#drop(oldest, CLOSE.superseded, 'replaced by a newer connection');
+    }
+    this.#owner.linked(node);
+  }
+
+  #admitObserver(link: Link, observer: number): void {
+    const [oldest] = this.#observers.size < OBSERVERS_MAX ? [] : this.#observers.values();
+    const replaced = this.#observers.get(observer) ?? oldest;
+    if (replaced) this.#drop(replaced, CLOSE.superseded, 'replaced by a newer observer');
+    link.observer = observer;
+    link.budget = new Budget(OBSERVER_UNDERWAY_BYTES_MAX);
+    this.#observers.set(observer, link);
+    this.#expectCommand(link);
+    link.wire.send(welcome(this.#owner.node()));
+    link.wire.send(answerOf(link.own));
+  }
+
+  #expectCommand(link: Link): void {
+    if (link.timer) clearTimeout(link.timer);
+    link.timer = setTimeout(() => this.#drop(link, CLOSE.noGreeting, 'idle'), OBSERVER_IDLE_MS);
+  }
+
+  #hear(link: Link, data: Uint8Array): void {
+    const life = lifeIn(data);
+    if (life) {
+      // The first is said unasked.
+      if (link.life) link.budget.onAnswer();
+      link.life = life;
+      link.isAlive ||= link.budget.isAnswered;
+      this.#judgeAll(link.claim);
+    } else if (isEnvelope(data) && (link.node ?? link.observer) !== null) {
+      if (link.observer !== null) this.#expectCommand(link);
+      this.#owner.envelope(data, link);
+    } else if (link.node === null) this.counters.packets_dropped += 1;
+    else if (this.#isFromOtherSide(data)) this.counters.packets_partitioned += 1;
+    else this.#pass(data);
+  }
+
+  #isFromOtherSide(packet: Uint8Array): boolean {
+    return this.#unreachable.size > 0 && this.#unreachable.has(this.#owner.sender(packet) ?? -1);
+  }
+
+  #judgeAll(claim: number | null): void {
+    for (const link of this.#all) {
+      if (link.node === null && link.claim === claim) this.#judge(link, false);
+    }
+  }
+
+  /** One name lives once: the process that has it keeps it for as long as it answers. */
+  #judge(link: Link, isLate: boolean): void {
+    const { claim, life, own } = link;
+    if (claim === null) return;
+    if (claim === this.#owner.node()) {
+      if (life?.id === own.id) this.#refuse(link, CLOSE.refused, 'the node connected to itself');
+      else if (life && isOlder(own, life)) this.#refuse(link, CLOSE.taken, TAKEN);
+      else if (isLate) this.#refuse(link, CLOSE.refused, TAKEN);
+      return;
+    }
+    const others = this.#byNode.get(claim) ?? [];
+    const isSame = others.some((other) => other.life?.id === life?.id);
+    if (others.length === 0 || (life && isSame)) this.#admit(link, claim);
+    else if (!life && !isLate) return;
+    else if (others.some(({ isAlive }) => isAlive)) this.#refuse(link, CLOSE.taken, TAKEN);
+    // When the last of them is gone, this one is let in.
+    else if (isLate) for (const other of others) this.#drop(other, CLOSE.superseded, 'no response');
+  }
+
+  #pass(packet: Uint8Array): void {
+    let ids: number[];
+    try {
+      ids = [...new Set(Array.from(this.#owner.route(packet)))];
+    } catch {
+      ids = [];
+    }
+    if (ids.length === 0) this.counters.packets_mangled += 1;
+    for (const id of ids) {
+      if (id === this.#owner.node()) {
+        this.#owner.receive(packet);
+        continue;
+      }
+      const link = this.#linkTo(id);
+      if (!link) {
+        this.counters.packets_unroutable += 1;
+        continue;
+      }
+      this.counters.packets_relayed += 1;
+      this.#put(link, packet);
+    }
+  }
+
+  #put(link: Link, packet: Uint8Array): void {
+    const isFull = packet.length > PACKET_BYTES_MAX || link.wire.queued() > QUEUED_BYTES_MAX;
+    if (isFull || !this.#write(link, packet)) this.counters.packets_dropped += 1;
+  }
+
+  #putEnvelope(link: Link | undefined, bytes: Uint8Array): void {
+    const hasRoom = link && link.wire.queued() <= ENVELOPE_QUEUED_BYTES_MAX;
+    if (!hasRoom || !this.#write(link, bytes)) this.counters.reports_dropped += 1;
+  }
+
+  /** Returns false if too many bytes on the link are unacknowledged. */
+  #write(link: Link, bytes: Uint8Array): boolean {
+    // A classroom and older tabs acknowledge nothing, so only the socket's buffer limits them.
+    const hasBudget = link.life !== null || link.observer !== null;
+    if (hasBudget && !link.budget.take(bytes.length)) return false;
+    link.wire.send(bytes);
+    if (hasBudget && link.budget.wantsSign()) this.#ask(link);
+    return true;
+  }
+
+  /** Returns the links that may lead on to other nodes. Those within one browser do not. */
+  #relays(): Link[] {
+    const links = this.nodes().filter((node) => !this.#unreachable.has(node));
+    return links.flatMap((node) => this.#linkTo(node) ?? []).filter(({ wire }) => !wire.isChannel);
+  }
+
+  #ask(link: Link): void {
+    link.budget.onQuestion();
+    link.wire.send(QUESTION);
+  }
+
+  #linkTo(node: number): Link | undefined {
+    return this.#byNode.get(node)?.at(-1);
+  }
+
+  #isReached(target: Target): boolean {
+    const isOurs = (link: Link) => link.target?.address === target.address;
+    if ([...this.#all].some(isOurs)) return true;
+    return target.node !== undefined && this.#byNode.has(target.node);
+  }
+
+  #refuse(link: Link, code: number, why: string): void {
+    this.counters.sockets_refused += 1;
+    this.#drop(link, code, why);
+  }
+
+  #drop(link: Link, code: number, why: string): void {
+    // A reason is at most 123 bytes long, and may be cut in the middle of nothing but ASCII.
+    const reason = why.replace(/[^\x20-\x7e]/g, '?').slice(0, 120);
+    link.wire.close(code, reason);
+    this.closed(link);
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * A node's end of the observer protocol. It answers commands, and forwards those for other nodes.
+ * It belongs to the node's host, so it also answers while the node is killed.
+ *
+ *   observer ── command ──▶ gateway ── command ──▶ node     The gateway is any node that the
+ *            ◀── result ──          ◀── result ──           observer has a link to.
+ */
+
+import type { RawVersion, Value, Version } from '../generated/api.ts';
+import { decodeEnvelope, type Envelope, encodeEnvelope } from '../links/envelope.ts';
+import { type Link, PACKET_BYTES_MAX } from '../links/link.ts';
+import type { Links } from '../links/links.ts';
+import type { Peer, Reply } from '../peer.ts';
+import type { Faults } from './faults.ts';
+import {
+  type ClientRequest,
+  type ClientResponse,
+  type Command,
+  decodeBody,
+  encodeBody,
+  type Report,
+  type ReportQuery,
+  type Result,
+  type Runtime,
+} from './protocol.ts';
+import { validated } from './validate.ts';
+
+/** How a node appears to observers, and what they may do to it. */
+export interface AgentOptions {
+  name: string;
+  secret: string;
+  runtime: Runtime;
+  /** Whether observers on other machines may inject faults. Those of the same browser always may. */
+  allowsFaults: boolean;
+  siblingPaths?: string[];
+}
+
+export interface AgentHost {
+  readonly links: Links;
+  readonly faults: Faults;
+  id(): number;
+  /** Null while the node is not running. */
+  running(): { peer: Peer; incarnation: number } | null;
+  /** Runs a client's request, which `submit` passes to the node. */
+  request(submit: (peer: Peer) => number): Promise<Reply>;
+  remove(node: number): void;
+}
+
+const OPT_IN: Record<Runtime, string> = {
+  worker: 'only a page of the browser that runs it may inject them',
+  process: 'start it with --allow-faults',
+  'durable-object': 'set ALLOW_FAULTS = "true" in its deployment',
+};
+const CLIENTS_MAX = 16;
+/** Commands in progress. Further ones are dropped, like lost packets. */
+const PENDING_MAX = 1_024;
+
+export class Agent {
+  readonly #options: AgentOptions;
+  readonly #host: AgentHost;
+  /** The names of the latest clients, by the number of their request. */
+  #clients = new Map<number, string>();
+  #clientsIncarnation = 0;
+  #pending = 0;
+
+  constructor(options: AgentOptions, host: AgentHost) {
+    this.#options = options;
+    this.#host = host;
+  }
+
+  /** Handles an envelope that has arrived on a link. */
+  receive(bytes: Uint8Array, link: Link): void {
+    const { links } = this.#host;
+    const me = this.#host.id();
+    const envelope = decodeEnvelope(bytes);
+    if (link.observer !== null) {
+      if (envelope.kind !== 'command') return;
+      Object.assign(envelope, { from: me, observer: link.observer });
+      if (envelope.to !== me) links.sendEnvelope(envelope.to, encodeEnvelope(envelope), true);
+    } else if (envelope.to !== me) links.sendEnvelope(envelope.to, bytes, false);
+    if (envelope.to !== me) return;
+    if (envelope.kind === 'result') links.sendToObserver(envelope.observer, bytes);
+    else void this.#answer(envelope, link);
+  }
+
+  async #answer({ from: gateway, observer, body }: Envelope, link: Link): Promise<void> {
+    const message = decodeBody(body);
+    if (!message || this.#pending >= PENDING_MAX) return;
+    const { id } = message;
+    let result: Result;
+    this.#pending += 1;
+    try {
+      result = { id, value: await this.#run(validated(message), link) };
+    } catch (error) {
+      result = { id, error: error instanceof Error ? error.message : String(error) };
+    }
+    this.#pending -= 1;
+    const me = this.#host.id();
+    const encode = (one: Result) =>
+      encodeEnvelope({ kind: 'result', to: gateway, from: me, observer, body: encodeBody(one) });
+    let bytes = encode(result);
+    if (bytes.length > PACKET_BYTES_MAX) {
+      bytes = encode({ id, error: 'the response is too large for the page; use the HTTP API' });
+    }
+    if (gateway === me) this.#host.links.sendToObserver(observer, bytes);
+    else this.#host.links.sendEnvelope(gateway, bytes, true);
+  }
+
+  async #run(command: Command, link: Link): Promise<unknown> {
+    const { name, runtime, allowsFaults } = this.#options;
+    const isDirect = link.observer !== null;
+    const isLocal = isDirect && link.wire.isChannel;
+    // In a class, this keeps a participant from acting through another one's node.
+    if (!isDirect && (command.type === 'request' || command.type === 'remove')) {
+      throw new Error(`${name} accepts no client requests through another node`);
+    }
+    switch (command.type) {
+      case 'report':
+        return this.#report(command.args);
+      case 'request':
+        return this.#request(command.args);
+      case 'remove':
+        this.#host.remove(command.args.node);
+        return null;
+      case 'fault':
+        if (!allowsFaults && !isLocal) {
+          throw new Error(`${name} does not accept faults: ${OPT_IN[runtime]}`);
+        }
+        await this.#host.faults.apply(command.args);
+        return this.#host.faults.status();
+    }
+  }
+
+  #report(query: ReportQuery): Report {
+    const { name, runtime, siblingPaths = [] } = this.#options;
+    const { peer, incarnation = 0 } = this.#host.running() ?? {};
+    const { fromEvent = 0, viewDigest = '' } = query.incarnation === incarnation ? query : {};
+    peer?.watch(query.key);
+    return {
+      name,
+      runtime,
+      incarnation,
+      links: this.#host.links.nodes(),
+      siblingPaths,
+      clients: incarnation === this.#clientsIncarnation ? Object.fromEntries(this.#clients) : {},
+      node: peer?.report(query.key, fromEvent, viewDigest) ?? null,
+      ...this.#host.faults.status(),
+    };
+  }
+
+  async #request(request: ClientRequest): Promise<ClientResponse> {
+    const reply = await this.#host.request((peer) => {
+      // A named client has an observer, which wants to see this request even under load.
+      if (request.client) peer.watch(undefined);
+      const number = submit(peer, request);
+      if (request.client) this.#nameClient(number, request.client);
+      return number;
+    });
+    const { outcome, definite, error, context, versions = [] } = reply;
+    if (outcome !== 'failed') return { outcome: 'ok', context, versions: versions.map(asVersion) };
+    return { outcome: definite ? 'refused' : 'timeout', error, versions: [] };
+  }
+
+  #nameClient(request: number, client: string): void {
+    const incarnation = this.#host.running()?.incarnation ?? 0;
+    const earlier = incarnation === this.#clientsIncarnation ? [...this.#clients] : [];
+    this.#clients = new Map(earlier.slice(1 - CLIENTS_MAX)).set(request, client);
+    this.#clientsIncarnation = incarnation;
+  }
+}
+
+function submit(peer: Peer, { op, key, value = '', context = '' }: ClientRequest): number {
+  const bytes = (text: string) => new TextEncoder().encode(text);
+  if (op === 'get') return peer.get(bytes(key), 0);
+  if (op === 'delete') return peer.delete(bytes(key), context, 0);
+  return peer.put(bytes(key), bytes(value), '', context, 0);
+}
+
+function asVersion({ clock, deleted, metadata, value }: RawVersion): Version {
+  const content = deleted ? { deleted } : { value: asValue(value) };
+  return { clock, ...content, ...(Object.keys(metadata).length > 0 && { metadata }) };
+}
+
+const BINARY_BYTES_MAX = 4_096;
+
+/** Returns UTF-8 as text, and the beginning of other bytes in base64. */
+function asValue(bytes: Uint8Array): Value {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return { base64: btoa(String.fromCharCode(...bytes.subarray(0, BINARY_BYTES_MAX))) };
+  }
+}

@@ -1,0 +1,90 @@
+/** The messages between an observer and a node. Each command gets exactly one result. */
+
+import type { NodeReport, OpKind, Outcome, Version } from '../generated/api.ts';
+
+export type Runtime = 'worker' | 'process' | 'durable-object';
+
+/** How long a kill or a network partition lasts unless the command says otherwise, and at most. */
+export const FAULT_MS = 120_000;
+export const FAULT_MS_MAX = 600_000;
+
+export type Fault =
+  | { kind: 'kill' | 'lose-disk'; forMs?: number }
+  | { kind: 'partition'; sides: Sides; forMs?: number }
+  | { kind: 'restart' | 'heal' };
+
+/** The ids of the nodes on either side of a network partition. */
+export type Sides = [number[], number[]];
+
+/** The faults in effect at a node, with the time that each has left. */
+export interface FaultStatus {
+  killed: { leftMs: number; isDiskLost: boolean } | null;
+  partition: { leftMs: number; sides: Sides } | null;
+}
+
+export interface ReportQuery {
+  key?: string;
+  /** `fromEvent` and `viewDigest` count only if this is still the node's `incarnation`. */
+  incarnation?: number;
+  fromEvent?: number;
+  viewDigest?: string;
+}
+
+/** What a node's host knows, whether or not the node is running. */
+export interface Report extends FaultStatus {
+  name: string;
+  runtime: Runtime;
+  /** A random number that changes whenever the node starts. */
+  incarnation: number;
+  /** The nodes that it has a link to. */
+  links: number[];
+  /** Where the other nodes of its deployment accept sockets, on the same origin. */
+  siblingPaths: string[];
+  /** The names that clients gave, by the number of their request. */
+  clients: Record<number, string>;
+  /** Null while the node is not running. */
+  node: NodeReport | null;
+}
+
+export interface ClientRequest {
+  op: OpKind;
+  key: string;
+  value?: string;
+  context?: string;
+  /** A name for observers to show. */
+  client?: string;
+}
+
+export interface ClientResponse {
+  outcome: Exclude<Outcome, 'pending'>;
+  error?: string;
+  context?: string;
+  versions: Version[];
+}
+
+export interface Commands {
+  report: { in: ReportQuery; out: Report };
+  fault: { in: Fault; out: FaultStatus };
+  request: { in: ClientRequest; out: ClientResponse };
+  /** Removes a member from the ring (§4.8.1). */
+  remove: { in: { node: number }; out: null };
+}
+
+export type Command = {
+  [K in keyof Commands]: { id: number; type: K; args: Commands[K]['in'] };
+}[keyof Commands];
+
+export type Result = { id: number; value: unknown } | { id: number; error: string };
+
+export const encodeBody = (message: object): Uint8Array =>
+  new TextEncoder().encode(JSON.stringify(message));
+
+/** Returns the message in an envelope, or null if it is not a JSON object with an id. */
+export function decodeBody(body: Uint8Array): { id: number } | null {
+  try {
+    const message = JSON.parse(new TextDecoder().decode(body));
+    return typeof message?.id === 'number' ? message : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,51 @@
+/** The messages between a page and the worker of one of its nodes. */
+
+import type { FaultState } from '../../../shared/observer/faults';
+import type { RingLink } from '../link';
+import type { PeerState } from '../types';
+
+export interface NodeOptions {
+  link: RingLink;
+  name: string;
+  /** Whether the node founds the ring if it is not a member of one yet. */
+  founds?: boolean;
+  /** The first members of the ring that it founds. */
+  founders?: string[];
+  /** The member to join through. */
+  seed?: number;
+  /** N, R and W. By default, those in its journal, or 3, 2, 2. */
+  config?: Record<string, number>;
+  faults?: FaultState;
+}
+
+export interface Started {
+  id: number;
+  storage: 'opfs' | 'indexeddb';
+  lock: 'lock' | 'lease';
+}
+
+export interface WorkerCalls {
+  start: { in: NodeOptions; out: Started };
+  state: { in: null; out: PeerState | null };
+  /** Lists the ring's nodes that have a journal in this browser. */
+  list: { in: RingLink; out: { names: string[]; hasOtherStore: boolean } };
+  /** Empties the journals of nodes that are not running. */
+  erase: { in: { link: RingLink; names: string[] }; out: null };
+  /** Deletes the journals of nodes that are not running; by default, all of the ring's. */
+  remove: { in: { link: RingLink; names?: string[] }; out: null };
+}
+
+export type WorkerCall = {
+  [K in keyof WorkerCalls]: { id: number; call: K; args: WorkerCalls[K]['in'] };
+}[keyof WorkerCalls];
+
+export type WorkerEvent =
+  | { event: 'faults'; state: FaultState }
+  | { event: 'log'; line: string }
+  /** The node cannot go on, and its worker has to be terminated. */
+  | { event: 'fatal'; reason: string };
+
+export type WorkerMessage =
+  | { id: number; value: unknown }
+  | { id: number; error: string }
+  | WorkerEvent;

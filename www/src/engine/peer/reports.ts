@@ -1,0 +1,215 @@
+/** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
+
+import type { Target } from '../../../shared/links/dialler';
+import { Observer } from '../../../shared/observer/observer';
+import type { Commands, Report } from '../../../shared/observer/protocol';
+import type { RingLink } from '../link';
+import type { KeyReport, ReportedView, TraceEvent } from '../types';
+import { Channels } from './channels';
+import { dial } from './socket';
+
+/** What the observer knows of one node. */
+export interface Observed {
+  readonly id: number;
+  /** Null until the node reports, and whenever it has failed to. */
+  report: Report | null;
+  /** When `report` arrived, by `performance.now()`. */
+  reportedAt: number;
+  /** Whether a poll has timed out since the last report. */
+  isSilent: boolean;
+  /** The last that it reported of each, which a killed node keeps. */
+  view: ReportedView | null;
+  key: KeyReport | null;
+}
+
+/** An event of a node, dated by the observer's clock. */
+export interface Step {
+  node: number;
+  at: number;
+  event: TraceEvent;
+  /** The name that the client of a request gave. */
+  client?: string;
+}
+
+export interface ReportsOptions {
+  /** Whether the link's `via` is a node. A classroom only relays. */
+  dialsVia: boolean;
+  /** Whether to poll this node. */
+  wants(node: number): boolean;
+  onSteps(steps: Step[]): void;
+  onChange(): void;
+}
+
+const POLL_MS = 250;
+/** The interval grows in a ring that would need more polls a second than this. */
+const POLLS_PER_SECOND = 48;
+const SILENT_MS = 2_500;
+/** How long `refresh` waits for slow nodes. */
+const REFRESH_MS = 300;
+
+export class Reports {
+  readonly nodes = new Map<number, Observed>();
+  /** Why the nodes at these addresses refused the observer. */
+  readonly refusals = new Map<string, string>();
+  /** The newest view that any node has reported. */
+  view: ReportedView | null = null;
+  /** The key whose versions and hints the nodes report. */
+  key = '';
+  readonly #link: RingLink;
+  readonly #options: ReportsOptions;
+  readonly #observer: Observer;
+  readonly #channels: Channels;
+  /** The poll in flight to each node. */
+  readonly #polls = new Map<number, Promise<void>>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isStopped = false;
+
+  /** The wasm module must have been initialised. */
+  constructor(link: RingLink, options: ReportsOptions) {
+    this.#link = link;
+    this.#options = options;
+    this.#observer = new Observer({
+      secret: link.secret,
+      connect: dial,
+      onLink: (node) => {
+        this.refusals.clear();
+        // A poll in flight went to the node's earlier worker or socket.
+        this.#polls.delete(node);
+        void this.#poll(node);
+      },
+      onRefusal: (address, reason) => {
+        this.refusals.set(address, reason);
+        options.onChange();
+      },
+    });
+    this.#channels = new Channels(link, 'observer', this.#observer.links);
+    this.#tick();
+  }
+
+  get intervalMs(): number {
+    return Math.max(POLL_MS, (1000 * this.nodes.size) / POLLS_PER_SECOND);
+  }
+
+  /** Whether the node is reached without a gateway. */
+  isLinked(node: number): boolean {
+    return this.#observer.links.nodes().includes(node);
+  }
+
+  call<K extends keyof Commands>(
+    node: number,
+    type: K,
+    args: Commands[K]['in'],
+    timeoutMs?: number,
+  ): Promise<Commands[K]['out']> {
+    return this.#observer.call(node, type, args, { gateway: this.#gateway(node), timeoutMs });
+  }
+
+  /** Polls now. Resolves when all nodes have reported, or those that do so promptly. */
+  async refresh(): Promise<void> {
+    const again = (node: number) =>
+      Promise.resolve(this.#polls.get(node)).then(() => this.#poll(node));
+    const prompt = this.#targets().filter((node) => !this.nodes.get(node)?.isSilent);
+    const late = new Promise((resolve) => setTimeout(resolve, REFRESH_MS));
+    await Promise.race([Promise.all(prompt.map(again)), late]);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    this.#channels.close();
+    this.#observer.close();
+  }
+
+  /** A hidden page polls nobody, so its nodes stop recording and an edge ring can go to sleep. */
+  #tick = (): void => {
+    this.#observer.links.want(document.hidden ? [] : this.#addresses());
+    if (!document.hidden) for (const node of this.#targets()) void this.#poll(node);
+    this.#timer = setTimeout(this.#tick, this.intervalMs);
+  };
+
+  #targets(): number[] {
+    const members = this.view?.ring.nodes.flatMap(({ id }) => id ?? []) ?? [];
+    const all = new Set([...this.#observer.links.nodes(), ...members]);
+    for (const node of this.nodes.keys()) {
+      if (!all.has(node) || !this.#options.wants(node)) this.nodes.delete(node);
+    }
+    return [...all].filter(this.#options.wants);
+  }
+
+  #addresses(): Target[] {
+    const { via } = this.#link;
+    if (!this.#options.dialsVia) return [];
+    const paths = [...this.nodes.values()].flatMap(({ report }) => report?.siblingPaths ?? []);
+    const siblings = via ? [...new Set(paths)].map((path) => new URL(path, via)) : [];
+    const sameOrigin = siblings.filter(({ origin }) => origin === new URL(via).origin);
+    const members = (this.view?.ring.nodes ?? []).flatMap(({ id, name, address }) =>
+      address ? [{ node: id, name, address }] : [],
+    );
+    const others = [...(via ? [via] : []), ...sameOrigin.map(({ href }) => href)];
+    return [...others.map((address) => ({ name: '', address })), ...members];
+  }
+
+  /** Returns the node itself if it is linked, else a running node that may be linked to it. */
+  #gateway(node: number): number {
+    const linked = this.#observer.links.nodes();
+    if (linked.includes(node)) return node;
+    const running = linked.filter((other) => this.nodes.get(other)?.report?.node);
+    const knows = (other: number) => this.nodes.get(other)?.report?.links.includes(node);
+    return running.find(knows) ?? running[0] ?? node;
+  }
+
+  #poll(id: number): Promise<void> {
+    const pending = this.#polls.get(id);
+    if (pending || this.#isStopped) return pending ?? Promise.resolve();
+    const observed = this.nodes.get(id) ?? unobserved(id);
+    this.nodes.set(id, observed);
+    const { incarnation, node } = observed.report ?? {};
+    const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
+    const poll: Promise<void> = this.call(
+      id,
+      'report',
+      { key: this.key || undefined, ...cursor },
+      SILENT_MS,
+    )
+      .catch(() => null)
+      .then((report) => {
+        if (this.#polls.get(id) !== poll || this.#isStopped) return;
+        this.#polls.delete(id);
+        if (report) this.#take(observed, report);
+        else Object.assign(observed, { report: null, isSilent: true });
+        this.#options.onChange();
+      });
+    this.#polls.set(id, poll);
+    return poll;
+  }
+
+  #take(observed: Observed, report: Report): void {
+    const now = performance.now();
+    // Without a cursor the events are old ones, recorded for another observer.
+    const isContinued = observed.report !== null;
+    Object.assign(observed, { report, reportedAt: now, isSilent: false });
+    if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
+    const { node, clients } = report;
+    if (!node) return;
+    observed.key = node.key;
+    observed.view = node.view ?? observed.view;
+    if (node.view && node.view.revision >= (this.view?.revision ?? 0)) this.view = node.view;
+    if (!isContinued) return;
+    const step = (event: TraceEvent): Step => ({
+      node: observed.id,
+      at: now - (node.now_ms - event.at_ms),
+      event,
+      client: event.detail.type === 'request' ? clients[event.detail.number] : undefined,
+    });
+    if (node.events.length > 0) this.#options.onSteps(node.events.map(step));
+  }
+}
+
+const unobserved = (id: number): Observed => ({
+  id,
+  report: null,
+  reportedAt: 0,
+  isSilent: false,
+  view: null,
+  key: null,
+});

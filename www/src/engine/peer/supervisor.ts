@@ -1,0 +1,135 @@
+/**
+ * Runs one node in a worker of this page. A kill terminates the worker; until the restart, the
+ * supervisor answers observers in the node's name.
+ */
+
+import { checkObserverHello } from '../../../shared/links/envelope';
+import { Links, NO_NODE } from '../../../shared/links/links';
+import { Agent } from '../../../shared/observer/agent';
+import { type FaultState, Faults } from '../../../shared/observer/faults';
+import type { PeerState } from '../types';
+import { Channels } from './channels';
+import type { NodeOptions, Started, WorkerEvent } from './messages';
+import { NodeWorker } from './node-worker';
+
+export interface SupervisorEvents {
+  /** A warning from the node, such as a damaged journal or a rejected connection. */
+  log(line: string): void;
+  /** The node has stopped for good, or could not be restarted. */
+  failed(reason: string): void;
+}
+
+export class Supervisor {
+  /** Known once the node has started. */
+  started: Started | null = null;
+  readonly #options: NodeOptions;
+  readonly #events: SupervisorEvents;
+  #worker: NodeWorker | null = null;
+  /** Stops answering for the killed node. */
+  #stopStandingIn: (() => void) | null = null;
+  #isStopped = false;
+
+  constructor(options: NodeOptions, events: SupervisorEvents) {
+    this.#options = options;
+    this.#events = events;
+  }
+
+  async start(): Promise<void> {
+    await this.#spawn(this.#options);
+  }
+
+  /** Returns everything that the node stores, or null while it is not running. */
+  async state(): Promise<PeerState | null> {
+    return (await this.#worker?.call('state', null).catch(() => null)) ?? null;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#stopStandingIn?.();
+  }
+
+  async #spawn(options: NodeOptions): Promise<void> {
+    if (this.#isStopped) return;
+    this.#worker = new NodeWorker(this.#onEvent);
+    this.started = await this.#worker.call('start', options);
+  }
+
+  #onEvent = (event: WorkerEvent): void => {
+    if (event.event === 'log') this.#events.log(event.line);
+    else if (event.event === 'fatal') this.#fail(event.reason);
+    else if (event.state.killed) {
+      this.#worker?.terminate();
+      this.#worker = null;
+      this.#standIn(event.state);
+    }
+  };
+
+  #fail(reason: string): void {
+    if (this.#isStopped) return;
+    this.stop();
+    this.#events.failed(reason);
+  }
+
+  #standIn(killed: FaultState): void {
+    const { link, name, config } = this.#options;
+    const id = this.started?.id ?? 0;
+    let state = killed;
+    const faults: Faults = new Faults(
+      {
+        kill: () => undefined,
+        erase: async () => void (await NodeWorker.once('erase', { link, names: [name] })),
+        restart: () => {
+          // In a task of its own, so that the observer's acknowledgement leaves first.
+          setTimeout(() => {
+            if (faults.isKilled || this.#stopStandingIn !== stop) return;
+            stop();
+            const restarted = this.#spawn({ link, name, config, faults: state });
+            restarted.catch((error: Error) => this.#fail(error.message));
+          });
+        },
+        partition: () => undefined,
+        store: (changed) => {
+          state = changed;
+        },
+        log: this.#events.log,
+      },
+      // The disk counts as lost once it has been erased, and the kill lasts at least until then.
+      { ...killed, killed: { until: Infinity, isDiskLost: false } },
+    );
+    const links: Links = new Links(
+      {
+        ...NO_NODE,
+        node: () => id,
+        greetObserver: (hello) => checkObserverHello(hello, link.secret),
+        envelope: (bytes, from) => agent.receive(bytes, from),
+      },
+      () => undefined,
+    );
+    const agent: Agent = new Agent(
+      { name, secret: link.secret, runtime: 'worker', allowsFaults: false },
+      {
+        ...{ links, faults, id: () => id, running: () => null },
+        request: async () => {
+          return { request: 0, outcome: 'failed', error: 'the node was killed', definite: true };
+        },
+        remove: () => {
+          throw new Error('the node was killed');
+        },
+      },
+    );
+    const channels = new Channels(link, 'supervisor', links);
+    const stop = () => {
+      this.#stopStandingIn = null;
+      faults.stop();
+      channels.close();
+      links.close();
+    };
+    this.#stopStandingIn = stop;
+    const forMs = Math.max(1, (killed.killed?.until ?? 0) - Date.now());
+    faults
+      .apply({ kind: killed.killed?.isDiskLost ? 'lose-disk' : 'kill', forMs })
+      .catch((error: Error) => this.#events.log(`the journal was not erased: ${error.message}`));
+  }
+}

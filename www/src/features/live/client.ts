@@ -1,0 +1,64 @@
+/** The page's own requests to a live ring, named p1, g1 and so on, with their contexts. */
+
+import { NoResponse } from '../../../shared/observer/observer';
+import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
+import type { OpKind, OpView } from '../../engine/types';
+
+export interface Request {
+  kind: OpKind;
+  key: string;
+  value?: string;
+  /** The name of an earlier request, whose context goes along. */
+  context?: string;
+  via: string;
+  client: string;
+}
+
+type Send = (request: ClientRequest) => Promise<ClientResponse>;
+
+/** As many as the simulator lists. */
+const KEPT_MAX = 50;
+
+export class Client {
+  /** Newest first. */
+  requests: OpView[] = [];
+  readonly #contexts = new WeakMap<OpView, string>();
+  readonly #counts = { put: 0, get: 0, delete: 0 };
+
+  /** Returns the newest request of a client that has returned a context for this key. */
+  latest(key: string, client: string): OpView | undefined {
+    return this.requests.find(
+      (op) => op.key === key && op.client === client && op.outcome === 'ok',
+    );
+  }
+
+  /** Returns the pending request, and a promise that resolves once it has its outcome. */
+  send(request: Request, send: Send): { op: OpView; done: Promise<void> } {
+    const { kind, key, value, client } = request;
+    const context = this.#contextOf(request.context);
+    const op: OpView = {
+      ...{ ...request, id: `${kind[0]}${++this.#counts[kind]}`, started_ms: performance.now() },
+      ...{ outcome: 'pending', need: 0, got: 0, answers: [], versions: [] },
+    };
+    this.requests = [op, ...this.requests].slice(0, KEPT_MAX);
+    const failed = (error: Error): ClientResponse => {
+      const outcome = error instanceof NoResponse ? 'timeout' : 'refused';
+      return { outcome, error: error.message, versions: [] };
+    };
+    const done = send({ op: kind, key, value, context, client })
+      .catch(failed)
+      .then(({ context: returned = '', ...response }) => {
+        Object.assign(op, response, { latency_ms: performance.now() - op.started_ms });
+        this.#contexts.set(op, returned);
+      });
+    return { op, done };
+  }
+
+  #contextOf(name: string | undefined): string {
+    if (!name) return '';
+    const op = this.requests.find(({ id }) => id === name);
+    if (op?.outcome !== 'ok') throw new Error(`The request ${name} returned no context.`);
+    // A get that found nothing has an empty context.
+    return this.#contexts.get(op) ?? '';
+  }
+}

@@ -1,0 +1,84 @@
+/** The members of a live ring, with the state and the host that each one reports. */
+
+import type { Report, Sides } from '../../../shared/observer/protocol';
+import type { Observed, Reports } from '../../engine/peer/reports';
+
+export type Host = 'this tab' | 'other tab' | 'other browser' | 'process' | 'durable-object';
+
+export interface Member {
+  id: number;
+  name: string;
+  /** `unknown` unless the node, or the page that killed it, reports. */
+  state: 'up' | 'killed' | 'unknown';
+  host: Host | null;
+  observed: Observed | undefined;
+}
+
+/** For each kind of host: its word beside a node, its description, and its transport. */
+export const HOSTS: Record<Host, { word: string; one: string; many: string; transport: string }> = {
+  'this tab': {
+    ...{ word: 'worker', one: 'a worker in this tab', many: 'workers in this tab' },
+    transport: 'BroadcastChannel',
+  },
+  'other tab': {
+    ...{ word: 'other tab', one: 'a worker in another tab', many: 'workers in other tabs' },
+    transport: 'BroadcastChannel',
+  },
+  'other browser': {
+    ...{ word: 'other browser', one: 'another browser', many: 'other browsers' },
+    transport: 'WebSocket',
+  },
+  process: {
+    word: 'process',
+    one: 'a Node process',
+    many: 'Node processes',
+    transport: 'WebSocket',
+  },
+  'durable-object': {
+    ...{ word: 'edge', one: 'a Durable Object', many: 'Durable Objects' },
+    transport: 'WebSocket',
+  },
+};
+
+/** Single letters come first, so that they keep their colours when other nodes join. */
+const byName = (a: Member, b: Member): number =>
+  Number(a.name.length > 1) - Number(b.name.length > 1) || (a.name < b.name ? -1 : 1);
+
+/** `local` are the nodes that this tab runs. */
+export function membersOf(reports: Reports, local: readonly string[]): Member[] {
+  const hostOf = (id: number, { name, runtime }: Report): Host => {
+    if (runtime !== 'worker') return runtime;
+    if (local.includes(name)) return 'this tab';
+    return reports.isLinked(id) ? 'other tab' : 'other browser';
+  };
+  const members = (reports.view?.ring.nodes ?? []).map(({ id = 0, name }): Member => {
+    const observed = reports.nodes.get(id);
+    const report = observed?.report;
+    const state = report?.node ? 'up' : report?.killed ? 'killed' : 'unknown';
+    return { id, name, state, observed, host: report ? hostOf(id, report) : null };
+  });
+  return members.sort(byName);
+}
+
+/** Returns the network partition that ends last, if any node reports one. */
+export function partitionOf(members: readonly Member[]): { sides: Sides; endsAt: number } | null {
+  const all = members.flatMap(({ observed }) => {
+    const partition = observed?.report?.partition;
+    if (!observed || !partition) return [];
+    return { sides: partition.sides, endsAt: observed.reportedAt + partition.leftMs };
+  });
+  return all.sort((a, b) => b.endsAt - a.endsAt)[0] ?? null;
+}
+
+/** Returns when a killed node restarts by itself. */
+export const restartsAt = ({ observed }: Member): number =>
+  (observed?.reportedAt ?? 0) + (observed?.report?.killed?.leftMs ?? 0);
+
+/** Returns the time until a moment as minutes and seconds, such as 1:05. */
+export function countdown(at: number): string {
+  const seconds = Math.max(0, Math.ceil((at - performance.now()) / 1000));
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+export const listOf = (members: readonly Pick<Member, 'name'>[]): string =>
+  new Intl.ListFormat('en-GB').format(members.map(({ name }) => name));

@@ -1,0 +1,284 @@
+/** The page of a live ring: its header, picture, sentence, main button and panel. */
+
+import { html, type LitElement, nothing, type TemplateResult } from 'lit';
+import { writeLink } from '../../engine/link';
+import type { WorldState } from '../../engine/types';
+import type { ClassRing } from '../../state/classroom';
+import { tied } from '../../state/content/format';
+import { FIRST_MINUTE } from '../../state/content/scenarios';
+import type { KeyPress } from '../../state/keys';
+import { forget } from '../../state/rings';
+import { adopt } from '../../ui/adopt';
+import { type KeyRow, keyPanel, type Settings } from '../../ui/keyhelp';
+import { notice } from '../../ui/notice';
+import { placeAddress } from '../../ui/places';
+import { RingFigure } from '../../ui/ring/figure';
+import type { NodeAction } from '../../ui/view';
+import { Commands } from './commands';
+import styles from './live.css?inline';
+import { type Narration, narrate } from './narration';
+import { FAULT_TIME, Panel } from './panel';
+import { LiveRing, type Visit } from './ring';
+import { stateOf } from './script';
+import { isObsolete, replaceOwnRing, STORED_AS } from './stored';
+
+const KEYS: readonly KeyRow[] = [
+  ['Page Down', 'press the main button'],
+  ['← →', 'move around the ring'],
+  ['Enter', 'show the node’s actions'],
+  ['K', 'kill or restart the node'],
+  ['?', 'show shortcuts'],
+];
+
+export class LivePage {
+  readonly ring: LiveRing;
+  readonly commands: Commands;
+  readonly #host: LitElement;
+  readonly #reopen: () => void;
+  readonly #figure: RingFigure;
+  readonly #panel: Panel;
+  readonly #removeStyles: () => void;
+  #animation = 0;
+  #isActing = false;
+  #areKeysShown = false;
+  /** Whether another tab has deleted this ring. */
+  #isReplaced = false;
+  /** The node whose removal waits to be confirmed. */
+  #removing = '';
+
+  /** `reopen` replaces this page with the one that the address leads to. */
+  constructor(visit: Visit, host: LitElement, reopen: () => void) {
+    this.#host = host;
+    this.#reopen = reopen;
+    this.ring = new LiveRing(visit);
+    this.commands = new Commands(this.ring);
+    this.#panel = new Panel(this.ring, this.commands);
+    this.#figure = new RingFigure(this.ring, host, (node) => this.#nodeActions(node));
+    this.#removeStyles = adopt(host.shadowRoot, styles);
+    // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
+    if (visit.kind === 'own' || !visit.isClass) this.ring.run.source = FIRST_MINUTE;
+    this.ring.ui.on('change', this.#changed);
+    window.addEventListener('storage', this.#stored);
+  }
+
+  stop(): void {
+    window.removeEventListener('storage', this.#stored);
+    cancelAnimationFrame(this.#animation);
+    this.ring.ui.off('change', this.#changed);
+    this.ring.stop();
+    this.#figure.stop();
+    this.#removeStyles();
+  }
+
+  state(): Promise<WorldState> {
+    return stateOf(this.ring);
+  }
+
+  /** Returns what a class needs of its ring. */
+  forClass(): ClassRing {
+    const { ring } = this;
+    return {
+      run: ring.run,
+      ui: ring.ui,
+      requests: () => ring.client.requests,
+      suspects: () =>
+        ring.members.flatMap(({ name, observed }) => {
+          const ids = observed?.report?.node?.suspects;
+          const suspects = ring.members.filter(({ id }) => ids?.includes(id));
+          return ids ? { name, suspects: suspects.map((one) => one.name) } : [];
+        }),
+      put: (key, value) => this.#panel.form.send('put', key, value),
+      requestForm: () => this.#panel.form.template(),
+      update: () => ring.update(),
+      vanish: async (fragment) => {
+        await ring.local?.delete(ring.ownName).catch(() => undefined);
+        forget(ring.link?.ring ?? '');
+        location.hash = fragment;
+      },
+    };
+  }
+
+  themed(): void {
+    this.#figure.themed();
+    this.#animate();
+  }
+
+  rendered(): void {
+    this.#figure.rendered();
+    this.#animate();
+  }
+
+  /** Returns what a key does. `focused` is the index of the node that has the focus, or -1. */
+  shortcut(press: KeyPress, focused: number, letters: boolean): (() => void) | null {
+    if (press.typing) return null;
+    const own = this.ring.room?.shortcut?.(press);
+    if (own) return own;
+    if (press.key === 'PageDown' && !this.ring.room) return () => this.#act(this.#narration());
+    if (press.key === 'Escape' && this.#areKeysShown) return this.#toggleKeys;
+    if (press.key === 'Escape' && this.#removing) return () => this.#confirm('');
+    if (letters && press.key === '?') return this.#toggleKeys;
+    const [first] = this.ring.room
+      ? []
+      : this.#faultActions(this.ring.members[focused]?.name ?? '');
+    return letters && press.key.toLowerCase() === 'k' && first ? first.act : null;
+  }
+
+  template(settings: Settings): TemplateResult {
+    const { ring } = this;
+    const { room, failure } = ring;
+    return html`<div class="app learn live ${room ? 'in-class' : ''}">
+      ${this.#header()}
+      <main class="stage" id="stage" aria-label="Stage">
+        ${failure ? this.#failure() : [this.#figure.template(), this.#footer()]}
+        ${notice(ring)} ${room?.overlay?.() ?? nothing}
+      </main>
+      <aside class="side" aria-label="Panel" tabindex="0"
+        >${failure ? nothing : (room?.panel() ?? this.#panel.template())}</aside>
+      ${this.#areKeysShown ? keyPanel(settings, this.#toggleKeys, KEYS) : nothing}
+    </div>`;
+  }
+
+  #header(): TemplateResult {
+    const { room, ownName, local } = this.ring;
+    const place = (query: string, name: string) =>
+      html`<a class="quiet" href=${placeAddress(query, this.#host)}>${name}</a>`;
+    const places = [
+      place('layout=learn', 'Learn'),
+      place('layout=explore', 'Explore'),
+      html`<span class="quiet" aria-current="page">Live ring</span>`,
+    ];
+    const subtitle = local?.names.includes(ownName)
+      ? `This tab is node ${ownName} of a live ring.`
+      : 'Live: real nodes, transports and storage.';
+    return html`<header class="masthead"><h1>${room?.title ?? 'Dynamo Playground'}</h1>
+      <p><span>${subtitle} Messages are shown slowed down.</span></p>
+      <nav class="links" aria-label="Places">${room ? nothing : places}
+        <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
+          @click=${this.#toggleKeys}>?</button></nav></header>`;
+  }
+
+  #failure(): TemplateResult {
+    const { link, failure } = this.ring;
+    const another = () => link && location.assign(writeLink(link));
+    const retry = () => (this.#isReplaced ? location.assign('?live') : this.#reopen());
+    return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
+      <p>${failure}</p>
+      <div class="acts2"><button class="go" @click=${retry}>Try again</button>
+        ${link?.as ? html`<button class="btn" @click=${another}>Join as another node</button>` : nothing}
+      </div></div>`;
+  }
+
+  #footer(): TemplateResult {
+    const { room, visit, run } = this.ring;
+    const narration = this.#narration();
+    const { caption, action } = narration;
+    const isBusy = this.#isActing || !action;
+    const cancel = html`<button class="quiet" @click=${() => this.#confirm('')}>Cancel</button>`;
+    const reset = html`<button class="quiet" @click=${this.#startOver}>Start over</button>`;
+    const buttons = html`<div class="buttons">
+      ${this.#removing ? cancel : visit.kind === 'own' && run.snap ? reset : nothing}
+      <button class="go" aria-disabled=${isBusy} @click=${() => this.#act(narration)}
+        >${isBusy ? 'Running…' : action.label}</button></div>`;
+    return html`<div class="narration">
+      <p class="caption" role="status" data-testid="caption">${tied(room?.caption() || caption)}</p>
+      ${room ? nothing : buttons}</div>`;
+  }
+
+  #narration(): Narration {
+    const name = this.#removing;
+    if (!name) return narrate(this.ring, this.commands);
+    const effect =
+      this.ring.member(name)?.state === 'up'
+        ? 'It transfers its data to the other nodes first.'
+        : 'Data that only it stores will be lost.';
+    const run = () => {
+      this.#confirm('');
+      return this.commands.remove(name);
+    };
+    const action = { label: `Remove ${name}`, run };
+    return { caption: `Remove ${name} from the ring for good? ${effect}`, action };
+  }
+
+  #act({ action }: Narration): void {
+    if (!action || this.#isActing) return;
+    const { ui } = this.ring;
+    this.#isActing = true;
+    ui.dismissNotice();
+    const done = action.run().finally(() => {
+      this.#isActing = false;
+      ui.changed();
+    });
+    ui.guard(done);
+  }
+
+  #nodeActions(name: string): NodeAction[] {
+    const { room } = this.ring;
+    if (room) return room.nodeActions?.(name) ?? [];
+    const remove = { label: 'Remove from the ring…', act: () => this.#confirm(name) };
+    return [...this.#faultActions(name), remove];
+  }
+
+  #faultActions(name: string): NodeAction[] {
+    const { ring, commands } = this;
+    const member = ring.member(name);
+    const action = (label: string, run: () => Promise<void>, title?: string): NodeAction => {
+      const act = () => {
+        ring.ui.dismissNotice();
+        ring.ui.guard(run());
+      };
+      return { label, title, act };
+    };
+    const returns = `${name} restarts by itself after ${FAULT_TIME}`;
+    const restart = action(`Restart ${name}`, () => commands.restart(name));
+    const erase = action('Lose the disk', () => commands.fault(name, 'lose-disk'), returns);
+    if (member?.state === 'up') {
+      return [action(`Kill ${name}`, () => commands.fault(name, 'kill'), returns), erase];
+    }
+    if (member?.state === 'killed') return [restart, erase];
+    return member && commands.canAdopt(member) ? [restart] : [];
+  }
+
+  #confirm(name: string): void {
+    this.#removing = name;
+    this.ring.ui.changed();
+    if (name) this.#focus('.narration .go');
+  }
+
+  #startOver = (): void => {
+    replaceOwnRing();
+    this.#reopen();
+  };
+
+  /** Another tab has started over, and waits for this one's nodes to release their journals. */
+  #stored = ({ key }: StorageEvent): void => {
+    const { link } = this.ring;
+    if (key !== STORED_AS || !link || !isObsolete(link)) return;
+    this.#isReplaced = true;
+    this.ring.fail('Another tab has started over, which deleted this ring.');
+  };
+
+  #toggleKeys = (): void => {
+    this.#areKeysShown = !this.#areKeysShown;
+    this.ring.ui.changed();
+    this.#focus(this.#areKeysShown ? '.allkeys' : '[aria-label="Keyboard shortcuts"]');
+  };
+
+  #focus(selector: string): void {
+    const { updateComplete, renderRoot } = this.#host;
+    void updateComplete.then(() => renderRoot.querySelector<HTMLElement>(selector)?.focus());
+  }
+
+  #changed = (): void => this.#host.requestUpdate();
+
+  /** Requests animation frames while messages are in flight, and one more to clear them. */
+  #animate(): void {
+    if (this.#animation) return;
+    this.#animation = requestAnimationFrame(() => {
+      this.#animation = 0;
+      const now = performance.now();
+      const isMoving = this.ring.advance(now);
+      this.#figure.draw(now);
+      if (isMoving) this.#animate();
+    });
+  }
+}

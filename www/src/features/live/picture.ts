@@ -1,0 +1,322 @@
+/** Turns the nodes' reports into the snapshot and the frame from which the ring is drawn. */
+
+import { newestVersions } from '../../../pkg/dynamo_peer.js';
+import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
+import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
+import type { News } from '../../engine/news';
+import type { Snapshot } from '../../engine/protocol';
+import type {
+  Holder,
+  KeyView,
+  LogEvent,
+  OpView,
+  ReportedCopy,
+  Ring,
+  Value,
+  Version,
+  WorldState,
+} from '../../engine/types';
+import { HOSTS, type Member, partitionOf } from './members';
+import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
+
+export interface Sources {
+  /** The newest view that a node has reported. */
+  ring: Ring;
+  members: readonly Member[];
+  replay: Pick<Replay, 'requests' | 'handoff' | 'news' | 'copiesBefore' | 'isYetToLearn'>;
+  key: string;
+  /** When a node was last killed or restarted, or the network was partitioned or healed. */
+  faultAt: number;
+  /** Hides text that somebody typed. */
+  mask(text: string): string;
+}
+
+/** The name of a client that gave none. The page's own requests always do. */
+export const UNNAMED_CLIENT = 'HTTP client';
+const STATE_CODES = { up: 0, killed: 1, unknown: 4 };
+/** A request whose response has not been reported for this long is no longer drawn. */
+const PENDING_MS = 6_000;
+/** How much of its way a lost message travels. */
+const LOST_AT = 0.8;
+
+/** Joins neighbouring partitions of one owner. A node with a single range then stands at its end. */
+export function rangesOf({
+  owners,
+  ends,
+  partitions,
+}: Ring): { end: number; owner: number | null }[] {
+  const all = owners.map((owner, i) => ({ owner, end: ends?.[i] ?? (i + 1) / partitions }));
+  const ranges = all.filter(({ owner }, i) => owner !== all[(i + 1) % all.length]?.owner);
+  return ranges.length > 0 ? ranges : all.slice(-1);
+}
+
+export class Picture {
+  readonly #sources: Sources;
+  /** One object for each version, because nodes may name the actors in its clock differently. */
+  readonly #versions = new Map<string, Version>();
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+  }
+
+  snapshot(): Snapshot {
+    const { members, replay, key, faultAt, mask } = this.#sources;
+    const ring = this.#ring();
+    const copies = members.map((member) => this.#copies(member));
+    const view = this.#keyView(ring, copies);
+    const ops = replay.requests.filter(isDrawn).map((request) => this.#op(request));
+    const news = this.#news();
+    const shownAt = [replay.requests[0], replay.handoff].map((one) => one?.shownAt ?? 0);
+    const list = view?.walk.map(({ node }) => node) ?? [];
+    const spot = view && {
+      angle: view.angle,
+      partition: view.partition,
+      list,
+      first: list[0] ?? -1,
+    };
+    return {
+      ...{ revision: 0, ring, ops, news, key: view, node: null, marksTo: 0 },
+      ...{ beliefs: [], recent: [], loads: [], failed: [] },
+      // The picture's time stands still between activities, so that the last one stays in view.
+      now: Math.max(faultAt, news?.updated_ms ?? 0, ...shownAt),
+      state: this.#state(view),
+      marks: this.#handoff(),
+      faults: faultAt ? [{ kind: 'fault', text: '', from_ms: faultAt }] : [],
+      spots: spot ? { [mask(key)]: spot } : {},
+      live: {
+        places: members.map(({ host }) => (host ? HOSTS[host].word : '')),
+        unreported: members.flatMap((_, node) => (copies[node] ? [] : node)),
+      },
+    };
+  }
+
+  /** Returns the frame in the layout of the engine's own; see `FrameView`. */
+  frame(flights: readonly Flight[], now: number): Float64Array {
+    const { members } = this.#sources;
+    const begun = flights.filter(
+      ({ from, to, sentAt }) => sentAt <= now && this.#index(from) >= 0 && this.#index(to) >= 0,
+    );
+    const [lost, flying] = [true, false].map((is) => begun.filter(({ isLost }) => isLost === is));
+    const rows = [
+      ...members.map(nodeRow),
+      ...(flying ?? []).map((flight) => this.#messageRow(flight)),
+      ...(lost ?? []).map((flight) => this.#lostRow(flight)),
+    ];
+    const frame = new Float64Array(HEADER + STRIDE * rows.length);
+    Object.assign(frame, {
+      [FrameHead.Layout]: LAYOUT,
+      [FrameHead.Now]: now,
+      [FrameHead.Handled]: begun.at(-1)?.id ?? 0,
+      [FrameHead.Nodes]: members.length,
+      [FrameHead.Messages]: flying?.length,
+      [FrameHead.InFlight]: flying?.length,
+      [FrameHead.Lost]: lost?.length,
+    });
+    for (const [i, row] of rows.entries()) Object.assign(frame.subarray(HEADER + STRIDE * i), row);
+    return frame;
+  }
+
+  #messageRow({ id, from, to, kind, hintFor, sentAt }: Flight): Record<number, number> {
+    return {
+      [FrameMessage.Id]: id,
+      [FrameMessage.From]: this.#index(from),
+      [FrameMessage.To]: this.#index(to),
+      [FrameMessage.Kind]: kind,
+      [FrameMessage.Sent]: sentAt,
+      [FrameMessage.Arrives]: sentAt + FLIGHT_MS,
+      [FrameMessage.Letter]: this.#index(hintFor ?? to),
+      [FrameMessage.Op]: -1,
+    };
+  }
+
+  #lostRow({ id, from, to, kind, sentAt }: Flight): Record<number, number> {
+    return {
+      [FrameLost.Id]: id,
+      [FrameLost.From]: this.#index(from),
+      [FrameLost.To]: this.#index(to),
+      [FrameLost.Kind]: kind,
+      [FrameLost.Sent]: sentAt,
+      [FrameLost.Died]: sentAt + FLIGHT_MS / 2,
+      [FrameLost.Fraction]: LOST_AT,
+    };
+  }
+
+  #index(id: number): number {
+    return this.#sources.members.findIndex((member) => member.id === id);
+  }
+
+  #name(id: number): string {
+    return this.#sources.members[this.#index(id)]?.name ?? '?';
+  }
+
+  #ring(): Ring {
+    const { ring, members } = this.#sources;
+    const ranges = rangesOf(ring);
+    const indices = (ids: number[]) => ids.map((id) => this.#index(id)).filter((at) => at >= 0);
+    const [from = [], to = []] = partitionOf(members)?.sides.map(indices) ?? [];
+    return {
+      ...ring,
+      nodes: members.map(({ name, id }, index) => ({ name, id, index, zone: '', weight: 1 })),
+      partitions: ranges.length,
+      ends: ranges.map(({ end }) => end),
+      owners: ranges.map(({ owner }) =>
+        owner === null ? null : this.#index(ring.nodes[owner]?.id ?? -1),
+      ),
+      cuts: from.length > 0 && to.length > 0 ? [{ from, to, one_way: false }] : [],
+    };
+  }
+
+  /** Returns what to draw of a node's copies of the key, or nothing if it has not reported them. */
+  #copies({ id, state, observed }: Member): ReportedCopy[] | undefined {
+    const { replay, key } = this.#sources;
+    if (observed?.report?.killed?.isDiskLost) return [];
+    if (state === 'unknown' || observed?.key?.key !== key) return undefined;
+    return replay.copiesBefore(id, key) ?? observed.key.copies;
+  }
+
+  #keyView(ring: Ring, copies: (ReportedCopy[] | undefined)[]): KeyView | null {
+    const { members, key, mask } = this.#sources;
+    const reporters = members.flatMap(({ observed }) =>
+      observed?.key?.key === key ? observed : [],
+    );
+    const newest = reporters.sort((a, b) => (b.view?.revision ?? 0) - (a.view?.revision ?? 0));
+    const placement = newest[0]?.key;
+    if (!placement) return null;
+    const { angle } = placement;
+    const partition = Math.max(0, ring.ends?.findIndex((end) => end >= angle) ?? 0);
+    const clockwise = ring.owners.map((_, i) => (partition + i) % ring.partitions);
+    const walk = placement.replicas.flatMap((id, i) => {
+      const node = this.#index(id);
+      const range = clockwise.find((at) => ring.owners[at] === node) ?? partition;
+      return node < 0 ? [] : { node, place: i + 1, partition: range };
+    });
+    const holders = copies.flatMap((held = [], node) =>
+      held.map((copy): Holder => {
+        const hint = copy.hint_for !== null && { hint_for: this.#index(copy.hint_for) };
+        const versions = this.#siblings(copy);
+        return { node, kind: hint ? 'hint' : 'replica', ...hint, state: 'up', versions };
+      }),
+    );
+    const all = copies.flatMap((held) => held ?? []);
+    const stamps = [...new Set(all.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)))];
+    const alive = [
+      ...newestVersions(stamps).flatMap((stamp) => this.#versions.get(stamp) ?? []),
+      ...placeholders(Math.max(0, ...all.map(({ omitted }) => omitted))),
+    ];
+    return { key: mask(key), position: '', angle, partition, walk, alive, holders, superseded: [] };
+  }
+
+  #siblings({ versions, omitted }: ReportedCopy): Version[] {
+    const reported = versions.map(({ stamp, version }) => {
+      const value = version.value === undefined ? {} : { value: this.#masked(version.value) };
+      const known = this.#versions.get(stamp) ?? { ...version, ...value };
+      this.#versions.set(stamp, known);
+      return known;
+    });
+    return [...reported, ...placeholders(omitted)];
+  }
+
+  #masked(value: Value): Value {
+    return typeof value === 'string' ? this.#sources.mask(value) : value;
+  }
+
+  #op(request: ShownRequest): OpView {
+    const { exchange, client, op, key, value, need, outcome, shownAt, found } = request;
+    const written = value === null ? null : this.#masked(value);
+    const answers = request.acknowledgements.map(({ node, standsInFor }) => ({
+      ...{ node: this.#name(node), at_ms: shownAt },
+      ...(standsInFor !== null && { stands_in_for: this.#name(standsInFor) }),
+    }));
+    return {
+      ...{ id: exchange, kind: op, key: this.#sources.mask(key), need, outcome, answers },
+      client: client === undefined ? UNNAMED_CLIENT : this.#sources.mask(client),
+      via: this.#name(request.via),
+      coordinator: need > 0 ? this.#name(request.via) : undefined,
+      value: written === null ? undefined : typeof written === 'string' ? written : '(binary)',
+      // It ends when it was shown, which is later than the activities that were shown before it.
+      started_ms: shownAt - request.latencyMs,
+      latency_ms: request.latencyMs,
+      error: request.error ?? undefined,
+      got: answers.length,
+      versions: found ? this.#siblings(found) : [],
+    };
+  }
+
+  #handoff(): LogEvent[] {
+    const { handoff } = this.#sources.replay;
+    if (!handoff) return [];
+    const [node, peer] = [this.#index(handoff.from), this.#index(handoff.to)];
+    const event = { id: 0, at_ms: handoff.shownAt, cause: null, notable: true, text: '' };
+    const key = this.#sources.mask(handoff.key);
+    return node < 0 || peer < 0 ? [] : [{ ...event, kind: 'hint-delivered', node, peer, key }];
+  }
+
+  #news(): News | null {
+    const { members, replay } = this.#sources;
+    const { news } = replay;
+    const about = news ? this.#index(news.about) : -1;
+    // A node that has left is no longer on the ring, so there is nothing to point at.
+    if (!news || about < 0) return null;
+    const knows = ({ id, observed }: Member): boolean => {
+      const isListed = observed?.view?.ring.nodes.some((one) => one.id === news.about);
+      const isSuspected = observed?.report?.node?.suspects.includes(news.about);
+      const knowledge = {
+        join: isListed,
+        leave: !isListed,
+        failure: isSuspected,
+        recovery: !isSuspected,
+      };
+      return Boolean(knowledge[news.kind]) && !replay.isYetToLearn(id);
+    };
+    const audience = members.filter(({ id, state }) => id !== news.about && state === 'up');
+    const informed = audience.filter(knows).map(({ id }) => {
+      const from = this.#index(news.sources.get(id) ?? -1);
+      return { node: this.#index(id), ...(from >= 0 && { from }) };
+    });
+    const uninformed = audience.filter((one) => !knows(one)).map(({ id }) => this.#index(id));
+    const spread_ms = news.kind === 'join' ? Math.max(0, news.lastAt - news.firstAt) : 0;
+    return { kind: news.kind, about, updated_ms: news.shownAt, spread_ms, informed, uninformed };
+  }
+
+  /** A node that does not report is left out. Only the selected key's hints are known. */
+  #state(view: KeyView | null): WorldState {
+    const { members, replay } = this.#sources;
+    const nodes: WorldState['nodes'] = {};
+    for (const [node, { name, state }] of members.entries()) {
+      const hints = (view?.holders ?? []).flatMap((holder) => {
+        const owner = members[holder.hint_for ?? -1];
+        return holder.node === node && owner ? { for: owner.name, key: view?.key ?? '' } : [];
+      });
+      if (state === 'unknown') continue;
+      nodes[name] = { state: state === 'up' ? 'up' : 'crashed', keys: {}, hints, partitions: 0 };
+    }
+    const counters = { hints_delivered: Number(replay.handoff !== null) };
+    return {
+      digest: '',
+      now_ms: 0,
+      events: 0,
+      ops: {},
+      nodes,
+      counters,
+      invariants: [],
+      expects: [],
+    };
+  }
+}
+
+const isDrawn = ({ outcome, shownAt }: ShownRequest): boolean =>
+  outcome !== 'pending' || performance.now() - shownAt < PENDING_MS;
+
+/** Stands for siblings that a report only counts. */
+const placeholders = (count: number): Version[] =>
+  Array.from({ length: count }, (_, i) => ({ clock: { omitted: i }, value: '' }));
+
+function nodeRow({ state, observed }: Member): Record<number, number> {
+  return {
+    [FrameNode.State]: STATE_CODES[state],
+    [FrameNode.Slow]: 1,
+    [FrameNode.Keys]: observed?.report?.node?.keys ?? 0,
+    [FrameNode.Hints]: observed?.report?.node?.hints ?? 0,
+    [FrameNode.Disk]: Number(observed?.report?.killed?.isDiskLost ?? false),
+  };
+}

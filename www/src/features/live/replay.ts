@@ -1,0 +1,360 @@
+/**
+ * Replays the nodes' events at a readable pace. It shows one exchange at a time, such as a request
+ * or a handoff, in causal order: no node acts on a message before that has been seen to arrive.
+ */
+
+import type { News } from '../../engine/news';
+import type { Step } from '../../engine/peer/reports';
+import type { OpKind, Outcome, ReportedCopy, TracedMessage, Value } from '../../engine/types';
+
+/** A message on its way across the picture. Nodes are given by their ids. */
+export interface Flight {
+  id: number;
+  from: number;
+  to: number;
+  kind: number;
+  hintFor: number | null;
+  isLost: boolean;
+  sentAt: number;
+}
+
+/** A request, as far as it has been shown. */
+export interface ShownRequest {
+  exchange: string;
+  client?: string;
+  op: OpKind;
+  key: string;
+  value: Value | null;
+  via: number;
+  need: number;
+  acknowledgements: { node: number; standsInFor: number | null }[];
+  outcome: Outcome;
+  /** As the node measured it. */
+  latencyMs: number;
+  error: string | null;
+  found: ReportedCopy | null;
+  shownAt: number;
+}
+
+/** The change in membership or health whose spread was shown last. */
+export interface ShownNews {
+  kind: News['kind'];
+  about: number;
+  /** Who told each node. */
+  sources: Map<number, number>;
+  /** When the first and the last node learned it. */
+  firstAt: number;
+  lastAt: number;
+  shownAt: number;
+}
+
+export interface ReplayOptions {
+  /** Whether to show an exchange about this key. `isRequest` if a client began it. */
+  wantsKey(key: string, isRequest: boolean): boolean;
+  wantsNews(kind: News['kind'], about: number, node: number): boolean;
+  wantsGossip(): boolean;
+  /** Makes the picture show this key. */
+  showKey(key: string): Promise<void>;
+  /** Whether a message between these nodes cannot arrive. */
+  isBlocked(from: number, to: number): boolean;
+  /** How long the other nodes' reports of an exchange take to follow the first. */
+  settleMs(): number;
+  changed(): void;
+}
+
+interface Exchange {
+  id: string;
+  /** Those not shown yet; each node's are in its own order. */
+  steps: Step[];
+  key?: string;
+  news?: Pick<ShownNews, 'kind' | 'about'>;
+  isNamed: boolean;
+  reportedAt: number;
+}
+
+export const FLIGHT_MS = 700;
+/** The last picture of an exchange stays this long before the next one begins. */
+const REST_MS = 600;
+/** Beyond this backlog or age, exchanges are skipped. Named clients' requests are skipped last. */
+const BACKLOG_MAX = 4;
+const AGE_MAX_MS = 10_000;
+const STEPS_MAX = 256;
+const REQUESTS_MAX = 20;
+const GOSSIP_MAX = 64;
+const GOSSIP_DIGEST = 10;
+
+const NEWS: Partial<Record<string, News['kind']>> = {
+  joined: 'join',
+  left: 'leave',
+  suspect: 'failure',
+  trust: 'recovery',
+};
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const link = (from: number, to: number): string => `${from}>${to}`;
+
+export class Replay {
+  /** Newest first. */
+  requests: ShownRequest[] = [];
+  handoff: { from: number; to: number; key: string; shownAt: number } | null = null;
+  news: ShownNews | null = null;
+  readonly #options: ReplayOptions;
+  readonly #queue = new Map<string, Exchange>();
+  #current: Exchange | null = null;
+  #flights: Flight[] = [];
+  #nextFlight = 1;
+  #isRunning = false;
+  #isStopped = false;
+
+  constructor(options: ReplayOptions) {
+    this.#options = options;
+  }
+
+  /** Whether an exchange about this key is being shown, or waits to be. */
+  isBusyWith(key: string): boolean {
+    return (
+      [...this.#queue.values()].some((one) => one.key === key && one.steps.length > 0) ||
+      (this.#current?.key === key && this.#flights.length > 0)
+    );
+  }
+
+  /** Returns the flights that have not ended. Those of gossip may not have begun either. */
+  flights(now: number): readonly Flight[] {
+    this.#flights = this.#flights.filter(({ sentAt }) => now < sentAt + FLIGHT_MS);
+    return this.#flights;
+  }
+
+  /** Returns what a node stored before its first change of the key that has not been shown. */
+  copiesBefore(node: number, key: string): ReportedCopy[] | undefined {
+    let first: { id: number; before: ReportedCopy[] } | undefined;
+    for (const { steps } of this.#queue.values()) {
+      for (const { event } of steps.filter((step) => step.node === node)) {
+        const { id, detail } = event;
+        if (detail.type !== 'change' || detail.key !== key) continue;
+        if (!first || id < first.id) first = { id, before: detail.before };
+      }
+    }
+    return first?.before;
+  }
+
+  /** Whether the node has learned the current news, but has not been shown to. */
+  isYetToLearn(node: number): boolean {
+    const exchange = this.news && this.#queue.get(newsId(this.news));
+    return exchange?.steps.some((step) => step.node === node) ?? false;
+  }
+
+  /** Takes one node's events, oldest first. */
+  add(steps: readonly Step[]): void {
+    for (const step of steps) {
+      const { exchange, detail } = step.event;
+      if (exchange) this.#enqueue(exchange, step);
+      else if (detail.type === 'notice') this.#addNews(step, NEWS[detail.kind], detail);
+      else if (detail.type === 'send') this.#addGossip(step, detail.message);
+    }
+    this.#skipBacklog();
+    if (!this.#isRunning) void this.#run();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#queue.clear();
+  }
+
+  #enqueue(id: string, step: Step, news?: Exchange['news']): void {
+    const exchange = this.#queue.get(id) ?? {
+      ...{ id, news, steps: [], isNamed: false, reportedAt: performance.now() },
+      key: this.requests.find((request) => request.exchange === id)?.key,
+    };
+    const { detail } = step.event;
+    const { key } = 'message' in detail ? detail.message : 'key' in detail ? detail : { key: null };
+    // A key that is not text cannot be selected, so its exchanges have none.
+    if (typeof key === 'string' && !news) exchange.key ??= key;
+    exchange.isNamed ||= step.client !== undefined;
+    if (exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
+    this.#queue.set(id, exchange);
+  }
+
+  #addNews(
+    step: Step,
+    kind: News['kind'] | undefined,
+    { about, source }: { about: number | null; source: TracedMessage | null },
+  ): void {
+    if (!kind || about === null || about === step.node) return;
+    if (!this.#options.wantsNews(kind, about, step.node)) return;
+    // Suspicion is not passed on: each node reaches it by its own timeout.
+    if (kind === 'failure' || !source) {
+      this.#learn({ kind, about }, step);
+      return;
+    }
+    const id = newsId({ kind, about });
+    const detail = { type: 'receive', message: source } as const;
+    this.#enqueue(id, { ...step, event: { ...step.event, detail } }, { kind, about });
+    this.#enqueue(id, step, { kind, about });
+  }
+
+  #addGossip({ node, at }: Step, message: TracedMessage): void {
+    const isWanted = message.kind === GOSSIP_DIGEST && this.#options.wantsGossip();
+    if (!isWanted || this.flights(performance.now()).length >= GOSSIP_MAX) return;
+    // Delayed by a constant, so that the messages keep their real spacing.
+    const sentAt = at + this.#options.settleMs();
+    this.#flights.push({ ...this.#flight(node, message.peer, message, []), sentAt });
+  }
+
+  #isWanted({ id, key, news, isNamed }: Exchange): boolean {
+    if (news) return true;
+    return key !== undefined && (isNamed || this.#options.wantsKey(key, id.startsWith('request')));
+  }
+
+  /** A skipped exchange is not drawn, and its changes appear at once. */
+  #skipBacklog(): void {
+    const now = performance.now();
+    const waiting = [...this.#queue.values()].filter((one) => one !== this.#current);
+    const isSettled = (one: Exchange) => now - one.reportedAt >= this.#options.settleMs();
+    const isKept = (one: Exchange) =>
+      !isSettled(one) || (this.#isWanted(one) && now - (one.steps[0]?.at ?? 0) < AGE_MAX_MS);
+    const rank = (one: Exchange) =>
+      Number(one.isNamed) * 4 + Number(!!one.news) * 2 + Number(hasRequest(one));
+    const best = (all: Exchange[], count: number) =>
+      all.sort((a, b) => rank(b) - rank(a) || b.reportedAt - a.reportedAt).slice(0, count);
+    const candidates = waiting.filter(isKept);
+    const fresh = candidates.filter((one) => !isSettled(one));
+    // Among fresh ones the oldest stay, or a steady stream would leave none to settle.
+    const kept = new Set([
+      ...best(candidates.filter(isSettled), BACKLOG_MAX),
+      ...fresh.filter((one, i) => one.isNamed || one.news || i < 8 * BACKLOG_MAX),
+    ]);
+    for (const one of waiting) if (!kept.has(one)) this.#queue.delete(one.id);
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    for (let next = this.#next(); next && !this.#isStopped; next = this.#next()) {
+      const wait = next.reportedAt + this.#options.settleMs() - performance.now();
+      if (wait > 0) {
+        await sleep(Math.ceil(wait));
+        this.#skipBacklog();
+        continue;
+      }
+      this.#current = next;
+      const isShown = this.#isWanted(next);
+      if (isShown) await this.#show(next);
+      this.#queue.delete(next.id);
+      this.#current = null;
+      this.#options.changed();
+      if (isShown) await sleep(REST_MS);
+    }
+    this.#isRunning = false;
+  }
+
+  /** Returns the exchange that began first. A node's own order overrules the clocks. */
+  #next(): Exchange | undefined {
+    const beginning = ({ steps }: Exchange) => steps.reduce((a, b) => (b.at < a.at ? b : a));
+    const all = [...this.#queue.values()].sort((a, b) => beginning(a).at - beginning(b).at);
+    const precedes = (one: Exchange, other: Exchange) => {
+      const { node, event } = other.steps.find(isRequest) ?? beginning(other);
+      return one.steps.some((step) => step.node === node && step.event.id < event.id);
+    };
+    return all.find((one) => !all.some((other) => other !== one && precedes(other, one))) ?? all[0];
+  }
+
+  async #show(exchange: Exchange): Promise<void> {
+    if (exchange.key) await this.#options.showKey(exchange.key);
+    if (exchange.news) this.#beginNews(exchange.news);
+    /** For each link, the messages that have arrived and have not been acted on. */
+    const arrived: string[] = [];
+    while (exchange.steps.length > 0 && !this.#isStopped) {
+      const wave = this.#showReady(exchange, arrived);
+      this.#flights.push(...wave);
+      this.#options.changed();
+      if (wave.length > 0) await sleep(FLIGHT_MS);
+      arrived.push(...wave.filter((one) => !one.isLost).map(({ from, to }) => link(from, to)));
+    }
+  }
+
+  /** Shows every step that waits for no message, and returns the messages that then leave. */
+  #showReady(exchange: Exchange, arrived: string[]): Flight[] {
+    const all = exchange.steps;
+    const wave: Flight[] = [];
+    /** Each node's first step that has to wait. */
+    const blocked = new Map<number, TracedMessage>();
+    exchange.steps = all.filter((step) => {
+      const { node } = step;
+      const { detail } = step.event;
+      if (blocked.has(node)) return true;
+      if (detail.type === 'receive') {
+        const at = arrived.indexOf(link(detail.message.peer, node));
+        if (at < 0) return blocked.set(node, detail.message);
+        arrived.splice(at, 1);
+      } else if (detail.type === 'send') {
+        wave.push(this.#flight(node, detail.message.peer, detail.message, all));
+      } else this.#apply(exchange, step);
+      return false;
+    });
+    // A message whose sender did not report it is known from its receiver. It leaves once nothing
+    // that the sender did is still to be shown, or when nothing else can move.
+    const isDue = (from: number, to: number) =>
+      !blocked.has(from) &&
+      !wave.some((one) => one.to === from || link(one.from, one.to) === link(from, to));
+    const due = [...blocked].filter(([node, { peer }]) => isDue(peer, node));
+    const unreported = wave.length + due.length > 0 ? due : [...blocked].slice(0, 1);
+    return [...wave, ...unreported.map(([node, one]) => this.#flight(one.peer, node, one, all))];
+  }
+
+  #flight(from: number, to: number, message: TracedMessage, steps: readonly Step[]): Flight {
+    const hasArrived = steps.some(
+      ({ node, event: { detail } }) =>
+        detail.type === 'receive' &&
+        [link(from, to), link(to, from)].includes(link(detail.message.peer, node)),
+    );
+    const isLost = !hasArrived && this.#options.isBlocked(from, to);
+    const { kind, hint_for: hintFor } = message;
+    return { id: this.#nextFlight++, from, to, kind, hintFor, isLost, sentAt: performance.now() };
+  }
+
+  #apply(exchange: Exchange, step: Step): void {
+    const { node, client } = step;
+    const { detail } = step.event;
+    const shownAt = performance.now();
+    if (detail.type === 'request') {
+      const begun: ShownRequest = {
+        ...{ exchange: exchange.id, client, op: detail.op, key: exchange.key ?? '', via: node },
+        ...{ value: detail.value, need: 0, acknowledgements: [], outcome: 'pending' },
+        ...{ latencyMs: 0, error: null, found: null, shownAt },
+      };
+      this.requests = [begun, ...this.requests].slice(0, REQUESTS_MAX);
+    } else if (detail.type === 'notice' && exchange.news) this.#learn(exchange.news, step);
+    else if (detail.type === 'notice' && detail.kind === 'hint-delivered') {
+      this.handoff = { from: node, to: detail.about ?? node, key: exchange.key ?? '', shownAt };
+    }
+    const request = this.requests.find((one) => one.exchange === exchange.id);
+    if (!request) return;
+    request.shownAt = shownAt;
+    if (detail.type === 'quorum') request.need = detail.need;
+    else if (detail.type === 'acknowledgement') {
+      request.acknowledgements.push({ node: detail.node, standsInFor: detail.stands_in_for });
+    } else if (detail.type === 'response') {
+      const { outcome, latency_ms: latencyMs, error, found } = detail;
+      Object.assign(request, { outcome, latencyMs, error, found });
+    }
+  }
+
+  #beginNews(subject: Pick<ShownNews, 'kind' | 'about'>): ShownNews {
+    const shownAt = performance.now();
+    const isSame = this.news && newsId(this.news) === newsId(subject);
+    const fresh = { ...subject, sources: new Map(), firstAt: Infinity, lastAt: -Infinity };
+    this.news = { ...(isSame && this.news ? this.news : fresh), shownAt };
+    return this.news;
+  }
+
+  #learn(subject: Pick<ShownNews, 'kind' | 'about'>, { node, at, event: { detail } }: Step): void {
+    const news = this.#beginNews(subject);
+    const source = detail.type === 'notice' && subject.kind !== 'failure' && detail.source;
+    if (source) news.sources.set(node, source.peer);
+    news.firstAt = Math.min(news.firstAt, at);
+    news.lastAt = Math.max(news.lastAt, at);
+  }
+}
+
+const newsId = ({ kind, about }: Pick<ShownNews, 'kind' | 'about'>): string => `${kind} ${about}`;
+const isRequest = ({ event }: Step): boolean => event.detail.type === 'request';
+const hasRequest = ({ steps }: Exchange): boolean => steps.some(isRequest);

@@ -1,0 +1,304 @@
+/** One visit to a live ring: starts this tab's nodes, observes all nodes, and feeds the picture. */
+
+import init from '../../../pkg/dynamo_peer.js';
+import type { RingLink } from '../../engine/link';
+import type { News } from '../../engine/news';
+import { LocalNodes } from '../../engine/peer/local-nodes';
+import { NodeWorker } from '../../engine/peer/node-worker';
+import { Reports } from '../../engine/peer/reports';
+import { unstartedText } from '../../engine/trap';
+import type { RingClass } from '../../state/classroom';
+import { CART } from '../../state/content/scenarios';
+import { forget, formerNames, remember, rememberNames } from '../../state/rings';
+import { RunStore } from '../../state/run-store';
+import { isSame } from '../../state/same';
+import { UiState } from '../../state/ui-state';
+import { Client } from './client';
+import { type Member, membersOf, partitionOf } from './members';
+import { Picture } from './picture';
+import { Replay } from './replay';
+import { markDeleted, markFounded, ownRing, replaceOwnRing } from './stored';
+
+/**
+ * `own`: this browser's ring, which `?live` opens. `watch`: the ring of a link, of which this tab
+ * need not run a node. `join`: the same, and this tab is one of its nodes.
+ */
+export type Visit = { kind: 'own' } | { kind: 'watch' | 'join'; link: RingLink; isClass: boolean };
+
+/** What the picture follows: the key of the latest request, one key, or gossip instead of a key. */
+export type Subject = { kind: 'latest' } | { kind: 'key'; key: string } | { kind: 'gossip' };
+
+const FOUNDERS = ['A', 'B', 'C', 'D', 'E', 'F'];
+/** News of one node's health holds the picture this long against news of another's. */
+const NEWS_MS = 8_000;
+const RENDER_MS = 30;
+
+export class LiveRing {
+  readonly run = new RunStore();
+  readonly ui = new UiState(true);
+  readonly client = new Client();
+  readonly replay: Replay;
+  readonly visit: Visit;
+  /** Resolves once this tab's nodes run. Rejects with `failure`. */
+  readonly ready: Promise<void>;
+  link: RingLink | null = null;
+  local: LocalNodes | null = null;
+  reports: Reports | null = null;
+  room: RingClass | null = null;
+  members: Member[] = [];
+  subject: Subject = { kind: 'latest' };
+  /** The node of a tab that has joined. */
+  ownName = '';
+  /** Why there is no ring to show. */
+  failure = '';
+  /** When the state of a node or of the network last changed. */
+  faultAt = 0;
+  #faults = '';
+  #picture: Picture | null = null;
+  /** The key that is drawn. While the nodes are asked about another, the picture waits. */
+  #key = CART;
+  /** When each member first appeared; 0 for those that were there from the start. */
+  readonly #appeared = new Map<number, number>();
+  /** This tab's nodes that have been seen as members. */
+  readonly #wereMembers = new Set<string>();
+  #renderTimer: ReturnType<typeof setTimeout> | null = null;
+  #isStopped = false;
+
+  constructor(visit: Visit) {
+    this.visit = visit;
+    this.replay = new Replay({
+      wantsKey: (key, isRequest) =>
+        key === this.#key || (isRequest && this.subject.kind === 'latest'),
+      wantsNews: (kind, about, node) => this.#wantsNews(kind, about, node),
+      wantsGossip: () => this.subject.kind === 'gossip',
+      showKey: (key) => this.#showKey(key),
+      isBlocked: (from, to) => this.#isBlocked(from, to),
+      settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
+      changed: () => this.update(),
+    });
+    this.ready = this.#start().catch((error: Error) => {
+      this.fail(error.message);
+      throw error;
+    });
+    this.ready.catch(() => undefined);
+  }
+
+  get key(): string {
+    return this.#key;
+  }
+
+  member(name: string): Member | undefined {
+    return this.members.find((member) => member.name === name);
+  }
+
+  async follow(subject: Subject): Promise<void> {
+    this.subject = subject;
+    if (subject.kind === 'latest') await this.#showKey(this.#key || CART);
+    else await this.#showKey(subject.kind === 'key' ? subject.key : '');
+    this.ui.changed();
+  }
+
+  /** Shows this key now. A picture that follows the latest request goes on doing so. */
+  async show(key: string): Promise<void> {
+    if (this.subject.kind !== 'latest') this.subject = { kind: 'key', key };
+    await this.#showKey(key);
+  }
+
+  joinClass(room: RingClass): void {
+    if (this.#isStopped) room.end();
+    else this.room = room;
+    this.update();
+  }
+
+  /** Stops this tab's nodes, and shows the reason in place of the ring. */
+  fail(reason: string): void {
+    if (this.#isStopped) return;
+    this.failure = reason;
+    this.stop();
+    this.ui.changed();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.replay.stop();
+    this.reports?.stop();
+    this.local?.stop();
+    this.room?.end();
+    this.room = null;
+  }
+
+  /** Moves the messages in flight. Returns whether there are any. */
+  advance(now: number): boolean {
+    const flights = this.replay.flights(now);
+    if (this.#picture) this.run.frame.take(this.#picture.frame(flights, now));
+    return flights.length > 0;
+  }
+
+  /** Rebuilds the picture from the latest reports. */
+  update(): void {
+    const { reports, local, run, ui } = this;
+    if (!reports || this.#isStopped) return;
+    this.members = membersOf(reports, local?.names ?? []);
+    this.#noteFaults();
+    this.#deleteRemoved();
+    // A class's ring is not drawn before its text can be masked.
+    const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
+    if (reports.view && reports.key === this.#key && !awaitsClass) {
+      const mask = (text: string) => this.room?.mask?.(text) ?? text;
+      const { members, replay, faultAt } = this;
+      const { ring } = reports.view;
+      this.#picture = new Picture({ ring, members, replay, faultAt, mask, key: this.#key });
+      const snap = this.#picture.snapshot();
+      ui.selection = { ...ui.selection, tab: 'key', key: this.#key && mask(this.#key) };
+      run.acted = true;
+      this.advance(performance.now());
+      if (!isSame(run.snap, snap)) {
+        run.marks = [];
+        run.spots.clear();
+        run.takeSnapshot(snap);
+      }
+    }
+    ui.changed();
+  }
+
+  /** Reports come in bursts, and one rendering serves a whole burst. */
+  #updateSoon = (): void => {
+    this.#renderTimer ??= setTimeout(() => {
+      this.#renderTimer = null;
+      this.update();
+    }, RENDER_MS);
+  };
+
+  async #start(): Promise<void> {
+    const { visit } = this;
+    const link = visit.kind === 'own' ? ownRing().link : visit.link;
+    const former = formerNames(link.ring);
+    const local = new LocalNodes(link, {
+      changed: () => {
+        rememberNames(link.ring, local.names);
+        this.#updateSoon();
+      },
+      warn: this.ui.say,
+    });
+    Object.assign(this, { link, local });
+    const observing = this.#observe(link);
+    observing.catch(() => undefined);
+    if (visit.kind === 'join') {
+      this.ownName = await local.join(former[0] ?? '');
+      remember(link);
+    } else if (visit.kind === 'watch') {
+      // Watching a ring elsewhere needs neither workers nor storage.
+      await local.resume(former).catch((error: Error) => (link.via ? null : Promise.reject(error)));
+    } else await this.#startOwn(local, former);
+    await observing;
+    await this.#linked(local);
+    this.update();
+  }
+
+  async #startOwn(local: LocalNodes, former: readonly string[]): Promise<void> {
+    const { link, isFounded, obsolete } = ownRing();
+    if (isFounded) await local.resume(former);
+    else await local.found(FOUNDERS);
+    if (isFounded && local.journals.length === 0) {
+      replaceOwnRing();
+      throw new Error('The browser has deleted this ring’s journals. Try again for a new ring.');
+    }
+    if (!this.#isStopped) markFounded(link);
+    for (const old of obsolete) {
+      forget(old.ring);
+      this.ui.guard(NodeWorker.once('remove', { link: old }).then(() => markDeleted(old)));
+    }
+  }
+
+  async #observe(link: RingLink): Promise<void> {
+    await init().catch((error: unknown) => {
+      throw new Error(unstartedText(error));
+    });
+    if (this.#isStopped) return;
+    this.reports = new Reports(link, {
+      dialsVia: this.visit.kind === 'own' || !this.visit.isClass,
+      wants: (node) => this.#wantsReports(node),
+      onSteps: (steps) => this.replay.add(steps),
+      onChange: this.#updateSoon,
+    });
+    this.reports.key = this.#key;
+  }
+
+  /** Waits until this tab's nodes have reported, so that commands can reach them. */
+  async #linked(local: LocalNodes): Promise<void> {
+    const hasReported = (name: string) =>
+      this.reports?.nodes.get(local.supervisor(name)?.started?.id ?? -1)?.report;
+    while (!this.#isStopped && !local.names.every(hasReported)) {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+  }
+
+  /** Sixty phones cannot all poll each other, so a participant polls only the key's replicas. */
+  #wantsReports(node: number): boolean {
+    if (!this.room?.pollsReplicasOnly || this.reports?.isLinked(node)) return true;
+    return this.member(this.ownName)?.observed?.key?.replicas.includes(node) ?? false;
+  }
+
+  async #showKey(key: string): Promise<void> {
+    const { reports } = this;
+    if (!reports || (key === this.#key && key === reports.key)) return;
+    reports.key = key;
+    await reports.refresh();
+    if (reports.key !== key) return;
+    this.#key = key;
+    this.update();
+  }
+
+  #wantsNews(kind: News['kind'], about: number, node: number): boolean {
+    const { news, requests, handoff } = this.replay;
+    if (kind === 'leave') return false;
+    if (kind === 'join') {
+      // A node that joins, or has lost its disk, also learns of all the older members.
+      this.#noteMembers();
+      const since = this.#appeared.get(about) ?? 0;
+      const isNewest = [...this.#appeared.values()].every((other) => other <= since);
+      return since > 0 && isNewest && this.#appeared.get(node) !== since;
+    }
+    const isOtherNews = news && news.about !== about && performance.now() < news.shownAt + NEWS_MS;
+    // What a fault did to a request or a hint stays in view until the next fault.
+    const hasEffect = [requests[0], handoff].some((one) => one && one.shownAt > this.faultAt);
+    return !isOtherNews && (!hasEffect || this.#key === '');
+  }
+
+  #noteMembers(): void {
+    const now = this.#appeared.size === 0 ? 0 : performance.now();
+    const ids = this.reports?.view?.ring.nodes.map(({ id }) => id ?? 0) ?? [];
+    for (const id of this.#appeared.keys()) if (!ids.includes(id)) this.#appeared.delete(id);
+    for (const id of ids) if (!this.#appeared.has(id)) this.#appeared.set(id, now);
+  }
+
+  #noteFaults(): void {
+    this.#noteMembers();
+    const isDown = ({ state, observed }: Member) => state === 'killed' || observed?.isSilent;
+    const down = this.members.filter(isDown).map(({ name }) => name);
+    const faults = JSON.stringify([down, partitionOf(this.members)?.sides]);
+    if (this.#faults && faults !== this.#faults) this.faultAt = performance.now();
+    this.#faults = faults;
+  }
+
+  #isBlocked(from: number, to: number): boolean {
+    const sides = partitionOf(this.members)?.sides ?? [];
+    const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
+    const isKilled = this.members.some(({ id, state }) => id === to && state === 'killed');
+    return isKilled || (own !== other && own !== -1 && other !== -1);
+  }
+
+  /** A node that has left and transferred all its data needs neither a worker nor a journal. */
+  #deleteRemoved(): void {
+    const { local, reports, link } = this;
+    for (const name of local?.names ?? []) {
+      const observed = reports?.nodes.get(local?.supervisor(name)?.started?.id ?? -1);
+      const membership = observed?.report?.node?.membership;
+      if (membership === 'member' || membership === 'leaving') this.#wereMembers.add(name);
+      // A node that joins under a former member's name also looks removed at first.
+      if (membership !== 'removed' || !this.#wereMembers.delete(name) || !local || !link) continue;
+      this.ui.guard(local.delete(name));
+      if (name === this.ownName) forget(link.ring);
+    }
+  }
+}

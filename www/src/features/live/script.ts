@@ -1,0 +1,45 @@
+/** The state of a live ring, as the scripting API returns it. */
+
+import type { WorldNode, WorldState } from '../../engine/types';
+import type { Member } from './members';
+import type { LiveRing } from './ring';
+
+/** A node of this tab is described in full. Of another, only the key in the picture is known. */
+export async function stateOf(ring: LiveRing): Promise<WorldState> {
+  const { local, members, client } = ring;
+  const nodes = Object.fromEntries(members.map((member) => [member.name, reported(ring, member)]));
+  const describe = async (name: string) => {
+    const own = await local?.supervisor(name)?.state();
+    if (!own) return;
+    const hints = own.hints.map(({ key, ...hint }) => ({
+      ...hint,
+      key: typeof key === 'string' ? key : key.base64,
+    }));
+    nodes[name] = { ...own, hints, state: 'up' };
+  };
+  await Promise.all((local?.names ?? []).map(describe));
+  const ops = client.requests.map(({ id, outcome, key, versions }) => [
+    id,
+    { outcome, key, versions },
+  ]);
+  const nothing = { digest: '', events: 0, counters: {}, invariants: [], expects: [] };
+  return { ...nothing, now_ms: performance.now(), nodes, ops: Object.fromEntries(ops) };
+}
+
+function reported({ members, reports }: LiveRing, member: Member): WorldNode {
+  const nameOf = (id: number) => members.find((one) => one.id === id)?.name ?? '';
+  const { key, view, report } = member.observed ?? {};
+  const copies = member.state === 'up' && key ? key.copies : [];
+  const replica = copies.find((copy) => copy.hint_for === null);
+  const { nodes = [], owners = [] } = reports?.view?.ring ?? {};
+  return {
+    state: { up: 'up', killed: 'crashed', unknown: 'unknown' }[member.state] as WorldNode['state'],
+    keys: key && replica ? { [key.key]: replica.versions.map(({ version }) => version) } : {},
+    hints: copies.flatMap(({ hint_for }) =>
+      hint_for === null ? [] : { for: nameOf(hint_for), key: key?.key ?? '' },
+    ),
+    members: view?.ring.nodes.map(({ name }) => name) ?? [],
+    suspects: report?.node?.suspects.map(nameOf) ?? [],
+    partitions: owners.filter((owner) => nodes[owner ?? -1]?.id === member.id).length,
+  };
+}

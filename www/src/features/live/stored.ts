@@ -1,0 +1,76 @@
+/** The ring that `?live` opens in this browser. Its name and secret are in `localStorage`. */
+
+import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
+
+export const STORED_AS = 'dynamo.live';
+
+const NO_STORAGE =
+  'Real nodes need storage for their journals, but the browser denies it here, as it does in ' +
+  'embedded frames and some private windows. Allow this site to store data, or open it in its ' +
+  'own tab.';
+
+interface StoredRing {
+  link: string;
+  /** Whether all of its first nodes have started. */
+  isFounded: boolean;
+  /** The links of earlier rings whose journals have not been deleted yet. */
+  obsolete: string[];
+}
+
+export interface OwnRing {
+  link: RingLink;
+  isFounded: boolean;
+  obsolete: RingLink[];
+}
+
+function read(): OwnRing | null {
+  try {
+    const stored = JSON.parse(localStorage.getItem(STORED_AS) ?? 'null') as StoredRing;
+    const link = readLink(stored.link);
+    const obsolete = stored.obsolete.flatMap((one) => readLink(one) ?? []);
+    return link && { link, isFounded: stored.isFounded, obsolete };
+  } catch {
+    return null;
+  }
+}
+
+function write(ring: OwnRing): OwnRing {
+  const { link, isFounded, obsolete } = ring;
+  const stored: StoredRing = {
+    link: writeLink(link),
+    isFounded,
+    obsolete: obsolete.map(writeLink),
+  };
+  try {
+    localStorage.setItem(STORED_AS, JSON.stringify(stored));
+  } catch (cause) {
+    throw new Error(NO_STORAGE, { cause });
+  }
+  return ring;
+}
+
+/** Returns the stored ring, or stores a new one. */
+export const ownRing = (): OwnRing => read() ?? replaceOwnRing();
+
+export const isOwnRing = (link: RingLink): boolean => read()?.link.ring === link.ring;
+
+export const isObsolete = (link: RingLink): boolean =>
+  read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
+
+/** Stores a new ring, and marks the journals of the previous one for deletion. */
+export function replaceOwnRing(): OwnRing {
+  const previous = read();
+  const link = { ring: `live-${newSecret().slice(0, 6)}`, secret: newSecret(), via: '' };
+  const obsolete = previous ? [...previous.obsolete, previous.link] : [];
+  return write({ link: { ...link, as: '', without: [] }, isFounded: false, obsolete });
+}
+
+export function markFounded(link: RingLink): void {
+  const ring = read();
+  if (ring?.link.ring === link.ring) write({ ...ring, isFounded: true });
+}
+
+export function markDeleted(link: RingLink): void {
+  const ring = read();
+  if (ring) write({ ...ring, obsolete: ring.obsolete.filter((one) => one.ring !== link.ring) });
+}

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { FIRST_MINUTE } from './content/scenarios';
+import { stepOf, workInProgress } from './first-minute';
+import { openApp } from './test-engine';
+
+test.each(['A', 'AB', 'ABC', 'CD', 'DEF', 'ABCD', 'BCDEF', 'ABCDEF'])(
+  'the offered actions reach a handoff after killing %s',
+  async (killed) => {
+    const { run, actions, session, playback } = await openApp();
+    await actions.load(FIRST_MINUTE);
+    for (const node of killed) await actions.command({ crash: { node } });
+    const offered = () => run.snap && stepOf(run, run.snap).action;
+    for (let clicks = 0, action = offered(); action; action = offered()) {
+      expect(++clicks).toBeLessThan(12);
+      await actions.command(action.command);
+      while (workInProgress(run)) {
+        const beat = await session.ask('beat', {});
+        if (!beat) break;
+        await playback.seek(beat.to_ms);
+      }
+    }
+    expect(run.snap?.state.counters.hints_delivered).toBeGreaterThan(0);
+  },
+  60_000,
+);

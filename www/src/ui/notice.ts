@@ -1,0 +1,12 @@
+/** What went wrong with an act, until somebody has read it. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../state/app';
+import { sign } from './sign';
+
+export function notice(app: Pick<App, 'run' | 'ui'>): TemplateResult | typeof nothing {
+  // A stopped engine says so once, in its own panel.
+  if (!app.ui.notice || app.run.fatal) return nothing;
+  return html`<p class="notice" role="alert">${sign('bad')}<span>${app.ui.notice}</span>
+    <button class="btn" @click=${app.ui.dismissNotice}>Close</button></p>`;
+}

@@ -1,0 +1,141 @@
+/** The layer above the nodes: values, clients, the quorum and the spread of news. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { KeyView, OpView } from '../../engine/types';
+import type { App } from '../../state/app';
+import { isFirstMinute } from '../../state/layout';
+import type { RunView } from '../../state/run-store';
+import { SMALL_RING } from '../tint';
+import { drawClientEdge, drawEdge, drawNews, drawQuorum } from './activity';
+import { type Focus, focusOf, quorumOf } from './focus';
+import { type Geometry, hasWords, nodeAt, type Point } from './geometry';
+import { keyAt } from './key';
+import { drawLabel, type Typeset, typeset } from './label';
+import { clientLabel, clientLabels, loadLabels, replicaLabels } from './labels';
+import { boxAround, nearestIn, type Placed, Placer } from './placement';
+import type { Box } from './words';
+
+type Deps = Pick<App, 'run'>;
+
+/** The font size of a value. All other text is sized relative to it. */
+const fontSize = (g: Geometry): number =>
+  Math.max(13, g.plain ? Math.min(30, g.orbit / (g.onCircle ? 10 : 12)) : Math.min(15, g.s / 20));
+
+/** Appends the space that it uses to `taken`. */
+export function annotations(app: Deps, g: Geometry, view: KeyView | null, taken: Box[]) {
+  const focus = focusOf(app.run, view?.key ?? '');
+  const size = fontSize(g);
+  // The centre is always reserved, so that labels do not move when it fills.
+  taken.push(boxAround({ x: 0, y: size * 0.3 }, { width: size * 6.5, height: size * 4 }));
+  const hasLabels = g.isSmall && (g.plain || hasWords(g));
+  // In Explore, screen readers get the same data from the inspector and the tables.
+  return svg`<g class="annotations" aria-hidden=${!g.plain}>${activity(app.run, g, focus, size)}
+    ${hasLabels ? labels(app, g, view, focus, taken) : nothing}</g>`;
+}
+
+function activity(run: RunView, g: Geometry, { op, news, handoff }: Focus, size: number) {
+  if (news) return drawNews(g, news, run.nodeName(news.about), size);
+  if (handoff) return drawEdge(g, handoff.node ?? 0, handoff.peer ?? 0, 'hinted');
+  if (!op?.coordinator) return nothing;
+  return svg`${requestEdges(run, g, op)}${drawQuorum(quorumOf(run, op), size)}`;
+}
+
+/** Arrows to the coordinator, and from there to every node that has replied. */
+function requestEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[] {
+  const look = op.kind === 'get' ? 'reading' : 'writing';
+  const edge = (sender: string, receiver: string, style: string) => {
+    const [from, to] = [run.nodeIndex(sender), run.nodeIndex(receiver)];
+    return from === to || from < 0 || to < 0 ? [] : [drawEdge(g, from, to, style)];
+  };
+  const { coordinator = '' } = op;
+  return [
+    ...edge(op.via ?? '', coordinator, 'to-client'),
+    ...op.answers.flatMap(({ node, stands_in_for }) =>
+      edge(coordinator, node, stands_in_for && op.kind !== 'get' ? 'hinted' : look),
+    ),
+  ];
+}
+
+/** Left of the ring if there is room, otherwise in a corner. `row` runs from -0.5 to 0.5. */
+function clientSpots(g: Geometry, size: number, row: number, isLow: boolean): Point[] {
+  const [x, y] = [g.width / 2, g.height / 2];
+  const end = isLow ? y : -y;
+  const corners = [end, -end].flatMap((y) => [
+    { x: -x, y },
+    { x, y },
+  ]);
+  const room = x - g.out;
+  if (room < size * 10) return corners;
+  return [{ x: -g.out - room * 0.56, y: row * g.orbit * 1.3 }, ...corners];
+}
+
+function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Focus, taken: Box[]) {
+  const { run } = app;
+  const size = fontSize(g);
+  const placer = new Placer(g, taken);
+  const lines: SVGTemplateResult[] = [];
+  const cards: SVGTemplateResult[] = [];
+  /** Explore omits a label that has no room, because its inspector shows the same data. */
+  const add = (label: Typeset, { box, isClear }: Placed, line?: SVGTemplateResult) => {
+    if (!isClear && !g.plain) return;
+    cards.push(drawLabel(label, box));
+    if (line) lines.push(line);
+  };
+
+  const keySpot = view && keyAt(g, view.angle);
+  if (keySpot) taken.push(boxAround(keySpot, { width: 16 * g.k, height: 20 * g.k }));
+
+  const { ops = [], live } = run.snap ?? {};
+  const clients = clientLabels(
+    ops.filter((op) => op.key === view?.key),
+    live !== undefined,
+  );
+  if (clients.length === 0 && isFirstMinute(app)) clients.push(clientLabel('Ann', []));
+  // Each client stands near the node that it uses, and so on its side of a network partition.
+  const heightOf = (op?: OpView) => (op?.via ? nodeAt(g, run.nodeIndex(op.via)).y : 0);
+  clients.sort((a, b) => heightOf(a.op) - heightOf(b.op));
+  clients.forEach(({ op, ...client }, i) => {
+    const label = typeset(client, size * (g.phone ? 1.05 : 1.2));
+    const row = i - (clients.length - 1) / 2;
+    const placed = placer.among(clientSpots(g, size, row, (row || heightOf(op)) > 0), label);
+    const via = op && op === focus.op ? run.nodeIndex(op.via ?? '') : -1;
+    const isReply = op?.outcome === 'ok' || op?.outcome === 'refused';
+    add(label, placed, via < 0 ? undefined : drawClientEdge(g, placed.box, via, isReply));
+  });
+
+  if (view && keySpot && g.plain) {
+    const text = `${view.key} ↻`;
+    const label = typeset(
+      { of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] },
+      size * 1.1,
+    );
+    add(label, placer.beside(keySpot, 14 * g.k + 4, label));
+  }
+
+  const hasClocks = !g.phone && (view?.alive.length ?? 0) > 1;
+  const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces: !g.phone };
+  const carded = view ? replicaLabels(run, view, detail) : loadLabels(run);
+  for (const { node, ...one } of carded) {
+    const label = typeset(one, size);
+    const at = nodeAt(g, node);
+    const placed = placer.beside(at, g.disc + 11, label);
+    add(label, placed, leader(at, g.disc + 2, placed.box));
+  }
+  // The other live nodes say where they run, as far as there is room.
+  for (const [node, text] of g.nodes <= SMALL_RING && live ? live.places.entries() : []) {
+    if (!text || (detail.hasPlaces && carded.some((one) => one.node === node))) continue;
+    const of = `Host of ${run.nodeName(node)}`;
+    const label = typeset({ of, look: 'bare host', lines: [{ kind: 'role', text }] }, size * 0.9);
+    const placed = placer.beside(nodeAt(g, node), g.disc + 7, label);
+    if (placed.isClear) add(label, placed);
+  }
+  return svg`${lines}${cards}`;
+}
+
+/** A short line that ties a label to its node. */
+function leader(node: Point, radius: number, box: Box): SVGTemplateResult {
+  const { x, y } = nearestIn(box, node);
+  const part = radius / Math.max(radius, Math.hypot(x - node.x, y - node.y));
+  return svg`<line class="leader" x1=${node.x + (x - node.x) * part}
+    y1=${node.y + (y - node.y) * part} x2=${x} y2=${y} />`;
+}

@@ -1,0 +1,340 @@
+/**
+ * The picture of a ring, simulated or live: ranges, nodes, values, hints and messages in flight.
+ * It draws what the run store holds. The simulator's stage extends it with Explore's instruments.
+ */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { keyed } from 'lit/directives/keyed.js';
+import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import type { Snapshot } from '../../engine/protocol';
+import type { Belief, KeyView, Ring } from '../../engine/types';
+import type { App } from '../../state/app';
+import { reused } from '../../state/same';
+import { lookOf, nodeLabel } from '../names';
+import { SMALL_RING } from '../tint';
+import type { NodeAction } from '../view';
+import { annotations } from './annotations';
+import { drawBeliefs } from './beliefs';
+import { RANKS } from './crowd';
+import { drawCuts } from './cuts';
+import { drawStacks, holdersOutside, isNarrow, type Stack, stacksOf } from './extras';
+import {
+  type Geometry,
+  hitRadius,
+  measure,
+  nearestNode,
+  ontoCircle,
+  type Point,
+  reach,
+} from './geometry';
+import { drawKey, drawWalk } from './key';
+import { NodeMenu } from './node-menu';
+import { drawDot, drawNode, type NodeDrawing } from './nodes';
+import { Painter } from './painter';
+import { readPalette } from './palette';
+import { type RimFocus, rim } from './rim';
+import { type Scene, wordsOf } from './scene';
+import { turnsOf } from './turns';
+import type { Box } from './words';
+import { drawZones, zoneBoxes } from './zones';
+
+type Deps = Pick<App, 'run' | 'ui'>;
+
+const NO_WALK: KeyView['walk'] = [];
+/** What the keyboard reaches on the ring. */
+const THINGS = '[data-node], [data-key], [data-message]';
+const ARROWS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+export class RingFigure {
+  protected readonly host: HTMLElement;
+  protected readonly view: Ref<HTMLElement> = createRef();
+  protected readonly menu: NodeMenu;
+  protected readonly reduced = matchMedia('(prefers-reduced-motion: reduce)');
+  protected readonly coarse = matchMedia('(pointer: coarse)');
+  protected box = { width: 0, height: 0 };
+  /** Where labels stand: words keep clear of them. */
+  protected taken: readonly Box[] = [];
+  /** The one Tab stop of the ring, as an index into what the keyboard reaches. */
+  protected tabStop = 0;
+  readonly #app: Deps;
+  readonly #canvas: Ref<HTMLCanvasElement> = createRef();
+  readonly #watch = new ResizeObserver(() => this.#measure());
+  #painter: Painter | null = null;
+  #measured: Geometry | null = null;
+
+  /** `actions` returns the menu of a clicked node. */
+  constructor(app: Deps, host: HTMLElement, actions: (node: string) => NodeAction[]) {
+    this.#app = app;
+    this.host = host;
+    this.menu = new NodeMenu(app, actions);
+  }
+
+  /** After the first render, when there is something to measure and to draw on. */
+  rendered(): void {
+    const [view, canvas] = [this.view.value, this.#canvas.value];
+    if (view) this.menu.rendered(view);
+    if (!canvas || !view || this.#painter) return;
+    this.#painter = new Painter(canvas, readPalette(this.host), this.#app.ui.say);
+    this.#watch.observe(view);
+  }
+
+  stop(): void {
+    this.#watch.disconnect();
+    this.#painter?.stop();
+    this.#painter = null;
+  }
+
+  themed(): void {
+    this.#painter?.repaint(readPalette(this.host));
+  }
+
+  /** Draws the frame's messages. Call it once for each animation frame. */
+  draw(real: number): void {
+    const { frame, snap, acted } = this.#app.run;
+    if (!snap || !this.#painter) return;
+    const scene: Scene = {
+      ...wordsOf(snap),
+      ...{ rate: 1000, playing: true, acted, chosen: -1, hidden: [], flowsFrom: RANKS },
+      geometry: this.geometry(),
+      ratio: Math.min(window.devicePixelRatio || 1, 2),
+      reduced: this.reduced.matches,
+      taken: this.taken,
+    };
+    this.#painter.draw(real, frame, { ...scene, ...this.sceneChanges(real, scene, snap) });
+  }
+
+  template(): TemplateResult {
+    return html`<div class="view" ${ref(this.view)}>${this.layers()}</div>`;
+  }
+
+  // ── what a subclass may change ──────────────────────────────────────────────────────────────
+
+  /** Whether it has Learn's style. */
+  protected get isPlain(): boolean {
+    return true;
+  }
+
+  /** The height that rows above and below the ring take. */
+  protected get inset(): number {
+    return 0;
+  }
+
+  protected sceneChanges(_real: number, _scene: Scene, _snap: Snapshot): Partial<Scene> {
+    return {};
+  }
+
+  /** Returns further places that labels must keep clear of. */
+  protected obstacles(_g: Geometry, _beliefs: readonly Belief[]): readonly Box[] {
+    return [];
+  }
+
+  /** Draws on top of the ring. `stops` is how many things the keyboard reaches before these. */
+  protected extras(_g: Geometry, _stops: number): unknown {
+    return nothing;
+  }
+
+  /** A node or a key was clicked, or chosen with Enter. */
+  protected choose(thing: SVGGElement): void {
+    if (thing.dataset.node === undefined) return;
+    this.menu.open(Number(thing.dataset.node), thing);
+    this.#app.ui.changed();
+  }
+
+  /** Among dots a pointer means the nearest one. Returns false if none is near. */
+  protected chooseAt(at: Point): boolean {
+    const g = this.geometry();
+    const node = g.dots ? nearestNode(g, at, reach(g, this.coarse.matches)) : -1;
+    const thing = this.#things().find(({ dataset }) => dataset.node === String(node));
+    if (thing) this.choose(thing);
+    return node >= 0;
+  }
+
+  /** One Tab stop; the arrows move round the ring and on through its keys. */
+  protected onKey(event: KeyboardEvent): void {
+    const things = this.#things();
+    const here = things.findIndex((thing) => thing.contains(event.target as Node));
+    const [thing, move] = [things[here], ARROWS[event.key]];
+    if (!thing) return;
+    if (event.key === 'Enter') this.choose(thing);
+    else if (event.key === 'Home') things[0]?.focus();
+    else if (event.key === 'End') things.at(-1)?.focus();
+    else if (move) things[(here + move + things.length) % things.length]?.focus();
+    else return;
+    event.preventDefault();
+  }
+
+  // ── drawing ─────────────────────────────────────────────────────────────────────────────────
+
+  protected layers(): TemplateResult {
+    const { snap } = this.#app.run;
+    return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
+      ${snap ? this.#ring(snap) : nothing} ${this.menu.template(this.geometry())}`;
+  }
+
+  protected geometry(): Geometry {
+    const { ring, live } = this.#app.run.snap ?? {};
+    // A live ring has no other view, so it shows its values at any size.
+    const smallMax = live ? Infinity : SMALL_RING;
+    const style = { phone: this.#app.ui.isPhone, inset: this.inset, plain: this.isPlain, smallMax };
+    const turns = ring ? turnsOf(ring, smallMax) : null;
+    const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
+    const banded = measure({ ...this.box, ...style }, nodes, partitions, ring?.ends, turns);
+    const hasOneTokenEach = turns && partitions === nodes && !ring?.owners.includes(null);
+    this.#measured = reused(this.#measured, hasOneTokenEach ? ontoCircle(banded, turns) : banded);
+    return this.#measured;
+  }
+
+  /** The selected key's view, once the snapshot has caught up with the selection. */
+  protected get keyView(): KeyView | null {
+    const view = this.#app.run.snap?.key;
+    return view?.key === this.#app.ui.selection.key ? view : null;
+  }
+
+  #measure(): void {
+    const view = this.view.value;
+    if (!view) return;
+    this.box = { width: view.clientWidth, height: view.clientHeight };
+    this.#app.ui.changed();
+  }
+
+  #ring(snap: Snapshot): TemplateResult {
+    const { selection } = this.#app.ui;
+    const g = this.geometry();
+    const { ring } = snap;
+    const view = this.keyView;
+    const focusNode = selection.tab === 'node' ? selection.node : -1;
+    const partitions = snap.live ? '' : `, ${ring.partitions} partitions`;
+    const hit = hitRadius(g, this.coarse.matches);
+    const beliefs = g.plain ? [] : snap.beliefs;
+    const taken = [...zoneBoxes(g, ring), ...this.obstacles(g, beliefs)];
+    this.taken = taken;
+    const stacks = this.#stacks();
+    const look = `${g.plain || g.onCircle ? 'solid' : ''} ${g.isSmall ? 'tinted' : ''}`;
+    const keys = this.#keyNames();
+    return html`<svg class="ring ${look}"
+      viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
+        role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
+        @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}>
+      ${this.#rim(g, ring, {
+        walk: view?.walk ?? NO_WALK,
+        node: view ? -1 : focusNode,
+        planned: this.#app.ui.planned,
+        zeroTaken:
+          snap.beliefs.some((b) => b.about === 0) ||
+          (isNarrow(g, stacks.length) && stacks.some((stack) => stack.holder === 0)),
+      })}
+      ${svg`<circle class="dial" r=${g.out - g.band} />`}
+      ${guard([g, ring.nodes], () => drawZones(g, ring))}
+      ${drawCuts(g, ring.cuts ?? [])}
+      ${drawCuts(g, ring.clogs ?? [], 'clog')}
+      ${view ? drawWalk(g, view, ring.n) : nothing}
+      ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
+      ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
+      ${drawStacks(g, stacks, taken)}
+      ${annotations(this.#app, g, view, taken)}
+      ${keys.map((key, i) =>
+        drawKey(g, {
+          key,
+          angle: this.#app.run.spots.get(key)?.angle ?? 0,
+          hit: reach(g, this.coarse.matches),
+          selected: key === selection.key,
+          stop: this.tabStop === ring.nodes.length + i,
+        }),
+      )}
+      ${this.extras(g, ring.nodes.length + keys.length)}
+    </svg>`;
+  }
+
+  #beliefs(g: Geometry, beliefs: readonly Belief[], holders: ReadonlySet<number>) {
+    const drawn = () => drawBeliefs(g, beliefs, holders, (i) => this.#app.run.nodeName(i));
+    return guard([g, beliefs, [...holders].join()], drawn);
+  }
+
+  /** Its cells are many, and seldom change. */
+  #rim(g: Geometry, ring: Ring, focus: RimFocus) {
+    return guard([g, ring, ...Object.values(focus)], () => rim(g, ring, focus));
+  }
+
+  /** Anew when anything of it has changed: of a thousand that is few. */
+  #drawNode(g: Geometry, index: number, hit: number) {
+    const { frame, snap } = this.#app.run;
+    const node = this.#node(index, hit);
+    const draw = g.dots ? drawDot : drawNode;
+    const drawn = () => draw(g, { ...node, label: nodeLabel(this.#app, index) });
+    const place = snap?.live?.places[index];
+    return guard([g, place, ...Object.values(node), ...frame.nodeData(index)], drawn);
+  }
+
+  #node(index: number, hit: number): Omit<NodeDrawing, 'label'> {
+    const { snap, frame } = this.#app.run;
+    const { selection } = this.#app.ui;
+    const view = this.keyView;
+    const step = view?.walk.find((w) => w.node === index && w.place);
+    return {
+      index,
+      hit,
+      name: this.#app.run.nodeName(index),
+      look: lookOf(this.#app, index),
+      diskLost: frame.nodeDiskLost(index),
+      queue: frame.nodeQueue(index),
+      away: view !== null && !step,
+      selected: selection.node === index && selection.tab === 'node',
+      stop: this.tabStop === index,
+      place: step?.place ?? 0,
+      stand: (step?.place ?? 0) > (snap?.ring.n ?? 0),
+    };
+  }
+
+  #stacks(): Stack[] {
+    const nodes = Object.entries(this.#app.run.snap?.state.nodes ?? {});
+    return nodes.flatMap(([name, node]) => {
+      const owners = node.hints.map((hint) => hint.for);
+      return owners.length ? stacksOf(this.#app.run.nodeIndex(name), owners) : [];
+    });
+  }
+
+  #keyNames(): string[] {
+    const { spots, snap } = this.#app.run;
+    const { selection } = this.#app.ui;
+    const used = new Set(this.isPlain ? [] : snap?.ops.map((op) => op.key));
+    const names = [...used].filter((key) => spots.has(key) && key !== selection.key);
+    names.sort((a, b) => (spots.get(a)?.angle ?? 0) - (spots.get(b)?.angle ?? 0));
+    return selection.key && spots.has(selection.key) ? [...names, selection.key] : names;
+  }
+
+  // ── pointer and keyboard ────────────────────────────────────────────────────────────────────
+
+  /** Returns where a pointer is, relative to the centre of the ring. */
+  protected point(event: MouseEvent): Point {
+    const box = this.view.value?.getBoundingClientRect();
+    if (!box) return { x: 0, y: 0 };
+    return {
+      x: event.clientX - box.left - box.width / 2,
+      y: event.clientY - box.top - box.height / 2,
+    };
+  }
+
+  #click = (event: MouseEvent): void => {
+    const thing = (event.target as Element).closest<SVGGElement>(THINGS);
+    // Who has no pointer means the thing itself.
+    const isPointer = event.detail > 0 && thing?.dataset.node !== undefined;
+    if (isPointer && this.geometry().dots) this.chooseAt(this.point(event));
+    else if (thing) this.choose(thing);
+  };
+
+  #keys = (event: KeyboardEvent): void => this.onKey(event);
+
+  #focused = (event: FocusEvent): void => {
+    const thing = (event.target as Element).closest<SVGGElement>(THINGS);
+    const stop = thing ? this.#things().indexOf(thing) : -1;
+    if (stop < 0 || stop === this.tabStop) return;
+    this.tabStop = stop;
+    this.#app.ui.changed();
+  };
+
+  #things(): SVGGElement[] {
+    const svgRoot = this.view.value?.querySelector('svg.ring');
+    return [...(svgRoot?.querySelectorAll<SVGGElement>(THINGS) ?? [])];
+  }
+}

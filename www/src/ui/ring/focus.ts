@@ -1,0 +1,52 @@
+/** Chooses the one activity that the ring illustrates: the most recent one. */
+
+import type { News } from '../../engine/news';
+import type { LogEvent, OpView } from '../../engine/types';
+import type { RunView } from '../../state/run-store';
+import { SMALL_RING } from '../tint';
+import type { Quorum } from './activity';
+import { loadLabels } from './labels';
+
+export interface Focus {
+  op?: OpView;
+  news?: News;
+  handoff?: LogEvent;
+}
+
+/** A finished activity stays on the ring for this much virtual time. */
+const LINGER_MS = 8000;
+
+/** `key` is the selected key, or empty. */
+export function focusOf(run: RunView, key: string): Focus {
+  const { snap } = run;
+  if (!snap) return {};
+  const op = key ? snap.ops.find((one) => one.key === key) : run.pending();
+  if (op?.outcome === 'pending') return { op };
+  const { news, now, faults } = snap;
+  const isSpreading = news && news.uninformed.length > 0;
+  // Beside load bars, the arrows of finished gossip would look like transfers of keys.
+  if (!key && !isSpreading && run.frame.nodes <= SMALL_RING && loadLabels(run).length) return {};
+  const candidates: [number, Focus][] = [[now - LINGER_MS, isSpreading && !key ? { news } : {}]];
+  if (op) {
+    const end = op.started_ms + (op.latency_ms ?? 0);
+    candidates.push([Math.max(end, ...op.answers.map((one) => one.at_ms)), { op }]);
+  }
+  // A fault, or its end, makes the previous picture obsolete.
+  for (const { from_ms, to_ms = Infinity } of key ? faults : []) {
+    candidates.push([to_ms <= now ? to_ms : from_ms, {}]);
+  }
+  if (news && (news.informed.length > 0 || !key)) candidates.push([news.updated_ms, { news }]);
+  const handoff = key && run.marks.findLast((e) => e.kind === 'hint-delivered' && e.key === key);
+  if (handoff) candidates.push([handoff.at_ms, { handoff }]);
+  return candidates.reduce((latest, one) => (one[0] >= latest[0] ? one : latest))[1];
+}
+
+export function quorumOf(run: RunView, op: OpView): Quorum {
+  const isSloppy = run.snap?.ring.quorum === 'sloppy';
+  const deadline = op.outcome === 'ok' ? Infinity : op.started_ms + (op.latency_ms ?? Infinity);
+  const replies = op.answers
+    .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
+    .slice(0, op.need)
+    .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
+  return { title: `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`, need: op.need, replies };
+}
