@@ -39,6 +39,7 @@ export default async function edge(args) {
   const port = portOf(flags.port);
   const file = `${data}/secret`;
   const hasJournals = existsSync(`${data}/objects`);
+  const isNewSecret = !existsSync(file) && !process.env.DYNAMO_SECRET;
   const secret = chooseSecret(file, hasJournals);
   await provisionBuild();
   await ensureWasm();
@@ -47,8 +48,10 @@ export default async function edge(args) {
   if (!hasJournals) storeSecret(file, secret);
   const ADDRESS = `http://127.0.0.1:${port}`;
   const names = { RING, NODES: NODES.join(','), ADDRESS, ORIGINS };
+  // No ring can exist yet with a secret that was just generated.
+  const grace = isNewSecret ? { GRACE_MS: '0' } : {};
   // This machine counts no CPU time.
-  const bindings = { DYNAMO_SECRET: secret, ...names, RUN_MS: '60000' };
+  const bindings = { DYNAMO_SECRET: secret, ...names, ...grace, RUN_MS: '60000' };
   const { runtime } = await startWorkerd({ script, port, folder: `${data}/objects`, bindings });
   for (const signal of ['SIGTERM', 'SIGINT']) {
     // Miniflare's own listener ends this process before the runtime has ended.
