@@ -25,11 +25,11 @@ test('“A ring at the edge” works to the letter', async (t) => {
   const nodes = `http://127.0.0.1:${edge}/nodes`;
   const known = readFileSync(`${data}/edge/secret`, 'utf8').trim();
   const client = new Client(`${nodes}/A/rings/edge`, known);
-  await client.whole(3);
+  await client.whole(6);
   const asked = shell(`${secret}\n${put}\n${get}`);
   await asked.over;
   assert.match(asked.out, /hello$/);
   const node = shell(`${join} --data ${data}/N`);
   await node.said(/Node N at/, 60_000);
-  await client.whole(4);
+  await client.whole(7);
 });

@@ -20,7 +20,7 @@ const LAUNCHERS = {
   workerd(data, port) {
     return {
       args: [inRoot('tools/run.mjs'), 'edge', '--port', `${port}`, '--data', data],
-      members: 3,
+      members: 6,
     };
   },
 };

@@ -70,9 +70,10 @@ async function bundle(entry, name, { external, ssr, plugins = [] }) {
 
 /**
  * The worker on workerd, as `wrangler.toml` describes it. `folder` keeps what the objects store;
- * `script` is what `bundleWorker` wrote. Gives the runtime and the address that it serves.
+ * `script` is what `bundleWorker` wrote; `site` is the folder of the page to serve, if any. Gives
+ * the runtime and the address that it serves.
  */
-export async function startWorkerd({ script, port = 0, folder, bindings }) {
+export async function startWorkerd({ script, port = 0, folder, bindings, site }) {
   const { Miniflare } = await import('miniflare');
   const runtime = new Miniflare({
     host: '127.0.0.1',
@@ -92,6 +93,7 @@ export async function startWorkerd({ script, port = 0, folder, bindings }) {
     },
     durableObjectsPersist: folder,
     bindings,
+    ...(site && { assets: { directory: site, routerConfig: { has_user_worker: true } } }),
   });
   const url = await runtime.ready;
   return { runtime, url: url.origin };

@@ -33,13 +33,21 @@ export async function writePage(url) {
 }
 
 /** Builds it when its sources changed. */
-export async function ensurePage() {
+export const ensurePage = () => ensureBuilt(true);
+
+/** The same, but quickly compiled modules will do. */
+export const ensureQuickPage = () => ensureBuilt(false);
+
+/** @param {boolean} optimised */
+async function ensureBuilt(optimised) {
   const isThere = existsSync(STAMP) && existsSync(`${dist}/index.html`);
   if (isThere) {
     // The module's sources are not the page's, and it may be stale.
-    await ensureWasm({ optimised: true });
+    await ensureWasm({ optimised });
     if (readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
   }
   console.log('Building the page. The first build takes a few minutes.');
-  await buildPage();
+  await provisionBuild();
+  await ensureWasm({ optimised });
+  await writePage();
 }

@@ -1,4 +1,4 @@
-// A ring of three nodes on workerd, each a Durable Object, and what they store on this disk.
+// A ring on workerd, each node a Durable Object, with the page that shows it.
 
 import { randomBytes } from 'node:crypto';
 import {
@@ -14,13 +14,18 @@ import {
 import { dirname } from 'node:path';
 import { bundleWorker, startWorkerd } from '../lib/edge.mjs';
 import { portOf, readFlags } from '../lib/flags.mjs';
+import { ensureQuickPage } from '../lib/page.mjs';
+import { dist } from '../lib/paths.mjs';
 import { endWithParent } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 
 const RING = 'edge';
-const NODES = ['A', 'B', 'C'];
+const NAMES = [...'ABCDEFGHIJKLMNOPQRSTUVWX'];
+const NODES_MIN = 3;
+const NODES_DEFAULT = 6;
+/** The nodes of a data folder that has journals but no node list. */
+const UNLISTED_NODES = 'A,B,C';
 /** Pages of this machine. */
 const ORIGINS = 'http://127.0.0.1:*,http://localhost:*,http://[::1]:*';
 
@@ -31,6 +36,7 @@ const AGAIN_MS = 200;
 const FLAGS = {
   port: { type: 'string', default: '8787' },
   data: { type: 'string', default: '.dynamo/edge' },
+  nodes: { type: 'string' },
 };
 
 export default async function edge(args) {
@@ -40,29 +46,53 @@ export default async function edge(args) {
   const file = `${data}/secret`;
   const hasJournals = existsSync(`${data}/objects`);
   const secret = chooseSecret(file, hasJournals);
+  const nodes = chooseNodes(`${data}/nodes`, hasJournals, flags.nodes);
   await provisionBuild();
-  await ensureWasm();
+  await ensureQuickPage();
   const script = await bundleWorker();
   mkdirSync(data, { recursive: true });
   if (!hasJournals) storeSecret(file, secret);
+  writeDurably(`${data}/nodes`, nodes.join(','));
   const ADDRESS = `http://127.0.0.1:${port}`;
-  const names = { RING, NODES: NODES.join(','), ADDRESS, ORIGINS };
+  const names = { RING, NODES: nodes.join(','), ADDRESS, ORIGINS, ALLOW_FAULTS: 'true' };
   // This machine counts no CPU time.
   const bindings = { DYNAMO_SECRET: secret, ...names, RUN_MS: '60000' };
-  const { runtime } = await startWorkerd({ script, port, folder: `${data}/objects`, bindings });
+  const folder = `${data}/objects`;
+  const { runtime } = await startWorkerd({ script, port, folder, bindings, site: dist });
   for (const signal of ['SIGTERM', 'SIGINT']) {
     // Miniflare's own listener ends this process before the runtime has ended.
     process.removeAllListeners(signal);
     process.once(signal, () => runtime.dispose().then(() => process.exit(0)));
   }
   endWithParent();
-  await founded(ADDRESS, secret).catch(async (error) => {
+  await founded(ADDRESS, secret, nodes).catch(async (error) => {
     await runtime.dispose();
     throw error;
   });
   // Existing journals have now accepted the secret.
   storeSecret(file, secret);
-  tell(ADDRESS, data, secret);
+  tell(ADDRESS, data, secret, nodes);
+}
+
+/**
+ * Returns the names of the ring's nodes. An existing ring keeps its nodes, and may gain more.
+ * @param {string} file
+ * @param {boolean} hasJournals
+ * @param {string | undefined} wanted The value of `--nodes`.
+ * @returns {string[]}
+ */
+function chooseNodes(file, hasJournals, wanted) {
+  const list = existsSync(file) ? readFileSync(file, 'utf8').trim() : UNLISTED_NODES;
+  const existing = hasJournals ? list.split(',') : [];
+  const count = Number(wanted ?? (existing.length || NODES_DEFAULT));
+  if (!Number.isInteger(count) || count < NODES_MIN || count > NAMES.length) {
+    throw new Trouble(`--nodes: found ${wanted}, allowed ${NODES_MIN} to ${NAMES.length}`, 2);
+  }
+  if (count < existing.length) {
+    const kept = `the ring in ${dirname(file)} keeps its ${existing.length} nodes`;
+    throw new Trouble(`--nodes: found ${wanted}, but ${kept}. Use --data for a new ring.`, 2);
+  }
+  return [...new Set([...existing, ...NAMES])].slice(0, count);
 }
 
 /**
@@ -96,10 +126,17 @@ function chooseSecret(file, hasJournals) {
  * @param {string} secret
  */
 function storeSecret(file, secret) {
-  if (existsSync(file)) return;
+  if (!existsSync(file)) writeDurably(file, secret);
+}
+
+/**
+ * Replaces a file with one line. Journals cannot be opened again without these files.
+ * @param {string} file
+ * @param {string} line
+ */
+function writeDurably(file, line) {
   const beside = `${file}.new`;
-  writeFileSync(beside, `${secret}\n`, { mode: 0o600 });
-  // Durable before anything is stored under it: without it, nobody could read that again.
+  writeFileSync(beside, `${line}\n`, { mode: 0o600 });
   sync(beside);
   renameSync(beside, file);
   for (const folder of [dirname(file), dirname(dirname(file))]) sync(folder);
@@ -114,9 +151,9 @@ function sync(path) {
 }
 
 /** Each node is asked once: that starts it, and the founder takes in the others. */
-async function founded(address, secret) {
+async function founded(address, secret, nodes) {
   const headers = { Authorization: `Bearer ${secret}` };
-  for (const name of NODES) {
+  for (const name of nodes) {
     const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, name);
     const said = await response.text();
     if (!response.ok) throw new Trouble(`Node ${name} failed to start: ${said}`);
@@ -137,19 +174,14 @@ async function asked(url, headers, name) {
   }
 }
 
-function tell(address, data, secret) {
+function tell(address, data, secret, nodes) {
   const header = `-H "Authorization: Bearer $(cat ${data}/secret)"`;
   const at = (name) => `${address}/nodes/${name}/rings/${RING}`;
-  console.log(`\nThe ring ${RING} has three nodes on workerd:`);
-  for (const name of NODES) console.log(`  ${name}  ${at(name)}`);
+  const via = `${at(nodes[0]).replace('http', 'ws')}/socket`;
+  console.log(`\nThe ring ${RING} has ${nodes.length} nodes on workerd. Watch and kill them at`);
+  console.log(`\n  ${address}/?live#ring=${RING}.${secret}&via=${via}\n`);
   console.log(`Its secret is ${secret}, stored in ${data}/secret. Try:`);
-  console.log(`  curl ${header} -X PUT -d hello ${at('A')}/keys/greeting`);
-  console.log(`  curl ${header} ${at('B')}/keys/greeting`);
-  console.log(`  curl ${header} ${at('C')}`);
-  const via = `${at('A').replace('http', 'ws')}/socket`;
-  console.log(
-    'To join from a browser tab, run npm start and open the page with ' +
-      `#ring=${RING}.${secret}&via=${via}`,
-  );
+  console.log(`  curl ${header} -X PUT -d hello ${at(nodes[0])}/keys/greeting`);
+  console.log(`  curl ${header} ${at(nodes[1])}/keys/greeting`);
   console.log('Stop it with Ctrl+C. It keeps its data for the next start.');
 }
