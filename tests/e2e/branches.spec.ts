@@ -79,10 +79,10 @@ test('the browser’s Back leads to the run before, and Forward to the one after
 
 test('who was a node of a real ring meanwhile finds every future again', async ({ page }) => {
   const old = await parted(page);
-  await page.getByRole('button', { name: /^Scenario: / }).click();
-  await page.getByRole('button', { name: 'A new ring of tabs' }).click();
-  await expect(page).toHaveURL(/#ring/);
-  await expect(page.getByRole('button', { name: /this tab/ })).toBeVisible();
+  await page.evaluate(() => {
+    location.hash = `ring=teal.${'0'.repeat(32)}`;
+  });
+  await expect(page.getByText(/This tab is node A/)).toBeVisible();
   // Playwright waits for a load, which a step within a page is not in every browser.
   await page.evaluate(() => history.back());
   await isDown(page);

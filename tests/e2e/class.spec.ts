@@ -163,17 +163,20 @@ test(
     await expect(page.getByRole('heading', { name: 'A ring of 2 devices.' })).toBeVisible(soon);
     expect(await violations(page)).toEqual([]);
 
-    await phone.getByRole('tab', { name: 'Client' }).click();
     await phone.getByRole('button', { name: 'bread' }).click();
     // Not refused: the shelf waits until the ring has formed.
     await expect(page.getByText('K1 put bread into cart:ann', { exact: true })).toBeVisible(soon);
     // What nobody took from the shelf waits until the teacher looks.
-    await phone.getByLabel('value').fill('<b>x</b>');
-    await phone.getByRole('button', { name: 'Send' }).click();
+    await phone.getByLabel('Value', { exact: true }).fill('<b>x</b>');
+    await phone.getByRole('button', { name: 'Put', exact: true }).click();
     await expect(page.getByText('K1 put (8 characters) into cart:ann')).toBeVisible(soon);
+    const replica = page.locator('.label.stored[data-of="K1"]');
+    await expect(replica).toHaveAccessibleName(/\(8 characters\)/, soon);
+    await expect(page.locator('.app')).not.toContainText('<b>');
     await page.reload();
     await page.getByRole('button', { name: 'Show typed text' }).click();
     await expect(page.getByText('K1 put <b>x</b> into cart:ann')).toBeVisible();
+    await expect(replica).toHaveAccessibleName(/<b>x<\/b>/, soon);
 
     // Who comes late is a node too.
     const late = await openPhone(browser, link);

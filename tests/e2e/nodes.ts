@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expect } from '@playwright/test';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -42,6 +43,17 @@ export class Machine {
         program.out += text;
       });
     }
+  }
+
+  /** Runs `npm run edge`. Returns the link that it prints, and a client for each of its nodes. */
+  async edge(...flags: string[]) {
+    const port = await freePort();
+    const host = `127.0.0.1:${port}`;
+    this.start('edge', '--port', String(port), '--data', `${this.folder}/edge`, ...flags);
+    await expect.poll(() => this.out, { timeout: 2 * START_MS }).toContain('Stop it with');
+    const link = /http\S+\?live\S+/.exec(this.out)?.[0] ?? '';
+    const member = (name: string) => new Member(this, `${host}/nodes/${name}/rings/edge`);
+    return { link, host, member };
   }
 
   /** What the programs have said so far. */
@@ -89,6 +101,11 @@ export class Member {
     const headers = { Authorization: `Bearer ${SECRET}` };
     const signal = AbortSignal.timeout(15_000);
     return fetch(`http://${this.#at}${path}`, { method, body, headers, signal });
+  }
+
+  /** Returns the JSON at a path below the ring's. */
+  async json<T>(path: string): Promise<T> {
+    return (await this.#ask('GET', path)).json() as Promise<T>;
   }
 
   async put(key: string, value: string): Promise<void> {

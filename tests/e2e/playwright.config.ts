@@ -41,6 +41,7 @@ const RESTING_ON_IT = [
     'golden',
     'keyboard',
     'lab',
+    'live',
   ],
   ...['offline', 'own', 'present', 'share', 'single', 'tabs', 'tabs-identity', 'tabs-kept'],
 ];

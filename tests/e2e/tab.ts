@@ -1,9 +1,10 @@
-/** A tab that is a real node, as a person finds it; and the ways to end one. */
+/** A tab that is a node of a real ring, and the ways to end one. */
 
+import { randomBytes } from 'node:crypto';
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
-import { preferExplore } from './page';
 
 interface OwnNode {
+  members: string[];
   keys: Record<string, unknown>;
   hints: { for: string; key: string }[];
 }
@@ -23,87 +24,69 @@ export interface Outcome {
 
 export class Tab {
   readonly page: Page;
-  readonly answers: Locator;
+  readonly result: Locator;
 
   constructor(page: Page) {
     this.page = page;
-    this.answers = page.getByRole('list', { name: 'Responses' }).getByRole('listitem');
+    this.result = page.getByRole('form', { name: 'Request form' }).getByRole('status');
   }
 
   static async open(context: BrowserContext, address: string): Promise<Tab> {
     const page = await context.newPage();
-    await preferExplore(page);
     await page.goto(address);
     return new Tab(page);
   }
 
-  /** From the simulated ring, by the button. */
-  static async found(context: BrowserContext, suffix = ''): Promise<Tab> {
-    const tab = await Tab.open(context, `/${suffix}`);
-    await tab.page.getByText('Tools', { exact: true }).click();
-    await tab.page.getByRole('button', { name: 'Join as a node' }).click();
+  /** Opens the link of a ring that does not exist yet. */
+  static async found(context: BrowserContext): Promise<Tab> {
+    const tab = await Tab.open(context, `/#ring=teal.${randomBytes(16).toString('hex')}`);
     await tab.isMember();
     return tab;
   }
 
   async isMember(): Promise<void> {
-    await expect(
-      this.page.getByRole('status').filter({ hasText: /It (shares the ring|is the only node)/ }),
-    ).toBeVisible({ timeout: 20_000 });
+    const name = new RegExp(`^Node ${await this.name()}, up`);
+    await expect(this.page.getByRole('button', { name })).toBeVisible({ timeout: 20_000 });
   }
 
-  /** Until it believes in so many, and in no more. */
+  /** Waits until the picture has exactly this many nodes, and this tab's node knows them all. */
   async sees(members: number): Promise<void> {
-    const list = this.page.getByRole('list', { name: 'Members' }).getByRole('listitem');
-    await this.inspect('This ring');
-    await expect(list).toHaveCount(members, { timeout: 20_000 });
-  }
-
-  async inspect(tab: string): Promise<void> {
-    await this.page.getByRole('tab', { name: tab, exact: true }).click();
+    await expect(this.page.locator('[data-node]')).toHaveCount(members, { timeout: 20_000 });
+    const known = async () => (await this.#own()).members.length;
+    await expect.poll(known, { timeout: 20_000 }).toBe(members);
   }
 
   async name(): Promise<string> {
-    const title = this.page.getByRole('heading', { name: /^This tab is node / });
-    return (await title.innerText()).replace('This tab is node ', '');
+    const subtitle = await this.page.getByText(/This tab is node /).innerText();
+    return /node (\S+) of/.exec(subtitle)?.[1] ?? '';
   }
 
   /** The link that invites another tab. */
   invitation(): Promise<string> {
-    return this.page.getByLabel('link to this ring').inputValue();
+    return this.page.getByLabel('Link to this ring').inputValue();
   }
 
-  async #choose(op: 'Put' | 'Get' | 'Delete', key: string): Promise<void> {
-    const group = this.page.getByRole('group', { name: 'Operation' });
-    await group.getByRole('button', { name: op }).click();
-    await this.page.getByLabel('key', { exact: true }).fill(key);
-  }
-
-  async #send(answer: RegExp): Promise<void> {
-    const before = await this.answers.first().innerText();
-    await this.page.getByRole('button', { name: 'Send', exact: true }).click();
-    await expect(this.answers.first()).not.toHaveText(before);
-    await expect(this.answers.first()).toContainText(answer, { timeout: 15_000 });
+  async #send(op: 'Put' | 'Get' | 'Delete', key: string, value?: string): Promise<void> {
+    const field = this.page.getByLabel('Key', { exact: true });
+    if (!(await field.isVisible())) await this.page.getByText('Send a request…').click();
+    await field.fill(key);
+    if (value !== undefined) await this.page.getByLabel('Value', { exact: true }).fill(value);
+    await this.page.getByRole('button', { name: op, exact: true }).click();
   }
 
   async put(key: string, value: string): Promise<void> {
-    await this.#choose('Put', key);
-    await this.page.getByLabel('value').fill(value);
-    await this.#send(/accepted/);
+    await this.#send('Put', key, value);
+    await expect(this.result).toHaveText(`${key} was saved.`);
   }
 
-  async get(key: string, answer: RegExp): Promise<void> {
-    await this.#choose('Get', key);
-    await this.#send(answer);
-    await this.answers
-      .first()
-      .getByRole('button', { name: /^Operation/ })
-      .click();
+  async get(key: string, result: RegExp): Promise<void> {
+    await this.#send('Get', key);
+    await expect(this.result).toHaveText(result);
   }
 
   async delete(key: string): Promise<void> {
-    await this.#choose('Delete', key);
-    await this.#send(/accepted/);
+    await this.#send('Delete', key);
+    await expect(this.result).toHaveText(`${key} was deleted.`);
   }
 
   // ── many at once, by the face for automation ────────────────────────────────────────────────

@@ -10,17 +10,18 @@ test('nobody lives twice', async ({ context }) => {
   const a = await Tab.found(context);
   const link = await a.invitation();
   const again = await Tab.open(context, `${link}&as=A`);
-  await expect(again.page.getByRole('heading', { name: 'This tab could not join' })).toBeVisible();
-  await expect(again.page.getByRole('complementary', { name: 'Guide' })).toContainText(
+  await expect(
+    again.page.getByRole('heading', { name: 'The live ring is not running' }),
+  ).toBeVisible();
+  await expect(again.page.getByRole('alert')).toContainText(
     'Node A is already running in another tab',
   );
   await again.page.getByRole('button', { name: 'Join as another' }).click();
   await again.isMember();
   expect(await again.name()).toBe('B');
   // Closed, it can be lived again.
-  await a.page.getByRole('button', { name: 'Close this node' }).click();
-  await a.page.getByText('Tools', { exact: true }).click();
-  await expect(a.page.getByRole('button', { name: 'Join as a node' })).toBeVisible();
+  await a.page.getByRole('link', { name: 'Learn' }).click();
+  await expect(a.page.getByRole('link', { name: 'Live ring' })).toBeVisible();
   const back = await Tab.open(context, `${link}&as=A`);
   await back.isMember();
   expect(await back.name()).toBe('A');
@@ -42,9 +43,11 @@ test('without Web Locks a lease keeps a node from living twice', async ({
   const link = `${await a.invitation()}&without=locks,opfs`;
   const b = await Tab.open(context, `${link}&as=Bee`);
   await b.isMember();
-  await expect(b.page.getByRole('complementary', { name: 'Guide' })).toContainText('a lease');
+  await expect(b.page.getByRole('complementary')).toContainText('a lease');
   const again = await Tab.open(context, `${link}&as=Bee`);
-  await expect(again.page.getByRole('heading', { name: 'This tab could not join' })).toBeVisible({
+  await expect(
+    again.page.getByRole('heading', { name: 'The live ring is not running' }),
+  ).toBeVisible({
     timeout: 15_000,
   });
   await again.page.close();

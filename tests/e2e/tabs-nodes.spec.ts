@@ -45,8 +45,7 @@ async function joins(context: BrowserContext, ring: string, members: readonly Me
   await tab.put('cart:ann', 'milk');
   for (const member of members) expect(await member.get('cart:ann')).toBe('200 milk');
   await last.put('cart:bob', 'bread');
-  await tab.get('cart:bob', /1 version/);
-  await expect(tab.page.getByRole('tabpanel')).toContainText('bread');
+  await tab.get('cart:bob', /has the value: bread$/);
   const had = await tab.stored();
 
   // Closed; the others go on without it.
@@ -82,10 +81,8 @@ test('a tab and two Node processes are one ring, and a tab that was away catches
 test('a tab and three Durable Objects are one ring, and a tab that was away catches up', async ({
   context,
 }) => {
-  const port = await freePort();
-  machine.start('edge', '--port', String(port), '--data', `${machine.folder}/edge`);
-  const at = (name: string) => `127.0.0.1:${port}/nodes/${name}/rings/edge`;
-  const members = ['A', 'B', 'C'].map((name) => new Member(machine, at(name)));
+  const { member } = await machine.edge('--nodes', '3');
+  const members = ['A', 'B', 'C'].map(member);
   const { back, missed } = await joins(context, 'edge', members);
   // Four nodes, so somebody stood in for it: what it missed and is at home there is handed over.
   await expect
@@ -101,7 +98,6 @@ test('a link with another secret lets nobody in', async ({ context }) => {
   await member.knows(1);
   const wrong = SECRET.replace(/^../, 'ff');
   const tab = await Tab.open(context, `/#ring=ducks.${wrong}&via=${member.socket}`);
-  const ways = tab.page.getByRole('list', { name: 'Connections' }).getByRole('listitem');
-  await expect(ways).toContainText('unreachable', { timeout: 15_000 });
+  await expect(tab.page.getByTestId('caption')).toContainText(/refused this page: the secret/);
   await member.knows(1);
 });

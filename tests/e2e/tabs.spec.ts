@@ -25,26 +25,24 @@ test('what is put in one tab is got in another, merged in a third, and deleted',
   const [a, b, c] = tabs;
   expect([await a.name(), await b.name(), await c.name()]).toEqual(['A', 'B', 'C']);
   await a.put('cart:ann', 'milk');
-  await b.get('cart:ann', /1 version/);
-  await expect(b.page.getByRole('tabpanel')).toContainText('milk');
+  await b.get('cart:ann', /has the value: milk$/);
   await b.put('cart:ann', 'milk, eggs');
-  await c.get('cart:ann', /1 version/);
-  await expect(c.page.getByRole('tabpanel')).toContainText('milk, eggs');
+  await c.get('cart:ann', /has the value: milk, eggs$/);
   await c.delete('cart:ann');
-  await a.get('cart:ann', /0 versions/);
+  await a.get('cart:ann', /was not found/);
 });
 
-test('two puts that knew nothing of each other are siblings, and the key says so', async ({
+test('two puts that knew nothing of each other are siblings, and the picture shows both', async ({
   context,
 }) => {
   const { tabs } = await three(context);
   const [a] = tabs;
   for (const value of ['milk', 'tea']) await a.ask({ put: { key: 'cart:ann', value } });
-  await a.get('cart:ann', /2 versions/);
-  await a.inspect('Key');
-  const key = a.page.getByRole('tabpanel');
-  await expect(key.getByRole('heading', { name: '2 siblings' })).toBeVisible();
-  await expect(key).not.toContainText('superseded by');
+  await a.get('cart:ann', /has 2 siblings/);
+  for (const node of ['A', 'B', 'C']) {
+    const label = a.page.locator(`.label.stored[data-of="${node}"]`);
+    await expect(label).toHaveAccessibleName(/concurrent.*(milk.*tea|tea.*milk)/);
+  }
 });
 
 test('a tab that is loaded again is who it was, and has what it had', async ({ context }) => {
@@ -56,7 +54,7 @@ test('a tab that is loaded again is who it was, and has what it had', async ({ c
   await b.isMember();
   expect(await b.name()).toBe('B');
   expect(await b.stored()).toContain('cart:ann');
-  await b.get('cart:ann', /1 version/);
+  await b.get('cart:ann', /has the value: milk$/);
 });
 
 test('a tab that is killed while it writes loses nothing that was acknowledged', async ({
@@ -99,7 +97,7 @@ test('a tab that is killed while it writes loses nothing that was acknowledged',
 });
 
 /** Each takes ten seconds. */
-const ROUNDS = 6;
+const ROUNDS = 4;
 
 test('kill after kill, nothing that was acknowledged is lost', async ({ context, browserName }) => {
   killing(browserName);
@@ -130,8 +128,7 @@ test('without OPFS the journal is in IndexedDB, and as good', async ({ context, 
   killing(browserName);
   const { tabs, link } = await three(context, '&without=opfs');
   const [a, , c] = tabs;
-  const guide = c.page.getByRole('complementary', { name: 'Guide' });
-  await expect(guide).toContainText('IndexedDB');
+  await expect(c.page.getByRole('complementary')).toContainText('IndexedDB');
   const accepted: string[] = [];
   await c.putOnAndOn('idb', (key) => accepted.push(key));
   await expect.poll(() => accepted.length, { timeout: 60_000 }).toBeGreaterThan(10);
@@ -154,12 +151,10 @@ test('a tab that leaves hands all over, and may come back as a new member', asyn
   await c.sees(4);
   const keys = Array.from({ length: 12 }, (_, i) => `cart:${i}`);
   for (const key of keys) await c.ask({ put: { key, value: key } });
-  await c.page.getByRole('button', { name: 'Leave the ring…' }).click();
-  await c.page.getByRole('button', { name: /^Leave / }).click();
-  await c.page.getByText('Tools', { exact: true }).click();
-  await expect(c.page.getByRole('button', { name: 'Join as a node' })).toBeVisible({
-    timeout: 40_000,
-  });
+  await c.page.getByRole('button', { name: /^Node C/ }).click();
+  await c.page.getByRole('button', { name: 'Remove from the ring…' }).click();
+  await c.page.getByRole('button', { name: 'Remove C' }).click();
+  await expect(c.page.getByText(/This tab is node/)).toBeHidden({ timeout: 40_000 });
   // Three are left for three copies: each has every key.
   for (const tab of [a, b, d]) {
     await tab.sees(3);

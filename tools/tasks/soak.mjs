@@ -2,13 +2,15 @@
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { ensurePage } from '../lib/page.mjs';
 import { inRoot } from '../lib/paths.mjs';
 import { capture, must, status } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
+import { e2e } from '../testing/browser.mjs';
 
-const SOAKS = { swarm, saboteurs, mutants, ring, migration, class: classroom };
+const SOAKS = { swarm, saboteurs, mutants, ring, live, migration, class: classroom };
 
 export default async function soak([name, ...args]) {
   if (!Object.hasOwn(SOAKS, name ?? '')) {
@@ -90,16 +92,34 @@ function parsed(text, sorry) {
 
 /** A real ring whose processes are killed at random: `soak ring --minutes 60`. */
 async function ring(args) {
-  const [flag, given = '60', ...rest] = args.length > 0 ? args : ['--minutes'];
-  const minutes = Number(given);
-  if (flag !== '--minutes' || !(minutes > 0) || rest.length > 0) {
-    throw new Trouble(`soak: found ${args.join(' ')}, allowed --minutes and a number`, 2);
-  }
+  const minutes = minutesIn(args, '60');
   await provisionBuild();
   await ensureWasm();
   const { soakRing } = await import('../../tests/edge/support/soak.mjs');
   await soakRing(minutes, console.log);
   return 0;
+}
+
+/**
+ * Random faults by click on a live ring, on workers and on workerd: `soak live --minutes 10`.
+ * @param {string[]} args
+ */
+async function live(args) {
+  process.env.LIVE_SOAK_MINUTES = String(minutesIn(args, '10'));
+  await ensurePage();
+  return e2e(['live-clicks', '--project=chromium'], 'all');
+}
+
+/**
+ * @param {string[]} args
+ * @param {string} usual
+ * @returns {number}
+ */
+function minutesIn(args, usual) {
+  const [flag, given = usual, ...rest] = args.length > 0 ? args : ['--minutes'];
+  const minutes = Number(given);
+  if (flag === '--minutes' && minutes > 0 && rest.length === 0) return minutes;
+  throw new Trouble(`soak: found ${args.join(' ')}, allowed --minutes and a number`, 2);
 }
 
 /** Exports and imports 100,000 keys. */

@@ -32,6 +32,7 @@ class Edge {
   constructor(t, port, data) {
     this.t = t;
     this.args = [inRoot('tools/run.mjs'), 'edge', '--port', `${port}`, '--data', data];
+    this.args.push('--nodes', '3');
     const at = (name) => `http://127.0.0.1:${port}/nodes/${name}/rings/edge`;
     this.clients = ['A', 'B', 'C'].map((name) => new Client(at(name)));
     this.data = data;

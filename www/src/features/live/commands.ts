@@ -92,6 +92,17 @@ export class Commands {
     await this.#inject(partitioned, { kind: 'heal' });
   }
 
+  /** Whether a node of this tab is starting, or has not been admitted yet. */
+  get isAdding(): boolean {
+    const { reports, members } = this.#ring;
+    const isJoining = (name: string) => {
+      const { id = -1 } = this.#local.supervisor(name)?.started ?? {};
+      return reports?.nodes.get(id)?.report?.node?.membership === 'joining';
+    };
+    const outsiders = this.#local.names.filter((name) => !members.some((m) => m.name === name));
+    return this.#adding > 0 || outsiders.some(isJoining);
+  }
+
   get isFull(): boolean {
     const names = [...this.#ring.members.map(({ name }) => name), ...this.#local.names];
     return new Set(names).size + this.#adding >= NODES_MAX;

@@ -21,6 +21,8 @@ export interface Narration {
 const ANN = 'Ann';
 /** The first minute ends by adding a node to a ring of at most this size. */
 const SMALL = 6;
+/** A request is reported within this time after its response, or never. */
+const REPORTED_MS = 2_000;
 
 const KILLED: Record<Host, (name: string) => string> = {
   'this tab': (name) => `${name}’s worker was terminated.`,
@@ -32,7 +34,7 @@ const KILLED: Record<Host, (name: string) => string> = {
 
 export function narrate(ring: LiveRing, commands: Commands): Narration {
   const { snap } = ring.run;
-  if (!snap || ring.members.length === 0) return { caption: waiting(ring) };
+  if (!snap || !ring.isSettled) return { caption: waiting(ring) };
   const story = new Story(ring, commands, snap);
   return story.forming() ?? story.otherKey() ?? story.work() ?? story.cart();
 }
@@ -108,15 +110,25 @@ class Story {
   work(): Narration | undefined {
     const { replay, run } = this.ring;
     const [own] = this.#anns.ops;
-    if (own?.outcome === 'pending')
+    if (own && this.#isYetToBeShown(own)) {
       return { caption: `Ann’s request is on its way to ${own.via}.` };
+    }
     const [shown] = this.snap.ops;
-    const isShowing = replay.isBusyWith(CART) && shown?.client === ANN;
+    const isShowing = shown?.client === ANN && replay.isBusyWith(shown.id);
     const isHandoffDue = !this.#partition() && this.#hints().some(({ isDue }) => isDue);
     if (!isHandoffDue && !isShowing) return undefined;
     const caption = workInProgress(run) || (shown ? describe(shown) : '');
     // A handoff can take seconds, and other clients' requests go on for ever.
     return caption ? { caption } : undefined;
+  }
+
+  /** The response arrives before the nodes' reports do, and the caption must not run ahead. */
+  #isYetToBeShown({ outcome, started_ms, latency_ms = 0 }: OpView): boolean {
+    const { replay } = this.ring;
+    const shownAt = replay.requests.find(({ client }) => client === ANN)?.shownAt ?? 0;
+    const isRecent = performance.now() < started_ms + latency_ms + REPORTED_MS;
+    const isDue = outcome === 'pending' || (outcome === 'ok' && isRecent);
+    return shownAt < started_ms && (isDue || replay.awaitsClient(ANN));
   }
 
   cart(): Narration {
@@ -159,11 +171,24 @@ class Story {
     if (refilling.length > 0 && this.ring.faultAt > 0) {
       return `Anti-entropy is refilling ${listOf(refilling)} from the other replicas.`;
     }
-    if (!this.#mustRead() || killed) return usual;
+    if (killed) return usual;
+    if (!this.#mustRead()) return this.#staleness(replicas) || usual;
     const siblings = this.snap.key?.alive.length ?? 0;
     return siblings > 1
       ? `Ann’s cart has ${siblings} concurrent versions. She reads them, and her next write merges them.`
       : 'The replicas store a cart that Ann has not seen. She reads it before she adds to it.';
+  }
+
+  #staleness(replicas: readonly Member[]): string {
+    const { alive = [], holders = [] } = this.snap.key ?? {};
+    const isCurrent = (member: Member) => {
+      const node = this.ring.members.indexOf(member);
+      const copy = holders.find((one) => one.node === node && one.kind === 'replica');
+      return alive.every((version) => copy?.versions.includes(version));
+    };
+    const stale = replicas.filter((member) => !isCurrent(member));
+    if (stale.length === 0 || this.#hints().length > 0) return '';
+    return `Ann’s last write has not reached ${listOf(stale)}. Anti-entropy will bring it there.`;
   }
 
   #silence(silent: readonly Member[], write: Narration['action']): Narration {
@@ -180,7 +205,8 @@ class Story {
 
   /** Describes a join, or a request, if that is what the picture shows. */
   #activity(includesAnn: boolean): string {
-    const { run, ui } = this.ring;
+    const { run, ui, replay } = this.ring;
+    if (this.commands.isAdding || replay.awaitsJoin) return 'A new node asks a member to add it.';
     const { op, news } = focusOf(run, ui.selection.key);
     if (op && (includesAnn || op.client !== ANN || op.kind === 'get')) return describe(op);
     if (news?.kind !== 'join') return '';

@@ -5,7 +5,6 @@ import { writeLink } from '../../engine/link';
 import type { WorldState } from '../../engine/types';
 import type { ClassRing } from '../../state/classroom';
 import { tied } from '../../state/content/format';
-import { FIRST_MINUTE } from '../../state/content/scenarios';
 import type { KeyPress } from '../../state/keys';
 import { forget } from '../../state/rings';
 import { adopt } from '../../ui/adopt';
@@ -55,8 +54,6 @@ export class LivePage {
     this.#panel = new Panel(this.ring, this.commands);
     this.#figure = new RingFigure(this.ring, host, (node) => this.#nodeActions(node));
     this.#removeStyles = adopt(host.shadowRoot, styles);
-    // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
-    if (visit.kind === 'own' || !visit.isClass) this.ring.run.source = FIRST_MINUTE;
     this.ring.ui.on('change', this.#changed);
     window.addEventListener('storage', this.#stored);
   }

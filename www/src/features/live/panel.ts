@@ -64,7 +64,7 @@ export class Panel {
       if (members.length === 0) return [];
       const { one, many, transport } = host ? HOSTS[host] : SILENT;
       return html`<li><p class="tags">${members.map((member) => this.#tag(member))}</p>
-        <p>${members.length > 1 ? many : one}</p><p class="transport">${transport}</p></li>`;
+        <p>${members.length > 1 ? many : one}</p><p class="note">${transport}</p></li>`;
     });
   }
 

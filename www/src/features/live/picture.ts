@@ -280,7 +280,7 @@ export class Picture {
 
   /** A node that does not report is left out. Only the selected key's hints are known. */
   #state(view: KeyView | null): WorldState {
-    const { members, replay } = this.#sources;
+    const { members, replay, faultAt } = this.#sources;
     const nodes: WorldState['nodes'] = {};
     for (const [node, { name, state }] of members.entries()) {
       const hints = (view?.holders ?? []).flatMap((holder) => {
@@ -290,7 +290,9 @@ export class Picture {
       if (state === 'unknown') continue;
       nodes[name] = { state: state === 'up' ? 'up' : 'crashed', keys: {}, hints, partitions: 0 };
     }
-    const counters = { hints_delivered: Number(replay.handoff !== null) };
+    // Only a handoff that is the latest activity counts, so that the first minute can begin again.
+    const since = Math.max(faultAt, replay.requests[0]?.shownAt ?? 0);
+    const counters = { hints_delivered: Number((replay.handoff?.shownAt ?? 0) > since) };
     return {
       digest: '',
       now_ms: 0,

@@ -110,12 +110,20 @@ export class Replay {
     this.#options = options;
   }
 
-  /** Whether an exchange about this key is being shown, or waits to be. */
-  isBusyWith(key: string): boolean {
-    return (
-      [...this.#queue.values()].some((one) => one.key === key && one.steps.length > 0) ||
-      (this.#current?.key === key && this.#flights.length > 0)
-    );
+  /** Whether this exchange is being shown, or has further steps that wait to be. */
+  isBusyWith(exchange: string): boolean {
+    return this.#queue.has(exchange);
+  }
+
+  /** Whether a request of this client has been reported, and waits for its turn. */
+  awaitsClient(client: string): boolean {
+    return [...this.#queue.values()].some(({ steps }) => steps.some((s) => s.client === client));
+  }
+
+  /** Whether a join has been reported, and waits for its turn. */
+  get awaitsJoin(): boolean {
+    const shown = this.news && newsId(this.news);
+    return [...this.#queue.values()].some(({ id, news }) => news?.kind === 'join' && id !== shown);
   }
 
   /** Returns the flights that have not ended. Those of gossip may not have begun either. */

@@ -8,7 +8,7 @@ import { NodeWorker } from '../../engine/peer/node-worker';
 import { Reports } from '../../engine/peer/reports';
 import { unstartedText } from '../../engine/trap';
 import type { RingClass } from '../../state/classroom';
-import { CART } from '../../state/content/scenarios';
+import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
 import { forget, formerNames, remember, rememberNames } from '../../state/rings';
 import { RunStore } from '../../state/run-store';
 import { isSame } from '../../state/same';
@@ -31,6 +31,7 @@ export type Subject = { kind: 'latest' } | { kind: 'key'; key: string } | { kind
 const FOUNDERS = ['A', 'B', 'C', 'D', 'E', 'F'];
 /** News of one node's health holds the picture this long against news of another's. */
 const NEWS_MS = 8_000;
+const SETTLE_MS_MAX = 5_000;
 const RENDER_MS = 30;
 
 export class LiveRing {
@@ -49,6 +50,9 @@ export class LiveRing {
   subject: Subject = { kind: 'latest' };
   /** The node of a tab that has joined. */
   ownName = '';
+  /** Whether the start is over: the members have reported, and have found each other. */
+  isSettled = false;
+  #firstReportAt = 0;
   /** Why there is no ring to show. */
   failure = '';
   /** When the state of a node or of the network last changed. */
@@ -139,6 +143,7 @@ export class LiveRing {
     const { reports, local, run, ui } = this;
     if (!reports || this.#isStopped) return;
     this.members = membersOf(reports, local?.names ?? []);
+    this.isSettled ||= this.#hasSettled();
     this.#noteFaults();
     this.#deleteRemoved();
     // A class's ring is not drawn before its text can be masked.
@@ -151,6 +156,8 @@ export class LiveRing {
       const snap = this.#picture.snapshot();
       ui.selection = { ...ui.selection, tab: 'key', key: this.#key && mask(this.#key) };
       run.acted = true;
+      // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
+      run.source = this.#key === CART && !this.room ? FIRST_MINUTE : {};
       this.advance(performance.now());
       if (!isSame(run.snap, snap)) {
         run.marks = [];
@@ -159,6 +166,19 @@ export class LiveRing {
       }
     }
     ui.changed();
+  }
+
+  /** A node that starts early suspects those that start late, until they answer its probes. */
+  #hasSettled(): boolean {
+    const { members } = this;
+    if (members.length === 0) return false;
+    this.#firstReportAt ||= performance.now();
+    const isUp = (id: number) => members.some((one) => one.id === id && one.state === 'up');
+    const isSettled = ({ id, observed }: Member) =>
+      observed?.report
+        ? !observed.report.node?.suspects.some(isUp)
+        : observed?.isSilent || !this.#wantsReports(id);
+    return members.every(isSettled) || performance.now() > this.#firstReportAt + SETTLE_MS_MAX;
   }
 
   /** Reports come in bursts, and one rendering serves a whole burst. */
@@ -262,7 +282,10 @@ export class LiveRing {
     const isOtherNews = news && news.about !== about && performance.now() < news.shownAt + NEWS_MS;
     // What a fault did to a request or a hint stays in view until the next fault.
     const hasEffect = [requests[0], handoff].some((one) => one && one.shownAt > this.faultAt);
-    return !isOtherNews && (!hasEffect || this.#key === '');
+    const awaitsHandoff = this.run.snap?.key?.holders.some(
+      ({ hint_for = -1 }) => this.members[hint_for]?.id === about,
+    );
+    return !isOtherNews && !awaitsHandoff && (!hasEffect || this.#key === '');
   }
 
   #noteMembers(): void {

@@ -113,7 +113,8 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Focus, take
   }
 
   const hasClocks = !g.phone && (view?.alive.length ?? 0) > 1;
-  const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces: !g.phone };
+  const hasPlaces = !g.phone || new Set(live?.places).size > 1;
+  const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces };
   const carded = view ? replicaLabels(run, view, detail) : loadLabels(run);
   for (const { node, ...one } of carded) {
     const label = typeset(one, size);
@@ -122,12 +123,16 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Focus, take
     add(label, placed, leader(at, g.disc + 2, placed.box));
   }
   // The other live nodes say where they run, as far as there is room.
-  for (const [node, text] of g.nodes <= SMALL_RING && live ? live.places.entries() : []) {
-    if (!text || (detail.hasPlaces && carded.some((one) => one.node === node))) continue;
+  for (const [node, text] of g.nodes <= SMALL_RING && hasPlaces && live
+    ? live.places.entries()
+    : []) {
+    if (!text || carded.some((one) => one.node === node)) continue;
     const of = `Host of ${run.nodeName(node)}`;
     const label = typeset({ of, look: 'bare host', lines: [{ kind: 'role', text }] }, size * 0.9);
-    const placed = placer.beside(nodeAt(g, node), g.disc + 7, label);
-    if (placed.isClear) add(label, placed);
+    const at = nodeAt(g, node);
+    const placed = placer.beside(at, g.disc + 7, label);
+    const { x, y } = nearestIn(placed.box, at);
+    if (placed.isClear && Math.hypot(x - at.x, y - at.y) < g.disc + 16) add(label, placed);
   }
   return svg`${lines}${cards}`;
 }
