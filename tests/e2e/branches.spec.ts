@@ -82,7 +82,7 @@ test('who was a node of a real ring meanwhile finds every future again', async (
   await page.evaluate(() => {
     location.hash = `ring=teal.${'0'.repeat(32)}`;
   });
-  await expect(page.getByText(/This tab is node A/)).toBeVisible();
+  await expect(page.getByText(/This tab is node A of/)).toBeVisible();
   // Playwright waits for a load, which a step within a page is not in every browser.
   await page.evaluate(() => history.back());
   await isDown(page);

@@ -159,7 +159,7 @@ test(
     const phone = await openPhone(browser, link);
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
     await page.getByRole('button', { name: 'Form a ring' }).click();
-    await expect(phone.getByText('This tab is node K1')).toBeVisible(soon);
+    await expect(phone.getByText('This tab is node K1 of')).toBeVisible(soon);
     await expect(page.getByRole('heading', { name: 'A ring of 2 devices.' })).toBeVisible(soon);
     expect(await violations(page)).toEqual([]);
 
@@ -180,7 +180,7 @@ test(
 
     // Who comes late is a node too.
     const late = await openPhone(browser, link);
-    await expect(late.getByText('This tab is node K2')).toBeVisible(soon);
+    await expect(late.getByText('This tab is node K2 of')).toBeVisible(soon);
 
     await page.getByRole('button', { name: 'Replay in the simulator' }).click();
     const scenario = () => face(page, async (it) => JSON.parse(await it.scenario()));

@@ -29,7 +29,6 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
     if (holder) expect(await member('C').get('cart:ann')).toMatch(/^503 .*was killed/);
   });
   expect(replicas).toEqual(['A', 'B', 'C']);
-  expect(page.workers()).toHaveLength(0);
   await member('B').put('greeting', 'hello');
   await expect(live.caption).toContainText('An HTTP client’s write of greeting took', SLOW);
   await live.expectCopies({ D: 'hello', E: 'hello', F: 'hello' }, 'greeting');

@@ -39,7 +39,8 @@ test('the first minute runs on six workers, survives a reload and starts over', 
       await expectLegible(page, `live-${step}`);
       if (holder && isChromium) expect(await violations(page)).toEqual([]);
     }
-    if (isChromium) expect(page.workers()).toHaveLength(holder ? 5 : 6);
+    const running = page.workers().filter((worker) => !worker.url().includes('painter'));
+    if (isChromium) expect(running).toHaveLength(holder ? 5 : 6);
   });
   expect(replicas).toEqual(['A', 'B', 'C']);
 

@@ -51,7 +51,8 @@ export class Live {
 
   async partition(side: readonly string[]): Promise<void> {
     const boxes = this.page.getByRole('checkbox');
-    if (!(await boxes.first().isVisible())) await this.page.getByText('Partition the net').click();
+    if (!(await boxes.first().isVisible()))
+      await this.page.getByText('Partition the network…').click();
     for (const label of await this.page.locator('.side label.check').all()) {
       await label.getByRole('checkbox').setChecked(side.includes(await label.innerText()));
     }

@@ -57,7 +57,7 @@ export class Tab {
   }
 
   async name(): Promise<string> {
-    const subtitle = await this.page.getByText(/This tab is node /).innerText();
+    const subtitle = await this.page.getByText(/This tab is node \S+ of/).innerText();
     return /node (\S+) of/.exec(subtitle)?.[1] ?? '';
   }
 

@@ -290,9 +290,10 @@ export class Picture {
       if (state === 'unknown') continue;
       nodes[name] = { state: state === 'up' ? 'up' : 'crashed', keys: {}, hints, partitions: 0 };
     }
-    // Only a handoff that is the latest activity counts, so that the first minute can begin again.
+    // The first minute ends with a handoff that follows a fault, and begins again after it.
     const since = Math.max(faultAt, replay.requests[0]?.shownAt ?? 0);
-    const counters = { hints_delivered: Number((replay.handoff?.shownAt ?? 0) > since) };
+    const isEnd = faultAt > 0 && (replay.handoff?.shownAt ?? 0) > since;
+    const counters = { hints_delivered: Number(isEnd) };
     return {
       digest: '',
       now_ms: 0,

@@ -1,0 +1,92 @@
+/** An observer and a real node, connected in memory. */
+
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { initSync, Peer as Untyped } from '../../pkg/dynamo_peer.js';
+import { PeerHost } from '../host/peerhost';
+import type { Link, Wire } from '../links/link';
+import type { Links } from '../links/links';
+import type { PeerClass } from '../peer';
+import { Observer } from './observer';
+import { FAULT_MS } from './protocol';
+
+const Peer = Untyped as unknown as PeerClass;
+const SECRET = '00112233445566778899aabbccddeeff';
+initSync({ module: readFileSync(new URL('../../pkg/dynamo_peer_bg.wasm', import.meta.url)) });
+
+const wireTo = (links: Links, link: () => Link | null): Wire => ({
+  send: (bytes) => queueMicrotask(() => links.message(link() as Link, bytes)),
+  close: () => undefined,
+  queued: () => 0,
+});
+
+async function observed({ allowsFaults = true, secret = SECRET } = {}) {
+  const node = { ring: 'ducks', secret: SECRET, name: 'A' };
+  const options = JSON.stringify({ ...node, found: true, config: { n: 1, r: 1, w: 1 } });
+  let kept = Buffer.alloc(0);
+  const host = await PeerHost.start({
+    ...{ ...node, runtime: 'durable-object', allowsFaults, packets: Peer, targets: [] },
+    make: (journal) => new Peer(options, journal),
+    journal: {
+      load: async () => kept,
+      cut: async (length) => {
+        kept = kept.subarray(0, length);
+      },
+      append: async (bytes, replace) => {
+        kept = Buffer.concat(replace ? [bytes] : [kept, bytes]);
+      },
+    },
+    ...{ connect: vi.fn(), onTrap: vi.fn(), log: vi.fn() },
+  });
+  const [onLink, onRefusal] = [vi.fn(), vi.fn()];
+  const observer = new Observer({ secret, onLink, onRefusal, connect: vi.fn() });
+  const accepted: Link | null = host.links.add(wireTo(observer.links, () => dialled));
+  const wire = wireTo(host.links, () => accepted);
+  const dialled: Link | null = observer.links.add(wire, { address: 'memory', name: 'A' });
+  onTestFinished(async () => {
+    vi.useRealTimers();
+    observer.close();
+    await host.stop();
+  });
+  await expect.poll(() => onLink.mock.calls.length + onRefusal.mock.calls.length).toBe(1);
+  const request = (op: 'put' | 'get') =>
+    observer.call(host.id, 'request', { op, key: 'cart', value: 'milk' });
+  const fault = (args: object) => observer.call(host.id, 'fault', args as never);
+  return { host, onRefusal, request, fault };
+}
+
+test('an observer with another secret is refused with the reason', async () => {
+  const { onRefusal } = await observed({ secret: 'f'.repeat(32) });
+  expect(onRefusal).toHaveBeenCalledWith('memory', 'the secret does not match');
+});
+
+test('without the opt-in, every fault is refused with the reason', async () => {
+  const { host, fault } = await observed({ allowsFaults: false });
+  for (const kind of ['kill', 'lose-disk', 'partition']) {
+    await expect(fault({ kind, sides: [[1], [2]] })).rejects.toThrow('set ALLOW_FAULTS = "true"');
+  }
+  expect(host.isRunning()).toBe(true);
+});
+
+test('a kill keeps the journal, and a lost disk does not', async () => {
+  const { request, fault } = await observed();
+  expect((await request('put')).outcome).toBe('ok');
+  await fault({ kind: 'kill' });
+  expect(await request('get')).toMatchObject({ outcome: 'refused' });
+  await fault({ kind: 'restart' });
+  expect((await request('get')).versions).toMatchObject([{ value: 'milk' }]);
+  await fault({ kind: 'lose-disk' });
+  await fault({ kind: 'restart' });
+  expect(await request('get')).toMatchObject({ outcome: 'ok', versions: [] });
+});
+
+test('a kill ends by itself, and cannot be made to last', async () => {
+  const { host, fault } = await observed();
+  await expect(fault({ kind: 'kill', forMs: 1e9 })).rejects.toThrow('forMs: found 1000000000');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] });
+  await fault({ kind: 'kill' });
+  await vi.advanceTimersByTimeAsync(FAULT_MS - 1);
+  expect(host.isRunning()).toBe(false);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(host.isRunning()).toBe(true);
+});
