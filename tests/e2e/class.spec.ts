@@ -160,13 +160,14 @@ test(
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
     await page.getByRole('button', { name: 'Form a ring' }).click();
     await expect(phone.getByText('This tab is node K1 of')).toBeVisible(soon);
-    await expect(page.getByRole('heading', { name: 'A ring of 2 devices.' })).toBeVisible(soon);
+    await expect(page.getByTestId('caption')).toContainText('A ring of 2 devices.', soon);
     expect(await violations(page)).toEqual([]);
 
     await phone.getByRole('button', { name: 'bread' }).click();
     // Not refused: the shelf waits until the ring has formed.
     await expect(page.getByText('K1 put bread into cart:ann', { exact: true })).toBeVisible(soon);
     // What nobody took from the shelf waits until the teacher looks.
+    await phone.getByText('Send a request…').click();
     await phone.getByLabel('Value', { exact: true }).fill('<b>x</b>');
     await phone.getByRole('button', { name: 'Put', exact: true }).click();
     await expect(page.getByText('K1 put (8 characters) into cart:ann')).toBeVisible(soon);

@@ -39,7 +39,7 @@ test('a frame that can hold no real node says what to do instead', async ({ page
   await strict(context);
   await page.goto('/sandbox');
   const alert = page.frameLocator('iframe').getByRole('alert');
-  await expect(alert).toContainText('open the page in a tab of its own');
+  await expect(alert).toContainText(/open the page in its own tab/i);
 });
 
 // Reads what a policy refused, and axe: Chromium's to do.

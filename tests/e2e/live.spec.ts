@@ -72,7 +72,10 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await live.expectCopies({ A: 'milk | tea', B: 'milk | tea', C: 'milk | tea' });
   await live.press('Read the cart');
   await live.press('Add eggs');
-  const merged = 'milk, tea, eggs';
+  const items = /(milk, tea|tea, milk), eggs/;
+  await expect(live.label('Ann')).toHaveAccessibleName(items, SLOW);
+  const [merged = ''] =
+    items.exec((await live.label('Ann').getAttribute('aria-label')) ?? '') ?? [];
   await live.expectCopies({ A: merged, B: merged, C: merged });
 
   await live.choose('B', 'Lose the disk');

@@ -147,7 +147,8 @@ class Story {
     }
     if (silent[0]) return this.#silence(silent, write);
     const isWrite = step.action && 'put' in step.action.command;
-    const next = isWrite ? write : step.action && this.#button(step.action);
+    const mustMerge = (this.snap.key?.alive.length ?? 0) > 1 && this.#hints().length === 0;
+    const next = isWrite || mustMerge ? write : step.action && this.#button(step.action);
     const action = next ?? (members.length <= SMALL ? this.#addNode() : write);
     return {
       caption: this.#activity(false) || this.#caption(step.caption, replicas, !!isWrite),

@@ -5,6 +5,7 @@ import type { RingLink } from '../../engine/link';
 import type { News } from '../../engine/news';
 import { LocalNodes } from '../../engine/peer/local-nodes';
 import { NodeWorker } from '../../engine/peer/node-worker';
+import { inWords } from '../../engine/peer/refused';
 import { Reports } from '../../engine/peer/reports';
 import { unstartedText } from '../../engine/trap';
 import type { RingClass } from '../../state/classroom';
@@ -80,7 +81,8 @@ export class LiveRing {
       settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
       changed: () => this.update(),
     });
-    this.ready = this.#start().catch((error: Error) => {
+    this.ready = this.#start().catch((thrown: unknown) => {
+      const error = inWords(thrown);
       this.fail(error.message);
       throw error;
     });
