@@ -74,7 +74,12 @@ api! {
         Quorum { need: u32 },
         Acknowledgement { node: u32, stands_in_for: Option<u32> },
         /// The response leaves. `found` is the result of a get.
-        Response { outcome: Outcome, latency_ms: f64, error: Option<String>, found: Option<ReportedCopy> },
+        Response {
+            outcome: Outcome,
+            latency_ms: f64,
+            error: Option<String>,
+            found: Option<ReportedCopy>,
+        },
         Send { message: TracedMessage },
         Receive { message: TracedMessage },
         Change { key: Value, before: Vec<ReportedCopy>, after: Vec<ReportedCopy> },

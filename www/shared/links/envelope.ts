@@ -67,7 +67,7 @@ export const isObserverHello = (bytes: Uint8Array): boolean => bytes[0] === TAGS
 export const observerHello = (observer: number, secret: string): Uint8Array =>
   greeting(TAGS.hello, observer, secret.toLowerCase());
 
-/** Returns the observer's id. Throws unless the hello has this secret; compares in constant time. */
+/** Returns the observer's id. Compares the secret in constant time, and throws if it differs. */
 export function checkObserverHello(bytes: Uint8Array, secret: string): number {
   const id = idIn(bytes, TAGS.hello);
   const expected = observerHello(id, secret);

@@ -341,7 +341,7 @@ test('a report does not join a queue of packets', () => {
   expect(wire.sent).toEqual([bytes(2)]);
 });
 
-test('an observer that has vanished is disconnected, and the number of observers is limited', () => {
+test('a vanished observer is disconnected, and the number of observers is limited', () => {
   const all = Array.from({ length: OBSERVERS_MAX + 1 }, (_, id) => observing(id));
   expect([all[0]?.wire.closed, links.view().observers]).toEqual([CLOSE.superseded, OBSERVERS_MAX]);
   vi.advanceTimersByTime(29_000);

@@ -30,7 +30,7 @@ export interface AgentOptions {
   name: string;
   secret: string;
   runtime: Runtime;
-  /** Whether observers on other machines may inject faults. Those of the same browser always may. */
+  /** Whether remote observers may inject faults. Those of the same browser always may. */
   allowsFaults: boolean;
   siblingPaths?: string[];
 }

@@ -93,5 +93,5 @@ export function addressOf(env: Env, name: string): string {
 export const socketPath = (env: Env, name: string): string =>
   `/nodes/${name}/rings/${env.RING}/socket`;
 
-/** The header in which the gateway names the nodes that may serve instead of a removed or killed one. */
+/** The gateway's header that names the nodes that may serve for a removed or killed one. */
 export const ALTERNATIVES = 'X-Dynamo-Alternatives';

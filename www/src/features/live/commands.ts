@@ -27,7 +27,7 @@ export class Commands {
     this.#ring = ring;
   }
 
-  /** Runs an entry of a scenario's script. Returns the name of a request, without waiting for it. */
+  /** Runs a scenario command. Returns the name of a request, without waiting for it. */
   async run(entry: object, client = PAGE_CLIENT): Promise<string> {
     const [[verb, form] = ['nothing', {}]] = Object.entries(entry);
     const { node = '', disk, from = [], to = [] } = form ?? {};

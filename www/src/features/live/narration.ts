@@ -176,7 +176,7 @@ class Story {
     if (!this.#mustRead()) return this.#staleness(replicas) || usual;
     const siblings = this.snap.key?.alive.length ?? 0;
     return siblings > 1
-      ? `Ann’s cart has ${siblings} concurrent versions. She reads them, and her next write merges them.`
+      ? `Ann’s cart has ${siblings} concurrent versions. She reads them, then merges them.`
       : 'The replicas store a cart that Ann has not seen. She reads it before she adds to it.';
   }
 

@@ -157,11 +157,12 @@ export class LivePage {
   #failure(): TemplateResult {
     const { link, failure } = this.ring;
     const another = () => link && location.assign(writeLink(link));
+    const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
     const retry = () => (this.#isReplaced ? location.assign('?live') : this.#reopen());
     return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
       <p>${failure}</p>
       <div class="acts2"><button class="go" @click=${retry}>Try again</button>
-        ${link?.as ? html`<button class="btn" @click=${another}>Join as another node</button>` : nothing}
+        ${link?.as ? join : nothing}
       </div></div>`;
   }
 

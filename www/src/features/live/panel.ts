@@ -49,7 +49,7 @@ export class Panel {
     const needsPermission = LOCAL_HOST.test(via) && location.protocol === 'https:';
     return html`<p class="note">If this lasts, check that the node is running, and that it allows
       pages from ${location.origin}.
-      ${needsPermission ? 'If the browser asks for access to your local network, allow it.' : ''}</p>`;
+      ${needsPermission ? 'If the browser asks for local network access, allow it.' : ''}</p>`;
   }
 
   #tag(member: Member): TemplateResult {

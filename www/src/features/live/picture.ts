@@ -39,7 +39,7 @@ const PENDING_MS = 6_000;
 /** How much of its way a lost message travels. */
 const LOST_AT = 0.8;
 
-/** Joins neighbouring partitions of one owner. A node with a single range then stands at its end. */
+/** Joins neighbouring partitions of one owner. A node with one range then stands at its end. */
 export function rangesOf({
   owners,
   ends,

@@ -13,7 +13,8 @@ function resultOf({ kind, key, via, outcome, error, versions }: OpView): string 
   if (kind !== 'get') return `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
   const values = versions.map(({ value }) => valueText(value)).join(' | ');
   if (versions.length === 0) return `${key} was not found.`;
-  return `${key} has ${versions.length > 1 ? count(versions.length, 'sibling') : 'the value'}: ${values}`;
+  const what = versions.length > 1 ? count(versions.length, 'sibling') : 'the value';
+  return `${key} has ${what}: ${values}`;
 }
 
 export class RequestForm {
