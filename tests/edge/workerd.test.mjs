@@ -100,7 +100,16 @@ test('an object’s journal is written anew when it has grown, and outlives it',
 test('the runtime is killed under load, and starts again with all it acknowledged', async (t) => {
   const data = folder(t);
   const port = await freePort();
-  const args = [inRoot('tools/run.mjs'), 'edge', '--port', String(port), '--data', data];
+  const args = [
+    inRoot('tools/run.mjs'),
+    'edge',
+    '--nodes',
+    '3',
+    '--port',
+    String(port),
+    '--data',
+    data,
+  ];
   const url = `http://127.0.0.1:${port}`;
   const begin = async () => {
     const runtime = new Program(t, process.execPath, args);
