@@ -5,6 +5,7 @@ use dynamo_playground::host::{BadStart, Founding, Host, ScanError, ScanQuery, jo
 use dynamo_playground::protocol::message::Replication;
 
 use crate::loopback::{Loopback, start, start_with};
+use crate::restore::{run_until_refilling, wipe};
 
 #[test]
 fn a_journal_stores_n_r_and_w_and_refuses_another_n_or_partitioning() {
@@ -137,4 +138,25 @@ fn a_scan_fails_if_it_may_be_incomplete() {
     assert_eq!(scan(&mut ring, 100, true), Ok(keys));
     ring.kill(1);
     assert!(matches!(scan(&mut ring, 100, true), Err(ScanError::NoReplica(_))));
+}
+
+#[test]
+fn a_scan_fails_while_members_have_different_views() {
+    let mut ring = Loopback::configured(&["A", "B", "C"], r#"{ "n": 2 }"#);
+    let (keys, c, now) = (ring.fill(30), ring.host(2).id(), ring.clock());
+    ring.host(0).leave(now, c);
+    assert_eq!(scan(&mut ring, 100, false), Err(ScanError::Rebalancing));
+    ring.run(15_000);
+    assert_eq!(scan(&mut ring, 100, false), Ok(keys));
+}
+
+#[test]
+fn a_scan_does_not_count_a_refilling_member_as_a_replica() {
+    let mut ring = Loopback::configured(&["A", "B", "C"], r#"{ "n": 2 }"#);
+    let c = ring.host(2).id();
+    ring.kill(2);
+    wipe(&mut ring, 1);
+    run_until_refilling(&mut ring, 1);
+    ring.run(15_000);
+    assert_eq!(scan(&mut ring, 100, true), Err(ScanError::NoReplica(vec![c])));
 }

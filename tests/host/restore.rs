@@ -78,13 +78,13 @@ fn siblings_of_256_incarnations_can_be_merged() {
     assert_eq!(ring.values(0, "k"), Some(vec!["all".into()]));
 }
 
-fn wipe(ring: &mut Loopback, at: usize) {
+pub fn wipe(ring: &mut Loopback, at: usize) {
     ring.kill(at);
     ring.journal(at).clear();
     ring.open(at);
 }
 
-fn run_until_refilling(ring: &mut Loopback, at: usize) {
+pub fn run_until_refilling(ring: &mut Loopback, at: usize) {
     let has_noticed = |_| {
         ring.run(1);
         ring.host(at).view().is_refilling()
@@ -145,4 +145,22 @@ fn a_key_that_no_replica_has_is_not_found_during_a_refill() {
     wipe(&mut ring, 1);
     run_until_refilling(&mut ring, 1);
     assert_eq!(ring.values(1, "missing"), Some(vec![]));
+}
+
+#[test]
+fn a_stale_tombstone_and_a_refilling_replica_do_not_hide_a_newer_value() {
+    let mut ring = Loopback::configured(&ABC, FEW_PARTITIONS);
+    let context = ring.store(0, "k", "old", Clock::default());
+    ring.delete(0, "k", context);
+    ring.run(50);
+    ring.kill(0);
+    ring.update(1, "k", "new");
+    ring.kill(2);
+    wipe(&mut ring, 1);
+    ring.open(0);
+    run_until_refilling(&mut ring, 1);
+    assert_eq!([ring.values(0, "k"), ring.values(1, "k")], [None, None], "the reads fail");
+    ring.open(2);
+    ring.run(10_000);
+    assert_eq!(ring.values(1, "k"), Some(vec!["new".into()]));
 }

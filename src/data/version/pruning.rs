@@ -116,6 +116,16 @@ mod tests {
     }
 
     #[test]
+    fn long_clocks_that_contain_each_others_dots_are_concurrent() {
+        // A restored node without `safe_recovery` issues one dot twice, with different contexts.
+        let base = history(100, |_| 0).remove(99);
+        let twin = |other| write(0, 101, &[base.clone(), write(other, 1, &[])]);
+        let (one, other) = (twin(1), twin(2));
+        assert!(one.clock.descends_by_dot(&other) && other.clock.descends_by_dot(&one));
+        assert_eq!(Versioning::Dotted.compare(&one, &other), Causality::Concurrent);
+    }
+
+    #[test]
     fn current_actors_are_dropped_only_from_a_full_clock() {
         let all = history(260, |epoch| epoch);
         assert!(all[255].clock.covers(&all[0].clock));
