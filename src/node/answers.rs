@@ -12,6 +12,7 @@ use crate::data::version::{Record, Siblings};
 use crate::data::view::View;
 use crate::node::Node;
 use crate::node::client::{Errand, refuse};
+use crate::node::pending::began_with_pending;
 use crate::node::stamp::highest_counter;
 use crate::protocol::config::FORWARD_HOPS_MAX;
 use crate::protocol::coordinator::quorum::replacement;
@@ -226,6 +227,9 @@ impl Node {
             Kind::Forward(_) => None,
         };
         let Some(refused) = refused else { return };
+        if began_with_pending(running) {
+            return self.on_pending_outdated(now, sequence, refused, out);
+        }
         let place = running.homes.iter().position(|&home| home == Some(from));
         let next = place.and_then(|at| Some((at, mine.places(running.partition).get(at)?.node?)));
         let is_asked = |node| match &running.kind {
@@ -244,7 +248,7 @@ impl Node {
     }
 
     /// Asks the next node in place of one that failed.
-    fn ask_instead(
+    pub(super) fn ask_instead(
         &mut self,
         now: Instant,
         sequence: u32,
@@ -264,17 +268,19 @@ impl Node {
         if next.node == self.id {
             return self.take_over(now, sequence, next, out);
         }
-        let key = running.key.clone();
+        let (key, partition) = (running.key.clone(), running.partition);
+        let stands_in_for = self.asked_as(partition, &next);
+        let Some(running) = self.requests.get_mut(sequence) else { return };
         let message = match &mut running.kind {
             Kind::Put(op) => {
                 op.tally.ask(next);
-                let (siblings, stands_in_for) = (op.record.clone(), next.stands_in_for);
+                let siblings = op.record.clone();
                 let is_durable = op.durable == Some(next.node);
                 Message::Store { request, key, siblings, stands_in_for, is_durable }
             }
             Kind::Get(op) => {
                 op.tally.ask(next);
-                Message::Fetch { request, key, stands_in_for: next.stands_in_for }
+                Message::Fetch { request, key, stands_in_for }
             }
             Kind::Forward(forwarding) => {
                 forwarding.tried.push(next.node);

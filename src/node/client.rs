@@ -84,10 +84,13 @@ impl Node {
         }
         let partition = self.ring().partition_of(put.key.position());
         let rule = self.config.quorum;
-        let replicas = self.first_healthy(partition, rule.puts_to_stand_ins());
+        let mut replicas = self.first_healthy(partition, rule.puts_to_stand_ins());
         let reached = countable(rule, &replicas);
         if reached < need {
-            return refuse(origin, FailureReason::TooFewHealthy, need, reached, out);
+            let Some(enough) = self.with_pending(partition, need) else {
+                return refuse(origin, FailureReason::TooFewHealthy, need, reached, out);
+            };
+            replicas = enough;
         }
         let may_coordinate = replicas.iter().any(|replica| replica.node == self.id);
         let is_last = !self.config.forward_puts || errand.hops >= FORWARD_HOPS_MAX;
@@ -157,7 +160,9 @@ impl Node {
             return refuse(origin, FailureReason::Overloaded, need, 0, out);
         };
         let fewer = u32::from(need > 1 && is_planted(Fault::WriteQuorumShort));
-        let tally = Tally::new((need - fewer) as usize, self.config.quorum, replicas);
+        let partition = self.ring().partition_of(put.key.position());
+        let rule = self.rule_for(partition, replicas);
+        let tally = Tally::new((need - fewer) as usize, rule, replicas);
         let durable = self.durable_of(replicas);
         let op = PutOp::new(tally, version, record, durable);
         let record = op.record.clone();
@@ -172,7 +177,6 @@ impl Node {
         if own.is_some() {
             self.keep_lost_counter(&put.key, op.version.dot, out);
         }
-        let partition = self.ring().partition_of(put.key.position());
         let running = Running {
             origin,
             key: put.key.clone(),
@@ -192,7 +196,7 @@ impl Node {
                     request,
                     key: put.key.clone(),
                     siblings: record.clone(),
-                    stands_in_for: replica.stands_in_for,
+                    stands_in_for: self.asked_as(partition, replica),
                     is_durable: durable == Some(replica.node),
                 },
             );
@@ -230,30 +234,46 @@ impl Node {
     ) {
         let origin = Origin::Client { client, request };
         let need = r.unwrap_or(self.config.r as u32);
+        self.coordinate_get(now, (origin, now + self.config.request_timeout), key, need, out);
+    }
+
+    #[inline]
+    pub(super) fn coordinate_get(
+        &mut self,
+        now: Instant,
+        (origin, deadline): (Origin, Instant),
+        key: Key,
+        need: u32,
+        out: &mut Outbox,
+    ) {
         if let Some(reason) = self.refusal(&key, 0, need) {
             return refuse(origin, reason, need, 0, out);
         }
         let partition = self.ring().partition_of(key.position());
         let rule = self.config.quorum;
-        let replicas = self.first_healthy(partition, rule.counts_stand_ins());
+        let mut replicas = self.first_healthy(partition, rule.counts_stand_ins());
         let reached = countable(rule, &replicas);
         if reached < need {
-            return refuse(origin, FailureReason::TooFewHealthy, need, reached, out);
+            let Some(enough) = self.with_pending(partition, need) else {
+                return refuse(origin, FailureReason::TooFewHealthy, need, reached, out);
+            };
+            replicas = enough;
         }
         let fewer = u32::from(need > 1 && is_planted(Fault::ReadQuorumShort));
+        let rule = self.rule_for(partition, &replicas);
         let op = GetOp::new(Tally::new((need - fewer) as usize, rule, &replicas));
         let running = Running {
             origin,
             key: key.clone(),
             partition,
             homes: self.places(partition),
-            deadline: now + self.config.request_timeout,
+            deadline,
             kind: Kind::Get(op),
         };
         let sequence = self.begin(now, running, need, &replicas, out);
         let request = self.request_id(sequence);
         for replica in replicas.iter().filter(|replica| replica.node != self.id) {
-            let (key, stands_in_for) = (key.clone(), replica.stands_in_for);
+            let (key, stands_in_for) = (key.clone(), self.asked_as(partition, replica));
             out.send(replica.node, Message::Fetch { request, key, stands_in_for });
         }
         if replicas.iter().any(|replica| replica.node == self.id) {

@@ -102,10 +102,11 @@ impl Node {
         stands_in_for: Option<NodeId>,
         out: &mut Outbox,
     ) {
-        let is_replica = stands_in_for.is_none();
+        let is_replica = stands_in_for.is_none_or(|absent| absent == self.id);
         // A node that knows no other member is asked as a replica only if it has lost its storage.
         let is_wiped = self.config.safe_recovery && self.knows_no_others();
-        if is_replica && !is_wiped && !self.is_home_of(key) {
+        let may_answer = || self.is_home_of(key) || self.serves_as_pending(key, stands_in_for);
+        if is_replica && !is_wiped && !may_answer() {
             return self.say_not_home(from, request, out);
         }
         let message = match self.told(key) {

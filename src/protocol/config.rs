@@ -36,7 +36,7 @@ pub struct Config {
     pub forward_puts: bool,
     /// Whether a node allows for storage that is an old copy or has been lost. It then never reuses
     /// a counter after a restart (D23), and does not count toward "not found" while it refills
-    /// (D30).
+    /// (D30). Pending replicas complete the quorums of a ring that grows from one node (D31).
     pub safe_recovery: bool,
     pub failure_detection: FailureDetection,
     /// How often a node gossips with one random member, and probes its suspects. (§4.8.1: 1 s)

@@ -32,6 +32,8 @@ pub struct Loopback {
     in_flight: VecDeque<(Instant, NodeId, Vec<u8>)>,
     now: Instant,
     rng: Rng,
+    /// The longest time that a frame takes.
+    pub latency_max: Span,
 }
 
 /// A node of the ring `demo`.
@@ -104,6 +106,7 @@ impl Loopback {
             in_flight: VecDeque::new(),
             now: Instant::from_ms_f64(1.0),
             rng: Rng::from_u64(seed),
+            latency_max: Span::from_ms(6),
         };
         (0..ring.places.len()).for_each(|at| ring.open(at));
         ring
@@ -263,7 +266,7 @@ impl Loopback {
                 place.replies.insert(reply.request, (*reply.reply).clone());
             }
             for (to, frame) in leaving.frames {
-                let taken = self.rng.span(Span::from_ms(1), Span::from_ms(6));
+                let taken = self.rng.span(Span::from_ms(1), self.latency_max);
                 self.in_flight.push_back((self.now + taken, to, frame));
             }
         }

@@ -3,6 +3,7 @@
 
 mod damage;
 mod deletes;
+mod growth;
 mod kept;
 mod loopback;
 mod operations;

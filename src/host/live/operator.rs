@@ -13,10 +13,12 @@ impl Host {
     /// serve every key if this is at least R and W.
     pub fn reachable_replicas(&self) -> usize {
         let (node, rule) = (self.view(), self.start.config.quorum);
+        let need = self.start.config.r.max(self.start.config.w);
         let reachable = |partition| {
             let is_down = |other| node.is_suspected(other);
             let replicas = first_healthy(node.ring(), partition, rule.counts_stand_ins(), is_down);
-            countable(rule, &replicas) as usize
+            let count = countable(rule, &replicas) as usize;
+            if count < need && node.has_pending_quorum(partition, need) { need } else { count }
         };
         node.ring().partitions().map(reachable).min().unwrap_or(0)
     }
