@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
-use crate::base::time::Instant;
+use crate::base::time::{Instant, WallTime};
 use crate::data::version::{Clock, Context, Version, Versioning};
 use crate::data::view::View;
 use crate::node::Node;
 use crate::protocol::antientropy::Here;
 use crate::protocol::config::Config;
 use crate::protocol::coordinator::table::{Kind, Running};
-use crate::protocol::message::{Message, Notice, Outbox, Write};
+use crate::protocol::message::{Asks, Message, Notice, Outbox, Write};
 
 impl Node {
     /// Moves all counters past the wall clock in microseconds, which no earlier incarnation has
@@ -35,6 +35,7 @@ impl Node {
     /// A node that starts on empty storage without a node to join founds a ring, and owns every
     /// partition of it. Merged into the real ring, that view would take partitions from the nodes
     /// that hold their data. So members ignore it, and the founder replaces it with theirs.
+    /// The same holds for several nodes that found a ring together.
     pub(super) fn reconcile_founding(
         &mut self,
         now: Instant,
@@ -44,6 +45,18 @@ impl Node {
         let (mine, ring) = (self.membership.view(), theirs.ring());
         if theirs.sole_founder().is_some() {
             return mine.ring().is_known();
+        }
+        if is_initial(theirs) && first_change(mine).is_some() && mine.sole_founder().is_none() {
+            return mine.ring().is_known();
+        }
+        if self.has_founded_again(theirs) {
+            self.begin_refill(out);
+            self.adopt(now, theirs.clone(), out);
+            // The other founders have lost their storage too, and must know before the next read.
+            for member in theirs.joined().filter(|member| member.node != self.id) {
+                out.send(member.node, Message::View { view: theirs.clone(), asks: Asks::Nothing });
+            }
+            return true;
         }
         let is_listed = theirs.member(self.id).is_some() && ring.is_known();
         if !self.knows_no_others() || !is_listed || !mine.is_alike(theirs) {
@@ -58,6 +71,17 @@ impl Node {
             self.adopt(now, theirs.clone(), out);
         }
         is_founder
+    }
+
+    /// Returns whether this node and its co-founders have founded, on empty storage, a ring that
+    /// existed already: its membership changed before this node started.
+    fn has_founded_again(&self, theirs: &View) -> bool {
+        let mine = self.membership.view();
+        self.is_reborn
+            && is_initial(mine)
+            && mine.is_alike(theirs)
+            && theirs.ring().is_known()
+            && first_change(theirs).is_some_and(|at| at < self.started_at)
     }
 
     /// Starts to fetch this node's data from all other replicas.
@@ -163,6 +187,17 @@ impl Node {
             self.count_fetched(now, sequence, node, None, out);
         }
     }
+}
+
+/// Returns the time of the earliest join or leave. Founding members have the time zero.
+fn first_change(view: &View) -> Option<WallTime> {
+    let changes = view.entries().members.iter().flat_map(|member| &member.changes);
+    changes.map(|change| change.at).filter(|&at| at != WallTime(0)).min()
+}
+
+/// Returns whether this is the view in which several nodes founded a ring together.
+fn is_initial(view: &View) -> bool {
+    view.ring().is_known() && first_change(view).is_none()
 }
 
 /// Bounds the context that a client gets with the versions `shown`.
