@@ -13,6 +13,8 @@ api! {
         /// Sorted by name. Includes the nodes that were removed.
         pub members: Vec<MemberStatus>,
         pub moving_partitions: usize,
+        /// The nodes that moving partitions wait for: those that are down, or else the receivers.
+        pub waiting_for: Vec<String>,
         /// The reporting node. The remaining fields describe it.
         pub node: String,
         pub membership: Membership,

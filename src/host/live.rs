@@ -4,6 +4,8 @@
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod observer;
 mod operator;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod removal;
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -28,6 +30,7 @@ use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Newcomer, Notice, Op, Outbox, Recovered,
     Replication, Reply, Write,
 };
+use crate::wire::removal::RemovalMessage;
 use crate::wire::scan::ScanMessage;
 use crate::wire::{self, DecodeError, Frame, Hello, RingId, Secret};
 
@@ -54,6 +57,7 @@ pub struct Host {
     counts: Counts,
     actors: ActorNumbers,
     scans: Scans,
+    removals: removal::Removals,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
 }
@@ -171,6 +175,7 @@ impl Host {
             counts: Counts::default(),
             actors,
             scans: Scans::new(seed as u32),
+            removals: removal::Removals::new(seed as u32),
             trace: None,
             start,
         };
@@ -244,6 +249,11 @@ impl Host {
             } else if let Some(scan) = ScanMessage::decode(body) {
                 match scan {
                     Ok(message) => self.on_scan_message(header.from, message),
+                    Err(_) => self.counts.mangled += 1,
+                }
+            } else if let Some(removal) = RemovalMessage::decode(body) {
+                match removal {
+                    Ok(message) => self.on_removal_message(now, header.from, message),
                     Err(_) => self.counts.mangled += 1,
                 }
             } else {

@@ -21,11 +21,14 @@ mod keeping;
 mod live;
 mod scan;
 mod start;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod trace;
 
 pub use crate::wire::journal;
 pub use commit::{Append, Leaving, packed};
+pub(crate) use live::removal::RemovalError;
 pub use live::{Counts, Host, Refused};
 pub use scan::{PAGE_KEYS_MAX, Page, ScanError, ScanQuery};
 pub use start::{BadStart, Founding, Start};

@@ -1,9 +1,11 @@
 //! Describes a real node's status and scans for its operator.
 
+use std::collections::BTreeSet;
+
 use crate::api::{self, Bytes, Membership};
 use crate::base::id::NodeId;
 use crate::data::view::{Member, Status};
-use crate::host::{Page, ScanError};
+use crate::host::{Page, RemovalError, ScanError};
 use crate::inspect::peer::PeerView;
 use crate::sim::words::Names;
 
@@ -27,6 +29,7 @@ impl PeerView<'_> {
             versioning: config.versioning.to_string(),
             members,
             moving_partitions: moving.count(),
+            waiting_for: self.waiting_for(),
             node: start.name.clone(),
             membership,
             keys: node.store().len(),
@@ -34,6 +37,41 @@ impl PeerView<'_> {
             is_refilling: node.is_refilling(),
             reachable_replicas,
             problem: self.problem(membership, reachable_replicas),
+        }
+    }
+
+    fn waiting_for(&self) -> Vec<String> {
+        let node = self.host.view();
+        let (view, ring) = (node.membership(), node.ring());
+        let is_down = |other: &NodeId| *other != self.host.id() && node.is_suspected(*other);
+        let (mut senders, mut receivers) = (BTreeSet::new(), BTreeSet::new());
+        for partition in ring.partitions().filter(|&p| ring.homes(p) != ring.targets(p)) {
+            let (homes, targets) = (ring.homes(partition), ring.targets(partition));
+            receivers.extend(targets.iter().filter(|target| !homes.contains(target)).copied());
+            // Any replica can send in place of a removed node, but not in place of a member.
+            let is_needed = |home: &NodeId| !targets.contains(home) || homes.iter().all(is_down);
+            senders.extend(homes.iter().copied().filter(|h| view.has_joined(*h) && is_needed(h)));
+        }
+        let down: Vec<NodeId> = senders.union(&receivers).copied().filter(is_down).collect();
+        let mut names = self.names(&if down.is_empty() { Vec::from_iter(receivers) } else { down });
+        names.sort();
+        names
+    }
+
+    /// Says why a member was not removed, and what to do.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn removal_error(&self, error: RemovalError) -> String {
+        let (r, w) = (self.config().r, self.config().w);
+        match error {
+            RemovalError::BelowQuorum => format!(
+                "too few nodes would remain for R = {r} and W = {w}. Add a node first, or force the \
+                 removal"
+            ),
+            RemovalError::WaitsFor(node) => {
+                format!("{} has not finished another removal; try again", self.name(node))
+            }
+            RemovalError::NotAMember => self.scan_error(&ScanError::NotAMember),
+            RemovalError::Busy => "the node is running too many removals; try again".into(),
         }
     }
 

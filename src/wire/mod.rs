@@ -18,6 +18,7 @@ mod frame;
 mod hello;
 pub mod journal;
 mod names;
+pub(crate) mod removal;
 pub mod scan;
 #[cfg(test)]
 mod vectors;

@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use super::Peer;
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::host::ScanQuery;
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -27,6 +28,20 @@ impl Peer {
         let query = ScanQuery { after: after.as_deref().map(Key::new), limit, allow_down };
         let id = self.host.scan(clock::now(), query);
         id.map_err(|error| said(PeerView::new(&self.host).scan_error(&error)))
+    }
+
+    /// Begins to remove a member, provided that R and W members remain after all concurrent
+    /// removals. `nextRemoval` delivers the results in the order of the calls.
+    pub fn remove(&mut self, node: u32) -> Result<(), JsError> {
+        let begun = self.host.remove(clock::now(), NodeId(node));
+        begun.map_err(|error| said(PeerView::new(&self.host).removal_error(error)))
+    }
+
+    /// Returns the result of a removal that has been decided: why it was refused, or an empty text.
+    #[wasm_bindgen(js_name = nextRemoval)]
+    pub fn next_removal(&mut self) -> Option<String> {
+        let refusal = self.host.next_removal(clock::now())?.err();
+        Some(refusal.map_or(String::new(), |error| PeerView::new(&self.host).removal_error(error)))
     }
 
     /// Returns the result of a scan that has finished.

@@ -1,0 +1,99 @@
+//! Rings of hosts, for the operations that the crate does not export. Disks are instantaneous.
+
+mod founding;
+mod removal;
+
+use std::rc::Rc;
+
+use super::{Founding, Host, RemovalError, Start};
+use crate::base::id::NodeId;
+use crate::base::rng::Rng;
+use crate::base::time::{Instant, Now, Span, WallTime};
+use crate::data::partitioning::Partitioning;
+use crate::protocol::config::Config;
+use crate::protocol::message::Reply;
+use crate::wire::{self, Secret};
+
+struct Ring {
+    /// `None` while a node is down.
+    hosts: Vec<Option<Host>>,
+    in_flight: Vec<(Instant, NodeId, Vec<u8>)>,
+    replies: Vec<Reply>,
+    removals: Vec<Result<(), RemovalError>>,
+    now: Instant,
+    rng: Rng,
+}
+
+const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
+
+fn id(at: usize) -> NodeId {
+    wire::node_id("demo", NAMES[at])
+}
+
+impl Ring {
+    /// Returns a ring that the first `count` nodes have founded together.
+    fn founded(count: usize, seed: u64) -> Ring {
+        let mut ring = Ring {
+            hosts: NAMES.iter().map(|_| None).collect(),
+            in_flight: Vec::new(),
+            replies: Vec::new(),
+            removals: Vec::new(),
+            now: Instant::from_ms_f64(1.0),
+            rng: Rng::from_u64(seed),
+        };
+        (0..count).for_each(|at| ring.start(at, Founding::Found, count));
+        ring
+    }
+
+    /// Starts a node on empty storage.
+    fn start(&mut self, at: usize, founding: Founding, founders: usize) {
+        let start = Start {
+            ring: "demo".into(),
+            secret: Secret::from_hex(&"0f".repeat(16)).expect("32 hex digits"),
+            name: NAMES[at].into(),
+            address: String::new(),
+            config: Rc::new(Config { safe_recovery: true, ..Config::default() }),
+            partitioning: Partitioning::Equal { partitions: 16 },
+            founding,
+            kept_bytes_max: 1 << 20,
+        };
+        let founders: Vec<String> = NAMES[..founders].iter().map(|&name| name.into()).collect();
+        let host =
+            Host::open_with_founders(start, &[], self.clock(), self.rng.next_u64(), &founders);
+        self.hosts[at] = Some(host.expect("the options are valid"));
+    }
+
+    fn clock(&self) -> Now {
+        Now { monotonic: self.now, wall: WallTime(self.now.0 as i64) }
+    }
+
+    fn host(&mut self, at: usize) -> &mut Host {
+        self.hosts[at].as_mut().expect("the node is up")
+    }
+
+    fn run(&mut self, ms: u64) {
+        for _ in 0..ms {
+            self.now += Span::from_ms(1);
+            let now = self.clock();
+            for host in self.hosts.iter_mut().flatten() {
+                let is_due = |(at, to, _): &mut (Instant, NodeId, _)| {
+                    *at <= now.monotonic && *to == host.id()
+                };
+                let due: Vec<_> = self.in_flight.extract_if(.., is_due).collect();
+                due.iter().for_each(|(.., frame)| host.receive(now, frame));
+                host.wake(now);
+                self.removals.extend(std::iter::from_fn(|| host.next_removal(now)));
+                while let Some(append) = host.next_append() {
+                    host.durable(append.batch);
+                }
+                let leaving = host.take_ready();
+                self.replies.extend(leaving.replies.iter().map(|reply| (*reply.reply).clone()));
+                for (to, frame) in leaving.frames {
+                    let delay = self.rng.span(Span::from_ms(1), Span::from_ms(10));
+                    self.in_flight.push((self.now + delay, to, frame));
+                }
+            }
+            self.in_flight.retain(|&(at, ..)| at > now.monotonic);
+        }
+    }
+}

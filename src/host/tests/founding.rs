@@ -1,0 +1,73 @@
+//! Nodes that found a ring together, and do so again after they have all lost their storage.
+
+use super::*;
+use crate::base::blob::Key;
+use crate::data::version::{Clock, Content};
+use crate::protocol::message::{Op, Put};
+
+fn join(ring: &mut Ring, at: usize) {
+    ring.start(at, Founding::Wait, 0);
+    let now = ring.clock();
+    ring.host(at).join(now, id(0));
+}
+
+fn keys() -> impl Iterator<Item = Key> {
+    (0..30u8).map(|n| Key::new(&[n]))
+}
+
+#[test]
+fn wiped_founders_refill_as_soon_as_one_of_them_hears_from_the_old_ring() {
+    for was_founded_together in [true, false] {
+        let mut ring = Ring::founded(if was_founded_together { 3 } else { 1 }, 1);
+        let first = if was_founded_together { 3 } else { 1 };
+        (first..4).for_each(|at| join(&mut ring, at));
+        ring.run(4_000);
+        let now = ring.clock();
+        ring.host(0).leave(now, id(2));
+        ring.run(4_000);
+        for key in keys() {
+            let (content, context) = (Content::default().into(), Clock::default());
+            let put = Put { key, content, context, reader: None, w: Some(3) };
+            let now = ring.clock();
+            ring.host(0).request(now, Op::Put(Rc::new(put)));
+        }
+        ring.run(100);
+        let survivor = ring.hosts[3].take();
+        (0..3).for_each(|at| ring.start(at, Founding::Found, 3));
+        // By now their heartbeats are higher than those that the survivor remembers.
+        ring.run(12_000);
+        ring.hosts[3] = survivor;
+        let view = ring.host(3).view().membership().clone();
+        let is_noticed = |_| {
+            ring.run(1);
+            (0..3).any(|at| ring.host(at).view().membership().has_joined(id(3)))
+        };
+        assert!((0..5_000).any(is_noticed));
+        ring.run(15);
+        ring.replies.clear();
+        for (at, key) in (0..2).flat_map(|at| keys().map(move |key| (at, key))) {
+            let now = ring.clock();
+            ring.host(at).request(now, Op::Get { key, r: None });
+        }
+        ring.run(10_000);
+        let is_found = |reply: &&Reply| matches!(reply, Reply::Got { siblings: Some(_), .. });
+        assert_eq!(ring.replies.iter().filter(is_found).count(), 60);
+        for at in [0, 1, 3] {
+            let node = ring.host(at).view();
+            assert_eq!((node.store().len(), node.is_refilling()), (30, false));
+            assert_eq!(node.membership(), &view);
+        }
+    }
+}
+
+#[test]
+fn founders_do_not_refill_when_a_node_joins_their_new_ring() {
+    let mut ring = Ring::founded(3, 1);
+    ring.run(10);
+    join(&mut ring, 3);
+    for _ in 0..4_000 {
+        ring.run(1);
+        assert!((0..3).all(|at| !ring.host(at).view().is_refilling()));
+    }
+    assert!((0..3).all(|at| ring.host(at).view().members().len() == 4));
+}

@@ -1,0 +1,67 @@
+//! Removals that operators request at the same time.
+
+use super::*;
+
+fn remove(ring: &mut Ring, via: usize, node: usize) {
+    let now = ring.clock();
+    ring.host(via).remove(now, id(node)).expect("the removal begins");
+}
+
+/// Returns the node that goes first, and the node that goes last.
+fn by_priority(count: usize) -> (usize, usize) {
+    let mut all: Vec<usize> = (0..count).collect();
+    all.sort_by_key(|&at| id(at));
+    (all[0], all[count - 1])
+}
+
+#[test]
+fn concurrent_removals_through_any_nodes_leave_exactly_a_quorum() {
+    for seed in 0..100 {
+        let mut ring = Ring::founded(5, seed);
+        let mut begun = 0;
+        for node in 0..5 {
+            let (via, now) = (ring.rng.index(5), ring.clock());
+            begun += usize::from(ring.host(via).remove(now, id(node)).is_ok());
+            let pause = ring.rng.index(if seed % 2 == 0 { 2 } else { 15 });
+            ring.run(pause as u64);
+        }
+        ring.run(300);
+        let removed = ring.removals.iter().filter(|result| result.is_ok()).count();
+        assert_eq!(ring.removals.len(), begun, "seed {seed}: none waits for a timeout");
+        let is_sent_on = begun < 5 || ring.removals.contains(&Err(RemovalError::NotAMember));
+        assert!(removed == 3 || removed < 3 && is_sent_on, "seed {seed}: {:?}", ring.removals);
+    }
+}
+
+#[test]
+fn a_dead_node_is_removed_before_it_is_suspected() {
+    let mut ring = Ring::founded(3, 1);
+    ring.hosts[2] = None;
+    remove(&mut ring, 0, 2);
+    remove(&mut ring, 0, 2);
+    remove(&mut ring, 0, 1);
+    ring.run(2_900);
+    assert_eq!(ring.removals, []);
+    ring.run(200);
+    assert_eq!(ring.removals, [Ok(()), Ok(()), Err(RemovalError::BelowQuorum)]);
+}
+
+#[test]
+fn a_removal_names_the_host_that_went_first_and_never_finished() {
+    let (mut ring, (first, last)) = (Ring::founded(3, 1), by_priority(3));
+    ring.hosts[3 - first - last] = None;
+    remove(&mut ring, first, last);
+    remove(&mut ring, last, first);
+    ring.run(100);
+    ring.hosts[first] = None;
+    ring.run(10_000);
+    assert_eq!(ring.removals, [Err(RemovalError::WaitsFor(id(first)))]);
+}
+
+#[test]
+fn a_host_limits_its_removals() {
+    let mut ring = Ring::founded(3, 1);
+    (0..16).for_each(|_| remove(&mut ring, 0, 2));
+    let now = ring.clock();
+    assert_eq!(ring.host(0).remove(now, id(2)), Err(RemovalError::Busy));
+}

@@ -1,0 +1,42 @@
+//! The messages with which hosts take turns to remove members. Nodes never see them.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::id::NodeId;
+use crate::data::view::View;
+use crate::wire::{DecodeError, RingId, TooLong, body, frame};
+
+/// The first byte of a removal frame's body. No node message or scan message begins with it.
+const TAG: u8 = 0x7e;
+
+/// A request for permission to remove members, or a response to it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum RemovalMessage {
+    Request {
+        round: u32,
+    },
+    /// The sender goes first, and will grant the request afterwards.
+    Defer {
+        round: u32,
+    },
+    /// The view includes every removal that the sender has decided.
+    Grant {
+        round: u32,
+        view: Rc<View>,
+    },
+}
+
+impl RemovalMessage {
+    /// Returns the message as a frame, unless that would be too long.
+    pub fn encode(&self, ring: RingId, from: NodeId, to: NodeId) -> Result<Vec<u8>, TooLong> {
+        let mut bytes = Vec::new();
+        frame::encode_body(ring, from, to, &(TAG, self), &mut bytes).map(|()| bytes)
+    }
+
+    /// Reads a frame's body. Returns `None` if it is not a removal frame.
+    pub fn decode(bytes: &[u8]) -> Option<Result<RemovalMessage, DecodeError>> {
+        bytes.strip_prefix(&[TAG]).map(body::read)
+    }
+}
