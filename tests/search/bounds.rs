@@ -49,3 +49,23 @@ fn an_error_in_a_flag_names_the_flag() {
     assert_eq!(refused_path(|_, flags| flags.from_ms = text("soon")), "--from-ms");
     assert_eq!(refused_path(|_, flags| flags.runs_max = text("0")), "--runs-max");
 }
+
+#[test]
+fn a_scenario_exactly_at_the_bounds_is_accepted() {
+    let gets: Value = (0..4).map(|_| json!({ "at_ms": 100, "get": { "key": "k" } })).collect();
+    let workload = json!({ "clients": 1, "keys": 1, "for_ms": 49 });
+    for (pointer, value) in [
+        ("/config/nodes", json!(6)),
+        ("/until_ms", json!(5099)),
+        ("/script", gets),
+        ("/script/1", json!({ "at_ms": 98, "join": { "name": "F" } })),
+        ("/script/1", json!({ "at_ms": 98, "leave": { "node": "E" } })),
+        ("/script/1", json!({ "at_ms": 50, "workload": workload })),
+        ("/search/from_ms", json!(1500)),
+    ] {
+        let mut scenario = question("fresh 5 sloppy r2w2 crash 2");
+        *scenario.pointer_mut(pointer).expect("the field exists") = value;
+        let refusal = Search::new(&scenario.to_string(), &Options::default()).err();
+        assert!(refusal.is_none(), "{pointer}: {refusal:?}");
+    }
+}

@@ -6,6 +6,7 @@ mod cli;
 mod known;
 mod method;
 mod puzzles;
+mod reports;
 
 use dynamo_playground::api::SearchResult;
 use dynamo_playground::sim::search::{Options, Search};
