@@ -5,8 +5,10 @@ import { once } from 'node:events';
 import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { Member } from './support/members.mjs';
+import { statusWhen } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
-import { Client, SECRET } from './support/ring.mjs';
+import { Client, freePort, SECRET } from './support/ring.mjs';
 
 let script;
 before(async () => {
@@ -17,6 +19,7 @@ async function deploy(t, variables = {}) {
   const bindings = {
     DYNAMO_SECRET: SECRET,
     RING: 'edge',
+    GRACE_MS: '0',
     NODES: 'A,B,C',
     ORIGINS: '',
     ...variables,
@@ -67,4 +70,34 @@ test('a node at STORE_MIB rejects puts and serves gets and deletes', async (t) =
   assert.equal((await client.get('0')).status, 200);
   assert.equal((await client.delete('0')).status, 204);
   assert.equal((await client.get('0')).status, 404);
+});
+
+test('objects that lost their storage do not report the keys of a process as missing', async (t) => {
+  const port = await freePort();
+  const client = new Client(`http://127.0.0.1:${port}/nodes/B/rings/edge`);
+  const start = async (GRACE_MS) => {
+    const ADDRESS = `http://127.0.0.1:${port}`;
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B', ADDRESS, GRACE_MS };
+    return (await startWorkerd({ script, port, folder: folder(t), bindings })).runtime;
+  };
+  let runtime = await start('0');
+  t.after(() => runtime.dispose());
+  const options = { ring: 'edge', port: await freePort(), data: folder(t), join: port };
+  const member = new Member(t, 'N', options);
+  await member.start();
+  await client.whole(3);
+  assert.equal((await client.ask('PUT', '/keys/k?w=3', { body: 'old' })).status, 204);
+  await member.process.stop();
+  await runtime.dispose();
+
+  // The delay ends when N connects, so a long one only keeps a slow machine from failing the test.
+  runtime = await start('60000');
+  await statusWhen(client, ({ members }) => members.length === 2);
+  const read = client.get('k');
+  await member.start();
+  const { status, text } = await read;
+  assert.ok(text === 'old' || status >= 503, `${status} ${text}`);
+  await statusWhen(client, ({ keys, is_refilling }) => keys > 1 && !is_refilling);
+  assert.equal((await client.get('k')).text, 'old');
+  assert.equal((await client.get('missing')).status, 404);
 });

@@ -92,7 +92,7 @@ test('a ring is copied to workerd with another N; an incomplete export fails', a
   assert.match((await ring(client, ['export', file])).stderr, /Exported 1,219 keys/);
   const exported = readFileSync(file, 'utf8');
 
-  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C' };
+  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A,B,C' };
   const { runtime, url } = await startWorkerd({ script: await bundleWorker(), bindings });
   t.after(() => runtime.dispose());
   const edge = new Client(`${url}/rings/edge`);

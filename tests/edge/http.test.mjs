@@ -30,7 +30,7 @@ const HOSTS = {
   Node: (t) => spawned(t, process.execPath),
   Deno: (t) => spawned(t, inRoot('node_modules/.bin/deno'), ['run', '--allow-all']),
   async workerd(t) {
-    const more = { RING: 'edge', NODES: 'A', CONFIG: JSON.stringify(ALONE) };
+    const more = { RING: 'edge', GRACE_MS: '0', NODES: 'A', CONFIG: JSON.stringify(ALONE) };
     const bindings = { DYNAMO_SECRET: SECRET, ...more };
     const { runtime, url } = await startWorkerd({
       script: programs.worker,

@@ -142,3 +142,41 @@ test('the only replica of a key is removed only by force', async (t) => {
   await ring(a.client, ['remove', 'B', '--force']);
   assert.match((await tryRing(a.client, ['remove', 'A', '--force'])).stderr, /last member/);
 });
+
+test('concurrent removals leave a quorum, through one node or several', async (t) => {
+  const [a, b, c, d] = await ringOf(t, ['A', 'B', 'C', 'D']);
+  const requests = [
+    [a, 'C'],
+    [a, 'D'],
+    [b, 'A'],
+    [c, 'B'],
+  ];
+  const remove = ([via, name]) => via.client.ask('DELETE', `/members/${name}`);
+  const statuses = (await Promise.all(requests.map(remove))).map(({ status }) => status);
+  const removed = requests.filter((_, i) => statuses[i] === 202).map(([, name]) => name);
+  // A node that is itself removed early refuses its own requests, so one removal may be all.
+  assert.ok(removed.length === 1 || removed.length === 2, `${statuses}`);
+  const { client } = [a, b, c, d].find(({ name }) => !removed.includes(name));
+  const count = ({ members }) => members.filter((one) => one.membership === 'member').length;
+  await statusWhen(client, (status) => count(status) === 4 - removed.length);
+});
+
+test('a stalled removal and a stalled join name what they wait for', async (t) => {
+  const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '1'] });
+  const [port, join] = [await freePort(), await freePort()];
+  const lost = new Member(t, 'L', { port, join, data: folder(t) });
+  await lost.start();
+  await c.process.kill();
+  await ring(a.client, ['remove', 'B', '--force', '--no-wait']);
+  const waiting = new RegExp(`waiting for C \\(ws://127.0.0.1:${c.port}/.*which is down`);
+  await statusWhen(a.client, ({ members }) => !members[2].is_up);
+  assert.match((await ring(a.client, ['status'])).stdout, waiting);
+  const removal = ring(a.client, ['remove', 'B']);
+  await b.process.said(waiting);
+  await c.start();
+  assert.match((await removal).stdout, /Removed B/);
+
+  await lost.process.said(new RegExp(`cannot connect to 127.0.0.1:${join}`));
+  const health = await (await fetch(`${baseOf(lost.client)}/health`)).json();
+  assert.match(health.error, new RegExp(`waiting for 127.0.0.1:${join}`));
+});

@@ -37,7 +37,15 @@ class Deployment {
   async start(NODES, more = {}) {
     if (!this.told.listening) await once(this.told.listen(0, '127.0.0.1'), 'listening');
     const TOLD = `http://127.0.0.1:${this.told.address().port}`;
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES, TOLD, ...SOON, ...more };
+    const bindings = {
+      DYNAMO_SECRET: SECRET,
+      RING: 'edge',
+      GRACE_MS: '0',
+      NODES,
+      TOLD,
+      ...SOON,
+      ...more,
+    };
     this.alarms = [];
     const { runtime, url } = await startWorkerd({ script, folder: this.data, bindings });
     this.#runtime = runtime;

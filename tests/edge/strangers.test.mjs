@@ -27,7 +27,7 @@ const HOSTS = {
     return `${at}/rings/edge`;
   },
   async workerd(t) {
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A' };
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A' };
     const script = programs.worker;
     const { runtime, url } = await startWorkerd({ script, folder: folder(t), bindings });
     t.after(() => runtime.dispose());

@@ -42,7 +42,13 @@ async function node(t, name, flags, { port, env } = {}) {
 const FOUNDERS = {
   Node: (t, port, url) => node(t, 'A', ['--advertise', url], { port }),
   async workerd(t, port, ADDRESS) {
-    const bindings = { DYNAMO_SECRET: SECRET.toUpperCase(), RING, NODES: 'A', ADDRESS };
+    const bindings = {
+      DYNAMO_SECRET: SECRET.toUpperCase(),
+      RING,
+      NODES: 'A',
+      ADDRESS,
+      GRACE_MS: '0',
+    };
     const script = await bundleWorker();
     const { runtime } = await startWorkerd({ script, port, folder: folder(t), bindings });
     t.after(() => runtime.dispose());

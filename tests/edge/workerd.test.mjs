@@ -23,7 +23,13 @@ before(async () => {
 });
 
 async function ring(t, { script = programs.worker, more = {} } = {}) {
-  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: NODES.join(','), ...more };
+  const bindings = {
+    DYNAMO_SECRET: SECRET,
+    RING: 'edge',
+    GRACE_MS: '0',
+    NODES: NODES.join(','),
+    ...more,
+  };
   const { runtime, url } = await startWorkerd({ script, folder: folder(t), bindings });
   t.after(() => runtime.dispose());
   const names = bindings.NODES.split(',');

@@ -45,6 +45,7 @@ export default async function edge(args) {
   const port = portOf(flags.port);
   const file = `${data}/secret`;
   const hasJournals = existsSync(`${data}/objects`);
+  const isNewSecret = !existsSync(file) && !process.env.DYNAMO_SECRET;
   const secret = chooseSecret(file, hasJournals);
   const nodes = chooseNodes(`${data}/nodes`, hasJournals, flags.nodes);
   await provisionBuild();
@@ -55,8 +56,10 @@ export default async function edge(args) {
   writeDurably(`${data}/nodes`, nodes.join(','));
   const ADDRESS = `http://127.0.0.1:${port}`;
   const names = { RING, NODES: nodes.join(','), ADDRESS, ORIGINS, ALLOW_FAULTS: 'true' };
+  // No ring can exist yet with a secret that was just generated.
+  const grace = isNewSecret ? { GRACE_MS: '0' } : {};
   // This machine counts no CPU time.
-  const bindings = { DYNAMO_SECRET: secret, ...names, RUN_MS: '60000' };
+  const bindings = { DYNAMO_SECRET: secret, ...names, ...grace, RUN_MS: '60000' };
   const folder = `${data}/objects`;
   const { runtime } = await startWorkerd({ script, port, folder, bindings, site: dist });
   for (const signal of ['SIGTERM', 'SIGINT']) {

@@ -62,6 +62,10 @@ export interface Peer {
   get(key: Uint8Array, r: number): number;
   join(via: number): void;
   leave(node: number): void;
+  /** Like `leave`, but takes turns with other nodes, and refuses if R or W could not be met. */
+  remove(node: number): void;
+  /** The result of the oldest `remove`, once it is decided: why it was refused, or an empty text. */
+  nextRemoval(): string | undefined;
   status(): RingStatus;
   /** Returns the id under which `nextPage` delivers the result. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;

@@ -85,8 +85,8 @@ export class Client {
   }
 
   /**
-   * Waits until this node knows so many members, believes all of them up, and takes puts for
-   * partitions all over the ring: those that move to a new member have come there.
+   * Waits until this node knows so many members, believes all of them up, sees no partition moving,
+   * and takes puts for partitions all over the ring.
    */
   async whole(count, ms = 45_000) {
     let seen = 'nothing';
@@ -95,6 +95,7 @@ export class Client {
       seen = JSON.stringify(view);
       const beliefs = Object.values(view.beliefs);
       if (beliefs.length !== count - 1 || beliefs.some((belief) => belief !== 'up')) return false;
+      if (JSON.parse((await this.ask('GET', '/members')).text).moving_partitions > 0) return false;
       const probes = Array.from({ length: 12 }, (_, i) => this.#probe(`probe ${i}`));
       const refused = (await Promise.all(probes)).filter(({ status }) => status !== 204);
       seen = `refused: ${refused.map(({ text }) => text)}; ${seen}`;

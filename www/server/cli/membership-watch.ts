@@ -4,20 +4,27 @@ import type { RingStatus } from '../../shared/generated/api.ts';
 import type { PeerHost } from '../../shared/host/peerhost.ts';
 import type { NodeFlags } from './flags.ts';
 import { isSoleFounder } from './founder.ts';
+import { waitingForDown } from './ring/waiting.ts';
 
 const INTERVAL_MS = 1_000;
 /** A connected node that is not a member after this many checks is in a separate ring. */
 const STRANGER_CHECKS = 10;
+/** A join or a transfer that waits for the same node for this many checks is logged. */
+const STALLED_CHECKS = 5;
 
 export function watchMembership(host: PeerHost, flags: NodeFlags): void {
   const log = (line: string) => console.error(`${flags.name}: ${line}`);
   let before: RingStatus | undefined;
   let strangerChecks = 0;
+  let [stall, stalledChecks]: [string | null, number] = [null, 0];
   const check = () => {
     if (!host.isRunning()) return;
     const status = host.operator.status();
     for (const line of changes(before, status)) log(line);
     before = status;
+    const cause = stallOf(status, host.links.nodes().length > 0);
+    [stall, stalledChecks] = [cause, cause === stall ? stalledChecks + 1 : 1];
+    if (stall && stalledChecks === STALLED_CHECKS) log(stall);
     if (flags.join.length === 0 || status.membership !== 'member') return;
     const stranger = host.links.nodes().find((id) => status.members.every((one) => one.id !== id));
     if (stranger !== undefined && isSoleFounder(status)) host.join(stranger);
@@ -31,6 +38,18 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
     }
   };
   setInterval(check, INTERVAL_MS).unref();
+}
+
+/** Says which node or address this node's join, or the ring's transfers, are waiting for. */
+function stallOf(status: RingStatus, isConnected: boolean): string | null {
+  if (status.membership !== 'joining') {
+    const waiting = waitingForDown(status);
+    return waiting && `transfers are ${waiting}`;
+  }
+  const seeds = status.waiting_for.join(' or ');
+  return isConnected
+    ? `still waiting for ${seeds} to admit this node; check that it is a member of the ring`
+    : `cannot connect to ${seeds}, and keeps trying; check --join, and that the node there runs`;
 }
 
 function* changes(before: RingStatus | undefined, now: RingStatus): Generator<string> {

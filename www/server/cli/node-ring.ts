@@ -9,11 +9,12 @@ import { JournalFile } from '../adapters/node/journal-file.ts';
 import { lockFolder } from '../adapters/node/lock.ts';
 import { acceptSockets, dial } from '../adapters/node/sockets.ts';
 import { notYet } from '../http/answer.ts';
+import { withGracePeriod } from '../http/grace-period.ts';
 import { LOOPBACK } from '../http/origins.ts';
 import { ringApi } from '../http/routes/api.ts';
 import type { RingNode } from '../http/service.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
-import { checkJoin, isSoleFounder, isUnusedRing, withGracePeriod } from './founder.ts';
+import { checkJoin, isSoleFounder, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { nodeSecret } from './node-secret.ts';
@@ -76,7 +77,10 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   host = running;
   // A founder that has just generated its secret cannot belong to another ring.
   const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
-  served = mayHaveRing && isSoleFounder(host.operator.status()) ? withGracePeriod(host) : host;
+  served =
+    mayHaveRing && isSoleFounder(host.operator.status())
+      ? withGracePeriod(host, isSoleFounder)
+      : host;
   watchMembership(host, flags);
   acceptSockets({ server, host: () => running, origins });
   // Whoever reads that it is there may end it at once.

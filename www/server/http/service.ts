@@ -27,6 +27,8 @@ export interface RingOperator {
   status(): RingStatus;
   /** Begins to remove the member with this id. */
   remove(node: number): void;
+  /** Like `remove`, unless fewer than R or W members would remain. Returns why not, or null. */
+  removeAboveQuorum(node: number): Promise<string | null>;
   /** Lists the keys after `after`. The result has an `error` if it could be incomplete. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage>;
 }

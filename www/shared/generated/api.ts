@@ -861,6 +861,10 @@ export interface RingStatus {
     members: MemberStatus[];
     moving_partitions: number;
     /**
+     * The nodes that moving partitions wait for: those that are down, or else the receivers.
+     */
+    waiting_for: string[];
+    /**
      * The reporting node. The remaining fields describe it.
      */
     node: string;

@@ -1,4 +1,4 @@
-/** An operator's calls to a running node. Turns its scans into promises. */
+/** An operator's calls to a running node. Turns its scans and removals into promises. */
 
 import type { RingStatus, ScanPage } from '../generated/api.ts';
 import type { Peer } from '../peer.ts';
@@ -7,27 +7,47 @@ import { isTrap } from '../trap.ts';
 /** Calls the node and schedules its next turn. */
 type Call = <T>(work: (peer: Peer) => T) => T;
 
+type Pending<T> = { resolve(result: T): void; reject(error: Error): void };
+
 export class Operator {
   readonly #call: Call;
   readonly #unavailable: (reason: string) => Error;
   /** The node limits the number of scans. */
-  readonly #scans = new Map<number, { resolve(page: ScanPage): void; reject(e: Error): void }>();
+  readonly #scans = new Map<number, Pending<ScanPage>>();
+  /** Oldest first. The node limits their number too. */
+  readonly #removals: Pending<string | null>[] = [];
+  /** The names or addresses through which the node joins its ring. */
+  readonly #seeds: string[];
 
-  constructor(call: Call, unavailable: (reason: string) => Error) {
+  constructor(call: Call, unavailable: (reason: string) => Error, seeds: string[]) {
+    this.#seeds = seeds;
     this.#call = call;
     this.#unavailable = unavailable;
   }
 
-  get isScanning(): boolean {
-    return this.#scans.size > 0;
+  get isBusy(): boolean {
+    return this.#scans.size + this.#removals.length > 0;
   }
 
   status(): RingStatus {
-    return this.#call((peer) => peer.status());
+    const status = this.#call((peer) => peer.status());
+    if (status.membership !== 'joining' || this.#seeds.length === 0) return status;
+    const problem = `${status.problem}; it is waiting for ${this.#seeds.join(' or ')}`;
+    return { ...status, problem, waiting_for: this.#seeds };
   }
 
   remove(node: number): void {
     this.#call((peer) => peer.leave(node));
+  }
+
+  /** Begins a removal if R and W members remain. Returns why it was refused, or null. */
+  async removeAboveQuorum(node: number): Promise<string | null> {
+    try {
+      this.#call((peer) => peer.remove(node));
+      return new Promise((resolve, reject) => this.#removals.push({ resolve, reject }));
+    } catch (error) {
+      throw isTrap(error) ? error : this.#unavailable((error as Error).message);
+    }
   }
 
   async scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage> {
@@ -39,9 +59,15 @@ export class Operator {
     }
   }
 
-  /** Settles the scans that have finished. Call it after each turn of the node. */
+  /** Settles the calls that have finished. Call it after each turn of the node. */
   collect(peer: Peer): void {
-    while (this.isScanning) {
+    while (this.#removals.length > 0) {
+      const refusal = peer.nextRemoval();
+      if (refusal === undefined) break;
+      // Another turn stores the decision and sends the deferred permissions.
+      this.#call(() => this.#removals.shift()?.resolve(refusal || null));
+    }
+    while (this.#scans.size > 0) {
       const page = peer.nextPage();
       if (!page) return;
       this.#scans.get(page.id)?.resolve(page);
@@ -49,9 +75,10 @@ export class Operator {
     }
   }
 
-  /** Fails all scans, because the node has stopped. */
+  /** Fails all calls, because the node has stopped. */
   abort(reason: string): void {
-    for (const scan of this.#scans.values()) scan.reject(this.#unavailable(reason));
+    const calls = [...this.#scans.values(), ...this.#removals.splice(0)];
+    for (const call of calls) call.reject(this.#unavailable(reason));
     this.#scans.clear();
   }
 }

@@ -88,7 +88,8 @@ export class PeerHost {
   private constructor(options: HostOptions) {
     this.#options = options;
     this.ring = options.ring;
-    this.operator = new Operator((work) => this.#call(work), this.#unavailable);
+    const seeds = options.targets.map(({ name }) => name);
+    this.operator = new Operator((work) => this.#call(work), this.#unavailable, seeds);
     this.links = new Links(this.#linkOwner(), options.connect);
   }
 
@@ -178,7 +179,7 @@ export class PeerHost {
 
   /** Whether an append, or an answer to a request, is still to come. */
   isBusy(): boolean {
-    return this.#driver?.isAppending || this.#waiting.size > 0 || this.operator.isScanning;
+    return this.#driver?.isAppending || this.#waiting.size > 0 || this.operator.isBusy;
   }
 
   put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {

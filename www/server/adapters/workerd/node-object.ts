@@ -9,14 +9,17 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
+import type { RingStatus } from '../../../shared/generated/api.ts';
 import { PeerHost } from '../../../shared/host/peerhost.ts';
 import type { Link } from '../../../shared/links/link.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { answered, notYet, Refusal } from '../../http/answer.ts';
+import { withGracePeriod } from '../../http/grace-period.ts';
 import { checkOrigin } from '../../http/origins.ts';
 import { ringApi } from '../../http/routes/api.ts';
+import type { RingNode } from '../../http/service.ts';
 import {
   ALTERNATIVES,
   AWAKE_PATH,
@@ -25,6 +28,7 @@ import {
   allowsFaults,
   awakeMs,
   type Env,
+  graceMs,
   nameOf,
   nodes,
   objectOf,
@@ -57,6 +61,8 @@ export class NodeObject extends DurableObject<Env> {
   readonly #face: ReturnType<typeof ringApi>;
   readonly #links = new WeakMap<WebSocket, Link>();
   #host: PeerHost | null = null;
+  /** The host with a grace period, if it started on empty storage. */
+  #graced: RingNode | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
   #awakeUntil = 0;
@@ -137,11 +143,11 @@ export class NodeObject extends DurableObject<Env> {
   }
 
   /** Wakes the whole ring and returns this node. */
-  async #wake(): Promise<PeerHost> {
+  async #wake(): Promise<RingNode> {
     this.#stir();
     const host = await this.#started();
     await this.#gathered(host);
-    return host;
+    return this.#graced ?? host;
   }
 
   async #accept(request: Request): Promise<Response> {
@@ -181,6 +187,7 @@ export class NodeObject extends DurableObject<Env> {
       config: JSON.parse(env.CONFIG || '{}'),
       kept_mib_max: storeMib(env),
     };
+    let isNew = false;
     const host = await PeerHost.start({
       ...{ ring: env.RING, secret: secret(env), name, runtime: 'durable-object' },
       allowsFaults: allowsFaults(env),
@@ -189,6 +196,7 @@ export class NodeObject extends DurableObject<Env> {
       faultTarget: { store: (state) => ctx.storage.kv.put(FAULTS, state) },
       unavailable: notYet,
       make: async (journal, mayFound) => {
+        isNew = journal.length === 0;
         const peer = new Peer(JSON.stringify(options), journal);
         const isFirst = mayFound && name === nodes(env)[0];
         if (!isFirst || peer.isMember() || (await this.#isFounded())) return peer;
@@ -203,6 +211,9 @@ export class NodeObject extends DurableObject<Env> {
       log: (line) => console.error(`${name}: ${line}`),
     });
     this.#host = host;
+    const isUncontacted = ({ members }: RingStatus) =>
+      members.every((member) => nodes(env).includes(member.name));
+    this.#graced = isNew ? withGracePeriod(host, isUncontacted, graceMs(env)) : null;
     this.#startedAt = Date.now();
     // Sockets of a node that is no more: what was greeted over them is forgotten.
     for (const socket of ctx.getWebSockets()) {
@@ -266,6 +277,7 @@ export class NodeObject extends DurableObject<Env> {
     const host = this.#host;
     if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
+    this.#graced = null;
     this.#starting = null;
     ctx.waitUntil(Promise.all([host?.stop(), ctx.storage.deleteAlarm()]));
   }

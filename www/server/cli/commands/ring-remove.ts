@@ -6,6 +6,7 @@ import { Mistake } from '../../adapters/node/mistake.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count, Progress } from '../ring/progress.ts';
+import { waitingForDown } from '../ring/waiting.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} NODE [OPTIONS]
 
@@ -23,6 +24,8 @@ const OPTIONS = {
 const POLL_MS = 500;
 /** The command stops waiting when no partition has moved for this long. */
 const STALLED_MS = 120_000;
+/** The same while a node that the removal needs is down. */
+const BLOCKED_MS = 30_000;
 
 export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseFlags({ args, options: OPTIONS, allowPositionals: true });
@@ -40,16 +43,21 @@ export async function main(args: string[]): Promise<void> {
 
 async function removal(client: RingClient, name: string, progress: Progress): Promise<RingStatus> {
   let [fewest, movedAt] = [Infinity, performance.now()];
-  while (performance.now() - movedAt < STALLED_MS) {
+  for (;;) {
     const status = await client.request<RingStatus>('GET', '/members');
     const { membership, partitions = 0 } = status.members.find((one) => one.name === name) ?? {};
     if (membership === 'removed') return status;
     if (partitions < fewest) [fewest, movedAt] = [partitions, performance.now()];
-    progress.update(`Removing ${name}: ${count(partitions, 'partition')} still to move`);
+    const waiting = waitingForDown(status);
+    if (performance.now() - movedAt > (waiting ? BLOCKED_MS : STALLED_MS)) {
+      const receivers = status.waiting_for.join(' and ') || name;
+      const cause = waiting ?? `waiting for ${receivers}: check the free space and the logs there`;
+      throw new Mistake(
+        `the removal of ${name} has stalled, and resumes by itself. It is ${cause}`,
+      );
+    }
+    const line = `Removing ${name}: ${count(partitions, 'partition')} still to move`;
+    progress.update(waiting ? `${line}; ${waiting}` : line);
     await sleep(POLL_MS);
   }
-  throw new Mistake(
-    `the removal of ${name} has stalled. It continues once the other nodes are up and have free ` +
-      'space; check them with `ring status`',
-  );
 }

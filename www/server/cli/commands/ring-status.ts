@@ -4,6 +4,7 @@ import type { MemberStatus, RingStatus } from '../../../shared/generated/api.ts'
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count } from '../ring/progress.ts';
+import { waitingForDown } from '../ring/waiting.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
 
@@ -39,6 +40,8 @@ function report(status: RingStatus): string {
   if (status.moving_partitions > 0) {
     lines.push(`Rebalancing: ${count(status.moving_partitions, 'partition')} still to move.`);
   }
+  const waiting = waitingForDown(status);
+  if (waiting) lines.push(`Transfers are ${waiting}.`);
   if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
   if (problem) lines.push(`${node} cannot serve: ${problem}.`);

@@ -1,6 +1,5 @@
 /** Lists the members of the ring, and removes one. */
 
-import type { RingStatus } from '../../../shared/generated/api.ts';
 import { json, Refusal } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
 import { booleanIn, queryOf } from '../query.ts';
@@ -23,6 +22,7 @@ const content = asJson(
     w: 'integer',
     members: { type: 'array', items: MEMBER },
     moving_partitions: 'integer',
+    waiting_for: { type: 'array', items: { type: 'string' } },
     is_refilling: 'boolean',
   }),
 );
@@ -61,28 +61,28 @@ export const member: Route<RingService> = {
         throw new Refusal(404, `the ring has no node ${params.member}; its nodes are ${names}`);
       }
       if (target.membership === 'member') {
-        const objection = await objectionTo(operator, status, isForced);
+        const objection = await tryRemoval(operator, target.id, isForced);
         if (objection) throw new Refusal(409, `cannot remove ${target.name}: ${objection}`);
-        operator.remove(target.id);
       }
       return json(operator.status(), 202);
     },
   },
 };
 
-async function objectionTo(
+/** Begins the removal, or returns why it is refused. */
+async function tryRemoval(
   operator: RingOperator,
-  ring: RingStatus,
+  id: number,
   isForced: boolean,
 ): Promise<string | null> {
-  const remaining = ring.members.filter(({ membership }) => membership === 'member').length - 1;
-  if (remaining === 0) return 'it is the last member of the ring';
-  if (isForced) return null;
-  if (remaining < Math.max(ring.r, ring.w)) {
-    const quorums = `too few nodes would remain for R = ${ring.r} and W = ${ring.w}`;
-    return `${quorums}. Add a node first, or force the removal`;
+  const members = operator.status().members.filter(({ membership }) => membership === 'member');
+  if (members.length === 1) return 'it is the last member of the ring';
+  if (isForced) {
+    operator.remove(id);
+    return null;
   }
   // A scan asks every node now; the failure detector takes seconds to notice a crash.
   const { error, lacks_replica } = await operator.scan(undefined, 1, true);
-  return lacks_replica ? `${error}, or force the removal and lose those keys` : null;
+  if (lacks_replica) return `${error}, or force the removal and lose those keys`;
+  return operator.removeAboveQuorum(id);
 }

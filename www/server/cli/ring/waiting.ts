@@ -1,0 +1,12 @@
+/** Names the nodes that a join or a removal is waiting for. */
+
+import type { RingStatus } from '../../../shared/generated/api.ts';
+
+/** Returns advice such as "waiting for E (ws://…), which is down: …", unless none is down. */
+export function waitingForDown({ members, waiting_for = [] }: RingStatus): string | null {
+  const down = members.filter(({ name, is_up }) => !is_up && waiting_for.includes(name));
+  if (down.length === 0) return null;
+  const names = down.map(({ name, address }) => (address ? `${name} (${address})` : name));
+  const [verb, them] = down.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  return `waiting for ${names.join(' and ')}, which ${verb} down: restart or remove ${them}`;
+}
