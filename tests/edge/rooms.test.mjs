@@ -122,13 +122,13 @@ test('behind a TLS proxy a room needs the secret, and participants can join it',
 
 test('twelve devices are one ring through the room: lids shut, and nothing is lost', async (t) => {
   const { url } = await DOORS['in a local network'](t);
-  const { code, key } = await openRoom(url);
+  const { code, key, pass } = await openRoom(url);
   const wall = new Guest(t, url, code, { key });
   const seats = Array.from({ length: 11 }, () => new Guest(t, url, code));
   await wall.hears('here', (here) => here.length === seats.length);
   const module = await import('../../www/pkg/dynamo_peer.js');
   module.initSync({ module: readFileSync(inRoot('www/pkg/dynamo_peer_bg.wasm')) });
-  const nodes = await foundRing({ wall, seats, module, url, code });
+  const nodes = await foundRing({ wall, seats, module, url, code, pass });
   t.after(() => {
     for (const node of nodes) node.end();
   });

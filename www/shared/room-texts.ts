@@ -26,7 +26,8 @@ export interface ToAll {
 }
 
 export interface FromWall extends ToAll {
-  hello: { key: string };
+  /** `door` and `out` restore the rules of a reopened room before it admits anybody. */
+  hello: { key: string; door?: boolean; out?: string[] };
   /** The wall's own digest: the others are held against it. */
   at: At;
   out: { seat: string };
@@ -104,120 +105,8 @@ export const ROOM_CLOSE = {
   hurried: 4429,
 } as const;
 
-/** Throws what was found and what is allowed. */
-export class BadText extends Error {}
-
-type Check = (value: never, where: string) => void;
-
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-function bad(where: string, value: unknown, allowed: string): never {
-  const found = value === undefined ? 'nothing' : JSON.stringify(value).slice(0, 60);
-  throw new BadText(`${where}: found ${found}, allowed ${allowed}`);
-}
-
-const words =
-  (most: number, least = 1): Check =>
-  (value: unknown, where) => {
-    if (typeof value === 'string' && value.length >= least && value.length <= most) return;
-    bad(where, value, `a text of ${least} to ${most} characters`);
-  };
-const number: Check = (value: unknown, where) => {
-  if (typeof value !== 'number' || !(value >= 0)) bad(where, value, 'a number from 0 on');
-};
-const whole: Check = (value: unknown, where) => {
-  if (!Number.isInteger(value) || (value as number) < 0) bad(where, value, 'a number: 0, 1, 2 …');
-};
-const yesOrNo: Check = (value: unknown, where) => {
-  if (typeof value !== 'boolean') bad(where, value, 'true or false');
-};
-const object: Check = (value: unknown, where) => {
-  if (!isObject(value)) bad(where, value, 'an object');
-};
-const list =
-  (least: number, most: number, one: Check): Check =>
-  (value: unknown, where) => {
-    const isOne = Array.isArray(value) && value.length >= least && value.length <= most;
-    if (!isOne) bad(where, value, `a list of ${least} to ${most}`);
-    for (const [i, each] of value.entries()) one(each as never, `${where}[${i}]`);
-  };
-const fields =
-  (all: Record<string, Check>): Check =>
-  (value: unknown, where) => {
-    if (!isObject(value)) bad(where, value, `an object with ${Object.keys(all).join(', ')}`);
-    for (const [name, check] of Object.entries(all))
-      check(value[name] as never, `${where}.${name}`);
-  };
-const maybe =
-  (check: Check): Check =>
-  (value: unknown, where) => {
-    if (value !== undefined) check(value as never, where);
-  };
-
-const SEATS_MAX = 60;
-const NAME = words(16);
-const AT = fields({ ms: number, digest: words(32) });
-
-const SEAT_SAYS: Record<keyof FromSeat, Check> = {
-  hello: fields({ me: maybe(words(64)) }),
-  vote: fields({ ask: words(64), choice: whole }),
-  at: AT,
-  did: fields({
-    line: object,
-    outcome: words(200, 0),
-    id: maybe(words(64)),
-    age_ms: maybe(number),
-    latency_ms: maybe(number),
-  }),
-  down: list(0, SEATS_MAX + 1, NAME),
-  away: yesOrNo,
-  ping: yesOrNo,
-};
-
-const WALL_SAYS: Record<keyof FromWall, Check> = {
-  hello: fields({ key: words(64) }),
-  run: fields({ link: words(1_000_000) }),
-  line: object,
-  go: fields({ to_ms: number, in_ms: number }),
-  ask: fields({ id: words(64), question: words(1000), choices: list(1, 9, words(300)) }),
-  close: fields({ id: words(64) }),
-  ring: fields({ link: words(1000), via: NAME }),
-  hands: yesOrNo,
-  at: AT,
-  out: fields({ seat: NAME }),
-  door: yesOrNo,
-  recorded: fields({ seat: NAME, id: words(64) }),
-  end: yesOrNo,
-  ping: yesOrNo,
-};
-
-/** What was said, as its field and its value. */
-export const seatSays = (text: string) => said<FromSeat>(text, SEAT_SAYS);
-export const wallSays = (text: string) => said<FromWall>(text, WALL_SAYS);
-
-/** The first text of a socket: whoever has a key is the wall. */
-export function helloIn(text: string): { key?: string; me?: string } {
-  const isWall = /^\s*\{\s*"hello"\s*:\s*\{\s*"key"/.test(text);
-  const [name, value] = isWall ? wallSays(text) : seatSays(text);
-  if (name !== 'hello') bad('the first message', { [name]: value }, '{ "hello": { } }');
-  return value as { key?: string; me?: string };
-}
-
+/** A message as its only field and that field's value. */
 export type Said<T> = { [K in keyof T]: [K, T[K]] }[keyof T];
 
-function said<T>(text: string, checks: Record<string, Check>): Said<T> {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    bad('text', text, 'JSON');
-  }
-  const [name = '', ...more] = isObject(value) ? Object.keys(value) : [];
-  const check = Object.hasOwn(checks, name) && more.length === 0 ? checks[name] : undefined;
-  const allowed = `an object with one of ${Object.keys(checks).join(', ')}`;
-  if (!check) return bad('text', value, allowed);
-  const inside = (value as Record<string, never>)[name] as never;
-  check(inside, name);
-  return [name, inside] as unknown as Said<T>;
-}
+/** Returns the part of a participant's token that may appear in the URL of a socket. */
+export const passIn = (token: string): string => token.replace(/-[^-]*$/, '');

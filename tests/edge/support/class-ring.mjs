@@ -13,11 +13,11 @@ export class ClassNode {
   isShut = false;
   sent = 0;
 
-  constructor({ Peer, ring, secret, name, url, code }) {
+  constructor({ Peer, ring, secret, name, url, code, pass }) {
     const options = { ring, secret, name, found: name === 'W' };
     this.name = name;
     this.peer = new Peer(JSON.stringify(options), new Uint8Array());
-    this.address = `${url.replace('http', 'ws')}/rooms/${code}/ring`;
+    this.address = `${url.replace('http', 'ws')}/rooms/${code}/ring?pass=${pass}`;
     this.open();
   }
 
@@ -105,13 +105,14 @@ export class ClassNode {
 }
 
 /** The wall founds the ring; whoever has a seat joins it. Whole when all know all. */
-export async function foundRing({ wall, seats, module, url, code }) {
+export async function foundRing({ wall, seats, module, url, code, pass }) {
   const [ring, secret] = ['class', '00112233445566778899aabbccddeeff'];
   const parts = { ...module, ring, secret, url, code };
   wall.say({ ring: { link: `#ring=${ring}.${secret}`, via: 'W' } });
   await sleep(200);
   const names = ['W', ...seats.map((seat) => seat.last('you').seat)];
-  const nodes = names.map((name) => new ClassNode({ ...parts, name }));
+  const passes = [pass, ...seats.map((seat) => seat.pass)];
+  const nodes = names.map((name, i) => new ClassNode({ ...parts, name, pass: passes[i] }));
   const isWhole = () => nodes.every(({ peer }) => peer.ring().nodes.length === names.length);
   await until(isWhole, 60_000, () => `all: ${nodes.map((one) => one.peer.ring().nodes.length)}`);
   return nodes;

@@ -33,7 +33,7 @@ async function play(t, say) {
   const port = await freePort();
   const room = await startLan(t, { lan: await bundleLan(), site: folder(t), port });
   const url = `http://127.0.0.1:${port}`;
-  const { code, key } = await openRoom(url);
+  const { code, key, pass } = await openRoom(url);
   const wall = new Guest(t, url, code, { key });
   const seats = Array.from({ length: DEVICES - 1 }, () => new Guest(t, url, code));
   await wall.hears('here', (here) => here.length === seats.length);
@@ -41,7 +41,7 @@ async function play(t, say) {
   module.initSync({ module: readFileSync(inRoot('www/pkg/dynamo_peer_bg.wasm')) });
   const began = performance.now();
   const since = () => `${((performance.now() - began) / 1000).toFixed(1)} s`;
-  const nodes = await foundRing({ wall, seats, module, url, code });
+  const nodes = await foundRing({ wall, seats, module, url, code, pass });
   t.after(() => {
     for (const node of nodes) node.end();
   });

@@ -60,6 +60,11 @@ export class Guest {
     });
   }
 
+  /** The token without its last part. */
+  get pass() {
+    return this.last('you').me.replace(/-[^-]*$/, '');
+  }
+
   say(text) {
     if (this.socket.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify(text));
   }

@@ -3,7 +3,11 @@ import { type Caller, clientAddress, isLocal, isSameSite } from './access.ts';
 
 const DIRECT = { secret: '' };
 const PUBLISHED = { secret: '', publicOrigin: 'https://class.example' };
-const BROWSER = { host: '127.0.0.1:5173', origin: 'http://127.0.0.1:5173' };
+const BROWSER = {
+  host: '127.0.0.1:5173',
+  origin: 'http://127.0.0.1:5173',
+  connection: 'keep-alive',
+};
 
 const caller = (headers: Record<string, string | undefined>, address = '127.0.0.1'): Caller => ({
   address,
@@ -23,6 +27,9 @@ test.each([
   { forwarded: 'for=192.0.2.7' },
   { via: '1.1 proxy' },
   { connection: 'close' },
+  // nginx 1.29.7 and later; the second forges the origin of the server's own page.
+  { origin: undefined, connection: undefined },
+  { connection: undefined },
   { origin: undefined, connection: 'close' },
   { origin: undefined, host: 'class.example' },
   { origin: 'http://127.0.0.1:8080' },

@@ -35,8 +35,8 @@ const isLoopback = (address: string): boolean => /^(::ffff:)?127\.|^::1$/.test(a
 export function isLocal({ address, header }: Caller, { publicOrigin }: AccessOptions): boolean {
   if (publicOrigin || !isLoopback(address)) return false;
   if (PROXY_HEADERS.some((name) => header(name) !== null)) return false;
-  // nginx adds no header unless it is told to, but it replaces the client's `keep-alive`.
-  if (/close|upgrade/i.test(header('connection') ?? '')) return false;
+  // nginx adds no header unless it is told to, but it replaces or drops the client's `keep-alive`.
+  if (header('connection')?.toLowerCase() !== 'keep-alive') return false;
   const own = `http://${header('host')}`;
   return (header('origin') ?? own) === own && isAllowed(own, LOOPBACK);
 }

@@ -1,6 +1,7 @@
 /** The votes on a room's current question. Individual choices never leave this class. */
 
-import { BadText, type FromSeat, type ToWall, type Vote } from '../../shared/room-texts.ts';
+import { BadText } from '../../shared/room-schemas.ts';
+import type { FromSeat, ToWall, Vote } from '../../shared/room-texts.ts';
 
 export class Ballot {
   isOpen = true;

@@ -1,8 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { INTERNAL_ERROR } from '../../shared/guard.ts';
 import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
+import { passIn } from '../../shared/room-texts.ts';
+import { connect } from './connection.ts';
 import { Room, type Voice } from './room.ts';
 import { type PacketReader, type RingLink, RoomRing } from './room-ring.ts';
 import { Rooms, roomsFace } from './rooms.ts';
+import { presenterPass } from './tokens.ts';
 
 const SECRET = '0123456789abcdef0123456789abcdef';
 const LINK = `#ring=class.${SECRET}`;
@@ -27,7 +31,7 @@ class FakeWire implements Wire {
   sent: number[][] = [];
   closed: number | null = null;
   waiting = 0;
-  send = (packet: Uint8Array) => void this.sent.push([...packet]);
+  send = (packet: Uint8Array | string) => void this.sent.push([...(packet as Uint8Array)]);
   queued = () => this.waiting;
   close = (code: number) => {
     this.closed ??= code;
@@ -37,6 +41,7 @@ class FakeWire implements Wire {
 let room: Room;
 let ring: RoomRing;
 const heard: string[] = [];
+const passes = new Map([['W', presenterPass('key')]]);
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -44,8 +49,11 @@ beforeEach(() => {
   const voice: Voice = { say: (text) => void heard.push(text), close: () => {}, queued: () => 0 };
   room = new Room({ code: '482193', key: 'key', ended: () => {} });
   room.heard(room.enter(voice), '{"hello":{"key":"key"}}');
-  const mute = { ...voice, say: () => {} };
-  for (let i = 0; i < 3; i++) room.heard(room.enter(mute), '{"hello":{}}');
+  const say = (text: string) => {
+    const { you } = JSON.parse(text);
+    if (you) passes.set(you.seat, passIn(you.me));
+  };
+  for (let i = 0; i < 3; i++) room.heard(room.enter({ ...voice, say }), '{"hello":{}}');
   ring = new RoomRing(reader, room);
   ring.found({ link: LINK, via: 'W' });
 });
@@ -54,9 +62,13 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function node(name: string, secret = 7): { wire: FakeWire; link: RingLink } {
+function node(
+  name: string,
+  secret = 7,
+  pass = passes.get(name) ?? '',
+): { wire: FakeWire; link: RingLink } {
   const wire = new FakeWire();
-  const link = ring.add(wire);
+  const link = ring.add(wire, pass);
   ring.message(link, Uint8Array.of(secret, idOf(name)));
   return { wire, link };
 }
@@ -86,7 +98,7 @@ test('who has no seat, another secret or nothing to say does not come in', () =>
   expect(node('K4').wire.closed).toBe(CLOSE.refused);
   expect(node('K1', 8).wire.closed).toBe(CLOSE.refused);
   const silent = new FakeWire();
-  ring.add(silent);
+  ring.add(silent, '');
   vi.advanceTimersByTime(5_000);
   expect(silent.closed).toBe(CLOSE.noGreeting);
   const long = node('K1');
@@ -110,19 +122,56 @@ test('a flood is dropped, and what has no room on its way; one sent out is close
   expect(one.wire.closed).toBe(CLOSE.superseded);
 });
 
-test('wrong codes wait after twenty a minute, right ones never', () => {
+test('a socket cannot take the place of another node, or send in its name', () => {
+  const [presenter, first, second] = [node('W'), node('K1'), node('K2')];
+  for (const name of ['W', 'K1']) {
+    for (const pass of ['', `${name}-0-0000000000000000`, passes.get('K2')]) {
+      expect(node(name, 7, pass).wire.closed).toBe(CLOSE.refused);
+    }
+  }
+  expect([presenter.wire.closed, first.wire.closed]).toEqual([null, null]);
+  // The fake reader says that every frame is from K1.
+  ring.message(second.link, Uint8Array.of(idOf('W')));
+  expect(presenter.wire.sent).toHaveLength(1);
+});
+
+test('a refused socket gets no second attempt, and silent sockets are limited', () => {
+  const first = node('K1');
+  const refused = node('K1', 8);
+  ring.message(refused.link, Uint8Array.of(7, idOf('K1')));
+  expect(first.wire.closed).toBeNull();
+  const silent = Array.from({ length: 201 }, () => ring.add(new FakeWire(), ''));
+  expect(silent.filter(({ isClosed }) => isClosed)).toEqual([silent[0]]);
+});
+
+test('an error in a handler closes that socket only', () => {
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+  const other = node('K2');
+  const socket = new FakeWire();
+  const place = { code: room.code, isRing: true, pass: passes.get('K1') ?? '' };
+  const { message } = connect(socket, { room, ring }, place);
+  message(Uint8Array.of(7, idOf('K1')));
+  vi.spyOn(reader, 'route').mockImplementationOnce(() => {
+    throw new TypeError('a bug');
+  });
+  message(Uint8Array.of(idOf('K2')));
+  expect([socket.closed, other.wire.closed]).toEqual([INTERNAL_ERROR, null]);
+  expect(logged).toHaveBeenCalledOnce();
+  vi.restoreAllMocks();
+});
+
+test('a valid pass skips the wait that wrong codes cause', async () => {
   const rooms = new Rooms(reader);
-  const { code } = rooms.open();
-  const wrong = code === '000000' ? '000001' : '000000';
-  const answers = Array.from({ length: 21 }, () => rooms.find(wrong, '10.0.0.7'));
-  expect(answers.at(-2)).toBe('no such room');
-  expect(answers.at(-1)).toBe('too many wrong codes');
-  expect(rooms.find(wrong, '10.0.0.8')).toBe('no such room');
-  expect(rooms.find(code, '10.0.0.7')).toMatchObject({ room: { code } });
-  vi.advanceTimersByTime(3_000);
-  expect(rooms.find(wrong, '10.0.0.7')).toBe('no such room');
+  const { code, key } = rooms.open();
+  for (let i = 0; i < 20; i++) await rooms.find({ code: `wrong ${i}`, pass: '' }, '10.0.0.7');
+  const found = vi.fn();
+  void rooms.find({ code, pass: 'W-0-0' }, '10.0.0.7').then(found);
+  const open = await rooms.find({ code, pass: presenterPass(key) }, '10.0.0.7');
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect([open, found.mock.calls]).toMatchObject([{ room: { code } }, []]);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(found).toHaveBeenCalledWith(open);
   rooms.end();
-  expect(rooms.find(code, '10.0.0.9')).toBe('no such room');
 });
 
 test('a room is opened by POST, and opened again with its ticket', async () => {
@@ -136,7 +185,8 @@ test('a room is opened by POST, and opened again with its ticket', async () => {
   const answer = await post(face);
   const { at, ...ticket } = (await answer.json()) as { at: string[]; code: string; key: string };
   expect([answer.status, at]).toEqual([201, ['10.0.0.1:5173']]);
-  expect(ticket).toEqual({ code: expect.stringMatching(/^\d{6}$/), key: expect.any(String) });
+  const [code, pass] = [expect.stringMatching(/^\d{6}$/), presenterPass(ticket.key)];
+  expect(ticket).toEqual({ code, key: expect.any(String), pass });
   // The host was killed: whoever has the ticket has the room again.
   const anew = make();
   for (let i = 0; i < 2; i++) {
@@ -144,7 +194,9 @@ test('a room is opened by POST, and opened again with its ticket', async () => {
   }
   const other = JSON.stringify({ ...ticket, key: '0000000000000000' });
   expect((await post(anew, other)).status).toBe(409);
-  expect((await post(anew, '{"code":"12"}')).status).toBe(400);
+  for (const body of ['{"code":"12"}', `{"code":123456,"key":["${ticket.key}"]}`, 'null', '{']) {
+    expect((await post(anew, body)).status, body).toBe(400);
+  }
   expect((await post(anew, undefined, 'GET')).status).toBe(405);
   const place = new Request(`http://127.0.0.1/rooms/${ticket.code}`);
   expect((await anew(place, '')).status).toBe(426);

@@ -8,6 +8,7 @@ import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
 import { Buckets } from '../../shared/rate.ts';
 import type { ToAll } from '../../shared/room-texts.ts';
 import { type Room, SEATS } from './room.ts';
+import { PRESENTER } from './tokens.ts';
 
 export interface PacketReader {
   /** For the greetings of one ring; throws when its name or secret are none. */
@@ -28,8 +29,9 @@ export interface RingReader {
   free(): void;
 }
 
-const WALL = 'W';
 const GREETING_MS = 5_000;
+/** Sockets that have not sent their greeting yet. */
+const PENDING_MAX = 200;
 const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
 /** From one node; a ring of sixty in good health sends a tenth of it. */
 const RATE = { perSecond: 500, burst: 2_000 };
@@ -45,9 +47,13 @@ export class RingLink {
   timer: ReturnType<typeof setTimeout> | null = null;
   readonly buckets = new Buckets(RATE);
   readonly wire: Wire;
+  /** From the socket's URL. It proves which node this is. */
+  readonly pass: string;
+  isClosed = false;
 
-  constructor(wire: Wire) {
+  constructor(wire: Wire, pass: string) {
     this.wire = wire;
+    this.pass = pass;
   }
 }
 
@@ -59,6 +65,7 @@ export class RoomRing {
   /** The names of all who may be nodes, by number. */
   #names = new Map<number, string>();
   readonly #links = new Map<string, RingLink>();
+  readonly #pending = new Set<RingLink>();
   #passed: [string, string, string][] = [];
   #passedAt = 0;
 
@@ -76,24 +83,29 @@ export class RoomRing {
     const ring = this.#reader.ring(name, secret);
     this.#founded = founded;
     this.#ring = ring;
-    this.#names = new Map([WALL, ...SEATS].map((seat) => [ring.nodeNamed(seat), seat]));
+    this.#names = new Map([PRESENTER, ...SEATS].map((seat) => [ring.nodeNamed(seat), seat]));
   }
 
   /** A socket that is open. Its first message is the node's greeting. */
-  add(wire: Wire): RingLink {
-    const link = new RingLink(wire);
+  add(wire: Wire, pass: string): RingLink {
+    const link = new RingLink(wire, pass);
+    const [oldest] = this.#pending.add(link);
+    if (oldest && this.#pending.size > PENDING_MAX) this.#drop(oldest, CLOSE.later, 'try later');
     link.timer = setTimeout(() => this.#drop(link, CLOSE.noGreeting, 'no greeting'), GREETING_MS);
     return link;
   }
 
   message(link: RingLink, data: Uint8Array | string): void {
+    if (link.isClosed) return;
     if (typeof data === 'string') this.#drop(link, CLOSE.notBytes, 'expected a binary message');
     else if (data.length > PACKET_BYTES_MAX) this.#drop(link, CLOSE.tooLong, 'too long');
     else if (link.name === null) this.#greet(link, data);
-    else if (this.#links.get(link.name) === link && link.buckets.take('') === 0) this.#pass(data);
+    else if (link.buckets.take('') === 0 && this.#isFrom(link.name, data)) this.#pass(data);
   }
 
   closed(link: RingLink): void {
+    link.isClosed = true;
+    this.#pending.delete(link);
     if (link.timer) clearTimeout(link.timer);
     if (link.name !== null && this.#links.get(link.name) === link) this.#links.delete(link.name);
   }
@@ -114,12 +126,13 @@ export class RoomRing {
   #greet(link: RingLink, hello: Uint8Array): void {
     let name: string;
     try {
-      name = this.#seatOf(hello);
+      name = this.#seatOf(hello, link.pass);
     } catch (thrown) {
       this.#drop(link, CLOSE.refused, (thrown as Error).message);
       return;
     }
     if (link.timer) clearTimeout(link.timer);
+    this.#pending.delete(link);
     const before = this.#links.get(name);
     link.name = name;
     link.hello = hello.slice();
@@ -129,11 +142,19 @@ export class RoomRing {
   }
 
   /** Throws a sentence when this one may not come in. */
-  #seatOf(hello: Uint8Array): string {
+  #seatOf(hello: Uint8Array, pass: string): string {
     if (!this.#ring) throw new Error('the class has no ring yet');
     const name = this.#names.get(this.#ring.greet(hello)) ?? '';
-    if (name === WALL || this.#room.isSeat(name)) return name;
-    throw new Error('this node is not a participant');
+    if (name === this.#room.holderOf(pass)) return name;
+    throw new Error('this node is not a participant, or its address lacks its pass');
+  }
+
+  /** Whether the envelope, or every frame of the packet, names this node as its sender. */
+  #isFrom(name: string, packet: Uint8Array): boolean {
+    if (isEnvelope(packet)) return this.#names.get(decodeEnvelope(packet).from) === name;
+    const frames = this.#reader.route(packet).length;
+    const senders = Array.from(this.#reader.traffic(packet, frames)).filter((_, i) => i % 3 === 0);
+    return senders.length === frames && senders.every((id) => this.#names.get(id) === name);
   }
 
   /** Each hears the greeting of the member that takes in; that one hears the room's own. */

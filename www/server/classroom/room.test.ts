@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, type Mock, test, vi } from 'vitest';
-import { ROOM_CLOSE } from '../../shared/room-texts.ts';
-import { type Guest, Room, SEATS, type Voice } from './room.ts';
+import { passIn, ROOM_CLOSE } from '../../shared/room-texts.ts';
+import { type Guest, Room, type RoomParts, SEATS, type Voice } from './room.ts';
 
 const KEY = '0123456789abcdef';
 
@@ -27,8 +27,9 @@ let room: Room;
 let ended: Mock<() => void>;
 const sentOut: string[] = [];
 
-function open(): Room {
-  return new Room({ code: '482193', key: KEY, ended, sentOut: (seat) => sentOut.push(seat) });
+function open(more: Partial<RoomParts> = {}): Room {
+  const parts = { code: '482193', key: KEY, ended, ...more };
+  return new Room({ ...parts, sentOut: (seat) => sentOut.push(seat) });
 }
 
 function device(hello: object = {}, at = room): Device {
@@ -95,7 +96,7 @@ test('who returns has the same seat, also in a room that has begun anew', () => 
   const anew = open();
   expect(you(device({ me }, anew)).seat).toBe('K2');
   expect(you(device({}, anew)).seat).toBe('K1');
-  // Somebody else has said it first.
+  // Invented tokens count as none.
   expect(you(device({ me: 'K2-0123456789abcdef' }, anew)).seat).toBe('K3');
   expect(you(device({ me: 'W0-0123456789abcdef' }, anew)).seat).toBe('K4');
   anew.end();
@@ -244,7 +245,45 @@ test('a closed door keeps out who is new, not who returns', () => {
   expect(you(device()).seat).toBe('K2');
 });
 
+test('only a token that this room issued opens a closed door', () => {
+  const screen = wall();
+  const { me } = you(device());
+  const other = open({ key: 'another key' });
+  device({}, other);
+  const foreign = you(device({}, other)).me;
+  other.end();
+  screen.say({ door: true });
+  for (const token of ['S4-0000000000000000', me.replace('K1', 'K2'), passIn(me), foreign]) {
+    expect(device({ me: token }).voice.closed, token).toBe(ROOM_CLOSE.out);
+  }
+});
+
+test('a reopened room admits nobody until the presenter has restored its rules', () => {
+  const [removed, kept] = [you(device()), you(device())];
+  const reopened = open({ isReopened: true });
+  expect(device({}, reopened).voice.closed).toBe(ROOM_CLOSE.nowhere);
+  device({ key: KEY, door: true, out: [removed.seat] }, reopened);
+  expect(device({}, reopened).voice.closed).toBe(ROOM_CLOSE.out);
+  expect(device({ me: removed.me }, reopened).voice.closed).toBe(ROOM_CLOSE.out);
+  expect(you(device({ me: kept.me }, reopened))).toEqual(kept);
+  reopened.end();
+});
+
+test('while there is a ring, an absent participant keeps its name in a full class', () => {
+  wall().say({ ring: { link: '#ring=a.b', via: 'W' } });
+  const [first] = SEATS.map(() => device());
+  room.left((first as Device).guest);
+  expect(device().voice.closed).toBe(ROOM_CLOSE.out);
+});
+
+test.each([{ me: 'x', key: null }, { me: 'x', key: 7 }, { key: KEY, out: 'K1' }, { me: [] }, []])(
+  'the hello %j is refused',
+  (hello) => expect(device(hello).voice.closed).toBe(ROOM_CLOSE.wrong),
+);
+
 test.each([
+  [`{"did":{"outcome":"","line":${'{"a":'.repeat(40)}0${'}'.repeat(42)}`, 'levels of nesting'],
+  ['{"at":{"ms":1e999,"digest":"a"}}', 'at.ms: found'],
   ['{', 'text: found "{", allowed JSON'],
   ['{"hello":{},"more":1}', 'text: found '],
   ['{"run":{"link":"#run=1.x"}}', 'text: found '],

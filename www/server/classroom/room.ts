@@ -5,23 +5,28 @@
 
 import { Buckets } from '../../shared/rate.ts';
 import {
-  type At,
   BadText,
+  helloMessage,
+  participantMessage,
+  presenterMessage,
+} from '../../shared/room-schemas.ts';
+import {
+  type At,
   type FromSeat,
-  helloIn,
+  type FromWall,
   type Line,
+  passIn,
   ROOM_CLOSE,
   type Said,
   type State,
-  seatSays,
   type ToAll,
   type ToSeat,
   type ToWall,
   type Vote,
-  wallSays,
 } from '../../shared/room-texts.ts';
 import { isSame } from '../http/answer.ts';
 import { Ballot } from './ballot.ts';
+import { isToken, nameIn, newToken, PRESENTER, presenterPass } from './tokens.ts';
 
 /** One socket for texts, whatever kind of socket it is. */
 export interface Voice {
@@ -81,6 +86,8 @@ export interface RoomParts {
   code: string;
   /** Whoever says it is the wall. */
   key: string;
+  /** The room replaces one that the server has forgotten, along with its rules. */
+  isReopened?: boolean;
   /** The room is over: nobody finds it any more. */
   ended: () => void;
   /** A seat was sent out: it is no node of the ring either. */
@@ -99,6 +106,7 @@ export class Room {
   readonly #sentOut = new Set<string>();
   #wall: Guest | null = null;
   #isDoorClosed = false;
+  #areRulesKnown: boolean;
   /** What of the wall's words is in force. */
   #force: Partial<ToAll> = {};
   #lines: Line[] = [];
@@ -115,6 +123,7 @@ export class Room {
   constructor(parts: RoomParts) {
     this.#parts = parts;
     this.code = parts.code;
+    this.#areRulesKnown = !parts.isReopened;
     this.#last = setTimeout(() => this.end(), LONGEST_MS);
     this.#waitForWall();
   }
@@ -123,8 +132,12 @@ export class Room {
     return isSame(key, this.#parts.key);
   }
 
-  isSeat(name: string): boolean {
-    return this.#seats.has(name);
+  /** Returns the name of the presenter's or current participant's node that has this pass. */
+  holderOf(pass: string): string | null {
+    const name = nameIn(pass);
+    const token = this.#seats.get(name)?.me;
+    const expected = name === PRESENTER ? presenterPass(this.#parts.key) : token && passIn(token);
+    return expected && isSame(pass, expected) ? name : null;
   }
 
   /** A socket that is open. Its first text says who it is. */
@@ -190,14 +203,17 @@ export class Room {
   // ── coming in ───────────────────────────────────────────────────────────────────────────────
 
   #greet(guest: Guest, text: string): void {
-    const { key, me } = helloIn(text);
+    const hello = helloMessage(text);
     if (guest.timer) clearTimeout(guest.timer);
-    if (key === undefined) this.#seat(guest, me);
-    else if (this.isKey(key)) this.#seatWall(guest);
+    if (!('key' in hello)) this.#seat(guest, hello.me);
+    else if (this.isKey(hello.key)) this.#seatWall(guest, hello);
     else this.#part(guest, ROOM_CLOSE.out, 'The presenter key is wrong.');
   }
 
-  #seatWall(guest: Guest): void {
+  #seatWall(guest: Guest, { door, out = [] }: FromWall['hello']): void {
+    this.#isDoorClosed = door ?? this.#isDoorClosed;
+    for (const name of out) this.#sendOut(name);
+    this.#areRulesKnown = true;
     const before = this.#wall;
     guest.isWall = true;
     this.#wall = guest;
@@ -209,7 +225,11 @@ export class Room {
   }
 
   #seat(guest: Guest, me = ''): void {
-    const isOut = this.#sentOut.has(me.slice(0, 2));
+    if (!this.#areRulesKnown) {
+      this.#part(guest, ROOM_CLOSE.nowhere, 'The presenter has not reconnected yet.');
+      return;
+    }
+    const isOut = this.#sentOut.has(nameIn(me));
     const seat = isOut ? null : (this.#formerSeat(me) ?? this.#newSeat());
     if (!seat) {
       this.#part(guest, ROOM_CLOSE.out, isOut ? SENT_OUT : this.#whyNone());
@@ -233,8 +253,8 @@ export class Room {
 
   /** The seat that this page had, also in a room that has begun anew since. */
   #formerSeat(me: string): Seat | null {
-    const name = me.slice(0, 2);
-    if (!SEATS.includes(name) || !/^..-[0-9a-f]{16}$/.test(me)) return null;
+    const name = nameIn(me);
+    if (!SEATS.includes(name) || !isToken(this.#parts.key, me)) return null;
     const known = this.#seats.get(name);
     if (known) return known.me === me ? known : null;
     return this.#take(name, me);
@@ -242,8 +262,9 @@ export class Room {
 
   #newSeat(): Seat | null {
     const isFree = (name: string) => !this.#seats.has(name) && !this.#sentOut.has(name);
-    const name = SEATS.find(isFree) ?? this.#leftForGood();
-    return name && !this.#isDoorClosed ? this.#take(name, `${name}-${random()}`) : null;
+    // While there is a ring, an absent participant's name still belongs to its node.
+    const name = SEATS.find(isFree) ?? (this.#force.ring ? undefined : this.#leftForGood());
+    return name && !this.#isDoorClosed ? this.#take(name, newToken(this.#parts.key, name)) : null;
   }
 
   #whyNone(): string {
@@ -272,7 +293,7 @@ export class Room {
       if (guest.hurried > HURRIED_MAX) this.#part(guest, ROOM_CLOSE.hurried, why);
       return;
     }
-    const [name, value] = seatSays(text);
+    const [name, value] = participantMessage(text);
     if (name === 'vote') this.#vote(seat, value);
     else if (name === 'at') this.#agree(seat, value);
     else if (name === 'did') this.#say(this.#wall, 'did', { ...value, seat: seat.name });
@@ -300,7 +321,7 @@ export class Room {
   }
 
   #fromWall(guest: Guest, text: string): void {
-    const [name, value] = wallSays(text);
+    const [name, value] = presenterMessage(text);
     if (name === 'hello') throw new BadText('hello: found a second one, allowed one');
     if (name === 'out') this.#sendOut(value.seat);
     else if (name === 'door') this.#isDoorClosed = value;
@@ -350,12 +371,12 @@ export class Room {
   }
 
   #sendOut(name: string): void {
+    if (!SEATS.includes(name)) return;
     const seat = this.#seats.get(name);
-    if (!seat) return;
     this.#sentOut.add(name);
     this.#seats.delete(name);
     this.#ballot?.withdraw(name);
-    if (seat.guest) this.#part(seat.guest, ROOM_CLOSE.out, SENT_OUT);
+    if (seat?.guest) this.#part(seat.guest, ROOM_CLOSE.out, SENT_OUT);
     this.#parts.sentOut?.(name);
     this.#tellHere();
     this.#tellVotes();
@@ -429,10 +450,4 @@ export class Room {
     if (this.#alone) clearTimeout(this.#alone);
     this.#alone = setTimeout(() => this.end(), WITHOUT_WALL_MS);
   }
-}
-
-/** 16 hex digits that nobody guesses. */
-export function random(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(8));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

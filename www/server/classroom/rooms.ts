@@ -1,15 +1,17 @@
 /** All rooms of one host: their codes, and who may look for one. */
 
-import { Buckets } from '../../shared/rate.ts';
+import * as z from 'zod';
 import { answered, json, Refusal, readBody, wrongMethod } from '../http/answer.ts';
-import { Room, random } from './room.ts';
+import { Lookups, type TOO_MANY } from './lookups.ts';
+import { Room } from './room.ts';
 import { type PacketReader, RoomRing } from './room-ring.ts';
+import { presenterPass, random } from './tokens.ts';
 
 const ROOMS_MAX = 32;
-const CODE = /^\d{6}$/;
-const KEY = /^[0-9a-f]{16}$/;
-/** Wrong codes from one address. A right one never waits: a school may have one address. */
-const WRONG = { perSecond: 20 / 60, burst: 20 };
+const TICKET = z.object({
+  code: z.string().regex(/^\d{6}$/),
+  key: z.string().regex(/^[0-9a-f]{16}$/),
+});
 const BODY_BYTES_MAX = 1024;
 
 export interface OpenRoom {
@@ -24,7 +26,7 @@ export interface Ticket {
 
 export class Rooms {
   readonly #rooms = new Map<string, OpenRoom>();
-  readonly #wrong = new Buckets(WRONG);
+  readonly #lookups = new Lookups((code) => this.#rooms.get(code));
   readonly #reader: PacketReader;
 
   constructor(reader: PacketReader) {
@@ -32,7 +34,8 @@ export class Rooms {
   }
 
   /** A new room; with the ticket of one that this host has forgotten, that one again. */
-  open(ticket: Ticket = { code: this.#freeCode(), key: random() }): Ticket {
+  open(earlier?: Ticket): Ticket {
+    const ticket = earlier ?? { code: this.#freeCode(), key: random() };
     const { code, key } = ticket;
     const known = this.#rooms.get(code);
     if (known?.room.isKey(key)) return ticket;
@@ -43,6 +46,7 @@ export class Rooms {
     const room = new Room({
       code,
       key,
+      isReopened: earlier !== undefined,
       ended: () => {
         this.#rooms.delete(code);
         ring.end();
@@ -55,11 +59,14 @@ export class Rooms {
     return ticket;
   }
 
-  /** The room of this code; or why there is none for this address. */
-  find(code: string, address: string): OpenRoom | 'no such room' | 'too many wrong codes' {
-    const found = this.#rooms.get(code);
-    if (found) return found;
-    return this.#wrong.take(address) > 0 ? 'too many wrong codes' : 'no such room';
+  /** Returns the room, or the reason for none. A valid pass skips the limit on wrong codes. */
+  async find(
+    { code, pass }: Pick<Place, 'code' | 'pass'>,
+    address: string,
+  ): Promise<OpenRoom | 'no such room' | typeof TOO_MANY> {
+    const open = this.#rooms.get(code);
+    if (open?.room.holderOf(pass)) return open;
+    return (await this.#lookups.find(code, address)) ?? 'no such room';
   }
 
   end(): void {
@@ -75,10 +82,19 @@ export class Rooms {
   }
 }
 
-/** `/rooms/CODE` is where wall and seats talk, `/rooms/CODE/ring` where nodes do. */
-export function placeIn(pathname: string): { code: string; isRing: boolean } | null {
-  const [, code, ring] = /^\/rooms\/(\d{6})(\/ring)?$/.exec(pathname) ?? [];
-  return code ? { code, isRing: ring !== undefined } : null;
+/** What the URL of a socket asks for. */
+export interface Place {
+  code: string;
+  /** `/rooms/CODE/ring` carries the packets of nodes, and `/rooms/CODE` JSON messages. */
+  isRing: boolean;
+  pass: string;
+}
+
+/** Reads a request target: a path and an optional query. */
+export function placeIn(target: string): Place | null {
+  const [, code, ring, query] = /^\/rooms\/(\d{6})(\/ring)?(\?.*)?$/.exec(target) ?? [];
+  const pass = new URLSearchParams(query).get('pass') ?? '';
+  return code ? { code, isRing: ring !== undefined, pass } : null;
 }
 
 export interface RoomsParts {
@@ -112,12 +128,12 @@ export function roomsFace({ rooms, checkWall, at, clientAddress }: RoomsParts) {
       if (request.method !== 'POST') throw wrongMethod(request.method, 'POST');
       checkWall(request, address);
       const ticket = rooms.open(ticketIn(await readBody(request, BODY_BYTES_MAX, 'send a ticket')));
-      return json({ ...ticket, at: at(request) }, 201);
+      return json({ ...ticket, pass: presenterPass(ticket.key), at: at(request) }, 201);
     });
 }
 
-function status(rooms: Rooms, code: string, address: string): Response {
-  const found = rooms.find(code, address);
+async function status(rooms: Rooms, code: string, address: string): Promise<Response> {
+  const found = await rooms.find({ code, pass: '' }, address);
   if (found === 'no such room') throw new Refusal(404, `No class has the code ${code}.`);
   if (found === 'too many wrong codes') {
     throw new Refusal(429, 'Too many wrong codes were tried.', { 'Retry-After': '3' });
@@ -128,13 +144,9 @@ function status(rooms: Rooms, code: string, address: string): Response {
 /** Nothing in the body asks for a new room. */
 function ticketIn(body: Uint8Array): Ticket | undefined {
   if (body.length === 0) return undefined;
-  let ticket: Partial<Ticket> | null = null;
   try {
-    ticket = JSON.parse(new TextDecoder().decode(body));
+    return TICKET.parse(JSON.parse(new TextDecoder().decode(body)));
   } catch {
-    // Told below.
+    throw new Refusal(400, 'The body must be empty, or hold the code and key of an earlier room.');
   }
-  const { code = '', key = '' } = ticket ?? {};
-  if (CODE.test(code) && KEY.test(key)) return { code, key };
-  throw new Refusal(400, 'The body must be empty, or hold the code and key of an earlier room.');
 }

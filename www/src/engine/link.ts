@@ -48,7 +48,9 @@ export function writeLink({
   secret,
   via,
 }: Pick<RingLink, 'ring' | 'secret' | 'via'>): string {
-  const address = via ? `&via=${encodeURI(via).replaceAll('&', '%26')}` : '';
+  // In a class, the address ends in a pass that identifies this node.
+  const common = via.replace(/\?pass=[^&]*$/, '');
+  const address = common ? `&via=${encodeURI(common).replaceAll('&', '%26')}` : '';
   return `#ring=${ring}.${secret}${address}`;
 }
 

@@ -3,6 +3,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
+import { guarded } from '../../../shared/guard.ts';
 import type { PeerHost } from '../../../shared/host/peerhost.ts';
 import { type Link, PACKET_BYTES_MAX, type Wire } from '../../../shared/links/link.ts';
 import type { Connect, Links } from '../../../shared/links/links.ts';
@@ -88,10 +89,11 @@ function attach(socket: WebSocket, links: Links, link: Link | null): void {
   });
   if (!link) return;
   keepAlive(socket, PING_MS);
-  socket.on('message', (data: Buffer, isBinary: boolean) => {
+  const message = (data: Buffer, isBinary: boolean) =>
     links.message(link, isBinary ? data : data.toString());
-  });
-  socket.on('close', (code) => links.closed(link, code));
+  const closed = (code: number) => links.closed(link, code);
+  socket.on('message', guarded(socket, message));
+  socket.on('close', guarded(socket, closed));
 }
 
 /** Ends a socket from which nothing has come between one ping and the next. */

@@ -4,9 +4,9 @@ import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
 import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
-import type { Voice } from '../../classroom/room.ts';
+import { type Connection, connect } from '../../classroom/connection.ts';
 import { packetReader } from '../../classroom/room-reader.ts';
-import { type OpenRoom, placeIn, Rooms, roomsFace } from '../../classroom/rooms.ts';
+import { placeIn, Rooms, roomsFace } from '../../classroom/rooms.ts';
 import { answered, checkSecret, Refusal } from '../../http/answer.ts';
 import { checkOrigin } from '../../http/origins.ts';
 import { type Env, origins, secret } from './env.ts';
@@ -31,13 +31,13 @@ export class RoomsObject extends DurableObject<Env> {
 
   async #serve(request: Request): Promise<Response> {
     const address = request.headers.get('CF-Connecting-IP') ?? '';
-    const { pathname } = new URL(request.url);
-    const place = placeIn(pathname);
+    const { pathname, search } = new URL(request.url);
+    const place = placeIn(pathname + search);
     if (!place || request.headers.get('Upgrade') !== 'websocket') {
       return this.#face(request, address);
     }
     checkOrigin(request, origins(this.env));
-    const found = this.#rooms.find(place.code, address);
+    const found = await this.#rooms.find(place, address);
     if (found === 'too many wrong codes') {
       return new Refusal(429, found, { 'Retry-After': '3' }).answer();
     }
@@ -46,38 +46,16 @@ export class RoomsObject extends DurableObject<Env> {
     ours.accept();
     ours.binaryType = 'arraybuffer';
     if (found === 'no such room') close(ours, ROOM_CLOSE.nowhere, found);
-    else if (place.isRing) attachNode(ours, found);
-    else attachGuest(ours, found);
+    else attach(ours, connect(wireOf(ours), found, place));
     return new Response(null, { status: 101, webSocket: theirs });
   }
 }
 
-function attachGuest(socket: WebSocket, { room }: OpenRoom): void {
-  const wire = wireOf(socket);
-  const voice: Voice = {
-    say: (text) => {
-      if (socket.readyState === WebSocket.READY_STATE_OPEN) socket.send(text);
-    },
-    close: wire.close,
-    queued: wire.queued,
-  };
-  const guest = room.enter(voice);
-  socket.addEventListener('message', ({ data }) => {
-    room.heard(guest, typeof data === 'string' ? data : '');
-  });
-  ended(socket, () => room.left(guest));
-}
-
-function attachNode(socket: WebSocket, { ring }: OpenRoom): void {
-  const link = ring.add(wireOf(socket));
-  socket.addEventListener('message', ({ data }) => ring.message(link, bytesOf(data)));
-  ended(socket, () => ring.closed(link));
-}
-
-function ended(socket: WebSocket, tell: () => void): void {
+function attach(socket: WebSocket, { message, closed }: Connection): void {
+  socket.addEventListener('message', ({ data }) => message(bytesOf(data)));
   socket.addEventListener('close', ({ code, reason }) => {
-    tell();
+    closed();
     close(socket, code, reason);
   });
-  socket.addEventListener('error', tell);
+  socket.addEventListener('error', closed);
 }

@@ -1,5 +1,6 @@
 /** WebSockets on workerd, as links use them. */
 
+import { guarded } from '../../../shared/guard.ts';
 import type { Target } from '../../../shared/links/dialler.ts';
 import type { Wire } from '../../../shared/links/link.ts';
 import type { Connect, Links } from '../../../shared/links/links.ts';
@@ -32,7 +33,8 @@ function attach(socket: WebSocket, target: Target, links: Links): void {
   socket.accept();
   const link = links.add(wireOf(socket), target);
   if (!link) return;
-  socket.addEventListener('message', ({ data }) => links.message(link, bytesOf(data)));
+  const message = ({ data }: MessageEvent) => links.message(link, bytesOf(data));
+  socket.addEventListener('message', guarded(link.wire, message));
   socket.addEventListener('close', ({ code, reason }) => {
     links.closed(link, code);
     close(socket, code, reason);
@@ -40,11 +42,11 @@ function attach(socket: WebSocket, target: Target, links: Links): void {
   socket.addEventListener('error', () => links.closed(link));
 }
 
-export function wireOf(socket: WebSocket): Wire {
+export function wireOf(socket: WebSocket): Wire & { send(text: string): void } {
   return {
-    send: (bytes) => {
+    send: (data: Uint8Array | string) => {
       // One that is closing throws; that it is gone is told by its close event.
-      if (socket.readyState === WebSocket.READY_STATE_OPEN) socket.send(bytes);
+      if (socket.readyState === WebSocket.READY_STATE_OPEN) socket.send(data);
     },
     close: (code, reason) => close(socket, code, reason),
     // workerd does not tell: it holds up the sender itself.

@@ -95,10 +95,10 @@ class LessonPresenter implements Classroom {
 
   /** Makes this page the first node of a real ring, which the participants then join. */
   #formRing = (): void => {
-    const { code } = this.#presenter.ticket;
+    const { code, pass } = this.#presenter.ticket;
     this.#closeVote();
     store('class.record', null);
-    location.hash = linkAs(newRing(code), code, PRESENTER);
+    location.hash = linkAs(newRing(code), code, PRESENTER, pass);
   };
 
   // ── votes ───────────────────────────────────────────────────────────────────────────────────

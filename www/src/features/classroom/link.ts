@@ -25,8 +25,8 @@ export function newRing(code: string): string {
 }
 
 /** The link that joins the same ring as the node `name`, through this page's origin. */
-export function linkAs(link: string, code: string, name: string): string {
+export function linkAs(link: string, code: string, name: string, pass: string): string {
   const ring = /^#ring=[^&]*/.exec(link)?.[0] ?? '';
   const founds = name === PRESENTER ? '&founds' : '';
-  return `${ring}&via=${viaOf(code)}&as=${name}${founds}`;
+  return `${ring}&via=${viaOf(code)}?pass=${pass}&as=${name}${founds}`;
 }

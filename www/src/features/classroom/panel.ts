@@ -88,7 +88,7 @@ class ParticipantPanel implements Classroom {
 
   async #becomeNode({ link }: ToSeat['ring']): Promise<void> {
     await this.#loaded;
-    location.hash = linkAs(link, this.#me.code, this.#me.name);
+    location.hash = linkAs(link, this.#me.code, this.#me.name, this.#me.pass);
   }
 
   #asked(ask: Vote): void {

@@ -3,7 +3,7 @@
  * no rendering code.
  */
 
-import { type FromSeat, ROOM_CLOSE, type ToSeat } from '../../../shared/room-texts';
+import { type FromSeat, passIn, ROOM_CLOSE, type ToSeat } from '../../../shared/room-texts';
 import { RoomSocket } from './socket';
 import { loadText, storeText } from './storage';
 
@@ -25,6 +25,8 @@ export class Participant {
   /** Resolves after the first attempt to join, whatever its outcome. */
   readonly attempted: Promise<void>;
   name = '';
+  /** Identifies this participant in the URL of a socket. */
+  pass = '';
   error = '';
   /** The class has ended, or this device was refused. */
   isOver = false;
@@ -39,11 +41,13 @@ export class Participant {
 
   constructor(code: string) {
     this.code = code;
+    this.pass = passIn(loadText(`seat.${code}`));
     this.attempted = new Promise((resolve) => {
       this.#resolveAttempted = resolve;
     });
     this.#socket = new RoomSocket(code, {
       hello: () => ({ me: loadText(`seat.${code}`) || undefined }),
+      pass: () => this.pass,
       heard: (field, value) => this.#heard(field, { [field]: value }),
       lost: (code, isFinal) => this.#lost(code, isFinal),
     });
@@ -94,6 +98,7 @@ export class Participant {
 
   #joined({ seat, me }: ToSeat['you']): void {
     this.name = seat;
+    this.pass = passIn(me);
     this.error = '';
     storeText(`seat.${this.code}`, me);
     this.#resolveAttempted();

@@ -21,6 +21,8 @@ interface Stored {
   isCodeShown: boolean;
   areDevicesLocked: boolean;
   isJoiningClosed: boolean;
+  /** The names of removed participants, which a server forgets when it restarts. */
+  removed: string[];
   /** Which of the server's addresses is shown. */
   address: number;
   votes: PollHistory;
@@ -56,20 +58,22 @@ export class Presenter {
   #goodbye = '';
 
   constructor(ui: App['ui'], ticket: Ticket, handlers: Handlers) {
-    const { code, key } = ticket;
+    const { code, key, pass } = ticket;
     const stored = load<Stored>('class.presenter');
     this.#ui = ui;
     this.ticket = ticket;
     this.isResumed = stored?.code === code;
     this.state = {
       ...{ code, isCodeShown: true, areDevicesLocked: false, isJoiningClosed: false, address: 0 },
+      removed: [],
       votes: { polls: [], stage: 'done' },
       ...(this.isResumed && stored),
     };
     this.#roving = new Roving('data-seat', () => ui.changed());
     this.#pointer = new PointerActivity(() => ui.changed());
     this.#socket = new RoomSocket(code, {
-      hello: () => ({ key }),
+      hello: () => ({ key, door: this.state.isJoiningClosed, out: this.state.removed }),
+      pass: () => pass,
       connected: () => {
         this.isReconnecting = false;
         this.#sendRules();
@@ -150,6 +154,7 @@ export class Presenter {
   };
 
   remove(seat: string): void {
+    this.update({ removed: [...new Set([...this.state.removed, seat])] });
     this.say('out', { seat });
     this.#select('');
   }

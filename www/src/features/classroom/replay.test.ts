@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { initSync, Peer } from '../../../pkg/dynamo_peer.js';
 import wasm from '../../../pkg/dynamo_peer_bg.wasm?url&inline';
 import type { Reply } from '../../../shared/peer';
-import { seatSays } from '../../../shared/room-texts';
+import { participantMessage } from '../../../shared/room-schemas';
 import type { OpView } from '../../engine/types';
 import { openApp } from '../../state/test-engine';
 import { emptyRecord, Recorder } from './recorder';
@@ -225,5 +225,5 @@ test('a stored outbox is sent after a reload, and a long value fits into a messa
   expect(reporter.next(2000)).toMatchObject({ id: 'p1.a', outcome: 'timeout', age_ms: 1500 });
   reporter.acknowledge('p1.a');
   const message = JSON.stringify({ did: reporter.next(2000) });
-  expect([seatSays(message)[0], message.length < 4096]).toEqual(['did', true]);
+  expect([participantMessage(message)[0], message.length < 4096]).toEqual(['did', true]);
 });

@@ -23,6 +23,8 @@ const FINAL: readonly number[] = [
 export interface Handlers {
   /** Returns the first message of each connection. */
   hello(): object;
+  /** Returns this page's pass, if it has one. It exempts the page from the limit on wrong codes. */
+  pass?(): string;
   /** The room has accepted a new connection. */
   connected?(): void;
   heard(field: string, value: unknown): void;
@@ -70,7 +72,8 @@ export class RoomSocket {
   }
 
   #open(): void {
-    const socket = new WebSocket(this.#url);
+    const pass = this.#handlers.pass?.();
+    const socket = new WebSocket(pass ? `${this.#url}?pass=${pass}` : this.#url);
     let isAccepted = false;
     this.#socket = socket;
     socket.onopen = () => this.say({ hello: this.#handlers.hello() });

@@ -7,6 +7,8 @@ export interface Ticket {
   code: string;
   /** Identifies the presenter. */
   key: string;
+  /** Identifies the presenter in the URL of a socket, which must not contain the key. */
+  pass: string;
   /** The server's addresses for other devices; empty if it is this page's origin. */
   at: string[];
   /** Needed unless the server runs on this machine. */
@@ -30,7 +32,7 @@ export async function openRoom(known = load<Ticket>('class'), canAsk = true): Pr
   if (response.status === 401) {
     const typed = canAsk && askForSecret(secret !== undefined);
     if (!typed) throw new Error('The class was not opened: it needs the server’s secret.');
-    return openRoom({ code: '', key: '', at: [], ...known, secret: typed });
+    return openRoom({ code: '', key: '', pass: '', at: [], ...known, secret: typed });
   }
   if (!response.ok) throw new Error(`The class was not opened. ${reply.error}`);
   const ticket = secret ? { ...reply, secret } : reply;
