@@ -22,7 +22,9 @@ export class Refusal extends Error {
   }
 
   answer(): Response {
-    return json({ error: this.message, ...this.more }, this.status, this.headers);
+    // Status 503 promises that nothing was written, and 504 that something may have been.
+    const effect = [503, 504].includes(this.status) && { definite: this.status === 503 };
+    return json({ error: this.message, ...effect, ...this.more }, this.status, this.headers);
   }
 }
 
@@ -52,8 +54,9 @@ export function answered(request: Request, work: () => Promise<Response>): Promi
 /** Returns the response for a `Refusal`, and rethrows any other error. */
 export async function errorResponse(request: Request, error: unknown): Promise<Response> {
   if (!(error instanceof Refusal)) throw error;
-  await drain(request);
-  return error.answer();
+  const response = error.answer();
+  if (!(await drain(request))) response.headers.set('Connection', 'close');
+  return response;
 }
 
 /** Rethrows the module's validation error as status 400. */
@@ -62,15 +65,43 @@ export function badRequest(error: unknown): never {
   throw new Refusal(400, error instanceof Error ? error.message : String(error));
 }
 
-/** A connection with unread bytes is closed, under a client that meant to use it again. */
-const DRAINED_BYTES_MAX = 1 << 16;
+/**
+ * How much of a refused body is read. A runtime resets a connection that has unread bytes, and many
+ * clients then lose the response or their next request.
+ */
+const DRAIN_MAX = { bytes: 16 << 20, ms: 5_000 };
 
-async function drain(request: Request): Promise<void> {
-  // Who asks beforehand whether to send a body is told by the answer that nobody wants it.
-  if (request.headers.has('Expect')) return;
-  const length = Number(request.headers.get('Content-Length') ?? DRAINED_BYTES_MAX + 1);
-  if (request.bodyUsed || !(length <= DRAINED_BYTES_MAX)) return;
-  await readBody(request, DRAINED_BYTES_MAX, '').catch(() => undefined);
+/** Discards an unread body. Returns false if the connection cannot be used again. */
+async function drain(request: Request): Promise<boolean> {
+  const { headers } = request;
+  if (request.bodyUsed || ['GET', 'HEAD'].includes(request.method)) return true;
+  // A client that waits for 100 Continue has not sent its body.
+  if (headers.has('Expect') || Number(headers.get('Content-Length')) > DRAIN_MAX.bytes)
+    return false;
+  return !request.body || request.body.locked || discard(request.body.getReader());
+}
+
+/** Reads the rest of a body. Returns whether it ended within the limits. */
+async function discard(reader: ReadableStreamDefaultReader<Uint8Array>): Promise<boolean> {
+  let isComplete = true;
+  const giveUp = () => {
+    isComplete = false;
+    reader.cancel().catch(() => undefined);
+  };
+  const timer = setTimeout(giveUp, DRAIN_MAX.ms);
+  try {
+    for (let bytes = 0; isComplete; ) {
+      const { value } = await reader.read();
+      if (!value) break;
+      bytes += value.length;
+      if (bytes > DRAIN_MAX.bytes) giveUp();
+    }
+    return isComplete;
+  } catch {
+    return false;
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 export function wrongMethod(found: string, allowed: string): Refusal {
@@ -78,7 +109,7 @@ export function wrongMethod(found: string, allowed: string): Refusal {
 }
 
 /**
- * The whole body, or 413 as soon as it is known to be longer. The rest of it is never read.
+ * The whole body, or 413 if it is longer. The rest of it is never kept.
  * `instead` says what to do with more.
  */
 export async function readBody(
@@ -86,8 +117,9 @@ export async function readBody(
   bytesMax: number,
   instead: string,
 ): Promise<Uint8Array> {
-  const tooLong = (found: string) => {
-    return new Refusal(413, `body: found ${found} bytes, allowed ${bytesMax}; ${instead}`);
+  const tooLong = (found: string, headers = {}) => {
+    const error = `body: found ${found} bytes, allowed ${bytesMax}; ${instead}`;
+    return new Refusal(413, error, headers);
   };
   const told = Number(request.headers.get('Content-Length') ?? 0);
   if (told > bytesMax) throw tooLong(String(told));
@@ -102,8 +134,10 @@ export async function readBody(
     if (done || !value) return joined(chunks);
     length += value.length;
     if (length > bytesMax) {
-      await reader.cancel().catch(() => undefined);
-      throw tooLong(`more than ${bytesMax}`);
+      throw tooLong(
+        `more than ${bytesMax}`,
+        (await discard(reader)) ? {} : { Connection: 'close' },
+      );
     }
     chunks.push(value);
   }

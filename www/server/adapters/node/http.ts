@@ -1,6 +1,6 @@
 /** Serves a `Handler` with Node's HTTP server. */
 
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer, IncomingMessage, type RequestListener, type Server } from 'node:http';
 import { getRequestListener, RequestError } from '@hono/node-server';
 import { json } from '../../http/answer.ts';
 import type { Handler } from '../../http/route.ts';
@@ -8,6 +8,25 @@ import { refuseNoise } from './noise.ts';
 
 /** Slower clients are disconnected, so that they cannot hold sockets open. */
 const TIMEOUTS = { requestTimeout: 30_000, headersTimeout: 10_000 };
+
+/**
+ * A request that counts as an upgrade only if it asks for a WebSocket. Node passes every other
+ * offer, such as the `h2c` of Java and curl, to the `upgrade` listeners too, although it should be
+ * served as HTTP/1.1 (RFC 9110, section 7.8). Node 20 has no `shouldUpgradeCallback` to say so.
+ */
+class WebSocketOrHttp extends IncomingMessage {
+  // Node's constructor calls the setter before a private field would exist.
+  declare offersUpgrade: boolean;
+
+  get upgrade(): boolean {
+    const isWebSocket = () => this.headers.upgrade?.toLowerCase() === 'websocket';
+    return this.offersUpgrade && (this.method === 'CONNECT' || isWebSocket());
+  }
+
+  set upgrade(isOffered: boolean) {
+    this.offersUpgrade = isOffered;
+  }
+}
 
 /** `wrap` can pass some requests to other listeners. */
 export function httpServer(
@@ -18,7 +37,7 @@ export function httpServer(
     (request, { incoming }) => handler(request, incoming.socket.remoteAddress),
     { hostname: 'localhost', errorHandler },
   );
-  const server = createServer(TIMEOUTS, wrap(listener));
+  const server = createServer({ ...TIMEOUTS, IncomingMessage: WebSocketOrHttp }, wrap(listener));
   server.on('checkContinue', (incoming, outgoing) => {
     // Ask for the body only when the handler starts to read it.
     incoming.once('resume', () => outgoing.headersSent || outgoing.writeContinue());

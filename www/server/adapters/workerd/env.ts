@@ -39,6 +39,7 @@ export interface Env {
 export const AWAKE_PATH = '/stay-awake';
 export const SIBLING = 'X-Dynamo-Sibling';
 
+const SET_SECRET = 'npx wrangler secret put DYNAMO_SECRET -c www/edge/wrangler.toml < FILE';
 const AWAKE_MS = 60_000;
 const ALARM_MS = 20_000;
 const RUN_MS = 20_000;
@@ -50,7 +51,7 @@ export function checkReady(env: Env): void {
   const error = secretError(secret(env));
   if (!error) return;
   const cause = `this deployment has no valid secret (DYNAMO_SECRET: ${error})`;
-  const advice = 'save 32 hex digits in a file, then: npx wrangler secret put DYNAMO_SECRET < FILE';
+  const advice = `save 32 hex digits in a file, then run in the root of the clone: ${SET_SECRET}`;
   throw new Refusal(503, `${cause}; ${advice}`);
 }
 

@@ -3,7 +3,8 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_playground_bg.wasm';
 import { instance } from '../../../pkg/dynamo_playground_each.js';
-import { answered } from '../../http/answer.ts';
+import { errorResponse } from '../../http/answer.ts';
+import { preflight, shared } from '../../http/origins.ts';
 import { worldApi } from '../../http/routes/api.ts';
 import type { WorldOptions } from '../../http/routes/run.ts';
 import { checkReady, type Env, origins, runMs, secret } from './env.ts';
@@ -11,6 +12,8 @@ import { route } from './gateway.ts';
 
 export { NodeObject } from './node-object.ts';
 export { RoomsObject } from './rooms-object.ts';
+
+const METHODS = 'GET, HEAD, PUT, POST, DELETE, OPTIONS';
 
 /** One object that runs whole simulated worlds. */
 export class WorldObject extends DurableObject<Env> {
@@ -36,9 +39,14 @@ function ownModule(): WorldOptions['build'] {
 
 export default {
   async fetch(request: Request, env: Env): Promise<Response> {
-    return answered(request, async () => {
+    try {
       checkReady(env);
-      return route(request, env);
-    });
+      return await route(request, env);
+    } catch (error) {
+      // No router has seen this request. A page can read the error only if its preflight succeeds.
+      const response = await errorResponse(request, error);
+      const isPreflight = request.method === 'OPTIONS' && request.headers.has('Origin');
+      return shared(request, isPreflight ? preflight(request, METHODS) : response, origins(env));
+    }
   },
 } satisfies ExportedHandler<Env>;
