@@ -88,7 +88,14 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   const lock = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
   const packages = Object.keys(lock.packages).filter(Boolean).sort();
   const names = packages.map((path) => path.replace('node_modules/', ''));
-  assert.deepEqual(names, ['@hono/node-server', 'dynamo-playground', 'hono', 'ws']);
+  assert.deepEqual(names, [
+    '@hono/node-server',
+    '@noble/hashes',
+    'dynamo-playground',
+    'hono',
+    'ws',
+    'zod',
+  ]);
 });
 
 apiTests(join(place, 'file'), run);
