@@ -2,8 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createServer, request } from 'node:http';
 import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { Member, ringOf } from './support/members.mjs';
@@ -25,10 +28,16 @@ test('an import can be repeated in any encoding, and exports as it was', async (
   const client = await emptyNode(t);
   assert.match((await ring(client, ['import', SAMPLE_FILE])).stderr, /6 keys: 9 versions written/);
   const windows = `\ufeff${SAMPLE.replaceAll('\n', '\r\n')}`;
-  for (const input of [SAMPLE + SAMPLE, windows, Buffer.from(windows, 'utf16le')]) {
+  for (const input of [
+    SAMPLE + SAMPLE,
+    windows,
+    Buffer.from(windows, 'utf16le'),
+    gzipSync(SAMPLE),
+  ]) {
     assert.match((await ring(client, ['import'], { input })).stderr, / 0 versions written/);
   }
-  assert.deepEqual(sortedLines((await ring(client, ['export'])).stdout), sortedLines(SAMPLE));
+  const ascii = SAMPLE.replace('ë', '\\u00eb');
+  assert.deepEqual(sortedLines((await ring(client, ['export'])).stdout), sortedLines(ascii));
 
   await client.delete('both');
   await client.put('cart:ann', 'newer', { context: (await client.get('cart:ann')).context });
@@ -54,7 +63,10 @@ test('invalid input is refused with its line, and nothing is written', async (t)
     ['', /is empty/],
     [SAMPLE.replace(/\{"end.*/, ''), /incomplete export/],
     [SAMPLE.slice(0, -40), /line 7: the JSON is invalid or incomplete/],
-    [SAMPLE.replace(/.*twins.*\n/, ''), /line 7: expected 6 keys, but found 5/],
+    [SAMPLE.replace(/.*twins.*\n/, ''), /line 7: expected 6 keys, but found 5.* delete its header/],
+    [gzipSync(SAMPLE).subarray(0, -9), /damaged or incomplete gzip file/],
+    [Buffer.from('fd377a585a0000', 'hex'), /compressed with xz; pipe .*xz -dc/],
+    [Buffer.from(SAMPLE.replace('ë', '├½'), 'utf16le'), /line 2: .*garbled.*CP437/],
     [SAMPLE.replace('"version":1', '"version":2'), /line 1: .*newer release/],
     [SAMPLE.replace('"value":"one"', '"valu":"one"'), /line 3: a version has no field "valu"/],
     [SAMPLE.replace('/wA=', '?'), /line 7: "key_base64" is not valid base64/],
@@ -77,6 +89,52 @@ test('invalid input is refused with its line, and nothing is written', async (t)
   }
   assert.deepEqual(JSON.parse((await client.ask('GET', '/export')).text).records, []);
 });
+
+test('backups survive handling', async (t) => {
+  const [source, target] = await Promise.all([emptyNode(t), emptyNode(t)]);
+  await t.test('an export is private, ASCII and can be filtered', (t) => copy(t, source, target));
+  await t.test('an import adapts to the body limit of a proxy', (t) => importByProxy(t, target));
+});
+
+async function copy(t, source, target) {
+  const file = `${folder(t)}/backup.jsonl`;
+  await source.put('zoë', 'café 🛒');
+  await source.put('unwanted', 'v');
+  writeFileSync(file, 'an earlier backup', { mode: 0o644 });
+  await ring(source, ['export', file]);
+  if (process.platform !== 'win32') assert.equal(statSync(file).mode & 0o777, 0o600);
+  assert.ok(readFileSync(file).every((byte) => byte < 0x80));
+  const records = readFileSync(file, 'utf8').trim().split('\n').slice(1, -1);
+  writeFileSync(file, gzipSync(records.filter((line) => !line.includes('unwanted')).join('\n')));
+  await ring(target, ['import', file]);
+  assert.equal((await target.get('zoë')).text, 'café 🛒');
+}
+
+/** Returns a client behind a proxy that calls `refuse` for a body beyond 50 kB. */
+async function behindProxy(t, client, refuse) {
+  const proxy = createServer((incoming, outgoing) => {
+    const { url, method, headers } = incoming;
+    if (headers['content-length'] > 50_000) return refuse(outgoing);
+    const forwarded = request(new URL(url, client.url), { method, headers }, (response) => {
+      response.pipe(outgoing.writeHead(response.statusCode, response.headers));
+    });
+    incoming.pipe(forwarded);
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => proxy.close().closeAllConnections());
+  return new Client(`http://127.0.0.1:${proxy.address().port}`);
+}
+
+async function importByProxy(t, client) {
+  const line = (key, bytes) => JSON.stringify({ key, versions: [{ value: 'x'.repeat(bytes) }] });
+  const input = Array.from({ length: 200 }, (_, i) => line(`k${i}`, 1_100)).join('\n');
+  const polite = await behindProxy(t, client, (out) => out.writeHead(413).end('<h1>413</h1>'));
+  assert.match((await ring(polite, ['import'], { input })).stderr, /200 keys: 200 versions/);
+  const abrupt = await behindProxy(t, client, (out) => out.destroy());
+  assert.match((await ring(abrupt, ['import'], { input })).stderr, /200 keys: 0 versions/);
+  const large = await tryRing(polite, ['import'], { input: `${input}\n${line('large', 60_000)}` });
+  assert.match(`${large.code} ${large.stderr}`, /^1 .*client_max_body_size.*after 200 keys/s);
+}
 
 test('a ring is copied to workerd with another N; an incomplete export fails', async (t) => {
   const members = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '2'] });

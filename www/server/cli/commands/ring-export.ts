@@ -6,13 +6,13 @@ import { pipeline } from 'node:stream/promises';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
-import { HEADER, trailer } from '../ring/export-file.ts';
+import { asciiLine, HEADER, trailer } from '../ring/export-file.ts';
 import { count, Progress, percent } from '../ring/progress.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [FILE] [OPTIONS]
 
 Writes every key with its siblings and metadata as JSON Lines, to FILE or standard output.
-Fails if a node is down. FILE is replaced only by a complete export.
+Fails if a node is down. FILE is replaced only by a complete export, which only you can read.
 
   --allow-down         skip nodes that are down, if every partition has another replica
 ${CONNECTION_USAGE}`;
@@ -28,16 +28,15 @@ export async function main(args: string[]): Promise<void> {
   if (rest.length > 0) throw new BadFlag('name at most one file');
   const client = await RingClient.connect(values);
   const progress = new Progress();
-  const line = (json: unknown) => `${JSON.stringify(json)}\n`;
   let keys = 0;
   async function* text(): AsyncGenerator<string> {
-    yield line(HEADER);
+    yield asciiLine(HEADER);
     for await (const page of client.pages({ allow_down: `${values['allow-down']}` })) {
-      yield page.records.map(line).join('');
+      yield page.records.map(asciiLine).join('');
       keys += page.records.length;
       progress.update(`Exporting: ${count(keys, 'key')} (${percent(page.progress)})`);
     }
-    yield line(trailer(keys));
+    yield asciiLine(trailer(keys));
   }
   try {
     await write(text(), file);
@@ -59,7 +58,7 @@ async function write(text: AsyncIterable<string>, file: string): Promise<void> {
   const target = existing ? realpathSync(file) : file;
   const partial = `${target}.${process.pid}.partial`;
   try {
-    await pipeline(text, createWriteStream(partial, { flush: true, mode: existing?.mode }));
+    await pipeline(text, createWriteStream(partial, { flush: true, mode: 0o600 }));
     await rename(partial, target);
   } finally {
     await rm(partial, { force: true });

@@ -5,7 +5,7 @@ import { Mistake } from '../../adapters/node/mistake.ts';
 import { BATCH } from '../../http/record.ts';
 import type { ImportCounts } from '../../http/routes/import.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
-import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { BodyRefused, CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { readRecords } from '../ring/export-file.ts';
 import { count, Progress, percent } from '../ring/progress.ts';
 
@@ -13,6 +13,7 @@ export const usage = (invocation: string): string => `Usage: ${invocation} [FILE
 
 Adds the keys of an export to the ring, from FILE or standard input. Versions that the ring has
 already are skipped, so an import can be repeated. Other values of a key remain as siblings.
+The input may be compressed with gzip.
 
 ${CONNECTION_USAGE}`;
 
@@ -32,8 +33,7 @@ export async function main(args: string[]): Promise<void> {
       : readRecords(file, createReadStream(file));
   let [keys, written, unchanged] = [0, 0, 0];
   try {
-    for await (const batch of batches(records)) {
-      const counts = await client.request<ImportCounts>('POST', '/import', batch);
+    for await (const counts of upload(client, records)) {
       keys += counts.keys;
       written += counts.written;
       unchanged += counts.unchanged;
@@ -67,17 +67,42 @@ async function validate(file: string, progress: Progress): Promise<number> {
   return keys;
 }
 
-async function* batches(lines: AsyncIterable<string>): AsyncGenerator<string> {
+/** Sends the records in batches, and halves their size whenever a proxy refuses one. */
+async function* upload(
+  client: RingClient,
+  records: AsyncIterable<string>,
+): AsyncGenerator<ImportCounts> {
+  const limit = { bytes: BATCH.bytesMax };
+  async function* send(lines: AsyncIterable<string> | string[]): AsyncGenerator<ImportCounts> {
+    for await (const batch of batches(lines, limit)) {
+      const body = batch.join('\n');
+      try {
+        yield await client.request<ImportCounts>('POST', '/import', body);
+      } catch (error) {
+        if (!(error instanceof BodyRefused) || batch.length === 1) throw error;
+        limit.bytes = Buffer.byteLength(body) / 2;
+        yield* send(batch);
+      }
+    }
+  }
+  yield* send(records);
+}
+
+/** Groups the lines. A line beyond the limit forms a batch of its own. */
+async function* batches(
+  lines: AsyncIterable<string> | string[],
+  limit: { bytes: number },
+): AsyncGenerator<string[]> {
   const batch: string[] = [];
   let bytes = 0;
   for await (const line of lines) {
     const size = Buffer.byteLength(line) + 1;
-    if (batch.length === BATCH.recordsMax || bytes + size > BATCH.bytesMax) {
-      yield batch.splice(0).join('\n');
+    if (batch.length === BATCH.recordsMax || (batch.length > 0 && bytes + size > limit.bytes)) {
+      yield batch.splice(0);
       bytes = 0;
     }
     batch.push(line);
     bytes += size;
   }
-  if (batch.length > 0) yield batch.join('\n');
+  if (batch.length > 0) yield batch;
 }

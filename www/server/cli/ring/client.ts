@@ -33,6 +33,9 @@ setFlagsFromString('--optimize-for-size --semi-space-growth-factor=1');
 
 type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
 
+/** A request whose body may have been too large for a proxy in front of the node. */
+export class BodyRefused extends Mistake {}
+
 export class RingClient {
   readonly #url: string;
   readonly #secret: string;
@@ -63,6 +66,11 @@ export class RingClient {
     for (let attempt = 0; ; attempt++) {
       const { status, json } = await send(method, this.#url + path, headers, body);
       if (status < 300 && json) return json as T;
+      if (status === 413) {
+        const size = `${Buffer.byteLength(body ?? '')} bytes`;
+        const advice = 'raise the proxy’s limit (nginx: client_max_body_size 4m)';
+        throw new BodyRefused(json?.error ?? `a proxy refused a request of ${size}; ${advice}`);
+      }
       const pause = RETRY_MS[attempt];
       if (!TRANSIENT.includes(status) || pause === undefined) {
         throw new Mistake(json?.error ?? `${this.#url} returned status ${status} without JSON`);
@@ -110,6 +118,9 @@ async function send(
   } catch (error) {
     if (error instanceof SyntaxError) return { status };
     const { message, code } = error as NodeJS.ErrnoException;
-    throw new Mistake(`cannot reach ${new URL(url).origin}: ${message || code}`);
+    const text = `cannot reach ${new URL(url).origin}: ${message || code}`;
+    // A proxy that refuses a body may close the connection before its 413 can be read.
+    const isCutOff = body !== undefined && (code === 'EPIPE' || code === 'ECONNRESET');
+    throw isCutOff ? new BodyRefused(text) : new Mistake(text);
   }
 }

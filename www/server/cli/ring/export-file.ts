@@ -6,35 +6,49 @@
 import { BATCH, decodeRecord } from '../../http/record.ts';
 import { encodingOf } from '../../http/text.ts';
 import { BadFlag } from '../flags.ts';
+import { garblingCodePage } from './code-pages.ts';
+import { decompress } from './decompress.ts';
 
 export const HEADER = { format: 'dynamo-playground-export', version: 1 };
 export const trailer = (keys: number) => ({ end: true, keys });
 
-/** Yields the lines that hold records. Throws at an invalid line, or if the file is cut short. */
+/** Returns a line of ASCII, which no shell, editor or mail program re-encodes. */
+export function asciiLine(json: unknown): string {
+  const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(json).replace(/[\x7f-\uffff]/g, escaped)}\n`;
+}
+
+/** Yields each record as compact JSON. Throws at an invalid line, or if the file is cut short. */
 export async function* readRecords(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<string> {
   let [number, keys, isOpen, isEmpty] = [1, 0, false, true];
+  let isUtf16 = false;
+  const texts = decode(decompress(name, chunks), (encoding) => {
+    isUtf16 = encoding !== 'utf-8';
+  });
   try {
-    for await (const line of lines(decode(chunks))) {
+    for await (const line of lines(texts)) {
+      if (isUtf16) checkNotGarbled(line);
       const json = line.trim() ? JSON.parse(line) : undefined;
       if (json?.format === HEADER.format) {
         if (isOpen) break;
         if (json.version !== HEADER.version) throw new Error('this export needs a newer release');
         [keys, isOpen] = [0, true];
       } else if (json?.end === true) {
-        if (json.keys !== keys) throw new Error(`expected ${json.keys} keys, but found ${keys}`);
+        if (json.keys !== keys) throw countError(json.keys, keys);
         isOpen = false;
       } else if (json !== undefined) {
         decodeRecord(json);
         keys += 1;
-        yield line;
+        yield JSON.stringify(json);
       }
       isEmpty &&= json === undefined;
       number += 1;
     }
   } catch (error) {
+    if (error instanceof BadFlag) throw error;
     const hint = error instanceof SyntaxError ? 'the JSON is invalid or incomplete: ' : '';
     throw new BadFlag(`${name}, line ${number}: ${hint}${(error as Error).message}`);
   }
@@ -42,11 +56,33 @@ export async function* readRecords(
   if (isOpen) throw new BadFlag(`${name} is an incomplete export: its last line is missing`);
 }
 
+function countError(expected: unknown, found: number): Error {
+  return new Error(
+    `expected ${expected} keys, but found ${found}. If you filtered or edited the export on ` +
+      'purpose, delete its header and trailer (the lines with "format" and "end", normally the ' +
+      'first and last line), and import it again',
+  );
+}
+
+/** An export of an earlier release may have characters beyond ASCII. */
+function checkNotGarbled(line: string): void {
+  const codePage = garblingCodePage(line);
+  if (!codePage) return;
+  throw new Error(
+    'the text was garbled by a redirect in Windows PowerShell. Export again, or repair the ' +
+      `file with "iconv -f UTF-16 -t ${codePage}", giving that console's code page`,
+  );
+}
+
 /** Decodes UTF-8 or UTF-16, with or without a byte-order mark. */
-async function* decode(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+async function* decode(
+  chunks: AsyncIterable<Uint8Array>,
+  onEncoding: (encoding: string) => void,
+): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   for await (const chunk of chunks) {
     decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
+    onEncoding(decoder.encoding);
     yield decoder.decode(chunk, { stream: true });
   }
   yield decoder?.decode() ?? '';
