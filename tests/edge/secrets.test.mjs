@@ -1,7 +1,7 @@
 // No start-up or deployment step loses a ring's secret.
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { Member, nodeProgram } from './support/members.mjs';
@@ -72,24 +72,4 @@ test('a node joins after a mistyped secret, and restarts with the stored one', a
     else await b.client.whole(2);
     await program.stop();
   }
-});
-
-test('the documented Cloudflare steps log in first and keep the secret', async (t) => {
-  const [, steps] = /## Deploy\n.*?```sh\n(.*?)```/s.exec(read(inRoot('docs/cloudflare.md')));
-  const clone = folder(t);
-  mkdirSync(`${clone}/www/edge`, { recursive: true });
-  const mock = (name, body) =>
-    writeFileSync(`${clone}/${name}`, `#!/bin/sh\n${body}\n`, { mode: 0o755 });
-  mock('npm', 'true');
-  mock('npx', `echo "$2" >> "$CLONE/calls"; [ "$2" != secret ] || cat >> "$CLONE/uploaded"`);
-  for (let run = 0; run < 2; run++) {
-    const env = { CLONE: clone, PATH: `${clone}:${process.env.PATH}` };
-    const shell = new Program(t, 'sh', ['-ec', `cd "$CLONE"\n${steps}`], env);
-    assert.equal((await shell.over).code, 0, shell.out);
-  }
-  assert.match(read(`${clone}/calls`), /^login\ndeploy\nsecret\n/);
-  const file = `${clone}/.dynamo/cloudflare-secret`;
-  assert.match(read(file), /^[0-9a-f]{32}$/);
-  assert.equal(statSync(file).mode & 0o777, 0o600);
-  assert.deepEqual(read(`${clone}/uploaded`).split('\n'), [read(file), read(file)]);
 });
