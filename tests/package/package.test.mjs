@@ -10,6 +10,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { inRoot, pkg, root } from '../../tools/lib/paths.mjs';
 import { apiTests } from './api.mjs';
+import { gradescopeTests } from './gradescope.mjs';
 import { labTests } from './lab.mjs';
 
 const place = mkdtempSync(join(tmpdir(), 'package-'));
@@ -104,6 +105,7 @@ const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs
 const TOO_LARGE = inRoot('tests/limits/too-large.json');
 
 labTests(PROGRAM, place);
+gradescopeTests(place, run);
 
 test('run accepts $schema, and exits 2 with advice above its memory limit', () => {
   const limited = (file, mib, input) =>

@@ -79,6 +79,22 @@ describe('the laws', () => {
     expect(found.map(({ passed }) => passed)).toEqual([true, true, false]);
   });
 
+  test.each(['hidden', 'after_due_date'])('a visible law quotes no %s test', async (visibility) => {
+    const steps = (item: string) => [{ add: item, via: 'A' }];
+    const secret = { name: 'Secret', steps: steps('caviar'), visibility };
+    const open = { name: 'Open', steps: steps('tea') };
+    const grade = async (source: string, cases: object[]) =>
+      (await check(source, labOf([], { cases, laws: {} }))).tests.slice(-3);
+    const doubles = STARTER.replace('[...new Set(siblings.flat())]', 'siblings.flat()');
+    const throws = `${STARTER} merge = (all) => { if (all[1]) throw all; return all.flat(); };`;
+    for (const source of [doubles, throws]) {
+      const [alone, both] = [await grade(source, [secret]), await grade(source, [secret, open])];
+      expect(JSON.stringify([alone, both])).not.toContain('caviar');
+      expect([alone[2]?.passed, both[2]?.message]).toEqual([false, expect.stringContaining('tea')]);
+    }
+    expect((await grade(TAGGED, [secret])).map(({ passed }) => passed)).toEqual([true, true, true]);
+  });
+
   test('a cart that is always empty earns nothing', async () => {
     expect((await check(`${STARTER} items = () => [];`)).score).toBe(0);
   });

@@ -1,10 +1,10 @@
 /** Grades a solution. The page and the command line share this, so their results are the same. */
 
-import { type Case, type Lab, LabError, type RandomHistories, type Scoring } from './file.ts';
+import { type Case, type Lab, LabError, type Scoring } from './file.ts';
 import { type History, runHistory, type Setup } from './history.ts';
 import { findViolation, LAWS, type Law, sampleCarts } from './laws.ts';
 import type { Problem } from './problem.ts';
-import { runRandom } from './random.ts';
+import { type RandomResult, runRandom } from './random.ts';
 import { plannedTests, problemText, type Report, type Verdict } from './report.ts';
 import { Ring, type Simulator } from './ring.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -43,16 +43,40 @@ async function validate(setup: Setup): Promise<void> {
 async function runTests(setup: Setup): Promise<Verdict[]> {
   const { cases, random, laws, seed } = setup.lab;
   const histories: History[] = [];
+  /** Those that a student may see whenever the laws are shown. */
+  const shown: History[] = [];
+  const record = ({ visibility = 'visible' }: Scoring, ...more: History[]) => {
+    histories.push(...more);
+    if (visibility === 'visible' || visibility === laws?.visibility) shown.push(...more);
+  };
   const verdicts: Verdict[] = [];
-  for (const { steps, name, items } of cases) {
+  for (const { steps, name, items, ...scoring } of cases) {
     const history = await runHistory(setup, steps, `Lab: ${name}`);
-    histories.push(history);
+    record(scoring, history);
     verdicts.push(judge(history, items));
   }
-  if (random) verdicts.push(await checkRandom(setup, random, histories));
+  if (random) {
+    const result = await runRandom(setup, random);
+    record(random, ...result.histories);
+    verdicts.push(judgeRandom(result));
+  }
   const samples = sampleCarts(histories, seed);
-  for (const law of laws ? LAWS : []) verdicts.push(await checkLaw(setup, law, samples));
+  const mayQuote = shown.length === histories.length || laws?.visibility === 'hidden';
+  for (const law of laws ? LAWS : []) {
+    const verdict = await checkLaw(setup, law, samples);
+    const isSafe = mayQuote || !quotesCarts(verdict);
+    verdicts.push(isSafe ? verdict : await explainFailure(setup, law, sampleCarts(shown, seed)));
+  }
   return verdicts;
+}
+
+const quotesCarts = ({ problem, carts }: Verdict): boolean => Boolean(problem || carts?.length);
+
+/** Explains a failed law with these carts only, so that nothing of a hidden test is quoted. */
+async function explainFailure(setup: Setup, law: Law, samples: Cart[][]): Promise<Verdict> {
+  const verdict = await checkLaw(setup, law, samples);
+  if (quotesCarts(verdict)) return verdict;
+  return { passed: false, message: `${law.meaning} This fails on the carts of a hidden test.` };
 }
 
 function judge({ outcome, trace, scenario }: History, items?: Case['items']): Verdict {
@@ -68,14 +92,7 @@ function judge({ outcome, trace, scenario }: History, items?: Case['items']): Ve
   };
 }
 
-/** Appends the histories that it runs to `all`. */
-async function checkRandom(
-  setup: Setup,
-  random: RandomHistories,
-  all: History[],
-): Promise<Verdict> {
-  const { histories, failure } = await runRandom(setup, random);
-  all.push(...histories);
+function judgeRandom({ histories, failure }: RandomResult): Verdict {
   if (!failure)
     return { passed: true, message: `${histories.length} of ${histories.length} passed.` };
   const verdict = judge(failure);

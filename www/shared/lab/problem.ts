@@ -45,8 +45,8 @@ export function problemOf(source: string, failure: Failure): Problem {
     return { kind, message: `${subject} ${LIMITS[kind]}`, line: at };
   }
   if (type === 'SyntaxError' && !name) {
-    const isModule = /^\s*(import|export)\b/.test(source.split('\n')[(line ?? 0) - 1] ?? '');
-    const why = isModule ? 'write plain functions, without import or export' : message;
+    const isImport = /^\s*import\b/.test(source.split('\n')[(line ?? 0) - 1] ?? '');
+    const why = isImport ? 'a solution cannot import anything' : message;
     return { kind: 'syntax', message: clip(`Syntax error: ${why}.`), line };
   }
   const shown = typeof value === 'bigint' ? String(value) : JSON.stringify(value);

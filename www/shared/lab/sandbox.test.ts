@@ -33,7 +33,10 @@ test.each([
 
 test.each([
   ['\n\nfunction merge( {\n  return 1;\n}', 'syntax', 4, 'Syntax error: '],
-  ['\nexport function merge() {}', 'syntax', 2, 'without import or export'],
+  ['\nimport fs from "fs";', 'syntax', 2, 'cannot import anything'],
+  ['export function merge() {}\nlet 1;', 'syntax', 2, 'Syntax error: '],
+  ['export function merge() {}\nnull.a;', 'exception', 2, 'The code threw TypeError'],
+  ['export function merge() {}', 'missing', undefined, 'add is missing'],
   [STARTER.replace('function items', 'function names'), 'missing', undefined, 'items is missing'],
   ['\nrequire("fs");', 'exception', 2, "The code threw ReferenceError: 'require' is not defined"],
   [' '.repeat(50_001), 'syntax', undefined, 'the limit is 50000'],
@@ -41,6 +44,40 @@ test.each([
   const problem = await new Sandbox(source).load();
   expect([problem?.kind, problem?.line]).toEqual([kind, line]);
   expect(problem?.message).toContain(message);
+});
+
+const METHODS =
+  '{ merge(all) { return this.items(all); }, add() {}, remove() {}, items: (a) => a }';
+
+test.each([
+  STARTER.replaceAll('function ', 'export function '),
+  `${STARTER} export { merge as default, items };`,
+  `${STARTER} module.exports = { merge, add, remove, items };`,
+  `${STARTER} if (typeof module !== 'undefined') exports.merge = merge;`,
+  `${STARTER} const module = 1, exports = 2; undeclared = 'export is only a word here';`,
+  `export default ${METHODS};`,
+  `function merge() { return 'a helper'; } module.exports = ${METHODS};`,
+])('functions may be exported in any usual way (%#)', async (source) => {
+  const sandbox = new Sandbox(source);
+  expect(await sandbox.load()).toBeUndefined();
+  expect(await sandbox.call('merge', '[["a"]]')).toHaveProperty('json', '["a"]');
+});
+
+test('structuredClone copies deeply, with sets, maps and cycles', async () => {
+  const body = `const a = { list: siblings, map: new Map([[1, new Set([2])]]) }; a.self = a;
+    const b = structuredClone(a); b.list[0].n = 9; b.map.get(1).add(3);
+    return [a.list, b.list, [...a.map.get(1)], [...b.map.get(1)], b.self === b];`;
+  const json = '[[{"n":1,"__proto__":2}],[{"n":9,"__proto__":2}],[2],[2,3],true]';
+  expect(await merging(body).call('merge', '[[{"n":1,"__proto__":2}]]')).toEqual({ json, log: '' });
+});
+
+test('no console method fails, whatever it is given', async () => {
+  const body = `const cycle = []; cycle.push(cycle);
+    for (const name of ${JSON.stringify(Object.keys(console))}) console[name](cycle, { n: 1n });
+    return 1;`;
+  expect(await merging(body).call('merge', '[[1]]')).toHaveProperty('json', '1');
+  const shown = 'console.table(siblings); console.assert(1, "a"); console.assert(0, "b"); return 1';
+  expect((await merging(shown).call('merge', '[[1]]')).log).toBe('[1]\nAssertion failed b');
 });
 
 test('calls share no state, and arrow functions count', async () => {

@@ -13,7 +13,8 @@ import {
   type QuickJSWASMModule,
   Scope,
 } from 'quickjs-emscripten-core';
-import { clip, FILE, type Problem, problemOf, TEXT_CHARS_MAX, Thrown } from './problem.ts';
+import { PRELUDE } from './prelude.ts';
+import { clip, FILE, type Problem, problemOf, Thrown } from './problem.ts';
 import { declarationLine, FUNCTIONS, type FunctionName, SOURCE_CHARS_MAX } from './source.ts';
 
 /** `log` is what the call passed to `console.log`. */
@@ -36,35 +37,14 @@ const MEMORY = { initial: 256, maximum: 512 };
 const CART_BYTES_MAX = 16 * 1024;
 const CACHED_CALLS_MAX = 5000;
 
-/** Runs before the solution. Evaluates to [invoke, readLog]. */
-const PRELUDE = `(() => {
-  const { parse, stringify } = JSON;
-  let log = '';
-  const show = (value) => typeof value !== 'object' || value instanceof Error ? String(value)
-    : stringify(value, (_, part) => part instanceof Set || part instanceof Map ? [...part] : part);
-  const print = (...values) => {
-    if (log.length <= ${TEXT_CHARS_MAX}) log += values.map(show).join(' ') + '\\n';
-  };
-  globalThis.console = { log: print, info: print, warn: print, error: print, debug: print };
-  const forbid = (name) => () => {
-    throw new Error(name + ' is not available. Use the id argument for a unique value');
-  };
-  Math.random = forbid('Math.random');
-  Object.defineProperty(globalThis, 'Date', { get: forbid('Date') });
-  const invoke = (fn, args) => {
-    let found;
-    const json = stringify(fn(...parse(args)), (_, part) => {
-      const type = typeof part === 'function' ? 'function' : part?.[Symbol.toStringTag];
-      if (!type) return part;
-      found = type;
-    });
-    return found ? '!' + found : json ?? '!';
-  };
-  return [invoke, () => log.slice(0, ${TEXT_CHARS_MAX + 1})];
-})()`;
+/** Looks up the top-level variables, which in an ES module are not visible from outside. */
+const DECLARED = `;globalThis.$declared = { ${FUNCTIONS.map(
+  (name) => `${name}: typeof ${name} === 'function' && ${name}`,
+).join()} };`;
 
 export class Sandbox {
   #engine: QuickJSWASMModule | null = null;
+  #isModule: boolean | undefined;
   #cache = new Map<string, CallResult>();
 
   constructor(
@@ -129,8 +109,8 @@ export class Sandbox {
       if (result.error) throw new Thrown(context.dump(scope.manage(result.error)));
       return scope.manage(result.value);
     };
-    const evaluate = (code: string, file = 'lab') =>
-      unwrap(context.evalCode(code, file, { type: 'global' }));
+    const evaluate = (code: string, file = 'lab', type: 'global' | 'module' = 'global') =>
+      unwrap(context.evalCode(code, file, { type }));
     const prelude = evaluate(PRELUDE);
     const callPrelude = (index: number, ...handles: QuickJSHandle[]) => {
       const fn = scope.manage(context.getProp(prelude, index));
@@ -139,11 +119,21 @@ export class Sandbox {
 
     let outcome: { json: string } | { problem: Problem };
     try {
-      evaluate(this.source, FILE);
-      const isMissing = (one: string) =>
-        context.getString(evaluate(`typeof ${one}`)) !== 'function';
+      this.#isModule ??= isModule(context, this.source);
+      let namespace = context.undefined;
+      if (this.#isModule) namespace = evaluate(`${this.source}\n${DECLARED}`, FILE, 'module');
+      else {
+        evaluate(this.source, FILE);
+        evaluate(DECLARED);
+      }
+      const places = (one: FunctionName) => [
+        scope.manage(context.newString(one)),
+        evaluate(`$declared.${one}`),
+        namespace,
+      ];
+      const isMissing = (one: FunctionName) => callPrelude(2, ...places(one)) === 'false';
       const json = name
-        ? callPrelude(0, evaluate(name), scope.manage(context.newString(args)))
+        ? callPrelude(0, ...places(name), scope.manage(context.newString(args)))
         : (FUNCTIONS.find(isMissing) ?? '');
       outcome = { json };
     } catch (error) {
@@ -162,6 +152,14 @@ export class Sandbox {
     }
     return { log, ...outcome };
   }
+}
+
+/** Code that compiles as a script runs as one, because a module would force strict mode on it. */
+function isModule(context: QuickJSContext, source: string): boolean {
+  if (!/\bexport\b/.test(source)) return false;
+  const compiled = context.evalCode(source, FILE, { type: 'global', compileOnly: true });
+  compiled.dispose();
+  return compiled.error !== undefined;
 }
 
 /** The prelude reports a value that is not JSON as `!` and its type. */

@@ -45,6 +45,8 @@ export function decodeText(bytes: Uint8Array): string {
 /** Returns the line that declares a function, for errors that have no line of their own. */
 export function declarationLine(source: string, name: FunctionName | null): number | undefined {
   if (!name) return undefined;
-  const declaration = new RegExp(`^\\s*(async\\s+)?(function|const|let|var)\\s+${name}\\b`);
+  const declaration = new RegExp(
+    `^\\s*(export\\s+)?(async\\s+)?(function|const|let|var)\\s+${name}\\b`,
+  );
   return source.split('\n').findIndex((line) => declaration.test(line)) + 1 || undefined;
 }

@@ -29,3 +29,15 @@ test('slow loading, many slow calls and time between calls stop nothing', () => 
   }
   expect(finish).not.toHaveBeenCalled();
 });
+
+test('calls that take more than five minutes together are stopped', () => {
+  const finish = vi.fn();
+  const watchdog = new Watchdog(STARTER, finish);
+  for (let second = 0; second <= 300; second++) {
+    expect(finish).not.toHaveBeenCalled();
+    watchdog.receive({ type: 'enter', name: 'add' });
+    vi.advanceTimersByTime(1000);
+    watchdog.receive({ type: 'leave' });
+  }
+  expect(finish.mock.calls[0]?.[0].message).toContain('add() was stopped after 300 s in all');
+});

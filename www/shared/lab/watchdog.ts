@@ -25,11 +25,14 @@ export type WorkerMessage =
   | { type: 'leave' };
 
 export const CALL_SECONDS = 5;
+/** All calls together may take this many times as long: by default half of Gradescope's limit. */
+const TOTAL_FACTOR = 60;
 const CHECKS_PER_SECOND = 4;
 
 export class Watchdog {
   #timer: ReturnType<typeof setInterval>;
   #call: { name: FunctionName | null; checks: number } | null = null;
+  #checks = 0;
   #isDone = false;
 
   /** `finish` is called at most once, and must terminate the worker. */
@@ -40,10 +43,16 @@ export class Watchdog {
   ) {
     // Counting checks instead of reading a clock ignores time in which this thread did not run.
     this.#timer = setInterval(() => {
-      if (!this.#call || ++this.#call.checks <= seconds * CHECKS_PER_SECOND) return;
+      if (!this.#call) return;
+      const most = seconds * CHECKS_PER_SECOND;
+      const isCallTooLong = ++this.#call.checks > most;
+      if (!isCallTooLong && ++this.#checks <= most * TOTAL_FACTOR) return;
+      const time = isCallTooLong
+        ? `${seconds} s in one call`
+        : `${seconds * TOTAL_FACTOR} s in all`;
       const { name } = this.#call;
       const message =
-        `${name ? `${name}()` : 'The code'} was stopped after ${seconds} s in one call, so ` +
+        `${name ? `${name}()` : 'The code'} was stopped after ${time}, so ` +
         'nothing was graded. Look for a loop that works on a very large array or string.';
       this.receive({ type: 'stopped', message, line: declarationLine(source, name) });
     }, 1000 / CHECKS_PER_SECOND);

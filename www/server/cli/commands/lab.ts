@@ -25,7 +25,8 @@ export const usage = (invocation: string): string => `Grades a solution of the s
   --json             print the result in Gradescope's results.json format
   --out DIR          write the run of each failed case to DIR, as a scenario
   --seed TEXT        use this seed for the random histories
-  --timeout SECONDS  stop if a single call takes longer (default: ${CALL_SECONDS})
+  --timeout SECONDS  stop if a single call takes longer (default: ${CALL_SECONDS}), or all calls
+                     together take 60 times as long
 
 Exit status:
   0  every test passed

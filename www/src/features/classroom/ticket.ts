@@ -16,8 +16,8 @@ export interface Ticket {
 }
 
 const NO_ROOMS =
-  'This site does not host classes. To hold one, run “npx dynamo-playground --lan”, ' +
-  'or “npm start -- --lan” in a clone.';
+  'This site does not host classes. To hold one, run “npm start -- --lan” in a clone of the ' +
+  'project, or see “Holding a class” in the manual.';
 const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
 
 /** Opens this tab's room again, or a new one. Asks for the secret if needed and `canAsk`. */
