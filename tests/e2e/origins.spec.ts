@@ -103,10 +103,10 @@ test('a browser that is too old is told the minimum versions, and joins no class
   const sockets: string[] = [];
   page.on('websocket', (socket) => sockets.push(socket.url()));
   await page.goto(`${blog}/element`);
-  await expect(page.getByRole('alert')).toContainText('Safari 16.4');
+  await expect(page.getByRole('alert')).toContainText('Safari 17');
   // The oldest browsers cannot parse the main script.
   await page.route('**/assets/index-*.js', (route) => route.abort());
   await page.goto(`${cdn}/#room=123456`);
-  await expect(page.getByRole('alert')).toContainText('Safari 16.4');
+  await expect(page.getByRole('alert')).toContainText('Safari 17');
   expect(sockets).toEqual([]);
 });

@@ -27,7 +27,7 @@ export const PATIENCE = {
 };
 
 /** In the order in which they run. `driver` is a variable's name and the programs to look for. */
-const ENGINES = {
+export const ENGINES = {
   node: { env: {} },
   chromium: {
     driver: ['CHROMEDRIVER', 'chromedriver'],
