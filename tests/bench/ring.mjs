@@ -43,7 +43,7 @@ export async function measureRing() {
 }
 
 /** So many clients, each of which puts again as soon as it has its answer. */
-class Load {
+export class Load {
   puts = 0;
 
   constructor(what, places, clients) {

@@ -34,6 +34,7 @@ export default async function bench(args) {
   if (args[0] === 'page') return page(args.slice(1));
   if (args[0] === 'growth') return growth(args.slice(1));
   if (args[0] === 'ring') return ring(args.slice(1));
+  if (args[0] === 'live') return live(args.slice(1));
   if (args[0] === 'peers') return peers(args.slice(1));
   if (args[0] === 'search') return search(args.slice(1));
   const { json, runs } = options(args);
@@ -119,6 +120,18 @@ async function ring(args) {
   const { measureRing, tableOf } = await import('../../tests/bench/ring.mjs');
   const rows = await measureRing();
   console.log(isJson ? JSON.stringify({ ring: rows }) : tableOf(rows));
+  return 0;
+}
+
+/**
+ * The live ring: `bench live [--baseline PROGRAM]`. Prints one line of JSON for each measurement.
+ * @param {string[]} args
+ */
+async function live(args) {
+  const { baseline } = readFlags(args, { baseline: { type: 'string' } });
+  await ensurePage();
+  const { measureLive } = await import('../../tests/bench/live.mjs');
+  await measureLive(baseline, (row) => console.log(JSON.stringify(row)));
   return 0;
 }
 
