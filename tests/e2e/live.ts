@@ -103,26 +103,29 @@ export class Live {
     await this.press('Add milk');
     await expect(this.main).toHaveText(/^Kill /, SLOW);
     const names = /^(\w+), (\w+) and (\w+) each/.exec(await this.caption.innerText()) ?? [];
-    const [, first = '', second = '', third = ''] = names;
-    await this.expectCopies({ [first]: 'milk', [second]: 'milk', [third]: 'milk' });
+    const replicas = names.slice(1);
+    // The last replica that accepts faults.
+    const victim = (await this.main.innerText()).replace('Kill ', '');
+    const [first = '', second = ''] = replicas.filter((name) => name !== victim);
+    await this.expectCopies({ [first]: 'milk', [second]: 'milk', [victim]: 'milk' });
     await expect(this.label('Ann')).toHaveAccessibleName(/milk; ✓ Saved in [\d.]+ m?s/);
     await expect(this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' })).toBeVisible();
     await check('milk');
 
-    await this.press(`Kill ${third}`);
+    await this.press(`Kill ${victim}`);
     await this.press('Add eggs');
-    await expect(this.main).toHaveText(`Restart ${third}`, SLOW);
+    await expect(this.main).toHaveText(`Restart ${victim}`, SLOW);
     const [, holder = ''] = /: (\w+) stores a hinted/.exec(await this.caption.innerText()) ?? [];
     const both = 'milk, eggs';
-    await this.expectCopies({ [first]: both, [second]: both, [holder]: `hint for ${third}` });
+    await this.expectCopies({ [first]: both, [second]: both, [holder]: `hint for ${victim}` });
     await expect(this.label(holder)).toHaveAccessibleName(/; milk, eggs$/);
-    await expect(this.label(third)).toHaveAccessibleName(/killed, stale.*; milk$/);
+    await expect(this.label(victim)).toHaveAccessibleName(/killed, stale.*; milk$/);
     await check('hint', holder);
 
-    await this.press(`Restart ${third}`);
+    await this.press(`Restart ${victim}`);
     await expect(this.caption).toContainText('That was hinted handoff', SLOW);
-    await this.expectCopies({ [first]: both, [second]: both, [third]: both });
+    await this.expectCopies({ [first]: both, [second]: both, [victim]: both });
     await check('handoff');
-    return [first, second, third];
+    return replicas;
   }
 }

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { INTERNAL_ERROR } from '../../shared/guard.ts';
+import { encodeEnvelope } from '../../shared/links/envelope.ts';
 import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
 import { passIn } from '../../shared/room-texts.ts';
 import { connect } from './connection.ts';
@@ -200,4 +201,18 @@ test('a room is opened by POST, and opened again with its ticket', async () => {
   expect((await post(anew, undefined, 'GET')).status).toBe(405);
   const place = new Request(`http://127.0.0.1/rooms/${ticket.code}`);
   expect((await anew(place, '')).status).toBe(426);
+});
+
+test('an observer’s envelope is relayed only if it names its true sender', () => {
+  const [presenter, participant] = [node('W'), node('K1')];
+  const relayed = (from: string) => {
+    const ids = { to: idOf('W'), from: idOf(from), observer: 1 };
+    const before = presenter.wire.sent.length;
+    ring.message(
+      participant.link,
+      encodeEnvelope({ kind: 'result', ...ids, body: Uint8Array.of() }),
+    );
+    return presenter.wire.sent.length - before;
+  };
+  expect([relayed('K1'), relayed('K2')]).toEqual([1, 0]);
 });

@@ -149,7 +149,11 @@ export class PeerHost {
       id: () => this.id,
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
       request: (submit) => this.#request(submit, 0),
-      remove: (node) => this.operator.remove(node),
+      remove: async (node, isForced) => {
+        if (isForced) return this.operator.remove(node);
+        const refusal = await this.operator.removeAboveQuorum(node);
+        if (refusal) throw new Error(refusal);
+      },
     });
   }
 

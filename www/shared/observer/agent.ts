@@ -43,7 +43,8 @@ export interface AgentHost {
   running(): { peer: Peer; incarnation: number } | null;
   /** Runs a client's request, which `submit` passes to the node. */
   request(submit: (peer: Peer) => number): Promise<Reply>;
-  remove(node: number): void;
+  /** Rejects with the reason if the removal is refused. */
+  remove(node: number, isForced: boolean): Promise<void>;
 }
 
 const OPT_IN: Record<Runtime, string> = {
@@ -109,21 +110,21 @@ export class Agent {
   async #run(command: Command, link: Link): Promise<unknown> {
     const { name, runtime, allowsFaults } = this.#options;
     const isDirect = link.observer !== null;
-    const isLocal = isDirect && link.wire.isChannel;
+    const acceptsFaults = allowsFaults || (isDirect && link.wire.isChannel === true);
     // In a class, this keeps a participant from acting through another one's node.
     if (!isDirect && (command.type === 'request' || command.type === 'remove')) {
       throw new Error(`${name} accepts no client requests through another node`);
     }
     switch (command.type) {
       case 'report':
-        return this.#report(command.args);
+        return this.#report(command.args, acceptsFaults);
       case 'request':
         return this.#request(command.args);
       case 'remove':
-        this.#host.remove(command.args.node);
+        await this.#host.remove(command.args.node, command.args.isForced ?? false);
         return null;
       case 'fault':
-        if (!allowsFaults && !isLocal) {
+        if (!acceptsFaults) {
           throw new Error(`${name} does not accept faults: ${OPT_IN[runtime]}`);
         }
         await this.#host.faults.apply(command.args);
@@ -131,7 +132,7 @@ export class Agent {
     }
   }
 
-  #report(query: ReportQuery): Report {
+  #report(query: ReportQuery, acceptsFaults: boolean): Report {
     const { name, runtime, siblingPaths = [] } = this.#options;
     const { peer, incarnation = 0 } = this.#host.running() ?? {};
     const { fromEvent = 0, viewDigest = '' } = query.incarnation === incarnation ? query : {};
@@ -140,6 +141,7 @@ export class Agent {
       name,
       runtime,
       incarnation,
+      acceptsFaults,
       links: this.#host.links.nodes(),
       siblingPaths,
       clients: incarnation === this.#clientsIncarnation ? Object.fromEntries(this.#clients) : {},

@@ -52,7 +52,7 @@ async function observed({ allowsFaults = true, secret = SECRET } = {}) {
   const request = (op: 'put' | 'get') =>
     observer.call(host.id, 'request', { op, key: 'cart', value: 'milk' });
   const fault = (args: object) => observer.call(host.id, 'fault', args as never);
-  return { host, onRefusal, request, fault };
+  return { host, observer, onRefusal, request, fault };
 }
 
 test('an observer with another secret is refused with the reason', async () => {
@@ -61,11 +61,19 @@ test('an observer with another secret is refused with the reason', async () => {
 });
 
 test('without the opt-in, every fault is refused with the reason', async () => {
-  const { host, fault } = await observed({ allowsFaults: false });
+  const { host, observer, fault } = await observed({ allowsFaults: false });
+  expect(await observer.call(host.id, 'report', {})).toHaveProperty('acceptsFaults', false);
   for (const kind of ['kill', 'lose-disk', 'partition']) {
     await expect(fault({ kind, sides: [[1], [2]] })).rejects.toThrow('set ALLOW_FAULTS = "true"');
   }
   expect(host.isRunning()).toBe(true);
+});
+
+test('a removal that would break the quorums is refused with the reason', async () => {
+  const { host, observer } = await observed();
+  const removal = observer.call(host.id, 'remove', { node: host.id });
+  await expect(removal).rejects.toThrow('too few nodes would remain');
+  expect(host.isMember()).toBe(true);
 });
 
 test('a kill keeps the journal, and a lost disk does not', async () => {

@@ -36,6 +36,8 @@ export interface Report extends FaultStatus {
   runtime: Runtime;
   /** A random number that changes whenever the node starts. */
   incarnation: number;
+  /** Whether this observer may inject faults. */
+  acceptsFaults: boolean;
   /** The nodes that it has a link to. */
   links: number[];
   /** Where the other nodes of its deployment accept sockets, on the same origin. */
@@ -66,8 +68,8 @@ export interface Commands {
   report: { in: ReportQuery; out: Report };
   fault: { in: Fault; out: FaultStatus };
   request: { in: ClientRequest; out: ClientResponse };
-  /** Removes a member from the ring (§4.8.1). */
-  remove: { in: { node: number }; out: null };
+  /** Removes a member (§4.8.1). Unless it is forced, R and W members must remain. */
+  remove: { in: { node: number; isForced?: boolean }; out: null };
 }
 
 export type Command = {

@@ -55,7 +55,10 @@ const FIELDS: Record<Command['type'], Record<string, Rule>> = {
       `up to ${CLIENT_CHARS_MAX} characters`,
     ]),
   },
-  remove: { node: [isId, 'a node id'] },
+  remove: {
+    node: [isId, 'a node id'],
+    isForced: optional([(value) => typeof value === 'boolean', 'true or false']),
+  },
 };
 
 function check(field: string, value: unknown, [isValid, allowed]: Rule): void {

@@ -23,3 +23,15 @@ test.each(['A', 'AB', 'ABC', 'CD', 'DEF', 'ABCD', 'BCDEF', 'ABCDEF'])(
   },
   60_000,
 );
+
+test('the main button kills only a replica that accepts faults', async () => {
+  const { run, actions, playback } = await openApp();
+  await actions.load(FIRST_MINUTE);
+  const step = (killable: string) =>
+    run.snap && stepOf(run, run.snap, (name) => killable.includes(name));
+  await actions.command(step('')?.action?.command ?? {});
+  await playback.seek(1000);
+  const labels = ['ABCDEF', 'ABDEF', 'DEF'].map((killable) => step(killable)?.action?.label);
+  expect(labels).toEqual(['Kill C', 'Kill B', 'Add eggs']);
+  expect(step('DEF')?.caption).toContain('accept no faults');
+});

@@ -74,7 +74,8 @@ export function workInProgress(run: RunView): string {
     : '';
 }
 
-export function stepOf(run: RunView, snap: Snapshot): Step {
+/** `mayKill` excludes the real nodes that refuse faults. */
+export function stepOf(run: RunView, snap: Snapshot, mayKill = (_name: string) => true): Step {
   const { up, down, replicas, hints, ops, isUp } = factsOf(run, snap);
   const add = addItem(run, snap);
   if (down[0] && up.length < snap.ring.w) {
@@ -110,7 +111,11 @@ export function stepOf(run: RunView, snap: Snapshot): Step {
     const caption = `Ann’s cart belongs on the first ${n} nodes clockwise from its key.`;
     return { caption, action: add };
   }
-  const node = replicas.at(-1);
+  const node = replicas.filter(mayKill).at(-1);
+  if (!node) {
+    const caption = `${list(replicas)} each store a replica. They accept no faults from this page.`;
+    return { caption, action: add };
+  }
   const caption = down.length
     ? `The cart is not stored on ${list(down)}, so try killing one of its replicas.`
     : `${list(replicas)} each store a replica. What if one of them fails?`;

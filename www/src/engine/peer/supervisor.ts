@@ -114,9 +114,7 @@ export class Supervisor {
         request: async () => {
           return { request: 0, outcome: 'failed', error: 'the node was killed', definite: true };
         },
-        remove: () => {
-          throw new Error('the node was killed');
-        },
+        remove: () => Promise.reject(new Error('the node was killed')),
       },
     );
     const channels = new Channels(link, 'supervisor', links);

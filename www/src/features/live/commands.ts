@@ -124,14 +124,14 @@ export class Commands {
   async remove(name: string): Promise<void> {
     const { members, ownName } = this.#ring;
     const member = this.#member(name);
-    const { r = 1, w = 1 } = this.#reports.view?.ring ?? {};
     if (members.length === 1) throw new Error(`${name} is the last member of the ring.`);
-    if (members.length - 1 < Math.max(r, w) && name !== ownName) {
-      throw new Error(`Too few nodes would remain for R = ${r} and W = ${w}. Add a node first.`);
-    }
     const isReachable = member.state === 'up' && this.#reports.isLinked(member.id);
     const { id } = isReachable ? member : this.#anyNode();
-    await this.#reports.call(id, 'remove', { node: member.id });
+    // A tab can always take its own node out, as it could by closing.
+    const removal = { node: member.id, isForced: name === ownName };
+    await this.#reports.call(id, 'remove', removal, REQUEST_TIMEOUT_MS).catch((error: Error) => {
+      throw new Error(sentence(`The removal of ${name} failed: ${error.message}`));
+    });
   }
 
   async #inject(members: readonly Member[], fault: Fault): Promise<void> {

@@ -133,7 +133,9 @@ class Story {
 
   cart(): Narration {
     const { run, members } = this.ring;
-    const step = stepOf(run, this.#anns);
+    const mayKill = (name: string) =>
+      this.ring.member(name)?.observed?.report?.acceptsFaults ?? false;
+    const step = stepOf(run, this.#anns, mayKill);
     const write = this.#mustRead() ? this.#read() : this.#button(addItem(run, this.#anns));
     const replicas = run.spots.get(CART)?.list.flatMap((node) => members[node] ?? []) ?? [];
     const silent = replicas.filter(({ state }) => state === 'unknown');

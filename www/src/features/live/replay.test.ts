@@ -1,0 +1,106 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Step } from '../../engine/peer/reports';
+import type { TraceEvent } from '../../engine/types';
+import { FLIGHT_MS, Replay, type ReplayOptions } from './replay';
+
+type Detail = TraceEvent['detail'];
+
+const [A, B, C] = [1, 2, 3];
+const SETTLE_MS = 300;
+const MILK = [{ hint_for: null, omitted: 0, versions: [] }];
+
+const message = (peer: number, key = 'cart') => ({ peer, kind: 1, key, hint_for: null });
+const send = (to: number): Detail => ({ type: 'send', message: message(to) });
+const receive = (from: number): Detail => ({ type: 'receive', message: message(from) });
+const request = (key = 'cart'): Detail => ({
+  type: 'request',
+  number: 1,
+  op: 'put',
+  key,
+  value: '',
+});
+const CHANGE: Detail = { type: 'change', key: 'cart', before: [], after: MILK };
+const RESPONSE: Detail = {
+  type: 'response',
+  outcome: 'ok',
+  latency_ms: 3,
+  error: null,
+  found: null,
+};
+
+let lastEvent = 0;
+function steps(node: number, details: Detail[], { exchange = 'request 1', ...more } = {}): Step[] {
+  return details.map((detail) => {
+    const event = { id: ++lastEvent, at_ms: 0, exchange, detail };
+    return { node, at: performance.now(), event, ...more };
+  });
+}
+
+function replayOf(options: Partial<ReplayOptions> = {}) {
+  const replay = new Replay({
+    ...{ wantsKey: () => true, wantsNews: () => true, wantsGossip: () => false },
+    ...{ showKey: async () => undefined, isBlocked: () => false, settleMs: () => SETTLE_MS },
+    changed: () => undefined,
+    ...options,
+  });
+  const inFlight = () =>
+    replay.flights(performance.now()).map((one) => `${one.from}${one.isLost ? '✕' : '>'}${one.to}`);
+  return { replay, inFlight };
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test('no node acts on a message before it arrives, whichever node reports first', async () => {
+  const { replay, inFlight } = replayOf();
+  // B's clock is behind, so its events seem to be the earliest.
+  replay.add(steps(B, [receive(A), CHANGE, send(A)], { at: -50 } as object));
+  replay.add(steps(A, [request(), CHANGE, send(B), receive(B), RESPONSE]));
+  const shown = () => [inFlight(), replay.copiesBefore(B, 'cart'), replay.requests[0]?.outcome];
+  await vi.advanceTimersByTimeAsync(SETTLE_MS);
+  expect(shown()).toEqual([['1>2'], [], 'pending']);
+  await vi.advanceTimersByTimeAsync(FLIGHT_MS);
+  expect(shown()).toEqual([['2>1'], undefined, 'pending']);
+  await vi.advanceTimersByTimeAsync(FLIGHT_MS);
+  expect(shown()).toEqual([[], undefined, 'ok']);
+  expect(replay.requests[0]?.latencyMs).toBe(3);
+});
+
+test('a message is drawn as lost only if it could not arrive and did not', async () => {
+  const { replay, inFlight } = replayOf({ isBlocked: () => true });
+  replay.add(steps(A, [request(), send(B), send(C), receive(B), RESPONSE]));
+  await vi.advanceTimersByTimeAsync(SETTLE_MS);
+  expect(inFlight()).toEqual(['1>2', '1✕3']);
+  // B never reported, so its acknowledgement is known only from A.
+  await vi.advanceTimersByTimeAsync(FLIGHT_MS);
+  expect(inFlight()).toEqual(['2>1']);
+  await vi.advanceTimersByTimeAsync(FLIGHT_MS);
+  expect(replay.requests[0]?.outcome).toBe('ok');
+});
+
+test('under load it shows a sample, which includes the requests of named clients', async () => {
+  const { replay } = replayOf();
+  for (let i = 0; i < 500; i++) {
+    const client = i === 250 ? { client: 'Ann' } : {};
+    replay.add(steps(A, [request(`key ${i}`), RESPONSE], { exchange: `request ${i}`, ...client }));
+  }
+  await vi.runAllTimersAsync();
+  expect(replay.requests).toHaveLength(4);
+  expect(replay.requests.find(({ client }) => client === 'Ann')?.key).toBe('key 250');
+});
+
+test('the changes of an exchange that is not shown appear without it', async () => {
+  const { replay, inFlight } = replayOf({ wantsKey: () => false });
+  replay.add(steps(A, [request(), send(B), CHANGE]));
+  expect(replay.copiesBefore(A, 'cart')).toEqual([]);
+  await vi.advanceTimersByTimeAsync(SETTLE_MS);
+  expect([inFlight(), replay.requests, replay.copiesBefore(A, 'cart')]).toEqual([
+    [],
+    [],
+    undefined,
+  ]);
+});
