@@ -24,6 +24,7 @@ export function modes(parts: Parts): TemplateResult | typeof nothing {
       <summary class="quiet">Tools<i class="caret"></i></summary>
       <div tabindex="-1" @click=${close}>
         ${items.map(([name, open]) => html`<button class="quiet" @click=${open}>${name}</button>`)}
+        ${liveLink(app.ui, parts.host)}
       </div>
     </details>
     <button class="quiet switch" ?disabled=${door.writing !== null}
