@@ -36,7 +36,8 @@ pub fn entries(root: &Path) -> Vec<String> {
 pub fn strangers(names: &[String]) -> Vec<String> {
     let is_known = |name: &str| {
         let listed = [&AGREED[..], &DEMANDED, &WRITTEN].concat().contains(&name);
-        listed || name.starts_with('.') || name.starts_with("LICENSE")
+        let is_packed = name.starts_with("dynamo-playground-") && name.ends_with(".tgz");
+        listed || name.starts_with('.') || name.starts_with("LICENSE") || is_packed
     };
     let strangers = names.iter().filter(|name| !is_known(name));
     strangers.map(|name| format!("{name}: not among what was agreed for the top level")).collect()
@@ -44,8 +45,9 @@ pub fn strangers(names: &[String]) -> Vec<String> {
 
 #[test]
 fn a_stranger_at_the_top_level_is_refused() {
-    let names = ["src", ".clippy.toml", "LICENSE-MIT", "notes", "biome.json"].map(str::to_owned);
-    let found = strangers(&names);
+    let packed = "dynamo-playground-0.3.0.tgz";
+    let names = ["src", ".clippy.toml", "LICENSE-MIT", packed, "notes", "biome.json"];
+    let found = strangers(&names.map(str::to_owned));
     assert_eq!(found.len(), 2, "{found:?}");
     assert!(found[0].starts_with("notes:") && found[1].starts_with("biome.json:"));
 }

@@ -38,6 +38,8 @@ export interface RingService extends RouterOptions {
   secret: string;
   /** Returns the node, waking it if necessary. Throws a `Refusal` if it is unavailable. */
   node(): RingNode | Promise<RingNode>;
+  /** Whether a health check can succeed without waking the node, or keeping it awake. */
+  isKnownHealthy?(): boolean;
   /** Fields that the runtime adds to the node's status. */
   runtimeStatus?(): object;
   /** Whether the runtime decodes headers as UTF-8 instead of Latin-1. */

@@ -17,7 +17,8 @@ const server = createServer();
 beforeAll(async () => {
   mkdirSync(join(folder, 'assets'), { recursive: true });
   writeFileSync(join(outer, 'secret'), 'not of the page');
-  symlinkSync(join(outer, 'secret'), join(folder, 'linked.txt'));
+  // Windows lets any account create a junction, but not a symbolic link.
+  symlinkSync(outer, join(folder, 'linked'), 'junction');
   writeFileSync(join(folder, 'index.html'), '<h1>A ring</h1>');
   writeFileSync(join(folder, SCRIPT), script);
   writeFileSync(join(folder, 'assets/a b.wasm'), Buffer.from([0, 97, 115, 109]));
@@ -76,7 +77,14 @@ test('HEAD tells the length without a body, and 304 that nothing has changed', a
 });
 
 test('no path leads out of the folder, and other methods are refused', async () => {
-  for (const path of ['/../secret', '/%2e%2e/secret', '/..%2fsecret', '/linked.txt', '/%', '/x']) {
+  for (const path of [
+    '/../secret',
+    '/%2e%2e/secret',
+    '/..%2fsecret',
+    '/linked/secret',
+    '/%',
+    '/x',
+  ]) {
     expect((await ask(path)).status, path).toBe(404);
   }
   const { status, headers } = await ask('/', {}, 'POST');

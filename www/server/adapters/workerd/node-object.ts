@@ -10,6 +10,7 @@ import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
 import type { RingStatus } from '../../../shared/generated/api.ts';
+import { guarded } from '../../../shared/guard.ts';
 import { PeerHost } from '../../../shared/host/peerhost.ts';
 import type { Link } from '../../../shared/links/link.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
@@ -53,6 +54,9 @@ const GUEST = 'guest';
 const HAS_LEFT = 'has-left';
 /** The storage key of the injected faults, which outlast sleep and eviction. */
 const FAULTS = 'faults';
+/** The storage key of the time until which a node that fell asleep healthy counts as healthy. */
+const HEALTHY_UNTIL = 'healthy-until';
+const HEALTHY_MS = 3_600_000;
 
 export class NodeObject extends DurableObject<Env> {
   /** None while the deployment does not list this node: then the object is a journal, no more. */
@@ -77,6 +81,7 @@ export class NodeObject extends DurableObject<Env> {
       ring: env.RING,
       secret: secret(env),
       node: () => this.#wake(),
+      isKnownHealthy: () => this.#isKnownHealthy(),
       runtimeStatus: () => ({ awake: { since_ms: this.#startedAt, until_ms: this.#awakeUntil } }),
       origins: origins(env),
       hasDecodedHeaders: true,
@@ -111,7 +116,7 @@ export class NodeObject extends DurableObject<Env> {
   override async webSocketMessage(socket: WebSocket, data: ArrayBuffer | string): Promise<void> {
     const host = await this.#started();
     const link = this.#links.get(socket);
-    if (link) host.links.message(link, bytesOf(data));
+    if (link) guarded(link.wire, () => host.links.message(link, bytesOf(data)))();
   }
 
   override webSocketClose(socket: WebSocket, code: number, reason: string): void {
@@ -136,6 +141,12 @@ export class NodeObject extends DurableObject<Env> {
     if (this.#host) return this.#host.hasLeft() || this.#host.isKilled();
     const killedUntil = this.#storedFaults()?.killed?.until ?? 0;
     return killedUntil > Date.now() || this.ctx.storage.kv.get(HAS_LEFT) === true;
+  }
+
+  /** Anybody may check the health, and an awake ring costs money. */
+  #isKnownHealthy(): boolean {
+    if (this.#host) return this.#host.isRunning() && !this.#host.operator.status().problem;
+    return Date.now() < (this.ctx.storage.kv.get<number>(HEALTHY_UNTIL) ?? 0);
   }
 
   #storedFaults(): FaultState | undefined {
@@ -275,6 +286,7 @@ export class NodeObject extends DurableObject<Env> {
       return;
     }
     const host = this.#host;
+    ctx.storage.kv.put(HEALTHY_UNTIL, this.#isKnownHealthy() ? Date.now() + HEALTHY_MS : 0);
     if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
     this.#graced = null;

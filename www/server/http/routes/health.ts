@@ -24,6 +24,7 @@ export const health: Route<RingService> = {
 };
 
 async function problemOf(service: RingService): Promise<string | undefined> {
+  if (service.isKnownHealthy?.()) return undefined;
   try {
     return (await service.node()).operator.status().problem ?? undefined;
   } catch (error) {
