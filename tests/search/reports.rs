@@ -34,6 +34,14 @@ const CASES: &[(&str, &str)] = &[
     ("kept 3 strict r2w1 wipe+drop 3 put_via=A", ""),
     ("kept 3 strict r2w3 crash+drop 1 put_via=A gossip_interval_ms=100", ""),
     ("kept 3 strict r2w3 crash+drop 1 put_via=A anti_entropy_interval_ms=500", ""),
+    ("kept 3 strict r2w1 wipe 1 put_via=A disk_latency_ms=[1,1]", ""),
+    ("fresh 3 strict r2w2 crash 1 put_via=A get_via=B gossip_interval_ms=200", ""),
+    (
+        "fresh 3 strict r2w2 crash 1 put_via=A get_via=A",
+        r#"{ "at_ms": 50, "crash": { "node": "C" } }"#,
+    ),
+    ("kept 3 strict r2w1 crash+wipe+drop 1 put_via=A", ""),
+    (r#"writable 3 strict r2w3 crash 1 network={"latency_ms":[5.06,5.06]}"#, ""),
     ("writable 3 strict r2w2 crash 2", ""),
     ("writable 3 strict r2w3 drop 1", ""),
     (
@@ -142,4 +150,31 @@ fn a_write_counts_only_while_its_entry_node_is_up() {
         let result = search_with(&scenario, &Options::default());
         assert_eq!(result.found.is_some(), is_found, "{commands}");
     }
+}
+
+#[test]
+fn a_refused_write_is_reported_with_its_reason() {
+    let mut scenario = question("writable 3 strict r2w3 crash 0 put_via=A");
+    scenario["script"] = json!([
+        { "at_ms": 1, "crash": { "node": "C" } },
+        { "at_ms": 20_000, "put": { "key": "k", "value": "x", "via": "A" } },
+    ]);
+    (scenario["search"]["from_ms"], scenario["until_ms"]) = (19_999.into(), 21_000.into());
+    let report = report(&scenario, &Options::default());
+    assert!(report.contains("The write through A is refused: "), "{report}");
+}
+
+#[test]
+fn a_counterexample_drops_the_question_and_the_expects_that_its_faults_may_break() {
+    let expects = [98, 99, 100].map(|at_ms| {
+        json!({ "at_ms": at_ms, "expect": { "counter": { "name": "stale_reads", "at_most": 0 } } })
+    });
+    let mut scenario = question("writable 3 strict r2w3 drop 1");
+    scenario["script"].as_array_mut().expect("a list").extend(expects);
+    scenario["note"] = "About the question".into();
+    let found = search_with(&scenario, &Options::default()).found.expect("a counterexample");
+    let script = found.scenario["script"].as_array().expect("a script");
+    let expects = script.iter().filter(|entry| entry.get("expect").is_some());
+    assert_eq!(expects.map(|entry| entry["at_ms"].clone()).collect::<Value>(), json!([98, 1200.0]));
+    assert_eq!([found.scenario.get("search"), found.scenario.get("note")], [None, None]);
 }

@@ -126,6 +126,20 @@ mod tests {
     }
 
     #[test]
+    fn pruning_reports_whether_it_dropped_an_entry() {
+        let all = history(100, |_| 0);
+        let mut clock = all[99].clock.clone();
+        assert_eq!([clock.prune(&[]), clock.prune(&[])], [true, false]);
+    }
+
+    #[test]
+    fn only_a_clock_that_may_have_been_pruned_is_compared_by_dot() {
+        let all = history(33, |_| 0);
+        let descends = |length: usize| all[length - 1].clock.descends_by_dot(&all[0]);
+        assert_eq!([descends(32), descends(33)], [false, true]);
+    }
+
+    #[test]
     fn current_actors_are_dropped_only_from_a_full_clock() {
         let all = history(260, |epoch| epoch);
         assert!(all[255].clock.covers(&all[0].clock));

@@ -181,3 +181,24 @@ impl Ledger {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn jobs_end_with_the_level_and_run_a_bounded_distance_ahead_of_the_results() {
+        let take_all = |ledger: &mut Ledger| -> Vec<Job> {
+            std::iter::from_fn(|| ledger.next_job()).take(2_000).collect()
+        };
+        assert_eq!(take_all(&mut Ledger::new(17, 0, 100, false)).len(), 2);
+        let mut ledger = Ledger::new(1_000_000, 0, 100, false);
+        let mut jobs = take_all(&mut ledger);
+        assert_eq!(jobs.len(), 1_024);
+        let job = jobs.swap_remove(0);
+        ledger.record(Tally { job, counts: Counts::default(), is_cut_short: false });
+        assert_eq!(take_all(&mut ledger).len(), 1);
+    }
+}
