@@ -28,7 +28,8 @@ pub struct FuturesArguments {
     /// The number of futures to run.
     #[arg(long, default_value_t = 400, value_parser = runs())]
     runs: u32,
-    /// The predicate to test in each future, written as in an `expect` entry.
+    /// The predicate to test in each future, written as in an `expect` entry. The word `expects`
+    /// tests the script's own entries from T to U instead, each at its own time.
     #[arg(long, value_name = "PREDICATE")]
     ask: String,
     /// The time at which the predicate is tested.

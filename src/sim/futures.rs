@@ -4,9 +4,13 @@
 //! opened as a scenario like any other.
 
 use crate::base::time::{Instant, Span};
+use crate::sim::command::{Action, Entry};
 use crate::sim::grammar::bad_input::plain;
 use crate::sim::scenario::{BadInput, Scenario};
 use crate::sim::world::World;
+
+/// The question that asks for the scenario's own `expect` entries, each at its own time.
+const OWN_EXPECTS: &str = "expects";
 
 /// A world that stands just before the moment from which on chance is drawn anew.
 pub struct Futures {
@@ -15,10 +19,13 @@ pub struct Futures {
     world: World,
     from: Instant,
     asked_at: Instant,
+    asks_own_expects: bool,
 }
 
 impl Futures {
     /// Plays the scenario up to `from`. `predicate` is one of the format, asked at `asked_at`.
+    /// The word `expects` asks instead whether all of the script's expectations from `from` to
+    /// `asked_at` hold.
     pub fn new(
         scenario: &str,
         predicate: &str,
@@ -30,16 +37,21 @@ impl Futures {
             let allowed = format!("a time after {} ms", plain(from.as_ms_f64()));
             return Err(BadInput::new("at-ms", plain(asked_at.as_ms_f64()), allowed));
         }
-        let question = format!(r#"{{ "expect": {predicate} }}"#);
-        scenario.with(&question, asked_at).map_err(|refusal| {
-            let path = refusal.path.replacen("expect", "ask", 1);
-            BadInput::new(&path, refusal.found.clone(), refusal.allowed.clone())
-        })?;
+        let asks_own_expects = predicate == OWN_EXPECTS;
+        if asks_own_expects {
+            check_has_expects(&scenario, from, asked_at)?;
+        } else {
+            let question = format!(r#"{{ "expect": {predicate} }}"#);
+            scenario.with(&question, asked_at).map_err(|refusal| {
+                let path = refusal.path.replacen("expect", "ask", 1);
+                BadInput::new(&path, refusal.found.clone(), refusal.allowed.clone())
+            })?;
+        }
         let mut world = World::without_log(scenario.setup());
         if let Some(before) = from.0.checked_sub(1) {
             world.run_to(Instant::ZERO + Span(before), u64::MAX);
         }
-        Ok(Futures { scenario, world, from, asked_at })
+        Ok(Futures { scenario, world, from, asked_at, asks_own_expects })
     }
 
     /// Whether the predicate holds in future number `number`, which counts from 1.
@@ -50,6 +62,9 @@ impl Futures {
         let mut world = self.world.clone();
         world.set_setup(scenario.setup());
         world.run_to(self.asked_at, u64::MAX);
+        if self.asks_own_expects {
+            return world.expects().iter().all(|expected| expected.ok || expected.at < self.from);
+        }
         // Of what is asked at that moment the question was added last.
         world.expects().last().is_some_and(|expected| expected.ok)
     }
@@ -79,6 +94,16 @@ impl Futures {
         }
         text
     }
+}
+
+fn check_has_expects(scenario: &Scenario, from: Instant, to: Instant) -> Result<(), BadInput> {
+    let is_expect = |entry: &Entry| matches!(entry.action, Action::Expect(_));
+    let setup = scenario.setup();
+    if setup.script.iter().any(|entry| is_expect(entry) && (from..=to).contains(&entry.at)) {
+        return Ok(());
+    }
+    let allowed = "a predicate, because the script expects nothing between from-ms and at-ms";
+    Err(BadInput::new("ask", OWN_EXPECTS.to_owned(), allowed.to_owned()))
 }
 
 #[cfg(test)]
@@ -115,6 +140,28 @@ mod tests {
         let found: Vec<bool> = (1..=20).map(|number| futures.holds(number)).collect();
         assert_eq!(found, (1..=20).map(alone).collect::<Vec<_>>());
         assert!(found.contains(&true) && found.contains(&false), "chance decides: {found:?}");
+    }
+
+    #[test]
+    fn the_scripts_own_expectations_are_each_tested_at_their_own_time() {
+        let expect = |at_ms, value| {
+            let predicate = format!(r#"{{ "value": {{ "op": "old", "equals": "{value}" }} }}"#);
+            format!(r#", {{ "at_ms": {at_ms}, "expect": {predicate} }}"#)
+        };
+        let with = |entries: &str| format!("{}{entries}] }}", RACE.trim_end_matches("] }"));
+        let results = |scenario: &str, ask: &str| {
+            let futures = Futures::new(scenario, ask, ms(2000.0), ms(2900.0)).expect("good input");
+            (1..=20).map(|number| futures.holds(number)).collect::<Vec<_>>()
+        };
+        let is_spreading = r#"{ "not": { "converged": {} } }"#;
+        let entries = format!(
+            r#"{}, {{ "at_ms": 2001, "expect": {is_spreading} }},
+            {{ "at_ms": 2900, "expect": {FRESH} }}"#,
+            expect(1500, "false, but in the past"),
+        );
+        assert_eq!(results(&with(&entries), "expects"), results(RACE, FRESH));
+        let refused = Futures::new(&with(&expect(1500, "milk")), "expects", ms(2000.0), ms(2900.0));
+        assert_eq!(refused.err().expect("bad input").path, "ask");
     }
 
     #[test]

@@ -30,7 +30,7 @@ test('a get after a put is two acts, and is asked when it surely has its answer'
 });
 
 test('what the scenario expects can be asked where it does, and is asked first', () => {
-  expect(planOf('expected')).toMatchObject({ ask: { all: [{ converged: {} }] }, at_ms: 5000 });
+  expect(planOf('expected')).toMatchObject({ ask: 'expects', at_ms: 5000 });
   expect(sentencesAt([]).map(({ id }) => id)).not.toContain('expected');
   expect(firstWords(AT.expects, 'k').what).toBe('expected');
   expect(firstWords([], 'k').what).toBe('fresh');

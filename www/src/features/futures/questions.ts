@@ -34,8 +34,8 @@ export interface Standing {
 export interface Plan {
   /** What clients do in each future. */
   acts: Line[];
-  /** The predicate, and when it is asked. */
-  ask: object;
+  /** The predicate and its time, or `expects` for the script's own expectations until then. */
+  ask: object | 'expects';
   at_ms: number;
   /** The operation that it is about; none where it is about the ring. */
   op: string;
@@ -131,7 +131,7 @@ const SENTENCES: readonly Sentence[] = [
     rest: 'as the scenario expects?',
     plan: (_, { expects }) => ({
       ...{ acts: [], op: '' },
-      ask: { all: expects.map((line) => line.expect) },
+      ask: 'expects',
       at_ms: Math.max(...expects.map((line) => line.at_ms)),
     }),
   },

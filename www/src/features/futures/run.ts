@@ -74,7 +74,7 @@ export function askedFrom(here: Here, plan: Plan, ms = here.now_ms): Asked {
   const { guide: _, ...scenario } = withPlan(here, script, plan);
   return {
     scenario: JSON.stringify(scenario),
-    ask: JSON.stringify(plan.ask),
+    ask: plan.ask === 'expects' ? plan.ask : JSON.stringify(plan.ask),
     from_ms: fromOf(ms),
     at_ms: plan.at_ms,
   };
