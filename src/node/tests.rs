@@ -14,6 +14,7 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 #[cfg(not(target_arch = "wasm32"))]
 mod limits;
 mod moving;
+mod pending;
 mod recovery;
 #[cfg(not(target_arch = "wasm32"))]
 mod word;

@@ -1,5 +1,6 @@
 //! Stored settings, new addresses, a mistaken founder, and scans of the whole ring.
 
+use dynamo_playground::base::time::Span;
 use dynamo_playground::data::version::Clock;
 use dynamo_playground::host::{BadStart, Founding, Host, ScanError, ScanQuery, journal};
 use dynamo_playground::protocol::message::Replication;
@@ -159,4 +160,35 @@ fn a_scan_does_not_count_a_refilling_member_as_a_replica() {
     run_until_refilling(&mut ring, 1);
     ring.run(15_000);
     assert_eq!(scan(&mut ring, 100, true), Err(ScanError::NoReplica(vec![c])));
+}
+
+#[test]
+fn a_scan_waits_five_seconds_for_a_member_that_is_not_suspected_yet() {
+    let mut ring = Loopback::configured(&["A", "B", "C"], r#"{ "n": 2 }"#);
+    ring.kill(2);
+    let mut now = ring.clock();
+    let query = ScanQuery { after: None, limit: 1, allow_down: true };
+    ring.host(0).scan(now, query).expect("the scan begins");
+    ring.run(100);
+    let is_over = [4_999, 1].map(|ms| {
+        now.monotonic += Span::from_ms(ms);
+        ring.host(0).next_page(now).is_some()
+    });
+    assert_eq!(is_over, [false, true]);
+}
+
+#[test]
+fn a_page_holds_at_most_256_kib_of_keys_and_records() {
+    let first_page = |value_bytes: usize| {
+        let mut ring = Loopback::configured(&["A"], r#"{ "n": 1 }"#);
+        for key in ["k1", "k2", "k3"] {
+            ring.store(0, key, &"x".repeat(value_bytes), Clock::default());
+        }
+        let (now, query) = (ring.clock(), ScanQuery { after: None, limit: 9, allow_down: false });
+        ring.host(0).scan(now, query).expect("the scan begins");
+        ring.host(0).next_page(now).and_then(|(_, page)| page.ok()).expect("a page").records
+    };
+    let overhead = first_page(0)[0].1.bytes() + "k1".len();
+    let half = (128 << 10) - overhead;
+    assert_eq!([0, half, half + 1].map(|bytes| first_page(bytes).len()), [3, 2, 1]);
 }

@@ -158,12 +158,16 @@ const MUTATED = [
   'src/protocol/antientropy.rs',
   'src/data/merkle.rs',
   'src/protocol/membership.rs',
+  'src/host/scan.rs',
+  'src/node/recovery.rs',
+  'src/sim/search/*.rs',
 ];
 
 /** `cargo install cargo-mutants --locked` first. Arguments go to it, as `--shard 0/8`. */
 async function mutants(args) {
   const files = MUTATED.flatMap((file) => ['--file', file]);
-  const tests = ['--lib', '--test', 'conformance', '--test', 'properties'];
+  const suites = ['conformance', 'properties', 'host', 'search'];
+  const tests = ['--lib', ...suites.flatMap((suite) => ['--test', suite])];
   const options = ['--no-shuffle', '--output', 'target/mutants', ...files, ...args];
   return status('cargo', ['mutants', ...options, '--', ...tests]);
 }

@@ -65,3 +65,18 @@ fn a_host_limits_its_removals() {
     let now = ring.clock();
     assert_eq!(ring.host(0).remove(now, id(2)), Err(RemovalError::Busy));
 }
+
+#[test]
+fn a_removal_waits_for_a_host_that_began_first_and_is_slow() {
+    let (mut ring, (first, last)) = (Ring::founded(3, 1), by_priority(3));
+    let dead = 3 - first - last;
+    ring.hosts[dead] = None;
+    // The request of `first` is granted before `last` begins, so only a deferral tells `last`.
+    remove(&mut ring, first, dead);
+    ring.run(100);
+    remove(&mut ring, last, first);
+    ring.run(100);
+    ring.hosts[first] = None;
+    ring.run(10_000);
+    assert_eq!(ring.removals, [Err(RemovalError::WaitsFor(id(first)))]);
+}
