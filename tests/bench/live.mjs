@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { runnerImport } from 'vite';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { nodeProgram } from '../edge/support/members.mjs';
 import { folder, Program, sleep } from '../edge/support/programs.mjs';
@@ -9,12 +10,14 @@ import { Client, freePort, SECRET } from '../edge/support/ring.mjs';
 import { Load } from './ring.mjs';
 import { withSite } from './site.mjs';
 
-const STARTS = 5;
+const STARTS = 9;
 const SETTLE_MS = 8_000;
 const IDLE_MS = 5_000;
-const WARM_UP_SECONDS = 12;
-const ROUNDS = 6;
-const ROUND_SECONDS = 2;
+const WARM_UP_SECONDS = 16;
+const ROUNDS = 24;
+/** As often as the page polls. */
+const POLL_MS = 250;
+const ROUND_SECONDS = 1;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 /** `baseline` is the node program of another release, as `bundleNode` writes it. */
@@ -66,33 +69,76 @@ async function threeProcesses(t, program) {
   }
   for (const url of urls) await new Client(url).whole(3);
   const places = urls.map((url) => `${url}/keys/`);
-  return { load: new Load('', places, 16), socket: `${urls[0].replace('http', 'ws')}/socket` };
+  const sockets = urls.map((url) => `${url.replace('http', 'ws')}/socket`);
+  return { load: new Load('', places, 16), sockets };
 }
 
-/** The observer is the real page, so its drawing competes with the nodes for the processors. */
+/** Polls the nodes as the page does, but draws nothing. Returns a function that stops it. */
+async function poll(sockets) {
+  const load = async (path) => (await runnerImport(inRoot(path), { configFile: false })).module;
+  const { Observer } = await load('www/shared/observer/observer.ts');
+  const { dial } = await load('www/server/adapters/node/sockets.ts');
+  const observer = new Observer({ secret: SECRET, connect: dial, onLink() {}, onRefusal() {} });
+  observer.links.want(sockets.map((address) => ({ name: '', address })));
+  const cursors = new Map();
+  let events = 0;
+  const ask = async (id) => {
+    const query = { key: 'cart:ann', ...cursors.get(id) };
+    const { incarnation, node } = await observer.call(id, 'report', query);
+    cursors.set(id, { incarnation, fromEvent: node.next_event, viewDigest: node.view_digest });
+    events += node.events.length;
+  };
+  const timer = setInterval(() => Promise.allSettled(observer.links.nodes().map(ask)), POLL_MS);
+  while (cursors.size < sockets.length) await sleep(POLL_MS);
+  return () => {
+    clearInterval(timer);
+    observer.close();
+    if (events === 0) throw new Error('the nodes reported no events');
+  };
+}
+
+async function openPage(browser, url, [socket]) {
+  const page = await browser.newPage();
+  await page.goto(`${url}?live#ring=bench.${SECRET}&via=${socket}`);
+  await page.getByRole('button', { name: 'Add milk' }).waitFor();
+  return () => page.close();
+}
+
+/** The page's drawing competes with the nodes for the processors, so it is measured apart. */
 async function throughput(t, browser, url, baseline) {
+  const program = await nodeProgram();
   const rings = {
     ...(baseline && { baseline: await threeProcesses(t, baseline) }),
-    unobserved: await threeProcesses(t, await nodeProgram()),
-    observed: await threeProcesses(t, await nodeProgram()),
+    unobserved: await threeProcesses(t, program),
+    polled: { ...(await threeProcesses(t, program)), observe: poll },
+    drawn: { ...(await threeProcesses(t, program)), observe: (at) => openPage(browser, url, at) },
   };
   for (const { load } of Object.values(rings)) await load.run(WARM_UP_SECONDS);
   const rates = Object.fromEntries(Object.keys(rings).map((name) => [name, []]));
-  const page = await browser.newPage();
   for (let round = 0; round < ROUNDS; round++) {
-    for (const [name, { load, socket }] of Object.entries(rings)) {
-      if (name === 'observed') {
-        await page.goto(`${url}?live#ring=bench.${SECRET}&via=${socket}`);
-        await page.getByRole('button', { name: 'Add milk' }).waitFor();
-      }
+    // Each ring takes each place in the order equally often.
+    const all = Object.entries(rings);
+    const first = round % all.length;
+    for (const [name, { load, sockets, observe }] of [
+      ...all.slice(first),
+      ...all.slice(0, first),
+    ]) {
+      const stop = await observe?.(sockets);
+      // A browser is busy for a moment after it has opened or closed a page.
+      await sleep(500);
       load.forget();
       await load.run(ROUND_SECONDS);
       rates[name].push(load.took.length / ROUND_SECONDS);
-      await page.goto('about:blank');
+      await stop?.();
     }
   }
-  await page.close();
-  return { what: 'puts a second, by round', ...rates };
+  const [first] = Object.values(rates);
+  const ratioOf = (all) => median(all.map((rate, round) => rate / first[round]));
+  const rows = Object.entries(rates).map(([name, all]) => [
+    name,
+    { median: median(all), ratio: ratioOf(all) },
+  ]);
+  return { what: 'puts a second', ...Object.fromEntries(rows) };
 }
 
 /** Returns the memory (PSS) and idle processor time of the descendants with this command line. */

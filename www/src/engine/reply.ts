@@ -4,8 +4,8 @@ import type { Reply } from './protocol';
 import { isTrap, trapText, unstartedText } from './trap';
 
 /** Returns a function that instantiates the module once. A failed attempt may be repeated. */
-export function once(init: () => Promise<unknown>): () => Promise<unknown> {
-  let started: Promise<unknown> | undefined;
+export function once<T>(init: () => Promise<T>): () => Promise<T> {
+  let started: Promise<T> | undefined;
   return () => {
     started ??= init().catch((error: unknown) => {
       started = undefined;

@@ -25,7 +25,7 @@ export interface Started {
 }
 
 export interface WorkerCalls {
-  start: { in: NodeOptions; out: Started };
+  start: { in: NodeOptions & { module: WebAssembly.Module }; out: Started };
   state: { in: null; out: PeerState | null };
   /** Lists the ring's nodes that have a journal in this browser. */
   list: { in: RingLink; out: { names: string[]; hasOtherStore: boolean } };

@@ -10,6 +10,7 @@ import { type FaultState, Faults } from '../../../shared/observer/faults';
 import type { PeerState } from '../types';
 import { Channels } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
+import { peerModule } from './module';
 import { NodeWorker } from './node-worker';
 
 export interface SupervisorEvents {
@@ -52,8 +53,9 @@ export class Supervisor {
 
   async #spawn(options: NodeOptions): Promise<void> {
     if (this.#isStopped) return;
-    this.#worker = new NodeWorker(this.#onEvent);
-    this.started = await this.#worker.call('start', options);
+    const worker = new NodeWorker(this.#onEvent);
+    this.#worker = worker;
+    this.started = await worker.call('start', { ...options, module: await peerModule() });
   }
 
   #onEvent = (event: WorkerEvent): void => {

@@ -13,7 +13,7 @@ import { Channels } from './channels';
 import { claimJournal } from './claim';
 import { type Journal, type Journals, journals } from './journal';
 import { locksFor } from './locks';
-import type { NodeOptions, Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
+import type { Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
 import { inWords } from './refused';
 import { dial } from './socket';
 
@@ -38,11 +38,11 @@ function fail(reason: string): void {
   send({ event: 'fatal', reason });
 }
 
-async function start(options: NodeOptions): Promise<Started> {
+async function start(options: WorkerCalls['start']['in']): Promise<Started> {
   const { link, name, founds, founders = [], seed, config, faults } = options;
   const { ring, secret, via } = link;
   const [locks, store] = [locksFor(link), await journals(link.without)];
-  const loaded = init().catch((error: unknown) => {
+  const loaded = init({ module_or_path: options.module }).catch((error: unknown) => {
     throw new Error(unstartedText(error));
   });
   const [claim] = await Promise.all([claimJournal(ring, name, locks), loaded]);

@@ -1,13 +1,12 @@
 /** One visit to a live ring: starts this tab's nodes, observes all nodes, and feeds the picture. */
 
-import init from '../../../pkg/dynamo_peer.js';
 import type { RingLink } from '../../engine/link';
 import type { News } from '../../engine/news';
 import { LocalNodes } from '../../engine/peer/local-nodes';
+import { peerModule } from '../../engine/peer/module';
 import { NodeWorker } from '../../engine/peer/node-worker';
 import { inWords } from '../../engine/peer/refused';
 import { Reports } from '../../engine/peer/reports';
-import { unstartedText } from '../../engine/trap';
 import type { RingClass } from '../../state/classroom';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
 import { forget, formerNames, remember, rememberNames } from '../../state/rings';
@@ -233,9 +232,7 @@ export class LiveRing {
   }
 
   async #observe(link: RingLink): Promise<void> {
-    await init().catch((error: unknown) => {
-      throw new Error(unstartedText(error));
-    });
+    await peerModule();
     if (this.#isStopped) return;
     this.reports = new Reports(link, {
       dialsVia: this.visit.kind === 'own' || !this.visit.isClass,
