@@ -53,7 +53,7 @@ test('on a phone the pace is beside Play, and the ring can have the page', async
   const pace = ring.button('auto speed');
   await pace.click();
   await expect(pace).toHaveAttribute('aria-pressed', 'true');
-  const wide = async () => (await page.locator('.ring .guide-c').boundingBox())?.width ?? 0;
+  const wide = async () => (await page.locator('.ring .band').boundingBox())?.width ?? 0;
   const before = await wide();
   await ring.button('Details').click();
   await expect.poll(wide).toBeGreaterThan(before * 1.2);

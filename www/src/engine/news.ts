@@ -7,6 +7,8 @@ export interface Informed {
   node: number;
   /** The sender of the message that informed it. Absent after a timeout, or if unknown. */
   from?: number;
+  /** When it learned the news. Absent if the log no longer tells. */
+  at_ms?: number;
 }
 
 export interface News {
@@ -38,7 +40,8 @@ interface World {
 
 /** The event that a node logs when it learns each kind of news. */
 const EVENTS = { join: 'joined', leave: 'left', failure: 'suspect', recovery: 'trust' } as const;
-const NODES_MAX = 250;
+/** A ring of 250, and a few nodes that join it. */
+const NODES_MAX = 256;
 const AGE_MAX_MS = 60_000;
 /** Limits how much of the log is read after a seek. */
 const EVENTS_PER_NODE = 200;
@@ -87,7 +90,7 @@ export class NewsTracker {
       .filter(({ name, index }) =>
         origin ? learned.has(index) : suspecting.has(name) === (kind === 'failure'),
       )
-      .map(({ index }) => ({ node: index, from: learned.get(index)?.from }));
+      .map(({ index }) => ({ node: index, ...learned.get(index) }));
     const times = [...learned.values()].map((one) => one.at_ms);
     const updated_ms = Math.max(subject.at_ms, ...times);
     const spread_ms = origin ? Math.max(...times) - Math.min(...times) : 0;

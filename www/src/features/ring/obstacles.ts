@@ -11,10 +11,15 @@ import { SMALL_RING } from '../../ui/tint';
 export function overlayBoxes(view: Element): Box[] {
   const stage = view.getBoundingClientRect();
   const [x, y] = [stage.left + stage.width / 2, stage.top + stage.height / 2];
+  // A slide show may scale the element with a transform.
+  const scale = view.clientWidth / stage.width;
   return [...view.querySelectorAll('.plist, .legend, .lens, .flows, .tools button')]
     .map((overlay) => overlay.getBoundingClientRect())
     .filter(({ width }) => width > 0)
-    .map((r) => ({ left: r.left - x, right: r.right - x, top: r.top - y, bottom: r.bottom - y }));
+    .map(({ left, right, top, bottom }) => ({
+      ...{ left: (left - x) * scale, right: (right - x) * scale },
+      ...{ top: (top - y) * scale, bottom: (bottom - y) * scale },
+    }));
 }
 
 /** The marks that show what other nodes believe about a node. */

@@ -14,6 +14,7 @@ import { stateWord } from '../../ui/names';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
 import { sides } from '../../ui/ring/cuts';
 import { RingFigure } from '../../ui/ring/figure';
+import { focusOf } from '../../ui/ring/focus';
 import { type Geometry, type Point, pt, reach } from '../../ui/ring/geometry';
 import type { Scene } from '../../ui/ring/scene';
 import type { Box } from '../../ui/ring/words';
@@ -142,12 +143,14 @@ export class Stage extends RingFigure implements View {
     if (this.#crowd.look(run.frame, sight)) ui.changed();
     const acts = this.#hand.box(geometry, reduced);
     if (this.view.value) this.#hand.draw(this.view.value, geometry, reduced);
+    // In a large ring, words about one message would cover the picture of gossip.
+    const showsSpread = !geometry.isSmall && focusOf(run, this.keyView?.key ?? '').news;
     const plainlyHidden = snap.key ? BACKGROUND : [];
     return {
       rate,
       playing,
       // A bare ring has no hero, and so no words in its middle.
-      acted: run.acted && !this.#isBare,
+      acted: run.acted && !this.#isBare && !showsSpread,
       chosen: ui.selection.message,
       hidden: geometry.plain ? plainlyHidden : [...ui.hidden],
       flowsFrom: this.#crowd.from,

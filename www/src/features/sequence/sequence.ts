@@ -11,7 +11,7 @@ import { lookOf } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
 import { nodeBody } from '../../ui/ring/nodes';
 import { Roving } from '../../ui/roving';
-import { SMALL_RING, tintOf } from '../../ui/tint';
+import { tintOf } from '../../ui/tint';
 import type { MakeView, View } from '../../ui/view';
 import {
   along,
@@ -175,7 +175,7 @@ class SequenceView implements View {
     ];
     const client = drawClient(plan, op, via, words);
     const signs = this.#moving.map((one) => this.#sign(one, names, words));
-    return html`<svg class="ring seq ${this.#app.run.frame.nodes <= SMALL_RING ? 'tinted' : ''}"
+    return html`<svg class="ring seq"
         viewBox="0 0 ${width} ${height}" role="group"
         aria-label=${summary(told)} @keydown=${this.#keys} @click=${this.#click}
         @focusin=${this.#roving.focused}>
@@ -211,7 +211,6 @@ class SequenceView implements View {
       label: '',
       look,
       diskLost: false,
-      away: false,
       selected,
       stop: false,
       place: 0,

@@ -1,7 +1,6 @@
-/** Draws what happened last: a request's path and quorum, or the spread of news. */
+/** Draws a request's path and its quorum. */
 
-import { nothing, type SVGTemplateResult, svg } from 'lit';
-import type { News } from '../../engine/news';
+import { type SVGTemplateResult, svg } from 'lit';
 import { tintOf } from '../tint';
 import {
   type Curve,
@@ -94,38 +93,4 @@ export function drawQuorum({ title, need, replies }: Quorum, size: number): SVGT
       height=${size * 3.5} rx=${size * 0.6} />
     <text class="figure" y=${-size * 0.45} .style=${`font-size:${size}px`}>${title}</text>
     ${boxes}</g>`;
-}
-
-const PHRASES: Record<News['kind'], (name: string) => string> = {
-  join: (name) => `know ${name} joined`,
-  leave: (name) => `know ${name} left`,
-  failure: (name) => `suspect ${name}`,
-  recovery: (name) => `know ${name} is up`,
-};
-
-/** A halo on each informed node, an arrow from whoever told it, and the count. */
-export function drawNews(g: Geometry, news: News, name: string, size: number): SVGTemplateResult {
-  const count = `${news.informed.length} of ${news.informed.length + news.uninformed.length}`;
-  const phrase = PHRASES[news.kind](name);
-  const small = Math.max(11, size * 0.75);
-  const style = `font-size:${small}px`;
-  const hasTimeouts = news.kind === 'failure' && news.informed.length > 0;
-  const elapsed = news.spread_ms ? `after ${(news.spread_ms / 1000).toFixed(1)} s` : '';
-  const note = hasTimeouts ? 'by own timeout' : elapsed;
-  return svg`<g class="news ${news.kind}">
-    ${(g.plain ? news.uninformed : []).map((node) => {
-      const { x, y } = nodeAt(g, node);
-      return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
-    })}
-    ${news.informed.map(({ node, from }) => {
-      const { x, y } = nodeAt(g, node);
-      return svg`${from === undefined ? nothing : drawEdge(g, from, node, 'told-by')}
-        <circle class="halo" data-informed=${node} cx=${x} cy=${y}
-          r=${g.disc + (g.dots ? 1 : 4)} />`;
-    })}
-    <g class="centre" role="img" aria-label="${count} ${phrase}">
-      <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
-      <text y=${small * 1.3} .style=${style}>${phrase}</text>
-      ${note ? svg`<text y=${small * 2.6} .style=${style}>${note}</text>` : nothing}
-    </g></g>`;
 }

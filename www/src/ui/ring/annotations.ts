@@ -6,9 +6,10 @@ import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
 import { SMALL_RING } from '../tint';
-import { drawClientEdge, drawEdge, drawNews, drawQuorum } from './activity';
+import { drawClientEdge, drawEdge, drawQuorum } from './activity';
 import { type Focus, focusOf, quorumOf } from './focus';
 import { type Geometry, hasWords, nodeAt, type Point } from './geometry';
+import { drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Typeset, typeset } from './label';
 import { clientLabel, clientLabels, loadLabels, replicaLabels } from './labels';
@@ -34,7 +35,8 @@ export function annotations(app: Deps, g: Geometry, view: KeyView | null, taken:
 }
 
 function activity(run: RunView, g: Geometry, { op, news, handoff }: Focus, size: number) {
-  if (news) return drawNews(g, news, run.nodeName(news.about), size);
+  if (news)
+    return drawNews(g, news, run.nodeName(news.about), g.isSmall ? size : Math.max(size, g.s / 17));
   if (handoff) return drawEdge(g, handoff.node ?? 0, handoff.peer ?? 0, 'hinted');
   if (!op?.coordinator) return nothing;
   return svg`${requestEdges(run, g, op)}${drawQuorum(quorumOf(run, op), size)}`;

@@ -18,7 +18,7 @@ import { annotations } from './annotations';
 import { drawBeliefs } from './beliefs';
 import { RANKS } from './crowd';
 import { drawCuts } from './cuts';
-import { drawStacks, holdersOutside, isNarrow, type Stack, stacksOf } from './extras';
+import { drawStacks, holdersOutside, type Stack, stacksOf } from './extras';
 import {
   type Geometry,
   hitRadius,
@@ -210,9 +210,8 @@ export class RingFigure {
     const taken = [...zoneBoxes(g, ring), ...this.obstacles(g, beliefs)];
     this.taken = taken;
     const stacks = this.#stacks();
-    const look = `${g.plain || g.onCircle ? 'solid' : ''} ${g.isSmall ? 'tinted' : ''}`;
     const keys = this.#keyNames();
-    return html`<svg class="ring ${look}"
+    return html`<svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
         @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}>
@@ -220,15 +219,12 @@ export class RingFigure {
         walk: view?.walk ?? NO_WALK,
         node: view ? -1 : focusNode,
         planned: this.#app.ui.planned,
-        zeroTaken:
-          snap.beliefs.some((b) => b.about === 0) ||
-          (isNarrow(g, stacks.length) && stacks.some((stack) => stack.holder === 0)),
       })}
       ${svg`<circle class="dial" r=${g.out - g.band} />`}
       ${guard([g, ring.nodes], () => drawZones(g, ring))}
       ${drawCuts(g, ring.cuts ?? [])}
       ${drawCuts(g, ring.clogs ?? [], 'clog')}
-      ${view ? drawWalk(g, view, ring.n) : nothing}
+      ${view && !g.onCircle ? drawWalk(g, view, ring.n) : nothing}
       ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
@@ -278,7 +274,6 @@ export class RingFigure {
       look: lookOf(this.#app, index),
       diskLost: frame.nodeDiskLost(index),
       queue: frame.nodeQueue(index),
-      away: view !== null && !step,
       selected: selection.node === index && selection.tab === 'node',
       stop: this.tabStop === index,
       place: step?.place ?? 0,
@@ -309,9 +304,11 @@ export class RingFigure {
   protected point(event: MouseEvent): Point {
     const box = this.view.value?.getBoundingClientRect();
     if (!box) return { x: 0, y: 0 };
+    // A slide show may scale the element with a transform.
+    const scale = this.box.width / box.width;
     return {
-      x: event.clientX - box.left - box.width / 2,
-      y: event.clientY - box.top - box.height / 2,
+      x: (event.clientX - box.left - box.width / 2) * scale,
+      y: (event.clientY - box.top - box.height / 2) * scale,
     };
   }
 

@@ -19,7 +19,6 @@ export interface Geometry {
   k: number;
   out: number;
   band: number;
-  letters: number;
   badge: number;
   orbit: number;
   disc: number;
@@ -44,16 +43,17 @@ export interface Geometry {
 }
 
 const TAU = Math.PI * 2;
-const WIDE = { out: 0.905, band: 0.047, letters: 0.947, badge: 1.012, orbit: 0.6, disc: 0.09 };
-const PHONE = { out: 0.9, band: 0.05, letters: 0.945, badge: 0.975, orbit: 0.585, disc: 0.115 };
+const WIDE = { out: 0.935, band: 0.047, badge: 1.005, orbit: 0.6, disc: 0.09 };
+const PHONE = { out: 0.9, band: 0.05, badge: 0.975, orbit: 0.585, disc: 0.115 };
 
 /** Learn draws nothing between many nodes and the band, so they move outwards. */
-const CROWDED = { out: 0.99, band: 0.025, orbit: 0.84 };
+const CROWDED = { out: 0.95, band: 0.025, orbit: 0.81 };
 /** A smaller disc has no room for a letter that can be read. */
 const DISC_MIN = 9;
 /** Further out than discs: the dial is for what is in flight. The more nodes, the more rows, so
  * that each is still a dot by itself. */
 const DOTS = [
+  { rows: 1, orbit: 0.8, depth: 0 },
   { rows: 3, orbit: 0.735, depth: 0.1 },
   { rows: 5, orbit: 0.72, depth: 0.145 },
   { rows: 7, orbit: 0.72, depth: 0.145 },
@@ -63,9 +63,9 @@ const DOT_APART = 6.5;
 
 function dotsOf(nodes: number, s: number) {
   const inRow = (one: { rows: number; orbit: number }) => (one.orbit * TAU * one.rows * s) / nodes;
-  const { rows, orbit, depth } = DOTS.find((one) => inRow(one) >= DOT_APART) ?? DOTS[2];
+  const { rows, orbit, depth } = DOTS.find((one) => inRow(one) >= DOT_APART) ?? DOTS[3];
   const disc = Math.max(1.6, Math.min(8, inRow({ rows, orbit }) * 0.36, s * 0.021));
-  return { disc, rows, orbit: orbit * s, rowApart: (depth / (rows - 1)) * s };
+  return { disc, rows, orbit: orbit * s, rowApart: (depth / Math.max(1, rows - 1)) * s };
 }
 
 export interface Box {
@@ -103,7 +103,6 @@ export function measure(
     k: Math.max(0.72, Math.min(1.25, s / 320)),
     out: g.out * s,
     band: g.band * s,
-    letters: g.letters * s,
     badge: g.badge * s + (phone ? 0 : 2),
     ...placed,
     dots,
@@ -227,13 +226,9 @@ export function arc(from: number, to: number, radius: number): string {
   return `M${start}A${r} ${r} 0 ${large} 1 ${pt(polar(to, radius))}`;
 }
 
-/** Whether a cell is wide enough for its owner's letter (11 px type keeps its air). */
+/** Whether a range has room for its owner's letter when it stands out. */
 export const hasLetter = (g: Geometry, { from, to }: Cell): boolean =>
-  TAU * g.letters * (to - from) > 18.5;
-
-/** A cell is wide enough for its owner's texture. */
-export const hasTexture = (g: Geometry, { from, to }: Cell): boolean =>
-  TAU * g.out * (to - from) > 3;
+  g.band >= 8 && TAU * g.out * (to - from) > 13;
 
 export interface Curve {
   a: Point;
@@ -269,37 +264,4 @@ export function split(curve: Curve, u: number): { l: Point; at: Point; r: Point;
   const l = mix(curve.a, curve.c, u);
   const r = mix(curve.c, curve.b, u);
   return { l, at: mix(l, r, u), r, angle: Math.atan2(r.y - l.y, r.x - l.x) };
-}
-
-export type Texture = 'solid' | 'dots' | 'along' | 'across';
-const TEXTURES: readonly Texture[] = ['solid', 'dots', 'along', 'across'];
-export const textureOf = (node: number): Texture => TEXTURES[node % 4] ?? 'solid';
-
-export interface Stroke {
-  d: string;
-  width: number;
-  dash?: string;
-  offset?: string;
-  round?: boolean;
-}
-
-/** An owner's texture along an arc; marks are spread evenly, so a ring closes. */
-export function texture(kind: Texture, from: number, to: number, r: number, t: number): Stroke[] {
-  const d = arc(from, to, r);
-  const length = (to - from) * TAU * r;
-  const even = (pitch: number, mark: number) => {
-    const n = Math.max(2, Math.round(length / pitch));
-    const gap = length / n - mark;
-    return { dash: `${mark.toFixed(2)} ${gap.toFixed(2)}`, offset: (-gap / 2).toFixed(2) };
-  };
-  switch (kind) {
-    case 'solid':
-      return [{ d, width: t * 0.5 }];
-    case 'dots':
-      return [{ d, width: t * 0.34, round: true, ...even(t * 0.56, 0.01) }];
-    case 'along':
-      return [-0.22, 0.22].map((k) => ({ d: arc(from, to, r + k * t), width: t * 0.14 }));
-    case 'across':
-      return [{ d, width: t * 0.62, ...even(t * 0.42, t * 0.14) }];
-  }
 }

@@ -62,15 +62,12 @@ export function walkTurns(g: Geometry, view: KeyView): number[] {
   });
 }
 
-/** Places on the bezel's outside, walked clockwise from the key; the spoke points inwards. */
+/** Numbers the preference list outside the band, clockwise from the key. */
 export function drawWalk(g: Geometry, view: KeyView, n: number): SVGTemplateResult {
   const last = view.walk.at(-1);
-  const inner = g.out - g.band;
   const type = Math.max(10, 12 * Math.min(1, g.k));
   const turns = walkTurns(g, view);
   const end = Math.max(turns.at(-1) ?? 0, view.angle + 0.005);
-  const ray = (from: number, to: number) =>
-    `M${pt(polar(view.angle, from))}L${pt(polar(view.angle, to))}`;
   return svg`<g aria-hidden="true">
     ${last ? svg`<path class="walk" d=${arc(view.angle + 0.004, end, g.badge)} />` : nothing}
     ${view.walk.map((stop, i) => {
@@ -83,7 +80,5 @@ export function drawWalk(g: Geometry, view: KeyView, n: number): SVGTemplateResu
         <circle r=${9.5 * g.k} />
         <text y=${4.2 * Math.min(1, g.k)} .style=${`font-size:${type}px`}>${stop.place}</text></g>`;
     })}
-    <path class="walk" d=${ray(g.out + g.band * 0.4, inner - 4)} />
-    <path class="spoke" d=${ray(inner - 29 * g.k, g.orbit * 0.86)} />
   </g>`;
 }

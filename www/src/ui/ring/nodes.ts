@@ -2,9 +2,8 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { NodeLook } from '../names';
-import { SMALL_RING, tintOf } from '../tint';
+import { tintOf } from '../tint';
 import { arc, type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
-import { ownersTexture } from './rim';
 
 export interface NodeDrawing {
   index: number;
@@ -12,7 +11,6 @@ export interface NodeDrawing {
   label: string;
   look: NodeLook;
   diskLost: boolean;
-  away: boolean;
   selected: boolean;
   /** The one Tab stop of the ring rests here. */
   stop: boolean;
@@ -100,7 +98,6 @@ function queueLine(g: Geometry, { queue }: NodeDrawing) {
 
 export function nodeBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   const d = g.disc;
-  const band = d * 0.42;
   // A tab's name may be a word: it is set as wide as the disc.
   const type = Math.max(11, d * Math.min(0.76, 1.8 / node.name.length));
   const [from, to] = node.diskLost ? [35 / 360, 325 / 360] : [0, 0.99999];
@@ -110,7 +107,6 @@ export function nodeBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
         ? svg`<circle class="disc-fill" r=${d} /><path class="disc-open" d=${arc(from, to, d)} />`
         : svg`<circle class="disc" r=${d} />`
     }
-    <g class="ntex">${ownersTexture(node.index, from, to, d - band * 0.46, band * 0.82)}</g>
     ${node.look === 'crashed' ? crashedBody(node.index, d) : nothing}
     <text class="nl" y=${(type * 0.35).toFixed(1)}
       .style=${`font-size:${type.toFixed(1)}px`}>${node.name}</text>
@@ -139,13 +135,7 @@ const marks = (d: number): SVGTemplateResult => svg`
     <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
 
 const classes = (g: Geometry, node: NodeDrawing): string =>
-  [
-    'node',
-    node.look,
-    g.isSmall || node.index < SMALL_RING ? tintOf(node.index) : '',
-    node.away ? 'away' : '',
-    node.selected ? 'sel' : '',
-  ].join(' ');
+  ['node', node.look, g.dots ? '' : tintOf(node.index), node.selected ? 'sel' : ''].join(' ');
 
 const moved = (g: Geometry, node: NodeDrawing): string => {
   const at = nodeAt(g, node.index);

@@ -1,0 +1,85 @@
+/** Draws the spread of one piece of news: who knows it, who told whom, and how many know. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { Informed, News } from '../../engine/news';
+import { drawEdge } from './activity';
+import { type Geometry, nodeAt, pt } from './geometry';
+
+const PHRASES: Record<News['kind'], (name: string) => string> = {
+  join: (name) => `know ${name} joined`,
+  leave: (name) => `know ${name} left`,
+  failure: (name) => `suspect ${name}`,
+  recovery: (name) => `know ${name} is up`,
+};
+/** One round of gossip. An edge fades within it. */
+const ROUND_MS = 1000;
+const FADED = 0.14;
+
+/** Returns the opacity of an edge that is this much older than the newest. */
+export const opacityOf = (age_ms: number): number => Math.max(FADED, 1 - age_ms / ROUND_MS);
+
+/** Returns the share of the nodes that know, over time. Both axes run from 0 to 1. */
+export function growthOf({ informed, uninformed }: News): { x: number; y: number }[] {
+  const times = informed.flatMap(({ at_ms }) => at_ms ?? []).sort((a, b) => a - b);
+  const total = informed.length + uninformed.length;
+  const [first = 0] = times;
+  // Gossip takes about log2(n) rounds, so the axis seldom has to grow.
+  const span = Math.max((times.at(-1) ?? 0) - first, Math.log2(total) * ROUND_MS);
+  return times.map((at_ms, i) => ({ x: (at_ms - first) / span, y: (i + 1) / total }));
+}
+
+/** Among many nodes an edge is a chord without an arrowhead: short ones keep near the ring. */
+function chord(g: Geometry, from: number, to: number): SVGTemplateResult {
+  const [a, b] = [nodeAt(g, from), nodeAt(g, to)];
+  const pull = Math.max(0.2, 0.85 - Math.hypot(a.x - b.x, a.y - b.y) / (2 * g.orbit));
+  const control = { x: ((a.x + b.x) / 2) * pull, y: ((a.y + b.y) / 2) * pull };
+  return svg`<path class="chord" d="M${pt(a)}Q${pt(control)} ${pt(b)}" />`;
+}
+
+function edge(g: Geometry, { node, from, at_ms }: Informed, newest_ms: number) {
+  if (from === undefined) return nothing;
+  if (g.isSmall) return drawEdge(g, from, node, 'told-by');
+  const opacity = opacityOf(newest_ms - (at_ms ?? newest_ms));
+  return svg`<g opacity=${opacity.toFixed(2)}>${chord(g, from, node)}</g>`;
+}
+
+/** The curve stands above the count. The dotted line marks all nodes. */
+function curve(news: News, size: number): SVGTemplateResult {
+  const [width, height, bottom] = [size * 5.2, size * 2, -size * 1.7];
+  const points = growthOf(news).map(({ x, y }) =>
+    pt({ x: (x - 0.5) * width, y: bottom - y * height }),
+  );
+  const line = (y: number) => `M${-width / 2} ${y}h${width}`;
+  return svg`<rect class="knock" x=${-size * 3.7} y=${-size * 4.2} width=${size * 7.4}
+      height=${size * 6.8} rx=${size} />
+    <path class="limit" d=${line(bottom - height) + line(bottom)} />
+    <path class="growth" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
+}
+
+export function drawNews(g: Geometry, news: News, name: string, size: number): SVGTemplateResult {
+  const count = `${news.informed.length} of ${news.informed.length + news.uninformed.length}`;
+  const phrase = PHRASES[news.kind](name);
+  const small = Math.max(11, size * 0.75);
+  const style = `font-size:${small}px`;
+  const hasTimeouts = news.kind === 'failure' && news.informed.length > 0;
+  const elapsed = news.spread_ms ? `after ${(news.spread_ms / 1000).toFixed(1)} s` : '';
+  const note = hasTimeouts ? 'by own timeout' : elapsed;
+  const hasCurve = !g.isSmall && news.informed.length > 0 && g.orbit > size * 8;
+  return svg`<g class="news ${news.kind} ${g.dots ? 'dots' : ''} ${g.isSmall ? '' : 'large'}">
+    ${news.informed.map((one) => edge(g, one, news.updated_ms))}
+    ${(g.plain || !g.isSmall ? news.uninformed : []).map((node) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
+    })}
+    ${news.informed.map(({ node }) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`<circle class="halo" data-informed=${node} cx=${x} cy=${y}
+        r=${g.disc + (g.dots ? 0.5 : 4)} />`;
+    })}
+    <g class="centre" role="img" aria-label="${count} ${phrase}">
+      ${hasCurve ? curve(news, size) : nothing}
+      <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
+      <text y=${small * 1.3} .style=${style}>${phrase}</text>
+      ${note ? svg`<text y=${small * 2.6} .style=${style}>${note}</text>` : nothing}
+    </g></g>`;
+}
