@@ -9,7 +9,8 @@ const NAME = OURS + RELEASE.name;
 const HOME = './';
 
 addEventListener('install', (event) => event.waitUntil(keep()));
-addEventListener('activate', (event) => event.waitUntil(forget()));
+// The tab of a first visit needs the stored files too, once the host has a newer release.
+addEventListener('activate', (event) => event.waitUntil(Promise.all([forget(), clients.claim()])));
 addEventListener('fetch', (event) => {
   const { method, url } = event.request;
   if (method === 'GET' && url.startsWith(registration.scope)) event.respondWith(answer(event));

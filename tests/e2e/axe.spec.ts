@@ -79,7 +79,7 @@ for (const width of [1440, 390]) {
     const ring = await Playground.open(page);
     await page.getByRole('button', { name: /^Scenario: / }).press('Enter');
     const menu = page.getByRole('dialog', { name: 'Scenarios' });
-    const offer = menu.getByRole('button', { name: /^Sloppy stale read/ }).first();
+    const offer = menu.getByRole('button', { name: /^Sloppy quorum With/ });
     await expect(offer).toBeVisible();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide).toBeLessThanOrEqual(width);

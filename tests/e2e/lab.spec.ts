@@ -94,7 +94,7 @@ test('the menu opens a saved draft, accessibly on a phone @emulated', async ({ p
   const draft = JSON.stringify(solution('two-sets'));
   await page.addInitScript(`localStorage.setItem('dynamo-playground.lab.cart', ${draft})`);
   await open(page, '/');
-  await button(page, 'Lessons').click();
+  await page.getByRole('button', { name: /^Course/ }).click();
   await page.getByRole('button', { name: /^Lab: the shopping cart/ }).click();
   await button(page, 'Check').click();
   await expect(summary(page)).toContainText('7 of 15', CHECK);
@@ -106,6 +106,6 @@ test('the menu opens a saved draft, accessibly on a phone @emulated', async ({ p
     expect(await violations(page)).toEqual([]);
   }
   await button(page, 'Close the lab').click();
-  await expect(button(page, 'Lessons')).toBeFocused();
+  await expect(page.getByRole('button', { name: /^Course/ })).toBeFocused();
   expect(page.url()).not.toContain('lab=');
 });

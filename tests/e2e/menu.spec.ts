@@ -1,4 +1,4 @@
-/** The menu: every scenario of the suite, found, opened and told by its sentence. */
+/** The gallery: every scenario of the suite, found, opened and told by its sentence. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +15,7 @@ const menu = (page: Page): Locator => page.getByRole('dialog', { name: 'Scenario
 async function open(page: Page): Promise<Locator> {
   await opener(page).press('Enter');
   const all = menu(page);
-  await expect(all.getByRole('heading', { name: 'Well-known failures' })).toBeVisible();
+  await expect(all.getByRole('heading', { name: 'Deletes' })).toBeVisible();
   return all;
 }
 
@@ -26,23 +26,11 @@ test('every scenario opens from the menu and says what to watch for', async ({ p
   for (const file of FILES) {
     const title = titleOf(file);
     const all = await open(page);
-    await all.getByRole('button').filter({ hasText: title }).first().click();
+    await all.getByRole('button', { name: title.replace(': ', ' ') }).click();
     await expect(menu(page)).toHaveCount(0);
     await expect(guide, file).toContainText(title);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
-});
-
-test('the nineteen behaviours stand in order, each with its section of the paper', async ({
-  page,
-}) => {
-  await Playground.open(page);
-  const all = await open(page);
-  const heads = all.getByRole('heading', { level: 4 });
-  const numbered = await heads.filter({ has: page.locator('b') }).allInnerTexts();
-  const numbers = numbered.map((text) => Number.parseInt(text, 10));
-  expect(numbers).toEqual([...numbers].sort((a, b) => a - b));
-  for (const text of numbered) expect(text).toMatch(/§\d/);
 });
 
 test('a search, arrows and Enter are enough, and Escape gives the focus back', async ({ page }) => {
@@ -61,7 +49,7 @@ test('a search, arrows and Enter are enough, and Escape gives the focus back', a
   const transport = page.getByRole('toolbar', { name: 'Transport' });
   await expect(transport.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(opener(page)).toBeFocused();
-  await expect(opener(page)).toHaveText('Scenario: Merkle descent');
+  await expect(opener(page)).toHaveText('Scenario: Merkle trees');
   await opener(page).press('Enter');
   await page.keyboard.type('no such thing');
   await expect(all.getByRole('status')).toHaveText('Nothing matches your search.');

@@ -21,8 +21,7 @@ async function press(page: Page, ...names: string[]): Promise<void> {
 async function openPuzzle(page: Page, title: RegExp): Promise<void> {
   await animations(page, 'skip');
   await page.goto('/');
-  await button(page, 'Lessons').click();
-  await button(page, /^Puzzles/).click();
+  await button(page, /^Course/).click();
   await button(page, title).click();
   await idle(page);
 }

@@ -22,14 +22,13 @@ test('a lesson from before the revision resumes with its answer', async ({ page 
   await expect(lesson).toContainText('Right: A and B.');
   await page.keyboard.press('PageDown');
   await expect(lesson).toContainText('Step 3 of 6');
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+  await page.getByRole('button', { name: /^Course/ }).click();
   await expect(page.getByRole('button', { name: /Sloppy quorum.*started/ })).toBeVisible();
 });
 
 test('puzzle scores and the draft of the lab open', async ({ page }) => {
   await visit(page, '3a9fe5c', '/');
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await page.getByRole('button', { name: /^Puzzles/ }).click();
+  await page.goto('/?view=puzzles');
   await expect(page.getByRole('button', { name: /No quorum.*Solved with 2/ })).toBeVisible();
   await page.goto('/?lab=cart');
   await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('Zoë’s draft');

@@ -42,7 +42,7 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await page.getByText('More faults').click();
   expect(await smallerThan(page, least), 'with the rarer faults').toEqual([]);
   await page.getByRole('button', { name: /^Scenario: / }).click();
-  await expect(page.getByRole('heading', { name: 'Well-known failures' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Deletes' })).toBeVisible();
   expect(await smallerThan(page, least), 'with the menu').toEqual([]);
   await page.keyboard.press('Escape');
   const sheet = page.getByRole('tablist', { name: 'Details' });

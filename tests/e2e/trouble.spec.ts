@@ -175,7 +175,7 @@ async function copiedScript(page: Page): Promise<{ put: { value: string } }[]> {
 
 for (const [opener, script] of [
   ['Settings', 'settings-form'],
-  ['Scenario', 'catalogue'],
+  ['Scenario', 'directory'],
 ] as const) {
   test(`when the ${script} does not come its panel says so, and the ring goes on`, async ({
     page,

@@ -2,12 +2,13 @@
 
 import { DynamoPlayground as Page } from './playground';
 import type { DynamoPlaygroundElement, Theme } from './public';
-import type { Wish } from './wish';
+import { type Wish, wishIn } from './wish';
 
 export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
   static override properties = {
     scenario: {},
     lesson: {},
+    puzzle: {},
     lab: {},
     view: {},
     theme: {},
@@ -15,6 +16,7 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
   };
   declare scenario: string | null;
   declare lesson: string | null;
+  declare puzzle: string | null;
   declare lab: string | null;
   declare view: string | null;
   declare theme: Theme | null;
@@ -22,19 +24,26 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
 
   #wasAsked = false;
 
-  /** Where it is the whole page its address asks as an attribute does: `?lesson=2`. */
+  /** Where it is the whole page, its address may also set these: `?theme=light`. */
   override connectedCallback(): void {
     const asked = new URLSearchParams(this.isWhole ? location.search : '');
-    for (const name of Object.keys(DynamoPlayground.properties)) {
+    for (const name of ['theme', 'layout']) {
       const value = asked.get(name);
       if (value !== null) this.setAttribute(name, value);
     }
     super.connectedCallback();
   }
 
+  /** The address of a whole page overrides the attributes. */
   protected override wish(): Wish {
-    const { scenario, lesson, lab, view, layout } = this;
-    return { scenario, lesson, lab, view, layout };
+    const asked = Object.entries(this.isWhole ? wishIn(location.search) : {});
+    const given = asked.filter(([, value]) => value !== null);
+    return { ...this.#attributes(), ...Object.fromEntries(given) };
+  }
+
+  #attributes(): Wish {
+    const { scenario, lesson, puzzle, lab, view, layout } = this;
+    return { scenario, lesson, puzzle, lab, view, layout };
   }
 
   protected override updated(changed: Map<PropertyKey, unknown>): void {
@@ -44,7 +53,7 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
     if (!this.#wasAsked) this.#wasAsked = true;
     else {
       // Only what is new: who asks for a scenario has done with the lesson.
-      const news = Object.entries(this.wish()).filter(([name]) => changed.has(name));
+      const news = Object.entries(this.#attributes()).filter(([name]) => changed.has(name));
       if (news.length > 0) void this.show(Object.fromEntries(news));
     }
   }

@@ -1,6 +1,7 @@
 /** What the playground needs only as an element of another page, or in a frame. */
 
 import { nameOf } from '../state/embed';
+import { withoutPunctuation } from '../state/punctuation';
 import { adopt } from '../ui/adopt';
 
 /** Container units are 0 in a box that only has an intrinsic height, so this sets a real one. */
@@ -23,7 +24,7 @@ export function fixHeight(host: Element, signal: AbortSignal): void {
 /** Opens the run when the page's URL is a link that Share made in this element. */
 export function followLinks(host: Element, open: (run: string) => void, signal: AbortSignal): void {
   const follow = () => {
-    const [, run, name] = /^(#run=.*)&element=(.*)$/.exec(location.hash) ?? [];
+    const [, run, name] = /^(#run=.*)&element=(.*)$/.exec(withoutPunctuation(location.hash)) ?? [];
     if (!run || name !== nameOf(host) || signal.aborted) return;
     host.scrollIntoView();
     open(run);

@@ -49,15 +49,15 @@ export class Layout {
           after: nothing,
         }
       : this.#explore(preferences);
-    return html`${app.ui.lab?.template()}
-    <div class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
+    return html`${app.ui.lab?.template()} ${menu.template()}
+    <div ?inert=${menu.isOpen} class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}
       <main class="stage" id="stage" aria-label="Stage">
         ${views.template()} ${below} ${notice(app)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main>
       ${after}
-      ${settings.template()} ${share.template()} ${menu.template()} ${experiments.template()}
+      ${settings.template()} ${share.template()} ${experiments.template()}
       ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing}
       <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
     </div>`;

@@ -21,7 +21,8 @@ export function learnHeader(parts: Parts): TemplateResult {
       ${hasManual(parts.app.ui) ? readingLinks() : nothing}</p>
     <div class="links">
       <button class="quiet scenario" aria-haspopup="dialog" aria-expanded=${menu.isOpen}
-        @click=${menu.toggle}>Lessons</button>
+        aria-label="Course: lessons, puzzles and the lab" @click=${() => menu.show('course')}
+        >Course</button>
       <button class="quiet switch" @click=${() => parts.switchLayout('explore')}>Explore</button>
       ${liveLink(parts.app.ui, parts.host)}
       ${shareButton(share, 'quiet')}

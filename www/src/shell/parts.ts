@@ -16,7 +16,7 @@ import { reveal } from '../ui/reveal';
 import { ViewBox } from './box';
 import { LaterPanel } from './later';
 import { LiveRegion } from './live';
-import { ScenarioMenu } from './menu';
+import { Menu } from './menu';
 import { Panels } from './panels';
 import { PanicPanel } from './panic';
 
@@ -31,7 +31,7 @@ export class Parts {
   readonly panic: PanicPanel;
   readonly settings: LaterPanel;
   readonly share: LaterPanel;
-  readonly menu: ScenarioMenu;
+  readonly menu: Menu;
   readonly door: Door;
   readonly experiments: ExperimentPanel;
   readonly panels = new Panels(
@@ -89,11 +89,7 @@ export class Parts {
       if (this.door.writing) app.ui.layout = 'explore';
       render();
     });
-    this.menu = new ScenarioMenu(app, changed, {
-      own: this.door,
-      firstMinute: this.firstMinute.open,
-      experiment: (name) => void this.experiments.open(name),
-    });
+    this.menu = new Menu(this, changed);
     this.live = new LiveRegion(render);
     this.#listen();
   }

@@ -7,29 +7,33 @@ import { html, LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
 import { type RingLink, readLink } from '../engine/link';
 import { goOn, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
-import { enterLab } from '../features/lab/entry';
 import { lessonDeed } from '../features/lessons/keys';
 import { type App, createApp } from '../state/app';
-import { FIRST_MINUTE } from '../state/content/scenarios';
-import { deedOfPress, FIELDS } from '../state/keys';
-import { isLayoutName, isLearn, storedLayout } from '../state/layout';
+import { pressOf } from '../state/key-press';
+import { deedOfPress } from '../state/keys';
+import { isLayoutName, storedLayout } from '../state/layout';
+import { withoutPunctuation } from '../state/punctuation';
+import { sourceOf } from '../state/runs';
 import { notLoaded } from '../state/text';
 import { UiState } from '../state/ui-state';
 import { withoutLandmarks } from '../ui/landmarks';
 import { THEMES } from '../ui/theme';
+import { Address, placeOf } from './address';
 import { announce } from './announce';
 import { deedsOf } from './deeds';
 import { either, face } from './face';
+import { keepKeys } from './host-keys';
 import { Layout } from './layout';
 import type { OpenRing } from './live-ring';
 import { Parts } from './parts';
 import type { Playground, Theme } from './public';
-import { Steps } from './steps';
 import styles from './styles.css?inline';
-import { grant, type Wish } from './wish';
+import { surviveTranslation } from './translation';
+import { grant, openDefault, type Wish } from './wish';
 
-const wasReloaded = (): boolean =>
-  performance.getEntriesByType('navigation').some((one) => Reflect.get(one, 'type') === 'reload');
+/** Whether the page was reloaded, or reached by Back or Forward. */
+const isReturnVisit = (): boolean =>
+  performance.getEntriesByType('navigation').some((one) => Reflect.get(one, 'type') !== 'navigate');
 
 export class DynamoPlayground extends LitElement {
   static override styles = [unsafeCSS(styles)];
@@ -55,7 +59,9 @@ export class DynamoPlayground extends LitElement {
   #connection?: AbortController;
   #sized = new ResizeObserver(() => this.#measure());
   #forced = matchMedia('(forced-colors: active)');
-  #steps = new Steps(() => (this.#isBegun ? this.#parts.app : null));
+  #address: Address | null = null;
+  /** Whether this document has shown another ring before. */
+  #isRestarted = false;
   #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
   #seen = new IntersectionObserver((entries) => {
     const isSeen = entries.at(-1)?.isIntersecting ?? true;
@@ -80,12 +86,15 @@ export class DynamoPlayground extends LitElement {
     if (this.isWhole) {
       this.#begin();
       window.addEventListener('hashchange', this.#linked);
-      this.#steps.start();
     }
     this.#forced.addEventListener('change', this.#recoloured);
-    window.addEventListener('keydown', this.#keys);
     this.#connection = new AbortController();
-    if (!this.isWhole || parent !== window) this.#embed(this.#connection.signal).catch(() => {});
+    const { signal } = this.#connection;
+    const keyboard: HTMLElement | Window = this.isWhole ? window : this;
+    keyboard.addEventListener('keydown', this.#keys as EventListener, { signal });
+    if (!this.isWhole) keepKeys(this, signal);
+    surviveTranslation(this.renderRoot, signal);
+    if (!this.isWhole || parent !== window) this.#embed(signal).catch(() => {});
   }
 
   async #embed(signal: AbortSignal): Promise<void> {
@@ -104,15 +113,15 @@ export class DynamoPlayground extends LitElement {
     this.#connection?.abort();
     this.#sized.disconnect();
     this.#forced.removeEventListener('change', this.#recoloured);
-    window.removeEventListener('keydown', this.#keys);
     window.removeEventListener('hashchange', this.#linked);
-    this.#steps.stop();
     this.#seen.disconnect();
     this.#end();
   }
 
   #end(): void {
     if (this.#isBegun) this.#parts.stop();
+    this.#address?.stop();
+    this.#address = null;
     this.#live?.stop();
     this.#isBegun = false;
     this.#live = null;
@@ -131,6 +140,8 @@ export class DynamoPlayground extends LitElement {
     let link: RingLink | null = null;
     let trouble: unknown = null;
     try {
+      const address = withoutPunctuation(location.href);
+      if (this.isWhole && address !== location.href) history.replaceState(null, '', address);
       if (this.isWhole) link = readLink(location.hash);
     } catch (error) {
       trouble = error;
@@ -149,6 +160,7 @@ export class DynamoPlayground extends LitElement {
   /** Somebody put another ring's link into this very tab. */
   #linked = (): void => {
     this.#end();
+    this.#isRestarted = true;
     this.#begin();
   };
 
@@ -177,12 +189,12 @@ export class DynamoPlayground extends LitElement {
     if (this.isWhole && leadsToSeat()) app.ui.layout = 'explore';
     else if (isLayoutName(layout)) app.ui.layout = layout;
     else app.ui.layout = this.isWhole ? storedLayout() : 'learn';
-    app.past.onLeave = this.#steps.parted;
     announce(app, this);
     this.#parts = new Parts(app, this);
     this.#layout.show(this.#parts);
     this.#isBegun = true;
     app.session.open(this.#open(app));
+    if (this.isWhole && !leadsToSeat()) this.#address = new Address(this.#parts);
     app.playback.player.start();
   }
 
@@ -199,24 +211,29 @@ export class DynamoPlayground extends LitElement {
         if (before) app.past.runs.leave(before);
         await openRun(app, location.hash);
         // Whatever is opened next is not what the address leads to.
-        const leave = () => history.replaceState(null, '', location.pathname + location.search);
+        const leave = () =>
+          history.replaceState(history.state, '', location.pathname + location.search);
         app.ui.on('opened', leave, { once: true });
         return;
       } catch (error) {
         trouble = error;
       }
     }
-    // After a reload the lesson continues, although the address still names its beginning.
-    if (!trouble && wish.lesson && this.isWhole && wasReloaded() && (await app.past.recall()))
-      return;
-    const isAsked = Boolean(wish.scenario || wish.lesson);
+    if (!trouble && (await this.#isResumable(app, wish)) && (await app.past.recall())) return;
+    const isAsked = Boolean(wish.scenario || wish.lesson || wish.puzzle);
     if (trouble || (!isAsked && !(await app.past.recall()))) {
-      const isGuided = isLearn(app) && !wish.view;
-      await app.actions.load(isGuided ? FIRST_MINUTE : app.run.source);
-      if (!isGuided) app.playback.play();
+      await openDefault(app, Boolean(wish.view));
     }
     if (trouble) app.ui.say(trouble);
     else await this.show(wish);
+  }
+
+  /** After a reload the run continues, although the address names only its beginning. */
+  async #isResumable(app: App, wish: Wish): Promise<boolean> {
+    const saved = this.isWhole && (this.#isRestarted || isReturnVisit()) && app.past.runs.recall();
+    if (!saved) return false;
+    const [[name, value] = []] = Object.entries(await placeOf(sourceOf(saved)));
+    return name !== undefined && wish[name as keyof Wish] === value;
   }
 
   /** What cannot be shown is told, beside what is shown already. */
@@ -225,8 +242,7 @@ export class DynamoPlayground extends LitElement {
     const { app } = this.#parts;
     if (app.ui.notice) app.ui.dismissNotice();
     try {
-      await grant(app, wish);
-      if (wish.lab) await enterLab(app, this, wish.lab);
+      await grant(this.#parts, wish);
     } catch (error) {
       if (!app.run.snap && !app.run.fatal) await app.actions.load(app.run.source);
       app.ui.say(error);
@@ -238,6 +254,7 @@ export class DynamoPlayground extends LitElement {
     if (!this.#isBegun) return;
     if (!this.isWhole) withoutLandmarks(this.renderRoot);
     this.#parts.rendered();
+    this.#address?.update();
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -263,18 +280,9 @@ export class DynamoPlayground extends LitElement {
   };
 
   #keys = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    const path = event.composedPath();
-    const at = path[0] as Element;
-    if (at === document.body ? !this.isWhole : !path.includes(this)) return;
-    const press = {
-      key: event.key,
-      code: event.code,
-      shift: event.shiftKey,
-      typing: at.matches?.(FIELDS) ?? false,
-      onButton: at.matches?.('button, summary, input, [role=tab]') ?? false,
-      onStage: path.some((part) => part instanceof Element && part.classList.contains('stage')),
-    };
+    const press = pressOf(event);
+    const isOurs = event.composedPath().includes(this) || event.target === document.body;
+    if (event.defaultPrevented || !press || !isOurs) return;
     const focused = this.shadowRoot?.activeElement?.closest<SVGElement>('[data-node]');
     const node = Number(focused?.dataset.node ?? -1);
     const act = this.#isBegun

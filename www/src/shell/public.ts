@@ -52,6 +52,8 @@ export interface DynamoPlaygroundElement extends HTMLElement {
   scenario: string | null;
   /** Its number, from 1 on. */
   lesson: string | null;
+  /** Its number, or the name in its address. */
+  puzzle: string | null;
   /** `cart`, or the address of a lab file. */
   lab: string | null;
   /** The id of a tab: ring, sequence, membership … */

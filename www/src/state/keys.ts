@@ -37,13 +37,10 @@ export function deedOfPress(press: KeyPress, deeds: Deeds, letters: boolean): ((
   if (press.key === 'PageDown') return deeds.next;
   if (press.key === ' ') return press.onButton ? null : deeds.toggle;
   if (!letters) return null;
-  // With Shift the two keys give other characters, and on each keyboard others.
-  const comma = press.key === ',' || (press.shift && press.code === 'Comma');
-  const stop = press.key === '.' || (press.shift && press.code === 'Period');
-  if (comma || stop) {
-    const way = comma ? -1 : 1;
-    return () => (press.shift ? deeds.marker(way) : deeds.step(way));
-  }
+  if (press.key === ',' || press.key === '.') return () => deeds.step(press.key === ',' ? -1 : 1);
+  // With Shift these two keys type other signs, which differ from layout to layout.
+  const way = ({ Comma: -1, Period: 1 } as const)[press.code];
+  if (way && press.shift && !/[a-z?]/i.test(press.key)) return () => deeds.marker(way);
   if (press.key === '[') return () => deeds.speed(1 / 2);
   if (press.key === ']') return () => deeds.speed(2);
   if (press.key === '?') return deeds.help;

@@ -18,7 +18,7 @@ export const canLearn = ({ ui }: Deps): boolean => !ui.room;
 export const isLearn = (app: Deps): boolean =>
   canLearn(app) && (app.ui.layout === 'learn' || app.guide.isPresented);
 
-export const isFirstMinute = ({ run }: Pick<App, 'run'>): boolean =>
+export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'source'> }): boolean =>
   run.source.title === FIRST_MINUTE.title;
 
 /** Whether the request form and the network tools are shown. */

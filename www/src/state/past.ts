@@ -9,7 +9,7 @@ import { type Branches, branchesOf, lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
 import { keepReading } from './guide/kept';
 import type { Reading } from './guide/reading';
-import { type KeptRun, Runs } from './runs';
+import { type KeptRun, Runs, sourceOf } from './runs';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
@@ -45,6 +45,11 @@ export class Past {
     this.#restore = restore;
     if (!app.ui.isWhole) this.runs.keepNothing();
     app.session.on('moved', () => this.#see(app.run.frame.now));
+  }
+
+  /** Identifies the run in view in the browser's history. */
+  get id(): string {
+    return this.#id;
   }
 
   /** The runs that were left: other futures of this one, and all others. */
@@ -154,15 +159,17 @@ export class Past {
     await this.#restore(run);
   }
 
-  /** The browser's Back, or its Forward, leads to this run. */
-  async stepTo(id: unknown): Promise<void> {
-    const run = this.runs.left.find((one) => one.id === id);
+  /** Returns to a run that was left, for Back and Forward. Returns false if it is not kept. */
+  async stepTo(id: string, title: string | undefined): Promise<boolean> {
+    // A lesson takes over the id of the run before it, so the title must match too.
+    const run = this.runs.left.find((one) => one.id === id && sourceOf(one).title === title);
     const shown = this.#run();
-    if (!run || !shown) return;
+    if (!run || !shown) return false;
     this.runs.leave(shown);
     this.runs.drop(run);
-    this.#id = run.id ?? newId();
+    this.#id = id;
     await this.#restore(run);
+    return true;
   }
 
   #title(): string {

@@ -19,7 +19,7 @@ type UiEvent =
   | 'pasted' // A scenario was pasted.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
-  | 'lessons' // Show the list of lessons.
+  | 'lessons' // Show the course map.
   | 'lab' // Open the shopping-cart lab.
   | 'class'; // Open a classroom.
 
@@ -46,7 +46,7 @@ export class UiState extends Emitter<UiEvent> {
   planned: ReadonlySet<number> = new Set();
   room: Classroom | null = null;
   /** The open lab, which is drawn over the layout. */
-  lab: { template(): unknown; close(): void } | null = null;
+  lab: { name: string; template(): unknown; close(): void } | null = null;
   /** The element's width in pixels, which decides the layout. */
   width = 0;
 

@@ -4,11 +4,11 @@
  * is opened as a text, with the mistake at its place.
  */
 
-import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { openGuide } from '../../state/open-guide';
 import { notLoaded } from '../../state/text';
-import { keepOwn, markOf, newOwn, type Own, owned } from './own';
+import { keepOwn, markOf, newOwn, type Own } from './own';
 import type { Writing } from './writing';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
@@ -24,7 +24,7 @@ const KINDS = '.json,.jsonc,.json5,.txt,application/json,text/plain';
 
 /** A scenario begins as its makers meant it: with its guide, or shortly before its first act. */
 export async function begin(app: Deps, scenario: ScenarioJson, isGuided = true): Promise<void> {
-  if (scenario.guide && isGuided) return app.guide.open(scenario);
+  if (scenario.guide && isGuided) return openGuide(app, scenario);
   await app.actions.load(scenario);
   const acts = (scenario.script ?? []).map((entry) => entry.at_ms);
   if (acts.length) await app.playback.seek(Math.min(...acts) - BEFORE_MS);
@@ -62,32 +62,8 @@ export class Door {
     this.#changed();
   };
 
-  /** What the menu offers; `choose` closes it. */
-  rows(search: string, choose: () => void): TemplateResult | typeof nothing {
-    const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-    const found = owned().filter(({ title }) =>
-      words.every((word) => title.toLowerCase().includes(word)),
-    );
-    if (search && !found.length) return nothing;
-    const row = (name: string, what: string, act: () => unknown) => {
-      const chosen = () => {
-        choose();
-        act();
-      };
-      return html`<li><button class="offer" @click=${chosen}><b>${name}</b>${
-        what ? html`<span>${what}</span>` : nothing
-      }</button></li>`;
-    };
-    return html`<h3>Your own</h3><section class="offers"><ul>${
-      search
-        ? nothing
-        : html`${row('Open a file…', 'Or drop it onto the page, or paste its text', this.#pick)}
-          ${row('Write a scenario', 'Edit its JSON while the ring runs it', this.write)}`
-    }${found.map((own) => row(own.title, '', () => this.#app.ui.guard(this.#open(own))))}
-    </ul></section>`;
-  }
-
-  #pick = (): void => {
+  /** Asks for a file. */
+  pick = (): void => {
     const input = document.createElement('input');
     Object.assign(input, { type: 'file', accept: KINDS });
     input.addEventListener('change', () =>
@@ -105,12 +81,12 @@ export class Door {
       }
       const bytes = new Uint8Array(await file.arrayBuffer());
       const text = await this.#app.session.ask('decode', { name, bytes });
-      await this.#open(newOwn(name.replace(/\.\w+$/, ''), text));
+      await this.open(newOwn(name.replace(/\.\w+$/, ''), text));
     }
   }
 
   /** Plays it, or shows what hinders that. */
-  async #open(own: Own): Promise<void> {
+  async open(own: Own): Promise<void> {
     const told = await this.#app.session.ask('check', { text: own.text });
     if (this.writing || 'place' in told) {
       keepOwn(own);
@@ -161,6 +137,6 @@ export class Door {
     if (!files.length && !LIKE_JSON.test(text)) return;
     event.preventDefault();
     this.#app.ui.emit('pasted');
-    this.#app.ui.guard(files.length ? this.#read(files) : this.#open(newOwn('My scenario', text)));
+    this.#app.ui.guard(files.length ? this.#read(files) : this.open(newOwn('My scenario', text)));
   };
 }

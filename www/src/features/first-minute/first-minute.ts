@@ -6,8 +6,9 @@ import { tied } from '../../state/content/format';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
 import { stepOf, workInProgress } from '../../state/first-minute';
 import { isFirstMinute, isLearn } from '../../state/layout';
+import { openGuide } from '../../state/open-guide';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
 
 export class FirstMinute {
   /** After an explicit pause, a command no longer starts the clock. */
@@ -29,15 +30,12 @@ export class FirstMinute {
     });
   }
 
-  open = (): void => {
+  open = async (): Promise<void> => {
     const { ui, playback, actions } = this.app;
-    const open = async () => {
-      await playback.pause();
-      this.#isPaused = false;
-      ui.showView('');
-      await actions.load(FIRST_MINUTE);
-    };
-    ui.guard(open());
+    await playback.pause();
+    this.#isPaused = false;
+    ui.showView('');
+    await actions.load(FIRST_MINUTE);
   };
 
   /** Does what the main button offers. */
@@ -58,10 +56,11 @@ export class FirstMinute {
     const { caption, action } = stepOf(run, run.snap);
     const work = this.#work;
     const isBusy = this.#isSending || playback.beats.isGoing;
+    const again = () => this.app.ui.guard(this.open());
     const label = isBusy ? 'Running…' : work ? 'Continue' : (action?.label ?? 'Start lesson 1');
     return html`<p class="caption" role="status" data-testid="caption">${tied(work || caption)}</p>
       <div class="buttons">
-        ${run.acted ? html`<button class="quiet" @click=${this.open}>Start over</button>` : nothing}
+        ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
         <button class="go" aria-disabled=${isBusy} @click=${this.next}>${label}</button>
       </div>`;
   }
@@ -83,6 +82,6 @@ export class FirstMinute {
 
   async #startLessons(): Promise<void> {
     const [first] = (await import('../../state/content/lessons')).LESSONS;
-    if (first) await this.app.guide.open(first.scenario);
+    if (first) await openGuide(this.app, first.scenario);
   }
 }

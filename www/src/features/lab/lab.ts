@@ -65,7 +65,7 @@ class LabPage {
     private readonly app: Deps,
     private readonly host: LitElement,
     private readonly lab: Lab,
-    name: string,
+    readonly name: string,
   ) {
     const root = host.renderRoot as ShadowRoot;
     this.#editor = new CodeEditor(root, loadDraft() ?? STARTER, this.#edited);
@@ -75,7 +75,6 @@ class LabPage {
     // The playground would take a dropped file for a scenario.
     window.addEventListener('drop', this.#dropped, { signal, capture: true });
     app.ui.guard(app.playback.pause());
-    this.#setAddress(name);
     this.#focus('.lab');
   }
 
@@ -84,27 +83,10 @@ class LabPage {
     this.#listeners.abort();
     this.#editor.destroy();
     this.#removeStyles();
-    this.#setAddress(null);
     this.app.ui.lab = null;
     this.app.ui.changed();
     this.#focus('button.scenario');
   };
-
-  /** A reload returns to the lab for as long as it is open. */
-  #setAddress(name: string | null): void {
-    if (!this.app.ui.isWhole) return;
-    const url = new URL(location.href);
-    if (name) url.searchParams.set('lab', name);
-    else {
-      url.searchParams.delete('lab');
-      this.host.removeAttribute('lab');
-    }
-    try {
-      history.replaceState(history.state, '', url);
-    } catch {
-      // A sandboxed frame may not change its address.
-    }
-  }
 
   #edited = (): void => {
     this.#isSaved = saveDraft(this.#editor.source);

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
-import { paperLink, type Step } from '../../state/content/format';
+import { paperLink, type Step, tied } from '../../state/content/format';
 import { lessonAfter, lessonOf } from '../../state/content/lessons';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
@@ -57,7 +57,8 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${speaker.told ? html`<p class="aside" role="status">${speaker.told}</p>` : nothing}
     ${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
     <p class="told" role="status">${withTerms(app.ui, step.say, section(step))}</p>
-    ${recap(app, step)} ${question(app, step)} ${task(app, step)} ${controls}
+    ${recap(app, step)} <div class="prompt" aria-live="polite">${prompt(step)}</div>
+    ${question(app, step)} ${task(app, step)} ${controls}
     ${app.ui.room?.votes?.() ?? nothing} ${labOffer(app)}
     ${hasNote ? html`<p class="source">${scenario.note}</p>` : nothing}
     ${buttons(app, step)}</section>`;
@@ -95,6 +96,12 @@ const section = ({ paper }: Step): TemplateResult | typeof nothing =>
     ? html` <a class="sec" href=${paperLink()} target="_blank" rel="noreferrer"
         title="Section ${paper} of the paper">§${paper}</a>`
     : nothing;
+
+/** It is inside a live region that outlasts the step, so that a screen reader announces it. */
+const prompt = ({ ask, do: task }: Step): TemplateResult | typeof nothing => {
+  if (ask) return html`<h2 class="question">${tied(ask.question)}</h2>`;
+  return task ? html`<span class="unseen">A task follows.</span>` : nothing;
+};
 
 const recap = ({ ui }: Deps, step: Step): TemplateResult | typeof nothing =>
   step.recap

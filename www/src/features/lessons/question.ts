@@ -34,8 +34,7 @@ export function question(app: Deps, step: Step): TemplateResult | typeof nothing
   };
   // A lecturer who reveals the answer with a clicker has not chosen "Not sure".
   const hasNotSure = room || isOpen || (bet === -1 && !guide.isPresented);
-  return html`<h2 class="question">${tied(ask.question)}</h2>
-    <ol class="choices" aria-label="Answers to choose from">
+  return html`<ol class="choices" aria-label="Answers to choose from">
       ${ask.choices.map(({ text }, i) => row(text, i))}
       ${hasNotSure ? row('Not sure', -1) : nothing}</ol>
     ${truth === null ? nothing : keyed(guide.at, verdict(app, step, bet ?? -1, truth))}`;

@@ -53,7 +53,7 @@ export class Puzzles implements ControllingView {
     if (app.guide.isLesson) app.guide.close();
     app.ui.on('opened', this.#opened);
     app.ui.guard(app.playback.pause());
-    if (attempt.question.search.puzzle) this.#enter();
+    if (attempt.question.search.puzzle) this.#enter(true);
     else this.#focus = '[data-main]';
   }
 
@@ -120,11 +120,12 @@ export class Puzzles implements ControllingView {
   /** Any run can be opened meanwhile: from the menu, or by the browser's Back button. */
   #opened = (): void => {
     this.#attempt.reset();
-    if (this.#attempt.question.search.puzzle) this.#enter();
+    if (this.#attempt.question.search.puzzle) this.#enter(!this.#isOpening);
     else if (this.app.ui.view === 'puzzles') this.app.ui.showView('');
   };
 
-  #enter(): void {
+  /** `isFromOutside`: the course map or an address has opened the puzzle, and not this view. */
+  #enter(isFromOutside: boolean): void {
     if (this.#open?.play.continuesWith(this.#attempt.question)) return;
     this.#open?.play.close();
     this.app.ui.areControlsOpen = false;
@@ -139,6 +140,7 @@ export class Puzzles implements ControllingView {
     };
     const play = new Play(this.app, this.#attempt, this.#searcher, ways);
     this.#open = { play, ring: this.#open?.ring ?? this.#makeRing() };
+    if (isFromOutside) void play.findBest();
     this.app.ui.changed();
   }
 

@@ -1,27 +1,28 @@
-/**
- * All that the menu offers: the scenarios in www/content, and what each of them shows. Loaded
- * with the menu, not with the page.
- */
+/** The scenarios in `www/content`, by topic, and the units of the course. Loaded on demand. */
 
 import index from '../../../content/catalogue.json';
-import { type Offer, opening, type ScenarioJson } from './scenarios';
+import { LESSONS, type Lesson } from './lessons';
+import type { ScenarioJson } from './scenarios';
 
-export interface Group {
-  /** Its number among the paper's behaviours; nothing for other groups. */
-  number?: number;
-  what: string;
-  /** Sections of the paper. */
-  paper?: string;
-  offers: readonly Offer[];
+export interface Example {
+  /** The file name, which addresses and the `scenario` attribute use. */
+  id: string;
+  title: string;
+  /** Further words that a search finds it by. */
+  keywords: string;
+  scenario: ScenarioJson;
 }
 
-export { LESSONS } from './lessons';
+export interface Topic {
+  name: string;
+  /** Sections of the paper. */
+  paper: string;
+  examples: readonly Example[];
+}
 
-interface Shows {
-  number?: number;
-  what: string;
-  paper?: string;
-  scenarios: string[];
+export interface Unit {
+  name: string;
+  lessons: readonly Lesson[];
 }
 
 const files = import.meta.glob<ScenarioJson>('../../../content/scenarios/*.json', {
@@ -29,54 +30,39 @@ const files = import.meta.glob<ScenarioJson>('../../../content/scenarios/*.json'
   import: 'default',
 });
 
-const OFFERS = new Map(
-  Object.entries(files).map(([path, scenario]) => {
-    const id = path.replace(/^.*\//, '').replace(/\.json$/, '');
-    return [id, { id, name: nameOf(id), title: scenario.title ?? id, scenario }];
-  }),
-);
-
-/** What the menu has by this name, as it is written there or in its file. */
-export const named = (name: string): Offer | undefined => {
-  const wanted = name.trim().toLowerCase().replaceAll(' ', '-');
-  return OFFERS.get(wanted);
-};
-
-/** `slow-node` as people write it. */
-function nameOf(id: string): string {
-  const words = id.replaceAll('-', ' ');
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function keywordsOf(id: string): string {
+  const shown = [...index.behaviours, ...index.traces].filter((one) => one.scenarios.includes(id));
+  return [id, id.replaceAll('-', ' '), ...shown.map(({ what }) => what)].join(' ');
 }
 
-const groupOf = ({ scenarios, ...rest }: Shows): Group => ({
-  ...rest,
-  offers: scenarios.flatMap((id) => OFFERS.get(id) ?? []),
+const EXAMPLES: readonly Example[] = Object.entries(files).map(([path, scenario]) => {
+  const id = path.replace(/^.*\/|\.json$/g, '');
+  return { id, title: scenario.title ?? id, keywords: keywordsOf(id), scenario };
 });
 
-export const OPENING: Group = { what: '', offers: [opening()] };
-/** The nineteen of the paper, in its order. */
-export const BEHAVIOURS: readonly Group[] = index.behaviours.map(groupOf);
-export const TRACES: readonly Group[] = index.traces.map(groupOf);
-
-const grouped = new Set([...BEHAVIOURS, ...TRACES].flatMap((group) => group.offers));
-/** The scenarios that catalogue.json puts in no group. */
-export const OTHERS: Group = {
-  what: '',
-  offers: [...OFFERS.values()].filter((offer) => !grouped.has(offer)),
-};
-
-/** A group with those of its offers that have all these words somewhere; none when none has. */
-export function found(group: Group, search: string): Group | null {
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  const about = `${group.what} ${group.paper ?? ''}`.toLowerCase();
-  const fits = ({ name, title }: Offer) => {
-    const text = `${about} ${name} ${title}`.toLowerCase();
-    return words.every((word) => text.includes(word));
-  };
-  const offers = group.offers.filter(fits);
-  return offers.length ? { ...group, offers } : null;
+/** Finds an example by its id, which may have capitals, and spaces for its hyphens. */
+export function named(name: string): Example | undefined {
+  const wanted = name.trim().toLowerCase().replaceAll(' ', '-');
+  return EXAMPLES.find(({ id }) => id === wanted);
 }
 
-/** What the scenario with this title is called; the title itself where nobody knows it. */
-export const called = (title: string): string =>
-  [...OFFERS.values()].find((offer) => offer.title === title)?.name ?? title;
+export const exampleOf = ({ title }: ScenarioJson): Example | undefined =>
+  EXAMPLES.find((example) => example.title === title);
+
+const hasTopic = ({ id }: Example) => index.topics.some((one) => one.scenarios.includes(id));
+
+export const TOPICS: readonly Topic[] = [
+  ...index.topics.map(({ name, paper, scenarios }) => {
+    return { name, paper, examples: scenarios.flatMap((id) => named(id) ?? []) };
+  }),
+  { name: 'More scenarios', paper: '', examples: EXAMPLES.filter((one) => !hasTopic(one)) },
+].filter(({ examples }) => examples.length > 0);
+
+const hasUnit = ({ number }: Lesson) => index.units.some((one) => one.lessons.includes(number));
+
+export const UNITS: readonly Unit[] = [
+  ...index.units.map(({ name, lessons }) => {
+    return { name, lessons: LESSONS.filter(({ number }) => lessons.includes(number)) };
+  }),
+  { name: 'More lessons', lessons: LESSONS.filter((one) => !hasUnit(one)) },
+].filter(({ lessons }) => lessons.length > 0);

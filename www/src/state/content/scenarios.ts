@@ -14,14 +14,6 @@ export interface ScenarioJson {
   [field: string]: unknown;
 }
 
-/** A scenario on offer, by a short name and the sentence of what to watch for. */
-export interface Offer {
-  id: string;
-  name: string;
-  title: string;
-  scenario: ScenarioJson;
-}
-
 /** The cart that the desk offers, and that the story is about. */
 export const CART = 'cart:ann';
 
@@ -34,10 +26,16 @@ const OPENING: ScenarioJson = story;
 /** The ring that Learn opens on. */
 export const FIRST_MINUTE: ScenarioJson = firstMinute;
 
-export const opening = (): Offer => {
-  const title = OPENING.title ?? '';
-  return { id: 'opening', name: title, title, scenario: OPENING };
-};
+export const opening = (): { title: string; scenario: ScenarioJson } => ({
+  title: OPENING.title ?? '',
+  scenario: OPENING,
+});
+
+/** Splits a title of the form "Topic: sentence". Without a colon, the sentence is empty. */
+export function splitTitle(title: string): [topic: string, sentence: string] {
+  const [, topic = title, rest = ''] = /^(.+?): (.+)$/.exec(title) ?? [];
+  return [topic, rest.charAt(0).toUpperCase() + rest.slice(1)];
+}
 
 /** How many writes a node may answer before its disk has them (§6.1); 0 where none. */
 export const writeBufferOf = ({ config }: ScenarioJson): number =>

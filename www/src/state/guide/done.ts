@@ -4,7 +4,8 @@ const KEPT = 'dynamo-lessons';
 
 type Done = Record<string, number>;
 
-function read(): Done {
+/** Returns the furthest step of each guide by its title, with the latest one last. */
+export function storedProgress(): Done {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(KEPT) ?? '{}');
     return typeof kept === 'object' && kept ? (kept as Done) : {};
@@ -14,13 +15,11 @@ function read(): Done {
   }
 }
 
-/** How many steps of a lesson were read to their end. */
-export const stepsDone = (title: string): number => Number(read()[title]) || 0;
-
 export function keepDone(title: string, steps: number): void {
-  if (steps <= stepsDone(title)) return;
+  const { [title]: before, ...others } = storedProgress();
   try {
-    localStorage.setItem(KEPT, JSON.stringify({ ...read(), [title]: steps }));
+    const furthest = Math.max(steps, Number(before) || 0);
+    localStorage.setItem(KEPT, JSON.stringify({ ...others, [title]: furthest }));
   } catch {
     // As above: the lesson goes on all the same.
   }

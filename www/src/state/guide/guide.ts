@@ -358,6 +358,8 @@ export class Guide {
     const blank = { end_ms: null, bet: null, truth: null, again };
     this.#traces[this.at] = known ?? { before, after: before, start_ms, ...blank };
     if (known) Object.assign(known, { ticked: undefined, ending: undefined });
+    // The last step counts only when it is over, because that completes the lesson.
+    if (!this.isLast) this.#keep();
     this.#show(step);
     await this.#run.begin();
     if (step.ask && this.trace?.bet === null) this.phase = 'asked';

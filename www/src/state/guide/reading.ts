@@ -25,7 +25,7 @@ export interface Run {
   foresee(goal: Predicate): Promise<number | null>;
   /** Whether a client is waiting for a reply. */
   isWaiting(): boolean;
-  /** So many steps of this lesson are done. */
+  /** The reader has reached this step of a lesson, counted from 1. */
   keep(title: string, steps: number): void;
   show(look: Look): void;
   /** Shows the step's table in place of the view, or brings the view back. */

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { named, TOPICS, UNITS } from '../../state/content/catalogue';
+import { TERM } from '../../state/content/format';
+import { entryOf } from '../../state/content/glossary';
+import { LESSONS, type Lesson, lessonAfter } from '../../state/content/lessons';
+import { splitTitle } from '../../state/content/scenarios';
+import { lessonToContinue, progressOf } from '../../state/guide/progress';
+import { search } from './entry';
+
+test('search finds an entry by its keywords, and an abbreviation only as a word', () => {
+  const entry = (name: string, keywords: string) => ({ name, keywords, about: '', open() {} });
+  const entries = [entry('Nodes of more capacity', 'vector clock'), entry('Stale', 'CAP')];
+  const found = (query: string) =>
+    search([{ name: '', entries }], query).flatMap((group) =>
+      group.entries.map(({ name }) => name[0]),
+    );
+  const queries = ['Vector clocks', 'CAP', 'capa', 'vec', 'paxos'];
+  expect(queries.map(found)).toEqual([['N'], ['S'], ['N'], ['N'], []]);
+});
+
+test('each lesson and scenario is listed once, under a name of its own', () => {
+  const numbers = UNITS.flatMap(({ lessons }) => lessons.map(({ number }) => number));
+  expect(numbers.sort((a, b) => a - b)).toEqual(LESSONS.map(({ number }) => number));
+  const names = TOPICS.flatMap(({ examples }) => examples.map(({ title }) => splitTitle(title)[0]));
+  expect(new Set(names).size).toBe(names.length);
+  expect(names).toHaveLength(Object.keys(import.meta.glob('../../../content/scenarios/*')).length);
+  expect(named('Lww slow clock')?.title).toMatch(/^Last write wins: /);
+});
+
+test('Continue leads to the latest lesson, or to the next one that is unfinished', () => {
+  const next = (...read: [number, number][]) => {
+    const stored = read.map(([number, step]) => [LESSONS[number - 1]?.title, step]);
+    return lessonToContinue(LESSONS, { ...Object.fromEntries(stored), 'A scenario': 1 })?.number;
+  };
+  expect([next(), next([1, 3], [6, 2]), next([6, 2], [1, 3])]).toEqual([1, 6, 1]);
+  expect([next([3, 99], [2, 99]), next([1, 99], [LESSONS.length, 99])]).toEqual([4, 2]);
+  expect(next(...LESSONS.map(({ number }): [number, number] => [number, 99]))).toBeUndefined();
+});
+
+test('progress that an earlier release saved under the old title still counts', () => {
+  const renamed = { title: 'New', steps: 10, former: ['Old', 6] } as unknown as Lesson;
+  const status = (saved: Record<string, number>) =>
+    Object.values(progressOf(renamed, saved)).join();
+  const saved: Record<string, number>[] = [
+    {},
+    { Old: 3 },
+    { Old: 6 },
+    { Old: 3, New: 2 },
+    { New: 10 },
+  ];
+  expect(saved.map(status)).toEqual(['new,1', 'started,1', 'done,1', 'started,2', 'done,1']);
+  expect(lessonAfter({ title: 'R + W > N. So does every read see the last write?' })?.number).toBe(
+    6,
+  );
+});
+
+test('every term that a lesson marks is in the glossary', () => {
+  const marks = LESSONS.flatMap(({ scenario }) => [...JSON.stringify(scenario).matchAll(TERM)]);
+  expect(marks.filter(([, term = '']) => !entryOf(term)).map(([mark]) => mark)).toEqual([]);
+});

@@ -1,0 +1,169 @@
+/**
+ * Keeps the address and the browser's history in step with the page. Each lesson, puzzle, built-in
+ * scenario and lab has an address, and so have the course map and the gallery. Each run that the
+ * user leaves has a history entry too, under the same address.
+ */
+
+import type { ScenarioJson } from '../state/content/scenarios';
+import { isFirstMinute } from '../state/layout';
+import type { Parts } from './parts';
+import { grant, openDefault, PLACES, type Wish, wishIn } from './wish';
+
+/** What a history entry remembers besides its address. */
+interface Entry {
+  run?: string;
+  title?: string;
+  /** The step of a guide, counted from 0. */
+  step?: number;
+}
+
+/** Returns the parameter that opens a lesson, a puzzle or a built-in scenario. */
+export async function placeOf(source: ScenarioJson): Promise<Wish> {
+  if (!source.title || isFirstMinute({ run: { source } })) return {};
+  if (source.search) {
+    const puzzle = (await import('../features/puzzles/catalogue')).puzzleOf(source);
+    if (puzzle) return { puzzle: puzzle.id };
+  }
+  if (!source.guide) return {};
+  const lesson = (await import('../state/content/lessons')).lessonOf(source);
+  if (lesson) return { lesson: String(lesson.number) };
+  const example = (await import('../state/content/catalogue')).exampleOf(source);
+  return example ? { scenario: example.id } : {};
+}
+
+export class Address {
+  readonly #listeners = new AbortController();
+  /** What the page showed when the address was last written. */
+  #shown = '';
+  #step: number | undefined;
+  #hash = location.hash;
+  /** Whether the current entry was added for a run that is still being opened. */
+  #isFresh = false;
+  /** While the page follows the address, the address does not follow the page. */
+  #navigation: Promise<unknown> | null = null;
+
+  constructor(private readonly parts: Parts) {
+    const { ui, past, session } = parts.app;
+    const { signal } = this.#listeners;
+    window.addEventListener('popstate', this.#popped, { signal });
+    window.addEventListener('pagehide', past.save, { signal });
+    past.onLeave = this.#runReplaced;
+    const settle = () => {
+      this.#isFresh = false;
+    };
+    ui.on('command', settle, { signal });
+    ui.on('opened', () => this.update(true), { signal });
+    this.#navigate(() => session.ready);
+  }
+
+  stop(): void {
+    this.#listeners.abort();
+  }
+
+  /** Call it after each render. */
+  update(hasOpened = false): void {
+    if (this.#navigation) return;
+    if (this.#summary() !== this.#shown) void this.#follow(this.#isFresh ? 'replace' : 'push');
+    else if (hasOpened || this.#entry().step !== this.#step) this.#write('replace');
+    else return;
+    this.#isFresh = false;
+  }
+
+  #summary(): string {
+    const { app, menu } = this.parts;
+    const { lab, view } = app.ui;
+    return menu.page ?? JSON.stringify(lab?.name ?? [app.run.source.title, view === 'puzzles']);
+  }
+
+  #entry(): Entry {
+    const { run, past, guide } = this.parts.app;
+    return { run: past.id, title: run.source.title, step: guide.isLesson ? guide.at : undefined };
+  }
+
+  async #place(): Promise<Wish> {
+    const { app, menu } = this.parts;
+    if (menu.page) return { [menu.page]: '' };
+    if (app.ui.lab) return { lab: app.ui.lab.name };
+    const place = await placeOf(app.run.source).catch((): Wish => ({}));
+    return app.ui.view === 'puzzles' && !place.puzzle ? { view: 'puzzles' } : place;
+  }
+
+  async #follow(how: 'push' | 'replace'): Promise<void> {
+    const shown = this.#summary();
+    this.#shown = shown;
+    const place = await this.#place();
+    if (shown !== this.#shown || this.#listeners.signal.aborted) return;
+    const kept = [...new URLSearchParams(location.search)].filter(([name]) => !isPlace(name));
+    const query = `${new URLSearchParams([...Object.entries(place), ...kept] as string[][])}`;
+    const url = location.pathname + (query && `?${query.replace(/=(?=&|$)/g, '')}`);
+    const isSame = url === location.pathname + location.search + location.hash;
+    this.#write(isSame ? 'replace' : how, url);
+  }
+
+  #write(how: 'push' | 'replace', url?: string, entry = this.#entry()): void {
+    this.#step = entry.step;
+    try {
+      history[`${how}State`](entry, '', url);
+    } catch {
+      // A sandboxed frame may not change its address.
+    }
+    this.#hash = location.hash;
+  }
+
+  #runReplaced = (from: string, to: string): void => {
+    if (this.#navigation || this.#listeners.signal.aborted) return;
+    this.#write('replace', undefined, { ...history.state, run: from });
+    // The choice from a menu gets its entry when the menu closes.
+    if (this.parts.menu.isOpen) return;
+    this.#write('push', undefined, { ...this.#entry(), run: to });
+    this.#isFresh = true;
+  };
+
+  /** Another fragment restarts the whole page, so this leaves it alone. */
+  #popped = ({ state }: PopStateEvent): void => {
+    if (location.hash !== this.#hash) return;
+    const wish = wishIn(location.search);
+    this.#navigate(() => this.#arrive(wish, state ?? {}));
+  };
+
+  async #arrive(wish: Wish, { run, title, step }: Entry): Promise<void> {
+    const { app, menu } = this.parts;
+    const { lab, course, scenarios, ...place } = wish;
+    if (!lab) app.ui.lab?.close();
+    if (menu.isOpen) menu.close();
+    const isSameTitle = title === app.run.source.title;
+    const isRestored = run !== undefined && (await app.past.stepTo(run, title));
+    if (!isRestored && !isSameTitle && !lab && course === null && scenarios === null) {
+      if (place.lesson || place.scenario || place.puzzle) await grant(this.parts, place, step);
+      else await openDefault(app);
+    }
+    if (place.view === 'puzzles') app.ui.showView('puzzles');
+    else if (app.ui.view === 'puzzles' && !place.puzzle) app.ui.showView('');
+    await grant(this.parts, { course, scenarios, lab: app.ui.lab ? null : lab });
+  }
+
+  /** Runs one navigation after another. */
+  #navigate(work: () => Promise<unknown>): void {
+    const navigation = Promise.resolve(this.#navigation)
+      .then(work)
+      .catch(this.parts.app.ui.say)
+      .then(() => {
+        if (this.#navigation !== navigation || this.#listeners.signal.aborted) return;
+        this.#navigation = null;
+        this.#settle();
+      });
+    this.#navigation = navigation;
+  }
+
+  /** Accepts the address as it is, unless it names nothing or the user has moved on meanwhile. */
+  #settle(): void {
+    const names = [...new URLSearchParams(location.search).keys()];
+    const { page } = this.parts.menu;
+    this.#shown = this.#summary();
+    this.#write('replace');
+    if (page && !names.includes(page)) void this.#follow('push');
+    else if (!location.hash && !names.some(isPlace)) void this.#follow('replace');
+  }
+}
+
+const isPlace = (name: string): boolean => (PLACES as readonly string[]).includes(name);

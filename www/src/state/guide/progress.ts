@@ -1,0 +1,28 @@
+/** The reader's progress through the course, from what this browser has stored. */
+
+import type { Lesson } from '../content/lessons';
+
+/** The furthest step of each guide by its title, with the latest one last. */
+type Stored = Readonly<Record<string, number>>;
+
+export interface Progress {
+  state: 'new' | 'started' | 'done';
+  /** The step to continue at, counted from 1. */
+  step: number;
+}
+
+/** A lesson that was finished under its former title stays finished. */
+export function progressOf({ title, steps, former }: Lesson, stored: Stored): Progress {
+  const reached = Number(stored[title]) || 0;
+  const before = former && former[0] !== title ? Number(stored[former[0]]) || 0 : 0;
+  if (reached >= steps || (former && before >= former[1])) return { state: 'done', step: 1 };
+  return { state: reached || before ? 'started' : 'new', step: Math.max(1, reached) };
+}
+
+/** Returns the latest lesson if it is unfinished, or else the next unfinished one. */
+export function lessonToContinue(lessons: readonly Lesson[], stored: Stored): Lesson | undefined {
+  const read = Object.keys(stored).map((title) => lessons.findIndex((one) => one.title === title));
+  const latest = read.filter((at) => at >= 0).at(-1) ?? 0;
+  const onwards = [...lessons.slice(latest), ...lessons.slice(0, latest)];
+  return onwards.find((lesson) => progressOf(lesson, stored).state !== 'done');
+}

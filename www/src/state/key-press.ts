@@ -1,0 +1,33 @@
+/** Reads a key press so that shortcuts work on every keyboard layout. */
+
+import { FIELDS, type KeyPress } from './keys';
+
+type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>;
+
+/** Returns the Latin letter or the digit of a key, where the layout types something else there. */
+export function keyOf({ key, code, shiftKey }: Keystroke): string {
+  const [, letter] = /^Key([A-Z])$/.exec(code) ?? [];
+  if (letter && /^\P{Script=Latin}$/u.test(key) && /\p{Letter}/u.test(key)) {
+    return letter.toLowerCase();
+  }
+  // French and Czech keyboards type digits only with Shift.
+  const [, digit] = /^Digit(\d)$/.exec(code) ?? [];
+  return digit && !shiftKey && key.length === 1 && !'[]'.includes(key) ? digit : key;
+}
+
+/** Returns null for a combination that belongs to the browser. */
+export function pressOf(event: KeyboardEvent): KeyPress | null {
+  // Many layouts type brackets with AltGr or Option.
+  const isTypedWithAlt = event.altKey && '[]'.includes(event.key);
+  if (event.metaKey || ((event.ctrlKey || event.altKey) && !isTypedWithAlt)) return null;
+  const path = event.composedPath();
+  const at = path[0] as Element;
+  return {
+    key: keyOf(event),
+    code: event.code,
+    shift: event.shiftKey,
+    typing: at.matches?.(FIELDS) ?? false,
+    onButton: at.matches?.('button, summary, input, [role=tab]') ?? false,
+    onStage: path.some((part) => part instanceof Element && part.classList.contains('stage')),
+  };
+}
