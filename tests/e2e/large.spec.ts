@@ -102,9 +102,9 @@ test('where signs would be a crowd they are flows with counts, and the page says
   // A put among them is still a sign, and the page says how many are none.
   await ring.put('milk', 'A');
   await expect(note).toContainText(/in flight\s+[\d,]+ as flows/);
-  // A click means the node, as it does among signs.
-  await ring.node('B').click();
-  await expect(page.getByRole('tabpanel').getByRole('heading', { level: 2 })).toHaveText('Node B');
+  // A click means the node, as it does among signs. The put's own sign covers A's neighbours.
+  await ring.node('M').click();
+  await expect(page.getByRole('tabpanel').getByRole('heading', { level: 2 })).toHaveText('Node M');
 
   // A moment with few is drawn one by one again, and so is a crowd whose kinds are hidden.
   await ring.at(scenario({ nodes: NODES, ...busy }), 3000);

@@ -40,7 +40,7 @@ function edge(g: Geometry, { node, from, at_ms }: Informed, newest_ms: number) {
   if (from === undefined) return nothing;
   if (g.isSmall) return drawEdge(g, from, node, 'told-by');
   const opacity = opacityOf(newest_ms - (at_ms ?? newest_ms));
-  return svg`<g opacity=${opacity.toFixed(2)}>${chord(g, from, node)}</g>`;
+  return svg`<g class="told-by" opacity=${opacity.toFixed(2)}>${chord(g, from, node)}</g>`;
 }
 
 /** The curve stands above the count. The dotted line marks all nodes. */
