@@ -6,15 +6,22 @@ import { FIRST_MINUTE } from '../../state/content/scenarios';
 import { isLearn } from '../../state/layout';
 import type { ControllingView, NodeAction, View } from '../../ui/view';
 import { Attempt } from './attempt';
+import { puzzleOf } from './catalogue';
 import { Controls } from './controls';
 import { puzzleList } from './list';
 import { Play } from './play';
 import puzzleStyles from './puzzles.css?inline';
-import type { Question } from './question';
+import { faultsOf, followsRules, type Question } from './question';
 import resultStyles from './results.css?inline';
 import { Searcher } from './searcher';
 
 type MakeRing = (app: App & { nodeActions(node: string): NodeAction[] }) => View;
+
+/** Whether this is a built-in puzzle to which nobody has added a fault. */
+function isUntouched(question: Question): boolean {
+  const puzzle = puzzleOf(question);
+  return !!puzzle && faultsOf(question).length === 0 && followsRules(question, puzzle.question);
+}
 
 export class Puzzles implements ControllingView {
   readonly styles = resultStyles + puzzleStyles;
@@ -53,7 +60,7 @@ export class Puzzles implements ControllingView {
     if (app.guide.isLesson) app.guide.close();
     app.ui.on('opened', this.#opened);
     app.ui.guard(app.playback.pause());
-    if (attempt.question.search.puzzle) this.#enter(true);
+    if (attempt.question.search.puzzle) this.#enter();
     else this.#focus = '[data-main]';
   }
 
@@ -120,12 +127,11 @@ export class Puzzles implements ControllingView {
   /** Any run can be opened meanwhile: from the menu, or by the browser's Back button. */
   #opened = (): void => {
     this.#attempt.reset();
-    if (this.#attempt.question.search.puzzle) this.#enter(!this.#isOpening);
+    if (this.#attempt.question.search.puzzle) this.#enter();
     else if (this.app.ui.view === 'puzzles') this.app.ui.showView('');
   };
 
-  /** `isFromOutside`: the course map or an address has opened the puzzle, and not this view. */
-  #enter(isFromOutside: boolean): void {
+  #enter(): void {
     if (this.#open?.play.continuesWith(this.#attempt.question)) return;
     this.#open?.play.close();
     this.app.ui.areControlsOpen = false;
@@ -140,7 +146,8 @@ export class Puzzles implements ControllingView {
     };
     const play = new Play(this.app, this.#attempt, this.#searcher, ways);
     this.#open = { play, ring: this.#open?.ring ?? this.#makeRing() };
-    if (isFromOutside) void play.findBest();
+    // A shared attempt or somebody's own puzzle starts no search until the reader asks.
+    if (isUntouched(this.#attempt.question)) void play.findBest();
     this.app.ui.changed();
   }
 
