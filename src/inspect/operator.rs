@@ -64,8 +64,8 @@ impl PeerView<'_> {
         let (r, w) = (self.config().r, self.config().w);
         match error {
             RemovalError::BelowQuorum => format!(
-                "too few nodes would remain for R = {r} and W = {w}. Add a node first, or force the \
-                 removal"
+                "too few nodes would remain for R = {r} and W = {w}. Add a node first, or force \
+                 the removal"
             ),
             RemovalError::WaitsFor(node) => {
                 format!("{} has not finished another removal; try again", self.name(node))

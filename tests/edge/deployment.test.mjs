@@ -72,7 +72,7 @@ test('a node at STORE_MIB rejects puts and serves gets and deletes', async (t) =
   assert.equal((await client.get('0')).status, 404);
 });
 
-test('objects that lost their storage do not report the keys of a process as missing', async (t) => {
+test('wiped objects do not report the keys of a process as missing', async (t) => {
   const port = await freePort();
   const client = new Client(`http://127.0.0.1:${port}/nodes/B/rings/edge`);
   const start = async (GRACE_MS) => {

@@ -64,7 +64,7 @@ export interface Peer {
   leave(node: number): void;
   /** Like `leave`, but takes turns with other nodes, and refuses if R or W could not be met. */
   remove(node: number): void;
-  /** The result of the oldest `remove`, once it is decided: why it was refused, or an empty text. */
+  /** The result of the oldest `remove`, once decided: why it was refused, or an empty text. */
   nextRemoval(): string | undefined;
   status(): RingStatus;
   /** Returns the id under which `nextPage` delivers the result. */

@@ -3,7 +3,7 @@
 import { html, svg, type TemplateResult } from 'lit';
 import { tintOf } from '../../ui/tint';
 
-/** For each unit, the tint of each node. `down` is a crashed node, and `unaware` lacks some news. */
+/** Each unit's node tints. `down` is a crashed node, and `unaware` one that lacks some news. */
 const NODES: readonly (readonly (number | 'down' | 'unaware')[])[] = [
   [0, 1, 2, 3, 4, 5],
   [0, 1, 'down', 3, 4, 5],
