@@ -19,8 +19,11 @@ import type { Box } from './words';
 type Deps = Pick<App, 'run'>;
 
 /** The font size of a value. All other text is sized relative to it. */
-const fontSize = (g: Geometry): number =>
-  Math.max(13, g.plain ? Math.min(30, g.orbit / (g.onCircle ? 10 : 12)) : Math.min(15, g.s / 20));
+function fontSize(g: Geometry): number {
+  // Among many nodes on the circle, the replicas are close together, and so are their labels.
+  const perOrbit = !g.onCircle ? 12 : g.nodes > SMALL_RING ? 14 : 10;
+  return Math.max(13, g.plain ? Math.min(30, g.orbit / perOrbit) : Math.min(15, g.s / 20));
+}
 
 /** Appends the space that it uses to `taken`. */
 export function annotations(app: Deps, g: Geometry, view: KeyView | null, taken: Box[]) {
