@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { elsewhere } from './elsewhere.ts';
 import { site } from './publish.ts';
+import { testProjects } from './test-projects.ts';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
@@ -81,11 +82,11 @@ export default defineConfig({
   preview: { host: '127.0.0.1' },
   // Without `css`, Vitest imports every stylesheet as an empty string.
   test: {
-    include: ['{src,server,shared,api,site}/**/*.test.ts'],
     environment: 'node',
     css: true,
     // The default leaves one core idle, which is half of a small machine.
     maxWorkers: '100%',
     testTimeout: 60_000,
+    projects: testProjects(here('.')),
   },
 });
