@@ -47,7 +47,7 @@ const RESTING_ON_IT = [
 ];
 const IN_FIREFOX =
   process.env.E2E_FIREFOX === 'all'
-    ? /(?<!axe|every-lesson|touch)\.spec\.ts$/
+    ? /(?<!axe|-lessons|touch)\.spec\.ts$/
     : RESTING_ON_IT.map((name) => `**/${name}.spec.ts`);
 
 /** The quick tier runs these files in Chromium. */

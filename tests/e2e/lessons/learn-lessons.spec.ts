@@ -1,7 +1,11 @@
-/** Every lesson in the Learn layout, with legible labels on a projector and on a phone. */
+/**
+ * Every lesson from its first step to its last, by keyboard and pointer in turns. Its labels must be
+ * legible on a projector and on a phone.
+ */
 
 import { expect, test } from '@playwright/test';
 import { plain } from '../../../www/src/state/content/format';
+import { violations } from '../support/accessible';
 import { ACTS, showMe } from '../support/acts';
 import { expectLegible } from '../support/drawing';
 import { animations, Playground } from '../support/page';
@@ -18,7 +22,13 @@ for (const [i, lesson] of LESSONS.entries()) {
 
     const reader = new Reader(new Playground(page));
     const number = lesson.file.slice(0, 2);
+    let isAudited = false;
     reader.look = async (step) => {
+      // An audit takes a second, and a lesson's questions all have the same markup.
+      if (step === 'question' && !isAudited) {
+        isAudited = true;
+        expect(await violations(page)).toEqual([]);
+      }
       // A recap, an exam question or a table has no drawing to check.
       if (step !== 'task' && !lesson.guide[Number(step) - 1]?.look) return;
       await reader.ring.button('Present').press('Enter');
@@ -38,6 +48,10 @@ for (const [i, lesson] of LESSONS.entries()) {
     await reader.take(lesson, ACTS[number] ?? showMe);
     const onward = lesson === LESSONS.at(-1) ? 'All lessons' : 'Next lesson';
     await expect(reader.ring.button(onward)).toBeVisible();
+    expect(isAudited).toBe(true);
+    if (number !== '06') return;
+    await reader.ring.button('Open the lab').click();
+    await expect(reader.ring.button('Check')).toBeVisible();
   });
 }
 
