@@ -34,24 +34,47 @@ test('arguments that would run nothing, or are ambiguous, are refused', () => {
   assert.throws(() => names('rust', 'wasm', '--lib'), /name exactly one/);
 });
 
-test('a shared build runs once, and its failure fails the step', async (t) => {
-  const build = t.mock.fn(() => Promise.reject(new Error('does not compile')));
-  const suite = { quick: true, isRustOnly: true, build };
-  const [, step] = stepsOf(plan([], { a: suite, b: suite })).find(([name]) => name === 'build');
-  await assert.rejects(step(), /does not compile/);
-  assert.equal(build.mock.callCount(), 1);
+/** The steps of these suites by name, and the log that they write. */
+function stepsFor(tier, suitesWith) {
+  const log = [];
+  const note = (entry) => async () => void log.push(entry);
+  const steps = stepsOf(plan([tier], suitesWith(note)), async () => {});
+  return { log, steps: Object.fromEntries(steps) };
+}
+
+test('the site builds once, during the Rust tests, and its failure is reported after them', async () => {
+  const { log, steps } = stepsFor('quick', (note) => {
+    const site = () => note('site')().then(() => Promise.reject(new Error('no site')));
+    const www = { quick: true, site };
+    return { rust: { quick: true, run: note('rust') }, www, edge: www };
+  });
+  assert.deepEqual(Object.keys(steps), ['provision', 'rust', 'build the site', 'www', 'edge']);
+  await steps.provision();
+  await steps.rust();
+  assert.deepEqual(log, ['site', 'rust']);
+  await assert.rejects(steps['build the site'](), /no site/);
 });
 
-test('the Rust tests run while the site builds, and the other tests wait for it', async (t) => {
-  const site = t.mock.fn(async () => {
-    await new Promise(setImmediate);
-    throw new Error('no site');
-  });
-  const rust = { quick: true, isRustOnly: true, build: async () => {} };
-  const steps = stepsOf(plan([], { rust, www: { quick: true, build: site } }));
-  const order = steps.map(([name]) => name);
-  assert.deepEqual(order, ['provision', 'build', 'rust', 'build the site', 'www']);
-  await steps[1][1]();
-  assert.equal(site.mock.callCount(), 1);
-  await assert.rejects(steps[3][1](), /no site/);
+test('a later part precompiles while an earlier one runs, and waits for its compiler', async () => {
+  let finish;
+  const { log, steps } = stepsFor('rest', (note) => ({
+    edge: { rest: 'rings', site: note('site'), run: note('edge') },
+    clippy: {
+      rest: 'lints',
+      precompile: () => {
+        log.push('started');
+        return new Promise((resolve) => {
+          finish = resolve;
+        });
+      },
+      run: note('clippy'),
+    },
+  }));
+  for (const name of ['provision', 'build the site', 'edge']) await steps[name]();
+  const clippy = steps.clippy();
+  await new Promise(setImmediate);
+  assert.deepEqual(log, ['site', 'started', 'edge']);
+  finish();
+  await clippy;
+  assert.equal(log.at(-1), 'clippy');
 });

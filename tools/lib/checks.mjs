@@ -4,7 +4,7 @@
 import { provisionLints } from '../provision/rust.mjs';
 import { filesUnder } from './files.mjs';
 import { wasmTarget } from './paths.mjs';
-import { status, tool } from './process.mjs';
+import { precompile, status, tool } from './process.mjs';
 import { writeScenarioTypes } from './scenario-types.mjs';
 
 const DENY = ['--', '-D', 'warnings'];
@@ -26,6 +26,11 @@ export async function clippy() {
   await provisionLints();
   const host = await status('cargo', ['clippy', ...HOST, ...DENY]);
   return (await status('cargo', ['clippy', ...WASM, ...DENY])) || host;
+}
+
+export async function precompileClippy() {
+  await provisionLints();
+  for (const targets of [HOST, WASM]) await precompile(['clippy', ...targets, ...DENY]);
 }
 
 /** @returns {Promise<number>} The exit status of rustdoc, with warnings as errors. */

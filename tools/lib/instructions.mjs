@@ -5,8 +5,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { skip } from './parts.mjs';
 import { inRoot } from './paths.mjs';
-import { capture, must, which } from './process.mjs';
-import { program } from './target.mjs';
+import { capture, which } from './process.mjs';
+import { buildProgram, program } from './target.mjs';
 import { Trouble } from './trouble.mjs';
 
 const FIGURES = 'tests/bench/instructions.json';
@@ -20,12 +20,6 @@ const WORKLOADS = [
   { workload: 'w2', nodes: 50 },
 ];
 
-/** Builds the release program, if valgrind is there to count its instructions. */
-export async function buildForCounting() {
-  if (!which('valgrind')) return;
-  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
-}
-
 /** A part of the tests: prints a line for each workload, and answers with an exit status. */
 export async function instructions(args) {
   const other = args.find((arg) => arg !== '--update');
@@ -36,7 +30,7 @@ export async function instructions(args) {
     skip('valgrind, which counts the instructions, was not found');
     return 0;
   }
-  await buildForCounting();
+  await buildProgram();
   const counted = Object.fromEntries(
     WORKLOADS.map(({ workload, nodes }) => [`${workload}-${nodes}`, count(workload, nodes)]),
   );

@@ -15,6 +15,7 @@ const windows = process.platform === 'win32';
 
 /** So nice is what works while somebody uses something else. */
 const BEHIND = 10;
+const LOWEST_PRIORITY = 19;
 
 /**
  * Returns the program and arguments to spawn. On Windows `npm` is a batch file, which only a shell
@@ -42,6 +43,20 @@ export function status(command, args, { env = {}, cwd = root, isBehind = false }
     if (isBehind && child.pid) setPriority(child.pid, BEHIND);
     child.on('error', reject);
     child.on('close', (code, signal) => resolve(signal ? 1 : (code ?? 1)));
+  });
+}
+
+/**
+ * Runs cargo silently at the lowest priority, to fill its cache. A failure is left for the command
+ * that needs the result to report.
+ * @param {string[]} args
+ * @returns {Promise<void>}
+ */
+export function precompile(args) {
+  return new Promise((resolve) => {
+    const child = spawn('cargo', args, { cwd: root, stdio: 'ignore' });
+    if (child.pid) setPriority(child.pid, LOWEST_PRIORITY);
+    child.on('error', () => resolve()).on('close', () => resolve());
   });
 }
 

@@ -1,7 +1,7 @@
 // Where cargo builds.
 
 import { exe } from './paths.mjs';
-import { capture } from './process.mjs';
+import { capture, must, precompile } from './process.mjs';
 
 export function cargoMetadata() {
   const { out } = capture('cargo', ['metadata', '--format-version', '1', '--no-deps', '--offline']);
@@ -16,3 +16,11 @@ export function targetFolder() {
 export function program() {
   return `${targetFolder()}/release/dynamo-playground${exe}`;
 }
+
+/** @returns {Promise<string>} The path of the command line, which is built if it is stale. */
+export async function buildProgram() {
+  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
+  return program();
+}
+
+export const precompileProgram = () => precompile(['build', '--release']);

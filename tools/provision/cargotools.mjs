@@ -39,6 +39,7 @@ export async function provisionCargoTool(name) {
   const args = ['install', name, '--version', version, '--locked', '--root', root];
   await must('cargo', args, `${name} ${version} could not be installed (cargo install).`, {
     env: { ...FAST, CARGO_TARGET_DIR: `${cargoTools}/build` },
+    isBehind: true,
   });
   return `${root}/bin/${name}${exe}`;
 }

@@ -9,8 +9,8 @@ import { parseArgs } from 'node:util';
 import { readFlags } from '../lib/flags.mjs';
 import { ensurePage } from '../lib/page.mjs';
 import { pkg, wasmFile } from '../lib/paths.mjs';
-import { capture, must } from '../lib/process.mjs';
-import { program } from '../lib/target.mjs';
+import { capture } from '../lib/process.mjs';
+import { buildProgram, program } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
@@ -40,7 +40,7 @@ export default async function bench(args) {
   if (args[0] === 'history') return history(args.slice(1));
   const { json, runs } = options(args);
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
+  await buildProgram();
   await ensureWasm({ optimised: true });
   const native = measuredNatively(runs);
   const rows = [];
@@ -158,7 +158,7 @@ async function search(args) {
   if (other) throw new Trouble(`bench search: found ${other}, allowed --json`, 2);
   if (process.platform !== 'linux') throw new Trouble('bench search needs the /proc of Linux', 2);
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The command line does not build; see above.');
+  await buildProgram();
   await ensureWasm({ optimised: true });
   const { complaints, measureSearch, tableOf } = await import('../../tests/bench/search.mjs');
   const measured = await measureSearch(program());
@@ -172,7 +172,7 @@ async function growth(args) {
   const other = args.find((arg) => arg !== '--yes');
   if (other) throw new Trouble(`bench growth: found ${other}, allowed no arguments`, 2);
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
+  await buildProgram();
   const { measureGrowth, tableOf } = await import('../../tests/bench/growth.mjs');
   console.log(tableOf(measureGrowth(program())));
   return 0;
@@ -182,7 +182,7 @@ async function growth(args) {
 async function peers(args) {
   const { json, runs } = options(args.filter((arg) => arg !== '--yes'));
   await provisionBuild();
-  await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
+  await buildProgram();
   const { complaints, measurePeers, tableOf } = await import('../../tests/bench/peers.mjs');
   const measured = await measurePeers(runs);
   console.log(json ? JSON.stringify(measured) : tableOf(measured));

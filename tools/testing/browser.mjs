@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { skip } from '../lib/parts.mjs';
 import { tool, which } from '../lib/process.mjs';
+import { buildProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs';
 
@@ -18,6 +19,8 @@ export async function e2e(args, tier) {
     FIREFOX_PATH: tier === 'quick' ? '' : await firefox(),
     E2E_PORT: String(await freePort()),
     E2E_TIER: tier,
+    // A selection of tests seldom needs the command line, and then runs it through cargo.
+    E2E_PROGRAM: tier === 'quick' || args.length > 0 ? '' : await buildProgram(),
   };
   const config = ['--config', 'tests/e2e/playwright.config.ts'];
   return tool('playwright', ['test', ...config, ...args], { env });

@@ -11,7 +11,8 @@ import { provisionBuild, provisionCargo } from '../provision/all.mjs';
  * @property {boolean} [quick] Whether it has tests in the quick tier.
  * @property {string} [rest] Describes what it has in the other tier.
  * @property {boolean} [isRustOnly] Whether it runs without npm packages.
- * @property {(args: string[], tier: Tier) => Promise<unknown>} [build] Compiles what it needs.
+ * @property {() => Promise<unknown>} [site] Builds the site, for a part that tests it.
+ * @property {() => Promise<unknown>} [precompile] Fills cargo's cache, so that `run` is quick.
  * @property {(args: string[], tier: Tier) => Promise<number> | number} run Returns an exit status.
  */
 /** @typedef {{ tier: Tier, suites: [string, Suite][], args: string[] }} Plan */
@@ -50,42 +51,50 @@ export function plan(given, known) {
 }
 
 /**
- * Returns the steps for `runParts`. All builds start together. The release modules take longest and
- * use one core, so the parts that need only Rust run meanwhile. The others, which start real nodes
- * and browsers, have the machine to themselves.
+ * Returns the steps for `runParts`. Parts run one at a time, and compilers use the idle processor
+ * time: the site builds during the parts that precede its first use, and the parts after that
+ * precompile while the site and the real rings are tested.
  * @param {Plan} chosen
+ * @param {() => Promise<void>} provision
  */
-export function stepsOf({ tier, suites, args }) {
-  const isRustOnly = suites.every(([, suite]) => suite.isRustOnly);
-  const firstLate = suites.findIndex(([, suite]) => suite.build && !suite.isRustOnly);
-  const early = firstLate < 0 ? suites : suites.slice(0, firstLate);
-  /** @type {Map<Suite['build'], Promise<unknown>>} */
-  const started = new Map();
-  /** @param {Plan['suites']} some */
-  const buildsOf = (some) => async () => {
-    for (const [, { build }] of suites) {
-      if (!build || started.has(build)) continue;
-      const result = build(args, tier);
-      // The step that waits for it reports its failure.
-      result.catch(() => {});
-      started.set(build, result);
-    }
-    const results = await Promise.allSettled(some.map(([, { build }]) => started.get(build)));
-    const failure = results.find((result) => result.status === 'rejected');
-    if (!failure) return;
-    await Promise.allSettled(started.values());
-    throw failure.reason;
+export function stepsOf({ tier, suites, args }, provision = provisionFor(suites)) {
+  /** @type {Map<Suite, Promise<unknown> | undefined>} */
+  const precompiling = new Map();
+  /** @param {[string, Suite]} part */
+  const step = ([name, suite]) => [
+    name,
+    async () => {
+      await precompiling.get(suite);
+      return suite.run(args, tier);
+    },
+  ];
+  const first = suites.findIndex(([, suite]) => suite.site);
+  if (first < 0) return [['provision', provision, { needed: true }], ...suites.map(step)];
+
+  /** @type {Promise<unknown> | undefined} */
+  let site;
+  const startSite = async () => {
+    await provision();
+    site = suites[first][1].site?.();
+    // The step that waits for it reports its failure.
+    site?.catch(() => {});
   };
-  /** @type {(name: string, some: Plan['suites']) => unknown[][]} */
-  const stage = (name, some) => [
-    ...(some.some(([, { build }]) => build) ? [[name, buildsOf(some), { needed: true }]] : []),
-    ...some.map(([part, suite]) => [part, () => suite.run(args, tier)]),
-  ];
+  const finishSite = async () => {
+    await site;
+    if (tier === 'quick') return;
+    for (const [, suite] of suites.slice(first)) precompiling.set(suite, suite.precompile?.());
+  };
   return [
-    ['provision', isRustOnly ? provisionCargo : provisionBuild, { needed: true }],
-    ...stage('build', early),
-    ...stage('build the site', suites.slice(early.length)),
+    ['provision', startSite, { needed: true }],
+    ...suites.slice(0, first).map(step),
+    ['build the site', finishSite, { needed: true }],
+    ...suites.slice(first).map(step),
   ];
+}
+
+/** @param {Plan['suites']} suites */
+function provisionFor(suites) {
+  return suites.every(([, suite]) => suite.isRustOnly) ? provisionCargo : provisionBuild;
 }
 
 /**

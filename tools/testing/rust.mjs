@@ -1,7 +1,7 @@
 // @ts-check
 // The native Rust tests.
 
-import { must, status } from '../lib/process.mjs';
+import { precompile, status } from '../lib/process.mjs';
 import { cargoMetadata } from '../lib/target.mjs';
 import { inTier } from './plan.mjs';
 
@@ -12,43 +12,50 @@ const TEST = ['test', '--features', 'saboteurs'];
 /** Test programs outside the quick tier. A new program is in it. */
 const SLOW = ['conformance', 'lessons', 'properties', 'released', 'saboteurs', 'simulation'];
 
+/**
+ * The unit tests are a second compilation of the whole crate. They are short, so without
+ * optimisation they compile and run in half the time.
+ */
+const UNITS = ['--lib', '--config=profile.test.opt-level=0'];
+
 const SWARM_SECONDS = 150;
 /** Longer runs are cut short: a ring overloaded by one hot key would take many minutes. */
 const SWARM_EVENTS = 200_000;
 
 /**
- * Returns cargo's options that select the targets of a tier.
+ * Returns the options of each `cargo test` command of a tier.
  * @param {Tier} tier
- * @returns {string[]}
+ * @returns {string[][]}
  */
-function targets(tier) {
-  if (tier === 'all') return [];
+function commands(tier) {
   const crate = cargoMetadata().packages.find(({ name }) => name === 'dynamo-playground');
   const names = crate.targets.filter(({ kind }) => kind.includes('test')).map(({ name }) => name);
-  const tests = inTier(tier, names, (name) => !SLOW.includes(name));
-  const others = tier === 'quick' ? ['--lib', '--bins'] : ['--examples'];
-  return [...others, ...tests.map((name) => `--test=${name}`)];
+  const tests = inTier(tier, names, (name) => !SLOW.includes(name)).map((name) => `--test=${name}`);
+  const others = inTier(tier, ['--bins', '--examples'], (option) => option === '--bins');
+  // `--doc` combines with no other target.
+  const separate = inTier(tier, [UNITS, ['--doc']], (options) => options === UNITS);
+  return [[...others, ...tests], ...separate];
 }
 
 /**
- * @param {string[]} args
- * @param {Tier} tier
- */
-export async function buildRustTests(args, tier) {
-  // Arguments may select fewer targets.
-  if (args.length > 0) return;
-  await must('cargo', [...TEST, '--no-run', ...targets(tier)], 'The Rust tests failed to build.');
-}
-
-/**
- * @param {string[]} args
+ * @param {string[]} args They may select targets, so they replace those of the tier.
  * @param {Tier} tier
  */
 export async function rust(args, tier) {
-  const failed = await status('cargo', [...TEST, '--no-fail-fast', ...targets(tier), ...args]);
-  // Cargo omits doctests when targets are selected, and `--doc` combines with no other target.
-  const doctests = tier === 'rest' ? await status('cargo', [...TEST, '--doc']) : 0;
-  return failed || doctests;
+  let failed = 0;
+  for (const options of args.length > 0 ? [args] : commands(tier)) {
+    // The release modules may be compiling, on one core, and every later part waits for them.
+    const line = [...TEST, '--no-fail-fast', ...options];
+    failed = (await status('cargo', line, { isBehind: true })) || failed;
+  }
+  return failed;
+}
+
+/** @returns {string[]} */
+function referenceCommand() {
+  const target = `${cargoMetadata().target_directory}/reference`;
+  const crate = ['--manifest-path', 'tests/rust/reference/Cargo.toml', '--target-dir', target];
+  return ['test', '--locked', ...crate];
 }
 
 /**
@@ -56,17 +63,17 @@ export async function rust(args, tier) {
  * @param {string[]} args
  */
 export function reference(args) {
-  const target = `${cargoMetadata().target_directory}/reference`;
-  const crate = ['--manifest-path', 'tests/rust/reference/Cargo.toml', '--target-dir', target];
-  return status('cargo', ['test', '--locked', ...crate, ...args]);
+  return status('cargo', [...referenceCommand(), ...args]);
 }
+
+export const precompileReference = () => precompile([...referenceCommand(), '--no-run']);
 
 /**
  * Runs only the tests that plant a fault and check that it is caught.
  * @param {string[]} args
  */
 export async function saboteurs(args) {
-  const units = await status('cargo', [...TEST, '--lib', 'planted']);
+  const units = await status('cargo', [...TEST, ...UNITS, 'planted']);
   return units || status('cargo', [...TEST, '--test', 'saboteurs', ...args]);
 }
 

@@ -1,20 +1,21 @@
 // @ts-check
 // The parts of `npm test`, in the order in which they run, and the tier of each.
 
-import { clippy, lint, rustdoc, typecheck } from '../lib/checks.mjs';
+import { clippy, lint, precompileClippy, rustdoc, typecheck } from '../lib/checks.mjs';
 import { engines } from '../lib/engines.mjs';
 import { filesUnder } from '../lib/files.mjs';
-import { buildForCounting, instructions } from '../lib/instructions.mjs';
+import { instructions } from '../lib/instructions.mjs';
 import { ensurePage } from '../lib/page.mjs';
-import { status, tool } from '../lib/process.mjs';
+import { wasmTarget } from '../lib/paths.mjs';
+import { precompile, status, tool } from '../lib/process.mjs';
 import { reportSizes } from '../lib/sizes.mjs';
+import { precompileProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { wasmPack } from '../lib/wasmpack.mjs';
 import { demandCargoTool } from '../provision/cargotools.mjs';
-import { provisionRunner } from '../provision/runner.mjs';
 import { e2e } from './browser.mjs';
 import { inTier } from './plan.mjs';
-import { buildRustTests, reference, rust, saboteurs, swarm } from './rust.mjs';
+import { precompileReference, reference, rust, saboteurs, swarm } from './rust.mjs';
 
 /** @typedef {import('./plan.mjs').Tier} Tier */
 
@@ -29,38 +30,43 @@ export const SUITES = {
     quick: true,
     rest: 'conformance, properties, lessons, long simulations, planted faults, doctests',
     isRustOnly: true,
-    build: buildRustTests,
     run: rust,
   },
-  clippy: { rest: 'Rust lints, native and wasm', isRustOnly: true, run: clippy },
+  wasm: { quick: true, site: ensurePage, run: (args) => nodeTests(testsIn('wasm'), args) },
+  www: { quick: true, rest: 'practice questions, the lesson runner', site: ensurePage, run: www },
+  sizes: { rest: 'size caps of the site', site: ensurePage, run: reportSizes },
+  package: {
+    rest: 'the npm package, installed and used',
+    site: ensurePage,
+    run: (args) => nodeTests(testsIn('package'), args),
+  },
+  edge: { quick: true, rest: 'faults under load, workerd, Deno', site: ensurePage, run: edge },
+  clippy: {
+    rest: 'Rust lints, native and wasm',
+    isRustOnly: true,
+    precompile: precompileClippy,
+    run: clippy,
+  },
   reference: {
     rest: 'the linearizability checker against Porcupine',
     isRustOnly: true,
+    precompile: precompileReference,
     run: reference,
   },
   rustdoc: { rest: 'warnings in the Rust documentation', isRustOnly: true, run: rustdoc },
-  instructions: {
-    rest: 'instruction counts under valgrind',
-    isRustOnly: true,
-    build: buildForCounting,
-    run: instructions,
-  },
   engines: {
     rest: 'the Rust unit tests as wasm in Node and three browsers',
     isRustOnly: true,
-    build: provisionRunner,
+    precompile: precompileEngines,
     run: inEngines,
   },
-  wasm: { quick: true, build: ensurePage, run: (args) => nodeTests(testsIn('wasm'), args) },
-  www: { quick: true, build: ensurePage, run: www },
-  sizes: { rest: 'size caps of the site', build: ensurePage, run: reportSizes },
-  package: {
-    rest: 'the npm package, installed and used',
-    build: ensurePage,
-    run: (args) => nodeTests(testsIn('package'), args),
+  instructions: {
+    rest: 'instruction counts under valgrind',
+    isRustOnly: true,
+    precompile: precompileProgram,
+    run: instructions,
   },
-  edge: { quick: true, rest: 'faults under load, workerd, Deno', build: ensurePage, run: edge },
-  e2e: { quick: true, rest: 'most browser tests, and Firefox', build: ensurePage, run: e2e },
+  e2e: { quick: true, rest: 'most browser tests, and Firefox', site: ensurePage, run: e2e },
   // Only by name: these repeat tests of other parts, or use random seeds.
   saboteurs: { isRustOnly: true, run: saboteurs },
   swarm: { isRustOnly: true, run: swarm },
@@ -78,10 +84,22 @@ async function inEngines(args) {
   return (await engines(['--only=webkit'])) || failed;
 }
 
-/** @param {string[]} args */
-async function www(args) {
-  const types = await typecheck();
-  return (await tool('vitest', ['run', '--config', 'www/vite.config.ts', ...args])) || types;
+async function precompileEngines() {
+  await precompile(['build', '-p', 'runner']);
+  if (!process.env.CI) return precompile(['test', '--no-run', '--lib', '--target', wasmTarget]);
+  await precompile(['build', '--tests', '--target', wasmTarget]);
+  for (const name of ['geckodriver', 'wasm-pack']) await demandCargoTool(name).catch(() => {});
+}
+
+/**
+ * @param {string[]} args
+ * @param {Tier} tier
+ */
+async function www(args, tier) {
+  const env = { TEST_TIER: tier };
+  const units = tool('vitest', ['run', '--config', 'www/vite.config.ts', ...args], { env });
+  const statuses = await Promise.all([units, tier === 'rest' ? 0 : typecheck()]);
+  return Math.max(...statuses);
 }
 
 /**

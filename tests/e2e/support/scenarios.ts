@@ -15,10 +15,11 @@ export const SCENARIOS = readdirSync(FOLDER).map((file) => ({
 
 /** Runs a command of the native program on a scenario. A failed expectation is a result too. */
 export function commandLine(command: string, scenario: object, ...flags: string[]) {
-  const args = ['run', '--quiet', '--', command, '-', '--json', ...flags];
+  const program = process.env.E2E_PROGRAM;
+  const args = [...(program ? [] : ['run', '--quiet', '--']), command, '-', '--json', ...flags];
   const options = { cwd: fileURLToPath(new URL('../../..', import.meta.url)), maxBuffer: 2 ** 28 };
   return new Promise<Json>((resolve, reject) => {
-    const child = execFile('cargo', args, options, (error, stdout) =>
+    const child = execFile(program || 'cargo', args, options, (error, stdout) =>
       stdout ? resolve(JSON.parse(stdout)) : reject(error),
     );
     child.stdin?.end(JSON.stringify(scenario));
