@@ -59,7 +59,7 @@ function referenceCommand() {
 }
 
 /**
- * Compares the linearizability checker with an independent one.
+ * Compares the linearizability checker with Porcupine, and the crate's API with its listing.
  * @param {string[]} args
  */
 export function reference(args) {

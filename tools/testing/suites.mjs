@@ -48,7 +48,7 @@ export const SUITES = {
     run: clippy,
   },
   reference: {
-    rest: 'the linearizability checker against Porcupine',
+    rest: 'the linearizability checker against Porcupine; public signatures',
     isRustOnly: true,
     precompile: precompileReference,
     run: reference,
