@@ -25,6 +25,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'run-a-real-ring': 'contents.html#run-a-real-ring',
     develop: 'contents.html#develop',
   },
+  'layouts.html': { code: 'architecture.html#the-page' },
   'package.html': { 'the-command': 'command-line.html#commands' },
   'rust.html': { 'the-native-command': 'command-line.html#the-rust-crate' },
   'storage.html': { storage: 'protocol.html#the-durability-rule' },
