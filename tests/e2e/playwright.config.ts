@@ -24,31 +24,24 @@ const quiet = [
 ];
 
 /**
- * What rests on the browser itself: workers, storage, sockets between tabs, history, files, keys,
- * layout. The rest is the same document in each, and `E2E_FIREFOX=all` plays it there as well. BiDi
- * emulates neither touch nor media, and axe takes a minute for each width there.
+ * Firefox repeats a test file for each feature in which browsers differ. `E2E_FIREFOX=all` runs
+ * nearly all files there; BiDi emulates neither touch nor media, and axe is too slow.
  */
-const RESTING_ON_IT = [
-  ...[
-    'adapt',
-    'branches',
-    'class',
-    'embed',
-    'export',
-    'face',
-    'first',
-    'fit',
-    'golden',
-    'keyboard',
-    'lab',
-    'live',
-  ],
-  ...['offline', 'own', 'present', 'share', 'single', 'tabs', 'tabs-identity', 'tabs-kept'],
-];
+const BY_BROWSER_FEATURE = {
+  webAssembly: ['golden'],
+  workers: ['adapt', 'lab', 'live'],
+  storageAndLocks: ['tabs-kept', 'tabs-identity', 'offline'],
+  historyAndLinks: ['branches', 'share'],
+  files: ['own', 'export', 'single'],
+  framesAndWindows: ['embed', 'present'],
+  inputAndLayout: ['keyboard', 'fit'],
+};
 const IN_FIREFOX =
   process.env.E2E_FIREFOX === 'all'
     ? /(?<!axe|-lessons|touch)\.spec\.ts$/
-    : RESTING_ON_IT.map((name) => `**/${name}.spec.ts`);
+    : Object.values(BY_BROWSER_FEATURE)
+        .flat()
+        .map((name) => `**/${name}.spec.ts`);
 
 /** The quick tier runs these files in Chromium. */
 const QUICK = ['golden', 'story', 'keyboard', 'inspect', 'tabs-kept', 'released-links'].map(

@@ -42,7 +42,7 @@ function stepsFor(tier, suitesWith) {
   return { log, steps: Object.fromEntries(steps) };
 }
 
-test('the site builds once, during the Rust tests, and its failure is reported after them', async () => {
+test('the site builds once, during the Rust tests, and its failure follows them', async () => {
   const { log, steps } = stepsFor('quick', (note) => {
     const site = () => note('site')().then(() => Promise.reject(new Error('no site')));
     const www = { quick: true, site };

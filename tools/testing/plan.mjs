@@ -81,7 +81,8 @@ export function stepsOf({ tier, suites, args }, provision = provisionFor(suites)
   };
   const finishSite = async () => {
     await site;
-    if (tier === 'quick') return;
+    // The quick tier has nothing left to compile, and a part with arguments may need less.
+    if (tier === 'quick' || args.length > 0) return;
     for (const [, suite] of suites.slice(first)) precompiling.set(suite, suite.precompile?.());
   };
   return [

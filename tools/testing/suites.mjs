@@ -41,6 +41,13 @@ export const SUITES = {
     run: (args) => nodeTests(testsIn('package'), args),
   },
   edge: { quick: true, rest: 'faults under load, workerd, Deno', site: ensurePage, run: edge },
+  e2e: {
+    quick: true,
+    rest: 'most browser tests, and Firefox',
+    site: ensurePage,
+    precompile: precompileProgram,
+    run: e2e,
+  },
   clippy: {
     rest: 'Rust lints, native and wasm',
     isRustOnly: true,
@@ -63,10 +70,8 @@ export const SUITES = {
   instructions: {
     rest: 'instruction counts under valgrind',
     isRustOnly: true,
-    precompile: precompileProgram,
     run: instructions,
   },
-  e2e: { quick: true, rest: 'most browser tests, and Firefox', site: ensurePage, run: e2e },
   // Only by name: these repeat tests of other parts, or use random seeds.
   saboteurs: { isRustOnly: true, run: saboteurs },
   swarm: { isRustOnly: true, run: swarm },

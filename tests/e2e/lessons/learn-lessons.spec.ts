@@ -1,6 +1,6 @@
 /**
- * Every lesson from its first step to its last, by keyboard and pointer in turns. Its labels must be
- * legible on a projector and on a phone.
+ * Every lesson from its first step to its last, by keyboard and pointer in turns. Its labels must
+ * be legible on a projector and on a phone.
  */
 
 import { expect, test } from '@playwright/test';
