@@ -42,10 +42,9 @@ export default async function bench(args) {
   await provisionBuild();
   await buildProgram();
   await ensureWasm({ optimised: true });
-  const native = measuredNatively(runs);
+  const { native, ...modules } = await measureInTurn(runs);
   const rows = [];
-  for (const module of ['dynamo_swarm', 'dynamo_playground']) {
-    const wasm = await measuredAsWasm({ name: module }, runs);
+  for (const [module, wasm] of Object.entries(modules)) {
     for (const { name, what, sizes } of WORKLOADS) {
       for (const [at, nodes] of sizes.entries()) {
         const [one, other] = [native[name][at], wasm[name][at]];
@@ -207,36 +206,62 @@ function options(args) {
 
 const ratio = (one, other) => one.ns_per_message / other.ns_per_message;
 
-function measuredNatively(runs) {
-  const { ok, out, err } = capture(program(), ['bench', '--json', '--runs', `${runs}`]);
+/**
+ * Returns the fastest results of the native program and of each module. They take turns, because
+ * the speed of a virtual machine can change by half within seconds.
+ * @param {number} rounds
+ */
+async function measureInTurn(rounds) {
+  const best = {};
+  for (let round = 0; round < rounds; round++) {
+    const results = { native: measuredNatively() };
+    for (const name of ['dynamo_swarm', 'dynamo_playground']) {
+      results[name] = await measuredAsWasm({ name }, round === 0 ? WARM_UP_MS : 0);
+    }
+    for (const [engine, workloads] of Object.entries(results)) {
+      best[engine] ??= workloads;
+      for (const { name } of WORKLOADS) {
+        best[engine][name] = best[engine][name].map((old, at) => faster(old, workloads[name][at]));
+      }
+    }
+  }
+  return best;
+}
+
+/** Keeps the first round's memory, because a module's memory never shrinks. */
+function faster(old, next) {
+  return ratio(next, old) < 1 ? { ...next, memory_mib: old.memory_mib } : old;
+}
+
+function measuredNatively() {
+  const { ok, out, err } = capture(program(), ['bench', '--json', '--runs', '1']);
   if (!ok) throw new Trouble(`bench failed natively: ${err}`);
   return JSON.parse(out);
 }
 
-async function measuredAsWasm(module, runs) {
+async function measuredAsWasm(module, warmUpMs) {
   const face = await import(pathToFileURL(`${pkg}/${module.name}.js`).href);
   const { memory } = face.initSync({ module: readFileSync(wasmFile(module)) });
   const measured = {};
   for (const { name, sizes } of WORKLOADS) {
-    measured[name] = sizes.map((nodes) => fastest(face.Bench, memory, name, nodes, runs));
+    measured[name] = sizes.map((nodes) => measure(face.Bench, memory, name, nodes, warmUpMs));
   }
   return measured;
 }
 
-/** The fastest of several runs, after those that warm up. */
-function fastest(Bench, memory, workload, nodes, runs) {
-  const isWarmAt = performance.now() + WARM_UP_MS;
+/** Measures one run, after at least one that warms up. */
+function measure(Bench, memory, workload, nodes, warmUpMs) {
+  const isWarmAt = performance.now() + warmUpMs;
   do play(Bench, workload, nodes);
   while (performance.now() < isWarmAt);
-  const plays = Array.from({ length: runs }, () => play(Bench, workload, nodes));
-  const best = plays.reduce((one, other) => (other.took < one.took ? other : one));
+  const run = play(Bench, workload, nodes);
   return {
     nodes,
-    digest: best.digest,
-    messages: best.messages,
-    ns_per_message: (best.took * 1e6) / best.messages,
-    ops_per_second: (best.operations * 1e3) / best.took,
-    virtual_per_real: Bench.lastsMs(workload) / best.took,
+    digest: run.digest,
+    messages: run.messages,
+    ns_per_message: (run.took * 1e6) / run.messages,
+    ops_per_second: (run.operations * 1e3) / run.took,
+    virtual_per_real: Bench.lastsMs(workload) / run.took,
     // Memory of a module never shrinks, so a smaller workload may show what a larger one took.
     memory_mib: memory.buffer.byteLength / 2 ** 20,
   };
