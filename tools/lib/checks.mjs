@@ -29,7 +29,6 @@ export async function clippy() {
 }
 
 export async function precompileClippy() {
-  await provisionLints();
   for (const targets of [HOST, WASM]) await precompile(['clippy', ...targets, ...DENY]);
 }
 
