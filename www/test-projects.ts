@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
 
 const FOLDERS = ['src', 'server', 'shared', 'api', 'site'];
-/** They play a thousand seeds or every lesson, so they are in the `rest` tier of `npm test`. */
+/** These files run a thousand seeds or every lesson, so they are in the `rest` tier. */
 const SLOW = [
   'shared/practice/kinds.test.ts',
   'src/state/lesson-runner.test.ts',

@@ -24,7 +24,7 @@ const quiet = [
 ];
 
 /**
- * Firefox repeats a test file for each feature in which browsers differ. `E2E_FIREFOX=all` runs
+ * Firefox repeats these test files, for features in which browsers differ. `E2E_FIREFOX=all` runs
  * nearly all files there; BiDi emulates neither touch nor media, and axe is too slow.
  */
 const BY_BROWSER_FEATURE = {

@@ -38,14 +38,14 @@ function commands(tier) {
 }
 
 /**
- * @param {string[]} args They may select targets, so they replace those of the tier.
+ * @param {string[]} args Without a tier, they alone select the targets.
  * @param {Tier} tier
  */
 export async function rust(args, tier) {
   let failed = 0;
-  for (const options of args.length > 0 ? [args] : commands(tier)) {
+  for (const options of tier === 'all' && args.length > 0 ? [[]] : commands(tier)) {
     // The release modules may be compiling, on one core, and every later part waits for them.
-    const line = [...TEST, '--no-fail-fast', ...options];
+    const line = [...TEST, '--no-fail-fast', ...options, ...args];
     failed = (await status('cargo', line, { isBehind: true })) || failed;
   }
   return failed;
