@@ -78,6 +78,8 @@ export async function startWorkerd({ script, port = 0, folder, bindings, site })
   const runtime = new Miniflare({
     host: '127.0.0.1',
     port,
+    // By default, Miniflare downloads sample request metadata from Cloudflare.
+    cf: false,
     modulesRoot: root,
     modules: [
       { type: 'ESModule', path: inRoot('worker.mjs'), contents: readFileSync(script) },
