@@ -3,27 +3,20 @@
  * a file can be flushed, and timers keep time while the page is hidden.
  */
 
-import init, { Peer } from '../../../pkg/dynamo_peer.js';
-import { type Journal as HostJournal, PeerHost } from '../../../shared/host/peerhost';
-import type { FaultState } from '../../../shared/observer/faults';
-import type { PeerClass, PeerOptions } from '../../../shared/peer';
+import init from '../../../pkg/dynamo_peer.js';
+import type { Journal as HostJournal } from '../../../shared/host/peerhost';
 import type { RingLink } from '../link';
 import { trapText, unstartedText } from '../trap';
-import { Channels } from './channels';
 import { claimJournal } from './claim';
 import { type Journal, type Journals, journals } from './journal';
 import { locksFor } from './locks';
 import type { Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
 import { inWords } from './refused';
-import { dial } from './socket';
-
-/** A journal may be twice as long, and is read whole into the memory of a tab. */
-const KEPT_MIB_MAX = 128;
+import { startNode, type WorkerNode } from './worker-node';
 
 const send = (message: WorkerMessage): void => self.postMessage(message);
 
-let host: PeerHost | null = null;
-let peer: Peer | null = null;
+let node: WorkerNode | null = null;
 let panic = '';
 
 // The panic hook writes to the console. The page shows its message too.
@@ -34,53 +27,25 @@ console.error = (...args: unknown[]) => {
 };
 
 function fail(reason: string): void {
-  void host?.stop().catch(() => undefined);
+  void node?.host.stop().catch(() => undefined);
   send({ event: 'fatal', reason });
 }
 
 async function start(options: WorkerCalls['start']['in']): Promise<Started> {
-  const { link, name, founds, founders = [], seed, config, faults } = options;
-  const { ring, secret, via } = link;
+  const { link, name } = options;
   const [locks, store] = [locksFor(link), await journals(link.without)];
   const loaded = init({ module_or_path: options.module }).catch((error: unknown) => {
     throw new Error(unstartedText(error));
   });
-  const [claim] = await Promise.all([claimJournal(ring, name, locks), loaded]);
+  const [claim] = await Promise.all([claimJournal(link.ring, name, locks), loaded]);
   void claim.lost.then(fail);
-  const own: PeerOptions = {
-    ring,
-    secret,
-    name,
-    config,
-    found: founds,
-    kept_mib_max: KEPT_MIB_MAX,
-  };
-  host = await PeerHost.start({
-    ...{ ring, secret, name, seed, faults, runtime: 'worker', allowsFaults: false, rejoins: true },
-    make: (journal) => {
-      peer = Peer.withFounders(JSON.stringify(own), journal, founders);
-      return peer as unknown as InstanceType<PeerClass>;
-    },
-    packets: Peer,
-    journal: hostJournal(store, ring, name),
-    connect: dial,
-    targets: via ? [{ name: via, address: via }] : [],
-    // The page does the killing and erasing, once it has heard of the fault.
-    faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
+  node = await startNode(options, {
+    journal: hostJournal(store, link.ring, name),
     defer: nextTask(),
     onTrap: (error) => fail(trapText(error as Error, panic)),
-    log: (line) => send({ event: 'log', line }),
+    send,
   });
-  new Channels(link, 'node', host.links);
-  return { id: host.id, storage: store.kind, lock: locks.kind };
-}
-
-let faultTimer: ReturnType<typeof setTimeout> | undefined;
-
-/** Waits until the fault is fully applied and acknowledged, because the page may then terminate. */
-function reportFaults(state: FaultState): void {
-  clearTimeout(faultTimer);
-  faultTimer = setTimeout(() => send({ event: 'faults', state }));
+  return { id: node.host.id, storage: store.kind, lock: locks.kind };
 }
 
 /** Returns a scheduler without the minimum delay of nested timers. */
@@ -133,7 +98,7 @@ const HANDLERS: {
   [K in keyof WorkerCalls]: (args: WorkerCalls[K]['in']) => Promise<WorkerCalls[K]['out']>;
 } = {
   start,
-  state: async () => (host?.isRunning() && peer ? peer.state() : null),
+  state: async () => node?.state() ?? null,
   async list({ ring, without }) {
     const [store, usual] = await Promise.all([journals(without), journals([])]);
     const hasOtherStore = usual.kind !== store.kind && (await usual.nodes(ring)).length > 0;

@@ -1,0 +1,69 @@
+/** The node inside a worker: its host, its links, and what it tells its supervisor. */
+
+import { Peer } from '../../../pkg/dynamo_peer.js';
+import { type HostOptions, PeerHost } from '../../../shared/host/peerhost';
+import type { FaultState } from '../../../shared/observer/faults';
+import type { PeerClass, PeerOptions } from '../../../shared/peer';
+import type { PeerState } from '../types';
+import { Channels } from './channels';
+import type { NodeOptions, WorkerEvent } from './messages';
+import { dial } from './socket';
+
+/** A journal may be twice as long, and is read whole into the memory of a tab. */
+const KEPT_MIB_MAX = 128;
+
+/** What the worker provides to its node. */
+export interface WorkerScope extends Pick<HostOptions, 'journal' | 'defer' | 'onTrap'> {
+  send(event: WorkerEvent): void;
+}
+
+export interface WorkerNode {
+  host: PeerHost;
+  /** Returns everything that the node stores, or null while it is not running. */
+  state(): PeerState | null;
+}
+
+/** The wasm module must have been initialised. */
+export async function startNode(options: NodeOptions, scope: WorkerScope): Promise<WorkerNode> {
+  const { link, name, founds, founders = [], seed, config, faults } = options;
+  const { ring, secret, via } = link;
+  const { send, ...platform } = scope;
+  const own: PeerOptions = {
+    ring,
+    secret,
+    name,
+    config,
+    found: founds,
+    kept_mib_max: KEPT_MIB_MAX,
+  };
+  let peer: Peer | null = null;
+  let faultTimer: ReturnType<typeof setTimeout> | undefined;
+  // Waits until the fault is fully applied and acknowledged, because the page may then terminate.
+  const reportFaults = (state: FaultState): void => {
+    clearTimeout(faultTimer);
+    faultTimer = setTimeout(() => send({ event: 'faults', state }));
+  };
+  const host = await PeerHost.start({
+    ...platform,
+    ring,
+    secret,
+    name,
+    seed,
+    faults,
+    runtime: 'worker',
+    allowsFaults: false,
+    rejoins: true,
+    make: (journal) => {
+      peer = Peer.withFounders(JSON.stringify(own), journal, founders);
+      return peer as unknown as InstanceType<PeerClass>;
+    },
+    packets: Peer,
+    connect: dial,
+    targets: via ? [{ name: via, address: via }] : [],
+    // The page does the killing and erasing, once it has heard of the fault.
+    faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
+    log: (line) => send({ event: 'log', line }),
+  });
+  new Channels(link, 'node', host.links);
+  return { host, state: () => (host.isRunning() && peer ? peer.state() : null) };
+}
