@@ -1,5 +1,6 @@
 //! L1: what a node holds. Values with laws, no messages, no time.
 
+pub(crate) mod balance;
 pub(crate) mod hash_space;
 pub(crate) mod limits;
 pub mod merkle;

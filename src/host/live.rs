@@ -1,6 +1,7 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
+mod membership;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod observer;
 mod operator;
@@ -15,7 +16,7 @@ use crate::base::digest::Digest;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
-use crate::data::view::{View, WEIGHT_ONE};
+use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
 use crate::host::adopt::adopt;
 use crate::host::commit::{Append, Commit, Leaving};
@@ -27,7 +28,7 @@ use crate::host::start::{BadStart, Founding, Start};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView};
 use crate::protocol::message::{
-    Admin, ClientReply, Failure, FailureReason, Input, Newcomer, Notice, Op, Outbox, Recovered,
+    Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Outbox, Recovered,
     Replication, Reply, Write,
 };
 use crate::wire::removal::RemovalMessage;
@@ -58,6 +59,7 @@ pub struct Host {
     actors: ActorNumbers,
     scans: Scans,
     removals: removal::Removals,
+    membership: membership::OwnMembership,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
 }
@@ -156,7 +158,8 @@ impl Host {
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
-        let node = Node::new(me, start.config.clone(), recovered, seed);
+        let mut node = Node::new(me, start.config.clone(), recovered, seed);
+        node.balance_replicas();
         let mut host = Host {
             me,
             ring,
@@ -176,6 +179,7 @@ impl Host {
             actors,
             scans: Scans::new(seed as u32),
             removals: removal::Removals::new(seed as u32),
+            membership: membership::OwnMembership::default(),
             trace: None,
             start,
         };
@@ -260,6 +264,9 @@ impl Host {
                 match wire::decode_body(body) {
                     Ok(message) if header.from != self.me => {
                         self.counts.taken += 1;
+                        if let Message::View { view, .. } = &message {
+                            self.on_surveyed_view(now, header.from, view);
+                        }
                         self.give(now, Input::Receive { from: header.from, message });
                     }
                     _ => self.counts.mangled += 1,
@@ -285,23 +292,12 @@ impl Host {
         request
     }
 
-    /// Asks to be taken into the ring through a node that can be reached, until it is a member.
-    /// A founder that is still alone and stores nothing asks once, and gives up its own ring.
-    pub fn join(&mut self, now: Now, via: NodeId) {
-        if !self.is_member() || self.view().membership().sole_founder().is_some() {
-            let newcomer = self.newcomer();
-            self.give(now, Input::Admin(Admin::JoinThrough { via, newcomer }));
-        }
-    }
-
-    pub fn leave(&mut self, now: Now, node: NodeId) {
-        self.give(now, Input::Admin(Admin::Leave { node }));
-    }
-
     /// The moment that [`Host::next_wakeup`] named has come.
     pub fn wake(&mut self, now: Now) {
         if self.node.is_due(now.monotonic) {
             self.give(now, Input::Wakeup);
+            self.resend_removal_messages(now.monotonic);
+            self.survey_former_members(now);
         }
     }
 
@@ -395,6 +391,7 @@ impl Host {
             self.handle(now, Input::Disk { is_full });
         }
         self.handle(now, input);
+        self.undo_removal(now);
         self.bound_floors(now);
         self.publish_settings(now);
     }
@@ -468,16 +465,6 @@ impl Host {
     /// Which of its node's actors this is, from 1, in the order this host met them.
     pub fn nth_actor(&self, actor: Actor) -> usize {
         self.actors.get(actor)
-    }
-
-    fn newcomer(&self) -> Rc<Newcomer> {
-        Rc::new(Newcomer {
-            node: self.me,
-            weight: WEIGHT_ONE,
-            zone: "".into(),
-            name: self.start.name.as_str().into(),
-            address: self.start.address.as_str().into(),
-        })
     }
 
     /// What all nodes of a ring must agree on, in one number.

@@ -22,6 +22,10 @@ struct Ring {
     removals: Vec<Result<(), RemovalError>>,
     now: Instant,
     rng: Rng,
+    /// The senders and receivers between which all frames are lost.
+    blocked: Vec<(NodeId, NodeId)>,
+    /// The percentage of other frames that are lost.
+    loss: usize,
 }
 
 const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
@@ -40,6 +44,8 @@ impl Ring {
             removals: Vec::new(),
             now: Instant::from_ms_f64(1.0),
             rng: Rng::from_u64(seed),
+            blocked: Vec::new(),
+            loss: 0,
         };
         (0..count).for_each(|at| ring.start(at, Founding::Found, count));
         ring
@@ -89,6 +95,9 @@ impl Ring {
                 let leaving = host.take_ready();
                 self.replies.extend(leaving.replies.iter().map(|reply| (*reply.reply).clone()));
                 for (to, frame) in leaving.frames {
+                    if self.blocked.contains(&(host.id(), to)) || self.rng.index(100) < self.loss {
+                        continue;
+                    }
                     let delay = self.rng.span(Span::from_ms(1), Span::from_ms(10));
                     self.in_flight.push((self.now + delay, to, frame));
                 }

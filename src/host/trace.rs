@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
 use crate::base::time::{Instant, Span};
+use crate::data::limits::KEY_BYTES_MAX;
 use crate::data::version::{Content, Record, Version, Versioning};
 use crate::protocol::message::{
     ClientReply, Failure, Input, Message, Notice, Op, Origin, Outbox, Reply, Stored, Write,
@@ -213,6 +214,10 @@ impl Trace {
             Op::Get { key, .. } => (key.clone(), None),
             Op::View => return None,
         };
+        // The node refuses such a key, and it would defeat the trace's memory bound.
+        if key.bytes().len() > KEY_BYTES_MAX {
+            return None;
+        }
         let request = out.notices.iter().find_map(|notice| match notice {
             Notice::Coordinates { origin: Origin::Client { .. }, request, .. }
             | Notice::Forwards { origin: Origin::Client { .. }, request, .. } => Some(*request),

@@ -67,9 +67,15 @@ impl PeerView<'_> {
                 "too few nodes would remain for R = {r} and W = {w}. Add a node first, or force \
                  the removal"
             ),
-            RemovalError::WaitsFor(node) => {
-                format!("{} has not finished another removal; try again", self.name(node))
-            }
+            RemovalError::NoMajority { responded, members } => format!(
+                "only {responded} of {members} members responded, and the others may be removing \
+                 nodes too. Restart or reconnect them, or force the removal"
+            ),
+            RemovalError::WaitsFor(node) => format!(
+                "{} has not finished another removal. Try again when it responds, or force the \
+                 removal",
+                self.name(node)
+            ),
             RemovalError::NotAMember => self.scan_error(&ScanError::NotAMember),
             RemovalError::Busy => "the node is running too many removals; try again".into(),
         }

@@ -32,7 +32,7 @@ impl Node {
         self.probe_suspects(out);
         self.refill_round(out);
         self.ask_to_join(out);
-        self.adopt_orphans(now, out);
+        self.repair_tokens(now, out);
     }
 
     /// Any other member, or a seed that is none by what is known here.

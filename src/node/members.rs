@@ -8,9 +8,7 @@ use crate::base::time::Instant;
 use crate::data::view::{BadView, Status, View};
 use crate::node::Node;
 use crate::node::quorum::{answer, refuse};
-use crate::protocol::membership::{
-    Told, with_address, with_join, with_leave, with_orphans_adopted, with_share,
-};
+use crate::protocol::membership::{Planner, Told, with_address};
 use crate::protocol::message::{
     Admin, Asks, FailureReason, Message, Newcomer, Notice, Origin, Outbox, Reply, Write,
 };
@@ -25,6 +23,11 @@ pub(super) struct Members {
 }
 
 impl Node {
+    /// Makes the node balance replicas instead of tokens, as the nodes of a real ring do (D10).
+    pub(crate) fn balance_replicas(&mut self) {
+        self.planner = Planner::BY_REPLICAS;
+    }
+
     pub(super) fn on_admin(&mut self, now: Instant, admin: Admin, out: &mut Outbox) {
         match admin {
             Admin::Join(newcomer) => self.admit(now, &newcomer, out),
@@ -42,7 +45,7 @@ impl Node {
                 let view = self.membership.view().clone();
                 let has_others = view.joined().any(|other| other.node != node);
                 if view.has_joined(node) && has_others {
-                    let after = with_leave(&view, node, self.now_told());
+                    let after = self.planner.with_leave(&view, node, self.now_told());
                     self.decide(now, after, out);
                 }
             }
@@ -108,7 +111,7 @@ impl Node {
             && self.seeds.iter().all(|&seed| seed == self.id)
             && newcomer.node == self.id;
         let founds = knows_nobody && !view.ring().is_known();
-        let after = with_join(&view, newcomer, founds, self.now_told());
+        let after = self.planner.with_join(&view, newcomer, founds, self.now_told());
         self.decide(now, after, out);
     }
 
@@ -173,22 +176,22 @@ impl Node {
         let view = self.membership.view().clone();
         if view.has_joined(self.id) && view.ring().is_known() && view.ring().tokens_of(self.id) == 0
         {
-            let after = with_share(&view, self.id);
+            let after = self.planner.with_share(&view, self.id);
             self.decide(now, after, out);
         }
     }
 
-    /// Tokens whose owner left while others did not know it are given away by the first member
-    /// that is believed up; should two take themselves for the first, their views merge.
-    pub(super) fn adopt_orphans(&mut self, now: Instant, out: &mut Outbox) {
-        if !self.membership.view().has_orphans() {
+    /// Reassigns tokens that have no member as owner, or that load the members unevenly. The first
+    /// member that is believed up does this. If two nodes do, their views merge.
+    pub(super) fn repair_tokens(&mut self, now: Instant, out: &mut Outbox) {
+        if !self.planner.needs_repair(self.membership.view()) {
             return;
         }
         let view = self.membership.view().clone();
         let is_up = |&node: &NodeId| node == self.id || !self.is_suspected(node);
         let mut members = view.joined().map(|member| member.node);
         if members.find(is_up) == Some(self.id) {
-            let after = with_orphans_adopted(&view, self.id);
+            let after = self.planner.repaired(&view, self.id);
             self.decide(now, after, out);
         }
     }

@@ -71,7 +71,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         let Some(running) = self.requests.get_mut(sequence) else { return };
-        match &running.kind {
+        match &mut running.kind {
             // A node that is a replica now may have answered before it had the data, so start over.
             Kind::Get(op) => {
                 let (client, key) = ((running.origin, running.deadline), running.key.clone());
@@ -79,15 +79,30 @@ impl Node {
                 self.requests.end(sequence);
                 self.coordinate_get(now, client, key, need, out);
             }
+            // The copy of a pending replica that the new view does not list will be passed on, so
+            // a later read need not meet it.
             Kind::Put(op) => {
                 let (ring, partition) = (self.membership.view().ring(), running.partition);
-                let mut nodes = ring.homes(partition).iter().chain(ring.targets(partition));
-                if let Some(&node) = nodes.find(|&&node| !op.tally.is_asked(node)) {
-                    let next = Replica { node, stands_in_for: None };
-                    self.ask_instead(now, sequence, refused, next, out);
-                }
+                let asked: Replicas = op.tally.asked().collect();
+                let unlisted = asked.iter().filter(|one| !ring.concerns(partition, one.node));
+                let withdrawn = unlisted.filter_map(|one| op.tally.withdraw(one.node));
+                let failed: Replicas = std::iter::once(refused).chain(withdrawn).collect();
+                failed.into_iter().for_each(|one| self.ask_next_listed(now, sequence, one, out));
             }
             Kind::Forward(_) => {}
+        }
+    }
+
+    /// Sends a put to the first current or pending replica that has not been asked yet.
+    fn ask_next_listed(&mut self, now: Instant, sequence: u32, failed: Replica, out: &mut Outbox) {
+        let Some(Running { kind: Kind::Put(op), partition, .. }) = self.requests.get_mut(sequence)
+        else {
+            return;
+        };
+        let ring = self.membership.view().ring();
+        let mut nodes = ring.homes(*partition).iter().chain(ring.targets(*partition));
+        if let Some(&node) = nodes.find(|&&node| !op.tally.is_asked(node)) {
+            self.ask_instead(now, sequence, failed, Replica { node, stands_in_for: None }, out);
         }
     }
 }

@@ -21,6 +21,7 @@ use crate::base::id::NodeId;
 use crate::base::pool::Pooled;
 use crate::base::rng::Rng;
 use crate::base::time::{CoarseInstant, WallTime};
+use crate::data::balance;
 use crate::data::plan::{self, Move};
 use crate::data::roster::Roster;
 use crate::data::view::{BadView, Entries, Member, Status, View, merged};
@@ -220,6 +221,103 @@ fn lots(view: &View, node: NodeId) -> Rng {
     Rng::from_u64(view.digest().rotate_left(32) ^ u64::from(node.0))
 }
 
+/// Decides which tokens change hands when the members change (§6.2). Under strategies 1 and 2 none
+/// do, because tokens come and go with their nodes.
+///
+/// It holds function pointers so that the simulator's modules contain only their own planner.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Planner {
+    /// Takes the view after the change, and the member that needs tokens, if there is one.
+    moves: fn(&View, Option<NodeId>, &mut Rng) -> Vec<Move>,
+    is_balanced: fn(&View) -> bool,
+}
+
+impl Planner {
+    /// Gives each member equally many tokens, chosen at random, as the paper does.
+    pub const BY_TOKENS: Planner = Planner { moves: moves_by_tokens, is_balanced: |_| true };
+    /// Gives each member about equally many replicas, however the tokens were placed before (D10).
+    pub const BY_REPLICAS: Planner = Planner {
+        moves: |view, newcomer, rng| match balance::applies(view) {
+            true => balance::plan(view),
+            false => moves_by_tokens(view, newcomer, rng),
+        },
+        is_balanced: balance::is_balanced,
+    };
+
+    /// See [`with_join`].
+    pub fn with_join(
+        self,
+        view: &View,
+        newcomer: &Newcomer,
+        founds: bool,
+        told: Told,
+    ) -> Result<View, BadView> {
+        let mut entries = view.entries().clone();
+        let member = Member {
+            node: newcomer.node,
+            version: 1,
+            status: Status::Joined,
+            changed_at: told.at,
+            weight: newcomer.weight,
+            zone: newcomer.zone.clone(),
+            name: newcomer.name.clone(),
+            address: newcomer.address.clone(),
+            changes: Vec::new(),
+        };
+        entries.set_member(member, told.by);
+        if founds {
+            entries.found(newcomer.node);
+            return View::of(entries);
+        }
+        self.plan(entries, Some(newcomer.node), lots(view, newcomer.node))
+    }
+
+    /// See [`with_share`].
+    pub fn with_share(self, view: &View, node: NodeId) -> Result<View, BadView> {
+        self.plan(view.entries().clone(), Some(node), lots(view, node))
+    }
+
+    /// See [`with_leave`].
+    pub fn with_leave(self, view: &View, node: NodeId, told: Told) -> Result<View, BadView> {
+        let mut entries = view.entries().clone();
+        if let Some(member) = view.member(node) {
+            let left = Member { status: Status::Left, changed_at: told.at, ..member.clone() };
+            entries.set_member(left, told.by);
+        }
+        self.plan(entries, None, lots(view, node))
+    }
+
+    /// Returns whether tokens must move although no member joins or leaves. That happens after
+    /// concurrent changes have merged, and in a ring whose tokens another planner has placed.
+    pub fn needs_repair(self, view: &View) -> bool {
+        view.has_orphans() || !(self.is_balanced)(view)
+    }
+
+    /// Returns the view in which all tokens belong to members, and the load is balanced.
+    pub fn repaired(self, view: &View, by: NodeId) -> Result<View, BadView> {
+        self.plan(view.entries().clone(), None, lots(view, by))
+    }
+
+    fn plan(
+        self,
+        entries: Entries,
+        newcomer: Option<NodeId>,
+        mut rng: Rng,
+    ) -> Result<View, BadView> {
+        let view = View::of(entries)?;
+        let moves = (self.moves)(&view, newcomer, &mut rng);
+        with_moves(view, &moves)
+    }
+}
+
+fn moves_by_tokens(view: &View, newcomer: Option<NodeId>, rng: &mut Rng) -> Vec<Move> {
+    match newcomer {
+        Some(_) if !view.ring().is_known() => Vec::new(),
+        Some(node) => plan::steal(&view.dealt(), &view.weights(), node, rng),
+        None => plan::hand_out(&view.dealt(), &view.weights(), rng),
+    }
+}
+
 /// The view after a node has joined: a member from here on, with tokens of its own where a token
 /// map is known (§6.2). `founds`: nobody else is known, so every token is its own.
 pub fn with_join(
@@ -228,49 +326,17 @@ pub fn with_join(
     founds: bool,
     told: Told,
 ) -> Result<View, BadView> {
-    let mut entries = view.entries().clone();
-    let member = Member {
-        node: newcomer.node,
-        version: 1,
-        status: Status::Joined,
-        changed_at: told.at,
-        weight: newcomer.weight,
-        zone: newcomer.zone.clone(),
-        name: newcomer.name.clone(),
-        address: newcomer.address.clone(),
-        changes: Vec::new(),
-    };
-    entries.set_member(member, told.by);
-    if founds {
-        entries.found(newcomer.node);
-        return View::of(entries);
-    }
-    share(entries, newcomer.node, &mut lots(view, newcomer.node))
+    Planner::BY_TOKENS.with_join(view, newcomer, founds, told)
 }
 
 /// The view after a member that owns too little has stolen its share of tokens.
 pub fn with_share(view: &View, node: NodeId) -> Result<View, BadView> {
-    share(view.entries().clone(), node, &mut lots(view, node))
-}
-
-/// Under strategies 1 and 2 there is nothing to steal: tokens come and go with their nodes.
-fn share(entries: Entries, node: NodeId, rng: &mut Rng) -> Result<View, BadView> {
-    let view = View::of(entries)?;
-    let moves = match view.ring().is_known() {
-        true => plan::steal(&view.dealt(), &view.weights(), node, rng),
-        false => Vec::new(),
-    };
-    with_moves(view, &moves)
+    Planner::BY_TOKENS.with_share(view, node)
 }
 
 /// The view after a member has left: its tokens go at random, and evenly, to the others.
 pub fn with_leave(view: &View, node: NodeId, told: Told) -> Result<View, BadView> {
-    let mut entries = view.entries().clone();
-    if let Some(member) = view.member(node) {
-        let left = Member { status: Status::Left, changed_at: told.at, ..member.clone() };
-        entries.set_member(left, told.by);
-    }
-    adopted(entries, &mut lots(view, node))
+    Planner::BY_TOKENS.with_leave(view, node, told)
 }
 
 /// Returns the view after a member has moved to another address.
@@ -288,13 +354,7 @@ pub fn with_address(view: &View, node: NodeId, address: Rc<str>) -> Result<View,
 
 /// The view after tokens whose owner is no member have found one.
 pub fn with_orphans_adopted(view: &View, by: NodeId) -> Result<View, BadView> {
-    adopted(view.entries().clone(), &mut lots(view, by))
-}
-
-fn adopted(entries: Entries, rng: &mut Rng) -> Result<View, BadView> {
-    let view = View::of(entries)?;
-    let moves = plan::hand_out(&view.dealt(), &view.weights(), rng);
-    with_moves(view, &moves)
+    Planner::BY_TOKENS.repaired(view, by)
 }
 
 fn with_moves(view: View, moves: &[Move]) -> Result<View, BadView> {

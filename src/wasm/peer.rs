@@ -182,6 +182,19 @@ impl Peer {
         self.host.leave(clock::now(), NodeId(node));
     }
 
+    /// Names the members of the ring as they were before this node lost its disk. If none of them
+    /// knows the ring any more, the node founds it again with them.
+    #[wasm_bindgen(js_name = setFormerMembers)]
+    pub fn set_former_members(&mut self, names: Vec<String>) {
+        self.host.set_former_members(names);
+    }
+
+    /// Makes the node join again whenever another node removes it.
+    #[wasm_bindgen(js_name = resistRemoval)]
+    pub fn resist_removal(&mut self) {
+        self.host.resist_removal();
+    }
+
     /// The moment of `wakeInMs` has come.
     pub fn wake(&mut self) {
         self.host.wake(clock::now());

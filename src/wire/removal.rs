@@ -17,12 +17,23 @@ pub(crate) enum RemovalMessage {
     Request {
         round: u32,
     },
-    /// The sender goes first, and will grant the request afterwards.
+    /// The sender goes first.
     Defer {
         round: u32,
     },
     /// The view includes every removal that the sender has decided.
     Grant {
+        round: u32,
+        view: Rc<View>,
+        /// The hosts that have the sender's permission, and have not reported the end.
+        permitted: Vec<NodeId>,
+    },
+    /// Asks whether the removals of a granted round have ended.
+    Query {
+        round: u32,
+    },
+    /// The sender has no removal in progress. The view includes those that it has decided.
+    End {
         round: u32,
         view: Rc<View>,
     },

@@ -71,3 +71,31 @@ fn founders_do_not_refill_when_a_node_joins_their_new_ring() {
     }
     assert!((0..3).all(|at| ring.host(at).view().members().len() == 4));
 }
+
+#[test]
+fn a_ring_is_founded_again_only_when_every_former_member_has_lost_its_disk() {
+    for survives in [true, false] {
+        let mut ring = Ring::founded(3, 1);
+        join(&mut ring, 3);
+        ring.run(4_000);
+        let survivor = ring.hosts[3].take();
+        let wipe = |ring: &mut Ring, at| {
+            ring.start(at, Founding::Wait, 0);
+            ring.host(at).set_former_members(NAMES[..4].iter().map(|&name| name.into()).collect());
+        };
+        (0..3).for_each(|at| wipe(&mut ring, at));
+        ring.run(10_000);
+        assert!((0..3).all(|at| !ring.host(at).is_member()));
+        let old = survivor.as_ref().map(|host| host.view().membership().clone());
+        match survives {
+            true => ring.hosts[3] = survivor,
+            false => wipe(&mut ring, 3),
+        }
+        ring.run(10_000);
+        for at in 0..4 {
+            let node = ring.host(at).view();
+            assert_eq!((node.members().len(), node.is_refilling()), (4, false));
+            assert_eq!(Some(node.membership()) == old.as_ref(), survives);
+        }
+    }
+}

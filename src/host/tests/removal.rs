@@ -80,3 +80,78 @@ fn a_removal_waits_for_a_host_that_began_first_and_is_slow() {
     ring.run(10_000);
     assert_eq!(ring.removals, [Err(RemovalError::WaitsFor(id(first)))]);
 }
+
+#[test]
+fn removals_keep_a_quorum_whichever_frames_are_lost() {
+    let mut removed = 0;
+    for seed in 0..60 {
+        let count = 3 + seed as usize % 3;
+        let mut ring = Ring::founded(count, seed);
+        ring.loss = [0, 30][ring.rng.index(2)];
+        for _ in 0..6 {
+            let pairs = (0..count).flat_map(|a| (0..a).map(move |b| (id(a), id(b))));
+            let cut: Vec<_> = pairs.filter(|_| ring.rng.index(3) == 0).collect();
+            ring.blocked = cut.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
+            for _ in 0..3 {
+                let (via, node, now) = (ring.rng.index(count), ring.rng.index(count), ring.clock());
+                ring.host(via).remove(now, id(node)).ok();
+            }
+            let pause = ring.rng.index(4_000);
+            ring.run(pause as u64);
+        }
+        let is_member = |&node: &usize| {
+            ring.hosts.iter().flatten().all(|host| host.view().membership().has_joined(id(node)))
+        };
+        let remaining = (0..count).filter(is_member).count();
+        assert!(remaining >= 2, "seed {seed}: {:?}", ring.removals);
+        removed += count - remaining;
+    }
+    assert!(removed >= 60, "only {removed} removals succeeded");
+}
+
+#[test]
+fn a_removal_succeeds_although_its_first_requests_are_lost() {
+    let mut ring = Ring::founded(3, 1);
+    ring.loss = 100;
+    remove(&mut ring, 0, 2);
+    ring.run(500);
+    ring.loss = 0;
+    ring.run(2_000);
+    assert_eq!(ring.removals, [Ok(())]);
+}
+
+#[test]
+fn half_of_the_members_cannot_remove_one() {
+    let mut ring = Ring::founded(4, 1);
+    (ring.hosts[2], ring.hosts[3]) = (None, None);
+    remove(&mut ring, 0, 3);
+    ring.run(3_100);
+    assert_eq!(ring.removals, [Err(RemovalError::NoMajority { responded: 2, members: 4 })]);
+}
+
+#[test]
+fn a_host_whose_report_of_the_end_was_lost_does_not_block_later_removals() {
+    let mut ring = Ring::founded(5, 1);
+    remove(&mut ring, 0, 4);
+    ring.run(1);
+    ring.blocked = (1..5).map(|to| (id(0), id(to))).collect();
+    ring.run(100);
+    ring.blocked.clear();
+    ring.run(3_000);
+    ring.hosts[0] = None;
+    remove(&mut ring, 1, 0);
+    ring.run(3_100);
+    assert_eq!(ring.removals, [Ok(()), Ok(())]);
+}
+
+#[test]
+fn a_node_that_resists_removal_leaves_only_by_itself() {
+    let mut ring = Ring::founded(4, 1);
+    ring.host(0).resist_removal();
+    for (via, stays) in [(1, true), (2, true), (0, false)] {
+        let now = ring.clock();
+        ring.host(via).leave(now, id(0));
+        ring.run(8_000);
+        assert!((0..4).all(|at| ring.host(at).view().membership().has_joined(id(0)) == stays));
+    }
+}

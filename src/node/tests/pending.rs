@@ -1,6 +1,7 @@
 //! Which nodes complete a quorum while a ring grows from one node.
 
 use super::*;
+use crate::data::view::{Home, Token};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -14,4 +15,35 @@ fn a_node_is_no_pending_replica_of_a_complete_partition_or_without_safe_recovery
     assert!(!serves(true, B, Some(A)), "B, C and D store that key");
     assert!(!serves(true, A, Some(B)));
     assert!(!serves(false, A, Some(A)));
+}
+
+/// Returns a ring of one partition with one replica, whose tokens name `targets` as its replicas.
+fn growing(replica: NodeId, targets: [NodeId; 3], version: u32) -> Rc<View> {
+    let mut entries =
+        View::of_owners(&Ring::new((0..5).map(NodeId).collect(), 3), 3).entries().clone();
+    for (token, owner) in entries.tokens.iter_mut().zip(targets.into_iter().cycle()) {
+        *token = Token { version, owner };
+    }
+    for (home, node) in
+        entries.homes.iter_mut().zip([Some(replica), None, None].into_iter().cycle())
+    {
+        *home = Home { version, node };
+    }
+    Rc::new(View::of(entries).expect("the entries are valid"))
+}
+
+#[test]
+fn the_coordinators_own_copy_stops_counting_when_a_newer_view_does_not_list_it() {
+    const E: NodeId = NodeId(4);
+    let mut bench =
+        Bench::with(A, Config { safe_recovery: true, forward_puts: false, ..Config::default() });
+    bench.receive(B, Message::View { view: growing(B, [A, B, C], 2), asks: Asks::Nothing });
+    bench.put(1, &key_at(A));
+    let [(B, _, request)] = bench.stores()[..] else { panic!("{:?}", bench.stores()) };
+    bench.receive(B, Message::NotHome { request, view: growing(D, [C, D, E], 3) });
+    let [(D, ..), (pending, ..)] = bench.stores()[..] else { panic!("{:?}", bench.stores()) };
+    bench.receive(D, Message::Stored { request, refused: None });
+    assert!(bench.out.replies.is_empty(), "one replica is not W = 2");
+    bench.receive(pending, Message::Stored { request, refused: None });
+    assert!(matches!(*bench.out.replies[0].reply, Reply::Put { .. }));
 }

@@ -95,6 +95,13 @@ impl Tally {
         Some((replica, self.progress()))
     }
 
+    /// Stops counting a replica's answer, because the node has turned out to be no replica.
+    pub(crate) fn withdraw(&mut self, node: NodeId) -> Option<Replica> {
+        let replica = self.turn(node, Standing::Refused, |was| was == Standing::Answered)?;
+        self.answered -= usize::from(self.counts_stand_ins || replica.stands_in_for.is_none());
+        Some(replica)
+    }
+
     /// Stops waiting for a replica whose answer does not count yet. Returns whether it was awaited.
     pub fn on_refilling(&mut self, node: NodeId) -> bool {
         let is_awaited = |was| matches!(was, Standing::Waiting | Standing::Silent);

@@ -1,0 +1,122 @@
+//! Joins and leaves of a host's own node, and how it gets its membership back.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use super::Host;
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Now, Span};
+use crate::data::view::{View, WEIGHT_ONE};
+use crate::host::founders::founding_view;
+use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer};
+use crate::wire;
+
+/// The least time between two rounds of asking the former members for their views.
+const SURVEY_INTERVAL: Span = Span::from_ms(500);
+
+#[derive(Debug, Default)]
+pub(super) struct OwnMembership {
+    /// Present from the loss of the disk until the node knows a ring again.
+    survey: Option<Survey>,
+    /// Whether the node undoes a removal that it did not ask for.
+    resists_removal: bool,
+    has_asked_to_leave: bool,
+}
+
+/// Finds out whether all members of a ring have lost their disks.
+#[derive(Debug)]
+struct Survey {
+    members: Vec<String>,
+    /// The other members that have not answered the current round with an empty view.
+    silent: BTreeSet<NodeId>,
+    next_round: Instant,
+}
+
+impl Host {
+    /// Asks to be taken into the ring through a node that can be reached, until it is a member.
+    /// A founder that is still alone and stores nothing asks once, and gives up its own ring.
+    pub fn join(&mut self, now: Now, via: NodeId) {
+        if !self.is_member() || self.view().membership().sole_founder().is_some() {
+            let newcomer = self.newcomer();
+            self.give(now, Input::Admin(Admin::JoinThrough { via, newcomer }));
+        }
+    }
+
+    pub fn leave(&mut self, now: Now, node: NodeId) {
+        self.membership.has_asked_to_leave |= node == self.me;
+        self.give(now, Input::Admin(Admin::Leave { node }));
+    }
+
+    /// Names the members of the ring as they were before this node lost its disk. If all of them
+    /// turn out to know no ring, the node founds it again with them.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn set_former_members(&mut self, mut members: Vec<String>) {
+        members.sort();
+        let (silent, next_round) = (BTreeSet::new(), Instant::ZERO);
+        let is_listed = members.contains(&self.start.name);
+        self.membership.survey = is_listed.then_some(Survey { members, silent, next_round });
+    }
+
+    /// Makes the node join again whenever another node removes it. It can still leave by itself.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn resist_removal(&mut self) {
+        self.membership.resists_removal = true;
+        self.membership.has_asked_to_leave = !self.is_member();
+    }
+
+    pub(super) fn undo_removal(&mut self, now: Now) {
+        if !self.membership.resists_removal {
+            return;
+        }
+        if self.is_member() {
+            self.membership.has_asked_to_leave = false;
+        } else if !self.membership.has_asked_to_leave {
+            self.handle(now, Input::Admin(Admin::Join(self.newcomer())));
+        }
+    }
+
+    /// Asks every former member for its view. The node adopts any view that has members.
+    pub(super) fn survey_former_members(&mut self, now: Now) {
+        let view = self.view().membership().clone();
+        self.membership.survey.take_if(|_| !view.entries().members.is_empty());
+        let Some(survey) = &mut self.membership.survey else { return };
+        if now.monotonic < survey.next_round {
+            return;
+        }
+        survey.next_round = now.monotonic + SURVEY_INTERVAL;
+        survey.silent =
+            survey.members.iter().map(|name| wire::node_id(&self.start.ring, name)).collect();
+        for &to in survey.silent.iter().filter(|&&to| to != self.me) {
+            self.outbox.send(to, Message::View { view: view.clone(), asks: Asks::Receipt });
+        }
+        self.empty_outbox(now);
+        self.on_surveyed_view(now, self.me, &view);
+    }
+
+    /// Founds the ring again once all former members have shown an empty view in one round. Nodes
+    /// that do so at the same time compute the same view.
+    pub(super) fn on_surveyed_view(&mut self, now: Now, from: NodeId, theirs: &View) {
+        let is_empty = |view: &View| view.entries().members.is_empty();
+        if !is_empty(theirs) || !is_empty(self.view().membership()) {
+            return;
+        }
+        let is_last = |survey: &mut Survey| survey.silent.remove(&from) && survey.silent.is_empty();
+        let Some(Survey { members, .. }) = self.membership.survey.take_if(is_last) else { return };
+        if let Ok(Some(view)) = founding_view(&self.start, &members) {
+            let message = Message::View { view: Rc::new(view), asks: Asks::Nothing };
+            self.give(now, Input::Receive { from, message });
+        } else if members[0] == self.start.name {
+            self.give(now, Input::Admin(Admin::Join(self.newcomer())));
+        }
+    }
+
+    pub(super) fn newcomer(&self) -> Rc<Newcomer> {
+        Rc::new(Newcomer {
+            node: self.me,
+            weight: WEIGHT_ONE,
+            zone: "".into(),
+            name: self.start.name.as_str().into(),
+            address: self.start.address.as_str().into(),
+        })
+    }
+}
