@@ -62,6 +62,10 @@ export interface Peer {
   get(key: Uint8Array, r: number): number;
   join(via: number): void;
   leave(node: number): void;
+  /** If none of these members knows the ring any more, the node founds it again with them. */
+  setFormerMembers(names: string[]): void;
+  /** Makes the node join again whenever another node removes it. */
+  resistRemoval(): void;
   /** Like `leave`, but takes turns with other nodes, and refuses if R or W could not be met. */
   remove(node: number): void;
   /** The result of the oldest `remove`, once decided: why it was refused, or an empty text. */

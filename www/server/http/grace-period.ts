@@ -45,7 +45,6 @@ export function withGracePeriod(
     operator: {
       status: operator.status.bind(operator),
       remove: operator.remove.bind(operator),
-      removeAboveQuorum: operator.removeAboveQuorum.bind(operator),
       scan: (...query) => over.then(() => operator.scan(...query)),
     },
   };

@@ -1,6 +1,6 @@
 /** A key in an address: bytes, percent-encoded. */
 
-import { KEY_BYTES_MAX } from '../../shared/generated/limits.ts';
+import { keyError } from '../../shared/key.ts';
 import { Refusal } from './answer.ts';
 
 /** Clients and proxies take them for the way to another folder, also when written %2E. */
@@ -16,8 +16,9 @@ export function keyOf(segment: string | undefined, search: string): Uint8Array {
   // In a query a plus is a space.
   const bytes = decoded(segment ?? named?.replaceAll('+', ' ') ?? '');
   if (bytes.length === 0) throw new Refusal(400, `key: found nothing, allowed a key; ${DOTS}`);
-  if (bytes.length <= KEY_BYTES_MAX) return bytes;
-  throw new Refusal(413, `key: found ${bytes.length} bytes, allowed 1 to ${KEY_BYTES_MAX}`);
+  const error = keyError(bytes);
+  if (error) throw new Refusal(413, `key: ${error}`);
+  return bytes;
 }
 
 const PERCENT = 0x25;

@@ -25,10 +25,8 @@ export interface RingNode {
 /** The calls behind the operator's routes. */
 export interface RingOperator {
   status(): RingStatus;
-  /** Begins to remove the member with this id. */
-  remove(node: number): void;
-  /** Like `remove`, unless fewer than R or W members would remain. Returns why not, or null. */
-  removeAboveQuorum(node: number): Promise<string | null>;
+  /** Begins to remove the member with this id, and returns null, or returns why that is refused. */
+  remove(node: number, isForced: boolean): Promise<string | null>;
   /** Lists the keys after `after`. The result has an `error` if it could be incomplete. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage>;
 }

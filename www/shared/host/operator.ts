@@ -36,12 +36,28 @@ export class Operator {
     return { ...status, problem, waiting_for: this.#seeds };
   }
 
-  remove(node: number): void {
-    this.#call((peer) => peer.leave(node));
+  /**
+   * Begins to remove a member, and returns null, or returns why that is refused. Unless it is
+   * forced, every key needs a replica that responds, a majority of the members must respond, and R
+   * and W members must remain. The page and HTTP share this rule.
+   */
+  async remove(node: number, isForced: boolean): Promise<string | null> {
+    const status = this.status();
+    if (status.membership === 'joining') return 'the node has not joined the ring yet';
+    const members = status.members.filter(({ membership }) => membership === 'member');
+    if (!members.some(({ id }) => id === node)) return null;
+    if (members.length === 1) return 'it is the last member of the ring';
+    if (isForced) {
+      this.#call((peer) => peer.leave(node));
+      return null;
+    }
+    // A scan asks every node now; the failure detector takes seconds to notice a crash.
+    const { error, lacks_replica } = await this.scan(undefined, 1, true);
+    if (lacks_replica) return `${error}, or force the removal and lose those keys`;
+    return this.#removeInTurn(node);
   }
 
-  /** Begins a removal if R and W members remain. Returns why it was refused, or null. */
-  async removeAboveQuorum(node: number): Promise<string | null> {
+  async #removeInTurn(node: number): Promise<string | null> {
     try {
       this.#call((peer) => peer.remove(node));
       return new Promise((resolve, reject) => this.#removals.push({ resolve, reject }));
@@ -64,7 +80,7 @@ export class Operator {
     while (this.#removals.length > 0) {
       const refusal = peer.nextRemoval();
       if (refusal === undefined) break;
-      // Another turn stores the decision and sends the deferred permissions.
+      // Another turn stores the decision and reports its end to the other hosts.
       this.#call(() => this.#removals.shift()?.resolve(refusal || null));
     }
     while (this.#scans.size > 0) {

@@ -38,6 +38,10 @@ export interface HostOptions extends AgentOptions {
   rejoins?: boolean;
   /** The member to join through. Any linked node serves if that one has not done so soon. */
   seed?: number;
+  /** The ring's members when an earlier host of this node ended, in case all have lost their disks. */
+  formerMembers?: string[];
+  /** In a class, no node can be removed against its will, and a participant removes only itself. */
+  classRole?: 'presenter' | 'participant';
   /** The faults that were in effect when an earlier host of this node ended. */
   faults?: FaultState;
   /** Replaces parts of how faults are applied. */
@@ -78,6 +82,8 @@ export class PeerHost {
   #dials: readonly Dial[] | null = null;
   /** True until the node is a member. A node that is removed later does not join again. */
   #isJoining = false;
+  /** The members when the node was last killed. They outlast the loss of its disk. */
+  #formerMembers: string[];
   #mayFound = true;
   #isStopped = false;
   /** The end of the restart that is in progress. */
@@ -88,6 +94,7 @@ export class PeerHost {
   private constructor(options: HostOptions) {
     this.#options = options;
     this.ring = options.ring;
+    this.#formerMembers = options.formerMembers ?? [];
     const seeds = options.targets.map(({ name }) => name);
     this.operator = new Operator((work) => this.#call(work), this.#unavailable, seeds);
     this.links = new Links(this.#linkOwner(), options.connect);
@@ -137,7 +144,7 @@ export class PeerHost {
       kill: () => this.#kill(),
       erase: () => journal.cut(0),
       restart: () => this.#restart(),
-      partition: (sides) => this.links.partition(sides),
+      partition: (partition) => this.links.partition(partition),
       store: () => undefined,
       log,
       ...faultTarget,
@@ -150,8 +157,10 @@ export class PeerHost {
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
       request: (submit) => this.#request(submit, 0),
       remove: async (node, isForced) => {
-        if (isForced) return this.operator.remove(node);
-        const refusal = await this.operator.removeAboveQuorum(node);
+        if (this.#options.classRole === 'participant' && node !== this.id) {
+          throw new Error('a participant of a class can remove only its own node');
+        }
+        const refusal = await this.operator.remove(node, isForced);
         if (refusal) throw new Error(refusal);
       },
     });
@@ -170,6 +179,13 @@ export class PeerHost {
   /** Whether the node is leaving the ring, or has left it. */
   hasLeft(): boolean {
     return this.isRunning() && !this.#isJoining && !this.isMember();
+  }
+
+  /** Returns the names of the ring's members, as the node last knew them. */
+  memberNames(): string[] {
+    const { members = [] } = this.#peer?.status() ?? {};
+    const names = members.flatMap(({ name, membership }) => (membership === 'member' ? name : []));
+    return names.length > 0 ? names : this.#formerMembers;
   }
 
   /** Asks a connected node to add this one to its ring. */
@@ -217,6 +233,7 @@ export class PeerHost {
   async #kill(): Promise<void> {
     await this.#restarting;
     if (this.#peer) this.#mayFound &&= this.#peer.status().members.length <= 1;
+    this.#formerMembers = this.memberNames();
     const stopped = this.#driver?.stop();
     this.#discard('the node was killed');
     await stopped;
@@ -270,6 +287,8 @@ export class PeerHost {
     const damagedAt = peer.journalDamagedAt();
     if (damagedAt !== undefined) await this.#tellDamage(damagedAt, bytes.length);
     this.n = peer.status().n;
+    peer.setFormerMembers(this.#formerMembers);
+    if (this.#options.classRole) peer.resistRemoval();
     return peer;
   }
 
@@ -324,6 +343,7 @@ export class PeerHost {
   #whyDown(): string {
     const { killed } = this.#faults.status();
     if (!killed) return 'the node is restarting';
+    if (killed.leftMs === null) return 'the node was killed';
     return `the node was killed, and restarts by itself in ${Math.ceil(killed.leftMs / 1000)} s`;
   }
 

@@ -295,7 +295,7 @@ test('links close while two processes claim one name, and there is no node any m
 
 test('a network partition drops packets in both directions until it is healed', () => {
   const [near, far] = [linked(7), linked(8)];
-  links.partition([[ME, 7], [8]]);
+  links.partition({ sides: [[ME, 7], [8]] });
   links.send(8, bytes(8));
   links.message(far.link, bytes(ME, 8));
   // A packet from the other side is also dropped if a node on this side relays it.
@@ -306,6 +306,15 @@ test('a network partition drops packets in both directions until it is healed', 
   links.partition(null);
   links.send(8, bytes(8));
   expect([near.wire.sent, far.wire.sent]).toEqual([[bytes(7)], [bytes(8)]]);
+});
+
+test('a node that no side lists reaches both, unless the partition is total', () => {
+  const { wire } = linked(9);
+  links.partition({ sides: [[ME], [8]] });
+  links.send(9, bytes(9));
+  links.partition({ sides: [[ME], [8]], isTotal: true });
+  links.send(9, bytes(9, 9));
+  expect(wire.sent).toEqual([bytes(9)]);
 });
 
 function observing(id: number, secret = SECRET) {
@@ -343,7 +352,8 @@ test('a report does not join a queue of packets', () => {
 
 test('a vanished observer is disconnected, and the number of observers is limited', () => {
   const all = Array.from({ length: OBSERVERS_MAX + 1 }, (_, id) => observing(id));
-  expect([all[0]?.wire.closed, links.view().observers]).toEqual([CLOSE.superseded, OBSERVERS_MAX]);
+  const closed = all.map(({ wire }) => wire.closed);
+  expect(closed).toEqual([...Array(OBSERVERS_MAX).fill(null), CLOSE.refused]);
   vi.advanceTimersByTime(29_000);
   links.message(all[1]?.link as Link, result(10));
   vi.advanceTimersByTime(2_000);

@@ -9,6 +9,7 @@ import { Dialler, type Target } from './dialler.ts';
 import { isEnvelope, isObserverHello, welcome } from './envelope.ts';
 import { answerOf, isOfLife, isOlder, isQuestion, lifeIn, QUESTION } from './life.ts';
 import { CLOSE, Link, PACKET_BYTES_MAX, type Wire } from './link.ts';
+import { type Partition, separates } from './partition.ts';
 import { encodeRejection, throwIfRejection } from './rejection.ts';
 
 /** The node that the links belong to. */
@@ -62,7 +63,7 @@ const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
 const LINKS_PER_NODE_MAX = 3;
 /** A packet for a node without a link is given to so many others, one of which may have one. */
 const RELAYS_MAX = 4;
-/** A further observer replaces the oldest. */
+/** A further observer is refused. If it replaced another, they would take turns for ever. */
 export const OBSERVERS_MAX = 32;
 /** An observer that has sent no command for this long is disconnected. */
 const OBSERVER_IDLE_MS = 30_000;
@@ -112,8 +113,7 @@ export class Links {
   /** Greeted links; the newest comes last, and is the one that is sent through. */
   readonly #byNode = new Map<number, Link[]>();
   readonly #observers = new Map<number, Link>();
-  /** The nodes on the other side of a network partition. */
-  #unreachable: ReadonlySet<number> = new Set();
+  #partition: Partition | null = null;
   readonly #dialler: Dialler;
   readonly #id = Math.random();
   readonly #begunAt = Date.now();
@@ -195,7 +195,7 @@ export class Links {
   }
 
   send(to: number, packet: Uint8Array): void {
-    if (this.#unreachable.has(to)) {
+    if (this.#isUnreachable(to)) {
       this.counters.packets_partitioned += 1;
       return;
     }
@@ -215,9 +215,8 @@ export class Links {
   }
 
   /** Drops all packets to and from the side that this node is not on. Null heals the network. */
-  partition(sides: readonly (readonly number[])[] | null): void {
-    const own = sides?.find((side) => side.includes(this.#owner.node()));
-    this.#unreachable = new Set(own ? sides?.filter((side) => side !== own).flat() : []);
+  partition(partition: Partition | null): void {
+    this.#partition = partition;
   }
 
   nodes(): number[] {
@@ -305,8 +304,10 @@ export class Links {
   }
 
   #admitObserver(link: Link, observer: number): void {
-    const [oldest] = this.#observers.size < OBSERVERS_MAX ? [] : this.#observers.values();
-    const replaced = this.#observers.get(observer) ?? oldest;
+    const replaced = this.#observers.get(observer);
+    if (!replaced && this.#observers.size >= OBSERVERS_MAX) {
+      throw new Error(`${OBSERVERS_MAX} pages are watching this node already; close one of them`);
+    }
     if (replaced) this.#drop(replaced, CLOSE.superseded, 'replaced by a newer observer');
     link.observer = observer;
     link.budget = new Budget(OBSERVER_UNDERWAY_BYTES_MAX);
@@ -338,7 +339,11 @@ export class Links {
   }
 
   #isFromOtherSide(packet: Uint8Array): boolean {
-    return this.#unreachable.size > 0 && this.#unreachable.has(this.#owner.sender(packet) ?? -1);
+    return this.#partition !== null && this.#isUnreachable(this.#owner.sender(packet) ?? -1);
+  }
+
+  #isUnreachable(node: number): boolean {
+    return this.#partition !== null && separates(this.#partition, this.#owner.node(), node);
   }
 
   #judgeAll(claim: number | null): void {
@@ -411,7 +416,7 @@ export class Links {
 
   /** Returns the links that may lead on to other nodes. Those within one browser do not. */
   #relays(): Link[] {
-    const links = this.nodes().filter((node) => !this.#unreachable.has(node));
+    const links = this.nodes().filter((node) => !this.#isUnreachable(node));
     return links.flatMap((node) => this.#linkTo(node) ?? []).filter(({ wire }) => !wire.isChannel);
   }
 

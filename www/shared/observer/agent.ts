@@ -110,7 +110,8 @@ export class Agent {
   async #run(command: Command, link: Link): Promise<unknown> {
     const { name, runtime, allowsFaults } = this.#options;
     const isDirect = link.observer !== null;
-    const acceptsFaults = allowsFaults || (isDirect && link.wire.isChannel === true);
+    const isSameBrowser = isDirect && link.wire.isChannel === true;
+    const acceptsFaults = allowsFaults || isSameBrowser;
     // In a class, this keeps a participant from acting through another one's node.
     if (!isDirect && (command.type === 'request' || command.type === 'remove')) {
       throw new Error(`${name} accepts no client requests through another node`);
@@ -127,6 +128,9 @@ export class Agent {
         if (!acceptsFaults) {
           throw new Error(`${name} does not accept faults: ${OPT_IN[runtime]}`);
         }
+        if (!isSameBrowser && 'forMs' in command.args && command.args.forMs === null) {
+          throw new Error(`${name} accepts only faults with a time limit from this page`);
+        }
         await this.#host.faults.apply(command.args);
         return this.#host.faults.status();
     }
@@ -136,6 +140,8 @@ export class Agent {
     const { name, runtime, siblingPaths = [] } = this.#options;
     const { peer, incarnation = 0 } = this.#host.running() ?? {};
     const { fromEvent = 0, viewDigest = '' } = query.incarnation === incarnation ? query : {};
+    // An observer without a cursor discards events. Without them, its report is always small.
+    const first = query.incarnation === undefined ? Number.MAX_SAFE_INTEGER : fromEvent;
     peer?.watch(query.key);
     return {
       name,
@@ -145,7 +151,7 @@ export class Agent {
       links: this.#host.links.nodes(),
       siblingPaths,
       clients: incarnation === this.#clientsIncarnation ? Object.fromEntries(this.#clients) : {},
-      node: peer?.report(query.key, fromEvent, viewDigest) ?? null,
+      node: peer?.report(query.key, first, viewDigest) ?? null,
       ...this.#host.faults.status(),
     };
   }

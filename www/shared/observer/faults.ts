@@ -1,11 +1,16 @@
 /** Applies injected faults to one node, and ends each of them when its time is up. */
 
-import { FAULT_MS, type Fault, type FaultStatus, type Sides } from './protocol.ts';
+import type { Partition } from '../links/partition.ts';
+import { FAULT_MS, type Fault, type FaultStatus } from './protocol.ts';
 
-/** Plain data, so that it can outlive a worker or a Durable Object. Times are `Date.now()`. */
+/**
+ * Plain data, so that it can outlive a worker or a Durable Object. Times are `Date.now()`, and
+ * infinite for a fault that lasts until it is ended.
+ */
 export interface FaultState {
   killed: { until: number; isDiskLost: boolean } | null;
-  partition: { until: number; sides: Sides } | null;
+  partition: ({ until: number } & Partition) | null;
+  partitionSerial?: number;
 }
 
 export const NO_FAULTS: FaultState = { killed: null, partition: null };
@@ -17,7 +22,7 @@ export interface FaultTarget {
   erase(): Promise<void> | void;
   restart(): Promise<void> | void;
   /** Drops all packets between the two sides; null ends the network partition. */
-  partition(sides: Sides | null): void;
+  partition(partition: Partition | null): void;
   store(state: FaultState): void;
   log(line: string): void;
 }
@@ -35,8 +40,12 @@ export class Faults {
     const current = <T extends { until: number }>(fault: T | null) =>
       fault && fault.until > Date.now() ? fault : null;
     this.#target = target;
-    this.#state = { killed: current(stored.killed), partition: current(stored.partition) };
-    if (this.#state.partition) target.partition(this.#state.partition.sides);
+    this.#state = {
+      ...stored,
+      killed: current(stored.killed),
+      partition: current(stored.partition),
+    };
+    if (this.#state.partition) target.partition(this.#state.partition);
     this.#schedule();
   }
 
@@ -45,11 +54,16 @@ export class Faults {
   }
 
   status(): FaultStatus {
-    const { killed, partition } = this.#state;
-    const left = (until: number) => Math.max(0, until - Date.now());
+    const { killed, partition, partitionSerial = 0 } = this.#state;
+    const left = (until: number) => (until === Infinity ? null : Math.max(0, until - Date.now()));
     return {
       killed: killed && { leftMs: left(killed.until), isDiskLost: killed.isDiskLost },
-      partition: partition && { leftMs: left(partition.until), sides: partition.sides },
+      partition: partition && {
+        leftMs: left(partition.until),
+        sides: partition.sides,
+        isTotal: partition.isTotal,
+      },
+      partitionSerial,
     };
   }
 
@@ -67,7 +81,8 @@ export class Faults {
 
   async #apply(fault: Fault): Promise<void> {
     const { killed } = this.#state;
-    const until = Date.now() + (('forMs' in fault && fault.forMs) || FAULT_MS);
+    const { forMs = FAULT_MS } = 'forMs' in fault ? fault : {};
+    const until = Date.now() + (forMs ?? Infinity);
     switch (fault.kind) {
       case 'kill':
       case 'lose-disk':
@@ -81,12 +96,17 @@ export class Faults {
         this.#set({ killed: null });
         return this.#target.restart();
       case 'partition':
-        this.#target.partition(fault.sides);
-        return this.#set({ partition: { until, sides: fault.sides } });
+        return this.#partition({ until, sides: fault.sides, isTotal: fault.isTotal }, fault.serial);
       case 'heal':
-        this.#target.partition(null);
-        return this.#set({ partition: null });
+        return this.#partition(null, fault.serial);
     }
+  }
+
+  #partition(partition: FaultState['partition'], serial: number | undefined): void {
+    const { partitionSerial: last = 0 } = this.#state;
+    if (serial !== undefined && serial < last) return;
+    this.#target.partition(partition);
+    this.#set({ partition, partitionSerial: serial ?? Math.max(Date.now(), last + 1) });
   }
 
   #set(change: Partial<FaultState>): void {
@@ -100,9 +120,10 @@ export class Faults {
     const killEnd = this.#state.killed?.until ?? Infinity;
     const end = Math.min(killEnd, this.#state.partition?.until ?? Infinity);
     if (end === Infinity || this.#isStopped) return;
-    const kind = end === killEnd ? 'restart' : 'heal';
+    const fault: Fault =
+      end === killEnd ? { kind: 'restart' } : { kind: 'heal', serial: this.#state.partitionSerial };
     const expire = () =>
-      this.apply({ kind }).catch((error) => this.#target.log(`the ${kind} failed: ${error}`));
+      this.apply(fault).catch((error) => this.#target.log(`the ${fault.kind} failed: ${error}`));
     this.#timer = setTimeout(expire, end - Date.now());
   }
 }

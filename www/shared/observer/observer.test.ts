@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { initSync, Peer as Untyped } from '../../pkg/dynamo_peer.js';
-import { PeerHost } from '../host/peerhost';
+import { type HostOptions, PeerHost } from '../host/peerhost';
 import type { Link, Wire } from '../links/link';
 import type { Links } from '../links/links';
 import type { PeerClass } from '../peer';
@@ -20,12 +20,17 @@ const wireTo = (links: Links, link: () => Link | null): Wire => ({
   queued: () => 0,
 });
 
-async function observed({ allowsFaults = true, secret = SECRET } = {}) {
+async function observed({
+  allowsFaults = true,
+  secret = SECRET,
+  ...others
+}: Partial<HostOptions> = {}) {
   const node = { ring: 'ducks', secret: SECRET, name: 'A' };
   const options = JSON.stringify({ ...node, found: true, config: { n: 1, r: 1, w: 1 } });
   let kept = Buffer.alloc(0);
   const host = await PeerHost.start({
     ...{ ...node, runtime: 'durable-object', allowsFaults, packets: Peer, targets: [] },
+    ...others,
     make: (journal) => new Peer(options, journal),
     journal: {
       load: async () => kept,
@@ -69,10 +74,10 @@ test('without the opt-in, every fault is refused with the reason', async () => {
   expect(host.isRunning()).toBe(true);
 });
 
-test('a removal that would break the quorums is refused with the reason', async () => {
+test('a removal that is refused gives the reason', async () => {
   const { host, observer } = await observed();
   const removal = observer.call(host.id, 'remove', { node: host.id });
-  await expect(removal).rejects.toThrow('too few nodes would remain');
+  await expect(removal).rejects.toThrow('it is the last member');
   expect(host.isMember()).toBe(true);
 });
 
@@ -91,10 +96,49 @@ test('a kill keeps the journal, and a lost disk does not', async () => {
 test('a kill ends by itself, and cannot be made to last', async () => {
   const { host, fault } = await observed();
   await expect(fault({ kind: 'kill', forMs: 1e9 })).rejects.toThrow('forMs: found 1000000000');
+  await expect(fault({ kind: 'kill', forMs: null })).rejects.toThrow(
+    'only faults with a time limit',
+  );
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] });
   await fault({ kind: 'kill' });
   await vi.advanceTimersByTimeAsync(FAULT_MS - 1);
   expect(host.isRunning()).toBe(false);
   await vi.advanceTimersByTimeAsync(1);
   expect(host.isRunning()).toBe(true);
+});
+
+test('a key that is too long is refused in a request and in a query', async () => {
+  const { host, observer } = await observed();
+  const [longest, error] = ['é'.repeat(512), 'key: found 1025 bytes, allowed 1 to 1024'];
+  const get = (key: string) => observer.call(host.id, 'request', { op: 'get', key });
+  expect((await get(longest)).outcome).toBe('ok');
+  await expect(get(`${longest}k`)).rejects.toThrow(error);
+  await expect(observer.call(host.id, 'report', { key: `${longest}k` })).rejects.toThrow(error);
+});
+
+test('a report has events only for an observer that has a cursor', async () => {
+  const { host, observer, request } = await observed();
+  const { incarnation } = await observer.call(host.id, 'report', {});
+  await request('put');
+  const events = async (query: object) =>
+    (await observer.call(host.id, 'report', query)).node?.events;
+  expect(await events({})).toEqual([]);
+  expect(await events({ incarnation })).not.toEqual([]);
+});
+
+test('a node ignores a partition that is older than its last heal', async () => {
+  const { fault } = await observed();
+  await fault({ kind: 'heal', serial: 5 });
+  const partition = (serial: number) => fault({ kind: 'partition', sides: [[1], [2]], serial });
+  expect(await partition(4)).toMatchObject({ partition: null, partitionSerial: 5 });
+  expect(await partition(6)).toMatchObject({
+    partition: { sides: [[1], [2]] },
+    partitionSerial: 6,
+  });
+});
+
+test('a participant of a class removes no other node, not even by force', async () => {
+  const { host, observer } = await observed({ classRole: 'participant' });
+  const removal = observer.call(host.id, 'remove', { node: 7, isForced: true });
+  await expect(removal).rejects.toThrow('can remove only its own node');
 });

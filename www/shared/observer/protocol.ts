@@ -1,6 +1,7 @@
 /** The messages between an observer and a node. Each command gets exactly one result. */
 
 import type { NodeReport, OpKind, Outcome, Version } from '../generated/api.ts';
+import type { Partition } from '../links/partition.ts';
 
 export type Runtime = 'worker' | 'process' | 'durable-object';
 
@@ -8,23 +9,30 @@ export type Runtime = 'worker' | 'process' | 'durable-object';
 export const FAULT_MS = 120_000;
 export const FAULT_MS_MAX = 600_000;
 
+/**
+ * With `forMs: null` a fault lasts until it is ended; only a page of the worker's own browser may
+ * ask for that. A node ignores a partition or heal whose `serial` is lower than that of its last.
+ */
 export type Fault =
-  | { kind: 'kill' | 'lose-disk'; forMs?: number }
-  | { kind: 'partition'; sides: Sides; forMs?: number }
-  | { kind: 'restart' | 'heal' };
+  | { kind: 'kill' | 'lose-disk'; forMs?: number | null }
+  | ({ kind: 'partition'; forMs?: number | null; serial?: number } & Partition)
+  | { kind: 'heal'; serial?: number }
+  | { kind: 'restart' };
 
-/** The ids of the nodes on either side of a network partition. */
-export type Sides = [number[], number[]];
-
-/** The faults in effect at a node, with the time that each has left. */
+/** The faults in effect at a node, with the time that each has left, if it has a limit. */
 export interface FaultStatus {
-  killed: { leftMs: number; isDiskLost: boolean } | null;
-  partition: { leftMs: number; sides: Sides } | null;
+  killed: { leftMs: number | null; isDiskLost: boolean } | null;
+  partition: ({ leftMs: number | null } & Partition) | null;
+  /** The `serial` of the last partition or heal, or 0. */
+  partitionSerial: number;
 }
 
 export interface ReportQuery {
   key?: string;
-  /** `fromEvent` and `viewDigest` count only if this is still the node's `incarnation`. */
+  /**
+   * `fromEvent` and `viewDigest` count only if this is still the node's `incarnation`. Without it,
+   * the report has no events.
+   */
   incarnation?: number;
   fromEvent?: number;
   viewDigest?: string;
@@ -68,7 +76,7 @@ export interface Commands {
   report: { in: ReportQuery; out: Report };
   fault: { in: Fault; out: FaultStatus };
   request: { in: ClientRequest; out: ClientResponse };
-  /** Removes a member (§4.8.1). Unless it is forced, R and W members must remain. */
+  /** Removes a member (§4.8.1). See `Operator.remove` for when it is refused. */
   remove: { in: { node: number; isForced?: boolean }; out: null };
 }
 

@@ -1,5 +1,6 @@
 /** Checks the commands that a node receives from observers. */
 
+import { keyError } from '../key.ts';
 import { type Command, FAULT_MS_MAX } from './protocol.ts';
 
 const SIDE_MAX = 256;
@@ -20,7 +21,8 @@ const optional = ([isValid, allowed]: Rule): Rule => [
   allowed,
 ];
 const TEXT: Rule = [(value) => typeof value === 'string', 'a string'];
-const NUMBER: Rule = [(value) => typeof value === 'number', 'a number'];
+const NUMBER: Rule = [(value) => Number.isFinite(value), 'a number'];
+const BOOLEAN: Rule = [(value) => typeof value === 'boolean', 'true or false'];
 
 const SIDES: Rule = [
   (value) =>
@@ -41,13 +43,16 @@ const FIELDS: Record<Command['type'], Record<string, Rule>> = {
   fault: {
     kind: oneOf('kill', 'lose-disk', 'restart', 'partition', 'heal'),
     forMs: optional([
-      (value) => typeof value === 'number' && value >= 1 && value <= FAULT_MS_MAX,
+      (value) =>
+        value === null || (typeof value === 'number' && value >= 1 && value <= FAULT_MS_MAX),
       `1 to ${FAULT_MS_MAX} milliseconds`,
     ]),
+    serial: optional(NUMBER),
+    isTotal: optional(BOOLEAN),
   },
   request: {
     op: oneOf('put', 'get', 'delete'),
-    key: [(value) => typeof value === 'string' && value !== '', 'a string that is not empty'],
+    key: TEXT,
     value: optional(TEXT),
     context: optional(TEXT),
     client: optional([
@@ -57,7 +62,7 @@ const FIELDS: Record<Command['type'], Record<string, Rule>> = {
   },
   remove: {
     node: [isId, 'a node id'],
-    isForced: optional([(value) => typeof value === 'boolean', 'true or false']),
+    isForced: optional(BOOLEAN),
   },
 };
 
@@ -67,6 +72,12 @@ function check(field: string, value: unknown, [isValid, allowed]: Rule): void {
   throw new Error(`${field}: found ${found}, allowed ${allowed}`);
 }
 
+/** Throws if a key is empty or too long. */
+export function checkKey(key: string): void {
+  const error = keyError(key);
+  if (error) throw new Error(`key: ${error}`);
+}
+
 /** Returns the message as a command. Throws an error that names the invalid field. */
 export function validated(message: object): Command {
   const { type, args } = message as { type: Command['type']; args?: Record<string, unknown> };
@@ -74,5 +85,6 @@ export function validated(message: object): Command {
   check('args', args, [(value) => typeof value === 'object' && value !== null, 'an object']);
   for (const [field, rule] of Object.entries(FIELDS[type])) check(field, args?.[field], rule);
   if (type === 'fault' && args?.kind === 'partition') check('sides', args.sides, SIDES);
+  if (typeof args?.key === 'string') checkKey(args.key);
   return message as Command;
 }

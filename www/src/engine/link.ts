@@ -54,6 +54,10 @@ export function writeLink({
   return `#ring=${ring}.${secret}${address}`;
 }
 
+/** Returns the code of the class whose room relays the ring's packets, if there is one. */
+export const classCodeOf = ({ via }: RingLink): string | undefined =>
+  /\/rooms\/(\d{6})\/ring(\?|$)/.exec(via)?.[1];
+
 /** A ring that nobody has: 128 random bits that only its link carries. */
 export function newSecret(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));

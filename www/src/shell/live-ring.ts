@@ -1,7 +1,7 @@
 /** Opens a live ring in the element, in place of the simulator. It is loaded on demand. */
 
 import type { LitElement } from 'lit';
-import type { RingLink } from '../engine/link';
+import { classCodeOf, type RingLink } from '../engine/link';
 import { LivePage } from '../features/live/page';
 import type { Visit } from '../features/live/ring';
 import { announce } from './announce';
@@ -19,7 +19,7 @@ export function openRing(
   watches: boolean,
   reopen: () => void,
 ): OpenRing {
-  const code = /\/rooms\/(\d{6})\/ring(\?|$)/.exec(link?.via ?? '')?.[1];
+  const code = link ? classCodeOf(link) : undefined;
   const kind = watches && !code ? 'watch' : 'join';
   const visit: Visit = link ? { kind, link, isClass: code !== undefined } : { kind: 'own' };
   const page = new LivePage(visit, host, reopen);

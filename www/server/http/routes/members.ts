@@ -4,7 +4,7 @@ import { json, Refusal } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
 import { booleanIn, queryOf } from '../query.ts';
 import type { Route } from '../route.ts';
-import type { RingOperator, RingService } from '../service.ts';
+import type { RingService } from '../service.ts';
 
 const MEMBER = object({
   name: 'string',
@@ -60,29 +60,9 @@ export const member: Route<RingService> = {
         const names = status.members.map(({ name }) => name).join(', ');
         throw new Refusal(404, `the ring has no node ${params.member}; its nodes are ${names}`);
       }
-      if (target.membership === 'member') {
-        const objection = await tryRemoval(operator, target.id, isForced);
-        if (objection) throw new Refusal(409, `cannot remove ${target.name}: ${objection}`);
-      }
+      const objection = await operator.remove(target.id, isForced);
+      if (objection) throw new Refusal(409, `cannot remove ${target.name}: ${objection}`);
       return json(operator.status(), 202);
     },
   },
 };
-
-/** Begins the removal, or returns why it is refused. */
-async function tryRemoval(
-  operator: RingOperator,
-  id: number,
-  isForced: boolean,
-): Promise<string | null> {
-  const members = operator.status().members.filter(({ membership }) => membership === 'member');
-  if (members.length === 1) return 'it is the last member of the ring';
-  if (isForced) {
-    operator.remove(id);
-    return null;
-  }
-  // A scan asks every node now; the failure detector takes seconds to notice a crash.
-  const { error, lacks_replica } = await operator.scan(undefined, 1, true);
-  if (lacks_replica) return `${error}, or force the removal and lose those keys`;
-  return operator.removeAboveQuorum(id);
-}

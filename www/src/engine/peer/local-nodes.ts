@@ -13,7 +13,7 @@ export interface LocalEvents {
   warn(text: string): void;
 }
 
-type Joining = Pick<NodeOptions, 'seed' | 'config'>;
+type Joining = Pick<NodeOptions, 'seed' | 'seedAddress' | 'config'>;
 
 export class LocalNodes {
   /** The ring's nodes that had a journal in this browser when it was last listed. */

@@ -13,9 +13,13 @@ export interface NodeOptions {
   founders?: string[];
   /** The member to join through. */
   seed?: number;
+  /** That member's address. The link's `via` may be on the other side of a network partition. */
+  seedAddress?: string;
   /** N, R and W. By default, those in its journal, or 3, 2, 2. */
   config?: Record<string, number>;
   faults?: FaultState;
+  /** The ring's members, with which the node founds it again if all have lost their disks. */
+  formerMembers?: string[];
 }
 
 export interface Started {
@@ -40,7 +44,7 @@ export type WorkerCall = {
 }[keyof WorkerCalls];
 
 export type WorkerEvent =
-  | { event: 'faults'; state: FaultState }
+  | { event: 'faults'; state: FaultState; members: string[] }
   | { event: 'log'; line: string }
   /** The node cannot go on, and its worker has to be terminated. */
   | { event: 'fatal'; reason: string };

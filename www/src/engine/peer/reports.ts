@@ -6,6 +6,7 @@ import type { Commands, Report } from '../../../shared/observer/protocol';
 import type { RingLink } from '../link';
 import type { KeyReport, ReportedView, TraceEvent } from '../types';
 import { Channels } from './channels';
+import { RingFaults } from './ring-faults';
 import { dial } from './socket';
 
 /** What the observer knows of one node. */
@@ -43,6 +44,7 @@ export interface ReportsOptions {
 const POLL_MS = 250;
 /** The interval grows in a ring that would need more polls a second than this. */
 const POLLS_PER_SECOND = 48;
+const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
 const REFRESH_MS = 300;
@@ -55,6 +57,10 @@ export class Reports {
   view: ReportedView | null = null;
   /** The key whose versions and hints the nodes report. */
   key = '';
+  readonly faults = new RingFaults({
+    send: (node, fault) => this.call(node, 'fault', fault, FAULT_TIMEOUT_MS),
+    isLocal: (node) => this.nodes.get(node)?.report?.runtime === 'worker' && this.isLinked(node),
+  });
   readonly #link: RingLink;
   readonly #options: ReportsOptions;
   readonly #observer: Observer;
@@ -188,6 +194,7 @@ export class Reports {
     // Without a cursor the events are old ones, recorded for another observer.
     const isContinued = observed.report !== null;
     Object.assign(observed, { report, reportedAt: now, isSilent: false });
+    this.faults.onReport(observed.id, report);
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
     const { node, clients } = report;
     if (!node) return;

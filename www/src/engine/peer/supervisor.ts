@@ -64,7 +64,7 @@ export class Supervisor {
     else if (event.state.killed) {
       this.#worker?.terminate();
       this.#worker = null;
-      this.#standIn(event.state);
+      this.#standIn(event.state, event.members);
     }
   };
 
@@ -74,7 +74,7 @@ export class Supervisor {
     this.#events.failed(reason);
   }
 
-  #standIn(killed: FaultState): void {
+  #standIn(killed: FaultState, formerMembers: string[]): void {
     const { link, name, config } = this.#options;
     const id = this.started?.id ?? 0;
     let state = killed;
@@ -87,7 +87,7 @@ export class Supervisor {
           setTimeout(() => {
             if (faults.isKilled || this.#stopStandingIn !== stop) return;
             stop();
-            const restarted = this.#spawn({ link, name, config, faults: state });
+            const restarted = this.#spawn({ link, name, config, faults: state, formerMembers });
             restarted.catch((error: Error) => this.#fail(error.message));
           });
         },

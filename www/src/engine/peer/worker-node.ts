@@ -4,6 +4,7 @@ import { Peer } from '../../../pkg/dynamo_peer.js';
 import { type HostOptions, PeerHost } from '../../../shared/host/peerhost';
 import type { FaultState } from '../../../shared/observer/faults';
 import type { PeerClass, PeerOptions } from '../../../shared/peer';
+import { classCodeOf } from '../link';
 import type { PeerState } from '../types';
 import { Channels } from './channels';
 import type { NodeOptions, WorkerEvent } from './messages';
@@ -25,7 +26,17 @@ export interface WorkerNode {
 
 /** The wasm module must have been initialised. */
 export async function startNode(options: NodeOptions, scope: WorkerScope): Promise<WorkerNode> {
-  const { link, name, founds, founders = [], seed, config, faults } = options;
+  const {
+    link,
+    name,
+    founds,
+    founders = [],
+    seed,
+    seedAddress,
+    config,
+    faults,
+    formerMembers,
+  } = options;
   const { ring, secret, via } = link;
   const { send, ...platform } = scope;
   const own: PeerOptions = {
@@ -41,15 +52,17 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
   // Waits until the fault is fully applied and acknowledged, because the page may then terminate.
   const reportFaults = (state: FaultState): void => {
     clearTimeout(faultTimer);
-    faultTimer = setTimeout(() => send({ event: 'faults', state }));
+    faultTimer = setTimeout(() => send({ event: 'faults', state, members: host.memberNames() }));
   };
-  const host = await PeerHost.start({
+  const host: PeerHost = await PeerHost.start({
     ...platform,
     ring,
     secret,
     name,
     seed,
     faults,
+    formerMembers,
+    classRole: classCodeOf(link) ? (link.founds ? 'presenter' : 'participant') : undefined,
     runtime: 'worker',
     allowsFaults: false,
     rejoins: true,
@@ -59,7 +72,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     },
     packets: Peer,
     connect: dial,
-    targets: via ? [{ name: via, address: via }] : [],
+    targets: [via, seedAddress].flatMap((address) => (address ? { name: address, address } : [])),
     // The page does the killing and erasing, once it has heard of the fault.
     faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
     log: (line) => send({ event: 'log', line }),

@@ -1,11 +1,15 @@
 /** What a user or a script does to a live ring: requests, faults, joins and leaves. */
 
-import type { Fault, Sides } from '../../../shared/observer/protocol';
+import type { Sides } from '../../../shared/links/partition';
+import { NoResponse } from '../../../shared/observer/observer';
+import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/protocol';
+import { checkKey } from '../../../shared/observer/validate';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
+import type { TimedPartition } from '../../engine/peer/ring-faults';
 import type { OpKind, OpView } from '../../engine/types';
 import type { Request } from './client';
-import { listOf, type Member } from './members';
+import { listOf, type Member, partitionOf, restartsAt } from './members';
 import type { LiveRing } from './ring';
 
 /** A page adds no node to a ring of this size. */
@@ -13,10 +17,14 @@ export const NODES_MAX = 24;
 /** The client name of a script and of the request form. */
 export const PAGE_CLIENT = 'Browser';
 
-const FAULT_TIMEOUT_MS = 8_000;
 const REQUEST_TIMEOUT_MS = 15_000;
+/** A node waits up to five seconds for the replicas, and ten for other removals. */
+const REMOVAL_TIMEOUT_MS = 20_000;
 
 const sentence = (text: string): string => `${text.replace(/\.$/, '')}.`;
+
+/** The ring has refused a removal, which only force can overrule. */
+export class RemovalRefused extends Error {}
 
 export class Commands {
   readonly #ring: LiveRing;
@@ -51,6 +59,7 @@ export class Commands {
   /** Sends a request to `via` if the page has a link to it, and otherwise to any running node. */
   request(request: Omit<Request, 'via'> & { via?: string }): { op: OpView; done: Promise<void> } {
     const ring = this.#ring;
+    checkKey(request.key ?? '');
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
     const { op, done } = ring.client.send({ ...request, via: node.name }, (sent) =>
@@ -61,7 +70,26 @@ export class Commands {
   }
 
   async fault(name: string, kind: 'kill' | 'lose-disk' | 'restart'): Promise<void> {
-    await this.#inject([this.#member(name)], { kind });
+    const member = this.#member(name);
+    const { faults } = this.#reports;
+    await this.#inject(kind === 'restart' ? kind : 'kill', [member], (id) =>
+      kind === 'restart' ? faults.restart(id) : faults.kill(id, kind, faults.endOfNew([id])),
+    );
+  }
+
+  /** Whether a fault of these members would end by itself. */
+  hasTimeLimit(members: readonly Member[]): boolean {
+    const reporting = members.filter(({ state }) => state !== 'unknown');
+    return this.#reports.faults.endOfNew(reporting.map(({ id }) => id)) < Infinity;
+  }
+
+  /** Keeps a killed node down for longer. */
+  async extendKill(name: string): Promise<void> {
+    const member = this.#member(name);
+    const endsAt = restartsAt(member) + FAULT_MS;
+    await this.#inject('extension', [member], (id) =>
+      this.#reports.faults.kill(id, 'kill', endsAt),
+    );
   }
 
   /** Restarts a killed node, or starts one here whose tab was closed. */
@@ -76,20 +104,42 @@ export class Commands {
     return state === 'unknown' && journals.includes(name) && !names.includes(name);
   }
 
-  /** It takes effect everywhere or nowhere: if one node refuses, the others are healed again. */
+  /**
+   * It takes effect everywhere or nowhere: if one node refuses, the others are healed again. If the
+   * two sides include every member, a node that joins later is on the second side.
+   */
   async partition(one: readonly string[], other: readonly string[]): Promise<void> {
     const [left = [], right = []] = [one, other].map((side) => side.map((n) => this.#member(n)));
     const sides = [left, right].map((side) => side.map(({ id }) => id)) as Sides;
+    const isTotal = this.#ring.members.every(({ id }) => sides.flat().includes(id));
     const reporting = [...left, ...right].filter(({ state }) => state !== 'unknown');
-    await this.#inject(reporting, { kind: 'partition', sides }).catch(async (error: Error) => {
+    const { faults } = this.#reports;
+    faults.setPartition({ sides, isTotal, endsAt: faults.endOfNew(reporting.map(({ id }) => id)) });
+    try {
+      await this.#inject('partition', reporting, (id) => faults.update(id));
+    } catch (error) {
       await this.heal().catch(() => undefined);
       throw error;
-    });
+    }
   }
 
-  async heal(): Promise<void> {
+  /** Keeps the network partitioned for longer. */
+  async extendPartition(): Promise<void> {
+    const partition = partitionOf(this.#ring.members);
+    if (!partition) return;
+    const left = Math.min(partition.endsAt - performance.now() + FAULT_MS, FAULT_MS_MAX);
+    await this.#replacePartition('extension', { ...partition, endsAt: performance.now() + left });
+  }
+
+  heal(): Promise<void> {
+    return this.#replacePartition('heal', null);
+  }
+
+  #replacePartition(subject: string, partition: TimedPartition | null): Promise<void> {
+    const { faults } = this.#reports;
     const partitioned = this.#ring.members.filter(({ observed }) => observed?.report?.partition);
-    await this.#inject(partitioned, { kind: 'heal' });
+    faults.setPartition(partition);
+    return this.#inject(subject, partitioned, (id) => faults.update(id));
   }
 
   /** Whether a node of this tab is starting, or has not been admitted yet. */
@@ -113,36 +163,40 @@ export class Commands {
     if (this.isFull) throw new Error(`The page adds nodes only up to ${NODES_MAX}.`);
     const { ring, used_names: taken = [] } = this.#reports.view ?? {};
     const config = ring && { n: ring.n, r: ring.r, w: ring.w };
-    const seed = this.#anyNode().id;
+    // During a total partition a new node is on the second side, so its seed must be too.
+    const seed = this.#anyNode(partitionOf(this.#ring.members)?.sides[1]).id;
+    const seedAddress = ring?.nodes.find(({ id }) => id === seed)?.address;
     this.#adding += 1;
-    await this.#local.add(taken, { seed, config }).finally(() => {
+    await this.#local.add(taken, { seed, seedAddress, config }).finally(() => {
       this.#adding -= 1;
     });
   }
 
   /** Removes a member for good. One that is running transfers its data first (§4.8.1). */
-  async remove(name: string): Promise<void> {
-    const { members, ownName } = this.#ring;
+  async remove(name: string, isForced = false): Promise<void> {
     const member = this.#member(name);
-    if (members.length === 1) throw new Error(`${name} is the last member of the ring.`);
     const isReachable = member.state === 'up' && this.#reports.isLinked(member.id);
     const { id } = isReachable ? member : this.#anyNode();
     // A tab can always take its own node out, as it could by closing.
-    const removal = { node: member.id, isForced: name === ownName };
-    await this.#reports.call(id, 'remove', removal, REQUEST_TIMEOUT_MS).catch((error: Error) => {
-      throw new Error(sentence(`The removal of ${name} failed: ${error.message}`));
+    const removal = { node: member.id, isForced: isForced || name === this.#ring.ownName };
+    await this.#reports.call(id, 'remove', removal, REMOVAL_TIMEOUT_MS).catch((error: Error) => {
+      const Failure = error instanceof NoResponse || removal.isForced ? Error : RemovalRefused;
+      throw new Failure(sentence(`The removal of ${name} failed: ${error.message}`));
     });
   }
 
-  async #inject(members: readonly Member[], fault: Fault): Promise<void> {
-    const call = ({ id }: Member) => this.#reports.call(id, 'fault', fault, FAULT_TIMEOUT_MS);
-    const results = await Promise.allSettled(members.map(call));
+  /** Sends a fault to each member. `subject` names it in the error if any of them fails. */
+  async #inject(
+    subject: string,
+    members: readonly Member[],
+    send: (node: number) => Promise<unknown>,
+  ): Promise<void> {
+    const results = await Promise.allSettled(members.map(({ id }) => send(id)));
     await this.#reports.refresh();
     this.#ring.update();
     const failed = members.filter((_, i) => results[i]?.status === 'rejected');
     const reason = results.find((result) => result.status === 'rejected')?.reason as Error;
     if (!reason) return;
-    const subject = fault.kind === 'lose-disk' ? 'kill' : fault.kind;
     throw new Error(sentence(`The ${subject} failed at ${listOf(failed)}: ${reason.message}`));
   }
 
@@ -153,9 +207,11 @@ export class Commands {
     throw new Error(`node: found ${name || 'nothing'}, allowed ${names}`);
   }
 
-  /** Prefers this tab's own node, which also answers while it is not a member yet. */
-  #anyNode(): Pick<Member, 'id' | 'name'> {
+  /** Prefers a node of `side`, then this tab's own, which also answers before it is a member. */
+  #anyNode(side: readonly number[] = []): Pick<Member, 'id' | 'name'> {
     const { members, ownName } = this.#ring;
+    const preferred = members.find(({ id, state }) => state === 'up' && side.includes(id));
+    if (preferred) return preferred;
     const own = this.#local.supervisor(ownName)?.started;
     if (own && this.#ring.member(ownName)?.state !== 'killed') return { id: own.id, name: ownName };
     const running = members.find(({ id, state }) => state === 'up' && this.#reports.isLinked(id));

@@ -1,7 +1,9 @@
 /** The members of a live ring, with the state and the host that each one reports. */
 
-import type { Report, Sides } from '../../../shared/observer/protocol';
+import { type Sides, sideOf } from '../../../shared/links/partition';
+import type { Report } from '../../../shared/observer/protocol';
 import type { Observed, Reports } from '../../engine/peer/reports';
+import type { TimedPartition } from '../../engine/peer/ring-faults';
 
 export type Host = 'this tab' | 'other tab' | 'other browser' | 'process' | 'durable-object';
 
@@ -60,19 +62,24 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
   return members.sort(byName);
 }
 
-/** Returns the network partition that ends last, if any node reports one. */
-export function partitionOf(members: readonly Member[]): { sides: Sides; endsAt: number } | null {
-  const all = members.flatMap(({ observed }) => {
-    const partition = observed?.report?.partition;
-    if (!observed || !partition) return [];
-    return { sides: partition.sides, endsAt: observed.reportedAt + partition.leftMs };
-  });
-  return all.sort((a, b) => b.endsAt - a.endsAt)[0] ?? null;
+/** Returns the latest network partition that a node reports, with every member on its side. */
+export function partitionOf(members: readonly Member[]): TimedPartition | null {
+  const reports = members.flatMap(({ observed }) =>
+    observed?.report ? { ...observed.report, at: observed.reportedAt } : [],
+  );
+  const latest = Math.max(...reports.map(({ partitionSerial }) => partitionSerial));
+  const { partition, at = 0 } =
+    reports.find((one) => one.partition && one.partitionSerial === latest) ?? {};
+  if (!partition) return null;
+  const ids = new Set([...partition.sides.flat(), ...members.map(({ id }) => id)]);
+  const sides = [0, 1].map((side) => [...ids].filter((id) => sideOf(partition, id) === side));
+  const endsAt = at + (partition.leftMs ?? Infinity);
+  return { sides: sides as Sides, isTotal: partition.isTotal, endsAt };
 }
 
-/** Returns when a killed node restarts by itself. */
+/** Returns when a killed node restarts by itself, which may be never. */
 export const restartsAt = ({ observed }: Member): number =>
-  (observed?.reportedAt ?? 0) + (observed?.report?.killed?.leftMs ?? 0);
+  (observed?.reportedAt ?? 0) + (observed?.report?.killed?.leftMs ?? Infinity);
 
 /** Returns the time until a moment as minutes and seconds, such as 1:05. */
 export function countdown(at: number): string {

@@ -11,7 +11,7 @@ import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } fro
 import { RequestForm } from './request-form';
 import type { LiveRing } from './ring';
 
-/** How long a kill or a network partition lasts, for people. */
+/** How long a kill or a network partition with a time limit lasts, for people. */
 export const FAULT_TIME = count(FAULT_MS / 60_000, 'minute');
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
@@ -68,24 +68,34 @@ export class Panel {
     });
   }
 
-  /** The faults in effect, each with the time until it ends by itself. */
+  /** The faults that end by themselves, each with the time that it has left. */
   #faults(): TemplateResult | typeof nothing {
-    const { members } = this.ring;
-    const partition = partitionOf(members);
-    const killed = members.filter(({ state }) => state === 'killed');
-    if (!partition && killed.length === 0) return nothing;
-    return html`<ul class="faults" aria-label="Faults in effect">
-      ${killed.map(
-        (one) => html`<li>${this.#tag(one)} restarts in ${countdown(restartsAt(one))}</li>`,
-      )}
-      ${partition ? html`<li>The network heals in ${countdown(partition.endsAt)}</li>` : nothing}
-    </ul>`;
+    const { commands } = this;
+    const { members, ui } = this.ring;
+    const row = (what: unknown, endsAt: number, label: string, extend: () => Promise<void>) =>
+      endsAt === Infinity
+        ? []
+        : html`<li><span>${what} in ${countdown(endsAt)}</span>
+            <button class="btn" aria-label="Add ${FAULT_TIME} to ${label}"
+              @click=${() => ui.guard(extend())}>Add ${FAULT_TIME}</button></li>`;
+    const kills = members.flatMap((one) =>
+      row(html`${this.#tag(one)} restarts`, restartsAt(one), `the kill of ${one.name}`, () =>
+        commands.extendKill(one.name),
+      ),
+    );
+    const healsAt = partitionOf(members)?.endsAt ?? Infinity;
+    const rows = kills.concat(
+      row('The network heals', healsAt, 'the network partition', () => commands.extendPartition()),
+    );
+    if (rows.length === 0) return nothing;
+    return html`<ul class="faults" aria-label="Faults in effect">${rows}</ul>`;
   }
 
   #partitionForm(): TemplateResult {
+    const { commands } = this;
     const { members, ui } = this.ring;
     if (partitionOf(members)) {
-      const heal = () => ui.guard(this.commands.heal());
+      const heal = () => ui.guard(commands.heal());
       return html`<button class="btn" @click=${heal}>Heal now</button>`;
     }
     const names = members.map(({ name }) => name);
@@ -93,6 +103,7 @@ export class Panel {
     const [one = [], other = []] = [true, false].map((is) =>
       names.filter((n) => side.has(n) === is),
     );
+    const limit = commands.hasTimeLimit(members) ? ` for ${FAULT_TIME}` : '';
     const toggle = (name: string) => () => {
       if (!side.delete(name)) side.add(name);
       this.#side = side;
@@ -100,10 +111,10 @@ export class Panel {
     };
     const submit = (event: Event) => {
       event.preventDefault();
-      ui.guard(this.commands.partition(one, other));
+      ui.guard(commands.partition(one, other));
     };
     return html`<details><summary>Partition the network…</summary><form @submit=${submit}>
-      <fieldset><legend>Separate these nodes from the others for ${FAULT_TIME}:</legend>
+      <fieldset><legend>Separate these nodes from the others${limit}:</legend>
         ${names.map(
           (name) => html`<label class="check"><input type="checkbox" .checked=${side.has(name)}
             @change=${toggle(name)} />${name}</label>`,

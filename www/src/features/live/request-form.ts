@@ -1,6 +1,7 @@
 /** The form with which a user puts, gets and deletes any key of a live ring. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { checkKey } from '../../../shared/observer/validate';
 import type { OpKind, OpView } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import { count, valueText } from '../../state/text';
@@ -58,6 +59,7 @@ export class RequestForm {
     const { ring, commands } = this;
     const client = this.#client;
     const via = ring.member(this.#via)?.name;
+    checkKey(key);
     await ring.show(key);
     // A delete without a context would supersede nothing.
     if (kind === 'delete' && !ring.client.latest(key, client)) {

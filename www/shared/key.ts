@@ -1,0 +1,10 @@
+/** The length of a key, which is limited in the same way on every route to a node. */
+
+import { KEY_BYTES_MAX } from './generated/limits.ts';
+
+/** Explains why a key is empty or too long. Returns null for a valid one. Text counts as UTF-8. */
+export function keyError(key: string | Uint8Array): string | null {
+  const { length } = typeof key === 'string' ? new TextEncoder().encode(key) : key;
+  const isValid = length > 0 && length <= KEY_BYTES_MAX;
+  return isValid ? null : `found ${length} bytes, allowed 1 to ${KEY_BYTES_MAX}`;
+}
