@@ -13,7 +13,7 @@ const TASKS = {
   edge: 'start a ring of three nodes on workerd (--port N, --data FOLDER)',
   node: 'start a real node, or a simulation server, under Node (--help)',
   ring: 'operate a real ring: status, remove, keys, export, import (--help)',
-  soak: 'run a long test outside CI: swarm, saboteurs, mutants, ring, migration, class',
+  soak: 'run a long test outside CI: swarm, saboteurs, mutants, stack, ring, migration, class',
   wasm: 'build the wasm module and its JavaScript bindings into www/pkg',
   build: 'build the site into dist/ and check its size budgets (--url ADDRESS)',
   single: 'build the page as one HTML file that works offline',

@@ -110,26 +110,23 @@ test('one node too few is a definite failure, and says how many there were', asy
   assert.deepEqual([definite, needed, reached], [true, 2, 1]);
 });
 
-for (const torn of [false, true]) {
-  const how = torn ? ', and its journal torn' : '';
-  test(`a node is killed under load${how}: puts go on, hints drain, nothing is lost`, async (t) => {
-    const members = await ring(t, ['A', 'B', 'C'], { flags: TWO });
-    const [a, b, c] = members;
-    const load = new Load(`kill${torn}`, [a.client, b.client, c.client]);
-    await load.more(100);
-    await b.process.kill();
-    await load.more(100);
-    const hints = async () => (await a.client.view()).hints + (await c.client.view()).hints;
-    await until(async () => (await hints()) > 0, 15_000, 'a hint for the dead node');
-    if (torn) truncateSync(`${b.data}/journal`, statSync(`${b.data}/journal`).size - 3);
-    await b.start();
-    if (torn) assert.match(b.process.out, /B: discarded an incomplete write of \d+ bytes/);
-    await load.more(50);
-    await load.stop();
-    await until(async () => (await hints()) === 0, 60_000, 'the hints to be handed over');
-    await assertNothingLost(load, [a.client, b.client, c.client]);
-  });
-}
+test('a node is killed under load and its journal is torn: nothing is lost', async (t) => {
+  const members = await ring(t, ['A', 'B', 'C'], { flags: TWO });
+  const [a, b, c] = members;
+  const load = new Load('kill', [a.client, b.client, c.client]);
+  await load.more(100);
+  await b.process.kill();
+  await load.more(100);
+  const hints = async () => (await a.client.view()).hints + (await c.client.view()).hints;
+  await until(async () => (await hints()) > 0, 15_000, 'a hint for the dead node');
+  truncateSync(`${b.data}/journal`, statSync(`${b.data}/journal`).size - 3);
+  await b.start();
+  assert.match(b.process.out, /B: discarded an incomplete write of \d+ bytes/);
+  await load.more(50);
+  await load.stop();
+  await until(async () => (await hints()) === 0, 60_000, 'the hints to be handed over');
+  await assertNothingLost(load, [a.client, b.client, c.client]);
+});
 
 test('all are killed at once, and what was acknowledged is there when they are back', async (t) => {
   const members = await ring(t, ['A', 'B', 'C']);

@@ -143,24 +143,6 @@ test('the only replica of a key is removed only by force', async (t) => {
   assert.match((await tryRing(a.client, ['remove', 'A', '--force'])).stderr, /last member/);
 });
 
-test('concurrent removals leave a quorum, through one node or several', async (t) => {
-  const [a, b, c, d] = await ringOf(t, ['A', 'B', 'C', 'D']);
-  const requests = [
-    [a, 'C'],
-    [a, 'D'],
-    [b, 'A'],
-    [c, 'B'],
-  ];
-  const remove = ([via, name]) => via.client.ask('DELETE', `/members/${name}`);
-  const statuses = (await Promise.all(requests.map(remove))).map(({ status }) => status);
-  const removed = requests.filter((_, i) => statuses[i] === 202).map(([, name]) => name);
-  // A node that is itself removed early refuses its own requests, so one removal may be all.
-  assert.ok(removed.length === 1 || removed.length === 2, `${statuses}`);
-  const { client } = [a, b, c, d].find(({ name }) => !removed.includes(name));
-  const count = ({ members }) => members.filter((one) => one.membership === 'member').length;
-  await statusWhen(client, (status) => count(status) === 4 - removed.length);
-});
-
 test('a stalled removal and a stalled join name what they wait for', async (t) => {
   const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '1'] });
   const [port, join] = [await freePort(), await freePort()];

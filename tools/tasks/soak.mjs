@@ -2,15 +2,14 @@
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { ensurePage } from '../lib/page.mjs';
 import { inRoot } from '../lib/paths.mjs';
 import { capture, must, status } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
-import { e2e } from '../testing/browser.mjs';
+import { stackSwarm } from '../testing/stack.mjs';
 
-const SOAKS = { swarm, saboteurs, mutants, ring, live, migration, class: classroom };
+const SOAKS = { swarm, saboteurs, mutants, stack, ring, migration, class: classroom };
 
 export default async function soak([name, ...args]) {
   if (!Object.hasOwn(SOAKS, name ?? '')) {
@@ -92,7 +91,7 @@ function parsed(text, sorry) {
 
 /** A real ring whose processes are killed at random: `soak ring --minutes 60`. */
 async function ring(args) {
-  const minutes = minutesIn(args, '60');
+  const minutes = minutesIn(args);
   await provisionBuild();
   await ensureWasm();
   const { soakRing } = await import('../../tests/edge/support/soak.mjs');
@@ -101,22 +100,26 @@ async function ring(args) {
 }
 
 /**
- * Random faults by click on a live ring, on workers and on workerd: `soak live --minutes 10`.
+ * The swarm for real rings, with more seeds than CI runs: `soak stack --seeds 0..10000`.
  * @param {string[]} args
  */
-async function live(args) {
-  process.env.LIVE_SOAK_MINUTES = String(minutesIn(args, '10'));
-  await ensurePage();
-  return e2e(['live-clicks', '--project=chromium'], 'all');
+async function stack(args) {
+  const [flag, seeds = '', ...rest] = args.length > 0 ? args : ['--seeds', '0..10000'];
+  const [, from, to = Number(from) + 1] = /^(\d+)(?:\.\.(\d+))?$/.exec(seeds) ?? [];
+  if (flag !== '--seeds' || !(Number(from) < Number(to)) || rest.length > 0) {
+    throw new Trouble(`soak: found ${args.join(' ')}, allowed --seeds FROM..TO, or one seed`, 2);
+  }
+  await provisionBuild();
+  await ensureWasm({ optimised: true });
+  return stackSwarm(['swarm.test'], { SEEDS: `${from}..${to}` });
 }
 
 /**
  * @param {string[]} args
- * @param {string} usual
  * @returns {number}
  */
-function minutesIn(args, usual) {
-  const [flag, given = usual, ...rest] = args.length > 0 ? args : ['--minutes'];
+function minutesIn(args) {
+  const [flag, given = '60', ...rest] = args.length > 0 ? args : ['--minutes'];
   const minutes = Number(given);
   if (flag === '--minutes' && minutes > 0 && rest.length === 0) return minutes;
   throw new Trouble(`soak: found ${args.join(' ')}, allowed --minutes and a number`, 2);

@@ -16,6 +16,7 @@ import { demandCargoTool } from '../provision/cargotools.mjs';
 import { e2e } from './browser.mjs';
 import { inTier } from './plan.mjs';
 import { precompileReference, reference, rust, saboteurs, swarm } from './rust.mjs';
+import { stackSwarm } from './stack.mjs';
 
 /** @typedef {import('./plan.mjs').Tier} Tier */
 
@@ -34,6 +35,11 @@ export const SUITES = {
   },
   wasm: { quick: true, site: ensurePage, run: (args) => nodeTests(testsIn('wasm'), args) },
   www: { quick: true, rest: 'practice questions, the lesson runner', site: ensurePage, run: www },
+  stack: {
+    rest: 'real rings under a seeded swarm',
+    site: ensurePage,
+    run: (args) => stackSwarm(args),
+  },
   sizes: { rest: 'size caps of the site', site: ensurePage, run: reportSizes },
   package: {
     rest: 'the npm package, installed and used',

@@ -57,45 +57,6 @@ test('a tab that is loaded again is who it was, and has what it had', async ({ c
   await b.get('cart:ann', /has the value: milk$/);
 });
 
-test('a tab that is killed while it writes loses nothing that was acknowledged', async ({
-  context,
-  browserName,
-}) => {
-  killing(browserName);
-  const { tabs, link } = await three(context);
-  const [a, b, c] = tabs;
-  // With a fourth there is somebody to stand in for one that is away.
-  const d = await Tab.open(context, link);
-  await d.isMember();
-  await c.sees(4);
-  const accepted: string[] = [];
-  await c.putOnAndOn('kill', (key) => accepted.push(key));
-  await expect.poll(() => accepted.length, { timeout: 60_000 }).toBeGreaterThan(20);
-  await c.kill();
-  const lasting = [...accepted];
-  // At once, from those who are left.
-  const left = [a, b, d];
-  for (const [i, key] of lasting.entries()) {
-    const through = left[i % left.length] ?? a;
-    // On a slow machine a home may answer later than the node that stands in for the dead one: then
-    // a sloppy quorum has not found it yet, and the next get does.
-    await expect.poll(() => through.read(key), key).toEqual({ outcome: 'ok', values: [key] });
-  }
-  // Put while it is away: somebody holds hints for it.
-  for (let i = 0; i < 12; i++) await a.ask({ put: { key: `away-${i}`, value: `${i}` } });
-  const hints = async () => (await Promise.all(left.map((tab) => tab.hints('C')))).flat();
-  await expect.poll(hints).not.toEqual([]);
-  const missed = await hints();
-  const back = await Tab.open(context, link);
-  await back.isMember();
-  expect(await back.name()).toBe('C');
-  await expect.poll(hints, { timeout: 20_000 }).toEqual([]);
-  expect(await back.stored()).toEqual(expect.arrayContaining(missed));
-  for (const key of lasting) {
-    expect((await back.read(key)).values, key).toEqual([key]);
-  }
-});
-
 /** Each takes ten seconds. */
 const ROUNDS = 4;
 

@@ -1,0 +1,46 @@
+// Clients that add unique items to sets, through the page or straight to a node as HTTP does.
+
+import { itemsIn } from './oracle.mjs';
+
+export const DEFAULTS = { context: '', r: 0, w: 0, timeoutMs: 0 };
+export const bytesOf = (text) => new TextEncoder().encode(text);
+
+/** Sends a request to a node's host. Resolves to `{ outcome, items, context }`. */
+export function direct(machine) {
+  return async ({ kind, key, value, context = '', r = 0 }) => {
+    if (!machine.host) return { outcome: 'refused', items: [] };
+    const [{ host }, how] = [machine, { ...DEFAULTS, context, r }];
+    const reply = await machine.thread.run(() =>
+      kind === 'get'
+        ? host.get(bytesOf(key), how)
+        : host.put(bytesOf(key), bytesOf(value), {}, how),
+    );
+    const failure = reply.definite ? 'refused' : 'timeout';
+    const values = (reply.versions ?? []).map((one) => new TextDecoder().decode(one.value));
+    const outcome = reply.outcome === 'failed' ? failure : 'ok';
+    return { outcome, error: reply.error, items: itemsIn(values.join()), context: reply.context };
+  };
+}
+
+/** The same through the page, whose contexts are the names of its earlier requests. */
+export function throughPage(page, via) {
+  return (request) =>
+    page
+      .run(async (commands) => {
+        const { op, done } = commands.request({ ...request, via, client: 'Ann' });
+        await done;
+        return { outcome: op.outcome, items: itemsIn(JSON.stringify(op.versions)), context: op.id };
+      })
+      .catch(() => ({ outcome: 'refused', items: [] }));
+}
+
+/** Reads the set, and writes it back with one more item. If the read fails, it writes blindly. */
+export async function addItem(oracle, send, key) {
+  const read = await send({ kind: 'get', key });
+  const item = oracle.beginWrite(key);
+  const value = [...new Set(read.items), item].join('');
+  const context = read.outcome === 'ok' ? read.context : undefined;
+  const reply = await send({ kind: 'put', key, value, context });
+  oracle.endWrite(item, reply.outcome);
+  return reply;
+}

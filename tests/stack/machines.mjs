@@ -1,0 +1,215 @@
+// Where the swarm's nodes run: servers, and the workers of one browser tab. Only the platform is
+// imitated here. The hosts, the supervisors and the nodes are the product's.
+
+import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { PeerHost } from '../../www/shared/host/peerhost';
+import { dial } from '../../www/src/engine/peer/socket';
+import { Supervisor } from '../../www/src/engine/peer/supervisor';
+import { startNode } from '../../www/src/engine/peer/worker-node';
+import { Thread } from './scheduler.mjs';
+
+export const RING = { ring: 'swarm', secret: '0f'.repeat(16) };
+export const addressOf = (name) => `ws://swarm/${name}`;
+
+const defer = (turn) => setTimeout(turn, 0);
+
+/** A journal in memory. An append takes time, and a crash in that time leaves a part of it. */
+export class Disk {
+  #parts;
+  /** Called before the journal is emptied. */
+  onErase = () => {};
+
+  constructor(scheduler, bytes = Buffer.alloc(0)) {
+    this.scheduler = scheduler;
+    this.#parts = [bytes];
+  }
+
+  get bytes() {
+    if (this.#parts.length !== 1) this.#parts = [Buffer.concat(this.#parts)];
+    return this.#parts[0];
+  }
+
+  async load() {
+    return this.bytes;
+  }
+
+  async cut(length) {
+    if (length === 0) this.onErase();
+    this.#parts = [this.bytes.subarray(0, length)];
+  }
+
+  append(bytes, replace) {
+    const { current: thread, rng } = this.scheduler;
+    const tear = () => replace || this.#parts.push(bytes.subarray(0, rng.below(bytes.length + 1)));
+    thread.cleanups.add(tear);
+    return new Promise((resolve) => {
+      thread.after(1 + rng.below(4), () => {
+        thread.cleanups.delete(tear);
+        if (replace) this.#parts = [];
+        this.#parts.push(bytes);
+        resolve();
+      });
+    });
+  }
+}
+
+class Machine {
+  thread = null;
+  /** Null while the process or worker does not exist. */
+  host = null;
+
+  constructor(world, name) {
+    this.world = world;
+    this.name = name;
+    this.disk = new Disk(world.scheduler, world.journals[name]);
+    const peer = new Peer(JSON.stringify({ ...RING, name }), new Uint8Array());
+    this.id = peer.node();
+    peer.free();
+  }
+
+  get isRunning() {
+    return this.host?.isRunning() ?? false;
+  }
+
+  /** Returns the node's own view of the ring, or null while it is not running. */
+  status() {
+    return this.isRunning ? this.inspect((host) => host.operator.status()) : null;
+  }
+
+  /** Calls the host from outside. The timers that this sets belong to the host's thread. */
+  inspect(work) {
+    this.world.scheduler.current = this.thread;
+    return work(this.host);
+  }
+
+  adopt(host, thread) {
+    const stop = () => {
+      if (this.host === host) this.host = null;
+      void host.stop();
+    };
+    if (thread.isEnded) return stop();
+    this.host = host;
+    thread.cleanups.add(stop);
+  }
+
+  onTrap = (error) => this.world.scheduler.fail(`${this.name} crashed: ${error.stack}`);
+}
+
+/** A Node process, or a Durable Object, whose injected faults outlast a crash. */
+export class Server extends Machine {
+  #faults;
+
+  /** `founders` are the nodes that found the ring with this one, and `seeds` those that it dials. */
+  constructor(world, name, { runtime, founders, seeds, allowsFaults = true }) {
+    super(world, name);
+    Object.assign(this, { runtime, founders, seeds, allowsFaults });
+  }
+
+  get keepsFaults() {
+    return this.runtime === 'durable-object';
+  }
+
+  start() {
+    const { name, world, founders } = this;
+    const thread = new Thread(world.scheduler, name);
+    this.thread = thread;
+    // An operator gives a replaced founder `--join`, so it founds the ring only once.
+    this.founders = undefined;
+    return thread.run(async () => {
+      const own = { ...RING, name, address: addressOf(name), config: world.config };
+      const options = (mayFound) =>
+        JSON.stringify({ ...own, found: Boolean(founders) && mayFound });
+      const host = await PeerHost.start({
+        ...RING,
+        name,
+        runtime: this.runtime,
+        allowsFaults: this.allowsFaults,
+        make: (journal, mayFound) => Peer.withFounders(options(mayFound), journal, founders ?? []),
+        packets: Peer,
+        journal: this.disk,
+        connect: dial,
+        targets: this.seeds.map((seed) => ({ name: seed, address: addressOf(seed) })),
+        siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
+        rejoins: this.runtime === 'process',
+        faults: this.keepsFaults ? this.#faults : undefined,
+        faultTarget: { store: (state) => (this.#faults = state) },
+        defer,
+        onTrap: this.onTrap,
+        log: (line) => world.log(`${name}: ${line}`),
+      });
+      this.adopt(host, thread);
+      world.network.listeners.set(addressOf(name), { thread, accept: (one) => accept(host, one) });
+    });
+  }
+}
+
+function accept({ links }, socket) {
+  const link = links.add({
+    send: (bytes) => socket.send(bytes),
+    close: (code) => socket.close(code),
+    queued: () => socket.bufferedAmount,
+  });
+  socket.addEventListener('message', ({ data }) => link && links.message(link, data));
+  socket.addEventListener('close', ({ code }) => link && links.closed(link, code));
+}
+
+/** A node of the tab. Its supervisor starts and terminates its workers. */
+export class WorkerMachine extends Machine {
+  runtime = 'worker';
+  keepsFaults = false;
+}
+
+/** The tab that runs the workers. */
+export class Tab {
+  supervisors = new Map();
+
+  constructor(world) {
+    this.world = world;
+    this.thread = new Thread(world.scheduler, 'tab');
+    this.thread.cleanups.add(() => {
+      for (const supervisor of this.supervisors.values()) supervisor.stop();
+    });
+  }
+
+  start(name, options) {
+    const { world } = this;
+    const supervisor = new Supervisor(
+      { ...options, link: world.link, name },
+      {
+        log: (line) => world.log(`${name}: ${line}`),
+        failed: (reason) => world.scheduler.fail(`${name} has stopped: ${reason}`),
+      },
+    );
+    this.supervisors.set(name, supervisor);
+    return this.thread.run(() => supervisor.start());
+  }
+}
+
+/** Returns a `Worker` that runs a node on its machine's disk, in place of `worker.ts`. */
+export function workerClass(world) {
+  return class Worker {
+    #page = world.scheduler.current;
+    #thread = new Thread(world.scheduler, 'worker');
+
+    postMessage({ id, call, args }) {
+      const reply = (value) => this.#send({ id, value });
+      const machine = world.machine(args.name ?? args.names[0]);
+      const work = call === 'start' ? () => this.#start(machine, args) : () => machine.disk.cut(0);
+      this.#thread.after(5, () => work().then(reply, machine.onTrap));
+    }
+
+    terminate() {
+      this.#thread.end();
+    }
+
+    async #start(machine, options) {
+      machine.thread = Object.assign(this.#thread, { name: machine.name });
+      const { disk: journal, onTrap } = machine;
+      const { host } = await startNode(options, { journal, defer, onTrap, send: this.#send });
+      machine.adopt(host, this.#thread);
+      return { id: host.id };
+    }
+
+    #send = (data) => this.#page.after(1, () => this.onmessage?.({ data }));
+  };
+}

@@ -1,0 +1,161 @@
+// In-memory BroadcastChannel and WebSocket. Both keep the order of messages, as the real ones do.
+
+import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { isEnvelope } from '../../www/shared/links/envelope';
+
+const [CONNECTING, OPEN, CLOSED] = [0, 1, 3];
+
+/** What the wasm module needs of an `EventTarget`. It belongs to the thread that made it. */
+class Endpoint {
+  /** Bytes that this endpoint has sent, and the receiver has not read. */
+  unread = 0;
+  #listeners = new Map();
+  #lastArrival = 0;
+
+  constructor(network, thread = network.scheduler.current) {
+    this.network = network;
+    this.thread = thread;
+    thread.endpoints.add(this);
+  }
+
+  /** The wasm module ties its handle to the endpoint, and only `free` releases its memory. */
+  release() {
+    if (this.dynamoHandle) this.dynamoHandle.free();
+    else this.close();
+  }
+
+  addEventListener(type, listener) {
+    this.#listeners.set(type, listener);
+  }
+
+  removeEventListener(type) {
+    this.#listeners.delete(type);
+  }
+
+  emit(type, event = {}) {
+    this.#listeners.get(type)?.(event);
+  }
+
+  /** Runs `work` in the receiver's thread, after all that this endpoint has sent before. */
+  reach(receiver, latencyMs, work) {
+    const { now, rng } = this.network.scheduler;
+    this.#lastArrival = Math.max(this.#lastArrival, now + 1 + rng.below(latencyMs));
+    receiver.thread.after(this.#lastArrival - now, work);
+  }
+
+  transmit(receiver, latencyMs, data) {
+    if (this.thread.isEnded || !this.network.carries(this, receiver, data)) return;
+    this.unread += data.length;
+    this.network.onQueue(this, receiver, data);
+    this.reach(receiver, latencyMs, () => {
+      this.unread -= data.length;
+      receiver.emit('message', { data });
+    });
+  }
+}
+
+export class Network {
+  /** For each address, the thread that listens there and what it does with a new socket. */
+  listeners = new Map();
+  /** The frames that are being lost: `{ percent, names }`. Without names, on all links. */
+  loss = null;
+  /** Called for every packet that a thread sends, and for every message that joins a queue. */
+  onPacket = () => {};
+  onQueue = () => {};
+  #channels = new Map();
+
+  constructor(scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Packets and observers' messages may be dropped, as by a full queue. A handshake never is. */
+  carries(sender, receiver, data) {
+    if (sender.name?.endsWith('/discovery')) return true;
+    const isPacket = Peer.sender(data) !== undefined;
+    if (isPacket) this.onPacket(sender.thread, data);
+    const { loss } = this;
+    if (!loss || !(isPacket || isEnvelope(data))) return true;
+    const isAffected = [sender, receiver].every(
+      ({ thread }) => loss.names?.includes(thread.name) ?? true,
+    );
+    return !isAffected || this.scheduler.rng.below(100) >= loss.percent;
+  }
+
+  globals() {
+    const [network, channels] = [this, this.#channels];
+
+    class BroadcastChannel extends Endpoint {
+      constructor(name) {
+        super(network);
+        this.name = name;
+        channels.set(name, (channels.get(name) ?? new Set()).add(this));
+      }
+
+      postMessage(data) {
+        for (const other of channels.get(this.name))
+          if (other !== this) this.transmit(other, 2, data);
+      }
+
+      close() {
+        channels.get(this.name).delete(this);
+        this.thread.endpoints.delete(this);
+      }
+    }
+
+    class WebSocket extends Socket {
+      static OPEN = OPEN;
+      static CLOSED = CLOSED;
+
+      constructor(address) {
+        super(network);
+        this.thread.after(2, () => this.connect(network.listeners.get(address)));
+      }
+    }
+
+    return [
+      [globalThis, 'BroadcastChannel', BroadcastChannel],
+      [globalThis, 'WebSocket', WebSocket],
+    ];
+  }
+}
+
+class Socket extends Endpoint {
+  readyState = CONNECTING;
+  /** Like workerd, it does not tell what waits in it. The link layer must bound that by itself. */
+  bufferedAmount = 0;
+  #other = null;
+
+  connect(listener) {
+    if (this.readyState !== CONNECTING) return;
+    if (!listener || listener.thread.isEnded) return this.#onClose(1006);
+    const other = new Socket(this.network, listener.thread);
+    [this.#other, other.#other, other.readyState] = [other, this, OPEN];
+    this.reach(other, 8, () => {
+      other.reach(this, 8, () => {
+        if (this.readyState !== CONNECTING) return;
+        this.readyState = OPEN;
+        this.emit('open');
+      });
+      listener.accept(other);
+    });
+  }
+
+  send(bytes) {
+    if (this.readyState === OPEN) this.transmit(this.#other, 8, bytes.slice());
+  }
+
+  /** The operating system closes the sockets of a thread that has ended, too. */
+  close(code = 1005) {
+    if (this.readyState === CLOSED) return;
+    this.readyState = CLOSED;
+    this.thread.endpoints.delete(this);
+    const other = this.#other;
+    if (other) this.reach(other, 8, () => other.#onClose(code));
+  }
+
+  #onClose(code) {
+    if (this.readyState === CLOSED) return;
+    this.readyState = CLOSED;
+    this.emit('close', { code });
+  }
+}

@@ -1,0 +1,46 @@
+// An observer with the live page's own polling and commands, without its picture.
+
+import { Reports } from '../../www/src/engine/peer/reports';
+import { Client } from '../../www/src/features/live/client';
+import { Commands } from '../../www/src/features/live/commands';
+import { membersOf } from '../../www/src/features/live/members';
+import { Thread } from './scheduler.mjs';
+
+export class Page {
+  client = new Client();
+  ownName = '';
+  ui = { changed() {} };
+  commands = new Commands(this);
+
+  constructor(world) {
+    this.thread = new Thread(world.scheduler, 'page');
+    this.openedAt = world.scheduler.now;
+    this.local = {
+      get names() {
+        return [...world.tab.supervisors.keys()];
+      },
+      journals: [],
+      supervisor: (name) => world.tab.supervisors.get(name),
+      add: (_, joining) => world.addWorker(joining),
+    };
+    this.thread.run(() => {
+      const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
+      this.reports = new Reports(world.link, options);
+    });
+  }
+
+  get members() {
+    return this.reports ? membersOf(this.reports, this.local.names) : [];
+  }
+
+  member(name) {
+    return this.members.find((member) => member.name === name);
+  }
+
+  update() {}
+
+  /** Runs commands in the page's thread. */
+  run(work) {
+    return this.thread.run(() => work(this.commands));
+  }
+}

@@ -1,0 +1,28 @@
+// The swarm for real rings. `npm run soak -- stack` sets SEEDS; see docs/writing-tests.md.
+
+import { beforeAll, expect, test } from 'vitest';
+import { runSeed } from './run.mjs';
+import { loadModule } from './world.mjs';
+
+const [FROM, TO] = (process.env.SEEDS ?? '0..100').split('..').map(Number);
+
+beforeAll(loadModule);
+
+test(`seeds ${FROM} to ${TO - 1} violate nothing`, async () => {
+  const totals = {};
+  const failures = [];
+  for (let seed = FROM; seed < TO; seed++) {
+    // Shrinking takes hundreds of runs, so only the first failure is shrunk.
+    const shrinks = failures.length === 0 && !process.env.NOSHRINK;
+    const { counts = {}, smallest, error } = await runSeed(seed, shrinks);
+    for (const [name, count] of Object.entries(counts)) totals[name] = (totals[name] ?? 0) + count;
+    if (!error) continue;
+    failures.push(seed);
+    console.error(`Seed ${seed}: ${shrinks ? error : error.split('\n')[0]}`);
+    if (shrinks) console.error(`The smallest case that fails: ${JSON.stringify(smallest)}`);
+  }
+  console.log(`${TO - FROM} seeds: ${JSON.stringify(totals)}`);
+  expect(failures).toEqual([]);
+  // Each check must have had something to judge.
+  if (TO - FROM >= 100) expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
+});

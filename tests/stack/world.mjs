@@ -1,0 +1,128 @@
+// One ring with its network, its tab and its observer, on a virtual clock.
+
+import { readFileSync } from 'node:fs';
+import { peerModule } from '../../www/src/engine/peer/module';
+import { addressOf, RING, Server, Tab, WorkerMachine, workerClass } from './machines.mjs';
+import { Network } from './network.mjs';
+import { Page } from './page.mjs';
+import { Scheduler } from './scheduler.mjs';
+
+const NAMES = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+
+/** Replaces properties, and returns a function that restores them. */
+export function replace(replacements) {
+  const originals = replacements.map(([object, name, value]) => {
+    const original = Object.getOwnPropertyDescriptor(object, name);
+    Object.defineProperty(object, name, { value, configurable: true, writable: true });
+    return () => (original ? Object.defineProperty(object, name, original) : delete object[name]);
+  });
+  return () => {
+    for (const restore of originals) restore();
+  };
+}
+
+/** Compiles the module once, before any clock is replaced. */
+export async function loadModule() {
+  const restore = replace([[globalThis, 'fetch', async (url) => new Response(readFileSync(url))]]);
+  await peerModule().finally(restore);
+}
+
+export class World {
+  machines = [];
+  /** What happened, for a person who investigates a failure. */
+  lines = [];
+  /** Called for each new machine. */
+  onMachine = () => {};
+  page = null;
+  /** The results of the removals that were requested. */
+  removals = [];
+
+  /**
+   * `hosts` says where the founders run: `worker`, `process` or `durable-object`. `journals` has
+   * what their disks hold at the start, by name.
+   */
+  constructor({ seed, hosts, size, quorum: [n, r, w], journals = {} }) {
+    Object.assign(this, { hosts, size, journals, config: { n, r, w } });
+    this.scheduler = new Scheduler(seed);
+    this.network = new Network(this.scheduler);
+    this.link = { ...RING, via: hosts === 'worker' ? '' : addressOf('A'), as: '', without: [] };
+    this.tab = new Tab(this);
+  }
+
+  globals() {
+    return [
+      ...this.scheduler.globals(),
+      ...this.network.globals(),
+      [globalThis, 'Worker', workerClass(this)],
+      [globalThis, 'document', { hidden: false }],
+    ];
+  }
+
+  log(line) {
+    this.lines.push(`${this.scheduler.now} ms: ${line}`);
+  }
+
+  machine(name) {
+    return this.machines.find((machine) => machine.name === name);
+  }
+
+  /** Processes join the first one. Workers and Durable Objects found their ring together. */
+  found() {
+    const { hosts: runtime, config } = this;
+    const founders = NAMES.slice(0, this.size);
+    for (const name of founders) {
+      if (runtime === 'worker') {
+        this.addWorker({ founds: true, founders, config });
+        continue;
+      }
+      const first = runtime === 'process' ? [] : founders;
+      const seeds = founders.filter((other) => other !== name);
+      this.addServer({ runtime, seeds, founders: name === 'A' ? first : undefined });
+    }
+  }
+
+  addWorker(options) {
+    const { name } = this.#add((next) => new WorkerMachine(this, next));
+    return this.tab.start(name, options);
+  }
+
+  addServer(options) {
+    return this.#add((name) => new Server(this, name, options)).start();
+  }
+
+  #add(make) {
+    const machine = make(NAMES[this.machines.length]);
+    this.machines.push(machine);
+    this.onMachine(machine);
+    return machine;
+  }
+
+  /** Ends the tab with its workers, and starts them all in a new one. */
+  reloadTab() {
+    const names = [...this.tab.supervisors.keys()];
+    this.tab.thread.end();
+    this.tab = new Tab(this);
+    const formerMembers = this.link.via ? undefined : names;
+    for (const name of names) this.tab.start(name, { config: this.config, formerMembers });
+  }
+
+  /** Opens a page unless one is open, and gives it a moment to find the nodes. */
+  async openPage() {
+    if (this.page) return this.page;
+    const page = new Page(this);
+    this.page = page;
+    const hasAll = () =>
+      page.members.length > 0 && page.members.every((m) => m.state !== 'unknown');
+    await this.scheduler.until(hasAll, 1_000);
+    return page;
+  }
+
+  closePage() {
+    this.page?.thread.end();
+    this.page = null;
+  }
+
+  end() {
+    for (const thread of [...this.scheduler.threads].reverse()) thread.end();
+  }
+}
