@@ -20,14 +20,12 @@ export class JournalTable implements Journal {
   }
 
   async load(): Promise<Uint8Array> {
-    const { sql } = this.#storage;
-    const all = 'SELECT coalesce(sum(length(bytes)), 0) AS length FROM journal';
-    const whole = new Uint8Array(sql.exec<{ length: number }>(all).one().length);
+    // One query, because Cloudflare bills every row that is read.
+    const query = 'SELECT bytes FROM journal ORDER BY id';
+    const rows = this.#storage.sql.exec<{ bytes: ArrayBuffer }>(query).toArray();
+    const whole = new Uint8Array(rows.reduce((sum, { bytes }) => sum + bytes.byteLength, 0));
     let at = 0;
-    // Row by row: memory for the journal twice over may not be there.
-    for (const { bytes } of sql.exec<{ bytes: ArrayBuffer }>(
-      'SELECT bytes FROM journal ORDER BY id',
-    )) {
+    for (const { bytes } of rows) {
       whole.set(new Uint8Array(bytes), at);
       at += bytes.byteLength;
     }
