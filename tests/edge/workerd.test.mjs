@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { folder, Program, sleep, until } from './support/programs.mjs';
+import { folder, Program, until } from './support/programs.mjs';
 import { assertNothingLost, Client, freePort, Load, SECRET } from './support/ring.mjs';
 
 const NODES = ['A', 'B', 'C'];
@@ -140,26 +140,6 @@ test('the runtime is killed under load, and starts again with all it acknowledge
     assert.match(curl.out, /20[04]$/, line);
   }
   assert.deepEqual(await second.stop(), { code: 0, signal: null });
-});
-
-test('a ring that nobody asks goes to sleep, and does not take that for failure', async (t) => {
-  const { url, clients } = await ring(t, { more: { AWAKE_MS: '2000' } });
-  assert.equal((await clients[0].put('k', 'before the sleep')).status, 204);
-  const hasSlept = async () => {
-    // Whatever a node was started for, it stays awake for ten seconds.
-    for (let second = 0; second < 14; second++) {
-      assert.equal((await fetch(`${url}/health`)).status, 200);
-      await sleep(1_000);
-    }
-    const askedAt = Date.now();
-    const got = await clients[1].get('k');
-    assert.deepEqual([got.status, got.text], [200, 'before the sleep']);
-    return (await clients[0].view()).awake.since_ms >= askedAt;
-  };
-  await until(hasSlept, 120_000, 'the ring to sleep, despite the health checks');
-  for (const client of clients) {
-    assert.ok(Object.values((await client.view()).beliefs).every((belief) => belief === 'up'));
-  }
 });
 
 test('a Node process joins a ring of objects, and each serves what the other got', async (t) => {

@@ -35,8 +35,9 @@ export interface Env {
   ALLOW_FAULTS?: string | boolean;
 }
 
-/** What only siblings say to each other: how long the ring stays awake, and who dials. */
+/** The path at which an object receives the ring's deadline. The gateway does not forward it. */
 export const AWAKE_PATH = '/stay-awake';
+/** The header that marks a sibling's socket, with the ring's deadline. The gateway removes it. */
 export const SIBLING = 'X-Dynamo-Sibling';
 
 const SET_SECRET = 'npx wrangler secret put DYNAMO_SECRET -c www/edge/wrangler.toml < FILE';

@@ -1,20 +1,15 @@
 /**
  * A node of a real ring in a Durable Object. Its journal is the object's SQLite.
  *
- * A ring that nobody has asked for a while goes to sleep: all its nodes here at the same moment, so
- * that none of them misses another. To sleep is to be no more than a journal, as after an eviction,
- * so to wake is to start. An alarm brings back a node that ended while the ring was awake.
+ * A sleeping node is only a journal, as after an eviction, so waking it is an ordinary start.
  */
 
 import { DurableObject } from 'cloudflare:workers';
-import module from '../../../pkg/dynamo_peer_bg.wasm';
-import { instance } from '../../../pkg/dynamo_peer_each.js';
 import type { RingStatus } from '../../../shared/generated/api.ts';
-import { guarded } from '../../../shared/guard.ts';
 import { PeerHost } from '../../../shared/host/peerhost.ts';
-import type { Link } from '../../../shared/links/link.ts';
+import { CLOSE } from '../../../shared/links/link.ts';
+import { encodeRejection } from '../../../shared/links/rejection.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
-import type { PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { answered, notYet, Refusal } from '../../http/answer.ts';
 import { withGracePeriod } from '../../http/grace-period.ts';
@@ -25,9 +20,7 @@ import {
   ALTERNATIVES,
   AWAKE_PATH,
   addressOf,
-  alarmMs,
   allowsFaults,
-  awakeMs,
   type Env,
   graceMs,
   nameOf,
@@ -39,17 +32,14 @@ import {
   socketPath,
   storeMib,
 } from './env.ts';
+import { Handshakes } from './handshake.ts';
 import { JournalTable } from './journal.ts';
-import { bytesOf, close, dial, wireOf } from './sockets.ts';
+import { ownModule } from './peer-module.ts';
+import { SleepSchedule } from './sleep.ts';
+import { dial, Socket } from './sockets.ts';
 
-/** The siblings are told that the ring is asked no more often than this. */
-const TOLD_MS = 5_000;
-/** Whatever a node was started for, it stays awake so long. */
-const AT_LEAST_MS = 10_000;
 /** A request that wakes the ring waits so long for the others. */
 const GATHER_MS = 1_000;
-/** Sockets of clients and of nodes elsewhere; while one is open the ring stays awake. */
-const GUEST = 'guest';
 /** The storage key that lets a removed node pass requests on without waking. */
 const HAS_LEFT = 'has-left';
 /** The storage key of the injected faults, which outlast sleep and eviction. */
@@ -63,15 +53,17 @@ export class NodeObject extends DurableObject<Env> {
   readonly #name: string | undefined;
   readonly #siblings: string[];
   readonly #face: ReturnType<typeof ringApi>;
-  readonly #links = new WeakMap<WebSocket, Link>();
+  readonly #schedule: SleepSchedule;
+  readonly #handshakes: Handshakes;
+  /** The authenticated sockets of tabs and external nodes. Some may have closed since. */
+  #clients: Socket[] = [];
+  /** The HTTP requests in progress. */
+  #requests = 0;
   #host: PeerHost | null = null;
   /** The host with a grace period, if it started on empty storage. */
   #graced: RingNode | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
-  #awakeUntil = 0;
-  #told = 0;
-  #timer: ReturnType<typeof setTimeout> | null = null;
 
   constructor(ctx: DurableObjectState, env: Env) {
     super(ctx, env);
@@ -82,21 +74,26 @@ export class NodeObject extends DurableObject<Env> {
       secret: secret(env),
       node: () => this.#wake(),
       isKnownHealthy: () => this.#isKnownHealthy(),
-      runtimeStatus: () => ({ awake: { since_ms: this.#startedAt, until_ms: this.#awakeUntil } }),
+      runtimeStatus: () => ({
+        awake: { since_ms: this.#startedAt, until_ms: this.#schedule.deadline },
+      }),
       origins: origins(env),
       hasDecodedHeaders: true,
     });
-    ctx.storage.sql.exec('CREATE TABLE IF NOT EXISTS awake (id INTEGER PRIMARY KEY, until REAL)');
-    for (const { until } of ctx.storage.sql.exec<{ until: number }>('SELECT until FROM awake')) {
-      this.#awakeUntil = until;
-    }
+    this.#schedule = new SleepSchedule(ctx, env, {
+      name: this.#name,
+      hasClients: () => this.#hasClients(),
+      stop: () => this.#stop(),
+    });
+    this.#handshakes = new Handshakes(env, () => {
+      if (this.#host) this.#host.links.counters.sockets_refused += 1;
+    });
   }
 
   override async fetch(request: Request): Promise<Response> {
     const { pathname, searchParams } = new URL(request.url);
-    // Only from a sibling: the gateway does not forward this path.
     if (pathname === AWAKE_PATH) {
-      this.#stay(Number(searchParams.get('until')));
+      this.#schedule.adopt(Number(searchParams.get('until')));
       const host = await this.#started();
       return Response.json({ isMember: host.isMember() || host.isKilled() });
     }
@@ -110,30 +107,24 @@ export class NodeObject extends DurableObject<Env> {
       forwarded.headers.set(ALTERNATIVES, others.join());
       return objectOf(this.env, alternative).fetch(forwarded);
     }
-    return this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
+    this.#requests += 1;
+    try {
+      return await this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
+    } finally {
+      this.#requests -= 1;
+    }
   }
 
-  override async webSocketMessage(socket: WebSocket, data: ArrayBuffer | string): Promise<void> {
-    const host = await this.#started();
-    const link = this.#links.get(socket);
-    if (link) guarded(link.wire, () => host.links.message(link, bytesOf(data)))();
-  }
-
-  override webSocketClose(socket: WebSocket, code: number, reason: string): void {
-    const link = this.#links.get(socket);
-    if (link) this.#host?.links.closed(link, code);
-    close(socket, code, reason);
-  }
-
-  override webSocketError(socket: WebSocket): void {
-    const link = this.#links.get(socket);
-    if (link) this.#host?.links.closed(link);
-  }
-
+  /** Restarts a node that crashed while the ring was awake. */
   override async alarm(): Promise<void> {
-    const isAwake = () => this.#name !== undefined && Date.now() < this.#awakeUntil;
-    if (isAwake()) await this.#started();
-    if (isAwake()) await this.ctx.storage.setAlarm(Date.now() + alarmMs(this.env));
+    if (this.#name !== undefined && this.#schedule.isAwake()) await this.#started();
+    await this.#schedule.setAlarm();
+  }
+
+  /** A node is also busy with its siblings' writes, which must not keep the ring awake. */
+  #hasClients(): boolean {
+    const isServing = this.#requests > 0 && this.#host?.isBusy() === true;
+    return isServing || this.#clients.some(({ isOpen }) => isOpen);
   }
 
   /** Whether the node was removed or killed. It answers without starting the node. */
@@ -155,20 +146,56 @@ export class NodeObject extends DurableObject<Env> {
 
   /** Wakes the whole ring and returns this node. */
   async #wake(): Promise<RingNode> {
-    this.#stir();
-    const host = await this.#started();
+    const host = await this.#startForClient();
     await this.#gathered(host);
     return this.#graced ?? host;
   }
 
+  async #startForClient(): Promise<PeerHost> {
+    this.#schedule.renew();
+    const host = await this.#started();
+    // A slow start may have used up the time.
+    this.#schedule.renew();
+    return host;
+  }
+
   async #accept(request: Request): Promise<Response> {
     checkOrigin(request, origins(this.env));
-    const host = await this.#started();
+    const siblingDeadline = request.headers.get(SIBLING);
+    const host = siblingDeadline === null ? null : await this.#startForSibling(siblingDeadline);
     const { 0: theirs, 1: ours } = new WebSocketPair();
-    this.ctx.acceptWebSocket(ours, request.headers.has(SIBLING) ? [] : [GUEST]);
-    const link = host.links.add(wireOf(ours));
-    if (link) this.#links.set(ours, link);
+    const socket = new Socket(ours);
+    if (host) socket.attach(host.links);
+    else this.#handshakes.expect(socket, (hello) => this.#onHello(socket, hello));
     return new Response(null, { status: 101, webSocket: theirs });
+  }
+
+  async #startForSibling(deadline: string): Promise<PeerHost> {
+    this.#schedule.adopt(Number(deadline));
+    if (!this.#schedule.isAwake()) throw new Refusal(503, 'the ring is asleep');
+    return this.#started();
+  }
+
+  /** A running node checks the hello itself. A sleeping one starts only for the right secret. */
+  #onHello(socket: Socket, hello: Uint8Array | string): void {
+    if (this.#host) this.#admit(socket, this.#host);
+    else if (this.#handshakes.authenticate(socket, hello)) {
+      this.#startForClient().then(
+        (host) => this.#admit(socket, host),
+        (error: Error) => {
+          socket.wire.send(encodeRejection(error.message));
+          socket.wire.close(CLOSE.later, 'the node failed to start');
+        },
+      );
+    }
+  }
+
+  #admit(socket: Socket, host: PeerHost): void {
+    const link = socket.attach(host.links);
+    const isGreeted = link !== null && (link.claim ?? link.observer) !== null;
+    if (!isGreeted) return;
+    this.#clients = [...this.#clients.filter(({ isOpen }) => isOpen), socket];
+    this.#schedule.renew();
   }
 
   #started(): Promise<PeerHost> {
@@ -216,7 +243,7 @@ export class NodeObject extends DurableObject<Env> {
       },
       packets: Peer,
       journal: new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written')),
-      connect: dial(env),
+      connect: dial(env, () => this.#schedule.deadline),
       targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),
       onTrap: () => ctx.abort('the wasm module crashed'),
       log: (line) => console.error(`${name}: ${line}`),
@@ -226,22 +253,15 @@ export class NodeObject extends DurableObject<Env> {
       members.every((member) => nodes(env).includes(member.name));
     this.#graced = isNew ? withGracePeriod(host, isUncontacted, graceMs(env)) : null;
     this.#startedAt = Date.now();
-    // Sockets of a node that is no more: what was greeted over them is forgotten.
-    for (const socket of ctx.getWebSockets()) {
-      if (!this.#links.has(socket)) close(socket, 1001, 'the node has restarted');
-    }
-    this.#stay(this.#startedAt + AT_LEAST_MS);
-    this.#watch();
+    this.#schedule.onStarted();
     return host;
   }
 
   /** Whether a sibling is in the ring already: this node may be new at the head of the list. */
   async #isFounded(): Promise<boolean> {
-    const asked = this.#siblings.map(async (name) => {
-      const answer = await objectOf(this.env, name).fetch(`http://node${AWAKE_PATH}`);
-      return answer.json<{ isMember: boolean }>();
-    });
-    return (await Promise.all(asked)).some(({ isMember }) => isMember);
+    const responses = await Promise.all(this.#schedule.announce());
+    const states = await Promise.all(responses.map((one) => one.json<{ isMember: boolean }>()));
+    return states.some(({ isMember }) => isMember);
   }
 
   /** Waits, for a while after the start only, until the siblings are there. */
@@ -250,60 +270,17 @@ export class NodeObject extends DurableObject<Env> {
     while (!isHere() && Date.now() < this.#startedAt + GATHER_MS) await sleep(20);
   }
 
-  /** Somebody asks the ring: it stays awake, all of it, and to the same moment. */
-  #stir(): void {
-    const now = Date.now();
-    if (now < this.#told + TOLD_MS) return;
-    this.#told = now;
-    const until = now + awakeMs(this.env);
-    this.#stay(until);
-    const call = `http://node${AWAKE_PATH}?until=${until}`;
-    const told = this.#siblings.map((name) => objectOf(this.env, name).fetch(call));
-    this.ctx.waitUntil(Promise.allSettled(told));
-  }
-
-  #stay(until: number): void {
-    if (!(until > this.#awakeUntil)) return;
-    this.#awakeUntil = until;
-    this.ctx.storage.sql.exec('INSERT OR REPLACE INTO awake (id, until) VALUES (1, ?)', until);
-    if (this.#host) this.#watch();
-  }
-
-  #watch(): void {
-    const now = Date.now();
-    if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#rest(), Math.max(0, this.#awakeUntil - now));
-    void this.ctx.storage.setAlarm(now + alarmMs(this.env));
-  }
-
-  /** Goes to sleep, if nobody is there who would be missed. */
-  #rest(): void {
+  #stop(): void {
     const { ctx } = this;
-    const isAsked = this.#host?.isBusy() || ctx.getWebSockets(GUEST).length > 0;
-    if (isAsked) {
-      this.#stir();
-      this.#stay(Date.now() + AT_LEAST_MS);
-      return;
-    }
     const host = this.#host;
     ctx.storage.kv.put(HEALTHY_UNTIL, this.#isKnownHealthy() ? Date.now() + HEALTHY_MS : 0);
     if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
     this.#graced = null;
     this.#starting = null;
-    ctx.waitUntil(Promise.all([host?.stop(), ctx.storage.deleteAlarm()]));
+    this.#clients = [];
+    if (host) ctx.waitUntil(host.stop());
   }
-}
-
-/**
- * Objects of one deployment may share an isolate. A trap leaves the memory of a module in no known
- * state, so each has one of its own, and a new one with each start.
- */
-function ownModule(): PeerClass {
-  const { initSync, Peer } = instance();
-  initSync({ module });
-  // The generated types say no more of what `pump` gives than that it is an object.
-  return Peer as unknown as PeerClass;
 }
 
 function sleep(ms: number): Promise<void> {

@@ -2,23 +2,95 @@
 
 import { guarded } from '../../../shared/guard.ts';
 import type { Target } from '../../../shared/links/dialler.ts';
-import type { Wire } from '../../../shared/links/link.ts';
+import type { Link, Wire } from '../../../shared/links/link.ts';
 import type { Connect, Links } from '../../../shared/links/links.ts';
 import { type Env, nodes, objectOf, SIBLING } from './env.ts';
 
-/** Dials for the links of a host: a node of this deployment by its binding, others by address. */
-export function dial(env: Env): Connect {
+/** A client sends two messages before the node replies. Further ones are dropped. */
+const BUFFERED_MAX = 16;
+
+type Message = Uint8Array | string;
+
+/** An open socket. It buffers its messages until it is attached to the links of a node. */
+export class Socket {
+  readonly wire: Wire;
+  readonly #socket: WebSocket;
+  readonly #buffered: Message[] = [];
+  #onFirst: ((message: Message | null) => void) | null = null;
+  #attached: { links: Links; link: Link } | null = null;
+
+  constructor(socket: WebSocket) {
+    this.#socket = socket;
+    this.wire = wireOf(socket);
+    socket.binaryType = 'arraybuffer';
+    // The hibernation API would save nothing: a running node has timers, and a sleeping one has no
+    // sockets.
+    socket.accept();
+    socket.addEventListener('message', ({ data }) => this.#receive(bytesOf(data)));
+    socket.addEventListener('close', ({ code, reason }) => {
+      this.#onClosed(code);
+      close(socket, code, reason);
+    });
+    socket.addEventListener('error', () => this.#onClosed());
+  }
+
+  get isOpen(): boolean {
+    return this.#socket.readyState === WebSocket.READY_STATE_OPEN;
+  }
+
+  /** Calls `listener` once: with the first message, or with null if the socket closes before. */
+  peek(listener: (message: Message | null) => void): void {
+    this.#onFirst = listener;
+  }
+
+  /** Passes the buffered and all further messages to `links`. `target` is what was dialled. */
+  attach(links: Links, target?: Target): Link | null {
+    const link = links.add(this.wire, target);
+    if (!link) return null;
+    this.#attached = { links, link };
+    for (const message of this.#buffered.splice(0)) this.#receive(message);
+    if (!this.isOpen) links.closed(link);
+    return link;
+  }
+
+  #receive(message: Message): void {
+    if (this.#attached) {
+      const { links, link } = this.#attached;
+      guarded(this.wire, () => links.message(link, message))();
+    } else if (this.isOpen && this.#buffered.length < BUFFERED_MAX) {
+      this.#buffered.push(message);
+      this.#notify(message);
+    }
+  }
+
+  #onClosed(code?: number): void {
+    this.#notify(null);
+    this.#attached?.links.closed(this.#attached.link, code);
+  }
+
+  #notify(message: Message | null): void {
+    const listener = this.#onFirst;
+    this.#onFirst = null;
+    listener?.(message);
+  }
+}
+
+/**
+ * Dials a node of this deployment through its binding, and any other at its address. `deadline`
+ * returns when the ring goes to sleep.
+ */
+export function dial(env: Env, deadline: () => number): Connect {
   return (target, failed, links) => {
-    open(env, target).then(
-      (socket) => attach(socket, target, links),
+    open(env, target, deadline()).then(
+      (socket) => new Socket(socket).attach(links, target),
       () => failed(),
     );
   };
 }
 
-async function open(env: Env, target: Target): Promise<WebSocket> {
+async function open(env: Env, target: Target, deadline: number): Promise<WebSocket> {
   const headers = { Upgrade: 'websocket' };
-  const inside = { headers: { ...headers, [SIBLING]: '1' } };
+  const inside = { headers: { ...headers, [SIBLING]: String(deadline) } };
   const isHere = nodes(env).includes(target.name);
   const response = isHere
     ? await objectOf(env, target.name).fetch(`http://node/rings/${env.RING}/socket`, inside)
@@ -26,20 +98,6 @@ async function open(env: Env, target: Target): Promise<WebSocket> {
   if (response.webSocket) return response.webSocket;
   await response.body?.cancel();
   throw new Error(`the WebSocket upgrade failed with status ${response.status}`);
-}
-
-function attach(socket: WebSocket, target: Target, links: Links): void {
-  socket.binaryType = 'arraybuffer';
-  socket.accept();
-  const link = links.add(wireOf(socket), target);
-  if (!link) return;
-  const message = ({ data }: MessageEvent) => links.message(link, bytesOf(data));
-  socket.addEventListener('message', guarded(link.wire, message));
-  socket.addEventListener('close', ({ code, reason }) => {
-    links.closed(link, code);
-    close(socket, code, reason);
-  });
-  socket.addEventListener('error', () => links.closed(link));
 }
 
 export function wireOf(socket: WebSocket): Wire & { send(text: string): void } {
