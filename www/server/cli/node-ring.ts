@@ -23,6 +23,8 @@ import { nodeSecret } from './node-secret.ts';
 const KEPT_MIB_MAX = 512;
 /** How long a request that is under way may hold up the end. */
 const FAREWELL_MS = 1_000;
+/** Where `npm start` and `dynamo-playground serve` serve the page by default. */
+const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, data, allowsFaults } = flags;
@@ -39,6 +41,11 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     throw notYet('the node is starting');
   };
   const server = httpServer(ringApi({ ring, secret, origins, node }));
+  let onStarted: (host: PeerHost) => void = () => undefined;
+  const started = new Promise<PeerHost>((resolve) => {
+    onStarted = resolve;
+  });
+  acceptSockets({ server, ring, host: started, origins });
   // Its own address may end in a port that is only known now, and belongs to what it tells others.
   const at = await listening(server, flags.listen);
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
@@ -47,7 +54,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const kept = { kept_mib_max: KEPT_MIB_MAX };
   const options = (mayFound: boolean) =>
     JSON.stringify({ ring, secret, name, address, found: found && mayFound, config, ...kept });
-  const running = await PeerHost.start({
+  host = await PeerHost.start({
     ...{ ring, secret, name, runtime: 'process', allowsFaults },
     make: (bytes, mayFound) => {
       isNew = bytes.length === 0;
@@ -74,7 +81,6 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     },
     log: (line) => console.error(`${name}: ${line}`),
   });
-  host = running;
   // A founder that has just generated its secret cannot belong to another ring.
   const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
   served =
@@ -82,7 +88,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       ? withGracePeriod(host, isSoleFounder)
       : host;
   watchMembership(host, flags);
-  acceptSockets({ server, host: () => running, origins });
+  onStarted(host);
   // Whoever reads that it is there may end it at once.
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end(0));
   tell(flags, at, address, file);
@@ -139,7 +145,7 @@ function tell(
   console.log(`Node ${name} at http://${at} ${how}. Its secret is in ${file}. Try:`);
   console.log(`  curl ${header} -X PUT -d hello ${key}`);
   console.log(`  curl ${header} ${key}`);
-  const fragment = `#ring=${ring}.SECRET&via=${address}`;
-  console.log(`To watch the ring, open the page with ?live${fragment}`);
+  console.log(`To watch the ring, serve the page at ${PAGE} and open the link that this prints:`);
+  console.log(`  echo "${PAGE}/?live#ring=${ring}.$(cat ${file})&via=${address}"`);
   console.log('Without ?live, the tab also joins the ring as a node.');
 }

@@ -19,26 +19,29 @@ const OPTIONS = { maxPayload: PACKET_BYTES_MAX, perMessageDeflate: false };
 
 export interface Sockets {
   server: Server;
-  host: () => PeerHost;
+  ring: string;
+  /** Resolves when the node has started. Sockets that arrive earlier wait for it. */
+  host: Promise<PeerHost>;
   origins: readonly string[];
 }
 
 /** Takes the sockets that ask for the ring's place. */
-export function acceptSockets({ server, host, origins }: Sockets): void {
+export function acceptSockets({ server, ring, host, origins }: Sockets): void {
   const sockets = new WebSocketServer({ noServer: true, ...OPTIONS });
   const buckets = new Buckets(RATE);
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy());
     const [pathname] = (request.url ?? '').split('?');
-    if (pathname !== `/rings/${host().ring}/socket`) return refuse(socket, '404 Not Found');
+    if (pathname !== `/rings/${ring}/socket`) return refuse(socket, '404 Not Found');
     if (!isAllowed(request.headers.origin ?? null, origins)) return refuse(socket, '403 Forbidden');
     if (buckets.take(request.socket.remoteAddress ?? '') > 0) {
       return refuse(socket, '429 Too Many Requests', 'Retry-After: 1\r\n');
     }
-    sockets.handleUpgrade(request, socket, head, (opened) => {
-      const { links } = host();
-      attach(opened, links, links.add(wireOf(opened)));
-    });
+    void host.then(({ links }) =>
+      sockets.handleUpgrade(request, socket, head, (opened) =>
+        attach(opened, links, links.add(wireOf(opened))),
+      ),
+    );
   });
 }
 
