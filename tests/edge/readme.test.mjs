@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { folder, Program } from './support/programs.mjs';
+import { observe } from './support/observer.mjs';
+import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort } from './support/ring.mjs';
 
 test('“A ring at the edge” works to the letter', async (t) => {
@@ -32,4 +33,34 @@ test('“A ring at the edge” works to the letter', async (t) => {
   const node = shell(`${join} --data ${data}/N`);
   await node.said(/Node N at/, 60_000);
   await client.whole(7);
+
+  // As on the page, the commands for N go through the node of the link that `npm run edge` prints.
+  const { observer, node: gateway } = await observe(t, /&via=(\S+)/.exec(runtime.out)[1], known);
+  const { members } = JSON.parse((await client.ask('GET', '/members')).text);
+  const { id } = members.find(({ name }) => name === 'N');
+  const inject = (fault) => observer.call(id, 'fault', fault, { gateway });
+  const n = new Client(`http://127.0.0.1:${port}/rings/edge`, known);
+  await n.whole(7);
+  await inject({
+    kind: 'partition',
+    sides: [[id], members.map((one) => one.id).filter((one) => one !== id)],
+  });
+  const isPartitioned = async () => (await n.view()).transport.packets_partitioned > 0;
+  await until(isPartitioned, 30_000, 'N to drop packets');
+  await inject({ kind: 'heal' });
+
+  // A killed node has no links to other nodes, so the page needs its own. N prints the address.
+  const [echo] = await node.said(/echo .*/);
+  assert.ok(!node.out.includes(known), 'N printed the secret');
+  const printed = shell(echo);
+  await printed.over;
+  const link = new URLSearchParams(new URL(printed.out).hash.slice(1));
+  assert.equal(link.get('ring'), `edge.${known}`);
+  const direct = await observe(t, link.get('via'), known);
+  await direct.observer.call(id, 'fault', { kind: 'kill' });
+  const refused = await n.get('greeting');
+  assert.equal(refused.status, 503);
+  assert.match(refused.text, /killed/);
+  await direct.observer.call(id, 'fault', { kind: 'restart' });
+  await until(async () => (await n.get('greeting')).text === 'hello', 30_000, 'N to serve again');
 });
