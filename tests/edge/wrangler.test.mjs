@@ -13,6 +13,7 @@ import {
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { which } from '../../tools/lib/process.mjs';
+import { offline } from './support/offline.mjs';
 import { folder, Program } from './support/programs.mjs';
 
 const read = (path) => readFileSync(path, 'utf8');
@@ -44,7 +45,9 @@ function builtClone(t) {
 test('the documented Cloudflare steps bundle the worker and keep the secret', async (t) => {
   const [, steps] = /## Deploy\n.*?```sh\n(.*?)```/s.exec(read(inRoot('docs/cloudflare.md')));
   const clone = builtClone(t);
+  const network = offline(t);
   const env = {
+    ...network.env,
     CLONE: clone,
     NPX: which('npx'),
     PATH: `${clone}/bin:${process.env.PATH}`,
@@ -60,6 +63,8 @@ test('the documented Cloudflare steps bundle the worker and keep the secret', as
     assert.equal((await shell.over).code, 0, shell.out);
     output += shell.out;
   }
+  assert.ok(network.programs().includes('cli.js'), 'Wrangler ran without the guard');
+  assert.deepEqual(network.hosts(), []);
   assert.match(read(`${clone}/calls`), /^login\ndeploy\nsecret\n/);
   for (const name of ['WorldObject', 'NodeObject', 'RoomsObject'])
     assert.match(output, RegExp(name));
