@@ -15,6 +15,7 @@ import { PUZZLES, progressText, scoreOf } from '../features/puzzles/catalogue';
 import { type Example, TOPICS } from '../state/content/catalogue';
 import { opening, splitTitle } from '../state/content/scenarios';
 import { canLearn } from '../state/layout';
+import { goToRing } from '../state/ring-address';
 import { knownRings } from '../state/rings';
 import { ARTICLE, GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { MenuPage } from './menu';
@@ -171,7 +172,7 @@ class Directory {
 
   #rings(): Group {
     const entries = (this.parts.app.ui.isWhole ? knownRings() : []).map((link) => {
-      return { name: `Ring ${link.ring}`, about: '', open: () => location.assign(writeLink(link)) };
+      return { name: `Ring ${link.ring}`, about: '', open: () => goToRing(writeLink(link)) };
     });
     return { name: 'Rings that you have joined', entries };
   }

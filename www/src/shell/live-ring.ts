@@ -4,6 +4,7 @@ import type { LitElement } from 'lit';
 import type { RingLink } from '../engine/link';
 import { LivePage } from '../features/live/page';
 import type { Visit } from '../features/live/ring';
+import { classCodeOf } from '../state/ring-address';
 import { announce } from './announce';
 import type { Playground } from './public';
 
@@ -19,7 +20,7 @@ export function openRing(
   watches: boolean,
   reopen: () => void,
 ): OpenRing {
-  const code = /\/rooms\/(\d{6})\/ring(\?|$)/.exec(link?.via ?? '')?.[1];
+  const code = link ? classCodeOf(link) : undefined;
   const kind = watches && !code ? 'watch' : 'join';
   const visit: Visit = link ? { kind, link, isClass: code !== undefined } : { kind: 'own' };
   const page = new LivePage(visit, host, reopen);

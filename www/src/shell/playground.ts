@@ -4,7 +4,7 @@
  */
 
 import { html, LitElement, nothing, type TemplateResult, unsafeCSS } from 'lit';
-import { type RingLink, readLink } from '../engine/link';
+import type { RingLink } from '../engine/link';
 import { goOn, sitIn } from '../features/classroom/entry';
 import { leadsToSeat } from '../features/classroom/seat';
 import { lessonDeed } from '../features/lessons/keys';
@@ -13,6 +13,7 @@ import { pressOf } from '../state/key-press';
 import { deedOfPress } from '../state/keys';
 import { isLayoutName, storedLayout } from '../state/layout';
 import { withoutPunctuation } from '../state/punctuation';
+import { takeLink } from '../state/ring-address';
 import { sourceOf } from '../state/runs';
 import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
@@ -28,6 +29,7 @@ import type { OpenRing } from './live-ring';
 import { Parts } from './parts';
 import { printInLight } from './print';
 import type { Playground, Theme } from './public';
+import { followVisit } from './ring-visit';
 import styles from './styles.css?inline';
 import { surviveTranslation } from './translation';
 import { grant, openDefault, type Wish } from './wish';
@@ -55,6 +57,7 @@ export class DynamoPlayground extends LitElement {
   #opening: Promise<OpenRing> | null = null;
   #live: OpenRing['page'] | null = null;
   #isLiveMissing = false;
+  #stopFollowing: (() => void) | null = null;
   #parts!: Parts;
   #layout = new Layout(() => this.requestUpdate());
   #theme: Theme = 'dark';
@@ -126,6 +129,7 @@ export class DynamoPlayground extends LitElement {
     if (this.#isBegun) this.#parts.stop();
     this.#address?.stop();
     this.#address = null;
+    this.#stopFollowing?.();
     this.#live?.stop();
     this.#isBegun = false;
     this.#live = null;
@@ -146,7 +150,7 @@ export class DynamoPlayground extends LitElement {
     try {
       const address = withoutPunctuation(location.href);
       if (this.isWhole && address !== location.href) history.replaceState(null, '', address);
-      if (this.isWhole) link = readLink(location.hash);
+      if (this.isWhole) link = takeLink();
     } catch (error) {
       trouble = error;
     }
@@ -161,7 +165,7 @@ export class DynamoPlayground extends LitElement {
       this.#parts.app.session.ready.then(() => this.#parts.app.ui.say(trouble)).catch(() => {});
   }
 
-  /** Somebody put another ring's link into this very tab. */
+  /** Replaces the page with the one that the address now leads to. */
   #linked = (): void => {
     this.#end();
     this.#isRestarted = true;
@@ -177,6 +181,7 @@ export class DynamoPlayground extends LitElement {
       return open;
     });
     this.#opening = opening;
+    this.#stopFollowing = followVisit({ close: () => this.#end(), reopen: this.#linked });
     this.#isLiveMissing = false;
     opening
       .catch(() => {

@@ -5,6 +5,7 @@ import { type RingLink, readLink, writeLink } from '../engine/link';
 const RINGS = 'dynamo.rings';
 const RINGS_MAX = 8;
 const me = (ring: string) => `dynamo.me.${ring}`;
+const linkKey = (ring: string): string => `dynamo.link.${ring}`;
 
 /** Newest first. A browser that keeps nothing for this page has none. */
 export function knownRings(): RingLink[] {
@@ -18,7 +19,7 @@ export function knownRings(): RingLink[] {
 
 /** So that the way back leads somewhere, the browser is asked to keep what the node stores too. */
 export function remember(link: RingLink): void {
-  // It may ask who sits before it, and may refuse: then the page says so.
+  // The browser may ask the user, and may refuse. The journals then stay evictable.
   void navigator.storage?.persist?.().catch(() => false);
   const others = knownRings().filter((one) => one.ring !== link.ring);
   const links = [link, ...others].slice(0, RINGS_MAX).map(writeLink);
@@ -34,6 +35,7 @@ export function forget(ring: string): void {
     const links = knownRings().filter((one) => one.ring !== ring);
     localStorage.setItem(RINGS, JSON.stringify(links.map(writeLink)));
     sessionStorage.removeItem(me(ring));
+    sessionStorage.removeItem(linkKey(ring));
   } catch {
     // It keeps nothing, so nothing is to be forgotten.
   }
@@ -54,5 +56,22 @@ export function rememberNames(ring: string, names: readonly string[]): void {
     sessionStorage.setItem(me(ring), names.join());
   } catch {
     // After a reload, the tab then takes whichever nodes are free.
+  }
+}
+
+/** Returns the link with which this tab last opened the ring, or an empty text. */
+export function tabLink(ring: string): string {
+  try {
+    return sessionStorage.getItem(linkKey(ring)) ?? '';
+  } catch {
+    return '';
+  }
+}
+
+export function rememberTabLink(ring: string, fragment: string): void {
+  try {
+    sessionStorage.setItem(linkKey(ring), fragment);
+  } catch {
+    // The history entry has the link too.
   }
 }

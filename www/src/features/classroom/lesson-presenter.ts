@@ -5,6 +5,7 @@ import type { ToWall } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { KeyPress } from '../../state/keys';
+import { goToRing } from '../../state/ring-address';
 import { count } from '../../state/text';
 import { clickOn } from '../../state/ways';
 import { dress } from './dress';
@@ -98,7 +99,7 @@ class LessonPresenter implements Classroom {
     const { code, pass } = this.#presenter.ticket;
     this.#closeVote();
     store('class.record', null);
-    location.hash = linkAs(newRing(code), code, PRESENTER, pass);
+    goToRing(linkAs(newRing(code), code, PRESENTER, pass));
   };
 
   // ── votes ───────────────────────────────────────────────────────────────────────────────────

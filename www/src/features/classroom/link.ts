@@ -20,8 +20,8 @@ const viaOf = (code: string): string =>
 
 /** Each ring gets a new name, so that no device reuses the journal of an earlier one. */
 export function newRing(code: string): string {
-  const secret = newSecret();
-  return writeLink({ ring: `class-${code}-${secret.slice(0, 4)}`, secret, via: viaOf(code) });
+  const ring = `class-${code}-${newSecret().slice(0, 4)}`;
+  return writeLink({ ring, secret: newSecret(), via: viaOf(code) });
 }
 
 /** The link that joins the same ring as the node `name`, through this page's origin. */

@@ -5,6 +5,7 @@ import type { Reveal, ToSeat, Vote } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { KeyPress } from '../../state/keys';
+import { goToRing } from '../../state/ring-address';
 import { sign } from '../../ui/sign';
 import { dress } from './dress';
 import { askForCode } from './entry';
@@ -93,7 +94,7 @@ class ParticipantPanel implements Classroom {
 
   async #becomeNode({ link }: ToSeat['ring']): Promise<void> {
     await this.#loaded;
-    location.hash = linkAs(link, this.#me.code, this.#me.name, this.#me.pass);
+    goToRing(linkAs(link, this.#me.code, this.#me.name, this.#me.pass));
   }
 
   #asked(ask: Vote): void {
