@@ -1,30 +1,19 @@
 /** A class: one wall and its phones play the same run, behind the server that a lecture has. */
 
 import { readFileSync } from 'node:fs';
-import type { Server } from 'node:http';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type Browser, expect, type Page, test } from '@playwright/test';
-import { bundleLan } from '../../../tools/lib/edge.mjs';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
+import { afterLeases, insecure, test, transition } from '../support/lifecycle';
 import { animations, face, preferExplore } from '../support/page';
 
 const LESSON = /dies at checkout/;
 /** A class begins with several pages at once, and a small machine takes its time. */
 const soon = { timeout: 60_000 };
 const PHONE = { viewport: { width: 390, height: 844 } };
-let server: Server;
 let url: string;
 
-test.beforeAll(async () => {
-  const { serveLan } = await import(pathToFileURL(await bundleLan()).href);
-  const site = fileURLToPath(new URL('../../../dist', import.meta.url));
-  const lan = await serveLan(site, 4300, '127.0.0.1');
-  server = lan.server;
-  url = `http://127.0.0.1:${lan.port}/`;
-});
-test.afterAll(() => {
-  server.close();
-  server.closeAllConnections();
+test.beforeAll(({ lan }) => {
+  url = lan;
 });
 
 async function openWall(page: Page): Promise<string> {
@@ -197,5 +186,32 @@ test(
     }).toPass(soon);
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
     await agree([page, phone]);
+  },
+);
+
+test(
+  'a phone without HTTPS is locked, and its node receives the writes that it missed',
+  phones,
+  async ({ suspend, page, phone, browser }) => {
+    const link = await openWall(page);
+    await phone.goto(insecure(link));
+    await expect(phone.getByText('You are K1.')).toBeVisible(soon);
+    expect(await phone.evaluate(() => 'locks' in navigator)).toBe(false);
+    const other = await openPhone(browser, link);
+    await page.getByRole('button', { name: 'Form a ring' }).click();
+    await expect(page.getByRole('button', { name: /^Node \w+, up/ })).toHaveCount(3, soon);
+    for (const one of [page, phone]) await expect(one).toHaveURL(/#ring=class-\d{6}-\w{4}$/);
+    await expect(other.getByRole('button', { name: 'bread' })).toBeEnabled(soon);
+
+    const unlocked = afterLeases(await suspend(phone));
+    await other.getByRole('button', { name: 'bread' }).click();
+    await unlocked;
+    await expect(page.locator('.label.stored[data-of="K1"]')).toHaveAccessibleName(/bread/, soon);
+
+    for (const one of [page, phone]) await transition(one, 'pagehide');
+    for (const one of [page, phone]) await transition(one, 'pageshow');
+    await expect(page.getByRole('button', { name: /^Node \w+, up/ })).toHaveCount(3, soon);
+    await phone.getByRole('button', { name: 'milk' }).click();
+    await expect(page.getByText('K1 put milk into cart:ann', { exact: true })).toBeVisible(soon);
   },
 );

@@ -13,8 +13,10 @@ function browser(journals: string[]) {
     async claim(name): Promise<Claim | null> {
       if (held.has(name)) return null;
       held.add(name);
-      return { release: () => held.delete(name), lost: new Promise(() => {}) };
+      const confirm = async () => true;
+      return { release: () => held.delete(name), lost: new Promise(() => {}), confirm };
     },
+    isHeld: async (name) => held.has(name),
   };
   const open = (link: Partial<RingLink> = {}, prefer = '') =>
     identify({ ...LINK, ...link }, prefer, locks, journals).then((one) => one.name);

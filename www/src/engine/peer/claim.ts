@@ -21,13 +21,29 @@ const TRIES = 64;
 const patienceOf = (locks: Locks): number =>
   locks.kind === 'lease' ? 2 * RELOAD_MS + 5000 : RELOAD_MS;
 
-const runningElsewhere = (name: string): Error =>
-  new Error(`Node ${name} is already running in another tab. Close that tab first.`);
+/** The reason with which a worker stops when it loses its journal lock. */
+export const CLAIM_LOST = 'Another tab has taken over this node.';
+
+/** The node that a link asks for belongs to another tab. */
+export class RunningElsewhere extends Error {
+  readonly node: string;
+
+  constructor(node: string) {
+    super(`Node ${node} is already running in another tab. Close that tab to run it here.`);
+    this.node = node;
+  }
+}
+
+const tabLock = (ring: string, name: string): string => `dynamo/${ring}/${name}/tab`;
+
+/** Whether any tab supervises the node. */
+export const isClaimed = (ring: string, name: string, locks: Locks): Promise<boolean> =>
+  locks.isHeld(tabLock(ring, name));
 
 export async function claimJournal(ring: string, name: string, locks: Locks): Promise<Claim> {
   // A terminated worker also takes a moment to release its lock.
   const claim = await locks.claim(`dynamo/${ring}/${name}`, 5000 + patienceOf(locks));
-  if (!claim) throw runningElsewhere(name);
+  if (!claim) throw new RunningElsewhere(name);
   return claim;
 }
 
@@ -38,7 +54,7 @@ export async function claimNode(
   locks: Locks,
   waits: boolean,
 ): Promise<Identity | null> {
-  const claim = await locks.claim(`dynamo/${ring}/${name}/tab`, waits ? patienceOf(locks) : 0);
+  const claim = await locks.claim(tabLock(ring, name), waits ? patienceOf(locks) : 0);
   return claim && { name, claim };
 }
 
@@ -71,7 +87,7 @@ export async function identify(
 ): Promise<Identity> {
   if (as) {
     const mine = await claimNode(ring, as, locks, true);
-    if (!mine) throw runningElsewhere(as);
+    if (!mine) throw new RunningElsewhere(as);
     return mine;
   }
   for (const name of known.includes(prefer) ? [prefer, ...known] : known) {

@@ -1,4 +1,7 @@
-/** A journal in IndexedDB: one record an append, in the order of their keys. */
+/**
+ * A journal in IndexedDB: one record for each append, in the order of their keys. The keys are also
+ * fencing tokens: a worker that was suspended past its lease cannot write after its successor.
+ */
 
 import { type DBSchema, deleteDB, openDB } from 'idb';
 import type { Journal, Journals } from './journal';
@@ -29,21 +32,31 @@ async function open(name: string): Promise<Journal> {
   const db = await openDB<Appends>(name, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('appends', { autoIncrement: true }),
   });
-  const bytes = joined(await db.getAll('appends'));
-  const replace = async (whole: Uint8Array) => {
+  // Opening uses up a key, so whoever had the journal open before can no longer write to it.
+  const opening = db.transaction('appends', 'readwrite');
+  const [records, first] = await Promise.all([
+    opening.store.getAll(),
+    opening.store.add(new Uint8Array()),
+  ]);
+  await Promise.all([opening.store.delete(first), opening.done]);
+  const bytes = joined(records);
+  let lastKey = first;
+  const write = async (record: Uint8Array, replaces: boolean): Promise<void> => {
     const step = db.transaction('appends', 'readwrite', STRICT);
-    await step.store.clear();
-    await step.store.add(whole);
-    await step.done;
+    const add = async (): Promise<void> => {
+      if (replaces) await step.store.clear();
+      if ((await step.store.add(record)) === lastKey + 1) return;
+      step.abort();
+      throw new Error('another tab has opened the journal');
+    };
+    await Promise.all([add(), step.done]);
+    lastKey += 1;
   };
+  const replace = (whole: Uint8Array): Promise<void> => write(whole, true);
   return {
     bytes,
     cut: (length) => (length === bytes.length ? undefined : replace(bytes.slice(0, length))),
-    async append(more) {
-      const step = db.transaction('appends', 'readwrite', STRICT);
-      await step.store.add(more);
-      await step.done;
-    },
+    append: (more) => write(more, false),
     replace,
     close: () => db.close(),
   };

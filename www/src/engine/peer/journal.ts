@@ -23,22 +23,28 @@ export interface Journals {
   remove(ring: string, node: string): Promise<void>;
 }
 
-/**
- * OPFS, where a file is flushed from a worker without a detour; IndexedDB where there is none. It
- * is asked once and for all: a node that were given now the one and now the other would find
- * half of what it said it keeps.
- */
+const ROOT_TRIES = 3;
+const ROOT_PAUSE_MS = 100;
+
+/** Returns the store that `RingStore` chose. If it fails, the other one is never used instead. */
 export async function journals(without: readonly string[]): Promise<Journals> {
-  if (!without.includes('opfs')) {
-    const root = await opfsRoot();
-    if (root) return opfsJournals(root);
-  }
-  return indexedJournals();
+  return without.includes('opfs') ? indexedJournals() : opfsJournals(await opfsRoot());
 }
 
-async function opfsRoot(): Promise<FileSystemDirectoryHandle | null> {
-  if (!('FileSystemFileHandle' in self)) return null;
-  if (!('createSyncAccessHandle' in FileSystemFileHandle.prototype)) return null;
-  // A private window of some browsers has the interface, and refuses to open it.
-  return (await navigator.storage?.getDirectory?.().catch(() => null)) ?? null;
+/** Whether this worker has the interface of OPFS. Opening it may still fail. */
+export const hasOpfs = (): boolean =>
+  'FileSystemFileHandle' in self &&
+  'createSyncAccessHandle' in FileSystemFileHandle.prototype &&
+  navigator.storage?.getDirectory !== undefined;
+
+/** The call can fail for a moment when memory or storage is short. */
+async function opfsRoot(): Promise<FileSystemDirectoryHandle> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await navigator.storage.getDirectory();
+    } catch (error) {
+      if (tries === ROOT_TRIES) throw error;
+      await new Promise((wait) => setTimeout(wait, ROOT_PAUSE_MS));
+    }
+  }
 }

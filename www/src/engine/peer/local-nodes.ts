@@ -1,11 +1,19 @@
 /** The nodes of one ring that run in this tab. */
 
 import type { RingLink } from '../link';
-import { claimNew, claimNode, exclusively, type Identity, identify } from './claim';
+import {
+  CLAIM_LOST,
+  claimNew,
+  claimNode,
+  exclusively,
+  type Identity,
+  identify,
+  isClaimed,
+} from './claim';
 import { type Locks, locksFor } from './locks';
 import type { NodeOptions } from './messages';
 import { letters } from './names';
-import { NodeWorker } from './node-worker';
+import { RingStore } from './ring-store';
 import { Supervisor } from './supervisor';
 
 export interface LocalEvents {
@@ -18,14 +26,20 @@ type Joining = Pick<NodeOptions, 'seed' | 'config'>;
 export class LocalNodes {
   /** The ring's nodes that had a journal in this browser when it was last listed. */
   journals: string[] = [];
-  readonly #link: RingLink;
+  /** The nodes that this tab stopped because another tab took them over, or may have. */
+  readonly lost = new Set<string>();
+  /** After the first listing, it also names the store of the journals. */
+  #link: RingLink;
+  readonly #store: RingStore;
   readonly #events: LocalEvents;
   readonly #locks: Locks;
   readonly #nodes = new Map<string, { supervisor: Supervisor; release(): void }>();
   #isStopped = false;
 
-  constructor(link: RingLink, events: LocalEvents) {
+  /** `hasRun` tells whether a node of the ring is known to have run in this browser. */
+  constructor(link: RingLink, events: LocalEvents, hasRun = false) {
     this.#link = link;
+    this.#store = new RingStore(link, hasRun);
     this.#events = events;
     this.#locks = locksFor(link);
   }
@@ -40,9 +54,11 @@ export class LocalNodes {
 
   /** Founds a new ring with these nodes. */
   async found(founders: string[]): Promise<void> {
+    await this.list();
     const start = async (name: string) => {
       const identity = await claimNode(this.#link.ring, name, this.#locks, true);
       if (identity) await this.#start(identity, { founds: true, founders });
+      else if (!this.journals.includes(name)) this.journals.push(name);
     };
     await Promise.all(founders.map(start));
   }
@@ -50,12 +66,7 @@ export class LocalNodes {
   /** Starts every node that has a journal and no tab. This tab ran `former` before a reload. */
   async resume(former: readonly string[]): Promise<void> {
     await this.list();
-    const start = async (name: string) => {
-      const identity = await claimNode(this.#link.ring, name, this.#locks, former.includes(name));
-      if (identity) await this.#start(identity, {});
-    };
-    const warn = (name: string) => (error: Error) => this.#failed(name, error.message);
-    await Promise.all(this.journals.map((name) => start(name).catch(warn(name))));
+    await this.#restart(this.journals, former);
   }
 
   /** Starts one node, which founds the ring unless there is a sign of one. Returns its name. */
@@ -80,22 +91,30 @@ export class LocalNodes {
     return identity.name;
   }
 
-  /** Starts a node whose tab was closed. */
-  async adopt(name: string): Promise<void> {
-    const identity = await claimNode(this.#link.ring, name, this.#locks, false);
-    if (!identity) throw new Error(`${name} belongs to a tab that does not respond.`);
-    await this.#start(identity, {});
+  /** Starts those of these nodes that still have a journal, and that no tab holds. */
+  async adopt(names: readonly string[]): Promise<void> {
+    await this.list();
+    for (const name of names) if (!this.journals.includes(name)) this.lost.delete(name);
+    const stored = names.filter((name) => this.journals.includes(name));
+    await this.#restart(stored, []);
+  }
+
+  /** Whether any tab of this browser holds the node, including this one. */
+  isHeld(name: string): Promise<boolean> {
+    return isClaimed(this.#link.ring, name, this.#locks);
   }
 
   /** Stops a node of this tab, and deletes its journal. */
   async delete(name: string): Promise<void> {
     this.#stop(name);
+    this.lost.delete(name);
     this.journals = this.journals.filter((other) => other !== name);
-    await NodeWorker.once('remove', { link: this.#link, names: [name] });
+    await this.#store.remove([name]);
   }
 
   async list(): Promise<{ hasOtherStore: boolean }> {
-    const listed = await NodeWorker.once('list', this.#link);
+    const listed = await this.#store.list();
+    this.#link = listed.link;
     this.journals = listed.names;
     return listed;
   }
@@ -103,6 +122,16 @@ export class LocalNodes {
   stop(): void {
     this.#isStopped = true;
     for (const name of this.names) this.#stop(name);
+  }
+
+  /** Starts those of these nodes that no tab holds. It waits for the locks of `former` ones. */
+  async #restart(names: readonly string[], former: readonly string[]): Promise<void> {
+    const start = async (name: string) => {
+      const identity = await claimNode(this.#link.ring, name, this.#locks, former.includes(name));
+      if (identity) await this.#start(identity, {});
+    };
+    const warn = (name: string) => (error: Error) => this.#failed(name, error.message);
+    await Promise.all(names.map((name) => start(name).catch(warn(name))));
   }
 
   async #start({ name, claim }: Identity, options: Partial<NodeOptions>): Promise<void> {
@@ -115,10 +144,16 @@ export class LocalNodes {
       },
     );
     this.#nodes.set(name, { supervisor, release: claim.release });
+    const wasLost = this.lost.delete(name);
+    this.#store.keep();
+    const isCurrent = (): boolean => this.supervisor(name) === supervisor;
+    void claim.lost.then(() => isCurrent() && this.#failed(name, CLAIM_LOST));
     try {
       await supervisor.start();
     } catch (error) {
-      this.#stop(name);
+      if (this.lost.has(name)) return;
+      if (wasLost) this.lost.add(name);
+      if (isCurrent()) this.#stop(name);
       throw error;
     }
     if (!this.journals.includes(name)) this.journals.push(name);
@@ -127,7 +162,8 @@ export class LocalNodes {
 
   #failed(name: string, reason: string): void {
     this.#stop(name);
-    if (!this.#isStopped) this.#events.warn(`${name} has stopped: ${reason}`);
+    if (reason === CLAIM_LOST) this.lost.add(name);
+    else if (!this.#isStopped) this.#events.warn(`${name} has stopped: ${reason}`);
   }
 
   #stop(name: string): void {

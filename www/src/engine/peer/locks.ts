@@ -7,14 +7,18 @@ import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 
 export interface Claim {
   release(): void;
-  /** Fulfilled with a sentence when it is held no longer, although it was not released. */
-  lost: Promise<string>;
+  /** Resolves if another tab takes it, or may have taken it. */
+  lost: Promise<void>;
+  /** Checks now whether it is still held. */
+  confirm(): Promise<boolean>;
 }
 
 export interface Locks {
   kind: 'lock' | 'lease';
   /** Nothing when another holds it, and goes on to for so long. */
   claim(name: string, waitMs: number): Promise<Claim | null>;
+  /** Whether anybody holds it, including this tab. */
+  isHeld(name: string): Promise<boolean>;
 }
 
 /** Returns Web Locks, or leases where the browser or the link does without them. */
@@ -27,91 +31,141 @@ const webLocks: Locks = {
     const options = waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true };
     return new Promise((resolve, reject) => {
       let isHeld = false;
-      let tell: (why: string) => void = () => {};
-      const lost = new Promise<string>((told) => {
-        tell = told;
+      let lose: () => void = () => {};
+      const lost = new Promise<void>((resolveLost) => {
+        lose = resolveLost;
       });
       const held = navigator.locks.request(name, options, (lock) => {
         if (!lock) return resolve(null);
         isHeld = true;
-        return new Promise<void>((release) => resolve({ release, lost }));
+        const confirm = async (): Promise<boolean> => isHeld;
+        return new Promise<void>((release) => resolve({ release, lost, confirm }));
       });
       held.catch((error: unknown) => {
-        if (isHeld) tell('Another tab has taken over this node.');
-        // It waited for as long as it was told to.
+        if (isHeld) lose();
         else if (isTimeout(error)) resolve(null);
         else reject(error);
+        isHeld = false;
       });
     });
+  },
+  async isHeld(name) {
+    const { held = [] } = await navigator.locks.query();
+    return held.some((lock) => lock.name === name);
   },
 };
 
 const isTimeout = (error: unknown): boolean =>
   error instanceof DOMException && ['TimeoutError', 'AbortError'].includes(error.name);
 
-interface Leases extends DBSchema {
-  leases: { key: string; value: { holder: string; until: number } };
+interface Lease {
+  holder: string;
+  until: number;
 }
 
-/** A tab that dies without a word is believed alive for so long. */
+interface Leases extends DBSchema {
+  leases: { key: string; value: Lease };
+}
+
+/** Another tab may take a lease that has not been renewed for this long. */
 export const LEASE_MS = 6000;
 const RENEW_MS = 1500;
 const RETRY_MS = 200;
 
+/** A lease that ends too far ahead was written before the clock was set back. */
+const isInForce = (lease: Lease | undefined): boolean =>
+  lease !== undefined && lease.until >= Date.now() && lease.until <= Date.now() + 2 * LEASE_MS;
+
+class LeaseTable {
+  #db: Promise<IDBPDatabase<Leases>> | null = null;
+
+  /** Reconnects after a failure, because a browser may drop the connection of a suspended page. */
+  async use<T>(work: (db: IDBPDatabase<Leases>) => Promise<T>): Promise<T> {
+    this.#db ??= openDB<Leases>('dynamo-leases', 1, {
+      upgrade: (db) => void db.createObjectStore('leases'),
+    });
+    try {
+      return await work(await this.#db);
+    } catch (error) {
+      this.#db = null;
+      throw error;
+    }
+  }
+
+  /** Writes the lease if `may` allows it. It is one transaction, so two tabs cannot both win. */
+  write(name: string, holder: string, may: (lease?: Lease) => boolean): Promise<boolean> {
+    return this.use(async (db) => {
+      const step = db.transaction('leases', 'readwrite', { durability: 'strict' });
+      const put = async (): Promise<boolean> => {
+        if (!may(await step.store.get(name))) return false;
+        await step.store.put({ holder, until: Date.now() + LEASE_MS }, name);
+        return true;
+      };
+      return (await Promise.all([put(), step.done]))[0];
+    });
+  }
+}
+
 function leases(): Locks {
-  const opened = openDB<Leases>('dynamo-leases', 1, {
-    upgrade: (db) => void db.createObjectStore('leases'),
-  });
+  const table = new LeaseTable();
   return {
     kind: 'lease',
     async claim(name, waitMs) {
-      const db = await opened;
       const holder = `${Date.now()}-${Math.random()}`;
       const until = Date.now() + waitMs;
-      while (!(await take(db, name, holder))) {
+      while (!(await table.write(name, holder, (lease) => !isInForce(lease)))) {
         if (Date.now() >= until) return null;
         await new Promise((wait) => setTimeout(wait, RETRY_MS));
       }
-      return leased(db, name, holder);
+      return leased(table, name, holder);
     },
+    isHeld: async (name) => isInForce(await table.use((db) => db.get('leases', name))),
   };
 }
 
-/** One transaction: two tabs cannot both find it free. */
-async function take(db: IDBPDatabase<Leases>, name: string, holder: string): Promise<boolean> {
-  const step = db.transaction('leases', 'readwrite', { durability: 'strict' });
-  const lease = await step.store.get(name);
-  const now = Date.now();
-  // A lease from a future that no lease reaches was written before the clock was set back.
-  const isAnothers = lease && lease.holder !== holder;
-  const isFree = !isAnothers || lease.until < now || lease.until > now + 2 * LEASE_MS;
-  if (isFree) await step.store.put({ holder, until: now + LEASE_MS }, name);
-  await step.done;
-  return isFree;
-}
-
-function leased(db: IDBPDatabase<Leases>, name: string, holder: string): Claim {
-  let tell: (why: string) => void = () => {};
-  const lost = new Promise<string>((told) => {
-    tell = told;
+function leased(table: LeaseTable, name: string, holder: string): Claim {
+  let resolveLost: () => void = () => {};
+  const lost = new Promise<void>((resolve) => {
+    resolveLost = resolve;
   });
-  let renewed = performance.now();
-  const renew = async () => {
-    // Asleep for longer than the lease: it is not renewed but lost, whoever has it now.
-    const isLate = performance.now() - renewed > LEASE_MS;
-    if (isLate || !(await take(db, name, holder).catch(() => false))) {
-      clearInterval(timer);
-      tell('This node’s lease expired, so another tab may be running it now.');
-    } else {
-      renewed = performance.now();
-    }
+  let isHeld = true;
+  let renewedAt = Date.now();
+  let failures = 0;
+  const end = (): void => {
+    isHeld = false;
+    clearInterval(timer);
   };
-  const timer = setInterval(renew, RENEW_MS);
+  const lose = (): void => {
+    if (isHeld) resolveLost();
+    end();
+  };
+  // An expired lease that still names its holder was taken by nobody, however long the pause was.
+  const confirm = async (): Promise<boolean> => {
+    const now = Date.now();
+    if (await table.write(name, holder, (lease) => isHeld && lease?.holder === holder)) {
+      [renewedAt, failures] = [now, 0];
+    } else lose();
+    return isHeld;
+  };
+  const failed = (): void => {
+    if (++failures * RENEW_MS >= LEASE_MS) lose();
+  };
+  const timer = setInterval(() => confirm().catch(failed), RENEW_MS);
   return {
     lost,
+    confirm,
     release() {
-      clearInterval(timer);
-      void db.delete('leases', name);
+      // A page that is being unloaded has no time to read the lease first. Only an expired lease
+      // can be another tab's by now, and that one needs no deletion.
+      const isOwn = isHeld && Date.now() < renewedAt + LEASE_MS;
+      end();
+      const remove = async (db: IDBPDatabase<Leases>): Promise<unknown> => {
+        const step = db.transaction('leases', 'readwrite');
+        const deleted = step.store.delete(name);
+        step.commit();
+        return Promise.all([deleted, step.done]);
+      };
+      if (isOwn) table.use(remove).catch(() => undefined);
     },
   };
 }

@@ -18,9 +18,20 @@ export interface NodeOptions {
   faults?: FaultState;
 }
 
+export type StoreKind = 'opfs' | 'indexeddb';
+
+/** The nodes of a ring that have a journal in one store, or why it could not be listed. */
+export type Listing = { names: string[] } | { error: string };
+
+export interface Listings {
+  /** Null if the browser has no OPFS. */
+  opfs: Listing | null;
+  indexeddb: Listing;
+}
+
 export interface Started {
   id: number;
-  storage: 'opfs' | 'indexeddb';
+  storage: StoreKind;
   lock: 'lock' | 'lease';
 }
 
@@ -28,7 +39,7 @@ export interface WorkerCalls {
   start: { in: NodeOptions & { module: WebAssembly.Module }; out: Started };
   state: { in: null; out: PeerState | null };
   /** Lists the ring's nodes that have a journal in this browser. */
-  list: { in: RingLink; out: { names: string[]; hasOtherStore: boolean } };
+  list: { in: RingLink; out: Listings };
   /** Empties the journals of nodes that are not running. */
   erase: { in: { link: RingLink; names: string[] }; out: null };
   /** Deletes the journals of nodes that are not running; by default, all of the ring's. */

@@ -8,6 +8,8 @@ import { unstartedText } from '../trap';
 export const peerModule = once(async (): Promise<WebAssembly.Module> => {
   try {
     const response = await fetch(new URL('../../../pkg/dynamo_peer_bg.wasm', import.meta.url));
+    if (!response.ok)
+      throw new Error(`The server answered ${response.status} for ${response.url}.`);
     const module = await WebAssembly.compile(await response.arrayBuffer());
     await init({ module_or_path: module });
     return module;

@@ -21,14 +21,10 @@ export function opfsJournals(root: FileSystemDirectoryHandle): Journals {
   return {
     kind: 'opfs',
     async nodes(ring) {
-      try {
-        const names: string[] = [];
-        for await (const name of (await folder(ring, false)).keys()) names.push(name);
-        return names;
-      } catch (error) {
-        if (isMissing(error)) return [];
-        throw error;
-      }
+      const home = await folder(ring, false).catch(unlessMissing);
+      const names: string[] = [];
+      for await (const name of home?.keys() ?? []) names.push(name);
+      return names;
     },
     async open(ring, node) {
       const home = await (await folder(ring, true)).getDirectoryHandle(node, { create: true });
@@ -55,7 +51,7 @@ async function openFile(home: FileSystemDirectoryHandle, name: string): Promise<
   return whenReleased(() => file.createSyncAccessHandle());
 }
 
-function unlessMissing(error: unknown): void {
+function unlessMissing(error: unknown): undefined {
   if (!isMissing(error)) throw error;
 }
 

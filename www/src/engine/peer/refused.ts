@@ -14,3 +14,11 @@ export function inWords(error: unknown): Error {
     return new Error(NO_STORAGE, { cause: error });
   return error instanceof Error ? error : new Error(String(error));
 }
+
+/** Describes the failure of a store to list its journals. */
+export function unlistedText(error: unknown): string {
+  const { message } = inWords(error);
+  if (message === NO_STORAGE) return message;
+  const reason = message.replace(/\.$/, '');
+  return `The browser’s storage could not be read: ${reason}. No journal was changed. Try again.`;
+}

@@ -7,11 +7,11 @@ import init from '../../../pkg/dynamo_peer.js';
 import type { Journal as HostJournal } from '../../../shared/host/peerhost';
 import type { RingLink } from '../link';
 import { trapText, unstartedText } from '../trap';
-import { claimJournal } from './claim';
-import { type Journal, type Journals, journals } from './journal';
-import { locksFor } from './locks';
-import type { Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
-import { inWords } from './refused';
+import { CLAIM_LOST, claimJournal } from './claim';
+import { hasOpfs, type Journal, type Journals, journals } from './journal';
+import { type Claim, locksFor } from './locks';
+import type { Listing, Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
+import { inWords, unlistedText } from './refused';
 import { startNode, type WorkerNode } from './worker-node';
 
 const send = (message: WorkerMessage): void => self.postMessage(message);
@@ -38,9 +38,9 @@ async function start(options: WorkerCalls['start']['in']): Promise<Started> {
     throw new Error(unstartedText(error));
   });
   const [claim] = await Promise.all([claimJournal(link.ring, name, locks), loaded]);
-  void claim.lost.then(fail);
+  void claim.lost.then(() => fail(CLAIM_LOST));
   node = await startNode(options, {
-    journal: hostJournal(store, link.ring, name),
+    journal: hostJournal(store, link.ring, name, claim),
     defer: nextTask(),
     onTrap: (error) => fail(trapText(error as Error, panic)),
     send,
@@ -59,7 +59,7 @@ function nextTask(): (turn: () => void) => void {
   };
 }
 
-function hostJournal(store: Journals, ring: string, name: string): HostJournal {
+function hostJournal(store: Journals, ring: string, name: string, claim: Claim): HostJournal {
   let open: Journal | undefined;
   const opened = (): Journal => {
     if (!open) throw new Error('the journal is not open');
@@ -69,6 +69,8 @@ function hostJournal(store: Journals, ring: string, name: string): HostJournal {
     async load() {
       open?.close();
       open = undefined;
+      // Opening the journal would lock out the tab that has taken the node over.
+      if (!(await claim.confirm())) throw new Error(CLAIM_LOST);
       open = await store.open(ring, name).catch((error: Error) => {
         throw new Error(`the journal cannot be read, and was not changed: ${error.message}`);
       });
@@ -94,15 +96,23 @@ async function forEachJournal(
   return null;
 }
 
+async function listing(ring: string, without: readonly string[]): Promise<Listing> {
+  try {
+    return { names: (await (await journals(without)).nodes(ring)).sort() };
+  } catch (error) {
+    return { error: unlistedText(error) };
+  }
+}
+
 const HANDLERS: {
   [K in keyof WorkerCalls]: (args: WorkerCalls[K]['in']) => Promise<WorkerCalls[K]['out']>;
 } = {
   start,
   state: async () => node?.state() ?? null,
-  async list({ ring, without }) {
-    const [store, usual] = await Promise.all([journals(without), journals([])]);
-    const hasOtherStore = usual.kind !== store.kind && (await usual.nodes(ring)).length > 0;
-    return { names: (await store.nodes(ring)).sort(), hasOtherStore };
+  async list({ ring }) {
+    const both = [hasOpfs() ? listing(ring, []) : null, listing(ring, ['opfs'])] as const;
+    const [opfs, indexeddb] = await Promise.all(both);
+    return { opfs, indexeddb };
   },
   erase: ({ link, names }) =>
     forEachJournal(link, names, async (store, name) => {

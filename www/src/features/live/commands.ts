@@ -67,7 +67,15 @@ export class Commands {
   /** Restarts a killed node, or starts one here whose tab was closed. */
   async restart(name: string): Promise<void> {
     if (!this.canAdopt(this.#member(name))) return this.fault(name, 'restart');
-    await this.#local.adopt(name);
+    await this.adopt([name]);
+  }
+
+  /** Starts these nodes here, from the journals that a closed tab has left. */
+  async adopt(names: readonly string[]): Promise<void> {
+    await this.#local.adopt(names);
+    const held = await Promise.all(names.map((name) => this.#local.isHeld(name)));
+    const other = names.find((name, i) => held[i] && !this.#local.names.includes(name));
+    if (other) throw new Error(`${other} belongs to a tab that does not respond.`);
   }
 
   /** Whether the node does not report, and this browser has its journal. */

@@ -34,9 +34,12 @@ const KILLED: Record<Host, (name: string) => string> = {
 
 export function narrate(ring: LiveRing, commands: Commands): Narration {
   const { snap } = ring.run;
+  const unresponsive = ring.otherTabs?.caption;
+  const isAnyUp = ring.members.some(({ state }) => state === 'up');
+  if (unresponsive && !isAnyUp) return { caption: unresponsive };
   if (!snap || !ring.isSettled) return { caption: waiting(ring) };
   const story = new Story(ring, commands, snap);
-  return story.forming() ?? story.otherKey() ?? story.work() ?? story.cart();
+  return story.closedTab() ?? story.forming() ?? story.otherKey() ?? story.work() ?? story.cart();
 }
 
 function waiting({ visit, link, reports, ownName }: LiveRing): string {
@@ -194,16 +197,25 @@ class Story {
     return `Ann’s last write has not reached ${listOf(stale)}. Anti-entropy will bring it there.`;
   }
 
-  #silence(silent: readonly Member[], write: Narration['action']): Narration {
-    const { commands } = this;
-    const closed = silent.find((member) => commands.canAdopt(member));
+  /** The nodes of a tab that was closed can all be restarted here. */
+  closedTab(): Narration | undefined {
+    const { commands, ring } = this;
+    const closed = ring.members.filter(
+      (one) =>
+        one.observed?.isSilent && commands.canAdopt(one) && !ring.otherTabs?.awaits(one.name),
+    );
+    if (closed.length === 0) return undefined;
+    const label = `Restart ${closed.length > 3 ? count(closed.length, 'node') : listOf(closed)}`;
+    return this.#silence(closed, {
+      label,
+      run: () => commands.adopt(closed.map(({ name }) => name)),
+    });
+  }
+
+  #silence(silent: readonly Member[], action: Narration['action']): Narration {
     const subject = silent.length > 1 ? 'do not report, so their' : 'does not report, so its';
-    return {
-      caption: this.#activity(false) || `${listOf(silent)} ${subject} state is unknown.`,
-      action: closed
-        ? { label: `Restart ${closed.name}`, run: () => commands.restart(closed.name) }
-        : write,
-    };
+    const unknown = `${listOf(silent)} ${subject} state is unknown.`;
+    return { caption: this.#activity(false) || this.ring.otherTabs?.caption || unknown, action };
   }
 
   /** Describes a join, or a request, if that is what the picture shows. */

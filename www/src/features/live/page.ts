@@ -1,7 +1,6 @@
 /** The page of a live ring: its header, picture, sentence, main button and panel. */
 
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
-import { writeLink } from '../../engine/link';
 import type { WorldState } from '../../engine/types';
 import type { ClassRing } from '../../state/classroom';
 import { tied } from '../../state/content/format';
@@ -17,9 +16,9 @@ import { Commands } from './commands';
 import styles from './live.css?inline';
 import { type Narration, narrate } from './narration';
 import { FAULT_TIME, Panel } from './panel';
+import { Recovery } from './recovery';
 import { LiveRing, type Visit } from './ring';
 import { stateOf } from './script';
-import { isObsolete, replaceOwnRing, STORED_AS } from './stored';
 
 const KEYS: readonly KeyRow[] = [
   ['Page Down', 'press the main button'],
@@ -33,33 +32,30 @@ export class LivePage {
   readonly ring: LiveRing;
   readonly commands: Commands;
   readonly #host: LitElement;
-  readonly #reopen: () => void;
+  readonly #recovery: Recovery;
   readonly #figure: RingFigure;
   readonly #panel: Panel;
   readonly #removeStyles: () => void;
   #animation = 0;
   #isActing = false;
   #areKeysShown = false;
-  /** Whether another tab has deleted this ring. */
-  #isReplaced = false;
   /** The node whose removal waits to be confirmed. */
   #removing = '';
 
   /** `reopen` replaces this page with the one that the address leads to. */
   constructor(visit: Visit, host: LitElement, reopen: () => void) {
     this.#host = host;
-    this.#reopen = reopen;
-    this.ring = new LiveRing(visit);
+    this.ring = new LiveRing(visit, reopen);
     this.commands = new Commands(this.ring);
     this.#panel = new Panel(this.ring, this.commands);
     this.#figure = new RingFigure(this.ring, host, (node) => this.#nodeActions(node));
     this.#removeStyles = adopt(host.shadowRoot, styles);
     this.ring.ui.on('change', this.#changed);
-    window.addEventListener('storage', this.#stored);
+    this.#recovery = new Recovery(this.ring, reopen);
   }
 
   stop(): void {
-    window.removeEventListener('storage', this.#stored);
+    this.#recovery.stop();
     cancelAnimationFrame(this.#animation);
     this.ring.ui.off('change', this.#changed);
     this.ring.stop();
@@ -126,7 +122,7 @@ export class LivePage {
     return html`<div class="app learn live ${room ? 'in-class' : ''}">
       ${this.#header()}
       <main class="stage" id="stage" aria-label="Stage">
-        ${failure ? this.#failure() : [this.#figure.template(), this.#footer()]}
+        ${failure ? this.#recovery.failure() : [this.#figure.template(), this.#footer()]}
         ${notice(ring)} ${room?.overlay?.() ?? nothing}
       </main>
       <aside class="side" aria-label="Panel" tabindex="0"
@@ -154,31 +150,23 @@ export class LivePage {
           @click=${this.#toggleKeys}>?</button></nav></header>`;
   }
 
-  #failure(): TemplateResult {
-    const { link, failure } = this.ring;
-    const another = () => link && location.assign(writeLink(link));
-    const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
-    const retry = () => (this.#isReplaced ? location.assign('?live') : this.#reopen());
-    return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
-      <p>${failure}</p>
-      <div class="acts2"><button class="go" @click=${retry}>Try again</button>
-        ${link?.as ? join : nothing}
-      </div></div>`;
-  }
-
   #footer(): TemplateResult {
-    const { room, visit, run } = this.ring;
+    const { room, visit, run, otherTabs } = this.ring;
     const narration = this.#narration();
     const { caption, action } = narration;
+    const isWaiting = Boolean(otherTabs?.caption);
+    const isBlocked = isWaiting && !action;
     const isBusy = this.#isActing || !action;
     const cancel = html`<button class="quiet" @click=${() => this.#confirm('')}>Cancel</button>`;
-    const reset = html`<button class="quiet" @click=${this.#startOver}>Start over</button>`;
+    const offersReset = isWaiting || (visit.kind === 'own' && run.snap);
+    const reset = offersReset ? this.#recovery.startOver(isBlocked ? 'btn' : 'quiet') : nothing;
+    const main = html`<button class="go" aria-disabled=${isBusy} @click=${() => this.#act(narration)}
+      >${isBusy ? 'Running…' : action.label}</button>`;
     const buttons = html`<div class="buttons">
-      ${this.#removing ? cancel : visit.kind === 'own' && run.snap ? reset : nothing}
-      <button class="go" aria-disabled=${isBusy} @click=${() => this.#act(narration)}
-        >${isBusy ? 'Running…' : action.label}</button></div>`;
+      ${this.#removing ? cancel : reset} ${isBlocked ? nothing : main}</div>`;
     return html`<div class="narration">
-      <p class="caption" role="status" data-testid="caption">${tied(room?.caption() || caption)}</p>
+      <p class="caption" role="status" data-testid="caption"
+        >${tied(room?.caption() || caption)}</p>
       ${room ? nothing : buttons}</div>`;
   }
 
@@ -241,19 +229,6 @@ export class LivePage {
     this.ring.ui.changed();
     if (name) this.#focus('.narration .go');
   }
-
-  #startOver = (): void => {
-    replaceOwnRing();
-    this.#reopen();
-  };
-
-  /** Another tab has started over, and waits for this one's nodes to release their journals. */
-  #stored = ({ key }: StorageEvent): void => {
-    const { link } = this.ring;
-    if (key !== STORED_AS || !link || !isObsolete(link)) return;
-    this.#isReplaced = true;
-    this.ring.fail('Another tab has started over, which deleted this ring.');
-  };
 
   #toggleKeys = (): void => {
     this.#areKeysShown = !this.#areKeysShown;

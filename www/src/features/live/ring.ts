@@ -2,22 +2,23 @@
 
 import type { RingLink } from '../../engine/link';
 import type { News } from '../../engine/news';
+import { RunningElsewhere } from '../../engine/peer/claim';
 import { LocalNodes } from '../../engine/peer/local-nodes';
 import { peerModule } from '../../engine/peer/module';
-import { NodeWorker } from '../../engine/peer/node-worker';
 import { inWords } from '../../engine/peer/refused';
 import { Reports } from '../../engine/peer/reports';
 import type { RingClass } from '../../state/classroom';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
-import { forget, formerNames, remember, rememberNames } from '../../state/rings';
+import { forget, formerNames, knownRings, remember, rememberNames } from '../../state/rings';
 import { RunStore } from '../../state/run-store';
 import { isSame } from '../../state/same';
 import { UiState } from '../../state/ui-state';
 import { Client } from './client';
 import { type Member, membersOf, partitionOf } from './members';
+import { OtherTabs } from './other-tabs';
 import { Picture } from './picture';
 import { Replay } from './replay';
-import { markDeleted, markFounded, ownRing, replaceOwnRing } from './stored';
+import { deleteObsolete, isFounded, markFounded, ownRing } from './stored';
 
 /**
  * `own`: this browser's ring, which `?live` opens. `watch`: the ring of a link, of which this tab
@@ -44,6 +45,7 @@ export class LiveRing {
   readonly ready: Promise<void>;
   link: RingLink | null = null;
   local: LocalNodes | null = null;
+  otherTabs: OtherTabs | null = null;
   reports: Reports | null = null;
   room: RingClass | null = null;
   members: Member[] = [];
@@ -55,6 +57,8 @@ export class LiveRing {
   #firstReportAt = 0;
   /** Why there is no ring to show. */
   failure = '';
+  /** The node that the link asks for, if the failure is that another tab runs it. */
+  awaitedNode = '';
   /** When the state of a node or of the network last changed. */
   faultAt = 0;
   #faults = '';
@@ -66,10 +70,13 @@ export class LiveRing {
   /** This tab's nodes that have been seen as members. */
   readonly #wereMembers = new Set<string>();
   #renderTimer: ReturnType<typeof setTimeout> | null = null;
+  readonly #reopen: () => void;
   #isStopped = false;
 
-  constructor(visit: Visit) {
+  /** `reopen` replaces this visit with a new one to the same ring. */
+  constructor(visit: Visit, reopen: () => void) {
     this.visit = visit;
+    this.#reopen = reopen;
     this.replay = new Replay({
       wantsKey: (key, isRequest) =>
         key === this.#key || (isRequest && this.subject.kind === 'latest'),
@@ -82,6 +89,7 @@ export class LiveRing {
     });
     this.ready = this.#start().catch((thrown: unknown) => {
       const error = inWords(thrown);
+      if (error instanceof RunningElsewhere) this.awaitedNode = error.node;
       this.fail(error.message);
       throw error;
     });
@@ -120,13 +128,14 @@ export class LiveRing {
     if (this.#isStopped) return;
     this.failure = reason;
     this.stop();
-    this.ui.changed();
+    this.ui.dismissNotice();
   }
 
   stop(): void {
     this.#isStopped = true;
     this.replay.stop();
     this.reports?.stop();
+    this.otherTabs?.stop();
     this.local?.stop();
     this.room?.end();
     this.room = null;
@@ -194,13 +203,12 @@ export class LiveRing {
     const { visit } = this;
     const link = visit.kind === 'own' ? ownRing().link : visit.link;
     const former = formerNames(link.ring);
-    const local = new LocalNodes(link, {
-      changed: () => {
-        rememberNames(link.ring, local.names);
-        this.#updateSoon();
-      },
-      warn: this.ui.say,
-    });
+    const changed = (): void => {
+      rememberNames(link.ring, local.names);
+      this.#updateSoon();
+    };
+    const hasRun = isFounded(link) || knownRings().some(({ ring }) => ring === link.ring);
+    const local = new LocalNodes(link, { changed, warn: this.ui.say }, hasRun);
     Object.assign(this, { link, local });
     const observing = this.#observe(link);
     observing.catch(() => undefined);
@@ -210,25 +218,40 @@ export class LiveRing {
     } else if (visit.kind === 'watch') {
       // Watching a ring elsewhere needs neither workers nor storage.
       await local.resume(former).catch((error: Error) => (link.via ? null : Promise.reject(error)));
-    } else await this.#startOwn(local, former);
+    } else await this.#startOwn(link, local, former);
     await observing;
+    this.#watchOtherTabs(local);
     await this.#linked(local);
     this.update();
   }
 
-  async #startOwn(local: LocalNodes, former: readonly string[]): Promise<void> {
-    const { link, isFounded, obsolete } = ownRing();
-    if (isFounded) await local.resume(former);
+  async #startOwn(link: RingLink, local: LocalNodes, former: readonly string[]): Promise<void> {
+    if (isFounded(link)) await local.resume(former);
     else await local.found(FOUNDERS);
-    if (isFounded && local.journals.length === 0) {
-      replaceOwnRing();
-      throw new Error('The browser has deleted this ring’s journals. Try again for a new ring.');
+    if (this.#isStopped) return;
+    if (local.journals.length === 0) {
+      throw new Error('The browser has deleted this ring’s journals. Start over for a new ring.');
     }
-    if (!this.#isStopped) markFounded(link);
-    for (const old of obsolete) {
-      forget(old.ring);
-      this.ui.guard(NodeWorker.once('remove', { link: old }).then(() => markDeleted(old)));
-    }
+    markFounded(link);
+    void deleteObsolete();
+  }
+
+  #watchOtherTabs(local: LocalNodes): void {
+    if (this.#isStopped) return;
+    this.otherTabs = new OtherTabs({
+      local,
+      members: () => this.members,
+      // A hidden page does not poll, and a device in a class runs only its own node.
+      isWatching: () => !document.hidden && !this.room,
+      changed: () => this.ui.changed(),
+      takenChanged: () => {
+        const text = this.otherTabs?.takenCaption ?? '';
+        this.ui.say(text);
+        // The other tab had also replaced this one's connection to the class.
+        if (!text && this.room) this.#reopen();
+      },
+    });
+    this.otherTabs.start(this.visit.kind === 'join' ? [] : local.journals);
   }
 
   async #observe(link: RingLink): Promise<void> {

@@ -1,6 +1,8 @@
 /** The ring that `?live` opens in this browser. Its name and secret are in `localStorage`. */
 
 import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
+import { RingStore } from '../../engine/peer/ring-store';
+import { forget } from '../../state/rings';
 
 export const STORED_AS = 'dynamo.live';
 
@@ -54,6 +56,9 @@ export const ownRing = (): OwnRing => read() ?? replaceOwnRing();
 
 export const isOwnRing = (link: RingLink): boolean => read()?.link.ring === link.ring;
 
+/** Whether this is the stored ring, and all of its first nodes have started. */
+export const isFounded = (link: RingLink): boolean => isOwnRing(link) && ownRing().isFounded;
+
 export const isObsolete = (link: RingLink): boolean =>
   read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
 
@@ -70,7 +75,17 @@ export function markFounded(link: RingLink): void {
   if (ring?.link.ring === link.ring) write({ ...ring, isFounded: true });
 }
 
-export function markDeleted(link: RingLink): void {
+/** Deletes the journals of earlier rings. Those that a suspended tab holds wait for a later call. */
+export async function deleteObsolete(): Promise<void> {
+  const remove = async (link: RingLink): Promise<void> => {
+    forget(link.ring);
+    await new RingStore(link, true).remove();
+    markDeleted(link);
+  };
+  await Promise.allSettled((read()?.obsolete ?? []).map(remove));
+}
+
+function markDeleted(link: RingLink): void {
   const ring = read();
   if (ring) write({ ...ring, obsolete: ring.obsolete.filter((one) => one.ring !== link.ring) });
 }

@@ -1,0 +1,52 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Member } from './members';
+import { CHECK_MS, OtherTabs } from './other-tabs';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const checks = (count: number) => vi.advanceTimersByTimeAsync(count * CHECK_MS);
+const SILENT = [{ name: 'A', observed: { isSilent: true } }] as Member[];
+
+/** Returns a tab that sees these members, while another tab holds A. */
+function watching(members: Member[]) {
+  const held = new Set(['A']);
+  const names: string[] = [];
+  const tabs = new OtherTabs({
+    local: {
+      names,
+      journals: ['A'],
+      lost: new Set(),
+      list: async () => ({ hasOtherStore: false }),
+      isHeld: async (name) => held.has(name),
+      adopt: async (free) => void names.push(...free),
+    },
+    members: () => members,
+    isWatching: () => true,
+    changed: () => {},
+    takenChanged: () => {},
+  });
+  tabs.start(['A']);
+  return { tabs, held, names };
+}
+
+test.each([[[]], [SILENT]])(
+  'a tab takes over when the one it waits for closes',
+  async (members) => {
+    const { tabs, held, names } = watching(members);
+    await checks(1);
+    expect(tabs.caption).toBe('');
+    await checks(3);
+    expect(tabs.caption).toContain('A runs in another tab, which does not respond.');
+    held.clear();
+    await checks(1);
+    expect([names, tabs.caption]).toEqual([['A'], '']);
+  },
+);
+
+test('the node of a tab that was simply closed stays down', async () => {
+  const { tabs, held, names } = watching(SILENT);
+  held.clear();
+  await checks(10);
+  expect([names, tabs.caption]).toEqual([[], '']);
+});

@@ -1,0 +1,124 @@
+/** Watches the nodes whose journals are in this browser, but which this tab does not run. */
+
+import type { LocalNodes } from '../../engine/peer/local-nodes';
+import { listOf, type Member } from './members';
+
+export interface OtherTabsOptions {
+  local: Pick<LocalNodes, 'names' | 'journals' | 'lost' | 'list' | 'isHeld' | 'adopt'>;
+  members(): readonly Member[];
+  /** Whether to look for unresponsive tabs now. Lost nodes are always looked after. */
+  isWatching(): boolean;
+  changed(): void;
+  /** Another tab has taken over nodes of this one, or has given them back. */
+  takenChanged(): void;
+}
+
+export const CHECK_MS = 1_000;
+/** A node that another tab is only starting reports within this many checks. */
+const PATIENCE = 3;
+
+const listed = (names: readonly string[]): string => listOf(names.map((name) => ({ name })));
+
+export class OtherTabs {
+  readonly #options: OtherTabsOptions;
+  /** For each node that another tab holds and that does not report: for how many checks. */
+  #held = new Map<string, number>();
+  /** The lost nodes that another tab was seen to hold. */
+  #taken: string[] = [];
+  /** The silent members when the journals were last listed. */
+  #listedFor = '';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isStopped = false;
+
+  constructor(options: OtherTabsOptions) {
+    this.#options = options;
+  }
+
+  /** Says which nodes this tab waits for. It is empty if there are none. */
+  get caption(): string {
+    const unresponsive = [...this.#held].flatMap(([name, checks]) =>
+      checks > PATIENCE ? name : [],
+    );
+    if (unresponsive.length === 0) return '';
+    const verb = unresponsive.length > 1 ? 'run' : 'runs';
+    return (
+      `${listed(unresponsive)} ${verb} in another tab, which does not respond. ` +
+      'The browser may have suspended it. Switch to that tab, or close it.'
+    );
+  }
+
+  /** Says which of this tab's nodes another tab has taken over. It is empty if there are none. */
+  get takenCaption(): string {
+    if (this.#taken.length === 0) return '';
+    const them = this.#taken.length > 1 ? 'them' : 'it';
+    return `Another tab has taken over ${listed(this.#taken)}. Close that tab to run ${them} here.`;
+  }
+
+  /** Whether this tab waits for the tab that holds the node. */
+  awaits(name: string): boolean {
+    return (this.#held.get(name) ?? 0) > PATIENCE;
+  }
+
+  /** `wanted` are nodes that this tab has just failed to claim. */
+  start(wanted: readonly string[]): void {
+    this.#held = new Map(wanted.map((name) => [name, 1]));
+    this.#schedule();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  #schedule(): void {
+    if (this.#isStopped) return;
+    this.#timer = setTimeout(async () => {
+      const before = this.caption;
+      // After a storage error, the next check tries again.
+      await this.#regain().catch(() => undefined);
+      if (this.#options.isWatching()) await this.#watch().catch(() => undefined);
+      if (this.caption !== before) this.#options.changed();
+      this.#schedule();
+    }, CHECK_MS);
+  }
+
+  /** Restarts each lost node from its journal as soon as no other tab holds it. */
+  async #regain(): Promise<void> {
+    const { local, takenChanged } = this.#options;
+    const lost = [...local.lost].sort();
+    const held = await this.#heldOf(lost);
+    await this.#adopt(lost.filter((name) => !held.includes(name)));
+    if (held.join() === this.#taken.join() || this.#isStopped) return;
+    this.#taken = held;
+    takenChanged();
+  }
+
+  /** Finds the nodes of unresponsive tabs, and starts them here once those tabs are gone. */
+  async #watch(): Promise<void> {
+    const { local } = this.#options;
+    const members = this.#options.members();
+    const silent = members.filter(({ observed }) => observed?.isSilent).map(({ name }) => name);
+    if (silent.length > 0 && silent.join() !== this.#listedFor) await local.list();
+    this.#listedFor = silent.join();
+    const hasRing = members.length > 0;
+    const missing = local.journals.filter(
+      (name) => !local.names.includes(name) && (!hasRing || silent.includes(name)),
+    );
+    const held = await this.#heldOf(missing);
+    // The node of a tab that was simply closed stays down until somebody restarts it.
+    const freed = missing.filter(
+      (name) => !held.includes(name) && (hasRing ? this.awaits(name) : this.#held.has(name)),
+    );
+    await this.#adopt(freed);
+    this.#held = new Map(held.map((name) => [name, (this.#held.get(name) ?? 0) + 1]));
+  }
+
+  async #heldOf(names: readonly string[]): Promise<string[]> {
+    const areHeld = await Promise.all(names.map((name) => this.#options.local.isHeld(name)));
+    return names.filter((_, i) => areHeld[i]);
+  }
+
+  async #adopt(names: readonly string[]): Promise<void> {
+    if (names.length > 0) await this.#options.local.adopt(names);
+  }
+}

@@ -1,0 +1,68 @@
+/** The ways out of a live ring that cannot run: trying again, starting over, or another node. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { writeLink } from '../../engine/link';
+import { classCodeOf, goToRing } from '../../state/ring-address';
+import { CHECK_MS } from './other-tabs';
+import type { LiveRing } from './ring';
+import { isObsolete, isOwnRing, replaceOwnRing, STORED_AS } from './stored';
+
+export class Recovery {
+  readonly #ring: LiveRing;
+  readonly #reopen: () => void;
+  readonly #timer = setInterval(() => this.#reopenIfFree().catch(() => undefined), CHECK_MS);
+  /** Whether another tab has deleted this ring. */
+  #isReplaced = false;
+  #isStopped = false;
+
+  constructor(ring: LiveRing, reopen: () => void) {
+    this.#ring = ring;
+    this.#reopen = reopen;
+    window.addEventListener('storage', this.#stored);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearInterval(this.#timer);
+    window.removeEventListener('storage', this.#stored);
+  }
+
+  /** Shown in place of the ring. */
+  failure(): TemplateResult {
+    const { link, failure } = this.#ring;
+    const another = (): void => void (link && goToRing(writeLink(link)));
+    const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
+    const retry = (): void => (this.#isReplaced ? location.assign('?live') : this.#reopen());
+    return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
+      <p>${failure}</p>
+      <div class="acts2"><button class="go" @click=${retry}>Try again</button>
+        ${link?.as && !classCodeOf(link) ? join : nothing} ${this.startOver('btn')}
+      </div></div>`;
+  }
+
+  /** Returns the button, if this is the browser's own ring. A new ring needs none of its locks. */
+  startOver(look: 'btn' | 'quiet'): TemplateResult | typeof nothing {
+    const { link, visit } = this.#ring;
+    if (!link || !isOwnRing(link)) return nothing;
+    const startOver = (): void => {
+      replaceOwnRing();
+      if (visit.kind === 'own') this.#reopen();
+      else location.assign('?live');
+    };
+    return html`<button class=${look} @click=${startOver}>Start over</button>`;
+  }
+
+  async #reopenIfFree(): Promise<void> {
+    const { awaitedNode, local } = this.#ring;
+    if (!awaitedNode || !local || (await local.isHeld(awaitedNode))) return;
+    if (!this.#isStopped && !this.#isReplaced) this.#reopen();
+  }
+
+  /** Another tab has started over, and waits for this one's nodes to release their journals. */
+  #stored = ({ key }: StorageEvent): void => {
+    const { link } = this.#ring;
+    if (key !== STORED_AS || !link || !isObsolete(link)) return;
+    this.#isReplaced = true;
+    this.#ring.fail('Another tab has started over, which deleted this ring.');
+  };
+}
