@@ -101,3 +101,13 @@ test('a link with another secret lets nobody in', async ({ context }) => {
   await expect(tab.page.getByTestId('caption')).toContainText(/refused this page: the secret/);
   await member.knows(1);
 });
+
+test('a page that watches a ring hides the secret, and can be reloaded', async ({ page }) => {
+  const { member } = await nodeProcess('A');
+  await member.knows(1);
+  await page.goto(`/?live#ring=ducks.${SECRET}&via=${member.socket}`);
+  await expect(page).toHaveURL('/?live#ring=ducks');
+  await page.reload();
+  await expect(page.getByRole('button', { name: /^Node A, up/ })).toBeVisible();
+  await expect(page.getByText(/This tab is node/)).toBeHidden();
+});

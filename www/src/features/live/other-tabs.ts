@@ -98,8 +98,10 @@ export class OtherTabs {
     const { local } = this.#options;
     const members = this.#options.members();
     const silent = members.filter(({ observed }) => observed?.isSilent).map(({ name }) => name);
-    if (silent.length > 0 && silent.join() !== this.#listedFor) await local.list();
+    // Another tab may have created these journals since the last listing.
+    const mustList = silent.length > 0 && silent.join() !== this.#listedFor;
     this.#listedFor = silent.join();
+    if (mustList) await local.list();
     const hasRing = members.length > 0;
     const missing = local.journals.filter(
       (name) => !local.names.includes(name) && (!hasRing || silent.includes(name)),
