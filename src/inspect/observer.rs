@@ -178,6 +178,12 @@ fn decode_stamp(stamp: &str) -> Option<(Versioning, Version)> {
     Some((versioning, Version::made_by(dot, clock, Content::default().into())))
 }
 
+/// Returns the dot of a reported version, if the ring uses dotted version vectors.
+pub(crate) fn dot_of(stamp: &str) -> Option<Dot> {
+    let (versioning, version) = decode_stamp(stamp)?;
+    (versioning == Versioning::Dotted).then_some(version.dot)
+}
+
 /// Returns the stamps of the versions that no other supersedes. Invalid stamps are left out.
 pub(crate) fn newest(stamps: &[String]) -> Vec<String> {
     let all: Vec<_> = stamps.iter().filter_map(|one| Some((one, decode_stamp(one)?))).collect();

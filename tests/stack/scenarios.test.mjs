@@ -155,3 +155,20 @@ test('a paused replica makes its links drop packets, not queue them', () =>
   runCase(ring('durable-object', 3, [{ type: 'congest' }]), async ({ world }) => {
     expect(world.machines[0].host.links.view().packets_dropped).toBeGreaterThan(0);
   }));
+
+test('in a class, a node that a modified page removes joins again', () =>
+  runCase({ ...ring('worker', 4), via: 'ws://swarm/rooms/123456/ring' }, async ({ world }) => {
+    const [victim, { host, thread }] = world.machines;
+    await world.scheduler.settle(thread.run(() => host.operator.remove(victim.id, true)));
+    expect(host.memberNames()).not.toContain('A');
+    expect(await converge(world)).toHaveLength(4);
+  }));
+
+test('the page draws the ring that is founded again, not the one that was lost', () => {
+  const steps = [{ type: 'addWorker' }, wait(4_000), { type: 'loseAllDisks' }];
+  return runCase(ring('worker', 4, steps), async ({ world, take }) => {
+    for (const _ of world.machines) await take({ type: 'restart', node: 0 });
+    await take(wait(4_000));
+    expect(world.page.reports.view.ring.owners).toEqual(world.machines[0].host.view().owners);
+  });
+});

@@ -41,11 +41,16 @@ export class World {
    * `hosts` says where the founders run: `worker`, `process` or `durable-object`. `journals` has
    * what their disks hold at the start, by name.
    */
-  constructor({ seed, hosts, size, quorum: [n, r, w], journals = {} }) {
+  constructor({ seed, hosts, size, quorum: [n, r, w], journals = {}, via }) {
     Object.assign(this, { hosts, size, journals, config: { n, r, w } });
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);
-    this.link = { ...RING, via: hosts === 'worker' ? '' : addressOf('A'), as: '', without: [] };
+    this.link = {
+      ...RING,
+      via: via ?? (hosts === 'worker' ? '' : addressOf('A')),
+      as: '',
+      without: [],
+    };
     this.tab = new Tab(this);
   }
 

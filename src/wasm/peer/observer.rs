@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
-use crate::inspect::observer::{Query, newest, watch};
+use crate::inspect::observer::{Query, dot_of, newest, watch};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, to_js};
 
@@ -32,4 +32,11 @@ impl Peer {
 #[wasm_bindgen(js_name = newestVersions)]
 pub fn newest_versions(stamps: Vec<String>) -> Vec<String> {
     newest(&stamps)
+}
+
+/// Returns the node and the counter of a reported version's dot. It is empty unless the ring uses
+/// dotted version vectors.
+#[wasm_bindgen(js_name = dotOf)]
+pub fn dot(stamp: &str) -> Vec<f64> {
+    dot_of(stamp).map_or(Vec::new(), |dot| vec![dot.actor.node.0.into(), dot.counter as f64])
 }

@@ -176,6 +176,9 @@ test(
     const late = await openPhone(browser, link);
     await expect(late.getByText('This tab is node K2 of')).toBeVisible(soon);
 
+    const removal = face(phone, (it) => it.command({ leave: { node: 'W' } }));
+    await expect(removal).rejects.toThrow('can remove only its own node');
+
     await page.getByRole('button', { name: 'Replay in the simulator' }).click();
     const scenario = () => face(page, async (it) => JSON.parse(await it.scenario()));
     await expect(async () => {

@@ -59,6 +59,10 @@ test('the first minute runs on a mixed ring, where faults need an opt-in', async
   await expect(page.getByRole('alert')).toContainText('start it with --allow-faults');
   await expect(live.node('Q')).toHaveAccessibleName(/, up,/);
   await live.firstMinute(async () => undefined);
+  await live.choose('B', 'Kill B');
+  await page.getByRole('button', { name: 'Add 2 minutes to the kill of B' }).click();
+  await expect(page.getByRole('list', { name: 'Faults in effect' })).toContainText(/in [34]:/);
+  await live.choose('B', 'Restart B');
   for (const name of ['P', 'D', 'A']) {
     await live.choose(name, `Kill ${name}`);
     await expect(live.node(name)).not.toHaveAccessibleName(/, up,/);

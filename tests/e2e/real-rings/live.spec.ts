@@ -98,7 +98,7 @@ test('a second tab joins, its requests are drawn, and either tab kills', async (
   await first.choose('G', 'Kill G');
   await second.choose('A', 'Kill A');
   for (const live of [first, second]) {
-    await expect(live.page.getByRole('listitem').filter({ hasText: 'restarts in' })).toHaveCount(2);
+    await expect(live.page.getByRole('button', { name: /^Node [AG], crashed/ })).toHaveCount(2);
   }
   await first.page.getByRole('button', { name: 'Start over' }).click();
   await expect(tab.page.getByRole('alert')).toContainText('Another tab has started over');

@@ -4,7 +4,6 @@ import type { LitElement } from 'lit';
 import { classCodeOf, type RingLink } from '../engine/link';
 import { LivePage } from '../features/live/page';
 import type { Visit } from '../features/live/ring';
-import { classCodeOf } from '../state/ring-address';
 import { announce } from './announce';
 import type { Playground } from './public';
 

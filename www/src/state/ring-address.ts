@@ -4,7 +4,7 @@
  * storage, and in `sessionStorage` for an address that is entered again.
  */
 
-import { type RingLink, readLink } from '../engine/link';
+import { classCodeOf, type RingLink, readLink } from '../engine/link';
 import { knownRings, rememberTabLink, tabLink } from './rings';
 
 /** Nothing may follow the name: an address must not choose where a stored secret is sent. */
@@ -49,10 +49,6 @@ export function goToRing(fragment: string): void {
   if (write('push', link.ring, fragment)) dispatchEvent(new HashChangeEvent('hashchange'));
   else location.hash = fragment;
 }
-
-/** Returns the code of the class that the ring belongs to, if any. */
-export const classCodeOf = ({ via }: RingLink): string | undefined =>
-  /\/rooms\/(\d{6})\/ring(\?|$)/.exec(via)?.[1];
 
 /** Returns false in a sandboxed frame, which may not change its address. */
 function write(how: 'push' | 'replace', ring: string, ringLink: string): boolean {

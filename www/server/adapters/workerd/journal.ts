@@ -20,16 +20,17 @@ export class JournalTable implements Journal {
   }
 
   async load(): Promise<Uint8Array> {
-    // One query, because Cloudflare bills every row that is read.
+    const { sql } = this.#storage;
+    // The database's size bounds the journal's. Asking for the exact sum would read every row, which
+    // Cloudflare bills, and collecting the rows first would need twice the memory.
+    const whole = new Uint8Array(sql.databaseSize);
     const query = 'SELECT bytes FROM journal ORDER BY id';
-    const rows = this.#storage.sql.exec<{ bytes: ArrayBuffer }>(query).toArray();
-    const whole = new Uint8Array(rows.reduce((sum, { bytes }) => sum + bytes.byteLength, 0));
     let at = 0;
-    for (const { bytes } of rows) {
+    for (const { bytes } of sql.exec<{ bytes: ArrayBuffer }>(query)) {
       whole.set(new Uint8Array(bytes), at);
       at += bytes.byteLength;
     }
-    return whole;
+    return whole.subarray(0, at);
   }
 
   async cut(length: number): Promise<void> {

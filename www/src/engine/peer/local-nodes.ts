@@ -136,8 +136,11 @@ export class LocalNodes {
 
   async #start({ name, claim }: Identity, options: Partial<NodeOptions>): Promise<void> {
     if (this.#isStopped) return claim.release();
+    // Without a server, all members have their journals here, even if all of those are empty.
+    const isWhole = !this.#link.via && this.journals.length > 1;
+    const formerMembers = isWhole ? [...this.journals] : undefined;
     const supervisor = new Supervisor(
-      { ...options, link: this.#link, name },
+      { ...options, formerMembers, link: this.#link, name },
       {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),

@@ -53,7 +53,7 @@ export class Reports {
   readonly nodes = new Map<number, Observed>();
   /** Why the nodes at these addresses refused the observer. */
   readonly refusals = new Map<string, string>();
-  /** The newest view that any node has reported. */
+  /** The newest view that any node has. If all have lost their disks, the last one that any had. */
   view: ReportedView | null = null;
   /** The key whose versions and hints the nodes report. */
   key = '';
@@ -189,6 +189,13 @@ export class Reports {
     return poll;
   }
 
+  /** A ring that is founded again begins with a lower revision, so earlier views do not count. */
+  #chooseView(): void {
+    const views = [...this.nodes.values()].flatMap(({ view }) => view ?? []);
+    const [newest] = views.sort((a, b) => b.revision - a.revision);
+    if (newest && (newest.revision > 0 || !this.view)) this.view = newest;
+  }
+
   #take(observed: Observed, report: Report): void {
     const now = performance.now();
     // Without a cursor the events are old ones, recorded for another observer.
@@ -200,7 +207,7 @@ export class Reports {
     if (!node) return;
     observed.key = node.key;
     observed.view = node.view ?? observed.view;
-    if (node.view && node.view.revision >= (this.view?.revision ?? 0)) this.view = node.view;
+    if (node.view) this.#chooseView();
     if (!isContinued) return;
     const step = (event: TraceEvent): Step => ({
       node: observed.id,

@@ -227,7 +227,7 @@ class Story {
     if (news?.kind !== 'join') return '';
     const name = run.nodeName(news.about);
     return news.uninformed.length > 0
-      ? `${name} has joined and takes tokens from every node. Gossip spreads the news.`
+      ? `${name} has joined and takes its share of the keys. Gossip spreads the news.`
       : `Every running node knows that ${name} has joined.`;
   }
 

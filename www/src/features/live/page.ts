@@ -12,7 +12,7 @@ import { notice } from '../../ui/notice';
 import { placeAddress } from '../../ui/places';
 import { RingFigure } from '../../ui/ring/figure';
 import type { NodeAction } from '../../ui/view';
-import { Commands } from './commands';
+import { Commands, RemovalRefused } from './commands';
 import styles from './live.css?inline';
 import { type Narration, narrate } from './narration';
 import { FAULT_TIME, Panel } from './panel';
@@ -41,6 +41,8 @@ export class LivePage {
   #areKeysShown = false;
   /** The node whose removal waits to be confirmed. */
   #removing = '';
+  /** Why the ring has refused that removal, if it has. */
+  #refusal = '';
 
   /** `reopen` replaces this page with the one that the address leads to. */
   constructor(visit: Visit, host: LitElement, reopen: () => void) {
@@ -177,12 +179,16 @@ export class LivePage {
       this.ring.member(name)?.state === 'up'
         ? 'It transfers its data to the other nodes first.'
         : 'Data that only it stores will be lost.';
+    const refusal = this.#refusal;
     const run = () => {
       this.#confirm('');
-      return this.commands.remove(name);
+      return this.commands.remove(name, refusal !== '').catch((error: Error) => {
+        if (!(error instanceof RemovalRefused)) throw error;
+        this.#confirm(name, error.message);
+      });
     };
-    const action = { label: `Remove ${name}`, run };
-    return { caption: `Remove ${name} from the ring for good? ${effect}`, action };
+    const action = { label: refusal ? `Force the removal of ${name}` : `Remove ${name}`, run };
+    return { caption: refusal || `Remove ${name} from the ring for good? ${effect}`, action };
   }
 
   #act({ action }: Narration): void {
@@ -214,7 +220,8 @@ export class LivePage {
       };
       return { label, title, act };
     };
-    const returns = `${name} restarts by itself after ${FAULT_TIME}`;
+    const hasLimit = member && commands.hasTimeLimit([member]);
+    const returns = hasLimit ? `${name} restarts by itself after ${FAULT_TIME}` : undefined;
     const restart = action(`Restart ${name}`, () => commands.restart(name));
     const erase = action('Lose the disk', () => commands.fault(name, 'lose-disk'), returns);
     if (member?.state === 'up') {
@@ -224,10 +231,12 @@ export class LivePage {
     return member && commands.canAdopt(member) ? [restart] : [];
   }
 
-  #confirm(name: string): void {
+  #confirm(name: string, refusal = ''): void {
     this.#removing = name;
+    this.#refusal = refusal;
     this.ring.ui.changed();
-    if (name) this.#focus('.narration .go');
+    // A second press of Enter must not force a removal.
+    if (name) this.#focus(refusal ? '.narration .quiet' : '.narration .go');
   }
 
   #toggleKeys = (): void => {

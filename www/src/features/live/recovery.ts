@@ -1,8 +1,8 @@
 /** The ways out of a live ring that cannot run: trying again, starting over, or another node. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { writeLink } from '../../engine/link';
-import { classCodeOf, goToRing } from '../../state/ring-address';
+import { classCodeOf, writeLink } from '../../engine/link';
+import { goToRing } from '../../state/ring-address';
 import { CHECK_MS } from './other-tabs';
 import type { LiveRing } from './ring';
 import { isObsolete, isOwnRing, replaceOwnRing, STORED_AS } from './stored';
