@@ -192,11 +192,22 @@ export function workerClass(world) {
     #thread = new Thread(world.scheduler, 'worker');
 
     postMessage({ id, call, args }) {
+      const fail = (error) => world.scheduler.fail(`a worker failed to ${call}: ${error.stack}`);
       const reply = (value) => this.#send({ id, value });
-      const machine = world.machine(args.name ?? args.names[0]);
-      const work = call === 'start' ? () => this.#start(machine, args) : () => machine.disk.cut(0);
-      this.#thread.after(5, () => work().then(reply, machine.onTrap));
+      this.#thread.after(5, () => this.#calls[call](args).then(reply, fail));
     }
+
+    #calls = {
+      start: (options) => this.#start(world.worker(options.name), options),
+      erase: ({ names }) => world.machine(names[0]).disk.cut(0),
+      list: async () => {
+        const workers = world.machines.filter(({ runtime }) => runtime === 'worker');
+        return { opfs: { names: workers.map(({ name }) => name) }, indexeddb: { names: [] } };
+      },
+      remove: async ({ names }) => {
+        world.machines = world.machines.filter(({ name }) => !names.includes(name));
+      },
+    };
 
     terminate() {
       this.#thread.end();

@@ -98,7 +98,10 @@ async function endFaults(world, oracle) {
   const restart = ({ id }) => page.run(() => page.reports.faults.restart(id)).catch(() => {});
   const isHealed = () => {
     machines.filter((machine) => reportOf(machine)?.killed).forEach(restart);
-    return machines.every((machine) => machine.isRunning && reportOf(machine)?.partition === null);
+    // The page does not reach a removed process.
+    const isWhole = (machine) =>
+      reportOf(machine) ? !reportOf(machine).partition : machine.status().membership !== 'member';
+    return machines.every((machine) => machine.isRunning && isWhole(machine));
   };
   // A page cannot find the nodes behind one that knows no ring, but their faults have a limit.
   if (!(await scheduler.until(isHealed, 600_000, 300))) throw new Error('a fault cannot be ended');

@@ -87,16 +87,19 @@ export class World {
   }
 
   addWorker(options) {
-    const { name } = this.#add((next) => new WorkerMachine(this, next));
-    return this.tab.start(name, options);
+    return this.tab.start(this.worker(NAMES[this.machines.length]).name, options);
+  }
+
+  /** Returns the machine of a worker, which exists from its first start. */
+  worker(name) {
+    return this.machine(name) ?? this.#add(new WorkerMachine(this, name));
   }
 
   addServer(options) {
-    return this.#add((name) => new Server(this, name, options)).start();
+    return this.#add(new Server(this, NAMES[this.machines.length], options)).start();
   }
 
-  #add(make) {
-    const machine = make(NAMES[this.machines.length]);
+  #add(machine) {
     this.machines.push(machine);
     this.onMachine(machine);
     return machine;

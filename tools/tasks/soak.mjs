@@ -7,7 +7,7 @@ import { capture, must, status } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
-import { stackSwarm } from '../testing/stack.mjs';
+import { virtualTests } from '../testing/virtual.mjs';
 
 const SOAKS = { swarm, saboteurs, mutants, stack, ring, migration, class: classroom };
 
@@ -111,7 +111,7 @@ async function stack(args) {
   }
   await provisionBuild();
   await ensureWasm({ optimised: true });
-  return stackSwarm(['swarm.test'], { SEEDS: `${from}..${to}` });
+  return virtualTests('stack/swarm', [], { SEEDS: `${from}..${to}` });
 }
 
 /**

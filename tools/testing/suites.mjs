@@ -16,7 +16,7 @@ import { demandCargoTool } from '../provision/cargotools.mjs';
 import { e2e } from './browser.mjs';
 import { inTier } from './plan.mjs';
 import { precompileReference, reference, rust, saboteurs, swarm } from './rust.mjs';
-import { stackSwarm } from './stack.mjs';
+import { virtualTests } from './virtual.mjs';
 
 /** @typedef {import('./plan.mjs').Tier} Tier */
 
@@ -38,7 +38,12 @@ export const SUITES = {
   stack: {
     rest: 'real rings under a seeded swarm',
     site: ensurePage,
-    run: (args) => stackSwarm(args),
+    run: (args) => virtualTests('stack/', args),
+  },
+  screen: {
+    rest: 'what the page says to random visitors, against an oracle',
+    site: ensurePage,
+    run: (args) => virtualTests('screen/', args),
   },
   sizes: { rest: 'size caps of the site', site: ensurePage, run: reportSizes },
   package: {

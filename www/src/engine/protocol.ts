@@ -116,6 +116,8 @@ export interface LiveFacts {
   places: string[];
   /** The nodes that have not reported what they store of the selected key. */
   unreported: number[];
+  /** The dot of each version of that key, by the version's name, if the ring uses dots. */
+  dots: Record<string, string>;
 }
 
 /** What a worker with a simulated world answers. */

@@ -6,6 +6,7 @@
 import type { nothing, TemplateResult } from 'lit';
 import type { OpView } from '../engine/types';
 import type { KeyPress } from './keys';
+import type { ClassFacts } from './narrator-live';
 import type { RunView } from './run-store';
 import type { UiState } from './ui-state';
 
@@ -41,8 +42,8 @@ export interface RingClass {
   panel(): Part;
   /** Drawn over the ring. */
   overlay?(): Part;
-  /** Replaces the ring's own sentence, unless it is empty. */
-  caption(): string;
+  /** What the narrator tells of the class. */
+  facts(): ClassFacts;
   /** Hides a key, value or name that somebody typed. */
   mask?(text: string): string;
   nodeActions?(node: string): { label: string; act(): unknown }[];
@@ -56,8 +57,6 @@ export interface ClassRing {
   readonly ui: UiState;
   /** This device's own requests, newest first. */
   requests(): readonly OpView[];
-  /** Whom each node that reports suspects. */
-  suspects(): { name: string; suspects: string[] }[];
   put(key: string, value: string): Promise<void>;
   requestForm(): TemplateResult;
   /** Rebuilds the picture, after the result of `mask` has changed. */

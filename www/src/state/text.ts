@@ -17,6 +17,12 @@ export const milliseconds = (ms: number | null): string =>
 export const valueText = (value: Value | undefined): string =>
   value === undefined ? '(deleted)' : typeof value === 'string' ? value : `base64 ${value.base64}`;
 
+/** Cuts off text that somebody else chose, so that it cannot crowd out the page. */
+export function shortened(text: string, most = 40): string {
+  const characters = [...text.slice(0, 2 * most + 1)];
+  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : text;
+}
+
 export const clockText = (clock: Clock): string =>
   Object.entries(clock)
     .map(([node, counter]) => `${node}:${counter}`)

@@ -15,12 +15,11 @@ export function nodeLabel(app: Deps, index: number): string {
   const { frame } = app.run;
   const name = app.run.nodeName(index);
   if (stateWord(frame.nodeState(index)) === 'unknown') return `Node ${name}, unknown`;
-  const parts = [
-    `Node ${name}`,
-    stateWord(frame.nodeState(index)),
-    count(frame.nodeKeys(index), 'key'),
-    count(frame.nodeHints(index), 'hint'),
-  ];
+  const parts = [`Node ${name}`, stateWord(frame.nodeState(index))];
+  // A real node that is killed does not report what its disk holds.
+  if (!app.run.snap?.live || parts[1] === 'up') {
+    parts.push(count(frame.nodeKeys(index), 'key'), count(frame.nodeHints(index), 'hint'));
+  }
   if (frame.nodeSlow(index) > 1) parts.push(`slow ×${frame.nodeSlow(index)}`);
   const queue = frame.nodeQueue(index);
   if (queue) parts.push(`${queue} waiting`);

@@ -51,6 +51,8 @@ const REFRESH_MS = 300;
 
 export class Reports {
   readonly nodes = new Map<number, Observed>();
+  /** The names of the members and former members, by id. A ring limits their number. */
+  readonly names = new Map<number, string>();
   /** Why the nodes at these addresses refused the observer. */
   readonly refusals = new Map<string, string>();
   /** The newest view that any node has. If all have lost their disks, the last one that any had. */
@@ -207,6 +209,7 @@ export class Reports {
     if (!node) return;
     observed.key = node.key;
     observed.view = node.view ?? observed.view;
+    for (const { id = 0, name } of node.view?.ring.nodes ?? []) this.names.set(id, name);
     if (node.view) this.#chooseView();
     if (!isContinued) return;
     const step = (event: TraceEvent): Step => ({

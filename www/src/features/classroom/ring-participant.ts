@@ -4,6 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { ToSeat } from '../../../shared/room-texts';
 import type { ClassRing, RingClass } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
+import type { ClassFacts } from '../../state/narrator-live';
 import { GOODS } from './goods';
 import { spaced } from './link';
 import { type Participant, participantIn } from './participant';
@@ -33,8 +34,8 @@ export class RingParticipant implements RingClass {
     app.ui.on('change', this.#changed);
   }
 
-  caption(): string {
-    return this.#isLocked ? 'The presenter has locked all devices.' : '';
+  facts(): ClassFacts {
+    return { role: 'participant', isLocked: this.#isLocked };
   }
 
   panel(): TemplateResult {

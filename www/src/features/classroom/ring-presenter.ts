@@ -10,6 +10,7 @@ import { BUILD } from '../../engine/report';
 import type { ClassRing, RingClass } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
 import type { KeyPress } from '../../state/keys';
+import type { ClassFacts } from '../../state/narrator-live';
 import { DIGEST_VERSION, pack } from '../../state/share';
 import { count } from '../../state/text';
 import { GOODS } from './goods';
@@ -103,17 +104,10 @@ export class RingPresenter implements RingClass {
     return [{ label: `Remove ${node} from the class`, act: () => this.#presenter.remove(node) }];
   }
 
-  caption(): string {
-    const missing = this.#missing;
-    if (!missing) {
-      const running = 1 + this.#presenter.participants.filter((one) => one.state === 'here').length;
-      return `A ring of ${count(running, 'device')}. Lock a phone, and see who notices.`;
-    }
-    const others = this.#app.suspects().filter(({ name }) => name !== missing);
-    const { length } = others.filter(({ suspects }) => suspects.includes(missing));
-    const what = this.#states.get(missing) === 'asleep' ? 'is asleep' : 'has disconnected';
-    const verb = length === 1 ? 'suspects' : 'suspect';
-    return `${missing} ${what}. ${length} of ${count(others.length, 'node')} ${verb} it.`;
+  facts(): ClassFacts {
+    const node = this.#missing;
+    const isAsleep = this.#states.get(node) === 'asleep';
+    return { role: 'presenter', missing: node ? { node, isAsleep } : undefined };
   }
 
   panel(): TemplateResult {

@@ -4,9 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
-import { stepOf, workInProgress } from '../../state/first-minute';
 import { isFirstMinute, isLearn } from '../../state/layout';
+import { narrate } from '../../state/narrator';
 import { openGuide } from '../../state/open-guide';
+import { labelOf, sentenceOf } from '../../state/sentences';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
 
@@ -50,35 +51,34 @@ export class FirstMinute {
     const { run, ui, playback } = this.app;
     if (!run.snap || this.#isSending || playback.beats.isGoing) return;
     this.#isPaused = false;
-    if (this.#work) this.#play();
-    else {
-      const { action } = stepOf(run, run.snap);
-      ui.guard(action ? this.#send(action.command) : this.#startLessons());
-    }
+    const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
+    if (!action) return;
+    if ('command' in action) ui.guard(this.#send(action.command));
+    else if (action.do === 'start-lessons') ui.guard(this.#startLessons());
+    else this.#play();
   };
 
   template(): TemplateResult | typeof nothing {
     const { run, playback } = this.app;
     if (!run.snap) return nothing;
-    const { caption, action } = stepOf(run, run.snap);
+    const { statement, action } = narrate(run, run.snap, !playback.beats.isExhausted);
     const isLoading = this.#hasQueued && !run.kept;
-    const work = isLoading ? LOADING : this.#work;
+    const caption = isLoading ? LOADING : sentenceOf(statement);
     const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
     const again = () => this.app.ui.guard(this.open());
-    const label = isBusy ? 'Running…' : work ? 'Continue' : (action?.label ?? 'Start lesson 1');
-    return html`<p class="caption" role="status" data-testid="caption">${tied(work || caption)}</p>
+    const label = isBusy ? 'Running…' : action && labelOf(action);
+    const main = html`<button class="go" aria-disabled=${isBusy} @click=${this.next}>${label}</button>`;
+    return html`<p class="caption" role="status" data-testid="caption">${tied(caption)}</p>
       <div class="buttons">
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
-        <button class="go" aria-disabled=${isBusy} @click=${this.next}>${label}</button>
+        ${label ? main : nothing}
       </div>`;
   }
 
-  get #work(): string {
-    return this.app.playback.beats.isExhausted ? '' : workInProgress(this.app.run);
-  }
-
   #play(): void {
-    this.app.ui.guard(this.app.playback.beats.goWhile(() => workInProgress(this.app.run) !== ''));
+    const { run, ui, playback } = this.app;
+    const isWorking = () => run.snap !== null && narrate(run, run.snap).action?.do === 'continue';
+    ui.guard(playback.beats.goWhile(isWorking));
   }
 
   async #send(command: object): Promise<void> {

@@ -8,8 +8,9 @@ import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
 import type { TimedPartition } from '../../engine/peer/ring-faults';
 import type { OpKind, OpView } from '../../engine/types';
+import { listOf } from '../../state/sentences';
 import type { Request } from './client';
-import { listOf, type Member, partitionOf, restartsAt } from './members';
+import { type Member, partitionOf, restartsAt } from './members';
 import type { LiveRing } from './ring';
 
 /** A page adds no node to a ring of this size. */
@@ -202,7 +203,9 @@ export class Commands {
     const results = await Promise.allSettled(members.map(({ id }) => send(id)));
     await this.#reports.refresh();
     this.#ring.update();
-    const failed = members.filter((_, i) => results[i]?.status === 'rejected');
+    const failed = members.flatMap(({ name }, i) =>
+      results[i]?.status === 'rejected' ? name : [],
+    );
     const reason = results.find((result) => result.status === 'rejected')?.reason as Error;
     if (!reason) return;
     throw new Error(sentence(`The ${subject} failed at ${listOf(failed)}: ${reason.message}`));

@@ -86,6 +86,3 @@ export function countdown(at: number): string {
   const seconds = Math.max(0, Math.ceil((at - performance.now()) / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
-
-export const listOf = (members: readonly Pick<Member, 'name'>[]): string =>
-  new Intl.ListFormat('en-GB').format(members.map(({ name }) => name));

@@ -35,12 +35,12 @@ test.each([[[]], [SILENT]])(
   async (members) => {
     const { tabs, held, names } = watching(members);
     await checks(1);
-    expect(tabs.caption).toBe('');
+    expect(tabs.unresponsive).toEqual([]);
     await checks(3);
-    expect(tabs.caption).toContain('A runs in another tab, which does not respond.');
+    expect(tabs.unresponsive).toEqual(['A']);
     held.clear();
     await checks(1);
-    expect([names, tabs.caption]).toEqual([['A'], '']);
+    expect([names, tabs.unresponsive]).toEqual([['A'], []]);
   },
 );
 
@@ -48,5 +48,5 @@ test('the node of a tab that was simply closed stays down', async () => {
   const { tabs, held, names } = watching(SILENT);
   held.clear();
   await checks(10);
-  expect([names, tabs.caption]).toEqual([[], '']);
+  expect([names, tabs.unresponsive]).toEqual([[], []]);
 });

@@ -1,7 +1,8 @@
 /** Watches the nodes whose journals are in this browser, but which this tab does not run. */
 
 import type { LocalNodes } from '../../engine/peer/local-nodes';
-import { listOf, type Member } from './members';
+import { listOf } from '../../state/sentences';
+import type { Member } from './members';
 
 export interface OtherTabsOptions {
   local: Pick<LocalNodes, 'names' | 'journals' | 'lost' | 'list' | 'isHeld' | 'adopt'>;
@@ -16,8 +17,6 @@ export interface OtherTabsOptions {
 export const CHECK_MS = 1_000;
 /** A node that another tab is only starting reports within this many checks. */
 const PATIENCE = 3;
-
-const listed = (names: readonly string[]): string => listOf(names.map((name) => ({ name })));
 
 export class OtherTabs {
   readonly #options: OtherTabsOptions;
@@ -34,28 +33,20 @@ export class OtherTabs {
     this.#options = options;
   }
 
-  /** Says which nodes this tab waits for. It is empty if there are none. */
-  get caption(): string {
-    const unresponsive = [...this.#held].flatMap(([name, checks]) =>
-      checks > PATIENCE ? name : [],
-    );
-    if (unresponsive.length === 0) return '';
-    const verb = unresponsive.length > 1 ? 'run' : 'runs';
-    return (
-      `${listed(unresponsive)} ${verb} in another tab, which does not respond. ` +
-      'The browser may have suspended it. Switch to that tab, or close it.'
-    );
+  /** The nodes of other tabs that this tab waits for. */
+  get unresponsive(): string[] {
+    return [...this.#held.keys()].filter((name) => this.#awaits(name));
   }
 
   /** Says which of this tab's nodes another tab has taken over. It is empty if there are none. */
   get takenCaption(): string {
     if (this.#taken.length === 0) return '';
     const them = this.#taken.length > 1 ? 'them' : 'it';
-    return `Another tab has taken over ${listed(this.#taken)}. Close that tab to run ${them} here.`;
+    return `Another tab has taken over ${listOf(this.#taken)}. Close that tab to run ${them} here.`;
   }
 
   /** Whether this tab waits for the tab that holds the node. */
-  awaits(name: string): boolean {
+  #awaits(name: string): boolean {
     return (this.#held.get(name) ?? 0) > PATIENCE;
   }
 
@@ -73,11 +64,11 @@ export class OtherTabs {
   #schedule(): void {
     if (this.#isStopped) return;
     this.#timer = setTimeout(async () => {
-      const before = this.caption;
+      const before = this.unresponsive.join();
       // After a storage error, the next check tries again.
       await this.#regain().catch(() => undefined);
       if (this.#options.isWatching()) await this.#watch().catch(() => undefined);
-      if (this.caption !== before) this.#options.changed();
+      if (this.unresponsive.join() !== before) this.#options.changed();
       this.#schedule();
     }, CHECK_MS);
   }
@@ -109,7 +100,7 @@ export class OtherTabs {
     const held = await this.#heldOf(missing);
     // The node of a tab that was simply closed stays down until somebody restarts it.
     const freed = missing.filter(
-      (name) => !held.includes(name) && (hasRing ? this.awaits(name) : this.#held.has(name)),
+      (name) => !held.includes(name) && (hasRing ? this.#awaits(name) : this.#held.has(name)),
     );
     await this.#adopt(freed);
     this.#held = new Map(held.map((name) => [name, (this.#held.get(name) ?? 0) + 1]));

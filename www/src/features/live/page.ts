@@ -6,15 +6,18 @@ import type { ClassRing } from '../../state/classroom';
 import { tied } from '../../state/content/format';
 import type { KeyPress } from '../../state/keys';
 import { forget } from '../../state/rings';
+import { labelOf, sentenceOf } from '../../state/sentences';
+import type { Statement } from '../../state/statements';
 import { adopt } from '../../ui/adopt';
 import { type KeyRow, keyPanel, type Settings } from '../../ui/keyhelp';
 import { notice } from '../../ui/notice';
 import { placeAddress } from '../../ui/places';
 import { RingFigure } from '../../ui/ring/figure';
+import { needsDots } from '../../ui/ring/label-statements';
 import type { NodeAction } from '../../ui/view';
 import { Commands, RemovalRefused } from './commands';
 import styles from './live.css?inline';
-import { type Narration, narrate } from './narration';
+import { narrationOf, perform } from './narration';
 import { FAULT_TIME, Panel } from './panel';
 import { Recovery } from './recovery';
 import { LiveRing, type Visit } from './ring';
@@ -26,6 +29,30 @@ const KEYS: readonly KeyRow[] = [
   ['Enter', 'show the node’s actions'],
   ['K', 'kill or restart the node'],
   ['?', 'show shortcuts'],
+];
+
+/** The sentence below the picture, and the main button. */
+interface Footer {
+  caption: string;
+  action?: { label: string; run(): Promise<unknown> };
+  /** Whether there is no action because something is in progress. */
+  isWaiting?: boolean;
+}
+
+/** These end by themselves within seconds. */
+const PASSING: readonly Statement['is'][] = [
+  'starting',
+  'connecting',
+  'searching',
+  'own-node',
+  'forming',
+  'too-small',
+  'sending',
+  'coordinating',
+  'coordinator-down',
+  'replicating',
+  'request',
+  'handoff',
 ];
 
 export class LivePage {
@@ -76,12 +103,6 @@ export class LivePage {
       run: ring.run,
       ui: ring.ui,
       requests: () => ring.client.requests,
-      suspects: () =>
-        ring.members.flatMap(({ name, observed }) => {
-          const ids = observed?.report?.node?.suspects;
-          const suspects = ring.members.filter(({ id }) => ids?.includes(id));
-          return ids ? { name, suspects: suspects.map((one) => one.name) } : [];
-        }),
       put: (key, value) => this.#panel.form.send('put', key, value),
       requestForm: () => this.#panel.form.template(),
       update: () => ring.update(),
@@ -156,25 +177,38 @@ export class LivePage {
     const { room, visit, run, otherTabs } = this.ring;
     const narration = this.#narration();
     const { caption, action } = narration;
-    const isWaiting = Boolean(otherTabs?.caption);
-    const isBlocked = isWaiting && !action;
+    const isBlocked = !action && !narration.isWaiting;
     const isBusy = this.#isActing || !action;
     const cancel = html`<button class="quiet" @click=${() => this.#confirm('')}>Cancel</button>`;
-    const offersReset = isWaiting || (visit.kind === 'own' && run.snap);
+    const offersReset = otherTabs?.unresponsive.length || (visit.kind === 'own' && run.snap);
     const reset = offersReset ? this.#recovery.startOver(isBlocked ? 'btn' : 'quiet') : nothing;
+    const dots =
+      run.snap?.key && needsDots(run, run.snap.key) && !this.ring.ui.isPhone
+        ? html`<a class="quiet" href=${placeAddress('lesson=13', this.#host)} target="_blank"
+            >What is a dot? Lesson 13</a>`
+        : nothing;
     const main = html`<button class="go" aria-disabled=${isBusy} @click=${() => this.#act(narration)}
       >${isBusy ? 'Running…' : action.label}</button>`;
     const buttons = html`<div class="buttons">
-      ${this.#removing ? cancel : reset} ${isBlocked ? nothing : main}</div>`;
+      ${this.#removing ? cancel : [dots, reset]} ${isBlocked ? nothing : main}</div>`;
     return html`<div class="narration">
       <p class="caption" role="status" data-testid="caption"
-        >${tied(room?.caption() || caption)}</p>
+        >${tied(caption)}</p>
       ${room ? nothing : buttons}</div>`;
   }
 
-  #narration(): Narration {
-    const name = this.#removing;
-    if (!name) return narrate(this.ring, this.commands);
+  #narration(): Footer {
+    if (this.#removing) return this.#removal(this.#removing);
+    const { ring, commands } = this;
+    const { statement, action } = narrationOf(ring, commands);
+    return {
+      caption: sentenceOf(statement),
+      action: action && { label: labelOf(action), run: () => perform(ring, commands, action) },
+      isWaiting: PASSING.includes(statement.is),
+    };
+  }
+
+  #removal(name: string): Footer {
     const effect =
       this.ring.member(name)?.state === 'up'
         ? 'It transfers its data to the other nodes first.'
@@ -191,7 +225,7 @@ export class LivePage {
     return { caption: refusal || `Remove ${name} from the ring for good? ${effect}`, action };
   }
 
-  #act({ action }: Narration): void {
+  #act({ action }: Footer): void {
     if (!action || this.#isActing) return;
     const { ui } = this.ring;
     this.#isActing = true;

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { FAULT_MS } from '../../../shared/observer/protocol';
 import { writeLink } from '../../engine/link';
 import { CART } from '../../state/content/scenarios';
-import { count } from '../../state/text';
+import { count, shortened } from '../../state/text';
 import { tintOf } from '../../ui/tint';
 import type { Commands } from './commands';
 import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } from './members';
@@ -140,7 +140,7 @@ export class Panel {
       html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
     return html`<label class="field"><span>The picture follows</span><select @change=${choose}>
       ${option('latest', 'the latest request')} ${option('gossip', 'gossip')}
-      ${keys.map((key) => option(`key:${key}`, key))}</select></label>`;
+      ${keys.map((key) => option(`key:${key}`, shortened(key)))}</select></label>`;
   }
 
   #invitation(): TemplateResult | typeof nothing {

@@ -23,7 +23,14 @@ function member(id: number, state: Member['state'], copies: ReportedCopy[], more
 function snapshotOf(members: Member[], more: Partial<Sources> = {}) {
   const idle = { requests: [], handoff: null, news: null };
   const replay = { ...idle, copiesBefore: () => undefined, isYetToLearn: () => false };
-  const sources = { ring: ringOf([0, 1, 2]), members, replay, key: 'cart', faultAt: 0 };
+  const sources = {
+    ring: ringOf([0, 1, 2]),
+    members,
+    replay,
+    names: new Map(),
+    key: 'cart',
+    faultAt: 0,
+  };
   const snap = new Picture({ ...sources, mask: (text) => text, ...more }).snapshot();
   const drawn = snap.key?.holders.map(({ node, kind, versions }) => [
     node,

@@ -1,6 +1,6 @@
 /** Turns the nodes' reports into the snapshot and the frame from which the ring is drawn. */
 
-import { newestVersions } from '../../../pkg/dynamo_peer.js';
+import { dotOf, newestVersions } from '../../../pkg/dynamo_peer.js';
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
@@ -16,6 +16,8 @@ import type {
   Version,
   WorldState,
 } from '../../engine/types';
+import { UNNAMED_CLIENT } from '../../state/sentences';
+import { nameOf } from '../../state/versions';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
 
@@ -24,6 +26,8 @@ export interface Sources {
   ring: Ring;
   members: readonly Member[];
   replay: Pick<Replay, 'requests' | 'handoff' | 'news' | 'copiesBefore' | 'isYetToLearn'>;
+  /** The name of every node that has been a member, by its id. */
+  names: ReadonlyMap<number, string>;
   key: string;
   /** When a node was last killed or restarted, or the network was partitioned or healed. */
   faultAt: number;
@@ -31,8 +35,6 @@ export interface Sources {
   mask(text: string): string;
 }
 
-/** The name of a client that gave none. The page's own requests always do. */
-export const UNNAMED_CLIENT = 'HTTP client';
 const STATE_CODES = { up: 0, killed: 1, unknown: 4 };
 /** A request whose response has not been reported for this long is no longer drawn. */
 const PENDING_MS = 6_000;
@@ -86,6 +88,7 @@ export class Picture {
       live: {
         places: members.map(({ host }) => (host ? HOSTS[host].word : '')),
         unreported: members.flatMap((_, node) => (copies[node] ? [] : node)),
+        dots: this.#dots(),
       },
     };
   }
@@ -146,7 +149,7 @@ export class Picture {
   }
 
   #name(id: number): string {
-    return this.#sources.members[this.#index(id)]?.name ?? '?';
+    return this.#sources.names.get(id) ?? 'another node';
   }
 
   #ring(): Ring {
@@ -214,6 +217,18 @@ export class Picture {
       return known;
     });
     return [...reported, ...placeholders(omitted)];
+  }
+
+  /** A clock names a node's later actors `A~2` and so on, and the dot's counter tells them apart. */
+  #dots(): Record<string, string> {
+    const dots = [...this.#versions].flatMap(([stamp, version]) => {
+      const [node = -1, counter] = dotOf(stamp);
+      const entry = Object.entries(version.clock).findLast(
+        ([actor, highest]) => highest === counter && actor.split('~')[0] === this.#name(node),
+      );
+      return entry ? [[nameOf(version), entry.join(':')]] : [];
+    });
+    return Object.fromEntries(dots);
   }
 
   #masked(value: Value): Value {

@@ -103,6 +103,8 @@ export class Replay {
   #current: Exchange | null = null;
   #flights: Flight[] = [];
   #nextFlight = 1;
+  /** The key that the visitor last asked to see, and when. */
+  #chosen = { key: '', at: -Infinity };
   #isRunning = false;
   #isStopped = false;
 
@@ -163,6 +165,11 @@ export class Replay {
     if (!this.#isRunning) void this.#run();
   }
 
+  /** Skips the exchanges about other keys that began before now, so that this key stays in view. */
+  choose(key: string): void {
+    this.#chosen = { key, at: performance.now() };
+  }
+
   stop(): void {
     this.#isStopped = true;
     this.#queue.clear();
@@ -208,8 +215,9 @@ export class Replay {
     this.#flights.push({ ...this.#flight(node, message.peer, message, []), sentAt });
   }
 
-  #isWanted({ id, key, news, isNamed }: Exchange): boolean {
+  #isWanted({ id, key, news, isNamed, steps }: Exchange): boolean {
     if (news) return true;
+    if (key !== this.#chosen.key && steps.some(({ at }) => at < this.#chosen.at)) return false;
     return key !== undefined && (isNamed || this.#options.wantsKey(key, id.startsWith('request')));
   }
 

@@ -2,20 +2,42 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { checkKey } from '../../../shared/observer/validate';
-import type { OpKind, OpView } from '../../engine/types';
+import type { OpKind, OpView, Version } from '../../engine/types';
+import { BOB } from '../../state/cart';
 import { CART } from '../../state/content/scenarios';
-import { count, valueText } from '../../state/text';
+import { listOf } from '../../state/sentences';
+import { count, shortened, valueText } from '../../state/text';
 import { type Commands, PAGE_CLIENT } from './commands';
 import type { LiveRing } from './ring';
 
-function resultOf({ kind, key, via, outcome, error, versions }: OpView): string {
+const VALUES_CHARS_MAX = 2_000;
+
+const quoted = (versions: readonly Version[]): string =>
+  listOf(versions.map(({ value }) => `“${shortened(valueText(value))}”`));
+
+/** Says what a write with the context of `seen` supersedes. */
+function effectOf(seen: OpView | undefined): string {
+  if (seen?.kind === 'delete') return 'supersedes this client’s tombstone';
+  if (!seen?.versions.length) return 'supersedes nothing, because this client has seen no value';
+  return `supersedes ${quoted(seen.versions)}, which this client has ${seen.kind === 'get' ? 'read' : 'written'}`;
+}
+
+/** `seen` is the request whose context it passed. */
+function resultOf(op: OpView, seen: OpView | undefined): string {
+  const { kind, via, outcome, error, versions } = op;
+  const key = shortened(op.key);
   if (outcome === 'pending') return `Waiting for ${via}…`;
+  if (outcome === 'timeout' && kind !== 'get')
+    return 'The request timed out. It may still take effect.';
   if (outcome !== 'ok') return `The request failed: ${error?.replace(/\.$/, '')}.`;
-  if (kind !== 'get') return `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
-  const values = versions.map(({ value }) => valueText(value)).join(' | ');
+  if (kind !== 'get') {
+    const [done, what] = kind === 'put' ? ['saved', 'put'] : ['deleted', 'delete'];
+    return `${key} was ${done}. The ${what} ${effectOf(seen)}.`;
+  }
   if (versions.length === 0) return `${key} was not found.`;
+  const values = versions.map(({ value }) => valueText(value)).join(' | ');
   const what = versions.length > 1 ? count(versions.length, 'sibling') : 'the value';
-  return `${key} has ${what}: ${values}`;
+  return `${key} has ${what}: ${shortened(values, VALUES_CHARS_MAX)}`;
 }
 
 export class RequestForm {
@@ -23,6 +45,8 @@ export class RequestForm {
   #value = 'bread';
   /** Empty for any running node. */
   #via = '';
+  /** Each client has its own context, so two of them can write concurrently. */
+  #chosenClient = PAGE_CLIENT;
 
   constructor(
     private readonly ring: LiveRing,
@@ -31,11 +55,14 @@ export class RequestForm {
 
   /** In a class, requests carry the participant's name. */
   get #client(): string {
-    return this.ring.room ? this.ring.ownName : PAGE_CLIENT;
+    return this.ring.room ? this.ring.ownName : this.#chosenClient;
   }
 
   template(): TemplateResult {
-    const last = this.ring.client.requests.find(({ client }) => client === this.#client);
+    const { requests } = this.ring.client;
+    const last = requests.find(({ client }) => client === this.#client);
+    const seen = requests.find(({ id }) => id === last?.context);
+    const isForgotten = last?.context !== undefined && !seen;
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       const kind = ((event.submitter as HTMLButtonElement | null)?.value ?? 'put') as OpKind;
@@ -47,11 +74,11 @@ export class RequestForm {
         .value=${this.#key} @input=${(event: Event) => (this.#key = text(event))} /></label>
       <label class="field"><span>Value</span><input autocomplete="off" spellcheck="false"
         .value=${this.#value} @input=${(event: Event) => (this.#value = text(event))} /></label>
-      ${this.ring.room ? nothing : this.#viaField()}
+      ${this.ring.room ? nothing : [this.#viaField(), this.#clientField()]}
       <div class="acts2"><button class="btn" value="put">Put</button>
         <button class="btn" value="get">Get</button>
         <button class="btn" value="delete">Delete</button></div>
-      <p class="result" role="status">${last ? resultOf(last) : ''}</p></form>`;
+      <p class="result" role="status">${last && !isForgotten ? resultOf(last, seen) : ''}</p></form>`;
   }
 
   /** A write passes the context of this client's last response for the key. */
@@ -68,6 +95,19 @@ export class RequestForm {
     const context = kind === 'get' ? undefined : ring.client.latest(key, client)?.id;
     await commands.request({ kind, key, via, client, context, ...(kind === 'put' && { value }) })
       .done;
+  }
+
+  #clientField(): TemplateResult {
+    const choose = ({ target }: Event) => {
+      this.#chosenClient = (target as HTMLSelectElement).value;
+      this.ring.ui.changed();
+    };
+    const option = (name: string) =>
+      html`<option .selected=${name === this.#client}>${name}</option>`;
+    return html`<label class="field"><span>Client</span><select @change=${choose}
+        >${[PAGE_CLIENT, BOB].map(option)}</select></label>
+      <p class="note">A put supersedes what its client last wrote or read. To make siblings, let
+        both clients write.</p>`;
   }
 
   #viaField(): TemplateResult {

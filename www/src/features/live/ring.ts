@@ -61,6 +61,10 @@ export class LiveRing {
   awaitedNode = '';
   /** When the state of a node or of the network last changed. */
   faultAt = 0;
+  /** When a node was last seen with a lost disk. */
+  diskLostAt = 0;
+  /** The member that left last. */
+  departure: { node: string; at: number } | undefined;
   #faults = '';
   #picture: Picture | null = null;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
@@ -161,8 +165,8 @@ export class LiveRing {
     if (reports.view && reports.key === this.#key && !awaitsClass) {
       const mask = (text: string) => this.room?.mask?.(text) ?? text;
       const { members, replay, faultAt } = this;
-      const { ring } = reports.view;
-      this.#picture = new Picture({ ring, members, replay, faultAt, mask, key: this.#key });
+      const [{ ring }, { names }] = [reports.view, reports];
+      this.#picture = new Picture({ ring, members, names, replay, faultAt, mask, key: this.#key });
       const snap = this.#picture.snapshot();
       ui.selection = { ...ui.selection, tab: 'key', key: this.#key && mask(this.#key) };
       run.acted = true;
@@ -313,7 +317,12 @@ export class LiveRing {
   #noteMembers(): void {
     const now = this.#appeared.size === 0 ? 0 : performance.now();
     const ids = this.reports?.view?.ring.nodes.map(({ id }) => id ?? 0) ?? [];
-    for (const id of this.#appeared.keys()) if (!ids.includes(id)) this.#appeared.delete(id);
+    for (const id of this.#appeared.keys()) {
+      if (ids.includes(id)) continue;
+      this.#appeared.delete(id);
+      this.departure = { node: this.reports?.names.get(id) ?? '', at: now };
+    }
+    if (this.member(this.departure?.node ?? '')) this.departure = undefined;
     for (const id of ids) if (!this.#appeared.has(id)) this.#appeared.set(id, now);
   }
 
@@ -324,6 +333,9 @@ export class LiveRing {
     const faults = JSON.stringify([down, partitionOf(this.members)?.sides]);
     if (this.#faults && faults !== this.#faults) this.faultAt = performance.now();
     this.#faults = faults;
+    const hasLostDisk = ({ observed }: Member) =>
+      observed?.report?.killed?.isDiskLost || observed?.report?.node?.is_refilling;
+    if (this.members.some(hasLostDisk)) this.diskLostAt = performance.now();
   }
 
   #isBlocked(from: number, to: number): boolean {

@@ -148,7 +148,9 @@ function labels(
     live !== undefined,
     view ? lostWrite(run, view) : undefined,
   );
-  if (clients.length === 0 && isFirstMinute(app)) clients.push(clientLabel('Ann', []));
+  if (clients.length === 0 && isFirstMinute(app)) {
+    clients.push(clientLabel({ client: 'Ann', sees: [], isLost: false, remarks: [] }));
+  }
   // During a network partition, each client stands on the side of the node that it uses.
   const heightOf = (op?: OpView) => (op?.via ? nodeAt(g, run.nodeIndex(op.via)).y : 0);
   if (run.snap?.ring.cuts?.length) clients.sort((a, b) => heightOf(a.op) - heightOf(b.op));

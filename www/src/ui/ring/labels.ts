@@ -1,21 +1,25 @@
-/** Decides what the ring's labels say: each replica's value, each client's view, and the load. */
+/** Puts the ring's cards into words: each replica's value, each client's view, and the load. */
 
-import type { Holder, KeyView, OpView, Version } from '../../engine/types';
-import { writeBufferOf } from '../../state/content/scenarios';
+import type { KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { clockText, count, duration, valueText } from '../../state/text';
-import { descendsFrom, nameOf } from '../../state/versions';
-import { stateWord } from '../names';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
-import { hasLostBuffer, lostWrite } from './losses';
+import {
+  type ClientRemark,
+  type ClientStatement,
+  type CopyStatement,
+  clientStatements,
+  copyStatements,
+  dotOf,
+  needsDots,
+} from './label-statements';
 
 export type NodeLabel = Label & { node: number };
 export type ClientLabel = Label & { op?: OpView };
 
 const UNKNOWN: Line = { kind: 'datum', text: 'unknown' };
 const VERSIONS_MAX = 2;
-const CLIENTS_MAX = 2;
 /** Load bars appear once a node stores this many keys. */
 const MANY_KEYS = 10;
 
@@ -25,21 +29,21 @@ const readable = (value: Version['value']): string =>
     ? '(binary)'
     : valueText(value);
 
-function valueLines(versions: readonly Version[], hasClocks: boolean): Line[] {
+/** `detail` returns the line below a value, if it has one. */
+function valueLines<V extends Pick<Version, 'value'>>(
+  versions: readonly V[],
+  detail: (version: V) => string | undefined = () => undefined,
+): Line[] {
   if (versions.length === 0) return [{ kind: 'datum', text: 'empty' }];
   if (versions.length > VERSIONS_MAX)
     return [{ kind: 'datum', text: `${versions.length} versions` }];
-  return versions.flatMap(({ value, clock }): Line[] => {
-    const line: Line = { kind: 'datum', text: readable(value) };
-    return hasClocks ? [line, { kind: 'detail', text: `[${clockText(clock)}]` }] : [line];
+  return versions.flatMap((version): Line[] => {
+    const [line, text] = [
+      { kind: 'datum', text: readable(version.value) } as const,
+      detail(version),
+    ];
+    return text ? [line, { kind: 'detail', text }] : [line];
   });
-}
-
-function freshness(versions: readonly Version[], { alive }: KeyView) {
-  if (versions.length === 0) return 'missing';
-  const newest = new Set(alive.map(nameOf));
-  if (!versions.every((version) => newest.has(nameOf(version)))) return 'stale';
-  return alive.length > 1 ? 'concurrent' : 'current';
 }
 
 const SHORTER: readonly [RegExp, string][] = [
@@ -78,62 +82,50 @@ export interface ReplicaDetail {
   isNamed?: boolean;
 }
 
+function roleText({ role }: CopyStatement, isNumbered: boolean): string {
+  if (role.is === 'hint') return `hint for ${role.owners.join(', ')}`;
+  return role.is === 'replica' && isNumbered ? `replica ${role.place}` : role.is;
+}
+
+function lossText({ loss }: CopyStatement): string {
+  if (!loss) return '';
+  return loss.is === 'buffer' ? '✕ lost from memory' : `✕ lost: ${readable(loss.write.value)}`;
+}
+
 /** One label for each node that stores the key, or should. */
 export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
-  const n = run.snap?.ring.n ?? 0;
   const live = run.snap?.live;
-  const byNode = new Map<number, Holder[]>();
-  for (const { node, place } of view.walk) {
-    if (place && place <= n) byNode.set(node, []);
-  }
-  for (const one of view.holders) byNode.set(one.node, [...(byNode.get(one.node) ?? []), one]);
-  const hasBuffer = !live && writeBufferOf(run.source) > 0;
-  const lost = lostWrite(run, view);
-  const losers = new Set(lost?.answers.map(({ node }) => run.nodeIndex(node)));
-  for (const node of losers) if (!byNode.has(node)) byNode.set(node, []);
-  const hasLostDisk = (node: number) =>
-    losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters.disks_lost);
-  const lossOf = (node: number, isEmpty: boolean) => {
-    if (isEmpty && hasLostBuffer(run, view, node)) return '✕ lost from memory';
-    return lost && losers.has(node) ? `✕ lost: ${readable(lost.value)}` : '';
+  const hasDots = needsDots(run, view);
+  const clockOf = (version: Version): string | undefined => {
+    const dot = hasDots && dotOf(run, version);
+    return hasDots ? (dot ? `dot ${dot}` : undefined) : `[${clockText(version.clock)}]`;
   };
-  return [...byNode].map(([node, held]) => {
-    const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
-    const versions = [...distinct.values()];
-    const state = live?.unreported.includes(node) ? 'unknown' : freshness(versions, view);
-    const owners = held.flatMap((one) => one.hint_for ?? []).map((i) => run.nodeName(i));
-    const place = view.walk.find((step) => step.node === node)?.place ?? Infinity;
-    const numbered = detail.isNumbered ? `replica ${place}` : 'replica';
-    const replica = place <= n ? numbered : held.length ? 'copy' : 'fallback node';
-    const role = owners.length ? `hint for ${owners.join(', ')}` : replica;
-    const isDown = stateWord(run.frame.nodeState(node)) === 'crashed';
-    const isBuffered = run.snap?.buffering?.includes(node);
-    const isOnDisk = hasBuffer && versions.length > 0 && !owners.length;
+  return copyStatements(run, view).map((copy) => {
+    const { node, state, versions, medium } = copy;
+    const [role, isHint] = [roleText(copy, detail.isNumbered), copy.role.is === 'hint'];
     const notes = [
-      owners.length > 0 && run.snap?.ring.quorum === 'strict' && 'not counted',
-      isDown && (live ? 'killed' : 'down'),
-      (state === 'stale' || (state === 'concurrent' && !owners.length)) && state,
+      isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
+      copy.isDown && (live ? 'killed' : 'down'),
+      (state === 'stale' || (state === 'concurrent' && !isHint)) && state,
     ];
     const note = notes.filter(Boolean).join(', ');
-    const short = role.replace(/^replica ?/, '');
-    const status = note ? [short, note] : [role];
+    const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
     const owner = detail.isNamed && run.nodeName(node);
     const text = [owner, ...status, detail.hasPlaces && live?.places[node]]
       .filter(Boolean)
       .join(' · ');
-    const values =
-      state === 'unknown' ? [UNKNOWN] : valueLines(versions, detail.hasClocks && !owners.length);
+    const clocks = detail.hasClocks && !isHint ? clockOf : undefined;
     return {
       node,
       of: run.nodeName(node),
-      look: `stored is-${state} ${tintOf(node)} ${owners.length ? 'is-hint' : ''}
-        ${isBuffered ? 'is-buffered' : ''}`,
+      look: `stored is-${state} ${tintOf(node)} ${isHint ? 'is-hint' : ''}
+        ${medium === 'memory' ? 'is-buffered' : ''}`,
       lines: [
         { kind: 'role', text },
-        ...values,
-        ...remark(isBuffered ? '◌ only in memory' : isOnDisk ? '● on disk' : ''),
-        ...remark(hasLostDisk(node) ? '✕ its disk failed' : ''),
-        ...remark(lossOf(node, versions.length === 0)),
+        ...(state === 'unknown' ? [UNKNOWN] : valueLines(versions, clocks)),
+        ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
+        ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),
+        ...remark(lossText(copy)),
         ...remark(suspicionOf(run, node)),
       ],
     };
@@ -162,8 +154,6 @@ export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[
   }));
 }
 
-const clientOf = (op: OpView): string => op.client ?? 'Client';
-
 function resultOf(op: OpView, hasLatency: boolean, isLost: boolean): string {
   const { kind, outcome, stale, versions, latency_ms = 0 } = op;
   if (outcome === 'pending') return kind === 'get' ? 'Reading…' : 'Saving…';
@@ -174,73 +164,32 @@ function resultOf(op: OpView, hasLatency: boolean, isLost: boolean): string {
   return `✓ ${kind === 'get' ? 'Read' : 'Saved'}${hasLatency ? ` in ${duration(latency_ms)}` : ''}`;
 }
 
-/** `ops` are the client's operations, newest first. */
-export function clientLabel(
-  name: string,
-  ops: readonly OpView[],
-  hasLatency = false,
-  lost?: OpView,
-): ClientLabel {
-  const [op] = ops;
-  const isLost = lost !== undefined && (op === lost || Boolean(op?.stale));
-  const seen = ops.find(({ outcome }) => outcome === 'ok');
-  const written = op?.value ?? (op && !seen ? '…' : undefined);
-  const values: Line[] =
-    written === undefined
-      ? valueLines(seen?.versions ?? [], false)
-      : [{ kind: 'datum', text: readable(written) }];
+function remarkText(one: ClientRemark): string {
+  if (one.is === 'missed-write') return 'missed the other write';
+  if (one.is === 'overwritten') return `✕ lost: ${readable(one.own.value)}`;
+  return `previous read: ${valueLines(one.before)[0]?.text}`;
+}
+
+export function clientLabel(statement: ClientStatement, hasLatency = false): ClientLabel {
+  const { client, op, sees, isLost, remarks } = statement;
   return {
     op,
-    of: name,
+    of: client,
     look: `client is-${op?.stale || isLost ? 'stale' : (op?.outcome ?? 'idle')}`,
     lines: [
-      { kind: 'role', text: name },
-      ...values,
+      { kind: 'role', text: client },
+      ...valueLines(sees ?? [{ value: '…' }]),
       { kind: 'result', text: op ? resultOf(op, hasLatency, isLost) : 'Shopping cart' },
-      ...remark(discarded(ops) || changedRead(ops)),
+      ...remarks.flatMap((one) => remark(remarkText(one))),
     ],
   };
 }
 
-/** Names a client's own write if its read returns a value that was written without seeing it. */
-function discarded([read, ...earlier]: readonly OpView[]): string {
-  const write = earlier.find(({ kind, outcome }) => kind === 'put' && outcome === 'ok');
-  const [own] = write?.versions ?? [];
-  const isFresh = read?.kind === 'get' && read.outcome === 'ok' && !read.stale;
-  if (!own || !isFresh || !read.versions.length) return '';
-  const isKept = read.versions.some(({ clock }) => descendsFrom(clock, own.clock));
-  return isKept ? '' : `✕ lost: ${readable(own.value)}`;
-}
-
-/** Names what a client's previous read returned, if nothing but another read has followed it. */
-function changedRead([read, before]: readonly OpView[]): string {
-  if (![read, before].every((op) => op?.kind === 'get' && op.outcome === 'ok')) return '';
-  const [now, then] = [read, before].map((op) => valueLines(op?.versions ?? [], false)[0]?.text);
-  return now === then ? '' : `previous read: ${then}`;
-}
-
-/** Says so if a client's latest write was made without seeing another client's. */
-function unseenBy(write: OpView | undefined, all: readonly OpView[]): string {
-  if (write?.kind !== 'put') return '';
-  const earlier = all.filter((op) => op.started_ms < write.started_ms);
-  const other = earlier.find((op) => op.kind === 'put' && op.outcome === 'ok');
-  const source = earlier.find(({ id }) => id === write.context);
-  if (!other || clientOf(other) === clientOf(write) || (write.context && !source)) return '';
-  const [version] = other.versions;
-  const isSeen = source?.versions.some(({ clock }) => descendsFrom(clock, version?.clock ?? {}));
-  return isSeen ? '' : 'missed the other write';
-}
-
-/** The most recent clients, each with the value that it last wrote or read. */
+/** The most recent clients. A live ring reports true latencies, but no contexts. */
 export function clientLabels(
   ops: readonly OpView[],
-  hasLatency: boolean,
+  isLive: boolean,
   lost?: OpView,
 ): ClientLabel[] {
-  const names = [...new Set(ops.map(clientOf))].slice(0, CLIENTS_MAX).sort();
-  return names.map((name) => {
-    const own = ops.filter((op) => clientOf(op) === name);
-    const label = clientLabel(name, own, hasLatency, lost);
-    return { ...label, lines: [...label.lines, ...remark(unseenBy(own[0], ops))] };
-  });
+  return clientStatements(ops, !isLive, lost).map((one) => clientLabel(one, isLive));
 }

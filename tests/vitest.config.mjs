@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
   root: import.meta.dirname,
-  cacheDir: '../../node_modules/.vite',
+  cacheDir: '../node_modules/.vite',
   // Every run ends after a bounded virtual time, and a soak takes as long as it has seeds.
-  test: { testTimeout: 0, disableConsoleIntercept: true },
+  test: { include: ['{stack,screen}/*.test.mjs'], testTimeout: 0, disableConsoleIntercept: true },
 });

@@ -1,0 +1,206 @@
+// The oracle for the page: what each statement claims, judged against the nodes' true state. It
+// imports nothing from the narrator or the labels.
+//
+// A `truth` has `n`, `r` and `w`; `replicas`, the names on the key's preference list; `sides`, if
+// the network is partitioned; `requests`, newest first; `erasedAt`, when a disk was last lost; and
+// `nodes`, which gives each name its `state`, `membership` and `copies`. A copy has `versions`, and
+// `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`.
+
+const same = (a, b) => JSON.stringify([...a].sort()) === JSON.stringify([...b].sort());
+const versionsOn = (node) => node.copies.flatMap(({ versions }) => versions);
+const named = (truth, state) =>
+  Object.keys(truth.nodes).filter((name) => truth.nodes[name].state === state);
+
+function newestOf(truth) {
+  const all = Object.values(truth.nodes).flatMap(versionsOn);
+  return [...new Map(all.filter(({ isNewest }) => isNewest).map((v) => [v.id, v])).values()];
+}
+
+function isCurrent(truth, name) {
+  const replica = truth.nodes[name].copies.find(({ hintFor }) => !hintFor);
+  return newestOf(truth).every(({ id }) => replica?.versions.some((one) => one.id === id));
+}
+
+const valuesOf = (versions) => versions.flatMap(({ value }) => value?.slice(0, 40) ?? []);
+const isUp = (truth) => (name) => truth.nodes[name]?.state === 'up';
+const isDown = (truth) => (name) => truth.nodes[name]?.state === 'down';
+const hasHint = (truth, { holder, owner }) =>
+  truth.nodes[holder].copies.some(({ hintFor }) => hintFor === owner);
+const forCart = ({ requests }) => requests.filter(({ key }) => key === 'cart:ann');
+const seenByAnn = (truth) =>
+  forCart(truth).find((op) => op.client === 'Ann' && op.outcome === 'ok');
+const hasAnnSeen = (truth) =>
+  same(valuesOf(seenByAnn(truth)?.versions ?? []), valuesOf(newestOf(truth)));
+const areAllCurrent = (truth) =>
+  valuesOf(newestOf(truth)).length > 0 &&
+  truth.replicas.every((name) => isUp(truth)(name) && isCurrent(truth, name));
+const members = ({ nodes }) =>
+  Object.keys(nodes).filter((name) => nodes[name].membership !== 'removed');
+
+/** For each kind of statement, whether it is true. */
+const CLAIMS = {
+  placement: (truth, { n }) => n === truth.n,
+  stored: (truth, { nodes, bystanders }) =>
+    same(nodes, truth.replicas) &&
+    areAllCurrent(truth) &&
+    bystanders.every((name) => isDown(truth)(name) && !nodes.includes(name)),
+  stale: (truth, { nodes }) =>
+    same(
+      nodes,
+      truth.replicas.filter((name) => !isCurrent(truth, name)),
+    ),
+  siblings: (truth, { count, areRead }) =>
+    count === newestOf(truth).length && (!areRead || hasAnnSeen(truth)),
+  unseen: (truth) => newestOf(truth).length > 0 && !hasAnnSeen(truth),
+  deleted: (truth) => newestOf(truth).length > 0 && valuesOf(newestOf(truth)).length === 0,
+  empty: (truth) => named(truth, 'up').every((name) => versionsOn(truth.nodes[name]).length === 0),
+  lost(truth) {
+    const writes = forCart(truth).filter(({ kind }) => kind !== 'get');
+    const at = writes.findIndex((op) => op.client === 'Ann' && op.outcome === 'ok');
+    const since = writes.slice(0, at + 1).map(({ value }) => value);
+    const stored = Object.values(truth.nodes).flatMap(versionsOn);
+    return at >= 0 && truth.erasedAt > 0 && stored.every(({ value }) => !since.includes(value));
+  },
+  refilling: (truth, { nodes }) =>
+    nodes.every((name) => truth.nodes[name].isRefilling) &&
+    truth.replicas.some((name) => versionsOn(truth.nodes[name]).length > 0),
+  'too-few-running': (truth, { w }) =>
+    w === truth.w && members(truth).filter(isUp(truth)).length < w,
+  'replicas-down': (truth, { nodes, hasFallback }) =>
+    same(nodes, truth.replicas.filter(isDown(truth))) &&
+    hasFallback ===
+      members(truth).some((name) => isUp(truth)(name) && !truth.replicas.includes(name)),
+  killed: (truth, { node, runtime, hasLostDisk }) =>
+    isDown(truth)(node) &&
+    truth.nodes[node].runtime === runtime &&
+    hasLostDisk === truth.nodes[node].isErased,
+  paused: (truth, { nodes }) => nodes.every((name) => truth.nodes[name].state === 'paused'),
+  hinted: (truth, { hints, isSaved }) =>
+    hints.every(
+      (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
+    ) &&
+    (!isSaved || forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok'),
+  'holder-down': (truth, hint) => hasHint(truth, hint) && isDown(truth)(hint.holder),
+  handoff: (truth, hint) => hasHint(truth, hint) && [hint.holder, hint.owner].every(isUp(truth)),
+  'handed-off': (truth) => areAllCurrent(truth) && truth.hasHadHint,
+  coordinating: (truth, { node, kind }) =>
+    isUp(truth)(node) && forCart(truth).some((op) => op.kind === kind && op.outcome === 'pending'),
+  'coordinator-down': (truth, { node }) => !isUp(truth)(node),
+  replicating: (truth, { node, n }) =>
+    n === truth.n && isUp(truth)(node) && forCart(truth)[0].outcome === 'ok',
+  partition: ({ sides }, { from, to }) =>
+    Boolean(sides) && from.every((a) => to.every((b) => sides.separates(a, b))),
+  request: ({ requests, r, w }, { client, kind, key, outcome, need, quorum }) =>
+    requests.some(
+      (op) =>
+        [op.client ?? 'The client', op.kind, op.key, op.outcome].join() ===
+        [client, kind, key, outcome].join(),
+    ) &&
+    (quorum.length === 0 || (new Set(quorum).size === need && need === (kind === 'get' ? r : w))),
+
+  starting: ({ age }) => age < 6_000,
+  connecting: ({ age, isServerUp }) => age < 6_000 || !isServerUp,
+  disconnected: ({ isServerUp }) => !isServerUp,
+  unknown: (truth, { nodes }) => nodes.every((name) => !truth.nodes[name]?.hasHost),
+  'no-ring': (truth) =>
+    members(truth)
+      .filter(isUp(truth))
+      .every((name) => truth.nodes[name].membership === 'joining'),
+  forming: (truth) => Object.values(truth.nodes).some(({ isMoving }) => isMoving),
+  'too-small': (truth, statement) => statement.members < Math.max(truth.r, truth.w),
+  joining: (truth) => Object.values(truth.nodes).some(({ membership }) => membership === 'joining'),
+  joined: (truth, { node, isKnownToAll }) => {
+    const running = members(truth).filter(isUp(truth));
+    const knowing = running.filter((name) => truth.nodes[name].knows.includes(node));
+    return node in truth.nodes && (!isKnownToAll || knowing.length === running.length);
+  },
+  leaving: (truth, { nodes }) => nodes.every((name) => truth.nodes[name]?.membership === 'leaving'),
+  left: (truth, { node }) =>
+    truth.removed.has(node) && !(isUp(truth)(node) && truth.nodes[node].membership === 'leaving'),
+  sending: ({ requests }, { client }) =>
+    requests.some((op) => op.client === client && op.outcome === 'pending'),
+  'other-key': (truth, { key }) => key === truth.key,
+  gossip: (truth) => truth.key === '',
+};
+
+/** Returns what is false about a statement of the narrator, or nothing. */
+export function falsehoodOf(truth, statement) {
+  const isTrue = CLAIMS[statement.is]?.(truth, statement);
+  return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
+}
+
+/** `copies` are the cards' statements, by node name. */
+export function falseCard(truth, copies) {
+  const newest = newestOf(truth);
+  const missing = truth.replicas.find((name) => !copies[name]);
+  if (missing) return `the replica ${missing} has no card`;
+  for (const [name, { role, state, versions, isDown: isDrawnDown }] of Object.entries(copies)) {
+    const node = truth.nodes[name];
+    if (state === 'unknown') {
+      if (node?.state === 'up') return `the card of ${name} says that it is unknown`;
+      continue;
+    }
+    const stored = [...new Map(versionsOn(node).map((one) => [one.id, one])).values()];
+    const owners = node.copies.flatMap(({ hintFor }) => hintFor ?? []);
+    const expected = {
+      missing: stored.length === 0,
+      stale: stored.some(({ isNewest }) => !isNewest),
+      concurrent:
+        stored.length > 0 && newest.length > 1 && stored.every(({ isNewest }) => isNewest),
+      current:
+        newest.length === 1 &&
+        same(
+          stored.map(({ id }) => id),
+          [newest[0].id],
+        ),
+    };
+    const isRole =
+      role.is === 'hint'
+        ? same(role.owners, owners)
+        : (role.is === 'replica') === truth.replicas.includes(name);
+    const isTrue = same(valuesOf(versions), valuesOf(stored)) && expected[state] && isRole;
+    if (!isTrue || isDrawnDown !== (node.state === 'down')) {
+      return `the card of ${name} says ${JSON.stringify(copies[name])}`;
+    }
+  }
+  return undefined;
+}
+
+/** A reader who applies the rule of lesson 6 to the printed clocks must find them concurrent. */
+export function falseClocks(labels) {
+  const parse = (text) =>
+    Object.fromEntries([...text.matchAll(/([\w~]+):(\d+)/g)].map(([, a, n]) => [a, Number(n)]));
+  for (const { of, lines } of labels) {
+    const [one, other] = lines
+      .filter(({ text }) => /^\[.*\]$/.test(text))
+      .map(({ text }) => parse(text));
+    const isAhead = (a, b) => Object.entries(a).some(([actor, count]) => count > (b[actor] ?? 0));
+    if (other && !(isAhead(one, other) && isAhead(other, one))) {
+      return `the card of ${of} shows ordered clocks as siblings: ${lines.map(({ text }) => text)}`;
+    }
+  }
+  return undefined;
+}
+
+/** A client that passed the context of a read which returned the other's value did not miss it. */
+export function falseClient(truth, clients) {
+  const writes = truth.requests.filter(({ key, kind }) => key === truth.key && kind === 'put');
+  for (const { client, remarks } of clients) {
+    if (!remarks.some(({ is }) => is === 'missed-write')) continue;
+    const at = writes.findIndex((op) => (op.client ?? 'Client') === client);
+    const other = writes.slice(at + 1).find(({ outcome }) => outcome === 'ok');
+    const seen = truth.requests.find(({ id }) => id === writes[at].context)?.versions ?? [];
+    const isUnique = writes.filter(({ value }) => value === other?.value).length === 1;
+    if (isUnique && seen.some(({ value }) => value === other.value))
+      return `${client} is said to have missed ${other.value}`;
+  }
+  return undefined;
+}
+
+const GAP = /^\s|\s\s|\s[.,:?]|^\?|undefined|null|NaN|\[object|\(\)|^$|^[a-z]/;
+
+/** Returns what is wrong with the form of a sentence or a button's label, or nothing. */
+export function flawOf(text, charsMax) {
+  const isFlawed = GAP.test(text) || text.length > charsMax;
+  return isFlawed ? `the page says “${text.slice(0, 300)}”` : undefined;
+}

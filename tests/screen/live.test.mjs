@@ -1,0 +1,302 @@
+// Random visitors of the live ring, on the swarm's virtual clock. The page learns of the nodes by
+// polling and replays their events slowly, so a statement may be out of date, but not for long.
+
+import { beforeAll, expect, test } from 'vitest';
+import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
+import { writeLink } from '../../www/src/engine/link';
+import { Commands } from '../../www/src/features/live/commands';
+import { narrationOf, perform } from '../../www/src/features/live/narration';
+import { RequestForm } from '../../www/src/features/live/request-form';
+import { LiveRing } from '../../www/src/features/live/ring';
+import { RING } from '../stack/machines.mjs';
+import { Thread } from '../stack/scheduler.mjs';
+import { loadModule, replace, World } from '../stack/world.mjs';
+import { falsehoodOn, flawOn, weighted } from './screen.mjs';
+
+const [FROM, TO] = (process.env.SEEDS ?? '0..40').split('..').map(Number);
+const ACTIONS = 25;
+const CART = 'cart:ann';
+/** The longest time for which the screen may be behind the nodes. */
+const LAG_MS = 12_000;
+
+beforeAll(loadModule);
+
+/** Storage that knows the swarm's ring as this browser's own, and locks that nobody else wants. */
+function browserGlobals() {
+  const stored = { link: writeLink({ ...RING, via: '' }), isFounded: false, obsolete: [] };
+  const items = new Map([['dynamo.live', JSON.stringify(stored)]]);
+  const storage = {
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => items.set(key, value),
+    removeItem: (key) => items.delete(key),
+  };
+  const locks = { request: async (_name, _options, hold) => hold({}), query: async () => ({}) };
+  return [
+    [globalThis, 'localStorage', storage],
+    [globalThis, 'sessionStorage', storage],
+    [globalThis, 'navigator', { locks }],
+  ];
+}
+
+class Visit {
+  log = [];
+  erasedAt = 0;
+  faultAt = 0;
+  hasHadHint = false;
+  removed = new Set();
+  /** The names on the first side of the partition. */
+  side = null;
+  isServerUp = true;
+
+  constructor(world) {
+    this.world = world;
+    this.thread = new Thread(world.scheduler, 'page');
+  }
+
+  async open() {
+    const { world, thread } = this;
+    const isOwn = world.hosts === 'worker';
+    if (!isOwn) world.found();
+    const visit = isOwn ? { kind: 'own' } : { kind: 'watch', link: world.link, isClass: false };
+    await world.scheduler.settle(
+      thread.run(() => {
+        this.ring = new LiveRing(visit, () => {});
+        this.commands = new Commands(this.ring);
+        this.form = new RequestForm(this.ring, this.commands);
+        thread.cleanups.add(() => this.ring.stop());
+        return this.ring.ready;
+      }),
+    );
+    await world.scheduler.until(() => this.ring.isSettled, 6_000);
+  }
+
+  narration() {
+    return narrationOf(this.ring, this.commands);
+  }
+
+  /** Opens every journal as a node would, so it needs nothing that the page has been told. */
+  truth() {
+    const { machines, config, scheduler } = this.world;
+    const key = this.ring.key;
+    const nameOf = (id) =>
+      machines.find((one) => one.id === id)?.name ?? this.ring.reports.names.get(id);
+    const disks = machines.map((machine) => {
+      const peer = new Peer(JSON.stringify({ ...RING, name: machine.name }), machine.disk.bytes);
+      const [report, status] = [peer.report(key || CART, 0, ''), peer.status()];
+      peer.free();
+      return { machine, report, status };
+    });
+    const [latest] = [...disks].sort((a, b) => b.report.view.revision - a.report.view.revision);
+    const isMember = (name) =>
+      latest.status.members.some((one) => one.name === name && one.membership === 'member');
+    const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');
+    const copies = disks.flatMap(({ report }) => report.key.copies);
+    const newest = newestVersions(
+      copies.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)),
+    );
+    this.hasHadHint ||= copies.some(({ hint_for }) => hint_for !== null);
+    const nodes = disks.map(({ machine, report, status }) => [
+      machine.name,
+      {
+        state: machine.isRunning ? 'up' : 'down',
+        runtime: machine.runtime,
+        hasHost: machine.runtime === 'worker' || machine.host !== null,
+        isErased: machine.disk.bytes.length === 0,
+        membership: status.membership,
+        isRefilling: status.is_refilling,
+        isMoving: status.moving_partitions > 0,
+        knows: status.members.map(({ name }) => name),
+        copies: report.key.copies.map(({ hint_for, versions }) => ({
+          hintFor: hint_for === null ? undefined : ownerOf(hint_for),
+          versions: versions.map(({ stamp, version }) => ({
+            id: stamp,
+            value: version.value,
+            isNewest: newest.includes(stamp),
+          })),
+        })),
+      },
+    ]);
+    const { side } = this;
+
+    return {
+      ...this,
+      ...config,
+      key,
+      age: scheduler.now,
+      nodes: Object.fromEntries(nodes),
+      // The picture draws only members. Without any view on a disk, it keeps the last ring.
+      replicas: latest.report.key.replicas.map(nameOf).filter((name) => isMember(name)),
+      hasRing: latest.status.members.length > 0,
+      sides: side && { separates: (a, b) => side.includes(a) !== side.includes(b) },
+      requests: this.ring.client.requests,
+      hasHadHint: this.hasHadHint || this.faultAt > 0,
+    };
+  }
+
+  /** Lets time pass until all that the screen says is true. */
+  async check() {
+    let problem;
+    const isTrue = () => {
+      const narration = this.narration();
+      const flaw = flawOn(this.ring.run, narration);
+      if (flaw) throw new Error(flaw);
+      problem = falsehoodOn(this.ring.run, narration, this.truth());
+      return !problem;
+    };
+    if (!(await this.world.scheduler.until(isTrue, LAG_MS, 400))) throw new Error(problem);
+  }
+
+  async run(what, work) {
+    const { scheduler } = this.world;
+    const { error } = await scheduler.settle(this.thread.run(work));
+    this.log.push(`${scheduler.now} ms: ${what}${error ? `: ${error.message.slice(0, 200)}` : ''}`);
+    if (error instanceof TypeError) throw error;
+    return error;
+  }
+
+  async press() {
+    const { ring, commands, world } = this;
+    const { action } = this.narration();
+    if (!action) return;
+    const before = world.machines.length;
+    const error = await this.run(`main button ${JSON.stringify(action)}`, () =>
+      perform(ring, commands, action),
+    );
+    if (action.do === 'heal') this.side = null;
+    if (['kill', 'restart', 'heal'].includes(action.do)) this.faultAt = world.scheduler.now;
+    const [request] = ring.client.requests;
+    const isDone = {
+      add: () => request.value?.endsWith(action.item) && request.outcome !== 'pending',
+      read: () => request.kind === 'get' && request.outcome !== 'pending',
+      kill: () => !world.machine(action.node).isRunning,
+      restart: () => world.machine(action.node).isRunning,
+      heal: () => !ring.run.snap.ring.cuts.length,
+      'add-node': () => world.machines.length > before,
+      'show-cart': () => ring.key === CART,
+    }[action.do];
+    if (error || !(await world.scheduler.until(isDone, 3_000)))
+      throw new Error('the main button failed');
+  }
+
+  /** Returns something that a visitor might do next. */
+  deed(rng, number) {
+    const { ring, commands, form, world } = this;
+    const [name, ...others] = rng.shuffled(ring.members.map((one) => one.name));
+    const killed = ring.members.filter(({ state }) => state === 'killed').map((one) => one.name);
+    const side = [name, ...others.splice(0, rng.below(3))];
+    const key = rng.pick([CART, CART, CART, 'other', 'k'.repeat(1000)]);
+    const act = (what, work) => () => this.run(what, work);
+    const fault =
+      (what, work, after = () => {}) =>
+      async () => {
+        if (!(await this.run(what, work))) after();
+        this.faultAt = world.scheduler.now;
+      };
+    const erase = (node) =>
+      fault(
+        `${node} loses its disk`,
+        () => commands.fault(node, 'lose-disk'),
+        () => {
+          this.erasedAt = world.scheduler.now;
+        },
+      );
+    const eraseAll = (nodes) => async () => {
+      for (const node of nodes) await erase(node)();
+    };
+    const restartAll = async () => {
+      for (const node of killed) await fault(`restart ${node}`, () => commands.restart(node))();
+    };
+    const bob = { kind: 'put', key: CART, value: `thing ${number}`, via: name, client: 'Bob' };
+    return weighted(rng, [
+      [30, () => this.press()],
+      [6, fault(`kill ${name}`, () => commands.fault(name, 'kill'))],
+      [3, erase(name)],
+      [2, eraseAll(this.truth().replicas)],
+      [1, eraseAll([...side, ...others])],
+      [8, restartAll],
+      [
+        3,
+        fault(
+          `partition ${side}`,
+          () => commands.partition(side, others),
+          () => {
+            this.side = side;
+          },
+        ),
+      ],
+      [
+        3,
+        fault(
+          'heal',
+          () => commands.heal(),
+          () => {
+            this.side = null;
+          },
+        ),
+      ],
+      [4, act(`put ${key.slice(0, 8)}`, () => form.send('put', key, `thing ${number}`))],
+      [3, act(`get ${key.slice(0, 8)}`, () => form.send('get', key, ''))],
+      [1, act(`delete ${key.slice(0, 8)}`, () => form.send('delete', key, ''))],
+      [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
+      [1, act('follow gossip', () => ring.follow({ kind: 'gossip' }))],
+      [2, act('add a worker', () => commands.addNode())],
+      [
+        2,
+        act(`remove ${name}`, () => {
+          this.removed.add(name);
+          return commands.remove(name);
+        }),
+      ],
+      [world.hosts === 'worker' ? 0 : 1, () => this.interruptServer()],
+    ]);
+  }
+
+  async interruptServer() {
+    const { machines, scheduler } = this.world;
+    if (machines.some(({ runtime }) => runtime === 'worker')) return;
+    this.log.push(`${scheduler.now} ms: the server stops for a while`);
+    for (const { thread } of machines) thread.end();
+    this.isServerUp = false;
+    await scheduler.pass(4_000);
+    expect(this.narration()).toMatchObject({ statement: { is: 'disconnected' } });
+    expect(this.narration().action).toBeUndefined();
+    for (const machine of machines) machine.start();
+    this.isServerUp = true;
+    await scheduler.pass(4_000);
+  }
+}
+
+async function visit(seed, told) {
+  const hosts = seed % 3 === 2 ? 'durable-object' : 'worker';
+  const world = new World({ seed, hosts, size: 6, quorum: [3, 2, 2] });
+  const restore = replace([...world.globals(), ...browserGlobals()]);
+  const one = new Visit(world);
+  try {
+    await one.open();
+    for (let number = 0; number < ACTIONS; number++) {
+      const { rng } = world.scheduler;
+      await one.deed(rng, number)();
+      await world.scheduler.pass(rng.pick([100, 1_000, 3_000]));
+      await one.check();
+      const { is } = one.narration().statement;
+      told[is] = (told[is] ?? 0) + 1;
+    }
+  } catch (error) {
+    throw new Error(
+      `Seed ${seed}: ${error instanceof TypeError ? error.stack : error.message}\n${one.log.join('\n')}`,
+    );
+  } finally {
+    world.end();
+    await world.scheduler.clock.tickAsync(0);
+    restore();
+  }
+}
+
+test('the live ring says nothing false to random visitors', async () => {
+  const [told, failures] = [{}, []];
+  for (let seed = FROM; seed < TO; seed++)
+    await visit(seed, told).catch((error) => failures.push(error.message));
+  console.log(`${(TO - FROM) * ACTIONS} actions: ${JSON.stringify(told)}`);
+  if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
+  expect(failures.length).toBe(0);
+});

@@ -1,0 +1,43 @@
+// Reads everything that the page would say about a run, and puts it to the oracle.
+
+import { labelOf, sentenceOf } from '../../www/src/state/sentences';
+import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
+import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
+import { falseCard, falseClient, falseClocks, falsehoodOf, flawOf } from './claims.mjs';
+
+const DETAIL = { hasClocks: true, isNumbered: true, hasPlaces: true };
+
+/** The form of the text must be right at every moment. */
+export function flawOn(run, { statement, action }) {
+  const view = run.snap?.key;
+  const labels = view ? replicaLabels(run, view, DETAIL) : [];
+  const roles = labels.map(({ lines }) => lines[0].text);
+  const gap = roles.find((text) => /for($|,| ·)|\?/.test(text));
+  return (
+    flawOf(sentenceOf(statement), 260) ??
+    (action && flawOf(labelOf(action), 40)) ??
+    (gap && `a card says “${gap}”`) ??
+    falseClocks(labels)
+  );
+}
+
+/** Returns the first statement on the screen that is false, or nothing. */
+export function falsehoodOn(run, { statement }, truth) {
+  const { key: view, ops, live } = run.snap ?? {};
+  const told = falsehoodOf(truth, statement);
+  if (told || !view || truth.isServerUp === false || truth.hasRing === false) return told;
+  const copies = copyStatements(run, view).map((copy) => [run.nodeName(copy.node), copy]);
+  const requests = ops.filter(({ key }) => key === view.key);
+  const missed = clientLabels(requests, Boolean(live)).filter(({ lines }) =>
+    lines.at(-1).text.startsWith('missed'),
+  );
+  const clients = clientStatements(requests, true).filter(({ client }) =>
+    missed.some(({ of }) => of === client),
+  );
+  return falseCard(truth, Object.fromEntries(copies)) ?? falseClient(truth, clients);
+}
+
+/** Picks one of the entries `[weight, value]`. */
+export function weighted(rng, entries) {
+  return rng.pick(entries.flatMap(([weight, value]) => Array(weight).fill(value)));
+}

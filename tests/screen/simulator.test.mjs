@@ -1,0 +1,172 @@
+// Random visitors in the simulator's first minute, who also act in Explore and come back.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { initSync } from '../../www/pkg/dynamo_playground.js';
+import { Rng } from '../../www/shared/rng';
+import { answer, nothing } from '../../www/src/engine/world';
+import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
+import { narrate } from '../../www/src/state/narrator';
+import { RunStore } from '../../www/src/state/run-store';
+import { falsehoodOn, flawOn, weighted } from './screen.mjs';
+
+const [FROM, TO] = (process.env.SEEDS ?? '0..640').split('..').map(Number);
+const ACTIONS = 30;
+
+initSync({
+  module: readFileSync(new URL('../../www/pkg/dynamo_playground_bg.wasm', import.meta.url)),
+});
+
+const descends = (a, b) => Object.entries(b).every(([actor, count]) => count <= (a[actor] ?? 0));
+
+/** Reads the nodes' stores from the engine, and finds the newest versions by their clocks. */
+function truthOf({ state, ring, key, ops }, erasedAt, isDotted) {
+  const isOn =
+    (name, owner) =>
+    ({ node, hint_for }) =>
+      ring.nodes[node].name === name && ring.nodes[hint_for]?.name === owner;
+  const copiesOf = ([name, { keys, hints }]) => [
+    ...(keys[CART] ? [{ versions: keys[CART] }] : []),
+    ...hints
+      .filter((hint) => hint.key === CART)
+      .map((hint) => ({
+        hintFor: hint.for,
+        versions: key.holders.find(isOn(name, hint.for))?.versions ?? [],
+      })),
+  ];
+  const all = Object.entries(state.nodes)
+    .flatMap(copiesOf)
+    .flatMap(({ versions }) => versions);
+  const judged = ({ clock, value }) => ({
+    id: JSON.stringify([Object.entries(clock).sort(), value]),
+    value,
+    // Dotted clocks have gaps that the engine does not report, so it must judge those itself.
+    isNewest: isDotted
+      ? key.alive.some(
+          (one) => one.value === value && descends(one.clock, clock) && descends(clock, one.clock),
+        )
+      : !all.some((other) => descends(other.clock, clock) && !descends(clock, other.clock)),
+  });
+  const nodes = Object.entries(state.nodes).map(([name, node]) => {
+    const copies = copiesOf([name, node]).map((copy) => ({
+      ...copy,
+      versions: copy.versions.map(judged),
+    }));
+    return [name, { state: node.state === 'crashed' ? 'down' : node.state, copies }];
+  });
+  const index = (name) => ring.nodes.findIndex((one) => one.name === name);
+  const separates = (a, b) =>
+    ring.cuts.some(({ from, to }) => from.includes(index(a)) && to.includes(index(b)));
+  return {
+    ...ring,
+    key: CART,
+    nodes: Object.fromEntries(nodes),
+    replicas: key.walk
+      .filter(({ place }) => place <= ring.n)
+      .map(({ node }) => ring.nodes[node].name),
+    sides: ring.cuts?.length > 0 && { separates },
+    requests: ops,
+    erasedAt,
+    hasHadHint: state.counters.hints_delivered > 0,
+  };
+}
+
+function randomCommand(rng, { state, ops }, number) {
+  const names = Object.keys(state.nodes).filter((name) => state.nodes[name].state !== 'left');
+  const [node, ...others] = rng.shuffled(names);
+  const down = names.filter((name) => state.nodes[name].state === 'crashed');
+  const context = rng.pick([
+    undefined,
+    ops.find((op) => op.key === CART && op.outcome === 'ok')?.id,
+  ]);
+  const request = { as: `cy-${number}`, key: CART, via: node };
+  const side = [node, ...others.splice(0, rng.below(3))];
+  return weighted(rng, [
+    [8, { crash: { node, disk: 'keep' } }],
+    [6, { crash: { node: rng.pick([node, 'A', 'B', 'C']), disk: 'lose' } }],
+    [10, { restart: { node: rng.pick(down) ?? node } }],
+    [3, { cut: { from: side, to: others } }],
+    [3, { heal: {} }],
+    [3, { put: { ...request, value: `thing ${number}`, context } }],
+    [2, { get: request }],
+    [1, { delete: { ...request, context } }],
+    [1, { put: { key: 'k'.repeat(1000), value: 'v', via: node } }],
+    [1, { join: {} }],
+    [1, { leave: { node } }],
+    [1, { pause: { node, for_ms: 2000 } }],
+  ]);
+}
+
+/** The page's model of a run, fed by the engine as the page's worker feeds it. */
+class Simulation {
+  run = new RunStore();
+  #world = nothing();
+
+  async #ask(call, args) {
+    const reply = await answer({ id: 0, call, args }, this.#world);
+    if (!('value' in reply)) throw new Error(JSON.stringify(reply));
+    return reply.value;
+  }
+
+  async move(call, args) {
+    const { run } = this;
+    run.takeFrame(await this.#ask(call, args));
+    const ask = { key: CART, spots: [CART], node: -1, marksFrom: run.marksFrom, questions: {} };
+    run.takeSnapshot(await this.#ask('snapshot', ask));
+  }
+
+  pass(ms) {
+    return this.move('seek', { ms: this.run.snap.now + ms });
+  }
+
+  free() {
+    this.#world.sim.free();
+  }
+}
+
+async function visit(seed, told) {
+  const [rng, simulation] = [new Rng(String(seed)), new Simulation()];
+  const { run } = simulation;
+  const versioning = rng.pick(['vector-clock', 'dotted']);
+  run.source = { ...FIRST_MINUTE, config: { ...FIRST_MINUTE.config, versioning } };
+  await simulation.move('load', { scenario: JSON.stringify(run.source) });
+  const log = [versioning];
+  let erasedAt = 0;
+  const fail = (problem) => {
+    throw new Error(`Seed ${seed}: ${problem}\n${log.join('\n')}`);
+  };
+  // The page stops waiting for a request or a handoff once the engine has nothing more to come.
+  const check = (mayWait) => {
+    const narration = narrate(run, run.snap, mayWait);
+    const truth = truthOf(run.snap, erasedAt, versioning === 'dotted');
+    const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
+    if (problem) fail(problem);
+    told[narration.statement.is] = (told[narration.statement.is] ?? 0) + 1;
+    return narration.action;
+  };
+  let action = check(true);
+  for (let number = 0; number < ACTIONS; number++) {
+    const isMain = rng.below(5) < 2 && action?.command;
+    const json = JSON.stringify(isMain ? action.command : randomCommand(rng, run.snap, number));
+    log.push(`${run.snap.now} ms${isMain ? ', main button' : ''}: ${json.slice(0, 200)}`);
+    // The engine refuses a visitor's impossible command, but must accept the main button's.
+    await simulation.move('command', { json }).catch((error) => isMain && fail(error.message));
+    if (json.includes('"lose"')) erasedAt = run.snap.now + 1;
+    action = check(true);
+    const ms = rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);
+    if (ms === 0) continue;
+    await simulation.pass(ms);
+    action = check(ms < 2_500);
+  }
+  simulation.free();
+}
+
+test('the first minute says nothing false to random visitors', async () => {
+  const [told, failures] = [{}, []];
+  for (let seed = FROM; seed < TO; seed++) {
+    await visit(seed, told).catch((error) => failures.push(error.message));
+  }
+  console.log(`${(TO - FROM) * ACTIONS} actions: ${JSON.stringify(told)}`);
+  if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
+  expect(failures.length).toBe(0);
+});

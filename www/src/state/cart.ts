@@ -1,0 +1,144 @@
+/** What a snapshot shows of Ann's cart and its replicas, and the requests that she can make. */
+
+import type { Snapshot } from '../engine/protocol';
+import type { KeyView, OpView, Version } from '../engine/types';
+import { CART } from './content/scenarios';
+import type { RunView } from './run-store';
+import type { Action, Hint } from './statements';
+import { merged, valueText } from './text';
+import { nameOf } from './versions';
+
+export const ANN = 'Ann';
+export const BOB = 'Bob';
+const ITEMS = ['milk', 'eggs', 'jam', 'tea', 'rice', 'figs'];
+/** A real node reports only the beginning of a long value. */
+const COMPARED_CHARS = 40;
+
+const valuesOf = (versions: readonly Version[]): string[] =>
+  versions
+    .filter(({ deleted }) => !deleted)
+    .map(({ value }) => valueText(value).slice(0, COMPARED_CHARS))
+    .sort();
+
+const itemsOf = (op: OpView | undefined): string[] =>
+  merged(op?.versions ?? [])
+    .split(', ')
+    .filter(Boolean);
+
+export class Cart {
+  readonly snap: Snapshot;
+  /** Null until the snapshot has caught up with the selection of the cart. */
+  readonly view: KeyView | null;
+  readonly replicas: string[];
+  readonly hints: Hint[];
+  /** All requests for the cart that the picture has shown, newest first. */
+  readonly shown: OpView[];
+  /** Ann's requests for the cart, with their whole values and their contexts, newest first. */
+  readonly own: OpView[];
+  /** When a fault last began or ended. */
+  readonly faultAt: number;
+  readonly #run: RunView;
+
+  /** `requests` are the page's own. In a live ring, the snapshot has only the nodes' reports. */
+  constructor(run: RunView, snap: Snapshot, requests: readonly OpView[] = snap.ops) {
+    this.#run = run;
+    this.snap = snap;
+    this.view = snap.key?.key === CART ? snap.key : null;
+    this.replicas = (run.spots.get(CART)?.list ?? []).map((node) => run.nodeName(node));
+    this.hints = Object.entries(snap.state.nodes).flatMap(([holder, { hints }]) =>
+      hints.flatMap((hint) => (hint.key === CART ? { holder, owner: hint.for } : [])),
+    );
+    this.shown = snap.ops.filter(({ key }) => key === CART);
+    this.own = requests.filter(({ key, client }) => key === CART && client === ANN);
+    const changes = snap.faults.map(({ from_ms, to_ms = Infinity }) =>
+      to_ms <= snap.now ? to_ms : from_ms,
+    );
+    this.faultAt = Math.max(0, ...changes);
+  }
+
+  /** Returns the names of the nodes in this state. */
+  nodes(state: 'up' | 'crashed' | 'paused'): string[] {
+    const { nodes } = this.snap.state;
+    return Object.keys(nodes).filter((name) => nodes[name]?.state === state);
+  }
+
+  isUp = (name: string): boolean => this.snap.state.nodes[name]?.state === 'up';
+
+  /** The versions that no stored version supersedes. */
+  get newest(): Version[] {
+    return this.view?.alive ?? [];
+  }
+
+  /** Whether the node stores all the newest versions as a replica. */
+  isCurrent = (name: string): boolean => {
+    const node = this.#run.nodeIndex(name);
+    const copy = this.view?.holders.find((one) => one.node === node && one.kind === 'replica');
+    const stored = copy?.versions.map(nameOf) ?? [];
+    return this.newest.every((version) => stored.includes(nameOf(version)));
+  };
+
+  /** Whether any running node has a replica or a hinted replica. */
+  get isAvailable(): boolean {
+    const holders = this.view?.holders ?? [];
+    return holders.some(({ node, versions }) => versions[0] && this.isUp(this.#run.nodeName(node)));
+  }
+
+  /** Ann's last successful request, whose context her next write passes. */
+  get seen(): OpView | undefined {
+    return this.own.find(({ outcome }) => outcome === 'ok');
+  }
+
+  /** Whether the newest values are those that Ann last wrote or read. */
+  get isSeen(): boolean {
+    return valuesOf(this.newest).join('\n') === valuesOf(this.seen?.versions ?? []).join('\n');
+  }
+
+  /** Ann's last acknowledged write, if the nodes store nothing but writes that she made before. */
+  get missingWrite(): OpView | undefined {
+    const writes = this.own.filter(({ kind, outcome }) => kind === 'put' && outcome === 'ok');
+    const [last, ...earlier] = writes;
+    const isFollowed = this.shown.some(
+      (op) => op.kind !== 'get' && op.client !== ANN && op.started_ms > (last?.started_ms ?? 0),
+    );
+    if (!last || isFollowed || this.newest.some(({ deleted }) => deleted)) return undefined;
+    const older = new Set(earlier.flatMap(({ versions }) => valuesOf(versions)));
+    for (const value of valuesOf(last.versions)) older.delete(value);
+    return valuesOf(this.newest).every((value) => older.has(value)) ? last : undefined;
+  }
+
+  /** Returns the first of these nodes that is a replica, else the first. */
+  coordinator(candidates: readonly string[]): string | undefined {
+    return this.replicas.find((name) => candidates.includes(name)) ?? candidates[0];
+  }
+
+  read(via: string): Action {
+    return { do: 'read', command: { get: { as: this.#nextName(ANN), key: CART, via } } };
+  }
+
+  add(via: string): Action {
+    return this.#write(ANN, via, this.seen, []);
+  }
+
+  /** Bob adds to the cart as it was before Ann's last write, so the two writes are concurrent. */
+  addConcurrently(via: string): Action {
+    const write = this.own.find(({ kind }) => kind === 'put');
+    const before = this.own.find(({ id }) => id === write?.context);
+    return this.#write(BOB, via, before, itemsOf(write));
+  }
+
+  #write(client: string, via: string, seen: OpView | undefined, others: string[]): Action {
+    const cart = itemsOf(seen);
+    const taken = [...cart, ...others];
+    let item = ITEMS.find((one) => !taken.includes(one));
+    for (let number = cart.length + 1; !item || taken.includes(item); number++) {
+      item = `item ${number}`;
+    }
+    const value = [...cart, item].join(', ');
+    const put = { as: this.#nextName(client), key: CART, value, via, context: seen?.id };
+    return { do: 'add', client, item, command: { put } };
+  }
+
+  #nextName(client: string): string {
+    return `${client.toLowerCase()}-${Object.keys(this.snap.state.ops).length + 1}`;
+  }
+}

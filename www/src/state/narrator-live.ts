@@ -1,0 +1,220 @@
+/** The narrator's part for a live ring: the page's connection, the members, and a class. */
+
+import type { Runtime } from '../../shared/observer/protocol';
+import type { News } from '../engine/news';
+import type { Snapshot } from '../engine/protocol';
+import type { Membership, OpView } from '../engine/types';
+import { Cart } from './cart';
+import { CART } from './content/scenarios';
+import { narrateCart, requestOf, type Setting, workOf } from './narrator';
+import type { RunView } from './run-store';
+import type { Action, Narration, Statement } from './statements';
+
+/** A member, as it last reported. A field is false or absent if the page does not know it. */
+export interface LiveNode {
+  name: string;
+  state: 'up' | 'killed' | 'unknown';
+  runtime?: Runtime;
+  /** In the node's own view. A node that has lost its disk is `joining` at first. */
+  membership?: Membership;
+  acceptsFaults: boolean;
+  /** Whether the page reaches it without a gateway, which a request needs. */
+  isLinked: boolean;
+  isRefilling: boolean;
+  hasLostDisk: boolean;
+  /** Whether its tab was closed, so that this tab can start it. */
+  isAbandoned: boolean;
+  suspects?: string[];
+}
+
+export type ClassFacts =
+  | { role: 'participant'; isLocked: boolean }
+  | { role: 'presenter'; missing?: { node: string; isAsleep: boolean } };
+
+/** What the page knows of a live ring besides its snapshot. Times are `performance.now()`. */
+export interface LiveFacts {
+  nodes: LiveNode[];
+  /** Whether the members have reported, and have found each other. */
+  isSettled: boolean;
+  isOwnRing: boolean;
+  /** The server through which the page watches the ring, if there is one. */
+  server: string;
+  refusal?: { address: string; reason: string };
+  /** The nodes of other tabs that hold them, but do not respond. */
+  suspended: string[];
+  /** The node that this tab has joined as, while it runs here. */
+  ownNode?: { name: string; isLeaving: boolean };
+  isAdding: boolean;
+  /** Former members that may still hold data. The picture no longer draws them. */
+  leavers: { name: string; isTransferring: boolean }[];
+  departure?: { node: string; at: number };
+  diskLostAt: number;
+  /** The page's own requests, newest first. */
+  requests: readonly OpView[];
+  /** The main button's last request, until the picture begins to show it. */
+  sending?: OpView;
+  /** Whether the picture is still showing that request. */
+  isShowingRequest: boolean;
+  /** What the picture illustrates. */
+  focus: { op?: OpView; news?: News };
+  /** The key in the picture, as it may be shown. Empty while the picture follows gossip. */
+  key: string;
+  room?: ClassFacts;
+}
+
+/** The first minute ends by adding a node to a ring of at most this size. */
+const SMALL_RING = 6;
+const ADD_NODE: Action = { do: 'add-node', command: { join: {} } };
+
+const namesOf = (nodes: readonly LiveNode[]): string[] => nodes.map(({ name }) => name);
+
+export function narrateLive(run: RunView, facts: LiveFacts): Narration {
+  const { snap } = run;
+  const statement = classOf(facts) ?? connectionOf(facts, snap !== null && facts.isSettled);
+  if (statement || !snap) return { statement: statement ?? { is: 'starting' } };
+  const cart = new Cart(run, snap, facts.requests);
+  return (
+    membersOf(facts, snap) ??
+    otherKeyOf(facts, cart) ??
+    progressOf(facts, cart) ??
+    restOf(facts, cart)
+  );
+}
+
+function classOf({ room, nodes }: LiveFacts): Statement | undefined {
+  if (room?.role === 'participant') return room.isLocked ? { is: 'class-locked' } : undefined;
+  if (!room || nodes.length === 0) return undefined;
+  const { missing } = room;
+  if (!missing) return { is: 'class-size', members: nodes.length };
+  const others = nodes.filter(({ name, suspects }) => suspects && name !== missing.node);
+  const suspecting = others.filter(({ suspects }) => suspects?.includes(missing.node)).length;
+  return { is: 'class-missing', ...missing, suspecting, of: others.length };
+}
+
+/** Says why the page has no ring to show, if it has none. */
+function connectionOf(facts: LiveFacts, hasRing: boolean): Statement | undefined {
+  const { nodes, suspended, refusal, server: address, ownNode } = facts;
+  const isSilent = nodes.every(({ state }) => state === 'unknown');
+  if (suspended.length > 0 && nodes.every(({ state }) => state !== 'up')) {
+    return { is: 'suspended', nodes: suspended };
+  }
+  if (refusal && isSilent) return { is: 'refused', ...refusal };
+  if (hasRing) return isSilent && address ? { is: 'disconnected', address } : undefined;
+  if (facts.isOwnRing) return { is: 'starting' };
+  if (address) return { is: 'connecting', address };
+  return ownNode ? { is: 'own-node', node: ownNode.name, state: 'waiting' } : { is: 'searching' };
+}
+
+/** Says why the ring cannot serve, or why this tab's node is not in it. */
+function membersOf(facts: LiveFacts, { ring }: Snapshot): Narration | undefined {
+  const { nodes, ownNode } = facts;
+  const abandoned = namesOf(nodes.filter(({ isAbandoned }) => isAbandoned));
+  if (abandoned.length > 0) {
+    return {
+      statement: { is: 'unknown', nodes: abandoned },
+      action: { do: 'adopt', nodes: abandoned },
+    };
+  }
+  if (ownNode && !namesOf(nodes).includes(ownNode.name)) {
+    const state = ownNode.isLeaving ? 'leaving' : 'joining';
+    return { statement: { is: 'own-node', node: ownNode.name, state } };
+  }
+  const running = nodes.filter(({ state }) => state === 'up');
+  if (running.length > 0 && running.every(({ membership }) => membership === 'joining')) {
+    const node = nodes.find(
+      ({ state, acceptsFaults }) => state === 'killed' && acceptsFaults,
+    )?.name;
+    const restart = node && ({ do: 'restart', node, command: { restart: { node } } } as const);
+    const heal = ring.cuts?.length ? ({ do: 'heal', command: { heal: {} } } as const) : undefined;
+    return { statement: { is: 'no-ring' }, action: restart || heal };
+  }
+  const { r, w, homes_min = Infinity } = ring;
+  const need = Math.max(r, w);
+  if (nodes.length < need && running.length > 0) {
+    const action = facts.isAdding ? undefined : ADD_NODE;
+    return { statement: { is: 'too-small', members: nodes.length, r, w }, action };
+  }
+  const isForming = homes_min < need && running.length === nodes.length && !ring.cuts?.length;
+  return isForming ? { statement: { is: 'forming' } } : undefined;
+}
+
+function otherKeyOf(facts: LiveFacts, cart: Cart): Narration | undefined {
+  const { key } = facts;
+  if (key === CART) return undefined;
+  const { statement } = narrateCart(cart, settingOf(facts, cart));
+  const isPartitioned = Boolean(cart.snap.ring.cuts?.length);
+  const resting: Statement = key ? { is: 'other-key', key } : { is: 'gossip' };
+  return {
+    statement:
+      activityOf(facts, cart, true) ?? (statement.is === 'partition' ? statement : resting),
+    action: isPartitioned ? { do: 'heal', command: { heal: {} } } : { do: 'show-cart' },
+  };
+}
+
+/** The main button's request, or a handoff, is under way. Other clients' requests never end. */
+function progressOf({ sending, isShowingRequest }: LiveFacts, cart: Cart): Narration | undefined {
+  if (sending)
+    return { statement: { is: 'sending', client: sending.client ?? '', via: sending.via ?? '' } };
+  const [shown] = cart.shown;
+  const work = workOf(cart);
+  if (isShowingRequest && shown) return { statement: work ?? requestOf(shown) };
+  return work?.is === 'handoff' ? { statement: work } : undefined;
+}
+
+function restOf(facts: LiveFacts, cart: Cart): Narration {
+  const { statement, action } = narrateCart(cart, settingOf(facts, cart));
+  const isSilent = ({ name, state }: LiveNode): boolean =>
+    state === 'unknown' && (statement.is === 'too-few-running' || cart.replicas.includes(name));
+  const silent = namesOf(facts.nodes.filter(isSilent));
+  const { suspended } = facts;
+  const unknown: Statement =
+    suspended.length > 0 ? { is: 'suspended', nodes: suspended } : { is: 'unknown', nodes: silent };
+  const isPartitioned = Boolean(cart.snap.ring.cuts?.length);
+  const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
+  // A node that is leaving may have the only copy.
+  const leaving = usual.is === 'empty' ? leavingOf(facts) : undefined;
+  return { statement: activityOf(facts, cart, false) ?? leaving ?? usual, action };
+}
+
+function leavingOf({ leavers }: LiveFacts): Statement | undefined {
+  const nodes = leavers.flatMap(({ name, isTransferring }) => (isTransferring ? name : []));
+  return nodes.length > 0 ? { is: 'leaving', nodes } : undefined;
+}
+
+/** Describes a change of members, or the request that the picture shows. */
+function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Statement | undefined {
+  const { op, news } = facts.focus;
+  if (facts.isAdding) return { is: 'joining' };
+  const { departure, nodes } = facts;
+  const lastRequestAt = Math.max(0, ...cart.snap.ops.slice(0, 1).map((one) => one.started_ms));
+  if (departure && departure.at >= Math.max(cart.faultAt, lastRequestAt, news?.updated_ms ?? 0)) {
+    return leavingOf(facts) ?? { is: 'left', node: departure.node };
+  }
+  const isOwnWrite = op?.kind === 'put' && cart.own.some(({ client }) => client === op.client);
+  const isRead = op?.kind === 'get' && op.versions.length > 1 && op.client === cart.seen?.client;
+  if (op && (includesAnn || !(isOwnWrite || isRead))) return requestOf(op);
+  const node = news?.kind === 'join' && nodes[news.about]?.name;
+  return node ? { is: 'joined', node, isKnownToAll: news.uninformed.length === 0 } : undefined;
+}
+
+function settingOf({ nodes, leavers, diskLostAt }: LiveFacts, { snap }: Cart): Setting {
+  const named = (name: string): LiveNode | undefined => nodes.find((node) => node.name === name);
+  const isHandedOff = Boolean(snap.state.counters.hints_delivered);
+  return {
+    mayAsk: (name) => named(name)?.isLinked === true && named(name)?.membership === 'member',
+    mayKill: (name) => named(name)?.acceptsFaults ?? false,
+    isRefilling: (name) => named(name)?.isRefilling ?? false,
+    killOf: (name) => {
+      const { runtime, hasLostDisk = false } = named(name) ?? {};
+      return runtime && { runtime, hasLostDisk };
+    },
+    // A killed node may have stored a write after its last report.
+    mayHaveLost: ({ started_ms }) =>
+      diskLostAt > started_ms &&
+      leavers.length === 0 &&
+      snap.live?.unreported.length === 0 &&
+      nodes.every(({ state, hasLostDisk }) => state === 'up' || hasLostDisk),
+    isHandedOff,
+    ending: isHandedOff && nodes.length <= SMALL_RING ? ADD_NODE : undefined,
+  };
+}

@@ -1,0 +1,248 @@
+/**
+ * The narrator: chooses one true statement about Ann's cart, and the action that leads on from it,
+ * whatever the visitor did before. `narrator-live.ts` adds what only a live ring has to tell.
+ */
+
+import type { Runtime } from '../../shared/observer/protocol';
+import type { Snapshot } from '../engine/protocol';
+import type { OpView } from '../engine/types';
+import { BOB, Cart } from './cart';
+import { CART } from './content/scenarios';
+import type { RunView } from './run-store';
+import type { Action, CartStatement, Narration, RequestStatement } from './statements';
+
+/** What differs between a simulated and a live ring. */
+export interface Setting {
+  /** Whether the page can send the node a request that it will serve. */
+  mayAsk(node: string): boolean;
+  /** Whether the page can kill and restart the node. */
+  mayKill(node: string): boolean;
+  isRefilling(node: string): boolean;
+  /** How the node was killed, if the ring is live. */
+  killOf(node: string): { runtime: Runtime; hasLostDisk: boolean } | undefined;
+  /** Whether a disk was lost after this write, and the page knows what all other disks hold. */
+  mayHaveLost(write: OpView): boolean;
+  /** Whether a hinted replica of the cart was delivered, and nothing has happened since. */
+  isHandedOff: boolean;
+  /** What to offer once the story has been told. Absent until then. */
+  ending?: Action;
+}
+
+/** Narrates the first minute of a simulated ring. */
+export function narrate(run: RunView, snap: Snapshot, mayWait = true): Narration {
+  const cart = new Cart(run, snap);
+  const work = mayWait && workOf(cart);
+  if (work) return { statement: work, action: { do: 'continue' } };
+  const handoff = run.marks.findLast(({ kind, key }) => kind === 'hint-delivered' && key === CART);
+  const since = Math.max(cart.faultAt, cart.shown[0]?.started_ms ?? 0);
+  return narrateCart(cart, {
+    mayAsk: () => true,
+    mayKill: () => true,
+    isRefilling: () => false,
+    killOf: () => undefined,
+    // The key's view omits the hints of a node that is leaving.
+    mayHaveLost: () => Boolean(snap.state.counters.disks_lost) && cart.hints.length === 0,
+    isHandedOff: handoff !== undefined && handoff.at_ms >= since,
+    ending: snap.state.counters.hints_delivered ? { do: 'start-lessons' } : undefined,
+  });
+}
+
+/** Describes the request or the handoff that is in progress, if there is one. */
+export function workOf(cart: Cart): CartStatement | undefined {
+  const { ring } = cart.snap;
+  const [op] = cart.shown;
+  const node = op?.coordinator ?? op?.via;
+  if (op?.outcome === 'pending' && node) {
+    if (!cart.isUp(node)) return { is: 'coordinator-down', node };
+    const need = op.need || (op.kind === 'get' ? ring.r : ring.w);
+    return { is: 'coordinating', node, kind: op.kind, need };
+  }
+  if (ring.cuts?.length) return undefined;
+  const due = cart.hints.find(({ holder, owner }) => cart.isUp(holder) && cart.isUp(owner));
+  if (due) return { is: 'handoff', ...due };
+  const isSaved = op?.kind === 'put' && op.outcome === 'ok' && op.started_ms >= cart.faultAt;
+  return isSaved && node && cart.isUp(node) && op.got < Math.min(ring.n, cart.nodes('up').length)
+    ? { is: 'replicating', node, n: ring.n }
+    : undefined;
+}
+
+export function requestOf(op: OpView): RequestStatement {
+  const { client = 'The client', kind, key, outcome, need, latency_ms = 0, error = '' } = op;
+  const answers = op.answers.length >= need ? op.answers.slice(0, need) : [];
+  const isEmptyRead = kind === 'get' && op.versions.length === 0 && answers.length > 0;
+  return {
+    is: 'request',
+    client,
+    kind,
+    key,
+    via: op.via ?? 'no node',
+    outcome,
+    need,
+    quorum: answers.map(({ node }) => node),
+    missedReplicas: isEmptyRead && op.answers.every(({ stands_in_for }) => stands_in_for),
+    latencyMs: latency_ms,
+    error,
+  };
+}
+
+/** Narrates a cart to which nothing is happening. The first statement that applies is told. */
+export function narrateCart(cart: Cart, setting: Setting): Narration {
+  const story = new Story(cart, setting);
+  const narration = story.partition() ?? story.loss() ?? story.outage() ?? story.versions();
+  const [own] = cart.own;
+  const hasFailed = own && own.outcome !== 'ok' && own.started_ms >= cart.faultAt;
+  return hasFailed ? { ...narration, statement: requestOf(own) } : narration;
+}
+
+class Story {
+  readonly #cart: Cart;
+  readonly #setting: Setting;
+  readonly #up: string[];
+  readonly #down: string[];
+
+  constructor(cart: Cart, setting: Setting) {
+    this.#cart = cart;
+    this.#setting = setting;
+    this.#up = cart.nodes('up');
+    this.#down = cart.nodes('crashed');
+  }
+
+  /** Ann writes on one side, Bob on the other, and then the network heals. */
+  partition(): Narration | undefined {
+    const cart = this.#cart;
+    const { cuts: [cut] = [], nodes } = cart.snap.ring;
+    if (!cut) return undefined;
+    const names = (side: number[]): string[] => side.flatMap((node) => nodes[node]?.name ?? []);
+    const [from, to] = [names(cut.from), names(cut.to)];
+    const since = cart.shown.filter(({ started_ms }) => started_ms >= cart.faultAt);
+    const writes = since.filter(({ kind }) => kind !== 'get');
+    const isUnused = (side: string[]): boolean =>
+      writes.every(({ via }) => !side.includes(via ?? ''));
+    const vias = [from, to].filter(isUnused).flatMap((side) => this.#via(side) ?? []);
+    const via = cart.coordinator(vias);
+    const isBobsTurn = writes.every(({ client, outcome }) => client !== BOB && outcome === 'ok');
+    const hasFailed = since[0] !== undefined && since[0].outcome !== 'ok';
+    let action: Action = { do: 'heal', command: { heal: {} } };
+    if (via && !hasFailed && writes.length === 0) action = this.#request(via);
+    else if (via && !hasFailed && isBobsTurn) action = cart.addConcurrently(via);
+    const separation = { is: 'partition', from, to, isOneWay: cut.one_way } as const;
+    return { statement: since[0] ? requestOf(since[0]) : separation, action };
+  }
+
+  loss(): Narration | undefined {
+    const cart = this.#cart;
+    const write = cart.view && cart.missingWrite;
+    if (!write || !this.#setting.mayHaveLost(write)) return undefined;
+    const via = this.#via(this.#up);
+    return { statement: { is: 'lost' }, action: via ? cart.add(via) : this.#restart(this.#down) };
+  }
+
+  /** Too few nodes run, a hint waits, or a replica is down. */
+  outage(): Narration | undefined {
+    const [cart, up, down] = [this.#cart, this.#up, this.#down];
+    const { w } = cart.snap.ring;
+    if (up.length < w) return { statement: { is: 'too-few-running', w }, action: this.#next() };
+    const hints = cart.hints.filter(
+      ({ holder, owner }) => cart.isUp(holder) && down.includes(owner),
+    );
+    if (hints.length > 0) {
+      const owners = hints.map(({ owner }) => owner);
+      const write = cart.shown.find(({ kind }) => kind !== 'get');
+      const isSaved =
+        write?.outcome === 'ok' && write.answers.every(({ node }) => !owners.includes(node));
+      const action = this.#restart(owners) ?? this.#next();
+      return { statement: { is: 'hinted', hints, isSaved }, action };
+    }
+    const waiting = cart.hints.find(({ holder }) => down.includes(holder));
+    if (waiting) {
+      const action = this.#restart([waiting.holder]) ?? this.#next();
+      return { statement: { is: 'holder-down', ...waiting }, action };
+    }
+    const nodes = cart.replicas.filter((name) => down.includes(name));
+    const [node, other] = nodes;
+    if (!node) return undefined;
+    const hasFallback = up.some((name) => !cart.replicas.includes(name));
+    const kill = hasFallback && !other && this.#setting.killOf(node);
+    return {
+      statement: kill
+        ? { is: 'killed', node, ...kill }
+        : { is: 'replicas-down', nodes, hasFallback },
+      action: (hasFallback ? undefined : this.#restart([...down].reverse())) ?? this.#next(),
+    };
+  }
+
+  /** No replica is down. */
+  versions(): Narration {
+    const cart = this.#cart;
+    const statement = this.#irregularity();
+    if (statement) return { statement, action: this.#next() };
+    const { mayKill, isHandedOff, ending } = this.#setting;
+    if (isHandedOff) return { statement: { is: 'handed-off' }, action: ending ?? this.#next() };
+    const [nodes, bystanders] = [cart.replicas, this.#down];
+    const node = nodes.findLast(mayKill);
+    const next = ending ? 'nothing' : node ? 'kill' : 'refused';
+    const kill =
+      node && ({ do: 'kill', node, command: { crash: { node, disk: 'keep' } } } as const);
+    return {
+      statement: { is: 'stored', nodes, bystanders, next },
+      action: ending ?? (kill || this.#next()),
+    };
+  }
+
+  /** Says why the replicas do not all store one version, which Ann has seen. */
+  #irregularity(): CartStatement | undefined {
+    const cart = this.#cart;
+    const { newest, replicas } = cart;
+    const paused = replicas.filter((name) => cart.nodes('paused').includes(name));
+    if (paused.length > 0) return { is: 'paused', nodes: paused };
+    const isWritten = [...cart.shown, ...cart.own].some(
+      ({ kind, outcome }) => kind === 'put' && outcome === 'ok',
+    );
+    const { live, ring } = cart.snap;
+    const isReported = cart.view?.walk.every(({ node }) => !live?.unreported.includes(node));
+    if (!isReported || (!cart.isAvailable && !isWritten)) return { is: 'placement', n: ring.n };
+    if (!cart.isAvailable) return { is: 'empty' };
+    const living = newest.filter(({ deleted }) => !deleted);
+    if (living.length === 0) return { is: 'deleted' };
+    const stale = replicas.filter((name) => !cart.isCurrent(name));
+    const refilling = stale.filter(this.#setting.isRefilling);
+    const hasSource = replicas.some((name) => !stale.includes(name));
+    if (refilling.length > 0 && hasSource) return { is: 'refilling', nodes: refilling };
+    if (newest.length > 1) {
+      const areRead = cart.isSeen && cart.seen?.kind === 'get';
+      return { is: 'siblings', count: newest.length, areRead };
+    }
+    if (this.#mustRead()) return { is: 'unseen' };
+    return stale.length > 0 ? { is: 'stale', nodes: stale } : undefined;
+  }
+
+  /** Ann's next request if enough nodes run, and otherwise a restart. */
+  #next(): Action | undefined {
+    const via = this.#via(this.#up);
+    return via ? this.#request(via) : this.#restart(this.#down);
+  }
+
+  #request(via: string): Action {
+    return this.#mustRead() ? this.#cart.read(via) : this.#cart.add(via);
+  }
+
+  /** She does not read twice in a row, because a sloppy quorum may keep missing a version. */
+  #mustRead(): boolean {
+    const { own, newest, isSeen } = this.#cart;
+    const hasJustRead = own[0]?.kind === 'get' && own[0].outcome === 'ok';
+    return newest.length > 0 && !isSeen && !hasJustRead;
+  }
+
+  /** Returns the coordinator for a request among these nodes, if enough of them run. */
+  #via(nodes: readonly string[]): string | undefined {
+    const { r, w } = this.#cart.snap.ring;
+    const up = nodes.filter(this.#cart.isUp);
+    const need = this.#mustRead() ? Math.max(r, w) : w;
+    return up.length < need ? undefined : this.#cart.coordinator(up.filter(this.#setting.mayAsk));
+  }
+
+  #restart(nodes: readonly string[]): Action | undefined {
+    const node = nodes.find(this.#setting.mayKill);
+    return node ? { do: 'restart', node, command: { restart: { node } } } : undefined;
+  }
+}

@@ -1,0 +1,184 @@
+/** Puts the narrator's statements and actions into words. */
+
+import type { Runtime } from '../../shared/observer/protocol';
+import type { Action, Hint, RequestStatement, Statement } from './statements';
+import { count, duration, shortened } from './text';
+
+/** The name of a client that gave none. The page's own requests always do. */
+export const UNNAMED_CLIENT = 'HTTP client';
+const NAMES_MAX = 6;
+const REASON_CHARS_MAX = 160;
+
+/** Lists names, and counts those beyond the first few. */
+export function listOf(names: readonly string[]): string {
+  const others = names.length - (NAMES_MAX - 1);
+  const shown = others > 1 ? [...names.slice(0, NAMES_MAX - 1), `${others} others`] : names;
+  return new Intl.ListFormat('en-GB').format(shown);
+}
+
+/** Returns the names with the verb that agrees with them. */
+const subject = (names: readonly string[], one: string, many: string): string =>
+  `${listOf(names)} ${names.length > 1 ? many : one}`;
+
+const reasonOf = (text: string): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
+const hostOf = (address: string): string => shortened(address.replace(/^\w+:\/\/|\/.*/g, ''));
+const quorumOf = (kind: string, need: number): string => `${kind === 'get' ? 'R' : 'W'} = ${need}`;
+
+const KILLED: Record<Runtime, string> = {
+  worker: 'worker was terminated',
+  process: 'process has discarded its memory and links',
+  'durable-object': 'Durable Object has discarded its memory and links',
+};
+
+function request(one: RequestStatement): string {
+  const { client, kind, key, via, outcome, need, quorum } = one;
+  const who = client === UNNAMED_CLIENT ? 'An HTTP client' : shortened(client);
+  const verb = { put: 'write', get: 'read', delete: 'delete' }[kind];
+  const what = `${who}’s ${verb} of ${shortened(key)}`;
+  if (outcome === 'pending') {
+    return `${what} reached ${via}${need ? `, which waits for ${quorumOf(kind, need)} replicas` : ''}.`;
+  }
+  if (outcome === 'timeout' && kind !== 'get')
+    return `${what} timed out. It may still take effect.`;
+  if (outcome !== 'ok') return `${what} failed${one.error && `: ${reasonOf(one.error)}`}.`;
+  if (one.missedReplicas) {
+    const nodes = `${quorum.length > 1 ? 'nodes' : 'node'} ${listOf(quorum)}`;
+    return `${what} found nothing, because only the fallback ${nodes} responded.`;
+  }
+  const how = `${listOf(quorum)} ${kind === 'get' ? 'responded' : 'acknowledged it'}`;
+  const detail = quorum.length > 0 ? `: ${how} (${quorumOf(kind, need)})` : '';
+  return `${what} took ${duration(one.latencyMs)}${detail}.`;
+}
+
+function hinted(hints: readonly Hint[], isSaved: boolean): string {
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const owners = [...new Set(hints.map(({ owner }) => owner))];
+  const stores = `${subject(holders, 'stores', 'store')} ${hints.length > 1 ? 'hinted replicas' : 'a hinted replica'}`;
+  const until = `until ${subject(owners, 'recovers', 'recover')}.`;
+  return isSaved
+    ? `The write succeeded without ${listOf(owners)}: ${stores} ${until}`
+    : `${stores} ${until}`;
+}
+
+type Sentences = { [S in Statement as S['is']]: (statement: S) => string };
+
+const SENTENCES: Sentences = {
+  placement: ({ n }) =>
+    `Ann’s cart belongs on the first ${n > 1 ? `${n} nodes` : 'node'} clockwise from its key.`,
+  stored: ({ nodes, bystanders, next }) => {
+    const stored = `${subject(nodes, 'stores', 'each store')} a replica.`;
+    if (next === 'refused') return `${stored} This page may not kill ${nodes[1] ? 'them' : 'it'}.`;
+    if (next === 'nothing') return stored;
+    return bystanders.length > 0
+      ? `The cart does not belong on ${listOf(bystanders)}, so try killing one of its replicas.`
+      : `${stored} What if ${nodes[1] ? 'one of them' : 'it'} fails?`;
+  },
+  stale: ({ nodes }) =>
+    `${subject(nodes, 'lacks', 'lack')} the newest version of the cart, until a repair or a write arrives.`,
+  siblings: ({ count: versions, areRead }) =>
+    `Ann’s cart has ${versions} concurrent versions. ` +
+    (areRead
+      ? 'She has read them, so her next write merges them.'
+      : 'She reads them, then merges them.'),
+  unseen: () => 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
+  deleted: () => 'Ann’s cart was deleted. Its newest version is a tombstone.',
+  empty: () => 'No running node stores Ann’s cart.',
+  lost: () => 'Ann’s last write was acknowledged, but it is lost: no disk has a copy any more.',
+  refilling: ({ nodes }) => `Anti-entropy is refilling ${listOf(nodes)} from the other replicas.`,
+  'too-few-running': ({ w }) =>
+    `Even Dynamo has a limit: a write needs W = ${count(w, 'running node')}.`,
+  'replicas-down': ({ nodes, hasFallback }) =>
+    `${subject(nodes, 'is', 'are')} down` +
+    (hasFallback ? '. Can Ann still add to her cart?' : ', and no fallback node is left.'),
+  killed: ({ node, runtime, hasLostDisk }) =>
+    `${hasLostDisk ? `${node} has lost its disk` : `${node}’s ${KILLED[runtime]}`}. ` +
+    'Can Ann still add to her cart?',
+  paused: ({ nodes }) => `${subject(nodes, 'is', 'are')} paused.`,
+  hinted: ({ hints, isSaved }) => hinted(hints, isSaved),
+  'holder-down': ({ holder, owner }) =>
+    `${holder} is down, so its hinted replica for ${owner} waits on its disk.`,
+  handoff: ({ holder, owner }) =>
+    `${owner} is back, so ${holder} delivers the write that it missed.`,
+  'handed-off': () =>
+    'That was hinted handoff: the replica caught up, and Ann never had to wait for it.',
+  coordinating: ({ node, kind, need }) =>
+    `${node} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
+  'coordinator-down': ({ node }) =>
+    `The request’s coordinator, ${node}, is not running. The client waits.`,
+  replicating: ({ node, n }) => `Ann’s cart is saved, but ${node} still wants N = ${n} copies.`,
+  partition: ({ from, to, isOneWay }) =>
+    isOneWay
+      ? `The network drops all messages from ${listOf(from)} to ${listOf(to)}.`
+      : `A network partition separates ${listOf(from)} from ${listOf(to)}.`,
+  request,
+
+  starting: () => 'Starting the nodes…',
+  searching: () => 'Looking for the ring’s nodes. Without a server, they must run in this browser.',
+  connecting: ({ address }) => `Connecting to ${hostOf(address)}…`,
+  disconnected: ({ address }) =>
+    `This page has lost its connection to ${hostOf(address)}. It reconnects when the server is back.`,
+  refused: ({ address, reason }) =>
+    `The node at ${hostOf(address)} refused this page: ${reasonOf(reason)}.`,
+  suspended: ({ nodes }) =>
+    `${subject(nodes, 'runs', 'run')} in another tab, which does not respond. ` +
+    'The browser may have suspended it. Switch to that tab, or close it.',
+  unknown: ({ nodes }) =>
+    `${subject(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.`,
+  'own-node': ({ node, state }) =>
+    ({
+      waiting: `This tab is node ${node}. It is waiting for a member to add it.`,
+      joining: `${node} is joining the ring.`,
+      leaving: `${node} is transferring its data. Keep this tab open.`,
+    })[state],
+  'no-ring': () =>
+    'Every running node has lost its disk. The ring forms again when all members reach each other.',
+  'too-small': ({ members, r, w }) =>
+    `The ring has ${count(members, 'node')}, too few for R = ${r} and W = ${w}.`,
+  forming: () => 'The ring is forming: some keys do not have enough replicas yet.',
+  joining: () => 'A new node asks a member to add it.',
+  joined: ({ node, isKnownToAll }) =>
+    isKnownToAll
+      ? `Every running node knows that ${node} has joined.`
+      : `${node} has joined and takes its share of the keys. Gossip spreads the news.`,
+  leaving: ({ nodes }) =>
+    `${subject(nodes, 'is', 'are')} leaving the ring, and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
+  left: ({ node }) => `${node} has left the ring.`,
+  sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
+  'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
+  gossip: () => 'Every second, each node gossips with one other node, chosen at random.',
+  'class-size': ({ members }) =>
+    `A ring of ${count(members, 'device')}. Lock a phone, and see who notices.`,
+  'class-missing': ({ node, isAsleep, suspecting, of }) =>
+    `${node} ${isAsleep ? 'is asleep' : 'has disconnected'}. ` +
+    `${suspecting} of ${count(of, 'node')} ${suspecting === 1 ? 'suspects' : 'suspect'} it.`,
+  'class-locked': () => 'The presenter has locked all devices.',
+};
+
+export const sentenceOf = (statement: Statement): string =>
+  (SENTENCES[statement.is] as (statement: Statement) => string)(statement);
+
+const LABELS = {
+  read: 'Read the cart',
+  heal: 'Heal the network',
+  'add-node': 'Add a node',
+  'show-cart': 'Show Ann’s cart',
+  continue: 'Continue',
+  'start-lessons': 'Start lesson 1',
+};
+
+export function labelOf(action: Action): string {
+  switch (action.do) {
+    case 'add':
+      return action.client === 'Ann'
+        ? `Add ${action.item}`
+        : `${action.client} adds ${action.item} on the other side`;
+    case 'kill':
+      return `Kill ${action.node}`;
+    case 'restart':
+      return `Restart ${action.node}`;
+    case 'adopt':
+      return `Restart ${action.nodes[3] ? count(action.nodes.length, 'node') : listOf(action.nodes)}`;
+    default:
+      return LABELS[action.do];
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * What the narrator can say about a ring, and what its main button can do. Each statement is a claim
+ * that a test can check against the nodes. `sentences.ts` puts them into words.
+ */
+
+import type { Runtime } from '../../shared/observer/protocol';
+import type { OpKind, Outcome } from '../engine/types';
+
+export interface Hint {
+  holder: string;
+  owner: string;
+}
+
+export interface RequestStatement {
+  is: 'request';
+  client: string;
+  kind: OpKind;
+  key: string;
+  via: string;
+  outcome: Outcome;
+  need: number;
+  /** The nodes whose responses made the quorum. Empty if they are not all known. */
+  quorum: string[];
+  /** Whether a read found nothing, and no replica took part in it. */
+  missedReplicas: boolean;
+  latencyMs: number;
+  error: string;
+}
+
+/** About Ann's cart, in a simulated or a live ring. */
+export type CartStatement =
+  | { is: 'placement'; n: number }
+  /** These replicas all store the newest version. `bystanders` are down, and are no replicas. */
+  | { is: 'stored'; nodes: string[]; bystanders: string[]; next: 'kill' | 'refused' | 'nothing' }
+  | { is: 'stale'; nodes: string[] }
+  | { is: 'siblings'; count: number; areRead: boolean }
+  /** The newest version is not the one that Ann last wrote or read. */
+  | { is: 'unseen' }
+  | { is: 'deleted' }
+  /** No running node stores a version. */
+  | { is: 'empty' }
+  /** No disk has Ann's last acknowledged write. */
+  | { is: 'lost' }
+  | { is: 'refilling'; nodes: string[] }
+  | { is: 'too-few-running'; w: number }
+  | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean }
+  | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
+  | { is: 'paused'; nodes: string[] }
+  /** The holders run, and the owners are down. `isSaved`: the last write succeeded without them. */
+  | { is: 'hinted'; hints: Hint[]; isSaved: boolean }
+  | ({ is: 'holder-down' } & Hint)
+  | ({ is: 'handoff' } & Hint)
+  | { is: 'handed-off' }
+  | { is: 'coordinating'; node: string; kind: OpKind; need: number }
+  | { is: 'coordinator-down'; node: string }
+  | { is: 'replicating'; node: string; n: number }
+  | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
+  | RequestStatement;
+
+/** About the nodes of a live ring, and the page's connection to them. */
+export type RingStatement =
+  | { is: 'starting' }
+  | { is: 'searching' }
+  | { is: 'connecting'; address: string }
+  | { is: 'disconnected'; address: string }
+  | { is: 'refused'; address: string; reason: string }
+  | { is: 'suspended'; nodes: string[] }
+  | { is: 'unknown'; nodes: string[] }
+  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
+  /** Every running node has lost its disk. */
+  | { is: 'no-ring' }
+  | { is: 'too-small'; members: number; r: number; w: number }
+  | { is: 'forming' }
+  | { is: 'joining' }
+  | { is: 'joined'; node: string; isKnownToAll: boolean }
+  | { is: 'leaving'; nodes: string[] }
+  | { is: 'left'; node: string }
+  | { is: 'sending'; client: string; via: string }
+  | { is: 'other-key'; key: string }
+  | { is: 'gossip' }
+  | { is: 'class-size'; members: number }
+  | { is: 'class-missing'; node: string; isAsleep: boolean; suspecting: number; of: number }
+  | { is: 'class-locked' };
+
+export type Statement = CartStatement | RingStatement;
+
+/** `command` is a scenario's command, which both kinds of ring can run. */
+export type Action =
+  | { do: 'add'; client: string; item: string; command: object }
+  | { do: 'kill' | 'restart'; node: string; command: object }
+  | { do: 'read' | 'heal' | 'add-node'; command: object }
+  | { do: 'adopt'; nodes: string[] }
+  | { do: 'show-cart' | 'continue' | 'start-lessons' };
+
+export interface Narration {
+  statement: Statement;
+  /** Absent if the visitor can only wait, or can do nothing from this page. */
+  action?: Action;
+}
