@@ -47,7 +47,7 @@ function nodeHello(secret, options) {
 async function deploy(t, variables, data = folder(t)) {
   const ring = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A,B,C' };
   const bindings = { ...ring, ...variables };
-  const { runtime, url } = await startWorkerd({ script, folder: data, bindings, site: undefined });
+  const { runtime, url } = await startWorkerd({ script, folder: data, bindings });
   let disposed;
   const stop = () => (disposed ??= runtime.dispose());
   t.after(stop);
@@ -228,7 +228,7 @@ test('an observer of one node keeps all nodes running until it leaves', async (t
 test('reads store no new deadline while most of its time is left', async (t) => {
   const edge = await deploy(t, { AWAKE_MS: '600000', ALARM_MS: '600000' });
   await edge.client.whole(3);
-  assert.equal((await edge.client.ask('PUT', '/keys/k?w=3', { body: 'v' })).status, 204);
+  assert.equal((await edge.client.put('k', 'v')).status, 204);
   const deadlines = async () => (await edge.probes()).map(({ deadline }) => deadline);
   const initial = await deadlines();
   for (let i = 0; i < 20; i++) assert.equal((await edge.client.get('k')).text, 'v');

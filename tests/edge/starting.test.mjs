@@ -6,14 +6,16 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { WebSocket } from 'ws';
-import { Member, nodeProgram } from './support/members.mjs';
+import { nodeProgram } from './support/members.mjs';
 import { observerHello } from './support/observer.mjs';
 import { folder, Program, until } from './support/programs.mjs';
-import { freePort, SECRET } from './support/ring.mjs';
+import { Client, freePort, SECRET } from './support/ring.mjs';
 
 test('a socket that arrives while the node starts waits, and is then accepted', async (t) => {
   const data = folder(t);
-  const { args, client } = new Member(t, 'A', { port: await freePort(), data });
+  const at = `127.0.0.1:${await freePort()}`;
+  const args = ['--ring', 'demo', '--name', 'A', '--listen', at, '--data', `${data}/A`];
+  const client = new Client(`http://${at}/rings/demo`);
   const env = { DYNAMO_SECRET: SECRET, HOLD_JOURNAL: `${data}/hold` };
   writeFileSync(env.HOLD_JOURNAL, '');
   const preload = ['--import', new URL('support/slow-journal.mjs', import.meta.url).href];
