@@ -13,7 +13,7 @@ vi.mock('idb', () => {
     if (table.failures-- > 0) throw new Error('the connection was lost');
     return { store, commit: () => {} };
   };
-  return { openDB: async () => ({ transaction, get: (_: string, key: string) => store.get(key) }) };
+  return { openDB: async () => ({ transaction }) };
 });
 
 beforeEach(() => {

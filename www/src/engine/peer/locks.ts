@@ -80,7 +80,7 @@ class LeaseTable {
   #db: Promise<IDBPDatabase<Leases>> | null = null;
 
   /** Reconnects after a failure, because a browser may drop the connection of a suspended page. */
-  async use<T>(work: (db: IDBPDatabase<Leases>) => Promise<T>): Promise<T> {
+  async #use<T>(work: (db: IDBPDatabase<Leases>) => Promise<T>): Promise<T> {
     this.#db ??= openDB<Leases>('dynamo-leases', 1, {
       upgrade: (db) => void db.createObjectStore('leases'),
     });
@@ -92,12 +92,27 @@ class LeaseTable {
     }
   }
 
-  /** Writes the lease if `may` allows it. It is one transaction, so two tabs cannot both win. */
-  write(name: string, holder: string, may: (lease?: Lease) => boolean): Promise<boolean> {
-    return this.use(async (db) => {
-      const step = db.transaction('leases', 'readwrite', { durability: 'strict' });
+  /**
+   * Returns the lease, and replaces it with `next` if that is given; null deletes it. It commits at
+   * once, because a transaction that waits for a suspended tab blocks all other tabs.
+   */
+  exchange(name: string, next?: Lease | null): Promise<Lease | undefined> {
+    return this.#use(async (db) => {
+      const step = db.transaction('leases', 'readwrite');
+      const before = step.store.get(name);
+      const written = next === null ? step.store.delete(name) : next && step.store.put(next, name);
+      step.commit();
+      return (await Promise.all([before, written, step.done]))[0];
+    });
+  }
+
+  /** Takes the lease if it is free. It is one transaction, so two tabs cannot both win. */
+  async take(name: string, holder: string): Promise<boolean> {
+    if (isInForce(await this.exchange(name))) return false;
+    return this.#use(async (db) => {
+      const step = db.transaction('leases', 'readwrite');
       const put = async (): Promise<boolean> => {
-        if (!may(await step.store.get(name))) return false;
+        if (isInForce(await step.store.get(name))) return false;
         await step.store.put({ holder, until: Date.now() + LEASE_MS }, name);
         return true;
       };
@@ -113,13 +128,13 @@ function leases(): Locks {
     async claim(name, waitMs) {
       const holder = `${Date.now()}-${Math.random()}`;
       const until = Date.now() + waitMs;
-      while (!(await table.write(name, holder, (lease) => !isInForce(lease)))) {
+      while (!(await table.take(name, holder))) {
         if (Date.now() >= until) return null;
         await new Promise((wait) => setTimeout(wait, RETRY_MS));
       }
       return leased(table, name, holder);
     },
-    isHeld: async (name) => isInForce(await table.use((db) => db.get('leases', name))),
+    isHeld: async (name) => isInForce(await table.exchange(name)),
   };
 }
 
@@ -139,12 +154,17 @@ function leased(table: LeaseTable, name: string, holder: string): Claim {
     if (isHeld) resolveLost();
     end();
   };
-  // An expired lease that still names its holder was taken by nobody, however long the pause was.
+  /** No other tab may take a lease that has not expired, so it need not be read before a write. */
+  const isFresh = (): boolean => isHeld && Date.now() < renewedAt + LEASE_MS;
   const confirm = async (): Promise<boolean> => {
     const now = Date.now();
-    if (await table.write(name, holder, (lease) => isHeld && lease?.holder === holder)) {
-      [renewedAt, failures] = [now, 0];
-    } else lose();
+    // An expired lease that still names its holder was taken by nobody, however long the pause was.
+    const mayRenew = isFresh() || (await table.exchange(name))?.holder === holder;
+    // If a tab takes it between the two steps, both lose it, and the node restarts in one of them.
+    const next = { holder, until: Date.now() + LEASE_MS };
+    const isOwn = mayRenew && isHeld && (await table.exchange(name, next))?.holder === holder;
+    if (isOwn) [renewedAt, failures] = [now, 0];
+    else lose();
     return isHeld;
   };
   const failed = (): void => {
@@ -155,17 +175,8 @@ function leased(table: LeaseTable, name: string, holder: string): Claim {
     lost,
     confirm,
     release() {
-      // A page that is being unloaded has no time to read the lease first. Only an expired lease
-      // can be another tab's by now, and that one needs no deletion.
-      const isOwn = isHeld && Date.now() < renewedAt + LEASE_MS;
+      if (isFresh()) table.exchange(name, null).catch(() => undefined);
       end();
-      const remove = async (db: IDBPDatabase<Leases>): Promise<unknown> => {
-        const step = db.transaction('leases', 'readwrite');
-        const deleted = step.store.delete(name);
-        step.commit();
-        return Promise.all([deleted, step.done]);
-      };
-      if (isOwn) table.use(remove).catch(() => undefined);
     },
   };
 }

@@ -9,7 +9,7 @@ const checks = (count: number) => vi.advanceTimersByTimeAsync(count * CHECK_MS);
 const SILENT = [{ name: 'A', observed: { isSilent: true } }] as Member[];
 
 /** Returns a tab that sees these members, while another tab holds A. */
-function watching(members: Member[]) {
+function watching(members: Member[], wanted: string[] = []) {
   const held = new Set(['A']);
   const names: string[] = [];
   const tabs = new OtherTabs({
@@ -26,7 +26,7 @@ function watching(members: Member[]) {
     changed: () => {},
     takenChanged: () => {},
   });
-  tabs.start(['A']);
+  tabs.start(wanted);
   return { tabs, held, names };
 }
 
@@ -49,4 +49,15 @@ test('the node of a tab that was simply closed stays down', async () => {
   held.clear();
   await checks(10);
   expect([names, tabs.caption]).toEqual([[], '']);
+});
+
+test('a node that was wanted from the start is taken over after the ring has appeared', async () => {
+  const members: Member[] = [];
+  const { held, names } = watching(members, ['A']);
+  await checks(1);
+  members.push({ name: 'A' } as Member);
+  await checks(1);
+  held.clear();
+  await checks(1);
+  expect(names).toEqual(['A']);
 });

@@ -23,6 +23,8 @@ export class OtherTabs {
   readonly #options: OtherTabsOptions;
   /** For each node that another tab holds and that does not report: for how many checks. */
   #held = new Map<string, number>();
+  /** The nodes that this tab found held while it had no ring, and that have not reported since. */
+  #wanted: readonly string[] = [];
   /** The lost nodes that another tab was seen to hold. */
   #taken: string[] = [];
   /** The silent members when the journals were last listed. */
@@ -61,6 +63,7 @@ export class OtherTabs {
 
   /** `wanted` are nodes that this tab has just failed to claim. */
   start(wanted: readonly string[]): void {
+    this.#wanted = wanted;
     this.#held = new Map(wanted.map((name) => [name, 1]));
     this.#schedule();
   }
@@ -103,15 +106,18 @@ export class OtherTabs {
     this.#listedFor = silent.join();
     if (mustList) await local.list();
     const hasRing = members.length > 0;
-    const missing = local.journals.filter(
-      (name) => !local.names.includes(name) && (!hasRing || silent.includes(name)),
-    );
+    const reporting = members.filter(({ observed }) => observed?.report).map(({ name }) => name);
+    const wanted = this.#wanted.filter((name) => !reporting.includes(name));
+    const isMissing = (name: string): boolean =>
+      !local.names.includes(name) && (!hasRing || silent.includes(name) || wanted.includes(name));
+    const missing = local.journals.filter(isMissing);
     const held = await this.#heldOf(missing);
     // The node of a tab that was simply closed stays down until somebody restarts it.
     const freed = missing.filter(
-      (name) => !held.includes(name) && (hasRing ? this.awaits(name) : this.#held.has(name)),
+      (name) => !held.includes(name) && (wanted.includes(name) || this.awaits(name)),
     );
     await this.#adopt(freed);
+    this.#wanted = held.filter((name) => !hasRing || wanted.includes(name));
     this.#held = new Map(held.map((name) => [name, (this.#held.get(name) ?? 0) + 1]));
   }
 
