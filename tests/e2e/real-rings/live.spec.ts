@@ -5,7 +5,6 @@ import { violations } from '../support/accessible';
 import { expectLegible } from '../support/drawing';
 import { keptIn, restoreJournals } from '../support/journals';
 import { Live, SLOW } from '../support/live';
-import { face } from '../support/page';
 import { Tab } from '../support/tab';
 
 const PROJECTOR = { width: 1280, height: 720 };
@@ -62,17 +61,16 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   const live = await Live.open(page);
   await live.partition(['A', 'B']);
   await live.press('Add milk');
-  await expect(live.main).toHaveText('Heal the network', SLOW);
   // C, D and E cannot reach A and B, so they accept a concurrent write with two hints.
-  await face(page, (it) => it.command({ put: { key: 'cart:ann', value: 'tea', via: 'C' } }));
+  await live.press('Bob adds eggs on the other side');
   await expect
     .poll(() => live.drawn(), SLOW)
-    .toMatchObject({ A: 'milk', B: 'milk', C: 'tea', D: expect.stringMatching(/^hint for/) });
+    .toMatchObject({ A: 'milk', B: 'milk', C: 'eggs', D: expect.stringMatching(/^hint for/) });
   await live.press('Heal the network');
-  await live.expectCopies({ A: 'milk | tea', B: 'milk | tea', C: 'milk | tea' });
+  await live.expectCopies({ A: 'eggs | milk', B: 'eggs | milk', C: 'eggs | milk' });
   await live.press('Read the cart');
-  await live.press('Add eggs');
-  const items = /(milk, tea|tea, milk), eggs/;
+  await live.press('Add jam');
+  const items = /(milk, eggs|eggs, milk), jam/;
   await expect(live.label('Ann')).toHaveAccessibleName(items, SLOW);
   const [merged = ''] =
     items.exec((await live.label('Ann').getAttribute('aria-label')) ?? '') ?? [];
@@ -82,6 +80,28 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await expect(live.label('B')).toHaveAccessibleName(/killed.*; empty$/);
   await live.node('B').press('k');
   await live.expectCopies({ A: merged, B: merged, C: merged });
+});
+
+test('the form’s two clients make siblings, whose dots tell them apart', async ({ page }) => {
+  const live = await Live.open(page);
+  const result = page.locator('p.result');
+  const put = async (client: string, value: string) => {
+    await page.getByLabel('Client').selectOption(client);
+    await page.getByLabel('Value', { exact: true }).fill(value);
+    await page.getByRole('button', { name: 'Put', exact: true }).click();
+  };
+  await page.getByText('Send a request…').click();
+  await put('Browser', 'tea');
+  await expect(result).toContainText('The put supersedes nothing', SLOW);
+  await put('Browser', 'left');
+  await expect(result).toContainText('supersedes “tea”, which this client has written', SLOW);
+  await put('Bob', 'right');
+  await expect(live.label('A')).toHaveAccessibleName(/concurrent.*left; dot A:2.*dot A:3/, SLOW);
+  await expect(page.getByRole('link', { name: /Lesson 13/ })).toBeVisible();
+
+  await page.getByLabel('Key', { exact: true }).fill('k'.repeat(1025));
+  await page.getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(page.getByRole('alert')).toContainText('found 1025 bytes, allowed 1 to 1024');
 });
 
 test('a second tab joins, its requests are drawn, and either tab kills', async ({ context }) => {

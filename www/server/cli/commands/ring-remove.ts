@@ -12,7 +12,7 @@ export const usage = (invocation: string): string => `Usage: ${invocation} NODE 
 
 Removes a running or dead node from the ring, and waits until its partitions have moved.
 
-  --force              remove it even if data is lost, or too few nodes remain for R and W
+  --force              remove it even if data is lost, or too few nodes remain or respond
   --no-wait            return as soon as the removal has begun
 ${CONNECTION_USAGE}`;
 
