@@ -118,6 +118,15 @@ test.each(HOSTS)('faults last while the teacher talks: %s', (hosts) => {
   });
 });
 
+test('a fault on a worker whose reports are lost has no time limit either', () => {
+  const lost = { type: 'drop', ms: 4_000, percent: 100, between: null };
+  const steps = [{ type: 'kill', node: 2 }, lost, wait(4_000), { type: 'loseDisk', node: 2 }];
+  return runCase(ring('worker', 4, steps), async ({ world }) => {
+    await world.scheduler.pass(130_000);
+    expect(world.machines[2].isRunning).toBe(false);
+  });
+});
+
 test('the page repeats a partition for nodes that have restarted without it', () => {
   const crashes = [0, 3].map((node) => ({ type: 'crash', node, ms: 50 }));
   const steps = [{ type: 'partition', node: 0, size: 2 }, ...crashes, wait(4_000), wait(12_000)];

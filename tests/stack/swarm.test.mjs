@@ -13,7 +13,7 @@ test(`seeds ${FROM} to ${TO - 1} violate nothing`, async () => {
   const failures = [];
   for (let seed = FROM; seed < TO; seed++) {
     // Shrinking takes hundreds of runs, so only the first failure is shrunk.
-    const shrinks = failures.length === 0 && !process.env.NOSHRINK;
+    const shrinks = failures.length === 0;
     const { counts = {}, smallest, error } = await runSeed(seed, shrinks);
     for (const [name, count] of Object.entries(counts)) totals[name] = (totals[name] ?? 0) + count;
     if (!error) continue;
