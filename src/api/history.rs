@@ -4,6 +4,7 @@ use super::Outcome;
 
 api! {
     pub struct History {
+        pub key: String,
         /// How many requests the key has had so far.
         pub total: usize,
         /// The index of the first of `requests` among those.
@@ -14,7 +15,12 @@ api! {
         /// The indices of the nearest violations before and after the request in focus.
         pub previous: Option<usize>,
         pub next: Option<usize>,
+        /// How many reads break each guarantee.
         pub broken: HistoryCounts,
+        /// How many reads could not be checked against each guarantee.
+        pub unchecked: HistoryCounts,
+        /// Whether any client has a name, which the session guarantees need.
+        pub has_sessions: bool,
         /// Why the check did not reach the end of the history.
         pub undecided: Option<String>,
     }
@@ -26,6 +32,8 @@ api! {
         pub outcome: Outcome,
         pub start: HistoryMoment,
         pub end: Option<HistoryMoment>,
+        /// When the client sent a write again.
+        pub resent: Option<HistoryMoment>,
         /// What a write carried, or a read returned. Null stands for no value.
         pub values: Vec<Option<String>>,
         /// The nodes whose responses formed a read's quorum.
@@ -49,11 +57,14 @@ api! {
         pub text: String,
         /// The index of a request that had written or read a newer value before this one started.
         pub newer: Option<usize>,
+        /// The guarantees that the read breaks.
+        pub linearizability: bool,
+        pub acknowledged_writes: bool,
         pub read_your_writes: bool,
         pub monotonic_reads: bool,
     }
 
-    /// How many reads break each guarantee.
+    /// A number of reads for each guarantee.
     pub struct HistoryCounts {
         pub linearizability: usize,
         pub acknowledged_writes: usize,
@@ -73,5 +84,17 @@ api! {
         pub values: Vec<Option<String>>,
         pub is_hint: bool,
         pub is_down: bool,
+        pub disk: HistoryDisk,
+    }
+
+    /// What has happened to the disk of a node since it went down.
+    #[derive(Copy, Default, PartialEq, Eq)]
+    #[serde(rename_all = "lowercase")]
+    pub enum HistoryDisk {
+        #[default]
+        Intact,
+        Lost,
+        /// It was replaced by its last backup.
+        Restored,
     }
 }

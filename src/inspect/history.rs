@@ -1,11 +1,14 @@
 //! Describes a window of one key's history, with the verdict on all of it.
 
+use std::cmp::Reverse;
 use std::ops::Range;
 
-use crate::api::history as api;
+use crate::api::{Outcome, history as api};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::sim::history::{self, Request, Stamp, Value, Violation};
+use crate::base::map::Map;
+use crate::sim::history::{self, Finding, REQUESTS_MAX, Request, Stamp, Status, Value};
+use crate::sim::op::OpKind;
 use crate::sim::world::World;
 use crate::sim::world::recording::Change;
 
@@ -13,36 +16,91 @@ use crate::sim::world::recording::Change;
 const SIZE_MAX: usize = 100;
 /// The most states of one node in a window.
 const STATES_MAX: usize = 200;
+/// The most keys that are offered.
+const KEYS_MAX: usize = 30;
 
-/// Returns `size` requests that end just after the one at `focus`, or else the newest.
-pub fn history(world: &World, name: &str, focus: Option<usize>, size: usize) -> api::History {
+/// Returns the busiest keys, beginning with those that are known to have a violation.
+///
+/// A workload's key is judged only by its recent reads, because its history takes a replay.
+pub fn keys(world: &World) -> Vec<String> {
+    let mut counts = Map::<Key, (bool, usize)>::default();
+    for op in world.ops().iter().chain(world.load().newest()) {
+        let (has_violation, requests) = counts.or_insert_with(op.key.clone(), Default::default);
+        *has_violation |= op.is_stale || op.versions.len() > 1;
+        *requests += 1;
+    }
+    let name = |key: &Key| std::str::from_utf8(key.bytes()).ok().map(str::to_owned);
+    let mut keys: Vec<_> = counts.iter().map(|(key, &rank)| (Reverse(rank), key)).collect();
+    keys.sort_unstable();
+    keys.truncate(KEYS_MAX);
+    for (Reverse((has_violation, _)), key) in &mut keys {
+        if !*has_violation && world.end_of_workloads(key).is_none() {
+            *has_violation = history::check(&world.history(key)).is_linearizable() == Some(false);
+        }
+    }
+    keys.sort_unstable();
+    keys.into_iter().filter_map(|(_, key)| name(key)).collect()
+}
+
+/// Returns `size` requests: those that end just after the one at `focus`, or else those from
+/// `first` on, or else the newest.
+pub fn history(
+    world: &World,
+    name: &str,
+    size: usize,
+    focus: Option<usize>,
+    first: Option<usize>,
+) -> api::History {
     let key = Key::new(name.as_bytes());
     let requests = world.history(&key);
     let verdict = history::check(&requests);
     let (total, size) = (requests.len(), size.clamp(1, SIZE_MAX));
-    let end = focus.map_or(total, |focus| focus.saturating_add(1 + size / 4).max(size).min(total));
-    let window = end.saturating_sub(size)..end;
-    let violations = &verdict.violations;
-    let reads = || violations.iter().map(|violation| violation.read);
-    let count = |is_broken: fn(&&Violation) -> bool| violations.iter().filter(is_broken).count();
-    let describe = |index: usize| {
-        let violation = violations.iter().find(|violation| violation.read == index);
-        request(world, &key, &requests, index, violation)
+    let end = match (focus, first) {
+        (Some(focus), _) => focus.saturating_add(1 + size / 4).max(size).min(total),
+        (None, Some(first)) => first.saturating_add(size).min(total),
+        (None, None) => total,
     };
+    let window = end.saturating_sub(size)..end;
+    let violations = || verdict.findings.iter().filter(|finding| finding.is_violation());
+    let reads = || violations().map(|violation| violation.read);
+    let describe = |index: usize| {
+        request(world, &key, &requests, index, violations().find(|it| it.read == index))
+    };
+    let mut unchecked = counts(&verdict.findings, Status::NotChecked);
+    let broken = counts(&verdict.findings, Status::Broken);
+    let is_read = |it: &&Request| it.kind == OpKind::Get && it.outcome == Outcome::Ok;
+    let all = requests.iter().filter(is_read).count();
+    if total > REQUESTS_MAX {
+        unchecked.acknowledged_writes = all;
+        (unchecked.read_your_writes, unchecked.monotonic_reads) = (all, all);
+    }
+    let linearizability = verdict.nonlinearizable().count();
+    if verdict.undecided.is_some() {
+        unchecked.linearizability = all - linearizability;
+    }
     api::History {
+        key: name.to_owned(),
         total,
         first: window.start,
         requests: window.clone().map(describe).collect(),
         nodes: nodes(world, &key, events(&requests, &window)),
-        previous: reads().filter(|&read| read < focus.unwrap_or(total)).max(),
-        next: reads().filter(|&read| focus.is_some_and(|focus| read > focus)).min(),
-        broken: api::HistoryCounts {
-            linearizability: violations.len(),
-            acknowledged_writes: count(|it| it.is_stale),
-            read_your_writes: count(|it| it.breaks_read_your_writes),
-            monotonic_reads: count(|it| it.breaks_monotonic_reads),
-        },
+        previous: reads().filter(|&read| read < focus.unwrap_or(end)).max(),
+        next: reads().filter(|&read| focus.map_or(read >= end, |focus| read > focus)).min(),
+        broken: api::HistoryCounts { linearizability, ..broken },
+        unchecked,
+        has_sessions: requests.iter().any(|request| request.client.is_some()),
         undecided: verdict.undecided.clone(),
+    }
+}
+
+/// Counts the reads that have this status, for all guarantees but linearizability.
+fn counts(findings: &[Finding], status: Status) -> api::HistoryCounts {
+    let count = |of: fn(&Finding) -> Status| findings.iter().filter(|it| of(it) == status).count();
+    api::HistoryCounts {
+        linearizability: 0,
+        acknowledged_writes: count(|it| it.no_stale_reads),
+        read_your_writes: count(|it| it.read_your_writes),
+        monotonic_reads: count(|it| it.monotonic_reads),
     }
 }
 
@@ -59,7 +117,7 @@ fn request(
     key: &Key,
     requests: &[Request],
     index: usize,
-    violation: Option<&Violation>,
+    violation: Option<&Finding>,
 ) -> api::HistoryRequest {
     let request = &requests[index];
     let response = |&node: &NodeId| api::HistoryResponse {
@@ -73,13 +131,16 @@ fn request(
         outcome: request.outcome,
         start: moment(request.start),
         end: request.end.map(moment),
+        resent: request.resent.map(moment),
         values: labels(&request.values),
         replicas: request.replicas.iter().map(response).collect(),
         violation: violation.map(|violation| api::HistoryViolation {
             text: violation.sentence(requests),
             newer: violation.newer,
-            read_your_writes: violation.breaks_read_your_writes,
-            monotonic_reads: violation.breaks_monotonic_reads,
+            linearizability: violation.breaks_linearizability,
+            acknowledged_writes: violation.no_stale_reads == Status::Broken,
+            read_your_writes: violation.read_your_writes == Status::Broken,
+            monotonic_reads: violation.monotonic_reads == Status::Broken,
         }),
     }
 }
@@ -107,6 +168,7 @@ fn nodes(world: &World, key: &Key, events: Range<u64>) -> Vec<api::HistoryNode> 
         values: labels(&stored.values),
         is_hint: stored.is_hint,
         is_down: stored.is_down,
+        disk: stored.disk,
     };
     let row = |(node, changes): (NodeId, Vec<Change>)| api::HistoryNode {
         node: node.0,
@@ -145,7 +207,7 @@ mod tests {
 
     fn at(timeline: &mut Timeline, ms: f64, focus: Option<usize>) -> Value {
         timeline.seek(Instant::from_ms_f64(ms));
-        json!(history(timeline.world(), "key-0", focus, 20))
+        json!(history(timeline.world(), "key-0", 20, focus, None))
     }
 
     #[test]
@@ -178,6 +240,6 @@ mod tests {
             assert_eq!(state.map_or(&json!([null]), |state| &state["values"]), &read["values"]);
             visited += 1;
         }
-        assert!(visited > 10 && shown["broken"]["linearizability"] == visited, "{visited}");
+        assert!(visited > 10 && shown["broken"]["linearizability"].as_u64() <= Some(visited));
     }
 }

@@ -194,16 +194,24 @@ impl Sim {
         to_js(&lineage::lineage(self.world(), key))
     }
 
-    /// Returns `size` of a key's requests, around the one at the index `focus` or else the newest,
-    /// with what its replicas stored meanwhile and the verdict on the whole history.
+    /// Returns `size` of a key's requests, with what its replicas stored meanwhile and the verdict
+    /// on the whole history. They are those around the index `focus`, or else those from the index
+    /// `first` on, or else the newest.
     #[wasm_bindgen(unchecked_return_type = "History")]
     pub fn history(
         &self,
         key: &str,
         size: usize,
         focus: Option<usize>,
+        first: Option<usize>,
     ) -> Result<JsValue, JsError> {
-        to_js(&history::history(self.world(), key, focus, size))
+        to_js(&history::history(self.world(), key, size, focus, first))
+    }
+
+    /// Returns the busiest keys, beginning with those that are known to have a violation.
+    #[wasm_bindgen(js_name = historyKeys, unchecked_return_type = "string[]")]
+    pub fn history_keys(&self) -> Result<JsValue, JsError> {
+        to_js(&history::keys(self.world()))
     }
 
     /// The Merkle trees of two homes of a key, this node among them if it is one; see the module

@@ -2,8 +2,10 @@
 //!
 //! A key is one register that starts empty, and a delete writes "empty". A write that has timed out
 //! or is still pending may take effect at any later time, or never. A refused one never does.
+//! A write that is sent again may take effect once more, whatever its outcome.
 
 mod explain;
+mod guarantees;
 mod register;
 #[cfg(test)]
 mod tests;
@@ -20,7 +22,7 @@ use crate::base::time::Instant;
 use crate::data::version::Content;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::op::{OpKind, OpRecord};
-pub(crate) use explain::Violation;
+pub(crate) use guarantees::{Finding, Status};
 use register::{Bound, EMPTY, OVERLAP_MAX, Operation};
 
 /// The most requests for one key that are checked.
@@ -55,6 +57,10 @@ pub(crate) struct Request {
     pub outcome: Outcome,
     pub start: Stamp,
     pub end: Option<Stamp>,
+    /// When the client sent a write again.
+    pub resent: Option<Stamp>,
+    /// The versions that a read returned do not supersede every write acknowledged before it.
+    pub is_stale: bool,
     /// What a write carried, or what a read returned.
     pub values: SmallVec<[Value; 1]>,
     /// The replicas whose responses formed the quorum of a read.
@@ -64,8 +70,8 @@ pub(crate) struct Request {
 /// What a check has found.
 #[derive(Clone, Debug)]
 pub(crate) struct Verdict {
-    /// In the order in which the reads ended.
-    pub violations: Vec<Violation>,
+    /// The reads that do not meet every guarantee, in the order in which they ended.
+    pub findings: Vec<Finding>,
     /// Why the check did not reach the end of the history.
     pub undecided: Option<String>,
 }
@@ -125,9 +131,16 @@ impl Request {
             outcome,
             start: Stamp { at: op.started, event: op.asked },
             end: op.finished.zip(answered).map(|(at, event)| Stamp { at, event }),
+            resent: None,
+            is_stale: op.is_stale,
             values,
             replicas: responses.take(quorum as usize).collect(),
         }
+    }
+
+    /// Returns the log event with which the request succeeded, if it has.
+    fn succeeded(&self) -> Option<u64> {
+        self.end.filter(|_| self.outcome == Outcome::Ok).map(|end| end.event)
     }
 
     /// Returns the request as it was before the log event `next`.
@@ -137,14 +150,19 @@ impl Request {
         }
         let values = if self.kind == OpKind::Get { SmallVec::new() } else { self.values.clone() };
         let (outcome, replicas) = (Outcome::Pending, SmallVec::new());
-        Request { outcome, end: None, values, replicas, ..self.clone() }
+        Request { outcome, end: None, is_stale: false, values, replicas, ..self.clone() }
     }
 }
 
 impl Verdict {
+    /// Returns the reads that are not linearizable.
+    pub fn nonlinearizable(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| finding.breaks_linearizability)
+    }
+
     /// Returns whether the history is linearizable, or `None` if that is undecided.
     pub fn is_linearizable(&self) -> Option<bool> {
-        match (self.violations.is_empty(), &self.undecided) {
+        match (self.nonlinearizable().next().is_none(), &self.undecided) {
             (true, Some(_)) => None,
             (is_free_of_violations, _) => Some(is_free_of_violations),
         }
@@ -152,58 +170,95 @@ impl Verdict {
 }
 
 /// The requests that take part in the check, as operations on a register.
+#[derive(Default)]
 struct Register {
     operations: Vec<Operation>,
     /// The index of each operation's request.
     requests: Vec<usize>,
-    /// For each value, the indices of the operations that write it.
-    writers: Vec<Vec<usize>>,
-    /// The indices of the requests that returned siblings.
-    divided: Vec<usize>,
+    /// For each request, the numbers of its values.
+    numbers: Vec<SmallVec<[u32; 2]>>,
+    /// Indexed by those numbers.
+    values: Vec<Uses>,
+}
+
+/// When a value was written and read. Moments are numbers of log events, or `u64::MAX` for never.
+#[derive(Clone)]
+struct Uses {
+    /// The writes that may have taken effect, in the order in which they started.
+    writes: Vec<Write>,
+    first_resent: u64,
+    /// The end of the first read that returned the value.
+    first_read: u64,
+}
+
+#[derive(Clone, Copy)]
+struct Write {
+    start: u64,
+    /// When this write and all earlier ones of its value had been acknowledged.
+    all_ended: u64,
+}
+
+impl Uses {
+    const NONE: Uses = Uses { writes: Vec::new(), first_resent: u64::MAX, first_read: u64::MAX };
+
+    fn writes_before(&self, moment: u64) -> &[Write] {
+        &self.writes[..self.writes.partition_point(|write| write.start < moment)]
+    }
+
+    fn add(&mut self, request: &Request) {
+        let end = request.succeeded().unwrap_or(u64::MAX);
+        if request.kind == OpKind::Get {
+            self.first_read = self.first_read.min(end);
+        } else if request.outcome != Outcome::Refused || request.resent.is_some() {
+            let all_ended = self.writes.last().map_or(0, |last| last.all_ended).max(end);
+            self.writes.push(Write { start: request.start.event, all_ended });
+            self.first_resent =
+                self.first_resent.min(request.resent.map_or(u64::MAX, |it| it.event));
+        }
+    }
 }
 
 impl Register {
     fn of(requests: &[Request]) -> Register {
-        let mut numbers = Map::<[u8; 16], u32>::default();
-        let mut register = Register {
-            operations: Vec::new(),
-            requests: Vec::new(),
-            writers: vec![Vec::new()],
-            divided: Vec::new(),
-        };
+        let mut known = Map::<[u8; 16], u32>::default();
+        let mut register = Register::default();
+        for request in requests {
+            let mut numbers = SmallVec::new();
+            for value in &request.values {
+                let next = known.len() as u32 + 1;
+                let number = match value {
+                    Value::Empty => EMPTY,
+                    Value::Bytes { md5, .. } => *known.or_insert_with(*md5, || next),
+                };
+                register.values.resize(known.len() + 1, Uses::NONE);
+                register.values[number as usize].add(request);
+                numbers.push(number);
+            }
+            register.numbers.push(numbers);
+        }
         for (index, request) in requests.iter().enumerate() {
-            let Some(first) = request.values.first() else { continue };
-            if request.outcome == Outcome::Refused {
+            let Some(&value) = register.numbers[index].first() else { continue };
+            if register.has_siblings(index, request) {
                 continue;
             }
-            let next = numbers.len() as u32 + 1;
-            let value = match first {
-                Value::Empty => EMPTY,
-                Value::Bytes { md5, .. } => *numbers.or_insert_with(*md5, || next),
-            };
-            register.writers.resize(numbers.len() + 1, Vec::new());
-            let (is_write, writers) = (request.kind != OpKind::Get, &mut register.writers);
-            // One write that two coordinators have executed is still one value.
-            let is_one_write = || {
-                writers[value as usize].len() <= 1 && request.values.iter().all(|it| it == first)
-            };
-            if request.values.len() > 1 && !is_one_write() {
-                register.divided.push(index);
-                continue;
+            let is_write = request.kind != OpKind::Get;
+            let first = (request.start.event, request.succeeded());
+            let first = (request.outcome != Outcome::Refused).then_some(first);
+            let again = request.resent.map(|resent| (resent.event, None));
+            for (start, end) in [first, again].into_iter().flatten() {
+                register.operations.push(Operation { is_write, value, start, end });
+                register.requests.push(index);
             }
-            if is_write {
-                writers[value as usize].push(register.operations.len());
-            }
-            let end = request.end.filter(|_| request.outcome == Outcome::Ok).map(|end| end.event);
-            register.operations.push(Operation {
-                is_write,
-                value,
-                start: request.start.event,
-                end,
-            });
-            register.requests.push(index);
         }
         register
+    }
+
+    /// Returns whether a request returned several values. One write that has been executed twice
+    /// is still one value.
+    fn has_siblings(&self, index: usize, request: &Request) -> bool {
+        let [first, others @ ..] = &self.numbers[index][..] else { return false };
+        let writes = self.values[*first as usize].writes_before(request.succeeded().unwrap_or(0));
+        others.iter().any(|other| other != first || writes.len() > 1)
     }
 }
 
@@ -211,23 +266,27 @@ impl Register {
 pub(crate) fn check(requests: &[Request]) -> Verdict {
     if requests.len() > REQUESTS_MAX {
         let undecided = Some(format!("it has more than {REQUESTS_MAX} requests"));
-        return Verdict { violations: Vec::new(), undecided };
+        return Verdict { findings: Vec::new(), undecided };
     }
     let register = Register::of(requests);
     let outcome = register::check(&register.operations);
-    let mut violations = explain::violations(&register, requests, &outcome.violations);
-    violations.sort_by_key(|violation| requests[violation.read].end.map(|end| end.event));
+    let has_siblings = |(index, request)| register.has_siblings(index, request);
+    let mut is_unplaced: Vec<bool> = requests.iter().enumerate().map(has_siblings).collect();
+    for &operation in &outcome.violations {
+        is_unplaced[register.requests[operation]] = true;
+    }
+    let findings = guarantees::check(&register, requests, &is_unplaced, outcome.exceeded.is_none());
     let undecided = outcome.exceeded.map(|bound| match bound {
         Bound::Overlap => format!("more than {OVERLAP_MAX} of its requests overlap"),
         Bound::Steps => "its overlapping requests have too many possible orders".into(),
     });
-    Verdict { violations, undecided }
+    Verdict { findings, undecided }
 }
 
 /// Returns whether the requests are linearizable, or `None` if that is undecided, and why.
 pub(crate) fn describe(key: &str, requests: &[Request]) -> (Option<bool>, String) {
     let verdict = check(requests);
-    let text = match (verdict.violations.first(), &verdict.undecided) {
+    let text = match (verdict.nonlinearizable().next(), &verdict.undecided) {
         (Some(first), _) => format!("{key} is not linearizable: {}", first.clause(requests)),
         (None, Some(why)) => format!("the linearizability of {key} is undecided: {why}"),
         (None, None) => format!("{key} is linearizable ({})", count(requests.len(), "request")),

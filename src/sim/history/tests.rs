@@ -1,13 +1,15 @@
+use super::guarantees::LOOK_BACK_MAX;
 use super::*;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Parses requests such as `Ann put a 1 4`: client, verb, values, start and end. `-` is no value.
-/// In place of the end, `?` is a timeout and `!` a refusal.
+/// In place of the end, `?` is a timeout and `!` a refusal. A sixth word is when a write is
+/// sent again, or `stale` for a read whose versions do not supersede an acknowledged write.
 fn history(text: &str) -> Vec<Request> {
     let request = |(number, line): (usize, &str)| {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let [client, verb, values, start, end] = words[..] else { panic!("{line}") };
+        let [client, verb, values, start, end, ref more @ ..] = words[..] else { panic!("{line}") };
         let stamp = |text: &str| text.parse().ok().map(|event| Stamp { at: Instant(event), event });
         let value = |text: &str| match text {
             "-" => Value::Empty,
@@ -28,6 +30,8 @@ fn history(text: &str) -> Vec<Request> {
             },
             start: stamp(start).unwrap(),
             end: stamp(end).or(stamp(start)),
+            resent: more.first().and_then(|word| stamp(word)),
+            is_stale: more == ["stale"],
             values: values.split('+').map(value).collect(),
             replicas: SmallVec::new(),
         }
@@ -39,7 +43,8 @@ fn sentences(text: &str) -> Vec<String> {
     let requests = history(text);
     let verdict = check(&requests);
     assert_eq!(verdict.undecided, None);
-    verdict.violations.iter().map(|violation| violation.sentence(&requests)).collect()
+    let violations = verdict.findings.iter().filter(|finding| finding.is_violation());
+    violations.map(|violation| violation.sentence(&requests)).collect()
 }
 
 #[test]
@@ -53,6 +58,9 @@ fn these_histories_are_linearizable() {
         "Ann put a 1 2; Ann put - 3 4; Bob get - 5 6",
         "Ann put a 1 2; Ann put b 3 4; Ann put a 5 6; Bob get a 7 8",
         "Ann put a 1 2; Bob get a+a 3 4",
+        "Ann put a 1 2; Bob get a+a 3 4; Cy put a 5 6",
+        "Ann put a 1 ! 3; Bob get - 4 5; Bob get a 6 7",
+        "Ann put a 1 2 5; Bob put b 3 4; Cy get a 6 7",
     ] {
         assert_eq!(sentences(text), [""; 0], "{text}");
     }
@@ -83,33 +91,82 @@ fn each_violation_is_explained() {
             "Ann put a 1 3; Bob put a 2 4; Cy get a+a 5 6",
             r#"Cy's read returned "a" and "a" as siblings, but one copy has one value."#,
         ),
+        (
+            "Bob get a+a 1 9; Ann put a 2 3; Cy put a 4 5",
+            r#"Bob's read returned "a" and "a" as siblings, but one copy has one value."#,
+        ),
+        (
+            "Ann put a 1 3; Bob put b 2 4; Ann put c 5 6; Ann get a+b 7 8",
+            r#"Ann's read returned "a" and "b" as siblings, but one copy has one value. It also missed Ann's write of "c"."#,
+        ),
+        (
+            "Ann put a 1 3; Bob put b 2 4; Cy get a 5 6 stale",
+            r#"Cy's read returned "a", and missed an acknowledged write."#,
+        ),
+        (
+            "Ann put a 1 ! 5; Bob get a 3 4",
+            r#"No order of the requests lets Bob's read return "a"."#,
+        ),
         ("Ann put a 1 !; Bob get a 3 4", r#"No order of the requests lets Bob's read return "a"."#),
     ] {
         assert_eq!(sentences(text), [sentence], "{text}");
     }
 }
 
+/// Returns the status of the last read for stale reads, read-your-writes and monotonic reads.
+fn statuses(text: &str) -> [Status; 3] {
+    let requests = history(text);
+    let last = check(&requests).findings.into_iter().find(|it| it.read == requests.len() - 1);
+    let it = last.unwrap_or_default();
+    [it.no_stale_reads, it.read_your_writes, it.monotonic_reads]
+}
+
 #[test]
-fn a_violation_names_only_the_guarantees_that_it_breaks() {
+fn each_guarantee_is_met_broken_or_not_checked() {
+    use Status::{Broken, Met, NotChecked};
     for (text, expected) in [
-        ("Ann put a 1 2; Ann get - 3 4", [true, true, false]),
-        ("Bob put a 1 2; Ann get - 3 4", [true, false, false]),
-        ("Bob put a 1 9; Ann get a 2 3; Ann get - 4 5", [false, false, true]),
-        ("Bob put a 1 9; Cy get a 2 3; Ann get - 4 5", [false, false, false]),
-        ("Ann put a 1 2; Bob put b 3 4; Ann get a 5 6", [true, false, false]),
-        ("Ann put a 1 2; Ann get a 3 4; Ann get - 5 6", [true, true, true]),
+        ("Ann put a 1 2; Ann get - 3 4", [Broken, Broken, Met]),
+        ("Bob put a 1 2; Ann get - 3 4", [Broken, Met, Met]),
+        ("Bob put a 1 9; Ann get a 2 3; Ann get - 4 5", [Met, Met, Broken]),
+        ("Bob put a 1 9; Cy get a 2 3; Ann get - 4 5", [Met, Met, Met]),
+        ("Ann put a 1 2; Bob put b 3 4; Ann get a 5 6", [Broken, Met, Met]),
+        ("Ann put a 1 2; Ann get a 3 4; Ann get - 5 6", [Broken, Broken, Broken]),
+        ("Ann put a 1 2 9; Ann put b 3 4; Ann get a 5 6", [Broken, Broken, Met]),
+        ("Ann put a 1 3; Bob put b 2 4; Ann get a+b 7 8", [Met, Met, Met]),
+        ("Ann put a 1 3; Bob put b 2 4; Ann put c 5 6; Ann get a+b 7 8", [Broken, Broken, Met]),
+        ("Ann put a 1 2; Bob put b 3 ?; Cy get a+b 4 5; Cy get a 6 7", [Met, Met, Broken]),
+        ("Ann put a 1 ?; Bob put b 2 ?; Cy get a+b 4 5; Cy get a 6 7", [Met, Met, NotChecked]),
+        ("Ann put a 1 2; Bob put b 3 4; Ann get b 5 6 stale", [Broken, NotChecked, Met]),
+        // The first read is the wrong one, so the second does not go back.
+        (
+            "Cy put a 1 2; Cy put b 3 4; Ann get a 5 6; Cy put c 7 8; Ann get b 9 10",
+            [Broken, Met, Met],
+        ),
     ] {
-        let verdict = check(&history(text));
-        let [it] = &verdict.violations[..] else { panic!("{text}: {verdict:?}") };
-        let found = [it.is_stale, it.breaks_read_your_writes, it.breaks_monotonic_reads];
-        assert_eq!(found, expected, "{text}");
+        assert_eq!(statuses(text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_missed_write_is_found_however_many_requests_ago_it_was() {
+    let reads = (0..2 * LOOK_BACK_MAX).map(|n| format!("Bob get a {} {};", 2 * n + 3, 2 * n + 4));
+    let text = format!("Ann put a 1 2; {} Ann get - 9000 9001", reads.collect::<String>());
+    assert_eq!(statuses(&text), [Status::Broken, Status::Broken, Status::Met]);
+}
+
+#[test]
+fn a_read_is_not_checked_against_more_concurrent_writes_than_the_limit() {
+    for (count, status) in [(LOOK_BACK_MAX, Status::Met), (LOOK_BACK_MAX + 1, Status::NotChecked)] {
+        let writes = (1..=count).map(|n| format!("Ann put v{n} {n} {};", n + 2_000));
+        let text = format!("{} Ann get v1+v2 9000 9001", writes.collect::<String>());
+        assert_eq!(statuses(&text), [status, status, Status::Met]);
     }
 }
 
 #[test]
 fn every_bad_read_is_marked_and_no_good_one() {
     let text = "Ann put a 1 2; Ann put b 3 4; Bob get a 5 6; Bob get b 7 8; Cy get - 9 10";
-    let reads: Vec<_> = check(&history(text)).violations.iter().map(|it| it.read).collect();
+    let reads: Vec<_> = check(&history(text)).nonlinearizable().map(|it| it.read).collect();
     assert_eq!(reads, [2, 4]);
 }
 

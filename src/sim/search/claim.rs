@@ -6,7 +6,7 @@ use super::question::{Question, request_of};
 use crate::base::time::Instant;
 use crate::sim::command::Action;
 use crate::sim::grammar::search::ClaimWord;
-use crate::sim::history::{self, Violation};
+use crate::sim::history::{self, Finding};
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::verbs::Command;
 use crate::sim::world::World;
@@ -75,8 +75,8 @@ pub fn nonlinearizable<'w>(
 ) -> Option<(&'w OpRecord, String)> {
     question.searched(world).filter(|op| op.kind == OpKind::Get).find_map(|op| {
         let requests = world.history(&op.key);
-        let is_own = |it: &Violation| requests[it.read].start.event == op.asked;
-        let violation = history::check(&requests).violations.into_iter().find(is_own)?;
+        let is_own = |it: &&Finding| requests[it.read].start.event == op.asked;
+        let violation = *history::check(&requests).nonlinearizable().find(is_own)?;
         Some((op, violation.sentence(&requests)))
     })
 }

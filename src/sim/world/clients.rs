@@ -9,6 +9,7 @@ use crate::base::time::{Instant, Span};
 use crate::data::version::{Clock, Context, Record, Version};
 use crate::protocol::client::Wish;
 use crate::protocol::message::{ClientReply, FailureReason, Input, Op, Put, Reply};
+use crate::sim::history::Stamp;
 use crate::sim::log::What;
 use crate::sim::op::{OpKind, OpRecord, Outcome, of_failure};
 use crate::sim::oracle::Read;
@@ -108,6 +109,7 @@ impl World {
     /// crashed hears nothing.
     pub(super) fn ask_again(&mut self, op: usize, put: Rc<Put>) {
         let Some(via) = self.seen.ops[op].via else { return };
+        self.seen.resent.push((op, Stamp { at: self.now, event: self.log().next_id() }));
         let asked = self.seen.ops[op].asked;
         let input = Input::Request { client: CROWD, request: op as u64, op: Op::Put(put) };
         self.input(via, input, asked);

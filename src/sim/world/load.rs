@@ -331,6 +331,9 @@ impl World {
                 }
                 let (r, siblings) = (self.setup.config.r, siblings.as_ref());
                 let is_stale = self.see_got(&key, flight.started, r, siblings, context);
+                if is_stale && let Some(record) = self.seen.load.record_mut(number as usize) {
+                    record.is_stale = true;
+                }
                 if is_cart { self.see_cart(flight, versions, is_stale) } else { Vec::new() }
             }
             Reply::Failed(_) | Reply::View(_) => Vec::new(),

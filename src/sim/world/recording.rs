@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use smallvec::SmallVec;
 
+use crate::api::history::HistoryDisk;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
@@ -19,10 +20,13 @@ use crate::sim::kind::MessageKind;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, What};
 use crate::sim::setup::Setup;
+use crate::sim::verbs::Command;
 use crate::sim::world::World;
 
 /// The most changes of stored values, and the most visits, that are recorded.
 const CHANGES_MAX: usize = 4 * REQUESTS_MAX;
+/// The most keys whose recordings are kept. Each holds a world of its own.
+const RECORDINGS_MAX: usize = 4;
 
 /// What a node stores of the key, from a moment on.
 #[derive(Clone, Debug)]
@@ -38,6 +42,8 @@ pub(crate) struct Stored {
     pub values: SmallVec<[Value; 1]>,
     pub is_hint: bool,
     pub is_down: bool,
+    /// What has happened to the disk of a node that is down.
+    pub disk: HistoryDisk,
 }
 
 /// A read request has reached a node.
@@ -53,7 +59,7 @@ pub(crate) struct Visit {
 struct Holder {
     node: NodeId,
     record: Option<Record>,
-    is_down: bool,
+    stored: Stored,
 }
 
 #[derive(Debug)]
@@ -77,6 +83,11 @@ impl World {
             .filter(|(_, (op, _))| op.key == *key)
             .map(|(number, (op, &answered))| Request::of(number, op, answered))
             .collect();
+        for &(number, at) in &self.seen.resent {
+            if let Ok(index) = requests.binary_search_by_key(&number, |request| request.number) {
+                requests[index].resent = Some(at);
+            }
+        }
         if let Some(end) = self.end_of_workloads(key) {
             let (recording, next) = (self.recording(key, end.min(self.now)), self.log().next_id());
             let started = recording.requests.iter().take_while(|it| it.start.event < next);
@@ -111,14 +122,19 @@ impl World {
         Some((0..TIMEOUTS).fold(end, |end, _| end + self.setup.config.request_timeout))
     }
 
-    /// Returns a recording that reaches `to`. Clones of this world share and extend one.
+    /// Returns a recording that reaches `to`. Clones of this world share and extend it.
     fn recording(&self, key: &Key, to: Instant) -> Ref<'_, Recording> {
-        let mut shared = self.seen.recording.borrow_mut();
-        shared.take_if(|it| it.key != *key || !it.follow(&self.setup));
-        let recording = shared.get_or_insert_with(|| Box::new(Recording::new(self, key)));
+        let mut shared = self.seen.recordings.borrow_mut();
+        let mut kept = shared.iter().position(|it| it.key == *key).map(|at| shared.remove(at));
+        kept.take_if(|it| !it.follow(&self.setup));
+        if shared.len() == RECORDINGS_MAX {
+            shared.remove(0);
+        }
+        let mut recording = kept.unwrap_or_else(|| Recording::new(self, key));
         while recording.replay.log().next_id() < self.log().next_id() && recording.step(to) {}
+        shared.push(recording);
         drop(shared);
-        Ref::map(self.seen.recording.borrow(), |it| it.as_deref().expect("it was just stored"))
+        Ref::map(self.seen.recordings.borrow(), |all| all.last().expect("it was just stored"))
     }
 }
 
@@ -156,16 +172,25 @@ impl Recording {
     /// Records the next event, if there is one by `to`.
     fn step(&mut self, to: Instant) -> bool {
         let first = self.replay.log().next_id();
+        let disks =
+            |world: &World| (world.counters().disks_lost, world.counters().disks_rolled_back);
+        let (lost, restored) = disks(&self.replay);
         if !self.replay.do_next(to) {
             return false;
         }
         let events = self.replay.log().newest().take_while(|event| event.id >= first);
         let mut requests = SmallVec::<[(usize, Option<u64>); 4]>::new();
         let mut nodes = SmallVec::<[NodeId; 4]>::new();
+        let mut crashed = None;
         for event in events {
             match &event.what {
                 &What::Asked { op } => requests.push((op, None)),
                 &What::Answered { op } => requests.push((op, Some(event.id))),
+                What::Did(command) => {
+                    if let Command::Crash(crash) = &**command {
+                        crashed = Some(crash.node);
+                    }
+                }
                 What::Sent(hop) if hop.key.as_ref() == Some(&self.key) => {
                     nodes.extend([hop.from, hop.to]);
                 }
@@ -184,7 +209,12 @@ impl Recording {
         let flights = &self.replay.loads.flights;
         let oldest = flights.next_number() as usize - flights.span();
         self.replay.seen.load.forget_before(oldest);
-        self.record_changes(&nodes);
+        let disk = match disks(&self.replay) {
+            (now, _) if now > lost => Some(HistoryDisk::Lost),
+            (_, now) if now > restored => Some(HistoryDisk::Restored),
+            _ => None,
+        };
+        self.record_changes(&nodes, crashed.zip(disk));
         true
     }
 
@@ -199,12 +229,13 @@ impl Recording {
     }
 
     /// Follows the key's replicas and `others` from now on, and records what has changed on any.
-    fn record_changes(&mut self, others: &[NodeId]) {
+    /// `damaged` is the node whose disk has just been lost or restored.
+    fn record_changes(&mut self, others: &[NodeId], damaged: Option<(NodeId, HistoryDisk)>) {
         let (world, key) = (&self.replay, &self.key);
         let replicas = world.ring().homes(world.ring().partition_of(key.position()));
         for &node in replicas.iter().chain(others) {
             if self.holders.iter().all(|holder| holder.node != node) {
-                self.holders.push(Holder { node, record: None, is_down: false });
+                self.holders.push(Holder { node, record: None, stored: Stored::default() });
             }
         }
         for holder in &mut self.holders {
@@ -217,19 +248,23 @@ impl Recording {
                 None => (disk.records.get(key), &disk.hints),
             };
             let record = own.or_else(|| hints.of_key(key).next());
+            let (is_hint, is_down) = (own.is_none() && record.is_some(), view.is_none());
+            let disk = match damaged {
+                Some((node, disk)) if node == holder.node => disk,
+                _ if is_down => holder.stored.disk,
+                _ => HistoryDisk::Intact,
+            };
+            let before = &holder.stored;
             let is_same = record.map(|it| it.versions())
                 == holder.record.as_ref().map(|it| it.versions())
-                && holder.is_down == view.is_none();
+                && (is_hint, is_down, disk) == (before.is_hint, before.is_down, before.disk);
             if is_same || self.changes.len() >= CHANGES_MAX {
                 continue;
             }
-            (holder.record, holder.is_down) = (record.cloned(), view.is_none());
             let versions = record.into_iter().flat_map(|record| record.versions());
-            let stored = Stored {
-                values: versions.map(|version| Value::of(&version.content)).collect(),
-                is_hint: own.is_none() && record.is_some(),
-                is_down: holder.is_down,
-            };
+            let values = versions.map(|version| Value::of(&version.content)).collect();
+            let stored = Stored { values, is_hint, is_down, disk };
+            (holder.record, holder.stored) = (record.cloned(), stored.clone());
             let from = Stamp { at: world.now, event: world.log().next_id() };
             self.changes.push(Change { node: holder.node, from, stored });
         }

@@ -100,6 +100,19 @@ fn blocking_does_not_order_concurrent_writers() {
 }
 
 #[test]
+fn a_refused_write_that_is_sent_again_may_take_effect() {
+    let script = json!([
+        { "at_ms": 50, "crash": { "node": "A" } },
+        { "at_ms": 100, "put": { "key": "k", "value": "v", "via": "A", "again_ms": 300 } },
+        { "at_ms": 200, "restart": { "node": "A" } },
+        { "at_ms": 1_000, "get": { "as": "read", "key": "k" } },
+        { "at_ms": 1_500, "expect": { "value": { "op": "read", "equals": "v" } } },
+        expect(1_500, "k", true),
+    ]);
+    assert_kept(&run(json!({}), script), "a resent write");
+}
+
+#[test]
 fn all_requests_of_a_workload_are_checked_not_only_the_newest() {
     let load = |at_ms, clients, for_ms, reads| {
         json!({ "at_ms": at_ms, "workload": { "clients": clients, "keys": 1, "for_ms": for_ms,

@@ -244,6 +244,7 @@ export interface HashSpace {
 }
 
 export interface History {
+    key: string;
     /**
      * How many requests the key has had so far.
      */
@@ -262,7 +263,18 @@ export interface History {
      */
     previous: number | null;
     next: number | null;
+    /**
+     * How many reads break each guarantee.
+     */
     broken: HistoryCounts;
+    /**
+     * How many reads could not be checked against each guarantee.
+     */
+    unchecked: HistoryCounts;
+    /**
+     * Whether any client has a name, which the session guarantees need.
+     */
+    has_sessions: boolean;
     /**
      * Why the check did not reach the end of the history.
      */
@@ -270,7 +282,7 @@ export interface History {
 }
 
 /**
- * How many reads break each guarantee.
+ * A number of reads for each guarantee.
  */
 export interface HistoryCounts {
     linearizability: number;
@@ -278,6 +290,11 @@ export interface HistoryCounts {
     read_your_writes: number;
     monotonic_reads: number;
 }
+
+/**
+ * What has happened to the disk of a node since it went down.
+ */
+export type HistoryDisk = "intact" | "lost" | "restored";
 
 export interface HistoryMoment {
     ms: number;
@@ -302,6 +319,10 @@ export interface HistoryRequest {
     outcome: Outcome;
     start: HistoryMoment;
     end: HistoryMoment | null;
+    /**
+     * When the client sent a write again.
+     */
+    resent: HistoryMoment | null;
     /**
      * What a write carried, or a read returned. Null stands for no value.
      */
@@ -329,6 +350,7 @@ export interface HistoryState {
     values: (string | null)[];
     is_hint: boolean;
     is_down: boolean;
+    disk: HistoryDisk;
 }
 
 export interface HistoryViolation {
@@ -337,6 +359,11 @@ export interface HistoryViolation {
      * The index of a request that had written or read a newer value before this one started.
      */
     newer: number | null;
+    /**
+     * The guarantees that the read breaks.
+     */
+    linearizability: boolean;
+    acknowledged_writes: boolean;
     read_your_writes: boolean;
     monotonic_reads: boolean;
 }
