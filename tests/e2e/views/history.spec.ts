@@ -53,9 +53,62 @@ for (const width of [1366, 390]) {
       await expect(selected).toContainText('✕');
       await expect(selected.locator('b')).toBeInViewport({ ratio: 0.9 });
     }
-    const range = history.getByText(/ to .* requests/);
-    const before = await range.innerText();
-    await history.getByRole('button', { name: '‹ Earlier' }).click();
-    await expect(range).not.toHaveText(before);
+    await expect(history.getByRole('status')).toBeInViewport({ ratio: 1 });
+  });
+
+  test(`under load the verdict stays in view, ${width} px wide`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 768 });
+    const workload = { clients: 10, keys: 2, ops_per_second: 200, for_ms: 2000 };
+    const history = await open(page, { ...LOAD, script: [{ at_ms: 10, workload }] }, 1000);
+    await expect(history.getByRole('status')).toBeInViewport({ ratio: 1 });
+    await expect(history.getByText('Monotonic reads')).toBeInViewport({ ratio: 1 });
+    for (const [key, other] of [
+      ['key-0', 'key-1'],
+      ['key-1', 'key-0'],
+    ] as const) {
+      await history.getByRole('combobox', { name: 'Key' }).selectOption(key);
+      await expect(history).toHaveAccessibleName(`History of ${key}`);
+      await expect(page.getByTestId('sentence')).not.toContainText(other);
+    }
+    expect(await violations(page)).toEqual([]);
   });
 }
+
+test('Earlier and Later move by exactly one window', async ({ page }) => {
+  const script = Array.from({ length: 100 }, (_, i) => ({ at_ms: 20 * i, get: { key: 'k' } }));
+  const history = await open(page, { ...LOAD, script }, 3000);
+  for (const [name, range] of [
+    ['‹ Earlier', '53 to 76'],
+    ['‹ Earlier', '29 to 52'],
+    ['Later ›', '53 to 76'],
+    ['Later ›', '77 to 100'],
+  ]) {
+    await history.getByRole('button', { name }).click();
+    await expect(history).toContainText(`${range} of 100 requests`);
+  }
+});
+
+test('the view starts with a key that has a violation', async ({ page }) => {
+  const script = [
+    ...[10, 20, 30, 40].map((at_ms) => ({ at_ms, get: { key: 'busy' } })),
+    { at_ms: 100, put: { key: 'split', value: 'a', via: 'A' } },
+    { at_ms: 100, put: { key: 'split', value: 'b', via: 'B' } },
+    { at_ms: 900, get: { key: 'split' } },
+  ];
+  const history = await open(page, { ...LOAD, config: { nodes: 3 }, script }, 2000);
+  await expect(history).toHaveAccessibleName('History of split');
+  await expect(history.getByRole('option')).toHaveText(['busy', 'split']);
+});
+
+test('a write that timed out is explained, and a lost disk is named', async ({ page }) => {
+  const script = [
+    { at_ms: 10, cut: { from: ['A'], to: ['B', 'C'] } },
+    { at_ms: 20, put: { key: 'k', value: 'jam', via: 'A', client: 'Ann' } },
+    { at_ms: 2000, crash: { node: 'B', disk: 'lose' } },
+  ];
+  const history = await open(page, { ...LOAD, config: { nodes: 3 }, script }, 3000);
+  await expect(history.getByRole('status')).toContainText(
+    `Ann's write of "jam" timed out. Such a write may still take effect`,
+  );
+  await expect(history.getByRole('group', { name: 'Node B' })).toContainText('disk lost');
+});

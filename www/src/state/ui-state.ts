@@ -42,6 +42,8 @@ export interface Cover {
 
 export class UiState extends Emitter<UiEvent> {
   selection: Selection = { ...NOTHING };
+  /** False while the selected key is only the default of the run. */
+  isKeyChosen = false;
   /** The open explanation and its subject. */
   why: (Why & { about: About; what: string }) | null = null;
   notice = '';
@@ -87,6 +89,7 @@ export class UiState extends Emitter<UiEvent> {
     this.hidden.clear();
     this.wanted = [];
     this.selection = { ...NOTHING };
+    this.isKeyChosen = false;
     this.why = null;
     this.notice = '';
     this.emit('reset');
@@ -98,6 +101,7 @@ export class UiState extends Emitter<UiEvent> {
 
   select(change: Partial<Selection>): void {
     this.selection = { ...this.selection, event: null, message: -1, ...change };
+    if (change.key !== undefined) this.isKeyChosen = change.key !== '';
     // An explanation stays open while the user follows its events.
     if (!('event' in change)) this.why = null;
     this.emit('select');

@@ -6,7 +6,8 @@ import type { RunView } from '../../state/run-store';
 import { seconds } from '../../state/text';
 import { nodeTag } from '../../ui/node-tag';
 import type { Bar, Layout, Span } from './layout';
-import { endingText, noteText, requestText, stateText, violationText } from './words';
+import { uncertaintyOf } from './statements';
+import { endingText, requestText, stateText, violationText } from './words';
 
 export interface Highlight {
   /** The request whose quorum is shown. */
@@ -21,16 +22,16 @@ const place = ({ left, right }: Span): string =>
   `left:${percent(left)};width:${percent(right - left)}`;
 
 export function chart(run: RunView, layout: Layout, highlight: Highlight): TemplateResult {
-  const { lanes, bars, rows, width } = layout;
+  const { lanes, isShared, bars, rows, width } = layout;
   const lane = (client: string | null, at: number) => {
-    const name = client ?? (lanes.some(Boolean) ? 'Others' : 'Clients');
+    const name = client ?? (!isShared && lanes.some(Boolean) ? 'Others' : 'Clients');
     return html`<div class="history-row" role="group" aria-label=${name}>
       <span class="who" title=${name}>${lanes.indexOf(client) === at ? name : nothing}</span>
       <div class="track lane"
         >${bars.filter((one) => one.lane === at).map((one) => bar(one, highlight))}</div></div>`;
   };
   const newest = bars.findLast(({ request }) => {
-    return request.kind !== 'get' && request.outcome !== 'refused';
+    return request.kind !== 'get' && (request.outcome !== 'refused' || request.resent);
   })?.request.values[0];
   const row = ({ node, segments }: Layout['rows'][number]) =>
     html`<div class="history-row" role="group" aria-label="Node ${run.nodeName(node)}">
@@ -50,7 +51,8 @@ function bar(one: Bar, { selected, newer, select }: Highlight): TemplateResult {
   const { request } = one;
   const { kind, outcome, violation, start } = request;
   const look = `${kind === 'get' ? 'is-read' : 'is-write'} is-${outcome}
-    ${violation ? 'is-violation' : ''} ${one === newer ? 'is-newer' : ''}`;
+    ${violation ? 'is-violation' : ''} ${one === newer ? 'is-newer' : ''}
+    ${uncertaintyOf(request) ? 'is-uncertain' : ''}`;
   const details = [requestText(request), endingText(request), `from ${seconds(start.ms)} s`];
   const head = html`<i class="arrowhead" .style=${`left:${percent(one.left)}`}></i>`;
   return html`${one === selected && newer ? head : nothing}
@@ -58,13 +60,13 @@ function bar(one: Bar, { selected, newer, select }: Highlight): TemplateResult {
       title=${[...details, violation && violationText(request)].filter(Boolean).join(', ')}
       @click=${() => select(one)}>
     <b>${requestText(request)}</b>
-    <small>${noteText(request)}</small></button>`;
+    <small>${one.note}</small></button>`;
 }
 
 function segment(one: Span & { state: HistoryState }, newest?: string | null): TemplateResult {
-  const { values, is_down, is_hint } = one.state;
+  const { values, is_down, is_hint, disk } = one.state;
   const age = newest !== undefined && values.includes(newest) ? 'is-newest' : 'is-older';
-  const look = is_down ? 'is-down' : values.length ? age : 'is-empty';
+  const look = is_down ? `is-down is-${disk}` : values.length ? age : 'is-empty';
   const text = stateText(one.state);
   return html`<span class="segment ${look} ${is_hint ? 'is-hint' : ''}" title=${text}
     .style=${place(one)}><span>${text}</span></span>`;

@@ -1,41 +1,54 @@
 /** The view "history": a key's requests over time, and the guarantees that they meet. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
+import { repeat } from 'lit/directives/repeat.js';
 import type { History } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CART } from '../../state/content/scenarios';
+import { isLearn } from '../../state/layout';
 import { figure } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import { chart } from './chart';
 import styles from './history.css?inline';
 import { type Bar, layOut } from './layout';
+import { earlier, later, type Position, WINDOW } from './paging';
 import { verdict } from './verdict';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
-/** How many requests are drawn at a time. */
-const WINDOW = 24;
+const BY_NAME = new Intl.Collator('en', { numeric: true });
 
 class HistoryView implements View {
   readonly styles = styles;
   #box: Ref<HTMLElement> = createRef();
-  /** The indices of the request around which the window stands, and of the selected one. */
-  #focus: number | undefined;
+  #position: Position = {};
+  /** The index of the selected request. */
   #selected: number | undefined;
   #subject = '';
   #scrolledFor = '';
+  /** Whether the view has shown a request of this run. From then on, only the user picks keys. */
+  #hasKey = false;
 
-  constructor(private readonly app: Deps) {}
+  constructor(private readonly app: Deps) {
+    app.ui.on('reset', this.#forget);
+  }
 
-  /** The selected key, or else the key of the latest workload or request. */
+  #forget = (): void => {
+    [this.#hasKey, this.#subject] = [false, ''];
+  };
+
+  stop(): void {
+    this.app.ui.off('reset', this.#forget);
+  }
+
   get #key(): string {
-    const { run, ui } = this.app;
-    const load = run.snap?.loads.at(-1)?.workload;
-    const isScripted = !load || run.snap?.ops.some(({ key }) => key === ui.selection.key);
-    const isOfLoad = /^(key|cart)-\d+$/.test(ui.selection.key);
-    if (!isScripted && !isOfLoad) return load.cart ? 'cart-0' : 'key-0';
-    return ui.selection.key || run.snap?.ops[0]?.key || CART;
+    return this.app.ui.selection.key || CART;
+  }
+
+  get #keys(): string[] {
+    return this.app.run.snap?.answers?.historyKeys ?? [];
   }
 
   get #history(): History | undefined {
@@ -44,16 +57,37 @@ class HistoryView implements View {
 
   questions() {
     const subject = `${this.#key} ${this.app.guide.at}`;
-    if (subject !== this.#subject) [this.#focus, this.#selected] = [undefined, undefined];
+    if (subject !== this.#subject) [this.#position, this.#selected] = [{}, undefined];
     this.#subject = subject;
-    return { history: ['history', this.#key, WINDOW, this.#focus] as const };
+    const { focus, first } = this.#position;
+    return {
+      history: ['history', this.#key, WINDOW, focus, first] as const,
+      historyKeys: ['historyKeys'] as const,
+    };
   }
 
   template(): TemplateResult {
     const history = this.#history;
-    const none = html`<p class="none">No requests for <code>${this.#key}</code> yet</p>`;
-    return html`<section class="history whole" aria-label="History of ${this.#key}"
+    const key = history?.key ?? this.#key;
+    const head = html`<p class="history-head">${this.#menu(key)}</p>`;
+    const none = html`${this.#keys.length ? head : nothing}
+      <p class="none">No requests for <code>${key}</code> yet</p>`;
+    return html`<section class="history whole" aria-label="History of ${key}"
       >${history?.total ? this.#content(history) : none}</section>`;
+  }
+
+  /** The key, as a menu if there are others. A lesson chooses the key itself. */
+  #menu(shown: string): TemplateResult {
+    const { ui, guide } = this.app;
+    const keys = [...new Set([shown, ...this.#keys])].sort(BY_NAME.compare);
+    if (keys.length === 1 || (guide.isLesson && isLearn(this.app))) {
+      return html`<span>Key <code>${shown}</code></span>`;
+    }
+    const choose = ({ target }: Event) => ui.select({ key: (target as HTMLSelectElement).value });
+    const option = (key: string) =>
+      html`<option value=${key} .selected=${live(key === this.#key)}>${key}</option>`;
+    return html`<label>Key <select @change=${choose}
+      >${repeat(keys, String, option)}</select></label>`;
   }
 
   #content(history: History): TemplateResult {
@@ -70,27 +104,26 @@ class HistoryView implements View {
       ${verdict(history, selected?.request)}`;
   }
 
-  #heading({ total, first, requests, previous, next, broken }: History): TemplateResult {
-    const name = html`<span>Key <code>${this.#key}</code></span>`;
+  #heading(history: History): TemplateResult {
+    const { key, total, first, requests, previous, next } = history;
+    const button = (text: string, to: Position | null) =>
+      html`<button class="btn" aria-disabled=${to === null}
+        @click=${() => to && this.#moveTo(to)}>${text}</button>`;
+    const around = (focus: number | null) => (focus === null ? null : { focus });
+    const violations = html`${button('‹ Violation', around(previous))}
+      ${button('Violation ›', around(next))}`;
+    const hasViolations = Object.values(history.broken).some(Boolean);
+    const pages = html`<span class="scale">${figure(first + 1)} to
+        ${figure(first + requests.length)} of ${figure(total)} requests</span>
+      <span class="pages">${button('‹ Earlier', earlier(history))}
+        ${button('Later ›', later(history))}
+        ${hasViolations ? violations : nothing}</span>`;
     const hint = html`<span class="scale">time →, not to scale</span>`;
-    if (total <= WINDOW) return html`<p class="history-head">${name}${hint}</p>`;
-    const last = first + requests.length;
-    const button = (text: string, focus: number | null | undefined, isSelected = false) =>
-      html`<button class="btn" aria-disabled=${focus === null}
-        @click=${() => focus !== null && this.#moveTo(focus, isSelected)}>${text}</button>`;
-    const violations = html`${button('‹ Violation', previous, true)}
-      ${button('Violation ›', next, true)}`;
-    const earlier = first > 0 ? Math.max(0, first - WINDOW / 2) : null;
-    const later = last + WINDOW < total ? last + WINDOW / 2 : undefined;
-    return html`<div class="history-head">${name}
-      <span class="scale">${figure(first + 1)} to ${figure(last)} of ${figure(total)}
-        requests</span>
-      ${button('‹ Earlier', earlier)} ${button('Later ›', last < total ? later : null)}
-      ${broken.linearizability ? violations : nothing}</div>`;
+    return html`<div class="history-head">${this.#menu(key)}${total > WINDOW ? pages : hint}</div>`;
   }
 
-  #moveTo(focus: number | undefined, isSelected: boolean): void {
-    [this.#focus, this.#selected] = [focus, isSelected ? focus : undefined];
+  #moveTo(position: Position): void {
+    [this.#position, this.#selected] = [position, position.focus];
     this.app.ui.guard(this.app.session.pull());
   }
 
@@ -99,21 +132,43 @@ class HistoryView implements View {
     this.app.ui.changed();
   };
 
-  /** Scrolls to the request in focus, or else to the present. */
   rendered(): void {
+    this.#pickKey();
+    this.#scroll();
+  }
+
+  /** Starts with the user's key if it has requests, or else with the first that is offered. */
+  #pickKey(): void {
+    const { ui, guide } = this.app;
+    const [history, [best]] = [this.#history, this.#keys];
+    if (history?.key !== this.#key || best === undefined) return;
+    if (guide.isLesson && guide.step?.look?.key) return;
+    const isKept = ui.isKeyChosen && (history.total || this.#hasKey);
+    this.#hasKey = true;
+    if (!isKept) ui.select({ key: best });
+  }
+
+  /** Scrolls to the request in focus, or else to the end of the window. */
+  #scroll(): void {
     const box = this.#box.value;
     const { first, total, previous } = this.#history ?? {};
-    const shown = [this.#subject, first, previous, this.#focus ?? total, box?.scrollWidth].join();
+    const { focus, first: start } = this.#position;
+    const shown = [
+      this.#subject,
+      first,
+      previous,
+      focus ?? start ?? total,
+      box?.scrollWidth,
+    ].join();
     if (!box || shown === this.#scrolledFor) return;
     this.#scrolledFor = shown;
     const bar = box.querySelector('[aria-pressed=true]')?.getBoundingClientRect();
-    if (this.#focus === undefined || !bar) box.scrollLeft = box.scrollWidth;
+    if (focus === undefined || !bar) box.scrollLeft = box.scrollWidth;
     else {
       // Off centre, so that the requests before it are in sight too.
-      const section = box.parentElement ?? box;
-      const { x, width, bottom } = section.getBoundingClientRect();
+      const { x, y, width, height } = box.getBoundingClientRect();
       box.scrollLeft += bar.x + bar.width / 2 - (x + 0.7 * width);
-      section.scrollTop += Math.max(0, bar.bottom - bottom);
+      box.scrollTop += bar.y + bar.height / 2 - (y + height / 2);
     }
   }
 }

@@ -11,11 +11,13 @@ const request = (
   more = {},
 ): HistoryRequest => ({
   ...{ op: null, client, kind: 'put', outcome: 'ok', values: ['v'], replicas: [], violation: null },
+  resent: null,
   ...{ start: moment(start), end: end ? moment(end) : null, ...more },
 });
 
 const state = (event: number, value: string) => ({
   ...{ from: moment(event), values: [value], is_hint: false, is_down: false },
+  disk: 'intact' as const,
 });
 
 const layout = (requests: HistoryRequest[], states: ReturnType<typeof state>[] = []) =>
@@ -32,6 +34,14 @@ test('a client has one lane for each request that it has in progress at once', (
   const { lanes, bars } = layout([request(null, 1, 5), request(null, 2, 3), request(null, 4, 8)]);
   expect(lanes).toEqual([null, null]);
   expect(bars.map(({ lane }) => lane)).toEqual([0, 1, 1]);
+});
+
+test('many clients share lanes, so an idle one takes no row, and each bar names its client', () => {
+  const requests = [1, 2, 3, 4, 5, 6].map((n) => request(`Client ${n}`, 10 * n, 10 * n + 15));
+  const { lanes, bars } = layout(requests);
+  expect(lanes).toHaveLength(2);
+  expect(bars.map(({ lane }) => lane)).toEqual([0, 1, 0, 1, 0, 1]);
+  expect(bars[3]!.note).toMatch(/^Client 4: /);
 });
 
 test('a read meets the value that the node stored at that event', () => {

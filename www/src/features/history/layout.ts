@@ -9,6 +9,8 @@ const [CHARACTER, PADDING, GAP] = [0.62, 1, 0.45];
 const [ARROW, NOTE_SCALE] = [1.8, 0.8];
 /** A stored value gets room for this many characters, and more only if there is some. */
 const STATE_CHARACTERS = 11;
+/** If the clients need more lanes than this, they share them. */
+const OWN_LANES_MAX = 5;
 
 export interface Span {
   /** Fractions of the width. */
@@ -21,6 +23,8 @@ export interface Bar extends Span {
   index: number;
   request: HistoryRequest;
   lane: number;
+  /** The second line. In a shared lane it names the client. */
+  note: string;
   /** Where a read met each replica of its quorum. */
   visits: { node: number; at: number }[];
 }
@@ -30,6 +34,8 @@ export interface Layout {
   width: number;
   /** The client of each lane. A client with overlapping requests has several. */
   lanes: (string | null)[];
+  /** Whether each lane holds the requests of any client. */
+  isShared: boolean;
   bars: Bar[];
   rows: { node: number; segments: (Span & { state: HistoryState })[] }[];
 }
@@ -40,30 +46,43 @@ const NOTHING: HistoryState = {
   values: [],
   is_hint: false,
   is_down: false,
+  disk: 'intact',
 };
 
 const endOf = ({ end }: HistoryRequest): number => end?.event ?? NOW;
 const widthOf = (characters: number): number => characters * CHARACTER + PADDING;
-const barWidth = (one: HistoryRequest): number =>
-  widthOf(Math.max(requestText(one).length, noteText(one).length * NOTE_SCALE));
+const barWidth = (one: HistoryRequest, note: string): number =>
+  widthOf(Math.max(requestText(one).length, note.length * NOTE_SCALE));
 
-/** Gives each client as many lanes as it has requests in progress at once. */
-function lanesOf(requests: readonly HistoryRequest[]): { client: string | null; own: number[] }[] {
+interface Lane {
+  client: string | null;
+  requests: HistoryRequest[];
+}
+
+/** Puts the requests into as many lanes as are in progress at once. */
+function pack(requests: readonly HistoryRequest[], client: string | null): Lane[] {
+  const lanes: Lane[] = [];
+  for (const request of requests) {
+    const free = lanes.find((lane) => lane.requests.every((it) => endOf(it) < request.start.event));
+    if (free) free.requests.push(request);
+    else lanes.push({ client, requests: [request] });
+  }
+  return lanes;
+}
+
+/** Gives each client lanes of its own. */
+function ownLanes(requests: readonly HistoryRequest[]): Lane[] {
   const clients = [...new Set(requests.map(({ client }) => client))];
   // The numbered clients of a workload keep their order while the window moves.
   const number = (client: string | null) => Number(/^Client (\d+)$/.exec(client ?? '')?.[1] ?? 0);
-  return clients
-    .sort((a, b) => number(a) - number(b))
-    .flatMap((client) => {
-      const lanes: { client: string | null; own: number[]; end: number }[] = [];
-      for (const [index, request] of requests.entries()) {
-        if (request.client !== client) continue;
-        const free = lanes.find(({ end }) => end < request.start.event);
-        if (free) Object.assign(free, { end: endOf(request) }).own.push(index);
-        else lanes.push({ client, own: [index], end: endOf(request) });
-      }
-      return lanes;
-    });
+  const of = (client: string | null) => requests.filter((one) => one.client === client);
+  return clients.sort((a, b) => number(a) - number(b)).flatMap((one) => pack(of(one), one));
+}
+
+function stateWidth(state: HistoryState): number {
+  if (state === NOTHING) return 0;
+  const characters = stateText(state).length + 1;
+  return widthOf(state.is_down ? characters : Math.min(STATE_CHARACTERS, characters));
 }
 
 /** Returns the least position of each moment, given the least distances between some of them. */
@@ -92,21 +111,19 @@ export function layOut({ requests, nodes, first }: History): Layout {
     });
     return { node, segments };
   });
+  const own = ownLanes(requests);
+  const isShared = own.length > OWN_LANES_MAX;
+  const lanes = isShared ? pack(requests, null) : own;
+  const noteOf = (one: HistoryRequest): string =>
+    isShared && one.client ? `${one.client}: ${noteText(one)}` : noteText(one);
   const spans = [
-    ...requests.map((one) => [one.start.event, endOf(one), barWidth(one)]),
+    ...requests.map((one) => [one.start.event, endOf(one), barWidth(one, noteOf(one))]),
     ...requests.flatMap(({ start, violation }) => {
       const newer = requests[(violation?.newer ?? -1) - first];
       return newer ? [[endOf(newer), start.event, ARROW]] : [];
     }),
     ...rows.flatMap(({ segments }) =>
-      segments.map(({ state, from, to }) => {
-        const isBlank = state === NOTHING;
-        return [
-          from,
-          to,
-          isBlank ? 0 : widthOf(Math.min(STATE_CHARACTERS, stateText(state).length + 1)),
-        ];
-      }),
+      segments.map(({ state, from, to }) => [from, to, stateWidth(state)]),
     ),
   ] as [number, number, number][];
   // A visit lies inside its request, also where the coordinator reads its own copy at once.
@@ -115,14 +132,15 @@ export function layOut({ requests, nodes, first }: History): Layout {
   const positions = positionsOf([...spans.flatMap((span) => span.slice(0, 2)), ...visits], spans);
   const width = positions.get(NOW) ?? 1;
   const x = (moment: number) => (positions.get(moment) ?? 0) / width;
-  const lanes = lanesOf(requests);
   return {
     width,
     lanes: lanes.map(({ client }) => client),
+    isShared,
     bars: requests.map((request, i) => ({
       index: first + i,
       request,
-      lane: lanes.findIndex(({ own }) => own.includes(i)),
+      lane: lanes.findIndex((lane) => lane.requests.includes(request)),
+      note: noteOf(request),
       left: x(request.start.event),
       right: x(endOf(request)),
       visits: request.replicas.map(({ node, at }) => ({ node, at: x(visitAt(at)) })),
