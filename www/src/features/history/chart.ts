@@ -39,10 +39,10 @@ export function chart(run: RunView, layout: Layout, highlight: Highlight): Templ
       <div class="track">${segments.map((one) => segment(one, newest))}
         ${visits(node, highlight)}</div></div>`;
   return html`<div class="history-chart" .style=${`--width:${width}em`}>
-    <h3>What the clients saw</h3>
+    <h2>What the clients saw</h2>
     <div class="history-rows" .style=${`--rows:${lanes.length}`}
       >${lanes.map(lane)}${arrow(lanes.length, highlight)}</div>
-    <h3>What the nodes stored ${quorums(run, highlight)}</h3>
+    <h2>What the nodes stored ${quorums(run, highlight)}</h2>
     <div class="history-rows stores" .style=${`--rows:${rows.length}`}>${rows.map(row)}</div>
   </div>`;
 }
