@@ -97,7 +97,10 @@ fn each_violation_is_explained() {
         ),
         (
             "Ann put a 1 3; Bob put b 2 4; Ann put c 5 6; Ann get a+b 7 8",
-            r#"Ann's read returned "a" and "b" as siblings, but one copy has one value. It also missed Ann's write of "c"."#,
+            concat!(
+                r#"Ann's read returned "a" and "b" as siblings, but one copy has one value. "#,
+                r#"It also missed Ann's write of "c"."#
+            ),
         ),
         (
             "Ann put a 1 3; Bob put b 2 4; Cy get a 5 6 stale",
