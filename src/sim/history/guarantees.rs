@@ -85,8 +85,9 @@ impl Frontier {
             if old.value == new.value {
                 return old.newer_than > new.newer_than;
             }
-            self.has_dropped_older |= old.written_by <= written_from;
-            old.written_by > written_from
+            let is_replaced = old.written_by <= written_from && old.source.0 <= new.source.0;
+            self.has_dropped_older |= is_replaced;
+            !is_replaced
         });
         if self.values.len() == LOOK_BACK_MAX {
             self.values.remove(0);
@@ -95,20 +96,22 @@ impl Frontier {
         self.values.push(new);
     }
 
-    /// Returns whether the read reflects these values, and a request with a newer one if any.
+    /// Returns whether the read reflects these values, and the last request with a newer one.
     /// `are_superseded` says that the read's versions supersede them all.
     fn check(&self, read: &Read<'_>, are_superseded: bool) -> (Status, Option<(usize, usize)>) {
         let mut is_known = !(self.is_truncated || read.is_stale && self.has_dropped_older);
-        for missing in self.values.iter().rev().filter(|it| !read.values.contains(&it.value)) {
+        let mut newer = None;
+        for missing in self.values.iter().filter(|it| !read.values.contains(&it.value)) {
             if missing.newer_than >= read.written_by {
-                return (Status::Broken, Some(missing.source));
+                newer = newer.max(Some(missing.source));
             }
             let is_older =
                 missing.written_by <= read.written_from || missing.is_ordered && read.is_ordered;
             // A stale read may lack a version that is older in real time, but not superseded.
             is_known &= !read.is_stale && (is_older || are_superseded);
         }
-        (if is_known { Status::Met } else { Status::NotChecked }, None)
+        let otherwise = if is_known { Status::Met } else { Status::NotChecked };
+        (if newer.is_some() { Status::Broken } else { otherwise }, newer)
     }
 }
 
