@@ -40,8 +40,8 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   expect(await violations(speaker)).toEqual([]);
 
   // Hands are counted in the small window; the wall shows them with the answer.
-  await speaker.getByRole('spinbutton', { name: /Two/ }).fill('17');
-  await speaker.getByRole('spinbutton', { name: /Three/ }).fill('9');
+  await speaker.getByRole('textbox', { name: /Two/ }).fill('１７');
+  await speaker.getByRole('textbox', { name: /Three/ }).fill('9');
   await speaker.getByRole('button', { name: '3 Three' }).click();
   await speaker.getByRole('button', { name: 'To the end' }).click();
   await lesson.told('Two: A and B.');

@@ -16,6 +16,7 @@ import { withoutPunctuation } from '../state/punctuation';
 import { sourceOf } from '../state/runs';
 import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
+import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
 import { THEMES } from '../ui/theme';
 import { Address, placeOf } from './address';
@@ -66,6 +67,10 @@ export class DynamoPlayground extends LitElement {
   /** Whether this document has shown another ring before. */
   #isRestarted = false;
   #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
+  #restyled = (): void => {
+    this.#recoloured();
+    this.requestUpdate();
+  };
   #seen = new IntersectionObserver((entries) => {
     const isSeen = entries.at(-1)?.isIntersecting ?? true;
     if (isSeen && !this.#isBegun && !this.#opening) this.#begin();
@@ -84,6 +89,9 @@ export class DynamoPlayground extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    this.#connection = new AbortController();
+    const { signal } = this.#connection;
+    guardComposition(this, { signal });
     this.#sized.observe(this);
     this.#seen.observe(this);
     if (this.isWhole) {
@@ -91,8 +99,6 @@ export class DynamoPlayground extends LitElement {
       window.addEventListener('hashchange', this.#linked);
     }
     this.#forced.addEventListener('change', this.#recoloured);
-    this.#connection = new AbortController();
-    const { signal } = this.#connection;
     const keyboard: HTMLElement | Window = this.isWhole ? window : this;
     keyboard.addEventListener('keydown', this.#keys as EventListener, { signal });
     if (!this.isWhole) keepKeys(this, signal);
@@ -281,8 +287,7 @@ export class DynamoPlayground extends LitElement {
   protected setTheme = (theme: Theme): void => {
     this.#theme = THEMES.includes(theme) ? theme : 'dark';
     this.dataset.theme = this.#theme;
-    this.#recoloured();
-    this.requestUpdate();
+    this.#restyled();
   };
 
   #keys = (event: KeyboardEvent): void => {

@@ -9,6 +9,7 @@ import { experimentsEngine, Pool } from '../../engine/pool';
 import type { Tried } from '../../engine/types';
 import type { App } from '../../state/app';
 import { count, seconds } from '../../state/text';
+import { typedNumber } from '../../state/typed-number';
 import { sign } from '../../ui/sign';
 import { headsOf } from '../../ui/table';
 import type { Experiment } from './experiment';
@@ -129,8 +130,8 @@ export class SeedsExperiment implements Experiment {
 
   #submit = (event: Event): void => {
     event.preventDefault();
-    const first = Number(this.#first);
-    const isGood = /^\d+$/.test(this.#first.trim()) && first <= SEED_MAX;
+    const first = typedNumber(this.#first);
+    const isGood = Number.isInteger(first) && first >= 0 && first <= SEED_MAX;
     this.#trouble = isGood
       ? ''
       : `first seed: found “${this.#first}”, allowed a whole number from 0 to ${SEED_MAX}`;

@@ -4,7 +4,9 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
 import { LECTURE, lessonAfter, lessonOf } from '../../state/content/lessons';
+import { typedNumber } from '../../state/typed-number';
 import { clickOn } from '../../state/ways';
+import { guardComposition } from '../../ui/composition';
 import { lessonDeed } from './keys';
 import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
@@ -36,6 +38,7 @@ export function fill(tab: Window, app: Deps): () => void {
   };
   const timer = setInterval(draw, CLOCK_MS);
   app.ui.on('change', draw);
+  guardComposition(document, {});
   document.addEventListener('keydown', (event) => pressed(event, app));
   draw();
   return () => {
@@ -92,11 +95,12 @@ function question(app: Deps, step: Step): TemplateResult | typeof nothing {
   const truth = trace.truth ?? step.quiz?.choices.findIndex(({ right }) => right);
   const row = (text: string, i: number) => {
     const state = truth === i ? 'true' : trace.bet === i ? 'bet' : '';
+    const typed = (event: Event): void => count(app, i, event);
     return html`<li class=${state}><button aria-disabled=${!isOpen}
         @click=${() => guide.choose(i)}><kbd>${i + 1}</kbd> ${text}</button>
-      <label><span class="unseen">Hands for “${text}”</span><input type="number" min="0" max="999"
+      <label><span class="unseen">Hands for “${text}”</span><input inputmode="numeric" maxlength="3"
         placeholder="hands" .value=${String(trace.hands?.[i] ?? '')}
-        @input=${(event: Event) => count(app, i, event)} /></label></li>`;
+        @input=${typed} @compositionend=${typed} /></label></li>`;
   };
   return html`<h2>${ask.question}</h2><ol>${ask.choices.map(({ text }, i) => row(text, i))}</ol>
     <p class="answer"><b>${trace.truth === null ? 'The answer to come' : 'The answer'}.</b>
@@ -110,9 +114,10 @@ const recap = ({ recap = [] }: Step): TemplateResult[] =>
 function count(app: Deps, choice: number, event: Event): void {
   const { trace } = app.guide;
   const { value } = event.target as HTMLInputElement;
-  if (!trace) return;
+  // Rendering the number would end the composition.
+  if (!trace || (event as InputEvent).isComposing) return;
   const hands = [...(trace.hands ?? [])];
-  hands[choice] = value === '' ? null : Math.max(0, Math.round(Number(value)) || 0);
+  hands[choice] = typedNumber(value) >= 0 ? Math.round(typedNumber(value)) : null;
   trace.hands = Array.from(hands, (one) => one ?? null);
   app.ui.changed();
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { Planner } from '../../state/planner';
+import { typedNumber } from '../../state/typed-number';
 import { planned } from '../../ui/moves';
 import { freeName } from '../../ui/names';
 
@@ -112,7 +113,7 @@ export class Joiner {
   #command() {
     const via = this.#told();
     const zone = this.#zoned();
-    const weight = Number(this.#weight);
+    const weight = typedNumber(this.#weight);
     return {
       join: {
         name: this.#named(),

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { typedNumber } from '../../state/typed-number';
 
 type Deps = Pick<App, 'ui' | 'actions'>;
 
@@ -19,7 +20,7 @@ type Field = keyof typeof DEFAULTS;
 
 /** A text that is no number goes to the engine as it is, which says what it wants instead. */
 const given = (text: string, factor = 1): unknown =>
-  text.trim() && Number.isFinite(Number(text)) ? Number(text) * factor : text;
+  Number.isFinite(typedNumber(text)) ? typedNumber(text) * factor : text;
 
 export class Loader {
   isOpen = false;

@@ -4,6 +4,7 @@
  */
 
 import { $defs } from '../../../../src/sim/scenario/schema.json';
+import { typedNumber } from '../../state/typed-number';
 
 const CONFIG = $defs.ConfigForm.properties;
 const PARTITIONING = $defs.PartitioningForm.properties;
@@ -51,7 +52,7 @@ const is =
   (path: Path, ...values: string[]) =>
   (draft: Draft) =>
     values.includes(draft[path] ?? '');
-const isBuffered = (draft: Draft) => Number(draft.write_buffer || 0) !== 0;
+const isBuffered = (draft: Draft) => typedNumber(draft.write_buffer?.trim() || '0') !== 0;
 const hasRandomTokens = (draft: Draft) => draft.hash_space === undefined;
 const STRATEGY = 'partitioning.strategy';
 const ON = { preset: 'true' };

@@ -4,6 +4,7 @@
  */
 
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { typedNumber } from '../../state/typed-number';
 import { type Draft, FIELDS, type Field, type Path } from './fields';
 
 export type Config = Record<string, unknown>;
@@ -42,7 +43,8 @@ export function draftOf(scenario: ScenarioJson, inForce: Draft): Draft {
 function parse({ isFlag, scale }: Field, text = ''): unknown {
   if (isFlag || text === 'true' || text === 'false') return text === 'true';
   if (text.trim() === '') return undefined;
-  return Number.isFinite(Number(text)) ? Number(text) * scale : text;
+  const number = typedNumber(text);
+  return Number.isFinite(number) ? number * scale : text;
 }
 
 /** The scenario with the form's settings, and with or without its script. */

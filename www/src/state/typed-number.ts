@@ -1,0 +1,11 @@
+/** Reads the number in a form's field. */
+
+/** Accepts an input method's full-width characters. Returns `NaN` if the text is not a number. */
+export function typedNumber(text: string): number {
+  // Unicode normalisation would also read 2³ as 23.
+  const ascii = text
+    .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
+    .replace('。', '.')
+    .replace('−', '-');
+  return ascii.trim() ? Number(ascii) : Number.NaN;
+}
