@@ -18,6 +18,7 @@ import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
 import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
+import { followTextScale } from '../ui/text-scale';
 import { THEMES } from '../ui/theme';
 import { Address, placeOf } from './address';
 import { announce } from './announce';
@@ -91,6 +92,7 @@ export class DynamoPlayground extends LitElement {
     super.connectedCallback();
     this.#connection = new AbortController();
     const { signal } = this.#connection;
+    followTextScale(this.renderRoot as ShadowRoot, this.#restyled, signal);
     guardComposition(this, { signal });
     this.#sized.observe(this);
     this.#seen.observe(this);

@@ -15,3 +15,10 @@ test('styles ask how large the element is, and not the window', () => {
   const found = Object.entries(sheets).filter(([, text]) => ofWindow.test(text));
   expect(found.map(([name]) => name)).toEqual([]);
 });
+
+test('no font size is in px or rem, which ignore the browser’s default or follow a host page', () => {
+  const fixed = /(font|font-size|--t-\d|--text):[^;]*\d(px|rem)\b/;
+  const found = Object.entries(sheets).filter(([, text]) => fixed.test(text));
+  // The letter inside a message's symbol has the size of the symbol.
+  expect(found.map(([name]) => name)).toEqual(['../ui/glyphs.css']);
+});

@@ -12,6 +12,7 @@ import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { reused } from '../../state/same';
 import { lookOf, nodeLabel } from '../names';
+import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
 import type { NodeAction } from '../view';
 import { annotations, centreBox } from './annotations';
@@ -180,9 +181,10 @@ export class RingFigure {
     // A live ring has no other view, so it shows its values at any size.
     const smallMax = live ? Infinity : SMALL_RING;
     const style = { phone: this.#app.ui.isPhone, plain: this.isPlain, smallMax };
+    const box = { ...this.box, ...style, textScale: textScale() };
     const turns = ring ? turnsOf(ring, smallMax) : null;
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
-    const banded = measure({ ...this.box, ...style }, nodes, partitions, ring?.ends, turns);
+    const banded = measure(box, nodes, partitions, ring?.ends, turns);
     const hasOneTokenEach = turns && partitions === nodes && !ring?.owners.includes(null);
     this.#measured = reused(this.#measured, hasOneTokenEach ? ontoCircle(banded, turns) : banded);
     return this.#measured;

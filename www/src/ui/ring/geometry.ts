@@ -17,6 +17,8 @@ export interface Geometry {
   s: number;
   /** What 1 px of the drawing becomes at this size. */
   k: number;
+  /** The factor by which the browser's default font size enlarges text. */
+  textScale: number;
   out: number;
   band: number;
   badge: number;
@@ -75,6 +77,7 @@ export interface Box {
   plain?: boolean;
   /** The most nodes that still get colours and labels. */
   smallMax?: number;
+  textScale?: number;
 }
 
 export function measure(
@@ -84,7 +87,7 @@ export function measure(
   ends: readonly number[] | null = null,
   tokens: readonly number[] | null = null,
 ): Geometry {
-  const { width, height, phone, plain = false, smallMax = SMALL_RING } = box;
+  const { width, height, phone, plain = false, smallMax = SMALL_RING, textScale = 1 } = box;
   // Past S stand the numbers of the walk: half of them must find room at twelve as well.
   const s = Math.max(60, Math.min(width, height) / 2 - (phone ? 2 : 17));
   const g = { ...(phone ? PHONE : WIDE), ...(plain && nodes > SMALL_RING && CROWDED) };
@@ -99,6 +102,7 @@ export function measure(
     height,
     s,
     k: Math.max(0.72, Math.min(1.25, s / 320)),
+    textScale,
     out: g.out * s,
     band: g.band * s,
     badge: g.badge * s + (phone ? 0 : 2),

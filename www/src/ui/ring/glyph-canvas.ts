@@ -308,7 +308,8 @@ export class GlyphPainter {
   }
 
   #fonts(): [string, string] {
-    return [`600 15px ${this.#p.sans}`, `400 12px ${this.#p.sans}`];
+    const { sans, textScale } = this.#p;
+    return [`600 ${15 * textScale}px ${sans}`, `400 ${12 * textScale}px ${sans}`];
   }
 
   /** How wide the two lines of a label are. */
@@ -341,11 +342,11 @@ export class GlyphPainter {
     c.font = this.#tagFont();
     c.fillStyle = this.#p.ink1;
     c.textAlign = 'left';
-    c.fillText(text, at.x - wide / 2 + 38, at.y + 5);
+    c.fillText(text, at.x - wide / 2 + 38, at.y + 5 * this.#p.textScale);
   }
 
   #tagFont(): string {
-    return `600 14px ${this.#p.sans}`;
+    return `600 ${14 * this.#p.textScale}px ${this.#p.sans}`;
   }
 
   label({ x, y, align }: Spot, head: string, sub: string): void {
@@ -362,7 +363,7 @@ export class GlyphPainter {
       c.fillText(text, x, y);
     };
     line(head, y, bold, this.#p.ink1);
-    line(sub, y + 16, light, this.#p.ink2);
+    line(sub, y + 16 * this.#p.textScale, light, this.#p.ink2);
   }
 
   #curve(a: Point, control: Point, b: Point): void {

@@ -14,7 +14,7 @@ export interface TokenNumber extends Box {
 }
 
 const DIGIT_EM = 0.62;
-const sizeOf = (g: Geometry): number => Math.max(12, (g.onCircle ? 17 : 15) * g.k);
+const sizeOf = (g: Geometry): number => Math.max(12 * g.textScale, (g.onCircle ? 17 : 15) * g.k);
 
 /** Omits a number that has no room. The number line has them all. */
 export function tokenNumbers(

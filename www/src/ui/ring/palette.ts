@@ -1,6 +1,7 @@
 /** The tokens as the canvas needs them: read once per theme, not once per message. */
 
 import type { Family } from '../glyphs';
+import { textScale } from '../text-scale';
 
 export interface Ink {
   body: string;
@@ -17,6 +18,7 @@ export interface Palette {
   ink2: string;
   bad: string;
   sans: string;
+  textScale: number;
   family: Record<Family, Ink>;
 }
 
@@ -60,6 +62,7 @@ export function readPalette(host: Element): Palette {
     ink2: token('ink-2'),
     bad,
     sans: text('sans'),
+    textScale: textScale(),
     family: {
       write: ink('write'),
       read: ink('read'),

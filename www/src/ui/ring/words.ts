@@ -26,9 +26,9 @@ export interface Box {
   bottom: number;
 }
 
-export function boxOf({ x, y, align }: Spot, width: number): Box {
+export function boxOf({ x, y, align }: Spot, width: number, scale = 1): Box {
   const left = x - { left: 0, center: 0.5, right: 1 }[align] * width;
-  return { left, right: left + width, top: y + TOP, bottom: y + BOTTOM };
+  return { left, right: left + width, top: y + TOP * scale, bottom: y + BOTTOM * scale };
 }
 
 /** By how much the corner that lies furthest out stands over the bezel's inner edge. */
@@ -68,7 +68,7 @@ export function spotOf(
   const right: Spot = { x: at.x + BESIDE, y: at.y, align: 'left' };
   const left: Spot = { x: at.x - BESIDE, y: at.y, align: 'right' };
   const below: Spot = { x: at.x, y: at.y + BELOW, align: 'center' };
-  const above: Spot = { x: at.x, y: at.y + ABOVE, align: 'center' };
+  const above: Spot = { x: at.x, y: at.y + ABOVE * g.textScale, align: 'center' };
   const beside = at.x > g.s * 0.3 ? [left, right] : [right, left];
   // Beside a message that flies level stands its own way.
   const level = Math.abs(Math.cos(angle)) > 0.75;
@@ -80,7 +80,7 @@ export function spotOf(
   let best = right;
   let least = Number.POSITIVE_INFINITY;
   for (const spot of [...first, ...corners]) {
-    const box = boxOf(spot, width);
+    const box = boxOf(spot, width, g.textScale);
     // Letters of the bezel and chips are drawn above the words; a disc's edge under them can be
     // borne.
     const over = taken.reduce((most, one) => Math.max(most, overlap(box, one)), overBezel(g, box));
