@@ -1,22 +1,56 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cellsOf, depths } from './graph';
+import { arrange, type Card } from './graph';
 
-const from = (...covers: number[][]) => covers.map((one) => ({ covers: one }));
+const cardsOf = (...parents: number[][]): Card[] =>
+  parents.map((supersedes) => ({ supersedes, height: 100 }));
 
-test('siblings stand side by side, and what covers both comes after them', () => {
-  const made = from([], [0], [0], [1, 2]);
-  expect(depths(made)).toEqual([0, 1, 1, 2]);
-  const cells = cellsOf(made, 4);
-  expect(cells[2]).toEqual({ column: 1, row: 1, rows: 2 });
-  expect(cells[3]).toEqual({ column: 2, row: 0, rows: 1 });
+test('siblings share a column, and their merge is centred in the next', () => {
+  const { cards, columns } = arrange(cardsOf([], [0], [0], [1, 2]));
+  expect(columns).toBe(3);
+  expect(cards.map(({ column }) => column)).toEqual([0, 1, 1, 2]);
+  const [, first = 0, second = 0, merged] = cards.map(({ y }) => y);
+  expect(merged).toBe((first + second) / 2);
 });
 
-test('where there is no room the newest are drawn', () => {
-  expect(cellsOf(from([], [0], [1]), 2)).toEqual([
-    null,
-    { column: 0, row: 0, rows: 1 },
-    { column: 1, row: 0, rows: 1 },
+test('all current versions are in the last column, however old', () => {
+  expect(arrange(cardsOf([], [0], [0], [2])).cards.map(({ column }) => column)).toEqual([
+    0, 2, 1, 2,
   ]);
-  const beside = cellsOf(from([], [], [], [], []), 4);
-  expect(beside.map((cell) => cell?.row)).toEqual([undefined, undefined, 0, 1, 2]);
+});
+
+const GRAPHS: fc.Arbitrary<Card[]> = fc
+  .array(fc.tuple(fc.integer({ min: 40, max: 240 }), fc.array(fc.nat(), { maxLength: 3 })), {
+    minLength: 1,
+    maxLength: 24,
+    size: 'max',
+  })
+  .map((rows) =>
+    rows.map(([height, picks], i) => ({
+      height,
+      supersedes: i ? [...new Set(picks.map((pick) => pick % i))] : [],
+    })),
+  );
+
+test('in any graph, edges join the right cards, and nothing else touches a card', () => {
+  const property = fc.property(GRAPHS, (given) => {
+    const { cards, edges, height } = arrange(given);
+    const touching = (column: number, y: number, half: number): number[] =>
+      cards.flatMap((card, i) => {
+        const reach = half + (given[i]?.height ?? 0) / 2 + 4;
+        return card.column === column && Math.abs(card.y - y) < reach ? [i] : [];
+      });
+    for (const [i, { column, y }] of cards.entries()) {
+      const half = (given[i]?.height ?? 0) / 2;
+      expect(touching(column, y, half)).toEqual([i]);
+      expect(Math.min(y, height - y)).toBeGreaterThan(half);
+    }
+    const met = edges.map((edge) => edge.flatMap(({ column, y }) => touching(column, y, 0)).join());
+    const wanted = given.flatMap(({ supersedes }, i) => supersedes.map((old) => `${old},${i}`));
+    expect(met.sort()).toEqual(wanted.sort());
+    for (const edge of edges) {
+      expect(new Set(edge.map(({ column }, i) => column - i)).size).toBe(1);
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 25 });
 });

@@ -11,14 +11,15 @@ import { CART } from '../../state/content/scenarios';
 import { isLearn } from '../../state/layout';
 import { clockText, count, seconds } from '../../state/text';
 import { clockColumns, content } from '../../ui/cards';
+import { textScale } from '../../ui/text-scale';
 import type { MakeView, View } from '../../ui/view';
-import { type Cell, cellsOf } from './graph';
+import { type Arrangement, arrange, CARD_WIDTH, pathOf } from './graph';
 import styles from './versions.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
-/** More of them are history that nobody scrolls to. */
-const COLUMNS = 12;
+/** The height of a card that has not been measured yet. */
+const CARD_PX = 120;
 /** What a card needs, and room for its arrow. */
 const WIDE_PX = 168;
 const NARROW_PX = 116;
@@ -34,6 +35,9 @@ class Versions implements View {
   #size = new ResizeObserver(() => this.#toNewest());
   #watched: HTMLElement | null = null;
   #hasOlder = false;
+  /** The measured height of each card. */
+  #heights: number[] = [];
+  #cached: { input: string; arrangement: Arrangement } | null = null;
 
   constructor(app: Deps) {
     this.#app = app;
@@ -45,7 +49,7 @@ class Versions implements View {
 
   rendered(): void {
     const box = this.#box.value ?? null;
-    const newest = `${this.#key} ${this.#made.at(-1)?.op}`;
+    const newest = `${this.#key} ${this.#made.at(-1)?.op} ${this.#cached?.arrangement.height}`;
     if (box !== this.#watched) {
       this.#size.disconnect();
       // It also tells once at the beginning.
@@ -60,20 +64,25 @@ class Versions implements View {
     this.#size.disconnect();
   }
 
-  /** Sizes the grid so that whole columns fill the box and no two cards overlap. */
+  /** Makes whole columns fill the box, and renders again if a card's height has changed. */
   #fit(): void {
     const box = this.#box.value;
     if (!box) return;
-    const fitting = Math.floor(box.clientWidth / (this.#isNarrow ? NARROW_PX : WIDE_PX));
-    box.style.setProperty('--column', `${box.clientWidth / Math.max(1, fitting)}px`);
+    // `offsetWidth` includes the scrollbar, so the count does not change when one appears.
+    const least = (this.#isNarrow ? NARROW_PX : WIDE_PX) * textScale();
+    const fitting = Math.max(1, Math.floor(box.offsetWidth / least));
+    box.style.setProperty('--column', `${box.clientWidth / fitting}px`);
     const heights = [...box.querySelectorAll('li')].map((card) => card.offsetHeight);
-    box.style.setProperty('--card', `${Math.max(0, ...heights)}px`);
+    if (`${heights}` === `${this.#heights}`) return;
+    this.#heights = heights;
+    this.#app.ui.changed();
   }
 
   #toNewest(): void {
     const box = this.#box.value;
     this.#fit();
-    if (box) box.scrollLeft = box.scrollWidth;
+    const newest = box?.querySelector<HTMLElement>('li:last-child');
+    if (box && newest) box.scrollTo(box.scrollWidth, newest.offsetTop - box.clientHeight / 2);
     this.#look();
   }
 
@@ -107,13 +116,11 @@ class Versions implements View {
 
   template(): TemplateResult {
     const made = this.#made;
-    const cells = cellsOf(made, COLUMNS);
-    const shown = cells.filter(Boolean).length;
-    const hidden = (this.#told?.earlier ?? 0) + made.length - shown;
+    const hidden = this.#told?.earlier ?? 0;
     return html`<section class="lineage" aria-label="Versions of ${this.#key}">
       <div class="lead"><p>Versions of <code>${this.#key}</code>. <span class="long">An arrow goes
         from a version to the one that supersedes it.</span> ${
-          hidden ? html`<b>${count(hidden, 'more version')}</b> not drawn.` : nothing
+          hidden ? html`<b>${count(hidden, 'older version')}</b> not drawn.` : nothing
         }</p>
         ${
           this.#hasOlder && made.length
@@ -121,48 +128,47 @@ class Versions implements View {
             : nothing
         }
       </div>
-      ${made.length ? this.#scrolled(made, cells) : html`<p class="none">No version yet</p>`}
+      ${made.length ? this.#scrolled(made) : html`<p class="none">No version yet</p>`}
       ${this.#readResult()}
       </section>`;
   }
 
   /** The newest is in sight; what lies before it is a swipe, or a click, away. */
-  #scrolled(made: LineageEntry[], cells: (Cell | null)[]): TemplateResult {
+  #scrolled(made: LineageEntry[]): TemplateResult {
     return html`<div class="scrolled" tabindex="0" role="group" aria-label="From old to new"
-      ${ref(this.#box)} @scroll=${this.#look}>${this.#graph(made, cells)}</div>`;
+      ${ref(this.#box)} @scroll=${this.#look}>${this.#graph(made)}</div>`;
   }
 
-  #graph(made: LineageEntry[], cells: (Cell | null)[]): TemplateResult {
-    const used = Math.max(2, ...cells.map((cell) => (cell ? cell.column + 1 : 0)));
-    const rows = Math.max(1, ...cells.map((cell) => cell?.rows ?? 0));
-    const wide = 100 / used;
-    const x = ({ column }: Cell) => column * wide;
-    const y = ({ row, rows }: Cell) => ((row + 0.5) / rows) * 100;
-    const arrows = made.flatMap(({ covers }, i) =>
-      covers.map((old) => {
-        const [from, to] = [cells[old], cells[i]];
-        if (!from || !to) return nothing;
-        const [x1, x2] = [x(from) + wide * 0.86, x(to)];
-        const middle = (x1 + x2) / 2;
-        const path = `M${x1} ${y(from)}C${middle} ${y(from)} ${middle} ${y(to)} ${x2} ${y(to)}`;
-        return svg`<path d=${path} vector-effect="non-scaling-stroke" />`;
-      }),
-    );
+  #arrange(made: LineageEntry[]): Arrangement {
+    const cards = made.map(({ covers }, i) => ({
+      supersedes: covers,
+      height: this.#heights[i] || CARD_PX,
+    }));
+    const input = JSON.stringify(cards);
+    if (this.#cached?.input !== input) this.#cached = { input, arrangement: arrange(cards) };
+    return this.#cached.arrangement;
+  }
+
+  #graph(made: LineageEntry[]): TemplateResult {
+    const { cards, edges, height, ...arrangement } = this.#arrange(made);
+    const columns = Math.max(2, arrangement.columns);
     const isCovered = (i: number) => made.some(({ covers }) => covers.includes(i));
-    const beside = (cell: Cell) =>
-      made.flatMap(({ version }, i) => (cells[i]?.column === cell.column ? version : []));
+    const inColumn = (column: number) =>
+      made.flatMap(({ version }, i) => (cards[i]?.column === column ? version : []));
     // Learn writes clocks as its lessons do. Elsewhere the text replaces the bars to save room.
-    const isLow = isLearn(this.#app) || this.#isNarrow || rows > 2;
-    const size = `--columns:${used};--rows:${rows}`;
+    const isCrowded = cards.some(({ column }) => inColumn(column).length > 2);
+    const isLow = isLearn(this.#app) || this.#isNarrow || isCrowded;
+    const size = `--columns:${columns};--height:${height}px`;
+    const wide = 100 / columns;
     return html`<div class="graph ${isLow ? 'low' : ''}" .style=${size}>
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
+      <svg viewBox="0 0 ${columns} ${height}" preserveAspectRatio="none" aria-hidden="true"
+        >${edges.map((edge) => svg`<path d=${pathOf(edge)} vector-effect="non-scaling-stroke" />`)}
+      </svg>
       <ol>${made.map((one, i) => {
-        const cell = cells[i];
-        if (!cell) return nothing;
-        const at = `left:${x(cell)}%;width:${wide * 0.86}%;top:${y(cell)}%`;
-        const isAfter = one.covers.some((old) => cells[old]);
-        const card = this.#card(one, beside(cell), isLow, isCovered(i));
-        return html`<li class=${isAfter ? 'after' : ''} .style=${at}>${card}</li>`;
+        const { column = 0, y = 0 } = cards[i] ?? {};
+        const at = `left:${column * wide}%;width:${CARD_WIDTH * wide}%;top:${(100 * y) / height}%`;
+        const card = this.#card(one, inColumn(column), isLow, isCovered(i));
+        return html`<li class=${one.covers.length ? 'after' : ''} .style=${at}>${card}</li>`;
       })}</ol></div>`;
   }
 
