@@ -6,6 +6,8 @@ import { count, duration, seconds } from '../../state/text';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf, LOST } from '../../ui/glyphs';
 import type { Box } from '../../ui/ring/words';
+import { textScale } from '../../ui/text-scale';
+import { clearOfLanes, type Line } from './marks';
 import { type Piece, ticksOf, yOf } from './scale';
 import type { Condition } from './states';
 import { reply, tally } from './story';
@@ -22,39 +24,14 @@ export interface Plan {
   phone: boolean;
 }
 
-const APART_PX = 25;
-const RESTS = [0.5, 0.36, 0.64, 0.24, 0.76];
-
-export interface Line {
-  x1: number;
-  y1: number;
-  x2: number;
-  y2: number;
-}
-
 export function lineOf(plan: Plan, hop: Hop): Line {
   const x1 = plan.lanes.get(hop.from) ?? 0;
-  const x2 = x1 + ((plan.lanes.get(hop.to) ?? 0) - x1) * hop.part;
-  return { x1, x2, y1: yOf(plan.pieces, hop.sent_ms), y2: yOf(plan.pieces, hop.ends_ms) };
-}
-
-export const along = ({ x1, y1, x2, y2 }: Line, u: number) => ({
-  x: x1 + (x2 - x1) * u,
-  y: y1 + (y2 - y1) * u,
-});
-
-/** Each sign rests on its line where it covers no other. */
-export function restsOf(lines: readonly Line[]): number[] {
-  const taken: { x: number; y: number }[] = [];
-  return lines.map((line) => {
-    const isFree = (u: number) => {
-      const at = along(line, u);
-      return taken.every((other) => Math.hypot(other.x - at.x, other.y - at.y) > APART_PX);
-    };
-    const rest = RESTS.find(isFree) ?? 0.5;
-    taken.push(along(line, rest));
-    return rest;
-  });
+  const others = [...plan.lanes].flatMap(([node, x]) =>
+    node === hop.from || node === hop.to ? [] : [x],
+  );
+  // A lost or held message ends in a mark.
+  const x2 = clearOfLanes(x1 + ((plan.lanes.get(hop.to) ?? 0) - x1) * hop.part, others);
+  return { x1, x2, y1: yOf(plan.pieces, hop.sent_ms), y2: yOf(plan.pieces, hop.ends_ms), others };
 }
 
 const LETTER_PX = 6.4;
@@ -73,11 +50,12 @@ export class Words {
 
   /** Beside a point, on the side that is asked for if it is free. */
   beside(x: number, y: number, text: string, far: number, sides = [1, -1]): SVGTemplateResult | '' {
-    const wide = text.length * LETTER_PX;
-    for (const dy of [4, 17, -9]) {
+    const scale = textScale();
+    const wide = text.length * LETTER_PX * scale;
+    for (const dy of [4 * scale, 17 * scale, -9 * scale]) {
       for (const side of sides) {
         const left = side > 0 ? x + far : x - far - wide;
-        const box = { left, right: left + wide, top: y + dy - 11, bottom: y + dy + 3 };
+        const box = { left, right: left + wide, top: y + dy - 11 * scale, bottom: y + dy + 3 };
         if (left < this.#left || box.right > this.#width - 2 || !this.#isFree(box)) continue;
         this.#taken.push(box);
         return svg`<text class="say-so ${side > 0 ? 'l' : 'r'}" x=${(x + side * far).toFixed(1)}
@@ -128,7 +106,7 @@ export function drawTime(plan: Plan): SVGTemplateResult {
     ({ from, to, top, bottom }) => svg`<rect class="silent" x=${left} width=${right - left}
         y=${top + 3} height=${Math.max(0, bottom - top - 6)} rx="3" />
       ${
-        bottom - top < WORDS_PX
+        bottom - top < WORDS_PX * textScale()
           ? nothing
           : svg`<text class="r quiet" x=${right - 8} y=${(top + bottom) / 2 + 4}
               >${duration(Number((to - from).toPrecision(2)))} idle</text>`
@@ -189,11 +167,11 @@ export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
       <path class="tip ${family}" transform="translate(${to} ${y.toFixed(1)}) rotate(${back})"
         d="M-1 0L-9 -4.5V4.5Z" />`;
   };
-  const middle = plan.client + Math.min(28, (x - plan.client) / 2);
+  const middle = plan.client + Math.min(28, (Math.min(...plan.lanes.values()) - plan.client) / 2);
   words.keep(middle, start, 12);
   const asked = svg`${arrow(plan.client, x, start)}
     <g transform="translate(${middle} ${start.toFixed(1)})">${drawGlyph(asks, { scale: 0.74 })}</g>
-    ${words.beside(middle, start - 13, `${op.kind} (${op.id})`, -16, [1])}`;
+    ${words.beside(middle, start - 13 * textScale(), `${op.kind} (${op.id})`, -16, [1])}`;
   if (op.latency_ms === undefined) return asked;
   const end = yOf(plan.pieces, op.started_ms + op.latency_ms);
   const isGood = op.outcome === 'ok';
@@ -205,7 +183,7 @@ export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
           <g transform="translate(${plan.client} ${end.toFixed(1)})"
             >${drawGlyph(LOST, { scale: 0.85 })}</g>`
     }
-    ${words.beside(plan.client, end + 13, reply(op), 8, [1])}`;
+    ${words.beside(plan.client, end + 13 * textScale(), reply(op), 8, [1])}`;
 }
 
 const TICK = 'M-3 0.2L-0.9 2.4L3.2 -2.2';

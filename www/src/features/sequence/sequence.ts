@@ -11,24 +11,23 @@ import { lookOf } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
 import { nodeBody } from '../../ui/ring/nodes';
 import { Roving } from '../../ui/roving';
+import { textScale } from '../../ui/text-scale';
 import { tintOf } from '../../ui/tint';
 import type { MakeView, View } from '../../ui/view';
 import {
-  along,
   drawClient,
   drawLifeline,
   drawNote,
   drawTally,
   drawTime,
   drawWay,
-  type Line,
   lineOf,
   nameOf,
   type Plan,
-  restsOf,
   summary,
   Words,
 } from './draw';
+import { type Line, markAt, restsOf } from './marks';
 import { piecesOf, yOf } from './scale';
 import styles from './sequence.css?inline';
 import { conditionsOf, initialState } from './states';
@@ -109,7 +108,7 @@ class SequenceView implements View {
     for (const [i, { line, hop, rest }] of this.#moving.entries()) {
       const whole = hop.ends_ms - hop.sent_ms;
       const u = whole > 0 ? Math.max(0, (now - hop.sent_ms) / whole) : 1;
-      const at = along(line, Math.min(u, rest));
+      const at = markAt(line, Math.min(u, rest));
       signs[i]?.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`);
     }
   }
@@ -130,7 +129,7 @@ class SequenceView implements View {
   #planOf(told: Sequence): Plan {
     const { width, height } = this.#size;
     const phone = width < PHONE_PX;
-    const client = phone ? 58 : 96;
+    const client = (phone ? 58 : 96) * textScale();
     const names = this.#app.run.snap?.ring.nodes.map(({ name }) => name) ?? [];
     const room = width - client - (phone ? 24 : 64);
     const shown = lanes(told, names, Math.floor(room / LANE_PX));
@@ -163,7 +162,7 @@ class SequenceView implements View {
     }));
     const words = new Words(width, plan.client - 14);
     for (const { line, rest, hop } of this.#moving) {
-      const at = along(line, rest);
+      const at = markAt(line, rest);
       words.keep(at.x, at.y, 11);
       if (hop.end === 'held') words.keep(line.x2, line.y2, 11);
     }
@@ -201,7 +200,12 @@ class SequenceView implements View {
     const later = conditions.filter(({ from }) => from > begin).map(({ state }) => state);
     const label = `Node ${name}, ${[look, ...later].join(', then ')} during this operation`;
     const disc = plan.phone ? 14 : 17;
-    const box = { width: plan.width, height: plan.height, phone: plan.phone };
+    const box = {
+      width: plan.width,
+      height: plan.height,
+      phone: plan.phone,
+      textScale: textScale(),
+    };
     const g: Geometry = { ...measure(box, 1, 1), disc };
     const thing = `node-${node}`;
     const selected = app.ui.selection.tab === 'node' && app.ui.selection.node === node;
@@ -239,7 +243,7 @@ class SequenceView implements View {
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
     const ends = { due: 'in flight', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
     return svg`<g class="hop ${isChosen ? 'sel' : ''}" role="button" data-thing=${thing}
-      tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
+      data-ends="${hop.from} ${hop.to}" tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
       aria-label="${hop.text.replace(/\.$/, '')}: ${ends}">${drawWay(line, hop)}</g>`;
   }
 
@@ -249,7 +253,7 @@ class SequenceView implements View {
     const turn = (Math.atan2(line.y2 - line.y1, line.x2 - line.x1) * 180) / Math.PI;
     const letter = hop.for === undefined ? '' : (names[hop.for] ?? '');
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
-    const at = along(line, hop.end === 'held' ? 1 : rest);
+    const at = markAt(line, hop.end === 'held' ? 1 : rest);
     const name = nameOf(hop, names);
     return svg`<g data-sign class="hop ${isChosen ? 'sel' : ''}" data-of="hop-${hop.id}">
         <circle class="knock" r="12" /><circle class="ring-1" r="15" />
