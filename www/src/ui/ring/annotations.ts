@@ -5,41 +5,58 @@ import type { KeyView, OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
-import { SMALL_RING } from '../tint';
+import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum } from './activity';
 import { type Focus, focusOf, quorumOf } from './focus';
 import { type Geometry, hasWords, nodeAt, type Point } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
-import { drawLabel, type Typeset, typeset } from './label';
+import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
 import { clientLabel, clientLabels, loadLabels, replicaLabels } from './labels';
 import { lostWrite } from './losses';
 import { keyText } from './numbers';
-import { boxAround, nearestIn, type Placed, Placer } from './placement';
+import {
+  boxAround,
+  nearestIn,
+  type Outcome,
+  type Placed,
+  type Placer,
+  placeAll,
+  type Request,
+} from './placement';
 import { drawTransfers, type Transfers, transfersOf } from './transfers';
 import type { Box } from './words';
 
 /** A live ring has no guide. */
 type Deps = Pick<App, 'run'> & Partial<Pick<App, 'guide'>>;
 
+const FONT_MIN_PX = 13;
+/** Labels that do not fit shrink by this factor, step by step. */
+const SHRINK = 0.85;
+
 /** The font size of a value. All other text is sized relative to it. */
-function fontSize(g: Geometry): number {
+function fontSize(g: Geometry, scale = g.textScale): number {
   // Among many nodes on the circle, the replicas are close together, and so are their labels.
   const perOrbit = !g.onCircle ? 12 : g.nodes > SMALL_RING ? 14 : 10;
-  return Math.max(13, g.plain ? Math.min(30, g.orbit / perOrbit) : Math.min(18, g.s / 17));
+  const fitting = g.plain ? Math.min(30, g.orbit / perOrbit) : Math.min(18, g.s / 17);
+  return Math.max(FONT_MIN_PX * scale, fitting);
 }
+
+/** The font size inside the ring, where enlarged text must leave room for the cards. */
+const centreSize = (g: Geometry): number =>
+  Math.min(fontSize(g), Math.max(fontSize(g, 1), g.orbit / 9));
 
 /** Returns the room that the count in the centre takes in Learn, or null if there is none. */
 export function centreBox(app: Deps, g: Geometry, view: KeyView | null): Box | null {
   if (!g.plain) return null;
   const { op, news } = focusOf(app.run, view?.key ?? '', true);
-  const size = news && !g.isSmall ? newsSize(g) : fontSize(g);
+  const size = news && !g.isSmall ? newsSize(g) : centreSize(g);
   if (news) return boxAround({ x: 0, y: size * 0.4 }, { width: size * 7, height: size * 3.6 });
   const quorum = { width: size * 4.6, height: size * 3.5 };
   return op?.coordinator ? boxAround({ x: 0, y: size * 0.25 }, quorum) : null;
 }
 
-const newsSize = (g: Geometry): number => Math.max(fontSize(g), g.s / 17);
+const newsSize = (g: Geometry): number => Math.max(centreSize(g), g.s / 17);
 
 /** Appends the space that it uses to `taken`. */
 export function annotations(
@@ -51,7 +68,7 @@ export function annotations(
 ) {
   const focus = focusOf(app.run, view?.key ?? '', g.plain);
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
-  const size = fontSize(g);
+  const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
   taken.push(boxAround({ x: 0, y: size * 0.3 }, { width: size * 6.5, height: size * 4 }));
   const hasLabels = mayLabel && g.isSmall && (g.plain || hasWords(g));
@@ -120,27 +137,57 @@ function clientSpots(g: Geometry, size: number, row: number, isLow: boolean): Po
   return [{ x: -g.out - room * 0.56, y: row * g.orbit * 1.3 }, ...corners];
 }
 
-function labels(
-  app: Deps,
-  g: Geometry,
-  view: KeyView | null,
-  focus: Focus & { transfers: Transfers | null },
-  taken: Box[],
-) {
-  const { run } = app;
-  const size = fontSize(g);
-  const placer = new Placer(g, taken);
-  const lines: SVGTemplateResult[] = [];
-  const cards: SVGTemplateResult[] = [];
-  /** Explore omits a label that has no room, because its inspector shows the same data. */
-  const add = (label: Typeset, { box, isClear }: Placed, line?: SVGTemplateResult) => {
-    if (!isClear && !g.plain) return;
-    cards.push(drawLabel(label, box));
-    if (line) lines.push(line);
-  };
+/** A label with its rule of placement. */
+interface Pending extends Request {
+  label: Typeset;
+  /** Draws the line that ties the label to a node. */
+  line?(placed: Placed): SVGTemplateResult | undefined;
+}
 
+type Shown = Focus & { transfers: Transfers | null };
+
+type Fit = Omit<Style, 'isShort'>;
+
+/** Lists the ways to set the labels, best first: each size as it is, and then wrapped. */
+function* fitsOf(g: Geometry): Generator<Fit> {
+  for (let size = fontSize(g); ; size = Math.max(FONT_MIN_PX, size * SHRINK)) {
+    const scale = Math.min(g.textScale, size / FONT_MIN_PX);
+    for (const isNarrow of [false, true]) yield { size, scale, isNarrow };
+    if (size <= FONT_MIN_PX) return;
+  }
+}
+
+/** Draws the labels at the largest size at which each has a proper position. */
+function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Shown, taken: Box[]) {
   const keySpot = view && keyAt(g, view.angle);
   if (keySpot) taken.push(boxAround(keySpot, { width: 16 * g.k, height: 20 * g.k }));
+
+  let best: Outcome<Pending> = { placed: [], faults: Infinity };
+  for (const fit of fitsOf(g)) {
+    const outcome = placeAll(g, taken, pendingLabels(app, g, view, focus, fit));
+    if (outcome.faults < best.faults) best = outcome;
+    if (best.faults === 0) break;
+  }
+  // Explore omits a label that has no proper position, because its inspector shows the same data.
+  const drawn = best.placed.filter(
+    ([{ isOptional }, { isClear, isDetached }]) =>
+      (isClear && !isDetached) || (g.plain && !isOptional),
+  );
+  taken.push(...drawn.map(([, { box }]) => box));
+  return svg`${drawn.map(([{ line }, placed]) => line?.(placed))}
+    ${drawn.map(([{ label }, { box }]) => drawLabel(label, box))}`;
+}
+
+function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Shown, fit: Fit) {
+  const { run } = app;
+  const { size } = fit;
+  const set = (label: Label, factor = 1, isShort = false): Typeset =>
+    typeset(label, { ...fit, size: size * factor, isShort });
+  const pending: Pending[] = [];
+  const addCard = (node: number, label: Typeset, isOptional = false): void => {
+    const place = (placer: Placer) => placer.atNode(node, 11, label);
+    pending.push({ label, isOptional, place, line: (placed) => leader(g, node, placed) });
+  };
 
   const { ops = [], live } = run.snap ?? {};
   const clients = clientLabels(
@@ -153,43 +200,37 @@ function labels(
   const heightOf = (op?: OpView) => (op?.via ? nodeAt(g, run.nodeIndex(op.via)).y : 0);
   if (run.snap?.ring.cuts?.length) clients.sort((a, b) => heightOf(a.op) - heightOf(b.op));
   clients.forEach(({ op, ...client }, i) => {
-    const label = typeset(client, size * (g.phone ? 1.05 : 1.2), g.phone);
+    const label = set(client, g.phone ? 1.05 : 1.2, g.phone);
     const row = i - (clients.length - 1) / 2;
-    const placed = placer.among(clientSpots(g, size, row, (row || heightOf(op)) > 0), label);
     const via = op && op === focus.op ? run.nodeIndex(op.via ?? '') : -1;
     const isReply = op?.outcome === 'ok' || op?.outcome === 'refused';
-    add(label, placed, via < 0 ? undefined : drawClientEdge(g, placed.box, via, isReply));
+    pending.push({
+      label,
+      place: (placer) => placer.among(clientSpots(g, size, row, (row || heightOf(op)) > 0), label),
+      line: ({ box }) => (via < 0 ? undefined : drawClientEdge(g, box, via, isReply)),
+    });
   });
 
-  if (view && keySpot) {
+  if (view) {
     const text = `${keyText(view, run.snap?.ring)} ↻`;
-    const label = typeset(
-      { of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] },
-      size * 1.1,
-    );
-    add(label, placer.beside(keySpot, 14 * g.k + 4, label));
+    const label = set({ of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] }, 1.1);
+    const place = (placer: Placer) => placer.beside(keyAt(g, view.angle), 14 * g.k + 4, label);
+    pending.push({ label, place });
   }
 
   const hasClocks = !g.phone && (view?.alive.length ?? 0) > 1;
   const hasPlaces = !g.phone || new Set(live?.places).size > 1;
   const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces, isNamed: !live && g.nodes > 8 };
   const carded = view ? replicaLabels(run, view, detail) : loadLabels(run, focus.transfers?.before);
-  for (const { node, ...one } of carded) {
-    const label = typeset(one, size, g.phone);
-    const at = nodeAt(g, node);
-    const placed = placer.beside(at, g.disc + 11, label);
-    add(label, placed, leader(at, g.disc + 2, placed.box));
-  }
+  for (const { node, ...one } of carded) addCard(node, set(one, 1, g.phone));
   for (let node = 0; g.plain && !view && node < g.nodes; node++) {
     const text = `${run.frame.nodeSlow(node)}× slower`;
     if (run.frame.nodeSlow(node) <= 1) continue;
-    const label = typeset(
-      { of: run.nodeName(node), look: '', lines: [{ kind: 'datum', text }] },
-      size,
+    addCard(
+      node,
+      set({ of: run.nodeName(node), look: '', lines: [{ kind: 'datum', text }] }),
+      true,
     );
-    const at = nodeAt(g, node);
-    const placed = placer.beside(at, g.disc + 11, label);
-    if (placed.isClear) add(label, placed, leader(at, g.disc + 2, placed.box));
   }
   // The other live nodes say where they run, as far as there is room.
   for (const [node, text] of g.nodes <= SMALL_RING && hasPlaces && live
@@ -197,19 +238,24 @@ function labels(
     : []) {
     if (!text || carded.some((one) => one.node === node)) continue;
     const of = `Host of ${run.nodeName(node)}`;
-    const label = typeset({ of, look: 'bare host', lines: [{ kind: 'role', text }] }, size * 0.9);
-    const at = nodeAt(g, node);
-    const placed = placer.beside(at, g.disc + 7, label);
-    const { x, y } = nearestIn(placed.box, at);
-    if (placed.isClear && Math.hypot(x - at.x, y - at.y) < g.disc + 16) add(label, placed);
+    const label = set({ of, look: 'bare host', lines: [{ kind: 'role', text }] }, 0.9);
+    const place = (placer: Placer): Placed => {
+      const placed = placer.atNode(node, 7, label);
+      const at = nodeAt(g, node);
+      const { x, y } = nearestIn(placed.box, at);
+      // It has no leader line, so it must stand close to its node.
+      return Math.hypot(x - at.x, y - at.y) < g.disc + 16 ? placed : { ...placed, isClear: false };
+    };
+    pending.push({ label, place, isOptional: true });
   }
-  return svg`${lines}${cards}`;
+  return pending;
 }
 
-/** A short line that ties a label to its node. */
-function leader(node: Point, radius: number, box: Box): SVGTemplateResult {
+/** The line that ties a card to its node. For a detached card it is thick, in the node's colour. */
+function leader(g: Geometry, index: number, { box, isDetached }: Placed): SVGTemplateResult {
+  const [node, radius] = [nodeAt(g, index), g.disc + 2];
   const { x, y } = nearestIn(box, node);
   const part = radius / Math.max(radius, Math.hypot(x - node.x, y - node.y));
-  return svg`<line class="leader" x1=${node.x + (x - node.x) * part}
-    y1=${node.y + (y - node.y) * part} x2=${x} y2=${y} />`;
+  return svg`<line class="leader ${isDetached ? `detached ${tintOf(index)}` : ''}"
+    x1=${node.x + (x - node.x) * part} y1=${node.y + (y - node.y) * part} x2=${x} y2=${y} />`;
 }

@@ -24,10 +24,23 @@ export interface Label {
 export interface Typeset extends Label, Size {
   lines: (Line & { font: string; y: number })[];
   padding: number;
+  /** The text for screen readers, without the line breaks. */
+  spoken: string;
+}
+
+export interface Style {
+  /** The font size of a value, in pixels. */
+  size: number;
+  /** Enlarges the smallest font size. */
+  scale: number;
+  isShort: boolean;
+  /** Whether to wrap long lines. */
+  isNarrow: boolean;
 }
 
 const BAR_PX = 6;
 const CHARACTERS_MAX = 26;
+const NARROW_LINE = /\S.{0,11}(?= |$)|\S+/g;
 let context: CanvasRenderingContext2D | null = null;
 
 function widthOf(text: string, font: string): number {
@@ -37,29 +50,43 @@ function widthOf(text: string, font: string): number {
   return context.measureText(text).width;
 }
 
-/** Lays out a label whose values are `size` pixels high. Long lines end in an ellipsis. */
-export function typeset(label: Label, size: number, isShort = false): Typeset {
+/** Values and clocks do not wrap, because two lines would read as two versions. */
+const wrapped = ({ kind, text }: Line): string[] =>
+  kind === 'datum' || kind === 'detail'
+    ? [text]
+    : text.split(' · ').flatMap((part) => part.match(NARROW_LINE) ?? []);
+
+/** Lays out a label. Long lines end in an ellipsis. */
+export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style): Typeset {
   const padding = size * 0.55;
   let y = padding * 0.6;
   let width = label.bar === undefined ? 0 : size * 4.4;
-  const shown = label.lines.filter(({ short }) => !isShort || short !== '');
-  const lines = shown.map(({ kind, text: long, short = long }) => {
-    const whole = isShort ? short : long;
-    const px = Math.round(kind === 'datum' ? size : Math.max(11, size * 0.72));
+  const shown = label.lines
+    .filter(({ short }) => !isShort || short !== '')
+    .map(({ kind, text: long, short = long }) => {
+      const whole = isShort ? short : long;
+      const text = whole.length > CHARACTERS_MAX ? `${whole.slice(0, CHARACTERS_MAX - 1)}…` : whole;
+      return { kind, text };
+    });
+  const lines = shown.flatMap((line) => {
+    const { kind } = line;
+    const px = Math.round(kind === 'datum' ? size : Math.max(11 * scale, size * 0.72));
     const font = `${kind === 'datum' ? 600 : 400} ${px}px system-ui, sans-serif`;
-    const text = whole.length > CHARACTERS_MAX ? `${whole.slice(0, CHARACTERS_MAX - 1)}…` : whole;
-    width = Math.max(width, widthOf(text, font));
-    y += px * 1.3;
-    return { kind, text, font, y: y - px * 0.3 };
+    return (isNarrow && line.text.length > 12 ? wrapped(line) : [line.text]).map((text) => {
+      width = Math.max(width, widthOf(text, font));
+      y += px * 1.3;
+      return { kind, text, font, y: y - px * 0.3 };
+    });
   });
+  const spoken = shown.map(({ text }) => text).join('; ');
   const height = y + padding * 0.7 + (label.bar === undefined ? 0 : BAR_PX + 4);
-  return { ...label, lines, padding, width: width + 2 * padding, height };
+  return { ...label, lines, spoken, padding, width: width + 2 * padding, height };
 }
 
 export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult {
   const { width, height, padding, bar } = label;
   return svg`<g class="label ${label.look}" data-of=${label.of} role="img"
-      aria-label="${label.of}: ${label.lines.map(({ text }) => text).join('; ')}"
+      aria-label="${label.of}: ${label.spoken}"
       transform="translate(${Math.round(left)} ${Math.round(top)})">
     <rect class="plate" width=${width} height=${height} rx=${padding * 0.9} />
     ${label.lines.map(

@@ -12,12 +12,22 @@ export interface Placed {
   box: Box;
   /** False if even the best position overlaps a node or another label. */
   isClear: boolean;
+  /** True if the label belongs to a node, but is not nearer to it than to all others. */
+  isDetached: boolean;
 }
 
 const MARGIN = 6;
 const DIRECTIONS = 32;
 const EXTRA_DISTANCES = [0, 10, 24, 44];
-const COLLISION_COST = 1000;
+/** A detached card may need a longer leader line. */
+const DETACHED_DISTANCES = [70, 110];
+const COLLISION_COST = 10_000;
+const DETACHED_COST = 2000;
+/** Every other node must be this much further from a card than its own, and should be `CLEAR_PX`. */
+const NEARER_PX = 4;
+const CLEAR_PX = 20;
+/** The most orders in which `placeAll` tries one set of labels. */
+const ORDERS_MAX = 6;
 
 export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
   left: x - width / 2,
@@ -33,9 +43,11 @@ export const nearestIn = (box: Box, { x, y }: Point): Point => ({
   y: clamp(y, box.top, box.bottom),
 });
 
-function distance(box: Box, point: Point): number {
-  const { x, y } = nearestIn(box, point);
-  return Math.hypot(x - point.x, y - point.y);
+/** The inner loop of the placement, so it avoids allocation and the slow `Math.hypot`. */
+function distance(box: Box, { x, y }: Point): number {
+  const dx = Math.max(0, box.left - x, x - box.right);
+  const dy = Math.max(0, box.top - y, y - box.bottom);
+  return Math.sqrt(dx * dx + dy * dy);
 }
 
 export class Placer {
@@ -49,10 +61,22 @@ export class Placer {
     this.#nodes = Array.from({ length: g.nodes }, (_, node) => nodeAt(g, node));
   }
 
-  /** Places a label `gap` away from a point, preferably on the outside of the ring. */
+  /** Places a node's card `gap` away from its disc, nearer to it than to any other node. */
+  atNode(node: number, gap: number, size: Size): Placed {
+    const distances = [...EXTRA_DISTANCES, ...DETACHED_DISTANCES];
+    const candidates = this.#around(nodeAt(this.g, node), this.g.disc + gap, size, distances);
+    return this.#best(candidates, size, node);
+  }
+
+  /** Places a label `gap` away from a point. */
   beside(anchor: Point, gap: number, size: Size): Placed {
+    return this.#best(this.#around(anchor, gap, size, EXTRA_DISTANCES), size);
+  }
+
+  /** Returns centres with their costs, which favour the outside of the ring. */
+  #around(anchor: Point, gap: number, size: Size, distances: readonly number[]): [Point, number][] {
     const candidates: [Point, number][] = [];
-    for (const extra of EXTRA_DISTANCES) {
+    for (const extra of distances) {
       for (let i = 0; i < DIRECTIONS; i++) {
         const way = polar(i / DIRECTIONS, 1);
         const centre = {
@@ -64,7 +88,7 @@ export class Placer {
         candidates.push([centre, extra * 1.5 + Math.min(turn, 1 - turn) * 80 + offAxis * 20]);
       }
     }
-    return this.#best(candidates, size);
+    return candidates;
   }
 
   /** Places a label at the first of these points that has room. */
@@ -75,18 +99,39 @@ export class Placer {
     );
   }
 
-  #best(candidates: readonly [Point, number][], size: Size): Placed {
+  #best(candidates: readonly [Point, number][], size: Size, owner?: number): Placed {
     const xMax = (this.g.width - size.width) / 2 - MARGIN;
     const yMax = (this.g.height - size.height) / 2 - MARGIN;
     let best = { box: boxAround({ x: 0, y: 0 }, size), cost: Infinity };
     for (const [{ x, y }, bias] of candidates) {
       if (bias >= best.cost) continue;
       const box = boxAround({ x: clamp(x, -xMax, xMax), y: clamp(y, -yMax, yMax) }, size);
-      const cost = bias + this.#cost(box);
+      let cost = bias + this.#cost(box);
+      if (cost < best.cost) cost += this.#ambiguity(box, owner);
       if (cost < best.cost) best = { box, cost };
     }
     this.taken.push(best.box);
-    return { box: best.box, isClear: best.cost < COLLISION_COST };
+    const isDetached = this.#ambiguity(best.box, owner) >= DETACHED_COST;
+    return { box: best.box, isClear: best.cost < COLLISION_COST, isDetached };
+  }
+
+  /** Returns the cost of a card that could be taken for another node's. */
+  #ambiguity(box: Box, owner?: number): number {
+    if (owner === undefined) return 0;
+    const centre = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
+    const home = nodeAt(this.g, owner);
+    const fromCentre = ({ x, y }: Point): number => (x - centre.x) ** 2 + (y - centre.y) ** 2;
+    let nearest = Infinity;
+    let isCentredElsewhere = false;
+    for (const [node, at] of this.#nodes.entries()) {
+      if (node === owner) continue;
+      nearest = Math.min(nearest, distance(box, at));
+      isCentredElsewhere ||= fromCentre(at) < fromCentre(home);
+    }
+    const lead = nearest - distance(box, home);
+    if (lead >= NEARER_PX) return 5 * Math.max(0, CLEAR_PX - lead) + (isCentredElsewhere ? 80 : 0);
+    // A detached card must not look attached to any node, except by its leader line.
+    return nearest < this.g.disc + CLEAR_PX ? 100 * COLLISION_COST : DETACHED_COST;
   }
 
   #cost(box: Box): number {
@@ -101,4 +146,42 @@ export class Placer {
     const inside = g.onCircle && far < g.out + g.disc ? 250 : 0;
     return inside + (depth > 0 ? COLLISION_COST * (1 + depth) : 0) + overRing * 6;
   }
+}
+
+/** A label that is waiting for a position. */
+export interface Request {
+  place(placer: Placer): Placed;
+  /** An optional label is placed last, and its failure does not count. */
+  isOptional?: boolean;
+}
+
+export interface Outcome<T> {
+  /** In the order of the requests. */
+  placed: [T, Placed][];
+  /** 0 if every label has a proper position. */
+  faults: number;
+}
+
+const faultsOf = ({ isClear, isDetached }: Placed): number => (isClear ? Number(isDetached) : 3);
+
+/** Places the labels one by one. If one fails, it starts again with that label first. */
+export function placeAll<T extends Request>(
+  g: Geometry,
+  taken: readonly Box[],
+  requests: readonly T[],
+): Outcome<T> {
+  let best: Outcome<T> = { placed: [], faults: Infinity };
+  let order = requests;
+  for (let attempt = 0; attempt < ORDERS_MAX; attempt++) {
+    const placer = new Placer(g, [...taken]);
+    const placed = order.map((one): [T, Placed] => [one, one.place(placer)]);
+    const failed = placed.filter(([one, result]) => !one.isOptional && faultsOf(result) > 0);
+    const faults = failed.reduce((sum, [, result]) => sum + faultsOf(result), 0);
+    if (faults < best.faults) best = { placed, faults };
+    const next = failed.at(-1)?.[0];
+    if (!next || next === order[0]) break;
+    order = [next, ...order.filter((one) => one !== next)];
+  }
+  best.placed.sort(([a], [b]) => requests.indexOf(a) - requests.indexOf(b));
+  return best;
 }
