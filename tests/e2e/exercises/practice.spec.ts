@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { initSync, Sim } from '../../../www/pkg/dynamo_playground.js';
 import { KINDS, makeQuestion } from '../../../www/shared/practice/kinds';
-import type { Part } from '../../../www/shared/practice/question';
+import type { Part, Question } from '../../../www/shared/practice/question';
 import { drawsOf, setName } from '../../../www/shared/practice/sets';
 import { violations } from '../support/accessible';
-import { expectLegible } from '../support/drawing';
-import { showView } from '../support/page';
+import { expectLegible, expectLegibleOnBoth, PHONE } from '../support/drawing';
+import { animations, showView } from '../support/page';
 import { savedBy } from '../support/saved';
 
 const file = (path: string) => readFileSync(new URL(path, import.meta.url));
@@ -16,7 +16,6 @@ initSync({ module: file('../../../www/pkg/dynamo_playground_bg.wasm') });
 
 const SET = { seed: 'class', count: 20, kinds: KINDS.map(({ id }) => id) };
 const QUESTIONS = drawsOf(SET).map((draw) => makeQuestion(Sim, draw));
-const PHONE = { width: 390, height: 844 };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
@@ -91,31 +90,57 @@ test('a set of twenty is done by clicks on a phone, and passes axe', async ({ pa
   await expect(heading(page, '10 of 20 correct')).toBeVisible();
 });
 
+async function answerCorrectly(page: Page, { parts }: Question): Promise<void> {
+  for (const { label, type, answer } of parts) {
+    const group = page.getByRole('group', { name: label });
+    if (type === 'one') await group.getByRole('radio', { name: answer[0], exact: true }).check();
+    else await group.getByRole('textbox').fill(answer.join(' '));
+  }
+  await button(page, 'Check').click();
+}
+
+/** Presses Watch it, checks the last frame of each step, and returns to the question. */
+async function watch(page: Page, { scenario }: Question, name: string): Promise<void> {
+  await button(page, 'Watch it').click();
+  const run = page.locator('.watched');
+  const onward = run.getByRole('button', { name: /^(Next|Done)$/ });
+  for (const [step, { say }] of (scenario.guide ?? []).entries()) {
+    await expect(run.getByText(say.slice(-30)).first()).toBeVisible();
+    await expect(onward).toBeEnabled({ timeout: 60_000 });
+    await expectLegibleOnBoth(page, `${name}-${step + 1}`, '.watched');
+    await shoot(page, name);
+    await onward.click();
+  }
+  await expect(button(page, 'Watch it')).toBeFocused();
+}
+
 for (const { id } of KINDS) {
   test(`Watch it runs the explanation of ${id}, and returns to the question`, async ({ page }) => {
     const set = { seed: 'watch', count: 1, kinds: [id] };
     const [draw = { kind: '', seed: '' }] = drawsOf(set);
-    const { parts, scenario } = makeQuestion(Sim, draw);
+    const question = makeQuestion(Sim, draw);
+    await animations(page, 'skip');
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`/?practice=${setName(set)}`);
-    for (const { label, type, answer } of parts) {
-      const group = page.getByRole('group', { name: label });
-      if (type === 'one') await group.getByRole('radio', { name: answer[0], exact: true }).check();
-      else await group.getByRole('textbox').fill(answer.join(' '));
-    }
-    await button(page, 'Check').click();
-    await button(page, 'Watch it').click();
-    const run = page.locator('.watched');
-    for (const [step, { say }] of (scenario.guide ?? []).entries()) {
-      if (step > 0) await run.getByRole('button', { name: /^Next/ }).click();
-      await expect(run.getByText(say.slice(-30)).first()).toBeVisible();
-    }
-    await expect(button(page, 'Done')).toBeVisible({ timeout: 60_000 });
-    await shoot(page, `watch-${id}`);
-    await button(page, 'Done').click();
-    await expect(button(page, 'Watch it')).toBeFocused();
+    await answerCorrectly(page, question);
+    await watch(page, question, `watch-${id}`);
   });
 }
+
+test('Watch it draws crossing arrows, a long arrow and close nodes truthfully', async ({
+  page,
+}) => {
+  const set = { ...SET, seed: 'week7', count: 30 };
+  await animations(page, 'skip');
+  await page.goto(`/?practice=${setName(set)}`);
+  for (const [i, draw] of drawsOf(set).slice(0, 15).entries()) {
+    const question = makeQuestion(Sim, draw);
+    await expect(page.getByText(`Question ${i + 1} of 30`)).toBeVisible();
+    await answerCorrectly(page, question);
+    if ([1, 9, 15].includes(i + 1)) await watch(page, question, `week7-${i + 1}`);
+    await button(page, 'Next question').click();
+  }
+});
 
 test('practice loads on demand, has an address, and explains a bad link', async ({ page }) => {
   const scripts: string[] = [];

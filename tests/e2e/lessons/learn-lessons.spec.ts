@@ -1,18 +1,17 @@
 /**
  * Every lesson from its first step to its last, by keyboard and pointer in turns. Its labels must
- * be legible on a projector and on a phone.
+ * be legible on a laptop, a phone and a projector.
  */
 
 import { expect, test } from '@playwright/test';
 import { plain } from '../../../www/src/state/content/format';
 import { violations } from '../support/accessible';
 import { ACTS, showMe } from '../support/acts';
-import { expectLegible } from '../support/drawing';
+import { expectLegible, expectLegibleOnBoth, PHONE } from '../support/drawing';
 import { animations, Playground } from '../support/page';
 import { LESSONS, Reader } from '../support/reader';
 
 const PROJECTOR = { width: 1280, height: 720 };
-const PHONE = { width: 390, height: 844 };
 
 for (const [i, lesson] of LESSONS.entries()) {
   test(`lesson ${lesson.file} is legible at every step`, async ({ page }) => {
@@ -29,6 +28,10 @@ for (const [i, lesson] of LESSONS.entries()) {
         isAudited = true;
         expect(await violations(page)).toEqual([]);
       }
+      if (await page.locator('.stage').isVisible()) {
+        await expectLegibleOnBoth(page, `${number}-${step}`);
+        await page.setViewportSize(PROJECTOR);
+      }
       // A recap, an exam question or a table has no drawing to check.
       if (step !== 'task' && !lesson.guide[Number(step) - 1]?.look) return;
       await reader.ring.button('Present').press('Enter');
@@ -40,9 +43,6 @@ for (const [i, lesson] of LESSONS.entries()) {
       if (step === 'task') await expect(page.locator('.desk')).toHaveCount(0);
       await expectLegible(page, `${number}-${step}`);
       await page.keyboard.press('Escape');
-      await page.setViewportSize(PHONE);
-      await expectLegible(page, `${number}-${step}`);
-      await page.setViewportSize(PROJECTOR);
       await expect(page.locator('.guide .task-controls')).toHaveCount(0);
     };
     await reader.take(lesson, ACTS[number] ?? showMe);

@@ -1,19 +1,9 @@
 /** Every example scenario is legible at the end of each step, in both layouts and on a phone. */
 
-import { expect, type Page, test } from '@playwright/test';
-import { expectLegible } from '../support/drawing';
-import { animations } from '../support/page';
+import { expect, test } from '@playwright/test';
+import { expectLegibleOnBoth, LAPTOP } from '../support/drawing';
+import { animations, showView } from '../support/page';
 import { SCENARIOS } from '../support/scenarios';
-
-const LAPTOP = { width: 1366, height: 768 };
-const PHONE = { width: 390, height: 844 };
-
-async function onBothScreens(page: Page, name: string): Promise<void> {
-  for (const size of [PHONE, LAPTOP]) {
-    await page.setViewportSize(size);
-    await expectLegible(page, name);
-  }
-}
 
 for (const { id, scenario } of SCENARIOS) {
   test(`${id} is legible`, async ({ page }) => {
@@ -27,13 +17,22 @@ for (const { id, scenario } of SCENARIOS) {
       if (step.ask) await lesson.getByRole('button', { name: /Not sure/ }).click();
       if (step.at_ms ?? step.until) await expect(lesson.getByText('Replay')).toBeVisible();
       await expect(onward).toHaveAttribute('aria-disabled', 'false');
-      await onBothScreens(page, `${id}-${i + 1}`);
+      await expectLegibleOnBoth(page, `${id}-${i + 1}`);
       if (i === 0) {
         await page.getByRole('button', { name: 'Explore' }).click();
-        await onBothScreens(page, `${id}-explore`);
+        await expectLegibleOnBoth(page, `${id}-explore`);
         await page.getByRole('button', { name: 'Learn' }).click();
       }
       if (i + 1 < scenario.guide.length) await onward.click();
+    }
+    await page.getByRole('button', { name: 'Explore' }).click();
+    for (const [view, drawn] of [
+      ['Sequence', '.seq, .view .first'],
+      ['Versions', '.lineage'],
+    ] as const) {
+      await showView(page, view);
+      await expect(page.locator(drawn)).toBeVisible();
+      await expectLegibleOnBoth(page, `${id}-${view}`);
     }
   });
 }

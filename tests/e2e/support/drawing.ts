@@ -1,10 +1,14 @@
-/** Reads what the ring has drawn. */
+/** Reads what the stage has drawn. */
 
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { misleadingGeometry } from './misleading';
+
+export const LAPTOP = { width: 1366, height: 768 };
+export const PHONE = { width: 390, height: 844 };
 
 /** Lists the labels that overlap another label or a node, leave the stage, or overflow. */
-const labelFaults = (page: Page): Promise<string[]> =>
-  page.locator('.stage').evaluate(async (stage) => {
+const labelFaults = (drawn: Locator): Promise<string[]> =>
+  drawn.evaluate(async (stage) => {
     // A new size is measured in one frame and drawn in the next.
     for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
     const rect = (one: Element) => one.getBoundingClientRect();
@@ -53,15 +57,32 @@ const labelFaults = (page: Page): Promise<string[]> =>
     return faults;
   });
 
-/** Checks the labels. With `E2E_SHOTS` set to a folder, it also saves a screenshot there. */
-export async function expectLegible(page: Page, step: string): Promise<void> {
+/**
+ * Checks that the drawing is legible and cannot mislead. With `E2E_SHOTS` set to a folder, it also
+ * saves a screenshot there.
+ */
+export async function expectLegible(page: Page, step: string, within = 'body'): Promise<void> {
   const name = `${page.viewportSize()?.width}-${step}`;
-  await expect
-    .configure({ soft: true })
-    .poll(() => labelFaults(page), name)
-    .toEqual([]);
+  const stage = page.locator(within).locator('.stage');
+  const faults = async () => [
+    ...(await labelFaults(stage)),
+    ...(await stage.evaluate(misleadingGeometry)),
+  ];
+  await expect.configure({ soft: true }).poll(faults, name).toEqual([]);
   const folder = process.env.E2E_SHOTS;
   if (folder) await page.screenshot({ path: `${folder}/${name}.png` });
+}
+
+/** Checks the drawing on a phone and on a laptop, and leaves the window at the laptop's size. */
+export async function expectLegibleOnBoth(
+  page: Page,
+  step: string,
+  within?: string,
+): Promise<void> {
+  for (const size of [PHONE, LAPTOP]) {
+    await page.setViewportSize(size);
+    await expectLegible(page, step, within);
+  }
 }
 
 /** The nodes' names as they appear on screen, clockwise from the key. */

@@ -1,0 +1,46 @@
+/** Text follows the browser's default font size, and ignores a host page's root font size. */
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expectLegible, LAPTOP, PHONE } from '../support/drawing';
+import { animations } from '../support/page';
+import { outOfReach } from '../support/reach';
+
+const sizeOf = (text: Locator): Promise<number> =>
+  text.first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
+
+/** Changes the browser's setting, and returns to the page. */
+async function setDefaultFontSize(page: Page, standard: number): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Page.setFontSizes', { fontSizes: { standard } });
+  await page.evaluate(() => window.dispatchEvent(new Event('focus')));
+}
+
+for (const query of ['layout=learn', 'lesson=6', 'scenario=story&layout=explore']) {
+  test(`at 24 px, ?${query} has larger text and stays usable @emulated`, async ({ page }) => {
+    await page.setViewportSize(LAPTOP);
+    await animations(page, 'skip');
+    await page.goto(`/?${query}`);
+    const texts = [page.getByRole('button', { name: /^Course/ }), page.locator('.stored .role')];
+    const before = await Promise.all(texts.map(sizeOf));
+    await setDefaultFontSize(page, 24);
+    for (const [i, text] of texts.entries()) {
+      await expect.poll(() => sizeOf(text)).toBeGreaterThan(before[i] ?? Infinity);
+    }
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      await expectLegible(page, `large-${query}`);
+      expect.soft(await outOfReach(page)).toEqual([]);
+    }
+  });
+}
+
+test('an embedded element ignores the root font size of its host @emulated', async ({ page }) => {
+  const body = `<!doctype html><style>html { font-size: 62.5% }</style>
+    <script type="module" src="/dynamo-playground.js"></script>
+    <dynamo-playground layout="explore" scenario="story" view="versions"></dynamo-playground>`;
+  await page.route('**/host', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('/host');
+  expect(await sizeOf(page.locator('.app'))).toBe(13);
+  await setDefaultFontSize(page, 24);
+  await expect.poll(() => sizeOf(page.locator('.app'))).toBe(19.5);
+});
