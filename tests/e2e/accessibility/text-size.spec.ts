@@ -12,6 +12,10 @@ const sizeOf = (text: Locator): Promise<number> =>
 async function setDefaultFontSize(page: Page, standard: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Page.setFontSizes', { fontSizes: { standard } });
+  await page.waitForFunction(
+    (px) => matchMedia(`(max-width: ${innerWidth / px + 1}em)`).matches,
+    standard,
+  );
   await page.evaluate(() => window.dispatchEvent(new Event('focus')));
 }
 
@@ -21,6 +25,8 @@ for (const query of ['layout=learn', 'lesson=6', 'scenario=story&layout=explore'
     await animations(page, 'skip');
     await page.goto(`/?${query}`);
     const texts = [page.getByRole('button', { name: /^Course/ }), page.locator('.stored .role')];
+    await page.evaluate(() => document.querySelector('dynamo-playground')?.playground.ready);
+    await expectLegible(page, `usual-${query}`);
     const before = await Promise.all(texts.map(sizeOf));
     await setDefaultFontSize(page, 24);
     for (const [i, text] of texts.entries()) {

@@ -10,10 +10,17 @@ export function misleadingGeometry(stage: Element): string[] {
   const rect = (one: Element): DOMRect => one.getBoundingClientRect();
   const gap = ({ left, right, top, bottom }: DOMRect, { x, y }: DOMPoint): number =>
     Math.hypot(Math.max(0, left - x, x - right), Math.max(0, top - y, y - bottom));
+  const sample = (shape: SVGGeometryElement): DOMPoint[] => {
+    const [length, matrix] = [shape.getTotalLength(), shape.getScreenCTM() ?? undefined];
+    return Array.from({ length: 101 }, (_, i) =>
+      shape.getPointAtLength((i / 100) * length).matrixTransform(matrix),
+    );
+  };
   const nodes = all<SVGGElement>('svg.ring .node').map((node) => ({
     name: node.querySelector('.nl')?.textContent,
     index: node.dataset.thing?.replace('node-', ''),
     centre: new DOMPoint().matrixTransform(node.getScreenCTM() ?? undefined),
+    radius: rect(node.querySelector('.disc, .disc-fill') ?? node).width / 2,
     ring: node.closest('svg'),
   }));
 
@@ -23,9 +30,7 @@ export function misleadingGeometry(stage: Element): string[] {
     box: rect(card),
   }));
   for (const path of stage.querySelectorAll<SVGPathElement>('.graph > svg path')) {
-    const [length, matrix] = [path.getTotalLength(), path.getScreenCTM() ?? undefined];
-    const at = (u: number): DOMPoint => path.getPointAtLength(u * length).matrixTransform(matrix);
-    const points = Array.from({ length: 101 }, (_, i) => at(i / 100));
+    const points = sample(path);
     // The path's axes differ in scale, so the chords between the samples are checked too.
     const dense = points.flatMap(({ x, y }, i) => {
       const next = points[i + 1] ?? { x, y };
@@ -35,7 +40,9 @@ export function misleadingGeometry(stage: Element): string[] {
         (_, k) => new DOMPoint(x + ((next.x - x) * k) / count, y + ((next.y - y) * k) / count),
       );
     });
-    const [from, to] = [0, 1].map((u) => cards.find(({ box }) => gap(box, at(u)) < 2));
+    const [from, to] = [points[0], points.at(-1)].map((end) =>
+      cards.find(({ box }) => end && gap(box, end) < 2),
+    );
     const arrow = `the arrow from ${from?.name} to ${to?.name}`;
     if (!from || !to) faults.push(`${arrow} has a loose end`);
     for (const card of cards.filter((one) => one !== from && one !== to)) {
@@ -45,15 +52,31 @@ export function misleadingGeometry(stage: Element): string[] {
     }
   }
 
-  // Ring: a node's card is nearer to that node than to any other.
+  // Ring: a node's card is nearer to that node than to any other. Only on a phone may it instead
+  // stand away from all other nodes, at the end of a thick line that touches none of them.
+  const thickLines = all<SVGLineElement>('.leader')
+    .filter(
+      (line) => innerWidth < 720 && Number.parseFloat(getComputedStyle(line).strokeWidth) >= 3,
+    )
+    .map((line) => sample(line));
   for (const label of all('.label:not(.client)')) {
     const owner = label.dataset.of?.replace('Host of ', '');
     const peers = nodes.filter(({ ring }) => ring === label.closest('svg'));
     const own = peers.find(({ name }) => name === owner);
     if (!own && owner !== 'Hash') faults.push(`the card of ${owner} has no node`);
     const box = rect(label.querySelector('.plate') ?? label);
-    for (const other of peers) {
-      if (own && other !== own && gap(box, other.centre) <= gap(box, own.centre)) {
+    const others = peers.filter((one) => one !== own);
+    const isOn = ({ centre, radius }: (typeof nodes)[number], { x, y }: DOMPoint, air: number) =>
+      Math.hypot(x - centre.x, y - centre.y) < radius + air;
+    const isTied = thickLines.some(
+      (line) =>
+        line.some((point) => own && isOn(own, point, 4)) &&
+        line.some((point) => gap(box, point) < 2) &&
+        !line.some((point) => others.some((one) => isOn(one, point, 0))),
+    );
+    if (isTied && others.every(({ centre, radius }) => gap(box, centre) > radius + 16)) continue;
+    for (const other of others) {
+      if (own && gap(box, other.centre) <= gap(box, own.centre)) {
         faults.push(`the card of ${owner} is nearer to ${other.name}`);
       }
     }

@@ -23,6 +23,8 @@ const CARD_PX = 120;
 /** What a card needs, and room for its arrow. */
 const WIDE_PX = 168;
 const NARROW_PX = 116;
+/** Where three cards share a column, they are wider and so less tall. */
+const CROWDED_PX = 210;
 /** So many pixels to the left are a card that somebody may not know of. */
 const OLDER_PX = 12;
 
@@ -69,7 +71,8 @@ class Versions implements View {
     const box = this.#box.value;
     if (!box) return;
     // `offsetWidth` includes the scrollbar, so the count does not change when one appears.
-    const least = (this.#isNarrow ? NARROW_PX : WIDE_PX) * textScale();
+    const wide = box.querySelector('.crowded') ? CROWDED_PX : WIDE_PX;
+    const least = (this.#isNarrow ? NARROW_PX : wide) * textScale();
     const fitting = Math.max(1, Math.floor(box.offsetWidth / least));
     box.style.setProperty('--column', `${box.clientWidth / fitting}px`);
     const heights = [...box.querySelectorAll('li')].map((card) => card.offsetHeight);
@@ -160,7 +163,8 @@ class Versions implements View {
     const isLow = isLearn(this.#app) || this.#isNarrow || isCrowded;
     const size = `--columns:${columns};--height:${height}px`;
     const wide = 100 / columns;
-    return html`<div class="graph ${isLow ? 'low' : ''}" .style=${size}>
+    return html`<div class="graph ${isLow ? 'low' : ''} ${isCrowded ? 'crowded' : ''}"
+      .style=${size}>
       <svg viewBox="0 0 ${columns} ${height}" preserveAspectRatio="none" aria-hidden="true"
         >${edges.map((edge) => svg`<path d=${pathOf(edge)} vector-effect="non-scaling-stroke" />`)}
       </svg>

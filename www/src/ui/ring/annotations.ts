@@ -39,7 +39,7 @@ function fontSize(g: Geometry, scale = g.textScale): number {
   // Among many nodes on the circle, the replicas are close together, and so are their labels.
   const perOrbit = !g.onCircle ? 12 : g.nodes > SMALL_RING ? 14 : 10;
   const fitting = g.plain ? Math.min(30, g.orbit / perOrbit) : Math.min(18, g.s / 17);
-  return Math.max(FONT_MIN_PX * scale, fitting);
+  return Math.max(FONT_MIN_PX * scale, (fitting * (1 + scale)) / 2);
 }
 
 /** The font size inside the ring, where enlarged text must leave room for the cards. */
@@ -165,8 +165,8 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Shown, take
   let best: Outcome<Pending> = { placed: [], faults: Infinity };
   for (const fit of fitsOf(g)) {
     const outcome = placeAll(g, taken, pendingLabels(app, g, view, focus, fit));
-    if (outcome.faults < best.faults) best = outcome;
-    if (best.faults === 0) break;
+    if (outcome.faults < Math.floor(best.faults)) best = outcome;
+    if (best.faults < 1) break;
   }
   // Explore omits a label that has no proper position, because its inspector shows the same data.
   const drawn = best.placed.filter(

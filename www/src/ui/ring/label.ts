@@ -40,7 +40,9 @@ export interface Style {
 
 const BAR_PX = 6;
 const CHARACTERS_MAX = 26;
-const NARROW_LINE = /\S.{0,11}(?= |$)|\S+/g;
+const NARROW_CHARACTERS = 12;
+const NARROW_ITEMS = /\S.{0,10}(,(?= )|.?$)|\S.*?(,(?= )|$)/g;
+const NARROW_WORDS = /\S.{0,11}(?= |$)|\S+/g;
 let context: CanvasRenderingContext2D | null = null;
 
 function widthOf(text: string, font: string): number {
@@ -50,11 +52,13 @@ function widthOf(text: string, font: string): number {
   return context.measureText(text).width;
 }
 
-/** Values and clocks do not wrap, because two lines would read as two versions. */
-const wrapped = ({ kind, text }: Line): string[] =>
-  kind === 'datum' || kind === 'detail'
-    ? [text]
-    : text.split(' · ').flatMap((part) => part.match(NARROW_LINE) ?? []);
+/** Only a label's sole value wraps, and only after a comma, so that it reads as one version. */
+function wrapped({ kind, text }: Line, all: readonly Line[]): string[] {
+  if (text.length <= NARROW_CHARACTERS || kind === 'detail') return [text];
+  if (kind !== 'datum') return text.split(' · ').flatMap((part) => part.match(NARROW_WORDS) ?? []);
+  const isSole = all.filter((line) => line.kind === 'datum').length === 1;
+  return (isSole && text.match(NARROW_ITEMS)) || [text];
+}
 
 /** Lays out a label. Long lines end in an ellipsis. */
 export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style): Typeset {
@@ -72,7 +76,7 @@ export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style)
     const { kind } = line;
     const px = Math.round(kind === 'datum' ? size : Math.max(11 * scale, size * 0.72));
     const font = `${kind === 'datum' ? 600 : 400} ${px}px system-ui, sans-serif`;
-    return (isNarrow && line.text.length > 12 ? wrapped(line) : [line.text]).map((text) => {
+    return (isNarrow ? wrapped(line, shown) : [line.text]).map((text) => {
       width = Math.max(width, widthOf(text, font));
       y += px * 1.3;
       return { kind, text, font, y: y - px * 0.3 };

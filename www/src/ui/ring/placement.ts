@@ -14,6 +14,8 @@ export interface Placed {
   isClear: boolean;
   /** True if the label belongs to a node, but is not nearer to it than to all others. */
   isDetached: boolean;
+  /** True if it is nearest to its own node, but another node is in line with it. */
+  isDoubtful: boolean;
 }
 
 const MARGIN = 6;
@@ -23,6 +25,7 @@ const EXTRA_DISTANCES = [0, 10, 24, 44];
 const DETACHED_DISTANCES = [70, 110];
 const COLLISION_COST = 10_000;
 const DETACHED_COST = 2000;
+const DOUBT_COST = 120;
 /** Every other node must be this much further from a card than its own, and should be `CLEAR_PX`. */
 const NEARER_PX = 4;
 const CLEAR_PX = 20;
@@ -48,6 +51,17 @@ function distance(box: Box, { x, y }: Point): number {
   const dx = Math.max(0, box.left - x, x - box.right);
   const dy = Math.max(0, box.top - y, y - box.bottom);
   return Math.sqrt(dx * dx + dy * dy);
+}
+
+/** Whether a point is level with a box, or directly above or below it. */
+const isInLine = ({ left, right, top, bottom }: Box, { x, y }: Point): boolean =>
+  (left <= x && x <= right) || (top <= y && y <= bottom);
+
+/** Returns the distance from a point to the line segment between `a` and `b`. */
+function offSegment(a: Point, b: Point, { x, y }: Point): number {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const u = clamp(((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(a.x + u * dx - x, a.y + u * dy - y);
 }
 
 export class Placer {
@@ -111,27 +125,31 @@ export class Placer {
       if (cost < best.cost) best = { box, cost };
     }
     this.taken.push(best.box);
-    const isDetached = this.#ambiguity(best.box, owner) >= DETACHED_COST;
-    return { box: best.box, isClear: best.cost < COLLISION_COST, isDetached };
+    const ambiguity = this.#ambiguity(best.box, owner);
+    return {
+      box: best.box,
+      isClear: best.cost < COLLISION_COST,
+      isDetached: ambiguity >= DETACHED_COST,
+      isDoubtful: ambiguity >= DOUBT_COST,
+    };
   }
 
   /** Returns the cost of a card that could be taken for another node's. */
   #ambiguity(box: Box, owner?: number): number {
-    if (owner === undefined) return 0;
-    const centre = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
-    const home = nodeAt(this.g, owner);
-    const fromCentre = ({ x, y }: Point): number => (x - centre.x) ** 2 + (y - centre.y) ** 2;
-    let nearest = Infinity;
-    let isCentredElsewhere = false;
-    for (const [node, at] of this.#nodes.entries()) {
-      if (node === owner) continue;
-      nearest = Math.min(nearest, distance(box, at));
-      isCentredElsewhere ||= fromCentre(at) < fromCentre(home);
+    const home = this.#nodes[owner ?? -1];
+    if (!home) return 0;
+    const { disc } = this.g;
+    const own = distance(box, home);
+    const rivals = this.#nodes.filter((at) => at !== home && distance(box, at) < own + 2 * disc);
+    const nearest = Math.min(...rivals.map((at) => distance(box, at)));
+    if (nearest >= own + NEARER_PX) {
+      const isDoubtful = !isInLine(box, home) && rivals.some((at) => isInLine(box, at));
+      return 5 * Math.max(0, CLEAR_PX - (nearest - own)) + (isDoubtful ? DOUBT_COST : 0);
     }
-    const lead = nearest - distance(box, home);
-    if (lead >= NEARER_PX) return 5 * Math.max(0, CLEAR_PX - lead) + (isCentredElsewhere ? 80 : 0);
     // A detached card must not look attached to any node, except by its leader line.
-    return nearest < this.g.disc + CLEAR_PX ? 100 * COLLISION_COST : DETACHED_COST;
+    const end = nearestIn(box, home);
+    const isCrossing = rivals.some((at) => offSegment(home, end, at) < disc + 2);
+    return isCrossing || nearest < disc + CLEAR_PX ? 100 * COLLISION_COST : DETACHED_COST;
   }
 
   #cost(box: Box): number {
@@ -158,11 +176,14 @@ export interface Request {
 export interface Outcome<T> {
   /** In the order of the requests. */
   placed: [T, Placed][];
-  /** 0 if every label has a proper position. */
+  /** Less than 1 if every label has a proper position. */
   faults: number;
 }
 
-const faultsOf = ({ isClear, isDetached }: Placed): number => (isClear ? Number(isDetached) : 3);
+function faultsOf({ isClear, isDetached, isDoubtful }: Placed): number {
+  if (!isClear) return 3;
+  return isDetached ? 1 : isDoubtful ? 0.01 : 0;
+}
 
 /** Places the labels one by one. If one fails, it starts again with that label first. */
 export function placeAll<T extends Request>(
@@ -178,7 +199,7 @@ export function placeAll<T extends Request>(
     const failed = placed.filter(([one, result]) => !one.isOptional && faultsOf(result) > 0);
     const faults = failed.reduce((sum, [, result]) => sum + faultsOf(result), 0);
     if (faults < best.faults) best = { placed, faults };
-    const next = failed.at(-1)?.[0];
+    const next = failed.sort(([, a], [, b]) => faultsOf(a) - faultsOf(b)).at(-1)?.[0];
     if (!next || next === order[0]) break;
     order = [next, ...order.filter((one) => one !== next)];
   }
