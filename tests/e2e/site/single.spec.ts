@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { singlePage } from '../../../tools/lib/single.mjs';
 import { ACTS } from '../support/acts';
+import { showView } from '../support/page';
 import { LESSONS, Reader } from '../support/reader';
 
 test('lesson 1 is played to its end from a file, and nothing else is asked for', async ({
@@ -23,5 +24,8 @@ test('lesson 1 is played to its end from a file, and nothing else is asked for',
   const reader = await Reader.open(page, lesson.title, address);
   await reader.take(lesson, act);
   await expect(reader.ring.button('Next lesson')).toBeVisible();
+  await reader.ring.button('Explore').click();
+  await showView(page, 'Versions');
+  await expect(page.locator('.lineage')).toBeVisible();
   expect(asked.filter((one) => one !== address)).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** Where the versions of a key come from: on a phone too the newest is in sight, whole. */
 
 import { expect, test } from '@playwright/test';
+import { expectLegibleOnBoth } from '../support/drawing';
 import { Playground, showView } from '../support/page';
 
 const PUTS = Array.from({ length: 6 }, (_, i) => ({
@@ -28,4 +29,20 @@ test('a phone shows the newest version whole, and says that there are older ones
     if (await older.isVisible()) await older.click({ timeout: 1000 });
     await expect(card('cart 1')).toBeInViewport({ ratio: 1, timeout: 1000 });
   }).toPass();
+});
+
+test('an arrow that skips a column goes around the card in that column', async ({ page }) => {
+  const ring = await Playground.open(page);
+  await showView(page, 'Versions');
+  // One branch has a version more than the other, and the last write merges them.
+  const writes = [['A'], ['A', 'p1'], ['A', 'p2'], ['B', 'p1'], ['A', 'g']];
+  const puts = writes.map(([via, context], i) => ({
+    at_ms: 200 * (i + 1),
+    put: { as: `p${i + 1}`, key: 'cart:ann', value: `cart ${i + 1}`, via, context },
+  }));
+  const script = [...puts, { at_ms: 900, get: { as: 'g', key: 'cart:ann', via: 'A' } }];
+  script.sort((a, b) => a.at_ms - b.at_ms);
+  await ring.at({ version: 1, config: { nodes: 3 }, script, until_ms: 60_000 }, 2000);
+  await expect(page.locator('.graph > svg path')).toHaveCount(5);
+  await expectLegibleOnBoth(page, 'long-arrow');
 });

@@ -6,6 +6,7 @@
 import { adopt } from './adopt';
 
 let scale = 1;
+let probes = 0;
 
 /** Returns the browser's default font size divided by 16 px. */
 export const textScale = (): number => scale;
@@ -13,6 +14,8 @@ export const textScale = (): number => scale;
 function measureScale(root: ShadowRoot): number {
   const probe = root.appendChild(document.createElement('span'));
   probe.style.font = 'medium sans-serif';
+  // Chromium caches the result for an identical style, even after the setting has changed.
+  probe.style.order = `${probes++}`;
   const size = Number.parseFloat(getComputedStyle(probe).fontSize);
   probe.remove();
   return size / 16 || 1;

@@ -153,8 +153,10 @@ function* fitsOf(g: Geometry): Generator<Fit> {
   for (let size = fontSize(g); ; size = Math.max(FONT_MIN_PX, size * SHRINK)) {
     const scale = Math.min(g.textScale, size / FONT_MIN_PX);
     for (const isNarrow of [false, true]) yield { size, scale, isNarrow };
-    if (size <= FONT_MIN_PX) return;
+    if (size <= FONT_MIN_PX) break;
   }
+  // Values as small as titles are the last resort.
+  for (const isNarrow of [false, true]) yield { size: 11, scale: 1, isNarrow };
 }
 
 /** Draws the labels at the largest size at which each has a proper position. */

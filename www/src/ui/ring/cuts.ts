@@ -53,8 +53,11 @@ function severed(g: Geometry, run: [number, number], cut: Cut, fromSide: boolean
     ${cut.one_way ? gate(middle, passes) : g.onCircle ? name : ticks(middle, along)}`;
 }
 
+const captionSize = (g: Geometry): number =>
+  Math.max(11, 13 * g.k, Math.min(11 * g.textScale, g.orbit / 10));
+
 const caption = (g: Geometry, { x, y }: Point, text: string): SVGTemplateResult =>
-  svg`<text x=${x} y=${y} .style=${`font-size:${Math.max(11 * g.textScale, 13 * g.k)}px`}>${text}</text>`;
+  svg`<text x=${x} y=${y} .style=${`font-size:${captionSize(g)}px`}>${text}</text>`;
 
 /** One link that drops messages in one direction. The arrow points the way that they are sent. */
 const blocked = (g: Geometry, from: number, to: number): SVGTemplateResult =>
