@@ -28,7 +28,7 @@ for (const [i, lesson] of LESSONS.entries()) {
         isAudited = true;
         expect(await violations(page)).toEqual([]);
       }
-      if (await page.locator('.stage').isVisible()) {
+      if ((await page.locator('.lesson.text-only').count()) === 0) {
         await expectLegibleOnBoth(page, `${number}-${step}`);
         await page.setViewportSize(PROJECTOR);
       }

@@ -29,7 +29,7 @@ export function misleadingGeometry(stage: Element): string[] {
     name: card.querySelector('.val')?.textContent,
     box: rect(card),
   }));
-  for (const path of stage.querySelectorAll<SVGPathElement>('.graph > svg path')) {
+  for (const path of all<SVGPathElement>('.graph > svg path')) {
     const points = sample(path);
     // The path's axes differ in scale, so the chords between the samples are checked too.
     const dense = points.flatMap(({ x, y }, i) => {
