@@ -1,4 +1,4 @@
-/** Finds geometry that would state a falsehood. It measures the page, and imports no layout code. */
+/** Finds geometry that would state a falsehood. It measures the page, with no layout code. */
 
 /** Runs in the browser, so it uses nothing from outside its body. */
 export function misleadingGeometry(stage: Element): string[] {

@@ -243,7 +243,8 @@ class SequenceView implements View {
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
     const ends = { due: 'in flight', arrived: 'arrived', lost: 'lost', held: 'held' }[hop.end];
     return svg`<g class="hop ${isChosen ? 'sel' : ''}" role="button" data-thing=${thing}
-      data-ends="${hop.from} ${hop.to}" tabindex=${this.#roving.index(thing, false)} aria-pressed=${isChosen}
+      data-ends="${hop.from} ${hop.to}" tabindex=${this.#roving.index(thing, false)}
+      aria-pressed=${isChosen}
       aria-label="${hop.text.replace(/\.$/, '')}: ${ends}">${drawWay(line, hop)}</g>`;
   }
 

@@ -26,7 +26,7 @@ const DETACHED_DISTANCES = [70, 110];
 const COLLISION_COST = 10_000;
 const DETACHED_COST = 2000;
 const DOUBT_COST = 120;
-/** Every other node must be this much further from a card than its own, and should be `CLEAR_PX`. */
+/** Every other node must be this much further from a card than its own; `CLEAR_PX` is better. */
 const NEARER_PX = 4;
 const CLEAR_PX = 20;
 /** The most orders in which `placeAll` tries one set of labels. */
