@@ -17,6 +17,7 @@ import { lostWrite } from './losses';
 import { keyText } from './numbers';
 import {
   boxAround,
+  leaderEnd,
   nearestIn,
   type Outcome,
   type Placed,
@@ -256,7 +257,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
 /** The line that ties a card to its node. For a detached card it is thick, in the node's colour. */
 function leader(g: Geometry, index: number, { box, isDetached }: Placed): SVGTemplateResult {
   const [node, radius] = [nodeAt(g, index), g.disc + 2];
-  const { x, y } = nearestIn(box, node);
+  const { x, y } = (isDetached && leaderEnd(g, box, index)) || nearestIn(box, node);
   const part = radius / Math.max(radius, Math.hypot(x - node.x, y - node.y));
   return svg`<line class="leader ${isDetached ? `detached ${tintOf(index)}` : ''}"
     x1=${node.x + (x - node.x) * part} y1=${node.y + (y - node.y) * part} x2=${x} y2=${y} />`;

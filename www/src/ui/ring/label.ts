@@ -40,7 +40,6 @@ export interface Style {
 
 const BAR_PX = 6;
 const CHARACTERS_MAX = 26;
-const NARROW_CHARACTERS = 12;
 const NARROW_ITEMS = /\S.{0,10}(,(?= )|.?$)|\S.*?(,(?= )|$)/g;
 const NARROW_WORDS = /\S.{0,11}(?= |$)|\S+/g;
 let context: CanvasRenderingContext2D | null = null;
@@ -54,7 +53,7 @@ function widthOf(text: string, font: string): number {
 
 /** Only a label's sole value wraps, and only after a comma, so that it reads as one version. */
 function wrapped({ kind, text }: Line, all: readonly Line[]): string[] {
-  if (text.length <= NARROW_CHARACTERS || kind === 'detail') return [text];
+  if (kind === 'detail') return [text];
   if (kind !== 'datum') return text.split(' · ').flatMap((part) => part.match(NARROW_WORDS) ?? []);
   const isSole = all.filter((line) => line.kind === 'datum').length === 1;
   return (isSole && text.match(NARROW_ITEMS)) || [text];

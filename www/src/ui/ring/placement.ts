@@ -64,6 +64,18 @@ function offSegment(a: Point, b: Point, { x, y }: Point): number {
   return Math.hypot(a.x + u * dx - x, a.y + u * dy - y);
 }
 
+/** Returns a point on a card that a line from its node reaches without touching another node. */
+export function leaderEnd(g: Geometry, box: Box, owner: number): Point | undefined {
+  const home = nodeAt(g, owner);
+  const others = Array.from({ length: g.nodes }, (_, i) =>
+    i === owner ? [] : nodeAt(g, i),
+  ).flat();
+  const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+  return [home, { x, y: home.y }, { x: home.x, y }]
+    .map((aim) => nearestIn(box, aim))
+    .find((end) => others.every((at) => offSegment(home, end, at) >= g.disc + 2));
+}
+
 export class Placer {
   #nodes: Point[];
 
@@ -147,9 +159,8 @@ export class Placer {
       return 5 * Math.max(0, CLEAR_PX - (nearest - own)) + (isDoubtful ? DOUBT_COST : 0);
     }
     // A detached card must not look attached to any node, except by its leader line.
-    const end = nearestIn(box, home);
-    const isCrossing = rivals.some((at) => offSegment(home, end, at) < disc + 2);
-    return isCrossing || nearest < disc + CLEAR_PX ? 100 * COLLISION_COST : DETACHED_COST;
+    const isApart = nearest >= disc + CLEAR_PX && leaderEnd(this.g, box, owner ?? 0);
+    return isApart ? DETACHED_COST : 100 * COLLISION_COST;
   }
 
   #cost(box: Box): number {
