@@ -17,7 +17,9 @@ import { takeLink } from '../state/ring-address';
 import { sourceOf } from '../state/runs';
 import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
+import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
+import { followTextScale } from '../ui/text-scale';
 import { THEMES } from '../ui/theme';
 import { Address, placeOf } from './address';
 import { announce } from './announce';
@@ -69,6 +71,10 @@ export class DynamoPlayground extends LitElement {
   /** Whether this document has shown another ring before. */
   #isRestarted = false;
   #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
+  #restyled = (): void => {
+    this.#recoloured();
+    this.requestUpdate();
+  };
   #seen = new IntersectionObserver((entries) => {
     const isSeen = entries.at(-1)?.isIntersecting ?? true;
     if (isSeen && !this.#isBegun && !this.#opening) this.#begin();
@@ -87,6 +93,10 @@ export class DynamoPlayground extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    this.#connection = new AbortController();
+    const { signal } = this.#connection;
+    followTextScale(this.renderRoot as ShadowRoot, this.#restyled, signal);
+    guardComposition(this, { signal });
     this.#sized.observe(this);
     this.#seen.observe(this);
     if (this.isWhole) {
@@ -94,8 +104,6 @@ export class DynamoPlayground extends LitElement {
       window.addEventListener('hashchange', this.#linked);
     }
     this.#forced.addEventListener('change', this.#recoloured);
-    this.#connection = new AbortController();
-    const { signal } = this.#connection;
     const keyboard: HTMLElement | Window = this.isWhole ? window : this;
     keyboard.addEventListener('keydown', this.#keys as EventListener, { signal });
     if (!this.isWhole) keepKeys(this, signal);
@@ -286,8 +294,7 @@ export class DynamoPlayground extends LitElement {
   protected setTheme = (theme: Theme): void => {
     this.#theme = THEMES.includes(theme) ? theme : 'dark';
     this.dataset.theme = this.#theme;
-    this.#recoloured();
-    this.requestUpdate();
+    this.#restyled();
   };
 
   #keys = (event: KeyboardEvent): void => {

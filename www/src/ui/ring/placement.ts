@@ -12,12 +12,25 @@ export interface Placed {
   box: Box;
   /** False if even the best position overlaps a node or another label. */
   isClear: boolean;
+  /** True if the label belongs to a node, but is not nearer to it than to all others. */
+  isDetached: boolean;
+  /** True if it is nearest to its own node, but another node is in line with it. */
+  isDoubtful: boolean;
 }
 
 const MARGIN = 6;
 const DIRECTIONS = 32;
 const EXTRA_DISTANCES = [0, 10, 24, 44];
-const COLLISION_COST = 1000;
+/** A detached card may need a longer leader line. */
+const DETACHED_DISTANCES = [70, 110];
+const COLLISION_COST = 10_000;
+const DETACHED_COST = 2000;
+const DOUBT_COST = 120;
+/** Every other node must be this much further from a card than its own; `CLEAR_PX` is better. */
+const NEARER_PX = 4;
+const CLEAR_PX = 20;
+/** The most orders in which `placeAll` tries one set of labels. */
+const ORDERS_MAX = 6;
 
 export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
   left: x - width / 2,
@@ -33,9 +46,34 @@ export const nearestIn = (box: Box, { x, y }: Point): Point => ({
   y: clamp(y, box.top, box.bottom),
 });
 
-function distance(box: Box, point: Point): number {
-  const { x, y } = nearestIn(box, point);
-  return Math.hypot(x - point.x, y - point.y);
+/** The inner loop of the placement, so it avoids allocation and the slow `Math.hypot`. */
+function distance(box: Box, { x, y }: Point): number {
+  const dx = Math.max(0, box.left - x, x - box.right);
+  const dy = Math.max(0, box.top - y, y - box.bottom);
+  return Math.sqrt(dx * dx + dy * dy);
+}
+
+/** Whether a point is level with a box, or directly above or below it. */
+const isInLine = ({ left, right, top, bottom }: Box, { x, y }: Point): boolean =>
+  (left <= x && x <= right) || (top <= y && y <= bottom);
+
+/** Returns the distance from a point to the line segment between `a` and `b`. */
+function offSegment(a: Point, b: Point, { x, y }: Point): number {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const u = clamp(((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(a.x + u * dx - x, a.y + u * dy - y);
+}
+
+/** Returns a point on a card that a line from its node reaches without touching another node. */
+export function leaderEnd(g: Geometry, box: Box, owner: number): Point | undefined {
+  const home = nodeAt(g, owner);
+  const others = Array.from({ length: g.nodes }, (_, i) =>
+    i === owner ? [] : nodeAt(g, i),
+  ).flat();
+  const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+  return [home, { x, y: home.y }, { x: home.x, y }]
+    .map((aim) => nearestIn(box, aim))
+    .find((end) => others.every((at) => offSegment(home, end, at) >= g.disc + 2));
 }
 
 export class Placer {
@@ -49,10 +87,22 @@ export class Placer {
     this.#nodes = Array.from({ length: g.nodes }, (_, node) => nodeAt(g, node));
   }
 
-  /** Places a label `gap` away from a point, preferably on the outside of the ring. */
+  /** Places a node's card `gap` away from its disc, nearer to it than to any other node. */
+  atNode(node: number, gap: number, size: Size): Placed {
+    const distances = [...EXTRA_DISTANCES, ...DETACHED_DISTANCES];
+    const candidates = this.#around(nodeAt(this.g, node), this.g.disc + gap, size, distances);
+    return this.#best(candidates, size, node);
+  }
+
+  /** Places a label `gap` away from a point. */
   beside(anchor: Point, gap: number, size: Size): Placed {
+    return this.#best(this.#around(anchor, gap, size, EXTRA_DISTANCES), size);
+  }
+
+  /** Returns centres with their costs, which favour the outside of the ring. */
+  #around(anchor: Point, gap: number, size: Size, distances: readonly number[]): [Point, number][] {
     const candidates: [Point, number][] = [];
-    for (const extra of EXTRA_DISTANCES) {
+    for (const extra of distances) {
       for (let i = 0; i < DIRECTIONS; i++) {
         const way = polar(i / DIRECTIONS, 1);
         const centre = {
@@ -64,7 +114,7 @@ export class Placer {
         candidates.push([centre, extra * 1.5 + Math.min(turn, 1 - turn) * 80 + offAxis * 20]);
       }
     }
-    return this.#best(candidates, size);
+    return candidates;
   }
 
   /** Places a label at the first of these points that has room. */
@@ -75,18 +125,42 @@ export class Placer {
     );
   }
 
-  #best(candidates: readonly [Point, number][], size: Size): Placed {
+  #best(candidates: readonly [Point, number][], size: Size, owner?: number): Placed {
     const xMax = (this.g.width - size.width) / 2 - MARGIN;
     const yMax = (this.g.height - size.height) / 2 - MARGIN;
     let best = { box: boxAround({ x: 0, y: 0 }, size), cost: Infinity };
     for (const [{ x, y }, bias] of candidates) {
       if (bias >= best.cost) continue;
       const box = boxAround({ x: clamp(x, -xMax, xMax), y: clamp(y, -yMax, yMax) }, size);
-      const cost = bias + this.#cost(box);
+      let cost = bias + this.#cost(box);
+      if (cost < best.cost) cost += this.#ambiguity(box, owner);
       if (cost < best.cost) best = { box, cost };
     }
     this.taken.push(best.box);
-    return { box: best.box, isClear: best.cost < COLLISION_COST };
+    const ambiguity = this.#ambiguity(best.box, owner);
+    return {
+      box: best.box,
+      isClear: best.cost < COLLISION_COST,
+      isDetached: ambiguity >= DETACHED_COST,
+      isDoubtful: ambiguity >= DOUBT_COST,
+    };
+  }
+
+  /** Returns the cost of a card that could be taken for another node's. */
+  #ambiguity(box: Box, owner?: number): number {
+    const home = this.#nodes[owner ?? -1];
+    if (!home) return 0;
+    const { disc } = this.g;
+    const own = distance(box, home);
+    const rivals = this.#nodes.filter((at) => at !== home && distance(box, at) < own + 2 * disc);
+    const nearest = Math.min(...rivals.map((at) => distance(box, at)));
+    if (nearest >= own + NEARER_PX) {
+      const isDoubtful = !isInLine(box, home) && rivals.some((at) => isInLine(box, at));
+      return 5 * Math.max(0, CLEAR_PX - (nearest - own)) + (isDoubtful ? DOUBT_COST : 0);
+    }
+    // A detached card must not look attached to any node, except by its leader line.
+    const isApart = nearest >= disc + CLEAR_PX && leaderEnd(this.g, box, owner ?? 0);
+    return isApart ? DETACHED_COST : 100 * COLLISION_COST;
   }
 
   #cost(box: Box): number {
@@ -101,4 +175,45 @@ export class Placer {
     const inside = g.onCircle && far < g.out + g.disc ? 250 : 0;
     return inside + (depth > 0 ? COLLISION_COST * (1 + depth) : 0) + overRing * 6;
   }
+}
+
+/** A label that is waiting for a position. */
+export interface Request {
+  place(placer: Placer): Placed;
+  /** An optional label is placed last, and its failure does not count. */
+  isOptional?: boolean;
+}
+
+export interface Outcome<T> {
+  /** In the order of the requests. */
+  placed: [T, Placed][];
+  /** Less than 1 if every label has a proper position. */
+  faults: number;
+}
+
+function faultsOf({ isClear, isDetached, isDoubtful }: Placed): number {
+  if (!isClear) return 3;
+  return isDetached ? 1 : isDoubtful ? 0.01 : 0;
+}
+
+/** Places the labels one by one. If one fails, it starts again with that label first. */
+export function placeAll<T extends Request>(
+  g: Geometry,
+  taken: readonly Box[],
+  requests: readonly T[],
+): Outcome<T> {
+  let best: Outcome<T> = { placed: [], faults: Infinity };
+  let order = requests;
+  for (let attempt = 0; attempt < ORDERS_MAX; attempt++) {
+    const placer = new Placer(g, [...taken]);
+    const placed = order.map((one): [T, Placed] => [one, one.place(placer)]);
+    const failed = placed.filter(([one, result]) => !one.isOptional && faultsOf(result) > 0);
+    const faults = failed.reduce((sum, [, result]) => sum + faultsOf(result), 0);
+    if (faults < best.faults) best = { placed, faults };
+    const next = failed.sort(([, a], [, b]) => faultsOf(a) - faultsOf(b)).at(-1)?.[0];
+    if (!next || next === order[0]) break;
+    order = [next, ...order.filter((one) => one !== next)];
+  }
+  best.placed.sort(([a], [b]) => requests.indexOf(a) - requests.indexOf(b));
+  return best;
 }
