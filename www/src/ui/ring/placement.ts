@@ -14,8 +14,8 @@ export interface Placed {
   isClear: boolean;
   /** True if the label belongs to a node, but is not nearer to it than to all others. */
   isDetached: boolean;
-  /** True if it is nearest to its own node, but another node is in line with it. */
-  isDoubtful: boolean;
+  /** The cost of the risk that it is taken for another node's. */
+  ambiguity: number;
 }
 
 const MARGIN = 6;
@@ -25,7 +25,10 @@ const EXTRA_DISTANCES = [0, 10, 24, 44];
 const DETACHED_DISTANCES = [70, 110];
 const COLLISION_COST = 10_000;
 const DETACHED_COST = 2000;
+/** For a card that is nearest to its own node, but in line with another. */
 const DOUBT_COST = 120;
+/** On a phone, such a card can also touch that other node. A detached card is clearer. */
+const TOUCH_COST = 3000;
 /** Every other node must be this much further from a card than its own; `CLEAR_PX` is better. */
 const NEARER_PX = 4;
 const CLEAR_PX = 20;
@@ -141,8 +144,8 @@ export class Placer {
     return {
       box: best.box,
       isClear: best.cost < COLLISION_COST,
-      isDetached: ambiguity >= DETACHED_COST,
-      isDoubtful: ambiguity >= DOUBT_COST,
+      isDetached: ambiguity >= DETACHED_COST && ambiguity !== TOUCH_COST,
+      ambiguity,
     };
   }
 
@@ -156,6 +159,7 @@ export class Placer {
     const nearest = Math.min(...rivals.map((at) => distance(box, at)));
     if (nearest >= own + NEARER_PX) {
       const isDoubtful = !isInLine(box, home) && rivals.some((at) => isInLine(box, at));
+      if (isDoubtful && this.g.phone && nearest < disc + CLEAR_PX) return TOUCH_COST;
       return 5 * Math.max(0, CLEAR_PX - (nearest - own)) + (isDoubtful ? DOUBT_COST : 0);
     }
     // A detached card must not look attached to any node, except by its leader line.
@@ -191,9 +195,10 @@ export interface Outcome<T> {
   faults: number;
 }
 
-function faultsOf({ isClear, isDetached, isDoubtful }: Placed): number {
-  if (!isClear) return 3;
-  return isDetached ? 1 : isDoubtful ? 0.01 : 0;
+function faultsOf({ isClear, isDetached, ambiguity }: Placed): number {
+  if (!isClear) return 10;
+  if (isDetached) return 1;
+  return ambiguity === TOUCH_COST ? 2 : ambiguity >= DOUBT_COST ? 0.01 : 0;
 }
 
 /** Places the labels one by one. If one fails, it starts again with that label first. */
