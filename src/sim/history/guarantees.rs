@@ -218,7 +218,7 @@ impl Session {
                 // A read that is wrong itself does not show that its value was the current one.
                 let from = register.written_from(value);
                 self.reads.add(
-                    Observed { newer_than: if is_ordered { start } else { from }, ..new },
+                    Observed { newer_than: if is_ordered { start.max(from) } else { from }, ..new },
                     from,
                 );
             }

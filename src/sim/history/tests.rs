@@ -131,6 +131,7 @@ fn each_guarantee_is_met_broken_or_not_checked() {
         ("Ann put a 1 2; Ann get - 3 4", [Broken, Broken, Met]),
         ("Bob put a 1 2; Ann get - 3 4", [Broken, Met, Met]),
         ("Bob put a 1 9; Ann get a 2 3; Ann get - 4 5", [Met, Met, Broken]),
+        ("Cy put a 1 3; Ann get b 2 5; Cy put b 4 9; Ann get a 6 7", [Met, Met, Broken]),
         ("Bob put a 1 9; Cy get a 2 3; Ann get - 4 5", [Met, Met, Met]),
         ("Ann put a 1 2; Bob put b 3 4; Ann get a 5 6", [Broken, Met, Met]),
         ("Ann put a 1 2; Ann get a 3 4; Ann get - 5 6", [Broken, Broken, Broken]),
