@@ -201,6 +201,3 @@ impl Layout {
 fn cost(loads: &[i64]) -> i64 {
     loads.iter().map(|&load| if load == 0 { 1 << 48 } else { load * load }).sum()
 }
-
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;

@@ -99,7 +99,7 @@ class Machine {
 export class Server extends Machine {
   #faults;
 
-  /** `founders` are the nodes that found the ring with this one, and `seeds` those that it dials. */
+  /** `founders` found the ring with this node, and `seeds` are the nodes that it dials. */
   constructor(world, name, { runtime, founders, seeds, allowsFaults = true }) {
     super(world, name);
     Object.assign(this, { runtime, founders, seeds, allowsFaults });

@@ -38,7 +38,7 @@ export interface HostOptions extends AgentOptions {
   rejoins?: boolean;
   /** The member to join through. Any linked node serves if that one has not done so soon. */
   seed?: number;
-  /** The ring's members when an earlier host of this node ended, in case all have lost their disks. */
+  /** The members that an earlier host of this node knew, in case all have lost their disks. */
   formerMembers?: string[];
   /** In a class, no node can be removed against its will, and a participant removes only itself. */
   classRole?: 'presenter' | 'participant';

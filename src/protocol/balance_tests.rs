@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use super::*;
+use crate::base::id::NodeId;
+use crate::base::rng::Rng;
 use crate::base::time::WallTime;
 use crate::data::partitioning::Partitioning;
-use crate::data::view::{Member, WEIGHT_ONE, merged};
+use crate::data::view::{Member, View, WEIGHT_ONE, merged};
 use crate::protocol::membership::{Planner, Told, with_join};
 use crate::protocol::message::Newcomer;
 
