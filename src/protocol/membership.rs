@@ -375,6 +375,9 @@ fn laid_out(roster: &Roster, own: Beat, known: impl Fn(NodeId) -> Option<u64>) -
     Beats::laid_out(roster, age_of).into()
 }
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod balance_tests;
+
 #[cfg(test)]
 mod tests {
     use super::*;

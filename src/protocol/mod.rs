@@ -4,8 +4,6 @@
 
 pub mod admission;
 pub mod antientropy;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod balance_tests;
 pub mod client;
 pub mod config;
 pub mod coordinator;

@@ -282,9 +282,8 @@ async function visit(seed, told) {
       told[is] = (told[is] ?? 0) + 1;
     }
   } catch (error) {
-    throw new Error(
-      `Seed ${seed}: ${error instanceof TypeError ? error.stack : error.message}\n${one.log.join('\n')}`,
-    );
+    const reason = error instanceof TypeError ? error.stack : error.message;
+    throw new Error(`Seed ${seed}: ${reason}\n${one.log.join('\n')}`);
   } finally {
     world.end();
     await world.scheduler.clock.tickAsync(0);

@@ -1,4 +1,4 @@
-/** A live ring comes back after its tab was suspended, cached or closed, and after storage errors. */
+/** A live ring returns after its tab was suspended, cached or closed, and after storage errors. */
 
 import { expect, type Page } from '@playwright/test';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';

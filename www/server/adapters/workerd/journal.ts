@@ -21,7 +21,7 @@ export class JournalTable implements Journal {
 
   async load(): Promise<Uint8Array> {
     const { sql } = this.#storage;
-    // The database's size bounds the journal's. Asking for the exact sum would read every row, which
+    // The database's size bounds the journal's. The exact sum would read every row, which
     // Cloudflare bills, and collecting the rows first would need twice the memory.
     const whole = new Uint8Array(sql.databaseSize);
     const query = 'SELECT bytes FROM journal ORDER BY id';

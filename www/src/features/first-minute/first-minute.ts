@@ -67,7 +67,8 @@ export class FirstMinute {
     const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
     const again = () => this.app.ui.guard(this.open());
     const label = isBusy ? 'Running…' : action && labelOf(action);
-    const main = html`<button class="go" aria-disabled=${isBusy} @click=${this.next}>${label}</button>`;
+    const main = html`<button class="go" aria-disabled=${isBusy}
+      @click=${this.next}>${label}</button>`;
     return html`<p class="caption" role="status" data-testid="caption">${tied(caption)}</p>
       <div class="buttons">
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}

@@ -51,7 +51,7 @@ test('the node of a tab that was simply closed stays down', async () => {
   expect([names, tabs.unresponsive]).toEqual([[], []]);
 });
 
-test('a node that was wanted from the start is taken over after the ring has appeared', async () => {
+test('a node wanted from the start is taken over after the ring has appeared', async () => {
   const members: Member[] = [];
   const { held, names } = watching(members, ['A']);
   await checks(1);

@@ -187,7 +187,8 @@ export class LivePage {
         ? html`<a class="quiet" href=${placeAddress('lesson=13', this.#host)} target="_blank"
             >What is a dot? Lesson 13</a>`
         : nothing;
-    const main = html`<button class="go" aria-disabled=${isBusy} @click=${() => this.#act(narration)}
+    const main = html`<button class="go" aria-disabled=${isBusy}
+      @click=${() => this.#act(narration)}
       >${isBusy ? 'Running…' : action.label}</button>`;
     const buttons = html`<div class="buttons">
       ${this.#removing ? cancel : [dots, reset]} ${isBlocked ? nothing : main}</div>`;

@@ -219,7 +219,7 @@ export class Picture {
     return [...reported, ...placeholders(omitted)];
   }
 
-  /** A clock names a node's later actors `A~2` and so on, and the dot's counter tells them apart. */
+  /** A clock names a node's later actors `A~2` and so on. The dot's counter tells them apart. */
   #dots(): Record<string, string> {
     const dots = [...this.#versions].flatMap(([stamp, version]) => {
       const [node = -1, counter] = dotOf(stamp);

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use super::{Planner, Told, with_join};
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::WallTime;
 use crate::data::partitioning::Partitioning;
 use crate::data::view::{Member, View, WEIGHT_ONE, merged};
-use crate::protocol::membership::{Planner, Told, with_join};
 use crate::protocol::message::Newcomer;
 
 const TOLD: Told = Told { at: WallTime(1), by: NodeId(0) };
