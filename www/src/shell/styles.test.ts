@@ -16,7 +16,7 @@ test('styles ask how large the element is, and not the window', () => {
   expect(found.map(([name]) => name)).toEqual([]);
 });
 
-test('no font size is in px or rem, which ignore the browser’s default or follow a host page', () => {
+test('no font size is in px or rem, which ignore the browser’s default or follow a host', () => {
   const fixed = /(font|font-size|--t-\d|--text):[^;]*\d(px|rem)\b/;
   const found = Object.entries(sheets).filter(([, text]) => fixed.test(text));
   // The letter inside a message's symbol has the size of the symbol.

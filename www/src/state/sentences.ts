@@ -36,7 +36,8 @@ function request(one: RequestStatement): string {
   const verb = { put: 'write', get: 'read', delete: 'delete' }[kind];
   const what = `${who}’s ${verb} of ${shortened(key)}`;
   if (outcome === 'pending') {
-    return `${what} reached ${via}${need ? `, which waits for ${quorumOf(kind, need)} replicas` : ''}.`;
+    const wait = need ? `, which waits for ${quorumOf(kind, need)} replicas` : '';
+    return `${what} reached ${via}${wait}.`;
   }
   if (outcome === 'timeout' && kind !== 'get')
     return `${what} timed out. It may still take effect.`;
@@ -53,7 +54,8 @@ function request(one: RequestStatement): string {
 function hinted(hints: readonly Hint[], isSaved: boolean): string {
   const holders = [...new Set(hints.map(({ holder }) => holder))];
   const owners = [...new Set(hints.map(({ owner }) => owner))];
-  const stores = `${subject(holders, 'stores', 'store')} ${hints.length > 1 ? 'hinted replicas' : 'a hinted replica'}`;
+  const replicas = hints.length > 1 ? 'hinted replicas' : 'a hinted replica';
+  const stores = `${subject(holders, 'stores', 'store')} ${replicas}`;
   const until = `until ${subject(owners, 'recovers', 'recover')}.`;
   return isSaved
     ? `The write succeeded without ${listOf(owners)}: ${stores} ${until}`
@@ -74,7 +76,8 @@ const SENTENCES: Sentences = {
       : `${stored} What if ${nodes[1] ? 'one of them' : 'it'} fails?`;
   },
   stale: ({ nodes }) =>
-    `${subject(nodes, 'lacks', 'lack')} the newest version of the cart, until a repair or a write arrives.`,
+    `${subject(nodes, 'lacks', 'lack')} the newest version of the cart, ` +
+    'until a repair or a write arrives.',
   siblings: ({ count: versions, areRead }) =>
     `Ann’s cart has ${versions} concurrent versions. ` +
     (areRead
@@ -116,7 +119,8 @@ const SENTENCES: Sentences = {
   searching: () => 'Looking for the ring’s nodes. Without a server, they must run in this browser.',
   connecting: ({ address }) => `Connecting to ${hostOf(address)}…`,
   disconnected: ({ address }) =>
-    `This page has lost its connection to ${hostOf(address)}. It reconnects when the server is back.`,
+    `This page has lost its connection to ${hostOf(address)}. ` +
+    'It reconnects when the server is back.',
   refused: ({ address, reason }) =>
     `The node at ${hostOf(address)} refused this page: ${reasonOf(reason)}.`,
   suspended: ({ nodes }) =>
@@ -141,7 +145,8 @@ const SENTENCES: Sentences = {
       ? `Every running node knows that ${node} has joined.`
       : `${node} has joined and takes its share of the keys. Gossip spreads the news.`,
   leaving: ({ nodes }) =>
-    `${subject(nodes, 'is', 'are')} leaving the ring, and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
+    `${subject(nodes, 'is', 'are')} leaving the ring, ` +
+    `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
   left: ({ node }) => `${node} has left the ring.`,
   sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
   'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
@@ -177,7 +182,9 @@ export function labelOf(action: Action): string {
     case 'restart':
       return `Restart ${action.node}`;
     case 'adopt':
-      return `Restart ${action.nodes[3] ? count(action.nodes.length, 'node') : listOf(action.nodes)}`;
+      return action.nodes[3]
+        ? `Restart ${count(action.nodes.length, 'node')}`
+        : `Restart ${listOf(action.nodes)}`;
     default:
       return LABELS[action.do];
   }

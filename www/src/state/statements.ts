@@ -1,5 +1,5 @@
 /**
- * What the narrator can say about a ring, and what its main button can do. Each statement is a claim
+ * What the narrator can say, and what its main button can do. Each statement is a claim
  * that a test can check against the nodes. `sentences.ts` puts them into words.
  */
 

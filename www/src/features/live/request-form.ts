@@ -19,7 +19,8 @@ const quoted = (versions: readonly Version[]): string =>
 function effectOf(seen: OpView | undefined): string {
   if (seen?.kind === 'delete') return 'supersedes this client’s tombstone';
   if (!seen?.versions.length) return 'supersedes nothing, because this client has seen no value';
-  return `supersedes ${quoted(seen.versions)}, which this client has ${seen.kind === 'get' ? 'read' : 'written'}`;
+  const how = seen.kind === 'get' ? 'read' : 'written';
+  return `supersedes ${quoted(seen.versions)}, which this client has ${how}`;
 }
 
 /** `seen` is the request whose context it passed. */
@@ -78,7 +79,8 @@ export class RequestForm {
       <div class="acts2"><button class="btn" value="put">Put</button>
         <button class="btn" value="get">Get</button>
         <button class="btn" value="delete">Delete</button></div>
-      <p class="result" role="status">${last && !isForgotten ? resultOf(last, seen) : ''}</p></form>`;
+      <p class="result" role="status">${last && !isForgotten ? resultOf(last, seen) : ''}</p>
+    </form>`;
   }
 
   /** A write passes the context of this client's last response for the key. */

@@ -75,7 +75,7 @@ export function markFounded(link: RingLink): void {
   if (ring?.link.ring === link.ring) write({ ...ring, isFounded: true });
 }
 
-/** Deletes the journals of earlier rings. Those that a suspended tab holds wait for a later call. */
+/** Deletes the journals of earlier rings. Those that a suspended tab holds wait until later. */
 export async function deleteObsolete(): Promise<void> {
   const remove = async (link: RingLink): Promise<void> => {
     forget(link.ring);
