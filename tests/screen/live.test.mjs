@@ -102,7 +102,8 @@ class Visit {
         runtime: machine.runtime,
         hasHost: machine.runtime === 'worker' || machine.host !== null,
         isErased: machine.disk.bytes.length === 0,
-        membership: status.membership,
+        // Only its memory tells a node that the others know of its departure.
+        membership: (machine.status() ?? status).membership,
         isRefilling: status.is_refilling,
         isMoving: status.moving_partitions > 0,
         knows: status.members.map(({ name }) => name),
@@ -131,6 +132,13 @@ class Visit {
       requests: this.ring.client.requests,
       hasHadHint: this.hasHadHint || this.faultAt > 0,
     };
+  }
+
+  describeNodes() {
+    return Object.entries(this.truth().nodes).map(([name, { state, membership, knows, copies }]) => {
+      const stored = copies.map(({ hintFor, versions }) => [hintFor, versions.map((v) => v.value)]);
+      return `${name}: ${state}, ${membership}, knows ${knows}, stores ${JSON.stringify(stored)}`;
+    });
   }
 
   /** Lets time pass until all that the screen says is true. */
@@ -283,7 +291,7 @@ async function visit(seed, told) {
     }
   } catch (error) {
     const reason = error instanceof TypeError ? error.stack : error.message;
-    throw new Error(`Seed ${seed}: ${reason}\n${one.log.join('\n')}`);
+    throw new Error([`Seed ${seed}: ${reason}`, ...one.log, ...one.describeNodes()].join('\n'));
   } finally {
     world.end();
     await world.scheduler.clock.tickAsync(0);
@@ -291,21 +299,12 @@ async function visit(seed, told) {
   }
 }
 
-/**
- * Open findings. The narrator says "left" (2, 8), "hinted" (13) or "too few running" (15), and the
- * oracle disagrees. These seeds still run, and the test fails as soon as one of them passes.
- */
-const KNOWN_FAILURES = [2, 8, 13, 15];
-
-test('the live ring says nothing false to random visitors, apart from known failures', async () => {
-  const [told, failures, seeds] = [{}, [], []];
+test('the live ring says nothing false to random visitors', async () => {
+  const [told, failures] = [{}, []];
   for (let seed = FROM; seed < TO; seed++) {
-    await visit(seed, told).catch((error) => {
-      failures.push(error.message);
-      seeds.push(seed);
-    });
+    await visit(seed, told).catch((error) => failures.push(error.message));
   }
   console.log(`${(TO - FROM) * ACTIONS} actions: ${JSON.stringify(told)}`);
   if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
-  expect(seeds).toEqual(KNOWN_FAILURES.filter((seed) => seed >= FROM && seed < TO));
+  expect(failures.map((message) => message.split('\n')[0])).toEqual([]);
 });

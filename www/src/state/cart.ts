@@ -35,6 +35,8 @@ export class Cart {
   readonly shown: OpView[];
   /** Ann's requests for the cart, with their whole values and their contexts, newest first. */
   readonly own: OpView[];
+  /** Whether the page's latest write of the cart has not succeeded. A killed node reports none. */
+  readonly isLastWriteUnconfirmed: boolean;
   /** When a fault last began or ended. */
   readonly faultAt: number;
   readonly #run: RunView;
@@ -50,6 +52,8 @@ export class Cart {
     );
     this.shown = snap.ops.filter(({ key }) => key === CART);
     this.own = requests.filter(({ key, client }) => key === CART && client === ANN);
+    const write = requests.find(({ key, kind }) => key === CART && kind !== 'get');
+    this.isLastWriteUnconfirmed = write !== undefined && write.outcome !== 'ok';
     const changes = snap.faults.map(({ from_ms, to_ms = Infinity }) =>
       to_ms <= snap.now ? to_ms : from_ms,
     );

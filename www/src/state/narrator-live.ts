@@ -171,8 +171,8 @@ function restOf(facts: LiveFacts, cart: Cart): Narration {
     suspended.length > 0 ? { is: 'suspended', nodes: suspended } : { is: 'unknown', nodes: silent };
   const isPartitioned = Boolean(cart.snap.ring.cuts?.length);
   const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
-  // A node that is leaving may have the only copy.
-  const leaving = usual.is === 'empty' ? leavingOf(facts) : undefined;
+  // A node that is leaving is not drawn, but may have the only copy or complete a quorum.
+  const leaving = ['empty', 'too-few-running'].includes(usual.is) ? leavingOf(facts) : undefined;
   return { statement: activityOf(facts, cart, false) ?? leaving ?? usual, action };
 }
 

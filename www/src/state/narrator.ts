@@ -149,7 +149,9 @@ class Story {
       const owners = hints.map(({ owner }) => owner);
       const write = cart.shown.find(({ kind }) => kind !== 'get');
       const isSaved =
-        write?.outcome === 'ok' && write.answers.every(({ node }) => !owners.includes(node));
+        write?.outcome === 'ok' &&
+        !cart.isLastWriteUnconfirmed &&
+        write.answers.every(({ node }) => !owners.includes(node));
       const action = this.#restart(owners) ?? this.#next();
       return { statement: { is: 'hinted', hints, isSaved }, action };
     }
