@@ -135,10 +135,15 @@ class Visit {
   }
 
   describeNodes() {
-    return Object.entries(this.truth().nodes).map(([name, { state, membership, knows, copies }]) => {
-      const stored = copies.map(({ hintFor, versions }) => [hintFor, versions.map((v) => v.value)]);
-      return `${name}: ${state}, ${membership}, knows ${knows}, stores ${JSON.stringify(stored)}`;
-    });
+    return Object.entries(this.truth().nodes).map(
+      ([name, { state, membership, knows, copies }]) => {
+        const stored = copies.map(({ hintFor, versions }) => [
+          hintFor,
+          versions.map((v) => v.value),
+        ]);
+        return `${name}: ${state}, ${membership}, knows ${knows}, stores ${JSON.stringify(stored)}`;
+      },
+    );
   }
 
   /** Lets time pass until all that the screen says is true. */

@@ -8,7 +8,7 @@ export const bytesOf = (text) => new TextEncoder().encode(text);
 /** Sends a request to a node's host. Resolves to `{ outcome, items, context }`. */
 export function direct(machine) {
   return async ({ kind, key, value, context = '', r = 0 }) => {
-    if (!machine.host) return { outcome: 'refused', items: [] };
+    if (!machine.host) return { outcome: 'refused', error: 'no connection', items: [] };
     const [{ host }, how] = [machine, { ...DEFAULTS, context, r }];
     const reply = await machine.thread.run(() =>
       kind === 'get'
@@ -29,9 +29,10 @@ export function throughPage(page, via) {
       .run(async (commands) => {
         const { op, done } = commands.request({ ...request, via, client: 'Ann' });
         await done;
-        return { outcome: op.outcome, items: itemsIn(JSON.stringify(op.versions)), context: op.id };
+        const { outcome, error, versions, id: context } = op;
+        return { outcome, error, items: itemsIn(JSON.stringify(versions)), context };
       })
-      .catch(() => ({ outcome: 'refused', items: [] }));
+      .catch(({ message }) => ({ outcome: 'refused', error: message, items: [] }));
 }
 
 /** Reads the set, and writes it back with one more item. If the read fails, it writes blindly. */
@@ -42,5 +43,6 @@ export async function addItem(oracle, send, key) {
   const context = read.outcome === 'ok' ? read.context : undefined;
   const reply = await send({ kind: 'put', key, value, context });
   oracle.endWrite(item, reply.outcome);
+  if (reply.outcome !== 'ok') oracle.world.log(`the write of ${item}: ${reply.error}`);
   return reply;
 }

@@ -15,12 +15,13 @@ export const OBSERVERS_MAX = 32;
 const TIMERS_MAX = REQUESTS_MAX + 4 * 256;
 export const FAULT_MS = 120_000;
 
-export const itemsIn = (text) => text.match(/<\d+>/g) ?? [];
+/** An item has four digits or more, because a journal's checksums can spell a shorter one. */
+export const itemsIn = (text) => text.match(/<\d{4,}>/g) ?? [];
 
 export class Oracle {
   /** For each item that a client has added to a key: `{ key, outcome, mayBeLost }`. */
   writes = new Map();
-  /** The partition in effect: `{ side, until, enforcers }`. All other nodes are the other side. */
+  /** The partition in effect: `{ side, until, enforcers, page }`. The rest are the other side. */
   partition = null;
   /** For each machine that was killed, the time until which it must stay down. */
   killed = new Map();
@@ -57,7 +58,7 @@ export class Oracle {
 
   /** Returns a new item, which the caller is about to add to the key. */
   beginWrite(key) {
-    const item = `<${this.writes.size}>`;
+    const item = `<${String(this.writes.size).padStart(4, '0')}>`;
     this.writes.set(item, { key, outcome: 'pending', mayBeLost: false });
     return item;
   }

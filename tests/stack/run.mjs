@@ -93,7 +93,12 @@ async function endFaults(world, oracle) {
   oracle.killed.clear();
   const page = await world.openPage();
   void page.run((commands) => commands.heal()).catch(() => {});
-  const reportOf = ({ id }) => page.reports.nodes.get(id)?.report;
+  // An older report may lack a fault that was still on its way.
+  const freshFrom = performance.now() + 100;
+  const reportOf = ({ id }) => {
+    const { report, reportedAt } = page.reports.nodes.get(id) ?? {};
+    return reportedAt > freshFrom ? report : undefined;
+  };
   // The page's commands know only members, so the restarts go to the observer directly.
   const restart = ({ id }) => page.run(() => page.reports.faults.restart(id)).catch(() => {});
   const isHealed = () => {

@@ -127,6 +127,40 @@ test('a fault on a worker whose reports are lost has no time limit either', () =
   });
 });
 
+test('a kill of a worker that has never reported has no time limit', () => {
+  const lost = { type: 'drop', ms: 50, percent: 20, between: null };
+  const steps = [lost, { type: 'kill', node: 0 }, { type: 'talk' }];
+  return runCase({ ...ring('worker', 5, steps), seed: 297647913 });
+});
+
+test('the page says that a kill without a response may still take effect', () =>
+  runCase(ring('worker', 3), async ({ world, take }) => {
+    const page = await world.openPage();
+    await take({ type: 'pause', node: 0, ms: 12_000 });
+    const kill = page.run((commands) => commands.fault('A', 'kill'));
+    const { error } = await world.scheduler.settle(kill);
+    expect(error.message).toBe('A did not respond. The kill may still take effect.');
+    await take(wait(12_000));
+    expect(world.machines[0].isRunning).toBe(false);
+  }));
+
+test('a node that has founded its ring again joins an older one that does not list it', () => {
+  const join = [{ type: 'addProcess', node: 0 }, wait(4_000)];
+  return runCase(ring('durable-object', 3, join), async ({ world, take }) => {
+    const survivor = world.machine('D');
+    survivor.thread.end();
+    expect(await command(world, (commands) => commands.remove('D'))).toBe(true);
+    for (const step of join) await take(step);
+    const others = world.machines.filter((machine) => machine !== survivor);
+    for (const { name } of others) await command(world, (all) => all.fault(name, 'lose-disk'));
+    for (const { name } of others) await command(world, (all) => all.restart(name));
+    await take(wait(4_000));
+    expect(world.machine('E').status().membership).toBe('member');
+    survivor.start();
+    expect(await converge(world)).toHaveLength(5);
+  });
+});
+
 test('the page repeats a partition for nodes that have restarted without it', () => {
   const crashes = [0, 3].map((node) => ({ type: 'crash', node, ms: 50 }));
   const steps = [{ type: 'partition', node: 0, size: 2 }, ...crashes, wait(4_000), wait(12_000)];

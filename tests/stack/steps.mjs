@@ -74,8 +74,11 @@ export const STEPS = {
         isRunning && !thread.isPaused && !world.network.loss;
       const isWatched = ({ name }) => world.page?.member(name)?.observed?.report?.acceptsFaults;
       const reached = world.machines.filter((one) => isCalm(one) && isWatched(one));
+      const { page, enforcers } = oracle.partition ?? {};
+      // A page can repeat only a partition that it made, or that a node still reports.
+      const isKnown = page === world.page || reached.some(({ id }) => enforcers?.has(id));
       await world.scheduler.pass(ms);
-      if (ms < REPEATED_MS) return;
+      if (ms < REPEATED_MS || !isKnown) return;
       for (const { id } of reached.filter(isCalm)) oracle.partition?.enforcers.add(id);
     },
   },
@@ -176,6 +179,7 @@ export const STEPS = {
         side: side.map(({ id }) => id),
         until: isLocal ? Infinity : now + FAULT_MS - 1_000,
         enforcers: new Set(reporting.map(({ id }) => id)),
+        page: world.page,
       };
     },
   },

@@ -300,6 +300,7 @@ export class PeerHost {
     const { membership, keys, hints } = peer.status();
     const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
     this.#isJoining = membership === 'joining' || mayRejoin;
+    let wasMember = peer.isMember();
     this.#driver = new Driver({
       peer,
       journal,
@@ -312,7 +313,10 @@ export class PeerHost {
       defer,
       onReply: (reply) => this.#answer(reply),
       afterTurn: () => {
-        this.#isJoining &&= !peer.isMember();
+        const isMember = peer.isMember();
+        // A node that has founded its ring again may then find the old one, which does not list it.
+        if (isMember !== wasMember) this.#isJoining = peer.status().membership === 'joining';
+        wasMember = isMember;
         this.operator.collect(peer);
       },
       onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),

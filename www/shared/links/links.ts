@@ -223,6 +223,11 @@ export class Links {
     return [...this.#byNode.keys()];
   }
 
+  /** Whether a BroadcastChannel leads to the node, which is then a worker of this browser. */
+  hasChannelTo(node: number): boolean {
+    return this.#linkTo(node)?.wire.isChannel ?? false;
+  }
+
   close(): void {
     this.#observers.clear();
     this.closeNodes();

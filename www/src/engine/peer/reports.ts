@@ -21,7 +21,6 @@ export interface Observed {
   /** The last that it reported of each, which a killed node keeps. */
   view: ReportedView | null;
   key: KeyReport | null;
-  runtime: Report['runtime'] | null;
 }
 
 /** An event of a node, dated by the observer's clock. */
@@ -62,7 +61,7 @@ export class Reports {
   key = '';
   readonly faults = new RingFaults({
     send: (node, fault) => this.call(node, 'fault', fault, FAULT_TIMEOUT_MS),
-    isLocal: (node) => this.nodes.get(node)?.runtime === 'worker' && this.isLinked(node),
+    isLocal: (node) => this.#observer.links.hasChannelTo(node),
   });
   readonly #link: RingLink;
   readonly #options: ReportsOptions;
@@ -203,7 +202,7 @@ export class Reports {
     const now = performance.now();
     // Without a cursor the events are old ones, recorded for another observer.
     const isContinued = observed.report !== null;
-    Object.assign(observed, { report, reportedAt: now, isSilent: false, runtime: report.runtime });
+    Object.assign(observed, { report, reportedAt: now, isSilent: false });
     this.faults.onReport(observed.id, report);
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
     const { node, clients } = report;
@@ -230,5 +229,4 @@ const unobserved = (id: number): Observed => ({
   isSilent: false,
   view: null,
   key: null,
-  runtime: null,
 });

@@ -208,6 +208,9 @@ export class Commands {
     );
     const reason = results.find((result) => result.status === 'rejected')?.reason as Error;
     if (!reason) return;
+    if (reason instanceof NoResponse) {
+      throw new Error(`${listOf(failed)} did not respond. The ${subject} may still take effect.`);
+    }
     throw new Error(sentence(`The ${subject} failed at ${listOf(failed)}: ${reason.message}`));
   }
 
