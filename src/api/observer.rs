@@ -30,6 +30,31 @@ api! {
         pub revision: u64,
         /// The names of all nodes that have ever been members.
         pub used_names: Vec<String>,
+        pub settings: RingSettings,
+    }
+
+    /// What all nodes of a ring must agree on, as a scenario's `config` writes it.
+    pub struct RingSettings {
+        pub n: usize,
+        pub r: usize,
+        pub w: usize,
+        pub versioning: String,
+        pub quorum: &'static str,
+        pub read_repair: FlagOrWord,
+    }
+
+    #[serde(untagged)]
+    pub enum FlagOrWord {
+        Flag(bool),
+        Word(&'static str),
+    }
+
+    /// What the coordinator knows of a write that it has just acknowledged.
+    pub struct Receipt {
+        /// The nodes whose acknowledgements made up the quorum. Empty if that is no longer known.
+        pub nodes: Vec<String>,
+        /// The latest timestamp in the write's vector clock, in milliseconds since 1970.
+        pub timestamp_ms: f64,
     }
 
     /// Where a node places a key, and what it stores of it.

@@ -7,11 +7,13 @@
 use crate::base::blob::Key;
 use crate::host::journal;
 use crate::protocol::message::{Replication, Stored, Write};
+use crate::protocol::modes::Modes;
 
 /// What a journal adds up to, and the sizes of both, in bytes.
 #[derive(Debug, Default)]
 pub struct Keeping {
     stored: Stored,
+    modes: Modes,
     held: usize,
     journal: usize,
     /// Of `held`, what the floors take.
@@ -30,7 +32,7 @@ impl Keeping {
     pub fn new(stored: Stored, journal: usize, is_damaged: bool) -> Keeping {
         let held = stored.writes().map(|write| bytes_of(&write)).sum();
         let floors = stored.floors.keys().map(floor_bytes).sum();
-        Keeping { stored, held, journal, floors, is_stale: is_damaged }
+        Keeping { stored, modes: Modes::default(), held, journal, floors, is_stale: is_damaged }
     }
 
     /// The node writes this.
@@ -69,6 +71,14 @@ impl Keeping {
         self.stored.replication
     }
 
+    pub fn modes(&self) -> Modes {
+        self.modes
+    }
+
+    pub fn set_modes(&mut self, modes: Modes) {
+        self.modes = modes;
+    }
+
     pub fn journal_bytes(&self) -> usize {
         self.journal
     }
@@ -85,6 +95,9 @@ impl Keeping {
     /// Appends to `journal`, which is to take the place of the old one, all that is kept.
     pub fn write_anew(&mut self, journal: &mut Vec<u8>) {
         self.stored.writes().for_each(|write| journal::append(&write, journal));
+        if self.modes != Modes::default() {
+            journal::append_modes(self.modes, journal);
+        }
         self.journal = journal.len();
         self.is_stale = false;
     }

@@ -7,12 +7,12 @@ mod observer;
 mod operator;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod removal;
+mod settings;
 
 use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-use crate::base::digest::Digest;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
@@ -29,7 +29,7 @@ use crate::host::trace::Trace;
 use crate::node::{Node, NodeView};
 use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Outbox, Recovered,
-    Replication, Reply, Write,
+    Reply, Write,
 };
 use crate::wire::removal::RemovalMessage;
 use crate::wire::scan::ScanMessage;
@@ -44,6 +44,7 @@ pub struct Host {
     node: Node,
     commit: Commit,
     keeping: Keeping,
+    is_repair_blocking: bool,
     /// The node has been told that there is room for no more.
     is_full: bool,
     /// The driver says that its disk has none.
@@ -93,7 +94,7 @@ pub enum Refused {
     Unwelcome,
     /// It has the secret, and is of another ring all the same.
     OtherRing,
-    /// N, R, W, the versioning or the partitioning differ.
+    /// N, R, W, the versioning, the quorum, read repair or the partitioning differ.
     OtherSettings,
     /// It says that it is this very node.
     Oneself,
@@ -106,7 +107,7 @@ impl fmt::Display for Refused {
             Refused::OtherRelease => "incompatible release: update all nodes",
             Refused::Unwelcome => "the secret does not match",
             Refused::OtherRing => "the ring name does not match",
-            Refused::OtherSettings => "n, r, w, versioning or partitioning differ from this ring's",
+            Refused::OtherSettings => "the settings differ from this ring's",
             Refused::Oneself => "a node of this name is here already",
         })
     }
@@ -166,6 +167,7 @@ impl Host {
             node,
             commit: Commit::default(),
             keeping: Keeping::new(stored, read.kept, is_damaged),
+            is_repair_blocking: false,
             is_full: false,
             is_disk_full: false,
             kept: read.kept,
@@ -183,6 +185,8 @@ impl Host {
             trace: None,
             start,
         };
+        host.keeping.set_modes(journal::modes(journal));
+        host.restore_read_repair();
         host.outbox.writes.extend(founded.map(Write::View));
         host.give(now, Input::Wakeup);
         if !was_member && host.start.founding == Founding::Found {
@@ -342,11 +346,6 @@ impl Host {
         self.me
     }
 
-    /// See [`Node::set_blocking_read_repair`].
-    pub fn set_blocking_read_repair(&mut self, is_blocking: bool) {
-        self.node.set_blocking_read_repair(is_blocking);
-    }
-
     pub fn start(&self) -> &Start {
         &self.start
     }
@@ -394,19 +393,6 @@ impl Host {
         self.undo_removal(now);
         self.bound_floors(now);
         self.publish_settings(now);
-    }
-
-    /// Brings the address in the view, and N, R and W in the journal, in line with this start.
-    fn publish_settings(&mut self, now: Now) {
-        let Some(member) = self.view().membership().member(self.me) else { return };
-        if *member.address != self.start.address {
-            self.handle(now, Input::Admin(Admin::Advertise(self.start.address.as_str().into())));
-        }
-        let replication = Replication::of(&self.start.config);
-        if self.keeping.replication() != Some(replication) {
-            self.outbox.writes.push(Write::Replication(replication));
-            self.empty_outbox(now);
-        }
     }
 
     /// Each deleted key leaves a floor. They would fill the node in the end, and no delete helps.
@@ -465,17 +451,5 @@ impl Host {
     /// Which of its node's actors this is, from 1, in the order this host met them.
     pub fn nth_actor(&self, actor: Actor) -> usize {
         self.actors.get(actor)
-    }
-
-    /// What all nodes of a ring must agree on, in one number.
-    fn settings(&self) -> u64 {
-        let config = &self.start.config;
-        let mut digest = Digest::default();
-        for number in [config.n, config.r, config.w] {
-            digest.word(number as u64);
-        }
-        digest.word(config.versioning as u64);
-        digest.word(View::blank(self.start.partitioning, config.n).digest());
-        digest.value()
     }
 }

@@ -3,8 +3,8 @@
 use base64ct::{Base64Unpadded, Encoding as _};
 
 use crate::api::observer::{
-    KeyReport, NodeReport, ReportedCopy, ReportedVersion, ReportedView, TraceDetail, TraceEvent,
-    TracedMessage,
+    FlagOrWord, KeyReport, NodeReport, Receipt, ReportedCopy, ReportedVersion, ReportedView,
+    RingSettings, TraceDetail, TraceEvent, TracedMessage,
 };
 use crate::api::{Membership, OpKind, Outcome};
 use crate::base::blob::Key;
@@ -14,6 +14,7 @@ use crate::host::Host;
 use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::Notice;
+use crate::protocol::modes::ReadRepair;
 use crate::sim::kind::MessageKind;
 use crate::sim::op::of_failure;
 use crate::sim::report::describe::version;
@@ -70,6 +71,31 @@ impl PeerView<'_> {
             ring: self.ring_view(),
             revision: members.chain(tokens).chain(homes).map(u64::from).sum(),
             used_names: entries.members.iter().map(|member| member.name.to_string()).collect(),
+            settings: self.settings(),
+        }
+    }
+
+    pub(crate) fn settings(&self) -> RingSettings {
+        let (config, modes) = (self.config(), self.host.modes());
+        RingSettings {
+            n: config.n,
+            r: config.r,
+            w: config.w,
+            versioning: modes.versioning.to_string(),
+            quorum: modes.quorum_word(),
+            read_repair: match modes.read_repair {
+                ReadRepair::Blocking => FlagOrWord::Word(modes.read_repair_word()),
+                other => FlagOrWord::Flag(other == ReadRepair::On),
+            },
+        }
+    }
+
+    /// `clock` is that of the context which the request returned.
+    pub(crate) fn receipt(&self, request: u64, clock: &Clock) -> Receipt {
+        let latest = clock.entries().iter().map(|entry| entry.stamp.0).max().unwrap_or(0);
+        Receipt {
+            nodes: self.host.quorum_of(request).into_iter().map(|node| self.name(node)).collect(),
+            timestamp_ms: latest as f64 / 1e6,
         }
     }
 

@@ -53,9 +53,7 @@ impl PeerView<'_> {
             senders.extend(homes.iter().copied().filter(|h| view.has_joined(*h) && is_needed(h)));
         }
         let down: Vec<NodeId> = senders.union(&receivers).copied().filter(is_down).collect();
-        let mut names = self.names(&if down.is_empty() { Vec::from_iter(receivers) } else { down });
-        names.sort();
-        names
+        self.names(&if down.is_empty() { Vec::from_iter(receivers) } else { down })
     }
 
     /// Says why a member was not removed, and what to do.
@@ -160,6 +158,8 @@ impl PeerView<'_> {
     }
 
     fn names(&self, nodes: &[NodeId]) -> Vec<String> {
-        nodes.iter().map(|&node| self.name(node)).collect()
+        let mut names: Vec<String> = nodes.iter().map(|&node| self.name(node)).collect();
+        names.sort();
+        names
     }
 }

@@ -12,6 +12,7 @@ mod digest;
 pub mod handoff;
 pub mod membership;
 pub mod message;
+pub(crate) mod modes;
 pub mod reaping;
 pub mod transfer;
 pub mod trips;

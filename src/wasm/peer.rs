@@ -50,8 +50,8 @@ impl Peer {
         journal: &[u8],
         founders: Vec<String>,
     ) -> Result<Peer, JsError> {
-        let stored = wire::journal::replication(journal);
-        let options = PeerOptions::parse_with(options, stored).map_err(said)?;
+        let (stored, modes) = (wire::journal::replication(journal), wire::journal::modes(journal));
+        let options = PeerOptions::parse_with_modes(options, stored, modes).map_err(said)?;
         let start = Start {
             ring: options.ring,
             secret: Secret::from_hex(&options.secret).ok_or_else(|| {
@@ -107,12 +107,17 @@ impl Peer {
 
     /// The other side's first message: its number. Throws when it may not come in; until it has
     /// been greeted, nothing else that it sends may be handed on. What is thrown is named `Oneself`
-    /// when the other side says that it is this very node.
+    /// when the other side says that it is this very node, and `OtherSettings` when those differ.
     pub fn greet(&mut self, hello: &[u8]) -> Result<u32, js_sys::Error> {
         self.host.greet(hello).map(|hello| hello.node.0).map_err(|refused| {
-            let error = js_sys::Error::new(&refused.to_string());
-            if refused == Refused::Oneself {
-                error.set_name("Oneself");
+            let error = js_sys::Error::new(&match (refused, wire::Hello::decode(hello)) {
+                (Refused::OtherSettings, Ok(hello)) => self.host.disagreement(&hello),
+                _ => refused.to_string(),
+            });
+            match refused {
+                Refused::Oneself => error.set_name("Oneself"),
+                Refused::OtherSettings => error.set_name("OtherSettings"),
+                _ => {}
             }
             error
         })

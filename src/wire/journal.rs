@@ -15,6 +15,7 @@ use crate::base::id::NodeId;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::protocol::config::Config;
 use crate::protocol::message::{Replication, Stored, Write};
+use crate::protocol::modes::Modes;
 use crate::wire::{self, RingId};
 
 /// The first bytes of a journal: what it is, in which format, of which node of which ring.
@@ -26,6 +27,8 @@ const RECORD_BYTES_MAX: usize = 16 << 20;
 /// The first byte of an encoded [`Write::View`], and of a [`Write::Replication`].
 const VIEW_KIND: u8 = 1;
 const REPLICATION_KIND: u8 = 10;
+/// The first byte of a record with a ring's [`Modes`]. No [`Write`] begins with it.
+const MODES_KIND: u8 = 100;
 
 /// What a journal says.
 #[derive(Debug)]
@@ -67,9 +70,18 @@ pub fn begin(ring: RingId, node: NodeId, into: &mut Vec<u8>) {
 
 /// Appends one write as a record.
 pub fn append(write: &Write, into: &mut Vec<u8>) {
+    append_record(into, |into| wire::encode_write(write, into));
+}
+
+/// Appends a record with the ring's modes. It replaces any earlier one.
+pub(crate) fn append_modes(modes: Modes, into: &mut Vec<u8>) {
+    append_record(into, |into| into.extend([MODES_KIND].into_iter().chain(modes.encode())));
+}
+
+fn append_record(into: &mut Vec<u8>, encode: impl FnOnce(&mut Vec<u8>)) {
     let start = into.len();
     into.extend_from_slice(&[0; PREFIX_BYTES]);
-    wire::encode_write(write, into);
+    encode(into);
     let bytes = &into[start + PREFIX_BYTES..];
     assert!(bytes.len() <= RECORD_BYTES_MAX, "a record is bounded by the limits of the node");
     let (length, check) = ((bytes.len() as u32).to_le_bytes(), check(bytes));
@@ -96,7 +108,9 @@ pub fn read(bytes: &[u8], ring: RingId, node: NodeId) -> Result<Read, BadJournal
     }
     let mut stored = Stored::default();
     while let Some((body, after)) = record(rest) {
-        stored.apply(wire::decode_write(body).map_err(|_| BadJournal::Unreadable)?);
+        if modes_in(body).is_none() {
+            stored.apply(wire::decode_write(body).map_err(|_| BadJournal::Unreadable)?);
+        }
         rest = after;
     }
     Ok(Read { stored, kept: bytes.len() - rest.len() })
@@ -121,6 +135,23 @@ pub fn replication(bytes: &[u8]) -> Option<Replication> {
         rest = &rest[length..];
     }
     found
+}
+
+/// Returns the stored modes without reading the keys, or the defaults if there are none.
+pub(crate) fn modes(bytes: &[u8]) -> Modes {
+    let mut rest = bytes.get(HEADER_BYTES..).unwrap_or_default();
+    let mut found = Modes::default();
+    while let Some(length) = announced(rest) {
+        if rest[PREFIX_BYTES] == MODES_KIND {
+            found = record(rest).and_then(|(body, _)| modes_in(body)).unwrap_or(found);
+        }
+        rest = &rest[length..];
+    }
+    found
+}
+
+fn modes_in(body: &[u8]) -> Option<Modes> {
+    Modes::decode(body.strip_prefix(&[MODES_KIND])?)
 }
 
 /// Whether `rest`, which follows the good bytes of a journal, is damage and no torn end: a kill

@@ -2,9 +2,11 @@
 
 use super::Host;
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::host::trace::{Excerpt, Trace, excerpts};
-use crate::protocol::message::{ClientReply, Message};
+use crate::protocol::config::QuorumRule;
+use crate::protocol::message::{ClientReply, Message, Notice, Origin};
 
 impl Host {
     /// Records the node's steps for the next few seconds. `kind_of` classifies messages.
@@ -27,6 +29,30 @@ impl Host {
     /// Returns the node's replica of a key, and its hinted replicas.
     pub(crate) fn copies(&self, key: &Key) -> Vec<Excerpt> {
         excerpts(self.keeping.stored(), key)
+    }
+
+    /// Returns the nodes that made up the quorum of a recent request, in the order of their
+    /// responses.
+    pub(crate) fn quorum_of(&self, number: u64) -> Vec<NodeId> {
+        let mut notices = self.notices.iter().map(|(.., notice)| notice);
+        let begun = notices.find_map(|notice| match *notice {
+            Notice::Coordinates {
+                origin: Origin::Client { request: own, .. },
+                request,
+                need,
+                ..
+            } if own == number => Some((request, need)),
+            _ => None,
+        });
+        let Some((id, need)) = begun else { return Vec::new() };
+        let is_sloppy = self.start.config.quorum == QuorumRule::Sloppy;
+        let counted = notices.filter_map(|notice| match *notice {
+            Notice::Acknowledged { request, replica } if request == id => {
+                (is_sloppy || replica.stands_in_for.is_none()).then_some(replica.node)
+            }
+            _ => None,
+        });
+        counted.take(need as usize).collect()
     }
 
     /// Returns how many client requests the node has received since it started.

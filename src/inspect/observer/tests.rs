@@ -219,3 +219,17 @@ fn the_newest_versions_are_those_that_no_other_supersedes() {
     let stamps = [milk, eggs.clone(), "not a stamp".into(), tea.clone()];
     assert_eq!(newest(&stamps), [eggs, tea]);
 }
+
+#[test]
+fn a_receipt_names_the_first_w_nodes_that_stored_that_write() {
+    let mut ring = Ring::new();
+    ring.run(10);
+    ring.put(A, CART, "milk", Clock::default());
+    ring.run(10);
+    ring.down = Some(1);
+    ring.put(A, CART, "eggs", Clock::default());
+    ring.run(10);
+    let nodes = |request| PeerView::new(&ring.hosts[A]).receipt(request, &Clock::default()).nodes;
+    assert_eq!([nodes(0), nodes(1)], [["A", "B"], ["A", "C"]]);
+    assert!(nodes(2).is_empty());
+}

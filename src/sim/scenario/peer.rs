@@ -6,12 +6,14 @@
 //! is off: a put that is passed on and whose answer is late is passed on again, and becomes two
 //! versions. `safe_recovery` is on: real storage is sometimes restored from a backup.
 
-use super::format::{ConfigForm, VersioningWord};
+use super::format::{ConfigForm, QuorumWord, ReadRepairForm, VersioningWord};
 use super::{settings, text};
 use crate::base::rng::Rng;
 use crate::data::partitioning::Partitioning;
-use crate::protocol::config::{Config, N_MAX};
+use crate::data::version::Versioning;
+use crate::protocol::config::{Config, N_MAX, QuorumRule};
 use crate::protocol::message::Replication;
+use crate::protocol::modes::{Modes, ReadRepair};
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::{object, read};
 use crate::sim::grammar::scalar::Whole;
@@ -74,6 +76,15 @@ impl PeerOptions {
 
     /// Parses the options of a node that has run before. N, R and W default to the stored values.
     pub fn parse_with(json: &str, stored: Option<Replication>) -> Result<PeerOptions, BadInput> {
+        PeerOptions::parse_with_modes(json, stored, Modes::default())
+    }
+
+    /// Like [`PeerOptions::parse_with`]. Versioning, quorum and read repair default to `modes`.
+    pub(crate) fn parse_with_modes(
+        json: &str,
+        stored: Option<Replication>,
+        modes: Modes,
+    ) -> Result<PeerOptions, BadInput> {
         let json = text::parse(json)?;
         let mut form: PeerForm = read(&json)?;
         if let Some(config) = json.get("config")
@@ -86,7 +97,7 @@ impl PeerOptions {
                 "only settings of real rings; remove it",
             ));
         }
-        form.config.versioning.get_or_insert(VersioningWord::Dotted);
+        default_to(modes, &mut form.config);
         form.config.forward_puts.get_or_insert(false);
         form.config.safe_recovery.get_or_insert(true);
         if let Some(stored) = stored {
@@ -115,6 +126,25 @@ impl PeerOptions {
             is_repair_blocking,
         })
     }
+}
+
+fn default_to(modes: Modes, form: &mut ConfigForm) {
+    form.versioning.get_or_insert(match modes.versioning {
+        Versioning::VectorClock => VersioningWord::VectorClock,
+        Versioning::RecordClock => VersioningWord::RecordClock,
+        Versioning::Dotted => VersioningWord::Dotted,
+        Versioning::LastWriteWins => VersioningWord::LastWriteWins,
+    });
+    form.quorum.get_or_insert(match modes.quorum {
+        QuorumRule::Sloppy => QuorumWord::Sloppy,
+        QuorumRule::Strict => QuorumWord::Strict,
+        QuorumRule::Primaries => QuorumWord::Primaries,
+    });
+    form.read_repair.get_or_insert(match modes.read_repair {
+        ReadRepair::On => ReadRepairForm::On,
+        ReadRepair::Off => ReadRepairForm::Off,
+        ReadRepair::Blocking => ReadRepairForm::Blocking,
+    });
 }
 
 #[cfg(test)]

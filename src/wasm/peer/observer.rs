@@ -3,9 +3,11 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
+use crate::base::blob::Key;
 use crate::inspect::observer::{Query, dot_of, newest, watch};
 use crate::inspect::peer::PeerView;
-use crate::wasm::{clock, to_js};
+use crate::wasm::{clock, said, to_js};
+use crate::wire;
 
 #[wasm_bindgen]
 impl Peer {
@@ -25,6 +27,19 @@ impl Peer {
     ) -> Result<JsValue, JsError> {
         let query = Query { key: key.as_deref(), from_event: from_event as u64, view_digest };
         to_js(&PeerView::new(&self.host).report(clock::now().monotonic, &query))
+    }
+
+    /// Returns the settings that all nodes of the ring must share.
+    #[wasm_bindgen(unchecked_return_type = "RingSettings")]
+    pub fn settings(&self) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).settings())
+    }
+
+    /// Describes a write that has just succeeded, given its number, its key and its new context.
+    #[wasm_bindgen(unchecked_return_type = "Receipt")]
+    pub fn receipt(&self, request: f64, key: &[u8], context: &str) -> Result<JsValue, JsError> {
+        let context = wire::context_from_text(context, &Key::new(key)).map_err(said)?;
+        to_js(&PeerView::new(&self.host).receipt(request as u64, &context.clock))
     }
 }
 

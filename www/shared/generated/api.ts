@@ -197,6 +197,8 @@ export interface Fault {
     to_ms?: number;
 }
 
+export type FlagOrWord = boolean | string;
+
 /**
  * Frames accepted, sent and dropped, by reason.
  */
@@ -854,6 +856,20 @@ export interface RawVersion {
 }
 
 /**
+ * What the coordinator knows of a write that it has just acknowledged.
+ */
+export interface Receipt {
+    /**
+     * The nodes whose acknowledgements made up the quorum. Empty if that is no longer known.
+     */
+    nodes: string[];
+    /**
+     * The latest timestamp in the write's vector clock, in milliseconds since 1970.
+     */
+    timestamp_ms: number;
+}
+
+/**
  * A node forwarded the request, or replaced a silent replica with a fallback node.
  */
 export interface Redirect {
@@ -922,6 +938,7 @@ export interface ReportedView {
      * The names of all nodes that have ever been members.
      */
     used_names: string[];
+    settings: RingSettings;
 }
 
 /**
@@ -989,6 +1006,18 @@ export interface RingNode {
      * A real node's id.
      */
     id?: number;
+}
+
+/**
+ * What all nodes of a ring must agree on, as a scenario's `config` writes it.
+ */
+export interface RingSettings {
+    n: number;
+    r: number;
+    w: number;
+    versioning: string;
+    quorum: string;
+    read_repair: FlagOrWord;
 }
 
 /**

@@ -1,0 +1,112 @@
+//! The settings that all nodes of a ring must share: how a host stores and compares them.
+
+use super::Host;
+use crate::base::digest::Digest;
+use crate::base::time::Now;
+use crate::data::view::View;
+use crate::host::commit::Leaving;
+use crate::host::journal;
+use crate::protocol::config::N_MAX;
+use crate::protocol::message::{Admin, Input, Replication, Write};
+use crate::protocol::modes::{Modes, ReadRepair};
+use crate::wire::Hello;
+
+impl Host {
+    /// See [`Node::set_blocking_read_repair`](crate::node::Node::set_blocking_read_repair).
+    pub fn set_blocking_read_repair(&mut self, is_blocking: bool) {
+        self.is_repair_blocking = is_blocking;
+        self.node.set_blocking_read_repair(is_blocking);
+    }
+
+    pub(crate) fn modes(&self) -> Modes {
+        Modes::of(&self.start.config, self.is_repair_blocking)
+    }
+
+    /// Takes over the stored kind of read repair, which is the only mode that `Config` lacks.
+    pub(super) fn restore_read_repair(&mut self) {
+        let is_blocking = self.keeping.modes().read_repair == ReadRepair::Blocking;
+        self.set_blocking_read_repair(is_blocking && self.start.config.read_repair);
+    }
+
+    /// Brings the address in the view, and the settings in the journal, in line with this start.
+    pub(super) fn publish_settings(&mut self, now: Now) {
+        let Some(member) = self.view().membership().member(self.me) else { return };
+        if *member.address != self.start.address {
+            self.handle(now, Input::Admin(Admin::Advertise(self.start.address.as_str().into())));
+        }
+        let replication = Replication::of(&self.start.config);
+        if self.keeping.replication() != Some(replication) {
+            self.outbox.writes.push(Write::Replication(replication));
+            self.empty_outbox(now);
+        }
+        let modes = self.modes();
+        if self.keeping.modes() != modes {
+            let mut record = Vec::new();
+            journal::append_modes(modes, &mut record);
+            self.keeping.set_modes(modes);
+            self.commit.call(&record, Leaving::default());
+        }
+    }
+
+    /// Returns the digest of the settings, for the handshake.
+    pub(super) fn settings(&self) -> u64 {
+        let replication = Replication::of(&self.start.config);
+        digest(replication, self.modes(), self.layout(replication.n))
+    }
+
+    /// Names the settings in which another node differs from this one. Its handshake has only
+    /// their digest, so this tries every combination.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn disagreement(&self, hello: &Hello) -> String {
+        let (own, other) = (&self.start.name, &hello.name);
+        let found = (1..=N_MAX as u8).find_map(|n| {
+            let layout = self.layout(n);
+            let quorums = (1..=n).flat_map(|r| (1..=n).map(move |w| Replication { n, r, w }));
+            let mut all = quorums.flat_map(|one| Modes::all().map(move |modes| (one, modes)));
+            all.find(|&(one, modes)| digest(one, modes, layout) == hello.settings)
+        });
+        let Some((replication, modes)) = found else {
+            return format!("the partitioning differs between {own} and {other}");
+        };
+        let ours = described(Replication::of(&self.start.config), self.modes());
+        let pairs = ours.into_iter().zip(described(replication, modes));
+        let differences: Vec<String> = pairs
+            .filter(|(ours, theirs)| ours != theirs)
+            .map(|((name, ours), (_, theirs))| {
+                format!("{name} is {ours} on {own}, but {theirs} on {other}")
+            })
+            .collect();
+        format!("the settings differ: {}", differences.join("; "))
+    }
+
+    /// Returns the digest of the partitioning.
+    fn layout(&self, n: u8) -> u64 {
+        View::blank(self.start.partitioning, n.into()).digest()
+    }
+}
+
+/// The default quorum and read repair add nothing, so that nodes of earlier releases still agree.
+fn digest(Replication { n, r, w }: Replication, modes: Modes, layout: u64) -> u64 {
+    let mut digest = Digest::default();
+    let [versioning, quorum, read_repair] = modes.encode();
+    [n, r, w, versioning].into_iter().for_each(|number| digest.word(number.into()));
+    digest.word(layout);
+    if [quorum, read_repair] != [0, 0] {
+        digest.words([quorum, read_repair].map(u64::from));
+    }
+    digest.value()
+}
+
+fn described(Replication { n, r, w }: Replication, modes: Modes) -> [(&'static str, String); 6] {
+    [
+        ("n", n.to_string()),
+        ("r", r.to_string()),
+        ("w", w.to_string()),
+        ("versioning", modes.versioning.to_string()),
+        ("quorum", modes.quorum_word().into()),
+        ("read_repair", modes.read_repair_word().into()),
+    ]
+}
+
+#[cfg(test)]
+mod tests;
