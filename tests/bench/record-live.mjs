@@ -1,4 +1,4 @@
-// Records the README's animation of the live ring: `node tests/bench/record-live.mjs`.
+// Records the README's pictures of real rings: `node tests/bench/record-live.mjs`.
 
 import sharp from 'sharp';
 import { inRoot } from '../../tools/lib/paths.mjs';
@@ -37,4 +37,15 @@ await withSite(async (browser, url) => {
   await sharp(frames, { join: { animated: true } })
     .gif({ delay, dither: 0, effort: 1, interFrameMaxError: 6 })
     .toFile(inRoot('www/pictures/live-ring.gif'));
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.getByRole('button', { name: 'Stress test' }).click();
+  for (const name of ['Run with last write wins', 'Try a strict quorum', 'Merge the siblings']) {
+    await button(name).click({ timeout: 60_000 });
+  }
+  await page.getByRole('button', { name: 'the last write wins' }).click({ timeout: 60_000 });
+  await page.mouse.move(0, 0);
+  await sharp(await page.screenshot())
+    .png({ palette: true })
+    .toFile(inRoot('www/pictures/stress-test.png'));
 });

@@ -16,6 +16,10 @@ function newestOf(truth) {
   return [...new Map(all.filter(({ isNewest }) => isNewest).map((v) => [v.id, v])).values()];
 }
 
+const only = ({ nodes }, isWanted) => ({
+  nodes: Object.fromEntries(Object.entries(nodes).filter(isWanted)),
+});
+
 function isCurrent(truth, name) {
   const replica = truth.nodes[name].copies.find(({ hintFor }) => !hintFor);
   return newestOf(truth).every(({ id }) => replica?.versions.some((one) => one.id === id));
@@ -37,6 +41,9 @@ const areAllCurrent = (truth) =>
 const members = ({ nodes }) =>
   Object.keys(nodes).filter((name) => nodes[name].membership !== 'removed');
 
+const mayBeFallback = ({ nodes, replicas }, name) =>
+  !['leaving', 'removed'].includes(nodes[name].membership) && !replicas.includes(name);
+
 /** For each kind of statement, whether it is true. */
 const CLAIMS = {
   placement: (truth, { n }) => n === truth.n,
@@ -52,7 +59,10 @@ const CLAIMS = {
   siblings: (truth, { count, areRead }) =>
     count === newestOf(truth).length && (!areRead || hasAnnSeen(truth)),
   unseen: (truth) => newestOf(truth).length > 0 && !hasAnnSeen(truth),
-  deleted: (truth) => newestOf(truth).length > 0 && valuesOf(newestOf(truth)).length === 0,
+  deleted(truth) {
+    const newest = newestOf(only(truth, ([, { state }]) => state !== 'down'));
+    return newest.length > 0 && valuesOf(newest).length === 0;
+  },
   empty: (truth) => named(truth, 'up').every((name) => versionsOn(truth.nodes[name]).length === 0),
   lost(truth) {
     const writes = forCart(truth).filter(({ kind }) => kind !== 'get');
@@ -68,8 +78,7 @@ const CLAIMS = {
     w === truth.w && members(truth).filter(isUp(truth)).length < w,
   'replicas-down': (truth, { nodes, hasFallback }) =>
     same(nodes, truth.replicas.filter(isDown(truth))) &&
-    hasFallback ===
-      members(truth).some((name) => isUp(truth)(name) && !truth.replicas.includes(name)),
+    hasFallback === named(truth, 'up').some((name) => mayBeFallback(truth, name)),
   killed: (truth, { node, runtime, hasLostDisk }) =>
     isDown(truth)(node) &&
     truth.nodes[node].runtime === runtime &&
@@ -131,7 +140,10 @@ export function falsehoodOf(truth, statement) {
 
 /** `copies` are the cards' statements, by node name. */
 export function falseCard(truth, copies) {
-  const newest = newestOf(truth);
+  // Nobody can know what a dead node stores, unless it has reported that.
+  const isKnown = ([name, { state }]) =>
+    state !== 'down' || (copies[name] && copies[name].state !== 'unknown');
+  const [newest, known] = [newestOf(truth), newestOf(only(truth, isKnown))];
   const missing = truth.replicas.find((name) => !copies[name]);
   if (missing) return `the replica ${missing} has no card`;
   for (const [name, { role, state, versions, isDown: isDrawnDown }] of Object.entries(copies)) {
@@ -148,10 +160,10 @@ export function falseCard(truth, copies) {
       concurrent:
         stored.length > 0 && newest.length > 1 && stored.every(({ isNewest }) => isNewest),
       current:
-        newest.length === 1 &&
+        known.length === 1 &&
         same(
           stored.map(({ id }) => id),
-          [newest[0].id],
+          [known[0].id],
         ),
     };
     const isRole =

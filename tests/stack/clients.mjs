@@ -18,7 +18,8 @@ export function direct(machine) {
     const failure = reply.definite ? 'refused' : 'timeout';
     const values = (reply.versions ?? []).map((one) => new TextDecoder().decode(one.value));
     const outcome = reply.outcome === 'failed' ? failure : 'ok';
-    return { outcome, error: reply.error, items: itemsIn(values.join()), context: reply.context };
+    const { error, context: next } = reply;
+    return { outcome, error, values, items: itemsIn(values.join()), context: next };
   };
 }
 

@@ -215,3 +215,20 @@ test('the page draws the ring that is founded again, not the one that was lost',
     expect(world.page.reports.view.ring.owners).toEqual(world.machines[0].host.view().owners);
   });
 });
+
+test('the page polls a quiet ring once a second, and a busy one four times', () =>
+  runCase(ring('worker', 3), async ({ world, take }) => {
+    const { reports } = await world.openPage();
+    reports.key = 'key-0';
+    const pollsIn = async (ms) => {
+      const times = new Set();
+      const note = () => void times.add(reports.nodes.get(world.machines[0].id).reportedAt);
+      await world.scheduler.until(note, ms);
+      return times.size - 1;
+    };
+    await take(wait(12_000));
+    expect(await pollsIn(4_000)).toBe(4);
+    void direct(world.machines[0])({ kind: 'get', key: 'key-0' });
+    await world.scheduler.pass(1_100);
+    expect(await pollsIn(3_000)).toBe(12);
+  }));

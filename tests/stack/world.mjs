@@ -39,10 +39,10 @@ export class World {
 
   /**
    * `hosts` says where the founders run: `worker`, `process` or `durable-object`. `journals` has
-   * what their disks hold at the start, by name.
+   * what their disks hold at the start, by name. `modes` has further settings.
    */
-  constructor({ seed, hosts, size, quorum: [n, r, w], journals = {}, via }) {
-    Object.assign(this, { hosts, size, journals, config: { n, r, w } });
+  constructor({ seed, hosts, size, quorum: [n, r, w], modes, journals = {}, via }) {
+    Object.assign(this, { hosts, size, journals, config: { n, r, w, ...modes } });
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);
     this.link = {

@@ -15,7 +15,7 @@ import { dirname } from 'node:path';
 import { bundleWorker, startWorkerd } from '../lib/edge.mjs';
 import { portOf, readFlags } from '../lib/flags.mjs';
 import { ensureQuickPage } from '../lib/page.mjs';
-import { dist } from '../lib/paths.mjs';
+import { dist, inRoot } from '../lib/paths.mjs';
 import { endWithParent } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { provisionBuild } from '../provision/all.mjs';
@@ -37,6 +37,9 @@ const FLAGS = {
   port: { type: 'string', default: '8787' },
   data: { type: 'string', default: '.dynamo/edge' },
   nodes: { type: 'string' },
+  versioning: { type: 'string' },
+  quorum: { type: 'string' },
+  'read-repair': { type: 'string' },
 };
 
 export default async function edge(args) {
@@ -48,6 +51,7 @@ export default async function edge(args) {
   const isNewSecret = !existsSync(file) && !process.env.DYNAMO_SECRET;
   const secret = chooseSecret(file, hasJournals);
   const nodes = chooseNodes(`${data}/nodes`, hasJournals, flags.nodes);
+  const CONFIG = chooseSettings(`${data}/settings`, hasJournals, flags);
   await provisionBuild();
   await ensureQuickPage();
   const script = await bundleWorker();
@@ -59,7 +63,7 @@ export default async function edge(args) {
   // No ring can exist yet with a secret that was just generated.
   const grace = isNewSecret ? { GRACE_MS: '0' } : {};
   // This machine counts no CPU time.
-  const bindings = { DYNAMO_SECRET: secret, ...names, ...grace, RUN_MS: '60000' };
+  const bindings = { DYNAMO_SECRET: secret, ...names, ...grace, CONFIG, RUN_MS: '60000' };
   const folder = `${data}/objects`;
   const { runtime } = await startWorkerd({ script, port, folder, bindings, site: dist });
   for (const signal of ['SIGTERM', 'SIGINT']) {
@@ -72,8 +76,9 @@ export default async function edge(args) {
     await runtime.dispose();
     throw error;
   });
-  // Existing journals have now accepted the secret.
+  // Existing journals have now accepted the secret and the settings.
   storeSecret(file, secret);
+  writeDurably(`${data}/settings`, CONFIG);
   tell(ADDRESS, data, secret, nodes);
 }
 
@@ -96,6 +101,29 @@ function chooseNodes(file, hasJournals, wanted) {
     throw new Trouble(`--nodes: found ${wanted}, but ${kept}. Use --data for a new ring.`, 2);
   }
   return [...new Set([...existing, ...NAMES])].slice(0, count);
+}
+
+/**
+ * Returns the ring's settings as JSON. The journals have them too, but a new node, or one that has
+ * lost its disk, has no journal.
+ * @param {string} file
+ * @param {boolean} hasJournals
+ * @param {Record<string, unknown>} flags
+ * @returns {string}
+ */
+function chooseSettings(file, hasJournals, flags) {
+  const settings = hasJournals && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  const { $defs } = JSON.parse(readFileSync(inRoot('src/sim/scenario/schema.json'), 'utf8'));
+  for (const flag of ['versioning', 'quorum', 'read-repair'].filter((one) => one in flags)) {
+    const name = flag.replace('-', '_');
+    /** @type {unknown[]} */
+    const allowed = $defs.ConfigForm.properties[name].enum.filter((value) => value !== null);
+    settings[name] = allowed.find((value) => String(value) === flags[flag]);
+    if (settings[name] === undefined) {
+      throw new Trouble(`--${flag}: found ${flags[flag]}, allowed ${allowed.join(', ')}`, 2);
+    }
+  }
+  return JSON.stringify(settings);
 }
 
 /**

@@ -6,6 +6,8 @@ import type {
   NodeView,
   PeerRing,
   Pumped,
+  Receipt,
+  RingSettings,
   RingStatus,
   ScanPage,
 } from './generated/api.ts';
@@ -27,7 +29,7 @@ export interface PeerOptions {
   /** Where others reach this node; left out, nobody dials it. */
   address?: string;
   /** As a scenario's; every node of a ring must have the same. */
-  config?: Record<string, unknown>;
+  config?: object;
   /** With an empty journal: found the ring, or wait to be taken into it. */
   found?: boolean;
   /** About how much the node may keep: so much that its runtime can read it all at a start. */
@@ -89,6 +91,10 @@ export interface Peer {
   /** Records the node's events, and every change of `key`, for the next five seconds. */
   watch(key: string | undefined): void;
   report(key: string | undefined, fromEvent: number, viewDigest: string): NodeReport;
+  /** Returns the settings that all nodes of the ring must share. */
+  settings(): RingSettings;
+  /** Describes a write that has just succeeded, given its number, its key and its new context. */
+  receipt(request: number, key: Uint8Array, context: string): Receipt;
   free(): void;
 }
 

@@ -26,7 +26,9 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     develop: 'contents.html#develop',
   },
   'layouts.html': { code: 'architecture.html#the-page' },
+  'operations.html': { 'change-n-r-or-w': 'operations.html#change-a-setting' },
   'package.html': { 'the-command': 'command-line.html#commands' },
+  'performance.html': { 'an-hour-of-faults': 'testing.html#soak-tests' },
   'rust.html': { 'the-native-command': 'command-line.html#the-rust-crate' },
   'storage.html': { storage: 'protocol.html#the-durability-rule' },
 };

@@ -40,6 +40,21 @@ for (const query of ['layout=learn', 'lesson=6', 'scenario=story&layout=explore'
   });
 }
 
+for (const query of ['layout=learn', 'live']) {
+  test(`on a phone, the parts of the header of ?${query} do not overlap`, async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await page.goto(`/?${query}`);
+    const bounds = async (part: string) => {
+      const box = await page.locator(`.masthead > ${part}`).boundingBox();
+      return { top: box?.y ?? NaN, bottom: (box?.y ?? NaN) + (box?.height ?? NaN) };
+    };
+    const subtitle = await bounds('p');
+    for (const above of ['h1', '.links']) {
+      expect((await bounds(above)).bottom).toBeLessThanOrEqual(subtitle.top);
+    }
+  });
+}
+
 test('an embedded element ignores the root font size of its host @emulated', async ({ page }) => {
   const body = `<!doctype html><style>html { font-size: 62.5% }</style>
     <script type="module" src="/dynamo-playground.js"></script>

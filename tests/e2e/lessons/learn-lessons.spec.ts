@@ -49,6 +49,10 @@ for (const [i, lesson] of LESSONS.entries()) {
     const onward = lesson === LESSONS.at(-1) ? 'All lessons' : 'Next lesson';
     await expect(reader.ring.button(onward)).toBeVisible();
     expect(isAudited).toBe(true);
+    if (number === '07') {
+      await page.getByRole('button', { name: /^Stress test/ }).click();
+      await expect(reader.ring.button('Run with last write wins')).toBeVisible();
+    }
     if (number !== '06') return;
     await reader.ring.button('Open the lab').click();
     await expect(reader.ring.button('Check')).toBeVisible();

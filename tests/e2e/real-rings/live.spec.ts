@@ -50,7 +50,7 @@ test('the first minute runs on six workers, survives a reload and starts over', 
 
   const before = await journals(page);
   expect(before).toHaveLength(6);
-  await page.getByRole('button', { name: 'Start over' }).click();
+  await live.startOver();
   await expect(live.main).toHaveText('Add milk', SLOW);
   await live.expectCopies({});
   const kept = async () => (await journals(page)).filter((one) => before.includes(one));
@@ -120,8 +120,32 @@ test('a second tab joins, its requests are drawn, and either tab kills', async (
   for (const live of [first, second]) {
     await expect(live.page.getByRole('button', { name: /^Node [AG], crashed/ })).toHaveCount(2);
   }
-  await first.page.getByRole('button', { name: 'Start over' }).click();
+  await first.startOver();
   await expect(tab.page.getByRole('alert')).toContainText('Another tab has started over');
+});
+
+test('a ring keeps the settings of Start over, and new nodes take them', async ({ context }) => {
+  const live = await Live.open(await context.newPage());
+  const { page } = live;
+  await live.press('Add milk');
+  await page.getByRole('button', { name: 'Start over' }).click();
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(live.main).toHaveText('Kill C', SLOW);
+
+  await live.startOver({ N: '2', W: '1', Versioning: 'last write wins', Quorum: 'strict quorum' });
+  await live.press('Add milk');
+  await live.expectCopies({ A: 'milk', B: 'milk' });
+  await page.reload();
+  const settings = 'N = 2, R = 2, W = 1, last write wins, strict quorum';
+  await expect(page.getByText(settings)).toBeVisible(SLOW);
+  await page.getByRole('button', { name: 'Add a worker' }).click();
+  await expect(live.node('G')).toBeVisible(SLOW);
+  const tab = await Tab.open(context, await new Tab(page).invitation());
+  await tab.isMember();
+  await expect(tab.page.getByRole('alert')).toHaveCount(0);
+  await tab.put('k', 'v');
+  await expect(tab.result).toContainText('supersedes every version with an earlier timestamp');
 });
 
 const UNAVAILABLE = {
@@ -147,5 +171,15 @@ test('a ring that an earlier release stored opens with its data', async ({ conte
   await page.evaluate((text) => localStorage.setItem('dynamo.live', text), stored);
   const live = await Live.open(page);
   await expect(live.nodes).toHaveCount(3);
+  await new Tab(page).get('value', /has the value: milk$/);
+
+  const settings =
+    '{"n":3,"r":1,"w":3,"versioning":"dotted","quorum":"primaries","read_repair":"blocking"}';
+  const later = stored.replace(/}$/, `,"settings":${settings}}`);
+  await page.evaluate((text) => localStorage.setItem('dynamo.live', text), later);
+  await page.reload();
+  await expect(page.getByText('R = 1, W = 3, primaries only, blocking read repair')).toBeVisible(
+    SLOW,
+  );
   await new Tab(page).get('value', /has the value: milk$/);
 });

@@ -6,7 +6,6 @@ import { CART, Live, SLOW } from '../support/live';
 import { Tab } from '../support/tab';
 
 const ownNodes = (page: Page) => page.getByRole('button', { name: /^Node \w+, up.*worker$/ });
-const startOver = (page: Page) => page.getByRole('button', { name: 'Start over' });
 
 async function withMilk(page: Page, address?: string): Promise<Live> {
   const live = await Live.open(page, address);
@@ -84,7 +83,7 @@ test('a tab says that it waits for a suspended one, and can start over', async (
 
   resume = await suspend(page);
   await expect(second.caption).toContainText('run in another tab, which does not respond', SLOW);
-  await startOver(second.page).click();
+  await second.startOver();
   await second.press('Add milk');
   await expectWhole(second.page);
   resume();

@@ -49,6 +49,15 @@ export class Live {
     await menu.getByRole('button', { name: action }).click();
   }
 
+  /** `settings` has the options to choose in the dialog, by the label of their field. */
+  async startOver(settings: Record<string, string> = {}): Promise<void> {
+    await this.page.getByRole('button', { name: 'Start over' }).click();
+    for (const [name, label] of Object.entries(settings)) {
+      await this.page.getByRole('combobox', { name, exact: true }).selectOption({ label });
+    }
+    await this.page.getByRole('button', { name: 'Start the new ring' }).click();
+  }
+
   async partition(side: readonly string[]): Promise<void> {
     const boxes = this.page.getByRole('checkbox');
     if (!(await boxes.first().isVisible()))

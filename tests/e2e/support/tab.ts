@@ -76,7 +76,7 @@ export class Tab {
 
   async put(key: string, value: string): Promise<void> {
     await this.#send('Put', key, value);
-    await expect(this.result).toHaveText(`${key} was saved.`);
+    await expect(this.result).toContainText(`${key} was saved.`);
   }
 
   async get(key: string, result: RegExp): Promise<void> {

@@ -6,13 +6,15 @@ import { inRoot } from '../../../tools/lib/paths.mjs';
 import { until } from './programs.mjs';
 
 /**
+ * Imports a TypeScript module of the product.
  * @param {string} path
  * @returns {Promise<any>}
  */
-const load = async (path) => (await runnerImport(inRoot(path), { configFile: false })).module;
+export const load = async (path) =>
+  (await runnerImport(inRoot(path), { configFile: false })).module;
 
 const { Observer } = await load('www/shared/observer/observer.ts');
-const { dial } = await load('www/server/adapters/node/sockets.ts');
+export const { dial } = await load('www/server/adapters/node/sockets.ts');
 export const { observerHello } = await load('www/shared/links/envelope.ts');
 
 /**

@@ -8,10 +8,15 @@ import { SECRET } from './ring.mjs';
 
 let bundled;
 
+/** Returns the path of the command, which is bundled once for a file of tests. */
+export function commandProgram() {
+  bundled ??= bundleCommand();
+  return bundled;
+}
+
 /** Runs `ring ARGS` against the node of `client`, which the command knows by its address only. */
 export async function tryRing(client, args, { input = '', nodeArgs = [] } = {}) {
-  bundled ??= bundleCommand();
-  const all = [...nodeArgs, await bundled, 'ring', ...args, '--url', baseOf(client)];
+  const all = [...nodeArgs, await commandProgram(), 'ring', ...args, '--url', baseOf(client)];
   const options = { env: { ...process.env, DYNAMO_SECRET: SECRET }, maxBuffer: 64 << 20 };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, all, options, (_, stdout, stderr) => {

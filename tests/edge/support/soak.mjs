@@ -10,11 +10,12 @@ import { provisionChromium } from '../../../tools/provision/browser.mjs';
 import { Carts } from './carts.mjs';
 import { Member } from './members.mjs';
 import { folder, Program, sleep } from './programs.mjs';
-import { assertNothingLost, Client, freePort, SECRET } from './ring.mjs';
+import { Client, freePort, SECRET } from './ring.mjs';
 import { SmallDisk } from './small-disk.mjs';
-import { Writers } from './writers.mjs';
+import { underStress } from './stress.mjs';
 
-/** Between two faults, with all processes up. */
+const STRESS = { clients: 8, paceMs: 40, numbersPerKey: 20 };
+/** After each fault, with all processes up. */
 const CALM_MS = 8_000;
 /** Without a fault, before the first and after the last: these two are compared. */
 const MEASURED_MS = 30_000;
@@ -98,7 +99,7 @@ function memoryOf(members) {
 
 const mib = (bytes) => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 
-/** Throws when an acknowledged put is not read back. `log` is told what happens. */
+/** Throws when an acknowledged write is lost. `log` is told what happens. */
 export async function soakRing(minutes, log) {
   const ends = [];
   const t = { after: (end) => ends.push(end) };
@@ -125,12 +126,22 @@ export async function soakRing(minutes, log) {
     const members = clients.length + TABS;
     const whole = () => Promise.all(clients.map((client) => client.whole(members, 120_000)));
     await whole();
-    const writers = new Writers(clients);
     const carts = new Carts();
-    const tell = (what) => {
-      const puts = `${writers.puts} puts, ${writers.refused} refused`;
+    let acknowledged = 0;
+    /** Runs the stress test while `work` goes on. That returns what it has done. */
+    const round = async (work) => {
+      let what;
+      const figures = await underStress(clients[0], STRESS, async () => {
+        what = await work();
+        await whole();
+        await sleep(CALM_MS);
+      });
+      acknowledged += figures.acknowledged;
+      const { median, p99 } = figures.latencyMs;
+      const writes = `${figures.acknowledged} writes, ${figures.failed + figures.unknown} failed`;
+      const latency = `median ${median.toFixed(0)} ms, 99% ${p99.toFixed(0)} ms`;
       const size = `${mib(bytesIn(data))} on disk, ${mib(memoryOf(processes))} in a process`;
-      log(`${what}: ${puts}; ${writers.latencies()}; ${size}`);
+      log(`${what}: ${writes}; ${latency}; ${size}`);
     };
     const faults = [
       ...[edge, tabs].map((one) => () => kill(one, log)),
@@ -140,29 +151,16 @@ export async function soakRing(minutes, log) {
       ...processes.slice(1).map((one) => () => move(one, log)),
       ...(disk.isThere ? [() => fill(disk)] : []),
     ];
-    // What the writers miss ends it at once.
-    const calm = (ms) => Promise.race([sleep(ms), writers.over]);
-    // Until then the ring grows, and nothing is read or deleted.
-    while (!writers.isSteady()) await calm(1_000);
-    tell('the ring is filled');
-    await calm(MEASURED_MS);
-    tell('at the beginning');
+    await round(() => sleep(MEASURED_MS).then(() => 'at the beginning'));
     const until = performance.now() + minutes * 60_000;
     for (let left = []; performance.now() < until; ) {
       // Each once before any comes again.
       if (left.length === 0) left = [...faults];
-      const what = await draw(left)();
-      await whole();
-      await calm(CALM_MS);
-      tell(what);
+      await round(draw(left));
     }
-    await calm(MEASURED_MS);
-    tell('at the end');
-    await writers.stop();
-    await whole();
-    await assertNothingLost(writers, [clients[0], clients.at(-1)], 600_000);
+    await round(() => sleep(MEASURED_MS).then(() => 'at the end'));
     await carts.assertComplete(clients[0]);
-    log(`all ${writers.puts} acknowledged puts and ${carts.added} cart items were read back`);
+    log(`all ${acknowledged} acknowledged writes and ${carts.added} cart items were read back`);
   } finally {
     for (const end of ends.reverse()) await end();
   }

@@ -1,6 +1,7 @@
 /** The flags of a node under Node, read and checked. What is wrong is told with what is allowed. */
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
+import { MODES, type Mode } from '../../shared/ring-settings.ts';
 import { Mistake } from '../adapters/node/mistake.ts';
 
 export interface Address {
@@ -28,7 +29,7 @@ export interface NodeFlags {
   advertise?: string;
   allowsFaults: boolean;
   /** As a scenario's; only what was given. */
-  config: Record<string, number>;
+  config: Record<string, number | string | boolean>;
 }
 
 export class BadFlag extends Mistake {
@@ -51,15 +52,21 @@ export const usage = (
   --secret-file FILE   the file with the ring's secret, 32 hex digits (default: DYNAMO_SECRET).
                        Without either, a founding node generates one in its data folder
   --data DIR           the data folder, created if missing (default: .dynamo/RING/NAME)
-  --n N --r R --w W    the replication factor, read quorum and write quorum, which must be
-                       the same on every node. Default: the values stored in the data
-                       folder, or 3, 2, 2. N cannot change after the ring is founded
   --advertise URL      the URL that other nodes use, such as https://HOST (default: --listen)
   --origin ORIGIN      allow browser requests from this origin, as well as from localhost
   --lan                allow a --listen address other than loopback
   --allow-faults       let anybody with the secret kill this node, erase its journal and
                        partition it, as the Live ring page does
   --world              serve POST /run instead, which runs a scenario and returns its result
+
+These settings must be the same on every node. A node stores them, and uses them again if you
+leave them out. A new node has the defaults.
+
+  --n N --r R --w W    the replication factor, read quorum and write quorum (default: 3, 2, 2).
+                       N cannot change after the ring is founded
+  --versioning WORD    dotted (default), vector-clock, record-clock or last-write-wins
+  --quorum WORD        sloppy (default), strict or primaries
+  --read-repair WORD   true (default), blocking or false
 `;
 
 const OPTIONS = {
@@ -73,6 +80,9 @@ const OPTIONS = {
   n: { type: 'string' },
   r: { type: 'string' },
   w: { type: 'string' },
+  versioning: { type: 'string' },
+  quorum: { type: 'string' },
+  'read-repair': { type: 'string' },
   origin: { type: 'string', multiple: true },
   lan: { type: 'boolean' },
   'allow-faults': { type: 'boolean' },
@@ -89,6 +99,9 @@ const NODES_OWN = [
   'n',
   'r',
   'w',
+  'versioning',
+  'quorum',
+  'read-repair',
   'allow-faults',
 ] as const;
 
@@ -124,12 +137,20 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     name: text,
     address: socketUrl('join', text, ring),
   }));
-  const config: Record<string, number> = {};
+  const config: NodeFlags['config'] = {};
   for (const flag of ['n', 'r', 'w'] as const) {
     const found = values[flag];
     if (found === undefined) continue;
     if (!/^[1-9]\d{0,2}$/.test(found)) throw bad(flag, found, 'a positive integer');
     config[flag] = Number(found);
+  }
+  for (const flag of ['versioning', 'quorum', 'read-repair'] as const) {
+    const [found, mode] = [values[flag], flag.replace('-', '_') as Mode];
+    if (found === undefined) continue;
+    const allowed = MODES[mode].map(([value]) => value);
+    const value = allowed.find((one) => String(one) === found);
+    if (value === undefined) throw bad(flag, found || 'nothing', allowed.join(', '));
+    config[mode] = value;
   }
   const allowsFaults = values['allow-faults'] ?? false;
   const network = { listen, join, origins, advertise };

@@ -50,7 +50,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const at = await listening(server, flags.listen);
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
   const found = flags.join.length === 0;
-  const config = flags.config;
+  let config: object = flags.config;
   const kept = { kept_mib_max: KEPT_MIB_MAX };
   const options = (mayFound: boolean) =>
     JSON.stringify({ ring, secret, name, address, found: found && mayFound, config, ...kept });
@@ -60,6 +60,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       isNew = bytes.length === 0;
       const peer = open(bytes, options(mayFound));
       checkJoin(flags, peer.status());
+      // The stored settings must outlast an injected loss of the disk.
+      config = peer.settings();
       // Store the secret after the journal has accepted it, and before the first append.
       if (!isStored && !existsSync(file)) writeWhole(file, `${secret}\n`, 0o600);
       return peer;

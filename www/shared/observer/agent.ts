@@ -18,6 +18,7 @@ import {
   type Command,
   decodeBody,
   encodeBody,
+  OPT_IN,
   type Report,
   type ReportQuery,
   type Result,
@@ -47,11 +48,6 @@ export interface AgentHost {
   remove(node: number, isForced: boolean): Promise<void>;
 }
 
-const OPT_IN: Record<Runtime, string> = {
-  worker: 'only a page of the browser that runs it may inject them',
-  process: 'start it with --allow-faults',
-  'durable-object': 'set ALLOW_FAULTS = "true" in its deployment',
-};
 const CLIENTS_MAX = 16;
 /** Commands in progress. Further ones are dropped, like lost packets. */
 const PENDING_MAX = 1_024;
@@ -165,8 +161,14 @@ export class Agent {
       return number;
     });
     const { outcome, definite, error, context, versions = [] } = reply;
-    if (outcome !== 'failed') return { outcome: 'ok', context, versions: versions.map(asVersion) };
-    return { outcome: definite ? 'refused' : 'timeout', error, versions: [] };
+    if (outcome === 'failed') {
+      return { outcome: definite ? 'refused' : 'timeout', error, versions: [] };
+    }
+    const receipt =
+      request.withReceipt && outcome === 'put' && context
+        ? this.#host.running()?.peer.receipt(reply.request, utf8(request.key), context)
+        : undefined;
+    return { outcome: 'ok', context, versions: versions.map(asVersion), receipt };
   }
 
   #nameClient(request: number, client: string): void {
@@ -177,11 +179,12 @@ export class Agent {
   }
 }
 
-function submit(peer: Peer, { op, key, value = '', context = '' }: ClientRequest): number {
-  const bytes = (text: string) => new TextEncoder().encode(text);
-  if (op === 'get') return peer.get(bytes(key), 0);
-  if (op === 'delete') return peer.delete(bytes(key), context, 0);
-  return peer.put(bytes(key), bytes(value), '', context, 0);
+const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+function submit(peer: Peer, { op, key, value = '', context = '', r = 0 }: ClientRequest): number {
+  if (op === 'get') return peer.get(utf8(key), r);
+  if (op === 'delete') return peer.delete(utf8(key), context, 0);
+  return peer.put(utf8(key), utf8(value), '', context, 0);
 }
 
 function asVersion({ clock, deleted, metadata, value }: RawVersion): Version {

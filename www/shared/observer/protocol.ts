@@ -1,9 +1,16 @@
 /** The messages between an observer and a node. Each command gets exactly one result. */
 
-import type { NodeReport, OpKind, Outcome, Version } from '../generated/api.ts';
+import type { NodeReport, OpKind, Outcome, Receipt, Version } from '../generated/api.ts';
 import type { Partition } from '../links/partition.ts';
 
 export type Runtime = 'worker' | 'process' | 'durable-object';
+
+/** How a node of each kind comes to accept faults. */
+export const OPT_IN: Record<Runtime, string> = {
+  worker: 'only a page of the browser that runs it may inject them',
+  process: 'start it with --allow-faults',
+  'durable-object': 'set ALLOW_FAULTS = "true" in its deployment',
+};
 
 /** How long a kill or a network partition lasts unless the command says otherwise, and at most. */
 export const FAULT_MS = 120_000;
@@ -63,6 +70,10 @@ export interface ClientRequest {
   context?: string;
   /** A name for observers to show. */
   client?: string;
+  /** The quorum of a get. By default, the ring's R. */
+  r?: number;
+  /** Whether the response to a put has a `receipt`. */
+  withReceipt?: boolean;
 }
 
 export interface ClientResponse {
@@ -70,6 +81,7 @@ export interface ClientResponse {
   error?: string;
   context?: string;
   versions: Version[];
+  receipt?: Receipt;
 }
 
 export interface Commands {

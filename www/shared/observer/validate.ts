@@ -55,6 +55,8 @@ const FIELDS: Record<Command['type'], Record<string, Rule>> = {
     key: TEXT,
     value: optional(TEXT),
     context: optional(TEXT),
+    r: optional([isId, 'a whole number']),
+    withReceipt: optional(BOOLEAN),
     client: optional([
       (value) => typeof value === 'string' && value.length <= CLIENT_CHARS_MAX,
       `up to ${CLIENT_CHARS_MAX} characters`,

@@ -22,7 +22,7 @@ export function openRing(
   const code = link ? classCodeOf(link) : undefined;
   const kind = watches && !code ? 'watch' : 'join';
   const visit: Visit = link ? { kind, link, isClass: code !== undefined } : { kind: 'own' };
-  const page = new LivePage(visit, host, reopen);
+  const page = new LivePage(visit, host, reopen, () => import('../features/stress/page'));
   const { ring } = page;
   ring.ui.width = host.clientWidth;
   announce(ring, host);

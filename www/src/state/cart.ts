@@ -101,8 +101,11 @@ export class Cart {
   get missingWrite(): OpView | undefined {
     const writes = this.own.filter(({ kind, outcome }) => kind === 'put' && outcome === 'ok');
     const [last, ...earlier] = writes;
+    // Another client's write may have superseded hers, unless that is gone too.
+    const maySupersede = ({ kind }: OpView): boolean =>
+      kind === 'delete' || (kind === 'put' && this.newest.length > 0);
     const isFollowed = this.shown.some(
-      (op) => op.kind !== 'get' && op.client !== ANN && op.started_ms > (last?.started_ms ?? 0),
+      (op) => maySupersede(op) && op.client !== ANN && op.started_ms > (last?.started_ms ?? 0),
     );
     if (!last || isFollowed || this.newest.some(({ deleted }) => deleted)) return undefined;
     const older = new Set(earlier.flatMap(({ versions }) => valuesOf(versions)));

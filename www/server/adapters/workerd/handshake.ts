@@ -72,7 +72,7 @@ export class Handshakes {
       // `greet` checks the name and the settings after the secret. Only the real node can judge
       // them, because its settings may come from its journal.
       const { name, message } = error as Error;
-      return name === 'Oneself' || message.includes('differ from this ring') ? null : message;
+      return name === 'Oneself' || name === 'OtherSettings' ? null : message;
     }
   }
 

@@ -96,6 +96,12 @@ const COMMANDS: Command[] = [
     summary: 'add the keys of an export to a ring',
     load: () => import('./ring-import.ts'),
   },
+  {
+    name: 'ring stress',
+    synopsis: '[OPTIONS]',
+    summary: 'check that a ring keeps its acknowledged writes',
+    load: () => import('./ring-stress.ts'),
+  },
 ];
 
 const PROGRAM = 'npx dynamo-playground';

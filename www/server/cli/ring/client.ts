@@ -17,10 +17,12 @@ export const CONNECTION_OPTIONS = {
   'secret-file': { type: 'string' },
 } as const;
 
-export const CONNECTION_USAGE = `\
+export const CONNECTION_FLAGS_USAGE = `\
   --url ADDRESS        any node of the ring: HOST:PORT or a URL (default: DYNAMO_URL)
   --secret-file FILE   the file with the ring's secret (default: the value of DYNAMO_SECRET)
-  --ring RING          fail unless the node is in this ring
+  --ring RING          fail unless the node is in this ring`;
+
+export const CONNECTION_USAGE = `${CONNECTION_FLAGS_USAGE}
 
 Exit status: 0 on success, 1 if the operation failed, 2 for invalid arguments or input.`;
 
@@ -59,6 +61,11 @@ export class RingClient {
     const { json } = await send('GET', `${base}/health`, {});
     if (!json?.ring) throw new Mistake(`${base} is not a node of a ring, or runs an older release`);
     return new RingClient(`${base}/rings/${json.ring}`, secret);
+  }
+
+  /** What an observer needs to connect to the same node. */
+  get socket(): { address: string; secret: string } {
+    return { address: `${this.#url.replace(/^http/, 'ws')}/socket`, secret: this.#secret };
   }
 
   /** Sends an idempotent request to a path below the ring's URL, and retries transient failures. */

@@ -1,5 +1,7 @@
 /** The nodes of one ring that run in this tab. */
 
+import type { RingSettings } from '../../../shared/generated/api';
+import { areSame } from '../../../shared/ring-settings';
 import type { RingLink } from '../link';
 import {
   CLAIM_LOST,
@@ -23,17 +25,26 @@ export interface LocalEvents {
 
 type Joining = Pick<NodeOptions, 'seed' | 'seedAddress' | 'config'>;
 
+interface LocalNode {
+  supervisor: Supervisor;
+  release(): void;
+  /** The ring's settings, as far as they were known when the node started. */
+  settings: RingSettings | undefined;
+}
+
 export class LocalNodes {
   /** The ring's nodes that had a journal in this browser when it was last listed. */
   journals: string[] = [];
   /** The nodes that this tab stopped because another tab took them over, or may have. */
   readonly lost = new Set<string>();
+  /** The ring's settings, once they are known. Every node that starts here gets them. */
+  settings: RingSettings | undefined;
   /** After the first listing, it also names the store of the journals. */
   #link: RingLink;
   readonly #store: RingStore;
   readonly #events: LocalEvents;
   readonly #locks: Locks;
-  readonly #nodes = new Map<string, { supervisor: Supervisor; release(): void }>();
+  readonly #nodes = new Map<string, LocalNode>();
   #isStopped = false;
 
   /** `hasRun` tells whether a node of the ring is known to have run in this browser. */
@@ -99,6 +110,14 @@ export class LocalNodes {
     await this.#restart(stored, []);
   }
 
+  /** Restarts a node with the ring's settings, unless it has started with them. */
+  reconfigure(name: string): Promise<void> | undefined {
+    const [{ settings }, node] = [this, this.#nodes.get(name)];
+    if (!settings || !node || (node.settings && areSame(node.settings, settings))) return undefined;
+    this.#stop(name);
+    return this.#restart([name], [name]);
+  }
+
   /** Whether any tab of this browser holds the node, including this one. */
   isHeld(name: string): Promise<boolean> {
     return isClaimed(this.#link.ring, name, this.#locks);
@@ -140,13 +159,13 @@ export class LocalNodes {
     const isWhole = !this.#link.via && this.journals.length > 1;
     const formerMembers = isWhole ? [...this.journals] : undefined;
     const supervisor = new Supervisor(
-      { ...options, formerMembers, link: this.#link, name },
+      { config: this.settings, ...options, formerMembers, link: this.#link, name },
       {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),
       },
     );
-    this.#nodes.set(name, { supervisor, release: claim.release });
+    this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings });
     const wasLost = this.lost.delete(name);
     this.#store.keep();
     const isCurrent = (): boolean => this.supervisor(name) === supervisor;

@@ -1,5 +1,6 @@
 /** The messages between a page and the worker of one of its nodes. */
 
+import type { RingSettings } from '../../../shared/generated/api';
 import type { FaultState } from '../../../shared/observer/faults';
 import type { RingLink } from '../link';
 import type { PeerState } from '../types';
@@ -15,8 +16,10 @@ export interface NodeOptions {
   seed?: number;
   /** That member's address. The link's `via` may be on the other side of a network partition. */
   seedAddress?: string;
-  /** N, R and W. By default, those in its journal, or 3, 2, 2. */
-  config?: Record<string, number>;
+  /** A setting that is left out has the value in the node's journal, or else its default. */
+  config?: Partial<RingSettings>;
+  /** Whether the node has no journal, so that its data ends with its worker. */
+  isTransient?: boolean;
   faults?: FaultState;
   /** The ring's members, with which the node founds it again if all have lost their disks. */
   formerMembers?: string[];
@@ -35,8 +38,9 @@ export interface Listings {
 
 export interface Started {
   id: number;
-  storage: StoreKind;
-  lock: 'lock' | 'lease';
+  /** A transient node has neither. */
+  storage?: StoreKind;
+  lock?: 'lock' | 'lease';
 }
 
 export interface WorkerCalls {

@@ -3,10 +3,10 @@
 import type { Target } from '../../../shared/links/dialler';
 import { Observer } from '../../../shared/observer/observer';
 import type { Commands, Report } from '../../../shared/observer/protocol';
+import { RingFaults } from '../../../shared/observer/ring-faults';
 import type { RingLink } from '../link';
 import type { KeyReport, ReportedView, TraceEvent } from '../types';
 import { Channels } from './channels';
-import { RingFaults } from './ring-faults';
 import { dial } from './socket';
 
 /** What the observer knows of one node. */
@@ -44,6 +44,9 @@ export interface ReportsOptions {
 const POLL_MS = 250;
 /** The interval grows in a ring that would need more polls a second than this. */
 const POLLS_PER_SECOND = 48;
+/** After this long without a change, the observer polls only every `QUIET_POLL_MS`. */
+const QUIET_MS = 5_000;
+const QUIET_POLL_MS = 1_000;
 const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
@@ -70,6 +73,9 @@ export class Reports {
   /** The poll in flight to each node. */
   readonly #polls = new Map<number, Promise<void>>();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** When a command was last sent, or a report last had news. */
+  #activeAt = performance.now();
+  #isQuiet = false;
   #isStopped = false;
 
   /** The wasm module must have been initialised. */
@@ -94,6 +100,7 @@ export class Reports {
     this.#tick();
   }
 
+  /** The time between two polls while anything happens. */
   get intervalMs(): number {
     return Math.max(POLL_MS, (1000 * this.nodes.size) / POLLS_PER_SECOND);
   }
@@ -109,6 +116,7 @@ export class Reports {
     args: Commands[K]['in'],
     timeoutMs?: number,
   ): Promise<Commands[K]['out']> {
+    if (type !== 'report') this.#wake();
     return this.#observer.call(node, type, args, { gateway: this.#gateway(node), timeoutMs });
   }
 
@@ -132,8 +140,19 @@ export class Reports {
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
     if (!document.hidden) for (const node of this.#targets()) void this.#poll(node);
-    this.#timer = setTimeout(this.#tick, this.intervalMs);
+    // Without a key the picture follows gossip, which never rests.
+    this.#isQuiet = this.key !== '' && performance.now() > this.#activeAt + QUIET_MS;
+    const ms = Math.max(this.intervalMs, this.#isQuiet ? QUIET_POLL_MS : 0);
+    this.#timer = setTimeout(this.#tick, ms);
   };
+
+  #wake(): void {
+    this.#activeAt = performance.now();
+    if (!this.#isQuiet || this.#isStopped) return;
+    this.#isQuiet = false;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(this.#tick, this.intervalMs);
+  }
 
   #targets(): number[] {
     const members = this.view?.ring.nodes.flatMap(({ id }) => id ?? []) ?? [];
@@ -183,6 +202,7 @@ export class Reports {
       .then((report) => {
         if (this.#polls.get(id) !== poll || this.#isStopped) return;
         this.#polls.delete(id);
+        if (hasNews(observed.report, report)) this.#wake();
         if (report) this.#take(observed, report);
         else Object.assign(observed, { report: null, isSilent: true });
         this.#options.onChange();
@@ -221,6 +241,18 @@ export class Reports {
     if (node.events.length > 0) this.#options.onSteps(node.events.map(step));
   }
 }
+
+/** Whether a report tells of more than the passing of time and gossip. */
+function hasNews(before: Report | null, report: Report | null): boolean {
+  const stateOf = (one: Report | null): string =>
+    JSON.stringify(one?.node ? { ...one, node: { ...one.node, ...VOLATILE } } : one);
+  const hasEvent = report?.node?.events.some(
+    ({ exchange, detail }) => exchange !== null || detail.type === 'notice',
+  );
+  return hasEvent || stateOf(before) !== stateOf(report);
+}
+
+const VOLATILE = { now_ms: 0, next_event: 0, events: [], view: null };
 
 const unobserved = (id: number): Observed => ({
   id,

@@ -33,19 +33,36 @@ function fail(reason: string): void {
 
 async function start(options: WorkerCalls['start']['in']): Promise<Started> {
   const { link, name } = options;
-  const [locks, store] = [locksFor(link), await journals(link.without)];
   const loaded = init({ module_or_path: options.module }).catch((error: unknown) => {
     throw new Error(unstartedText(error));
   });
-  const [claim] = await Promise.all([claimJournal(link.ring, name, locks), loaded]);
-  void claim.lost.then(() => fail(CLAIM_LOST));
+  const opening = options.isTransient ? { journal: NO_JOURNAL } : openJournal(link, name);
+  const [{ journal, ...kinds }] = await Promise.all([opening, loaded]);
   node = await startNode(options, {
-    journal: hostJournal(store, link.ring, name, claim),
+    journal,
     defer: nextTask(),
     onTrap: (error) => fail(trapText(error as Error, panic)),
     send,
   });
-  return { id: node.host.id, storage: store.kind, lock: locks.kind };
+  return { id: node.host.id, ...kinds };
+}
+
+/** A transient node never restarts, so nothing would read its journal. */
+const NO_JOURNAL: HostJournal = {
+  load: async () => new Uint8Array(),
+  cut: async () => undefined,
+  append: async () => undefined,
+};
+
+async function openJournal(
+  link: RingLink,
+  name: string,
+): Promise<Omit<Started, 'id'> & { journal: HostJournal }> {
+  const [locks, store] = [locksFor(link), await journals(link.without)];
+  const claim = await claimJournal(link.ring, name, locks);
+  void claim.lost.then(() => fail(CLAIM_LOST));
+  const journal = hostJournal(store, link.ring, name, claim);
+  return { journal, storage: store.kind, lock: locks.kind };
 }
 
 /** Returns a scheduler without the minimum delay of nested timers. */

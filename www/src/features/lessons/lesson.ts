@@ -9,6 +9,7 @@ import { splitTitle } from '../../state/content/scenarios';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
+import { placeAddress } from '../../ui/places';
 import { clockTable } from './clock-table';
 import styles from './lesson.css?inline';
 import { type Deps, taskButtons } from './panel';
@@ -73,6 +74,8 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
 
 /** The lesson on siblings ends with a removed item that comes back. The lab fixes that. */
 const LESSON_WITH_LAB = 6;
+/** The lesson on last write wins loses one write. The stress test counts how many real nodes do. */
+const LESSON_WITH_STRESS_TEST = 7;
 
 /** A lesson's last step leads to the puzzles on its topic. */
 function offers({ guide, ui }: Deps): TemplateResult | typeof nothing {
@@ -85,7 +88,14 @@ function offers({ guide, ui }: Deps): TemplateResult | typeof nothing {
     ui.emit('puzzle');
   };
   const lab = html`<button class="btn" @click=${() => ui.emit('lab')}>Open the lab</button>`;
+  const leave = ({ currentTarget }: Event) => {
+    const { host } = (currentTarget as Node).getRootNode() as ShadowRoot;
+    location.assign(placeAddress('live&stress', host as HTMLElement));
+  };
+  const stressTest = html`<button class="btn" @click=${leave}
+    >Stress test: watch real nodes lose writes</button>`;
   return html`<div class="offers">${number === LESSON_WITH_LAB ? lab : nothing}
+    ${number === LESSON_WITH_STRESS_TEST && ui.isWhole ? stressTest : nothing}
     ${puzzlesOf(number).map(
       ({ id, title }) =>
         html`<button class="btn" @click=${() => open(id)}>Puzzle: ${title}</button>`,

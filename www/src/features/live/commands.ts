@@ -3,10 +3,10 @@
 import type { Sides } from '../../../shared/links/partition';
 import { NoResponse } from '../../../shared/observer/observer';
 import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/protocol';
+import type { TimedPartition } from '../../../shared/observer/ring-faults';
 import { checkKey } from '../../../shared/observer/validate';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
-import type { TimedPartition } from '../../engine/peer/ring-faults';
 import type { OpKind, OpView } from '../../engine/types';
 import { listOf } from '../../state/sentences';
 import type { Request } from './client';
@@ -170,8 +170,9 @@ export class Commands {
   /** Starts a worker in this tab, which joins through one running member. */
   async addNode(): Promise<void> {
     if (this.isFull) throw new Error(`The page adds nodes only up to ${NODES_MAX}.`);
-    const { ring, used_names: taken = [] } = this.#reports.view ?? {};
-    const config = ring && { n: ring.n, r: ring.r, w: ring.w };
+    const { ring, settings, used_names: taken = [] } = this.#reports.view ?? {};
+    // Nodes of release 0.4.0 report only N, R and W.
+    const config = settings ?? (ring && { n: ring.n, r: ring.r, w: ring.w });
     // During a total partition a new node is on the second side, so its seed must be too.
     const seed = this.#anyNode(partitionOf(this.#ring.members)?.sides[1]).id;
     const seedAddress = ring?.nodes.find(({ id }) => id === seed)?.address;

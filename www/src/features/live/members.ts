@@ -2,8 +2,8 @@
 
 import { type Sides, sideOf } from '../../../shared/links/partition';
 import type { Report } from '../../../shared/observer/protocol';
+import type { TimedPartition } from '../../../shared/observer/ring-faults';
 import type { Observed, Reports } from '../../engine/peer/reports';
-import type { TimedPartition } from '../../engine/peer/ring-faults';
 
 export type Host = 'this tab' | 'other tab' | 'other browser' | 'process' | 'durable-object';
 

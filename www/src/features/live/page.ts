@@ -22,6 +22,7 @@ import { FAULT_TIME, Panel } from './panel';
 import { Recovery } from './recovery';
 import { LiveRing, type Visit } from './ring';
 import { stateOf } from './script';
+import { type LoadStress, StressLink } from './stress-link';
 
 const KEYS: readonly KeyRow[] = [
   ['Page Down', 'press the main button'],
@@ -62,6 +63,7 @@ export class LivePage {
   readonly #recovery: Recovery;
   readonly #figure: RingFigure;
   readonly #panel: Panel;
+  readonly #stress: StressLink;
   readonly #removeStyles: () => void;
   #animation = 0;
   #isActing = false;
@@ -72,11 +74,12 @@ export class LivePage {
   #refusal = '';
 
   /** `reopen` replaces this page with the one that the address leads to. */
-  constructor(visit: Visit, host: LitElement, reopen: () => void) {
+  constructor(visit: Visit, host: LitElement, reopen: () => void, loadStress: LoadStress) {
     this.#host = host;
     this.ring = new LiveRing(visit, reopen);
     this.commands = new Commands(this.ring);
-    this.#panel = new Panel(this.ring, this.commands);
+    this.#stress = new StressLink(host, this.ring.ui, loadStress);
+    this.#panel = new Panel(this.ring, this.commands, () => this.#stress.button());
     this.#figure = new RingFigure(this.ring, host, (node) => this.#nodeActions(node));
     this.#removeStyles = adopt(host.shadowRoot, styles);
     this.ring.ui.on('change', this.#changed);
@@ -85,6 +88,7 @@ export class LivePage {
 
   stop(): void {
     this.#recovery.stop();
+    this.#stress.stop();
     cancelAnimationFrame(this.#animation);
     this.ring.ui.off('change', this.#changed);
     this.ring.stop();
@@ -120,15 +124,18 @@ export class LivePage {
   }
 
   rendered(): void {
-    this.#figure.rendered();
+    // The figure gets a new canvas when it returns.
+    if (this.#stress.page) this.#figure.stop();
+    else this.#figure.rendered();
     this.#animate();
   }
 
   /** Returns what a key does. `focused` is the index of the node that has the focus, or -1. */
   shortcut(press: KeyPress, focused: number, letters: boolean): (() => void) | null {
-    if (press.typing) return null;
+    if (press.typing || this.#recovery.dialog.isOpen) return null;
     const own = this.ring.room?.shortcut?.(press);
     if (own) return own;
+    if (press.key === 'PageDown' && this.#stress.page) return this.#stress.page.press;
     if (press.key === 'PageDown' && !this.ring.room) return () => this.#act(this.#narration());
     if (press.key === 'Escape' && this.#areKeysShown) return this.#toggleKeys;
     if (press.key === 'Escape' && this.#removing) return () => this.#confirm('');
@@ -142,6 +149,13 @@ export class LivePage {
   template(settings: Settings): TemplateResult {
     const { ring } = this;
     const { room, failure } = ring;
+    const keys = this.#areKeysShown ? keyPanel(settings, this.#toggleKeys, KEYS) : nothing;
+    const { page: stress } = this.#stress;
+    if (stress) {
+      return html`<div class="app learn live stressing">${this.#header()}
+        <main class="stage" id="stage" aria-label="Stress test"
+          >${stress.template(this.#stress.button())} ${notice(ring)}</main>${keys}</div>`;
+    }
     return html`<div class="app learn live ${room ? 'in-class' : ''}">
       ${this.#header()}
       <main class="stage" id="stage" aria-label="Stage">
@@ -150,7 +164,7 @@ export class LivePage {
       </main>
       <aside class="side" aria-label="Panel" tabindex="0"
         >${failure ? nothing : (room?.panel() ?? this.#panel.template())}</aside>
-      ${this.#areKeysShown ? keyPanel(settings, this.#toggleKeys, KEYS) : nothing}
+      ${keys} ${this.#recovery.dialog.template()}
     </div>`;
   }
 
@@ -166,8 +180,11 @@ export class LivePage {
     const subtitle = local?.names.includes(ownName)
       ? `This tab is node ${ownName} of a live ring.`
       : 'Live: real nodes, transports and storage.';
+    const note = this.#stress.page
+      ? 'Stress test: five clients and five fresh nodes. Your own ring is not touched.'
+      : `${subtitle} Messages are shown slowed down.`;
     return html`<header class="masthead"><h1>${room?.title ?? 'Dynamo Playground'}</h1>
-      <p><span>${subtitle} Messages are shown slowed down.</span></p>
+      <p><span>${note}</span></p>
       <nav class="links" aria-label="Places">${room ? nothing : places}
         <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
           @click=${this.#toggleKeys}>?</button></nav></header>`;

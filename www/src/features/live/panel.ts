@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { FAULT_MS } from '../../../shared/observer/protocol';
+import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { writeLink } from '../../engine/link';
 import { CART } from '../../state/content/scenarios';
 import { count, shortened } from '../../state/text';
@@ -24,6 +25,7 @@ export class Panel {
   constructor(
     private readonly ring: LiveRing,
     private readonly commands: Commands,
+    private readonly stressLink: () => TemplateResult,
   ) {
     this.form = new RequestForm(ring, commands);
   }
@@ -33,11 +35,12 @@ export class Panel {
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
     return html`<section class="hosts"><h2>Where the nodes run</h2>
-        <ul>${this.#hosts()}</ul>
+        <ul>${this.#hosts()}</ul> ${this.#settings()}
         <button class="btn" ?disabled=${commands.isFull} @click=${add}
           >${commands.isFull ? 'The ring is full' : 'Add a worker'}</button></section>
       ${this.#faults()} ${this.#partitionForm()}
       <details><summary>Send a request…</summary>${this.form.template()}</details>
+      ${this.stressLink()}
       <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
       </details>`;
   }
@@ -50,6 +53,12 @@ export class Panel {
     return html`<p class="note">If this lasts, check that the node is running, and that it allows
       pages from ${location.origin}.
       ${needsPermission ? 'If the browser asks for local network access, allow it.' : ''}</p>`;
+  }
+
+  #settings(): TemplateResult | typeof nothing {
+    const { settings = DEFAULT_SETTINGS } = this.ring.reports?.view ?? {};
+    if (areSame(settings, DEFAULT_SETTINGS)) return nothing;
+    return html`<p class="note">${settingsText(settings)}</p>`;
   }
 
   #tag(member: Member): TemplateResult {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { initSync } from '../../../pkg/dynamo_peer.js';
 import wasm from '../../../pkg/dynamo_peer_bg.wasm?url&inline';
+import { rangesOf } from '../../engine/ranges';
 import type { ReportedCopy, Ring } from '../../engine/types';
 import type { Member } from './members';
-import { Picture, rangesOf, type Sources } from './picture';
+import { Picture, type Sources } from './picture';
 
 initSync({ module: await (await fetch(wasm)).arrayBuffer() });
 
@@ -26,6 +27,7 @@ function snapshotOf(members: Member[], more: Partial<Sources> = {}) {
   const sources = {
     ring: ringOf([0, 1, 2]),
     members,
+    leavingCopies: [],
     replay,
     names: new Map(),
     key: 'cart',

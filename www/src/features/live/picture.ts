@@ -5,6 +5,7 @@ import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/fram
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
 import type { Snapshot } from '../../engine/protocol';
+import { rangesOf } from '../../engine/ranges';
 import type {
   Holder,
   KeyView,
@@ -25,6 +26,8 @@ export interface Sources {
   /** The newest view that a node has reported. */
   ring: Ring;
   members: readonly Member[];
+  /** What the nodes that are leaving store of the key. They are not drawn. */
+  leavingCopies: readonly ReportedCopy[];
   replay: Pick<Replay, 'requests' | 'handoff' | 'news' | 'copiesBefore' | 'isYetToLearn'>;
   /** The name of every node that has been a member, by its id. */
   names: ReadonlyMap<number, string>;
@@ -40,17 +43,6 @@ const STATE_CODES = { up: 0, killed: 1, unknown: 4 };
 const PENDING_MS = 6_000;
 /** How much of its way a lost message travels. */
 const LOST_AT = 0.8;
-
-/** Joins neighbouring partitions of one owner. A node with one range then stands at its end. */
-export function rangesOf({
-  owners,
-  ends,
-  partitions,
-}: Ring): { end: number; owner: number | null }[] {
-  const all = owners.map((owner, i) => ({ owner, end: ends?.[i] ?? (i + 1) / partitions }));
-  const ranges = all.filter(({ owner }, i) => owner !== all[(i + 1) % all.length]?.owner);
-  return ranges.length > 0 ? ranges : all.slice(-1);
-}
 
 export class Picture {
   readonly #sources: Sources;
@@ -178,7 +170,7 @@ export class Picture {
   }
 
   #keyView(ring: Ring, copies: (ReportedCopy[] | undefined)[]): KeyView | null {
-    const { members, key, mask } = this.#sources;
+    const { members, leavingCopies, key, mask } = this.#sources;
     const reporters = members.flatMap(({ observed }) =>
       observed?.key?.key === key ? observed : [],
     );
@@ -200,7 +192,8 @@ export class Picture {
         return { node, kind: hint ? 'hint' : 'replica', ...hint, state: 'up', versions };
       }),
     );
-    const all = copies.flatMap((held) => held ?? []);
+    for (const copy of leavingCopies) this.#siblings(copy);
+    const all = [...copies.flatMap((held) => held ?? []), ...leavingCopies];
     const stamps = [...new Set(all.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)))];
     const alive = [
       ...newestVersions(stamps).flatMap((stamp) => this.#versions.get(stamp) ?? []),

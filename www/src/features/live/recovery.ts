@@ -1,13 +1,16 @@
 /** The ways out of a live ring that cannot run: trying again, starting over, or another node. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { RingSettings } from '../../../shared/generated/api';
 import { classCodeOf, writeLink } from '../../engine/link';
 import { goToRing } from '../../state/ring-address';
 import { CHECK_MS } from './other-tabs';
 import type { LiveRing } from './ring';
-import { isObsolete, isOwnRing, replaceOwnRing, STORED_AS } from './stored';
+import { StartOver } from './start-over';
+import { isObsolete, isOwnRing, ownRing, replaceOwnRing, STORED_AS } from './stored';
 
 export class Recovery {
+  readonly dialog: StartOver;
   readonly #ring: LiveRing;
   readonly #reopen: () => void;
   readonly #timer = setInterval(() => this.#reopenIfFree().catch(() => undefined), CHECK_MS);
@@ -18,6 +21,12 @@ export class Recovery {
   constructor(ring: LiveRing, reopen: () => void) {
     this.#ring = ring;
     this.#reopen = reopen;
+    const start = (settings: RingSettings): void => {
+      replaceOwnRing(settings);
+      if (ring.visit.kind === 'own') reopen();
+      else location.assign('?live');
+    };
+    this.dialog = new StartOver(() => ring.ui.changed(), start);
     window.addEventListener('storage', this.#stored);
   }
 
@@ -42,14 +51,10 @@ export class Recovery {
 
   /** Returns the button, if this is the browser's own ring. A new ring needs none of its locks. */
   startOver(look: 'btn' | 'quiet'): TemplateResult | typeof nothing {
-    const { link, visit } = this.#ring;
+    const { link } = this.#ring;
     if (!link || !isOwnRing(link)) return nothing;
-    const startOver = (): void => {
-      replaceOwnRing();
-      if (visit.kind === 'own') this.#reopen();
-      else location.assign('?live');
-    };
-    return html`<button class=${look} @click=${startOver}>Start over</button>`;
+    const open = (): void => this.dialog.open(ownRing().settings);
+    return html`<button class=${look} aria-haspopup="dialog" @click=${open}>Start over</button>`;
   }
 
   async #reopenIfFree(): Promise<void> {

@@ -23,8 +23,15 @@ function effectOf(seen: OpView | undefined): string {
   return `supersedes ${quoted(seen.versions)}, which this client has ${how}`;
 }
 
-/** `seen` is the request whose context it passed. */
-function resultOf(op: OpView, seen: OpView | undefined): string {
+/** What a write supersedes where that is not exactly what its client has seen. */
+const OTHER_EFFECTS: Record<string, string> = {
+  'last-write-wins': 'supersedes every version with an earlier timestamp',
+  'vector-clock': 'supersedes every version that its vector clock descends from',
+  'record-clock': 'supersedes the stored versions only if its client has seen them all',
+};
+
+/** `effect` says what the request supersedes, if it is a write. */
+function resultOf(op: OpView, effect: string): string {
   const { kind, via, outcome, error, versions } = op;
   const key = shortened(op.key);
   if (outcome === 'pending') return `Waiting for ${via}…`;
@@ -33,7 +40,7 @@ function resultOf(op: OpView, seen: OpView | undefined): string {
   if (outcome !== 'ok') return `The request failed: ${error?.replace(/\.$/, '')}.`;
   if (kind !== 'get') {
     const [done, what] = kind === 'put' ? ['saved', 'put'] : ['deleted', 'delete'];
-    return `${key} was ${done}. The ${what} ${effectOf(seen)}.`;
+    return `${key} was ${done}. The ${what} ${effect}.`;
   }
   if (versions.length === 0) return `${key} was not found.`;
   const values = versions.map(({ value }) => valueText(value)).join(' | ');
@@ -59,11 +66,16 @@ export class RequestForm {
     return this.ring.room ? this.ring.ownName : this.#chosenClient;
   }
 
+  get #otherEffect(): string | undefined {
+    return OTHER_EFFECTS[this.ring.reports?.view?.settings?.versioning ?? ''];
+  }
+
   template(): TemplateResult {
     const { requests } = this.ring.client;
     const last = requests.find(({ client }) => client === this.#client);
     const seen = requests.find(({ id }) => id === last?.context);
     const isForgotten = last?.context !== undefined && !seen;
+    const effect = this.#otherEffect ?? effectOf(seen);
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       const kind = ((event.submitter as HTMLButtonElement | null)?.value ?? 'put') as OpKind;
@@ -79,7 +91,7 @@ export class RequestForm {
       <div class="acts2"><button class="btn" value="put">Put</button>
         <button class="btn" value="get">Get</button>
         <button class="btn" value="delete">Delete</button></div>
-      <p class="result" role="status">${last && !isForgotten ? resultOf(last, seen) : ''}</p>
+      <p class="result" role="status">${last && !isForgotten ? resultOf(last, effect) : ''}</p>
     </form>`;
   }
 
@@ -106,10 +118,13 @@ export class RequestForm {
     };
     const option = (name: string) =>
       html`<option .selected=${name === this.#client}>${name}</option>`;
+    const note = this.#otherEffect
+      ? `A put ${this.#otherEffect}.`
+      : 'A put supersedes what its client last wrote or read. To make siblings, let both clients ' +
+        'write.';
     return html`<label class="field"><span>Client</span><select @change=${choose}
         >${[PAGE_CLIENT, BOB].map(option)}</select></label>
-      <p class="note">A put supersedes what its client last wrote or read. To make siblings, let
-        both clients write.</p>`;
+      <p class="note">${note}</p>`;
   }
 
   #viaField(): TemplateResult {

@@ -1,5 +1,6 @@
 /** One visit to a live ring: starts this tab's nodes, observes all nodes, and feeds the picture. */
 
+import { areSame } from '../../../shared/ring-settings';
 import type { RingLink } from '../../engine/link';
 import type { News } from '../../engine/news';
 import { RunningElsewhere } from '../../engine/peer/claim';
@@ -18,7 +19,7 @@ import { type Member, membersOf, partitionOf } from './members';
 import { OtherTabs } from './other-tabs';
 import { Picture } from './picture';
 import { Replay } from './replay';
-import { deleteObsolete, isFounded, markFounded, ownRing } from './stored';
+import { deleteObsolete, isFounded, isOwnRing, markFounded, ownRing } from './stored';
 
 /**
  * `own`: this browser's ring, which `?live` opens. `watch`: the ring of a link, of which this tab
@@ -29,7 +30,7 @@ export type Visit = { kind: 'own' } | { kind: 'watch' | 'join'; link: RingLink; 
 /** What the picture follows: the key of the latest request, one key, or gossip instead of a key. */
 export type Subject = { kind: 'latest' } | { kind: 'key'; key: string } | { kind: 'gossip' };
 
-const FOUNDERS = ['A', 'B', 'C', 'D', 'E', 'F'];
+export const FOUNDERS = ['A', 'B', 'C', 'D', 'E', 'F'];
 /** News of one node's health holds the picture this long against news of another's. */
 const NEWS_MS = 8_000;
 const SETTLE_MS_MAX = 5_000;
@@ -160,13 +161,19 @@ export class LiveRing {
     this.isSettled ||= this.#hasSettled();
     this.#noteFaults();
     this.#deleteRemoved();
+    this.#shareSettings();
     // A class's ring is not drawn before its text can be masked.
     const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
     if (reports.view && reports.key === this.#key && !awaitsClass) {
       const mask = (text: string) => this.room?.mask?.(text) ?? text;
       const { members, replay, faultAt } = this;
       const [{ ring }, { names }] = [reports.view, reports];
-      this.#picture = new Picture({ ring, members, names, replay, faultAt, mask, key: this.#key });
+      const key = this.#key;
+      const leavingCopies = [...reports.nodes.values()].flatMap(({ id, report, key: held }) =>
+        report && held?.key === key && members.every((one) => one.id !== id) ? held.copies : [],
+      );
+      const sources = { ring, members, leavingCopies, names, replay, faultAt, mask, key };
+      this.#picture = new Picture(sources);
       const snap = this.#picture.snapshot();
       ui.selection = { ...ui.selection, tab: 'key', key: this.#key && mask(this.#key) };
       run.acted = true;
@@ -213,6 +220,7 @@ export class LiveRing {
     };
     const hasRun = isFounded(link) || knownRings().some(({ ring }) => ring === link.ring);
     const local = new LocalNodes(link, { changed, warn: this.ui.say }, hasRun);
+    if (isOwnRing(link)) local.settings = ownRing().settings;
     Object.assign(this, { link, local });
     const observing = this.#observe(link);
     observing.catch(() => undefined);
@@ -343,6 +351,23 @@ export class LiveRing {
     const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
     const isKilled = this.members.some(({ id, state }) => id === to && state === 'killed');
     return isKilled || (own !== other && own !== -1 && other !== -1);
+  }
+
+  /** A link does not name the ring's settings, so a new node may have started with others. */
+  #shareSettings(): void {
+    const { local, reports, ui } = this;
+    const { settings, revision } = reports?.view ?? {};
+    if (!local || !settings || !revision) return;
+    local.settings = settings;
+    for (const name of local.names) {
+      const { report, view } = reports?.nodes.get(local.supervisor(name)?.started?.id ?? -1) ?? {};
+      if (report?.node?.membership !== 'joining' || !view || areSame(view.settings, settings)) {
+        continue;
+      }
+      // The notice is about the ring's refusal of the node.
+      const restarted = local.reconfigure(name)?.then(ui.dismissNotice);
+      if (restarted) ui.guard(restarted);
+    }
   }
 
   /** A node that has left and transferred all its data needs neither a worker nor a journal. */

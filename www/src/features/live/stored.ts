@@ -1,5 +1,6 @@
 /** The ring that `?live` opens in this browser. Its name and secret are in `localStorage`. */
 
+import type { RingSettings } from '../../../shared/generated/api';
 import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
 import { RingStore } from '../../engine/peer/ring-store';
 import { forget } from '../../state/rings';
@@ -17,12 +18,15 @@ interface StoredRing {
   isFounded: boolean;
   /** The links of earlier rings whose journals have not been deleted yet. */
   obsolete: string[];
+  /** Absent for the defaults. */
+  settings?: RingSettings;
 }
 
 export interface OwnRing {
   link: RingLink;
   isFounded: boolean;
   obsolete: RingLink[];
+  settings?: RingSettings;
 }
 
 function read(): OwnRing | null {
@@ -30,18 +34,19 @@ function read(): OwnRing | null {
     const stored = JSON.parse(localStorage.getItem(STORED_AS) ?? 'null') as StoredRing;
     const link = readLink(stored.link);
     const obsolete = stored.obsolete.flatMap((one) => readLink(one) ?? []);
-    return link && { link, isFounded: stored.isFounded, obsolete };
+    return link && { link, isFounded: stored.isFounded, obsolete, settings: stored.settings };
   } catch {
     return null;
   }
 }
 
 function write(ring: OwnRing): OwnRing {
-  const { link, isFounded, obsolete } = ring;
+  const { link, isFounded, obsolete, settings } = ring;
   const stored: StoredRing = {
     link: writeLink(link),
     isFounded,
     obsolete: obsolete.map(writeLink),
+    settings,
   };
   try {
     localStorage.setItem(STORED_AS, JSON.stringify(stored));
@@ -63,11 +68,11 @@ export const isObsolete = (link: RingLink): boolean =>
   read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
 
 /** Stores a new ring, and marks the journals of the previous one for deletion. */
-export function replaceOwnRing(): OwnRing {
+export function replaceOwnRing(settings?: RingSettings): OwnRing {
   const previous = read();
   const link = { ring: `live-${newSecret().slice(0, 6)}`, secret: newSecret(), via: '' };
   const obsolete = previous ? [...previous.obsolete, previous.link] : [];
-  return write({ link: { ...link, as: '', without: [] }, isFounded: false, obsolete });
+  return write({ link: { ...link, as: '', without: [] }, isFounded: false, obsolete, settings });
 }
 
 export function markFounded(link: RingLink): void {

@@ -97,7 +97,8 @@ export function needsDots(run: RunView, { alive, holders }: KeyView): boolean {
     siblings.some((one) =>
       siblings.some((other) => other !== one && descendsFrom(other.clock, one.clock)),
     );
-  const isDotted = run.snap?.live !== undefined || run.versioning === 'dotted';
+  const dots = run.snap?.live?.dots;
+  const isDotted = dots ? Object.keys(dots).length > 0 : run.versioning === 'dotted';
   return isDotted && [alive, ...holders.map(({ versions }) => versions)].some(hasOrder);
 }
 

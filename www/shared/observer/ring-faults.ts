@@ -6,8 +6,8 @@
  * earlier one.
  */
 
-import type { Partition } from '../../../shared/links/partition';
-import { FAULT_MS, FAULT_MS_MAX, type Fault, type Report } from '../../../shared/observer/protocol';
+import type { Partition } from '../links/partition.ts';
+import { FAULT_MS, FAULT_MS_MAX, type Fault, type Report } from './protocol.ts';
 
 /** Times are `performance.now()`, and infinite for a fault that lasts until it is ended. */
 export interface TimedPartition extends Partition {

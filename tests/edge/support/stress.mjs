@@ -1,0 +1,26 @@
+// The product's stress test, beside faults that a test causes from outside.
+
+import assert from 'node:assert/strict';
+import { dial, load } from './observer.mjs';
+
+const { StressRing } = await load('www/shared/stress/ring.ts');
+const { ownKeys, StressTest } = await load('www/shared/stress/stress-test.ts');
+
+/** Lets clients write until `work` has ended. Returns the figures, unless a write was lost. */
+export async function underStress({ url, secret }, { numbersPerKey, ...pace }, work) {
+  const address = `${url.replace('http', 'ws')}/socket`;
+  const ring = new StressRing({ secret, address, connect: dial });
+  try {
+    await ring.connect(30_000);
+    const plan = { durationMs: Infinity, settleMs: 300_000, faults: [], seed: `${Math.random()}` };
+    const test = new StressTest(ring, { ...plan, ...pace, keyOf: ownKeys(numbersPerKey) });
+    await Promise.all([test.run(), work().finally(() => test.stopWriting())]);
+    const { figures, unsettled, leftovers } = test;
+    assert.deepEqual([unsettled, figures.lost, figures.failedButPresent], ['', 0, 0]);
+    assert.deepEqual(leftovers, []);
+    assert.ok(figures.acknowledged > 0, 'no write was acknowledged');
+    return figures;
+  } finally {
+    ring.close();
+  }
+}

@@ -1,0 +1,79 @@
+/** The dialog that replaces the browser's own ring, and offers the settings of the new one. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { ref } from 'lit/directives/ref.js';
+import type { RingSettings } from '../../../shared/generated/api';
+import { DEFAULT_SETTINGS, MODES } from '../../../shared/ring-settings';
+import { FOUNDERS } from './ring';
+
+type Choice = [value: RingSettings[keyof RingSettings], text: string];
+
+const upTo = (max: number): Choice[] => Array.from({ length: max }, (_, i) => [i + 1, `${i + 1}`]);
+
+function showModal(dialog: Element | undefined): void {
+  // Lit calls this before the element is in the document.
+  if (dialog instanceof HTMLDialogElement) queueMicrotask(() => dialog.open || dialog.showModal());
+}
+
+export class StartOver {
+  /** The chosen settings, while the dialog is open. */
+  #settings: RingSettings | null = null;
+
+  constructor(
+    private readonly changed: () => void,
+    private readonly start: (settings: RingSettings) => void,
+  ) {}
+
+  get isOpen(): boolean {
+    return this.#settings !== null;
+  }
+
+  open(current = DEFAULT_SETTINGS): void {
+    this.#set(current);
+  }
+
+  template(): TemplateResult | typeof nothing {
+    const settings = this.#settings;
+    if (!settings) return nothing;
+    const close = ({ target }: Event): void => {
+      this.#set(null);
+      if ((target as HTMLDialogElement).returnValue === 'start') this.start(settings);
+    };
+    const field = (name: keyof RingSettings, label: string, choices: Choice[]) =>
+      this.#field(settings, name, label, choices);
+    return html`<dialog class="start-over" aria-labelledby="start-over" ${ref(showModal)}
+      @close=${close}><form method="dialog">
+      <h2 id="start-over">Start a new ring</h2>
+      <p>This deletes the data of the current ring.</p>
+      <div class="quorums">${field('n', 'N', upTo(FOUNDERS.length))}
+        ${field('r', 'R', upTo(settings.n))} ${field('w', 'W', upTo(settings.n))}</div>
+      ${field('versioning', 'Versioning', MODES.versioning)}
+      ${field('quorum', 'Quorum', MODES.quorum)}
+      ${field('read_repair', 'Read repair', MODES.read_repair)}
+      <div class="acts2"><button class="btn" value="cancel">Cancel</button>
+        <button class="go" value="start">Start the new ring</button></div></form></dialog>`;
+  }
+
+  #field(
+    settings: RingSettings,
+    name: keyof RingSettings,
+    label: string,
+    choices: Choice[],
+  ): TemplateResult {
+    const choose = ({ target }: Event): void => {
+      const [value] = choices[(target as HTMLSelectElement).selectedIndex] ?? [];
+      const next = { ...settings, [name]: value };
+      this.#set({ ...next, r: Math.min(next.r, next.n), w: Math.min(next.w, next.n) });
+    };
+    const option = ([value, text]: Choice) =>
+      html`<option .selected=${live(value === settings[name])}>${text}</option>`;
+    return html`<label class="field"><span>${label}</span>
+      <select name=${name} @change=${choose}>${choices.map(option)}</select></label>`;
+  }
+
+  #set(settings: RingSettings | null): void {
+    this.#settings = settings;
+    this.changed();
+  }
+}
