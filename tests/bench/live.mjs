@@ -12,7 +12,8 @@ import { withSite } from './site.mjs';
 
 const STARTS = 9;
 const SETTLE_MS = 8_000;
-const IDLE_MS = 5_000;
+const IDLE_MS = 10_000;
+const IDLE_ROUNDS = 3;
 const WARM_UP_SECONDS = 16;
 const ROUNDS = 24;
 /** As often as the page polls. */
@@ -20,7 +21,7 @@ const POLL_MS = 250;
 const ROUND_SECONDS = 1;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
-/** `baseline` is the node program of another release, as `bundleNode` writes it. */
+/** `baseline` may have another release's node `program`, and the address of its `site`. */
 export async function measureLive(baseline, log) {
   const ends = [];
   const t = { after: (end) => ends.push(end) };
@@ -29,6 +30,7 @@ export async function measureLive(baseline, log) {
       log(await start(browser, url));
       log(await throughput(t, browser, url, baseline));
       for (const end of ends.splice(0).reverse()) await end();
+      log(await idleRatio(browser, url, baseline.site));
       for (const row of await inTab(browser, url)) log(row);
       for (const nodes of [6, 24]) log(await onWorkerd(t, nodes));
     } finally {
@@ -108,11 +110,15 @@ async function openPage(browser, url, [socket]) {
 async function throughput(t, browser, url, baseline) {
   const program = await nodeProgram();
   const rings = {
-    ...(baseline && { baseline: await threeProcesses(t, baseline) }),
     unobserved: await threeProcesses(t, program),
     polled: { ...(await threeProcesses(t, program)), observe: poll },
     drawn: { ...(await threeProcesses(t, program)), observe: (at) => openPage(browser, url, at) },
   };
+  if (baseline.program) rings.baseline = await threeProcesses(t, baseline.program);
+  if (baseline.program && baseline.site) {
+    const observe = (at) => openPage(browser, baseline.site, at);
+    rings['baseline, drawn'] = { ...(await threeProcesses(t, baseline.program)), observe };
+  }
   for (const { load } of Object.values(rings)) await load.run(WARM_UP_SECONDS);
   const rates = Object.fromEntries(Object.keys(rings).map((name) => [name, []]));
   for (let round = 0; round < ROUNDS; round++) {
@@ -170,10 +176,30 @@ async function atRest(what, pattern) {
   return { what, mib, percentOfCore };
 }
 
-async function inTab(browser, url) {
+async function openOwnRing(browser, url) {
   const page = await browser.newPage();
   await page.goto(`${url}?live`);
   await page.getByRole('button', { name: 'Add milk' }).waitFor();
+  return page;
+}
+
+/** Compares six idle nodes in a tab with those of another release, in turns. */
+async function idleRatio(browser, url, baselineUrl) {
+  const what = 'processor time of 6 idle nodes, to the baseline';
+  if (!baselineUrl) return { what, ratio: null };
+  const idle = async (site) => {
+    const page = await openOwnRing(browser, site);
+    const { percentOfCore } = await atRest(what, /--type=renderer/);
+    await page.close();
+    return percentOfCore;
+  };
+  const pairs = [];
+  for (let i = 0; i < IDLE_ROUNDS; i++) pairs.push([await idle(url), await idle(baselineUrl)]);
+  return { what, pairs, ratio: median(pairs.map(([own, baseline]) => own / baseline)) };
+}
+
+async function inTab(browser, url) {
+  const page = await openOwnRing(browser, url);
   const rows = [await atRest('6 nodes in a tab', /--type=renderer/)];
   for (let i = 6; i < 24; i++) await page.getByRole('button', { name: 'Add a worker' }).click();
   await page.locator('[data-node="23"]').waitFor({ timeout: 120_000 });

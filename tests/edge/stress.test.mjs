@@ -19,7 +19,7 @@ async function stress(client, ...args) {
 
 const socketOf = ({ url }) => `${url.replace('http', 'ws')}/socket`;
 
-test('a ring with siblings loses nothing, keeps its data, and has no fault afterwards', async (t) => {
+test('a ring with siblings loses nothing, keeps its data, and is healed afterwards', async (t) => {
   const members = await ringOf(t, ['A', 'B', 'C', 'D'], { flags: ['--allow-faults'] });
   const [{ client }] = members;
   await client.put('mine', 'precious');

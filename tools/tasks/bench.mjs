@@ -127,11 +127,14 @@ async function ring(args) {
 }
 
 /**
- * The live ring: `bench live [--baseline PROGRAM]`. Prints one line of JSON for each measurement.
+ * The live ring: `bench live [--baseline PROGRAM] [--baseline-site URL]`. Prints one line of JSON
+ * for each measurement.
  * @param {string[]} args
  */
 async function live(args) {
-  const { baseline } = readFlags(args, { baseline: { type: 'string' } });
+  const text = { type: 'string' };
+  const flags = readFlags(args, { baseline: text, 'baseline-site': text });
+  const baseline = { program: flags.baseline, site: flags['baseline-site'] };
   await ensurePage();
   const { measureLive } = await import('../../tests/bench/live.mjs');
   await measureLive(baseline, (row) => console.log(JSON.stringify(row)));

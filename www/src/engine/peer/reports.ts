@@ -205,7 +205,7 @@ export class Reports {
         if (hasNews(observed.report, report)) this.#wake();
         if (report) this.#take(observed, report);
         else Object.assign(observed, { report: null, isSilent: true });
-        this.#options.onChange();
+        if (!this.#isQuiet) this.#options.onChange();
       });
     this.#polls.set(id, poll);
     return poll;

@@ -32,6 +32,9 @@ const KEYS: readonly KeyRow[] = [
   ['?', 'show shortcuts'],
 ];
 
+/** A busy ring is drawn less often, because its nodes may share the processor with the page. */
+const BUSY_FRAME_MS = 80;
+
 /** The sentence below the picture, and the main button. */
 interface Footer {
   caption: string;
@@ -66,6 +69,7 @@ export class LivePage {
   readonly #stress: StressLink;
   readonly #removeStyles: () => void;
   #animation = 0;
+  #drawnAt = 0;
   #isActing = false;
   #areKeysShown = false;
   /** The node whose removal waits to be confirmed. */
@@ -310,6 +314,9 @@ export class LivePage {
     this.#animation = requestAnimationFrame(() => {
       this.#animation = 0;
       const now = performance.now();
+      const isEarly = this.ring.replay.isSampling && now < this.#drawnAt + BUSY_FRAME_MS;
+      if (isEarly) return this.#animate();
+      this.#drawnAt = now;
       const isMoving = this.ring.advance(now);
       this.#figure.draw(now);
       if (isMoving) this.#animate();

@@ -75,9 +75,11 @@ interface Exchange {
 export const FLIGHT_MS = 700;
 /** The last picture of an exchange stays this long before the next one begins. */
 const REST_MS = 600;
+const BUSY_RESTS = 6;
 /** Beyond this backlog or age, exchanges are skipped. Named clients' requests are skipped last. */
 const BACKLOG_MAX = 4;
 const AGE_MAX_MS = 10_000;
+const SAMPLING_MS = 2_000;
 const STEPS_MAX = 256;
 const REQUESTS_MAX = 20;
 const GOSSIP_MAX = 64;
@@ -105,11 +107,18 @@ export class Replay {
   #nextFlight = 1;
   /** The key that the visitor last asked to see, and when. */
   #chosen = { key: '', at: -Infinity };
+  /** When more exchanges were last waiting than the backlog holds. */
+  #overflowedAt = -Infinity;
   #isRunning = false;
   #isStopped = false;
 
   constructor(options: ReplayOptions) {
     this.#options = options;
+  }
+
+  /** Whether the ring is so busy that the picture shows only a sample of its exchanges. */
+  get isSampling(): boolean {
+    return performance.now() < this.#overflowedAt + SAMPLING_MS;
   }
 
   /** Whether this exchange is being shown, or has further steps that wait to be. */
@@ -234,6 +243,7 @@ export class Replay {
       all.sort((a, b) => rank(b) - rank(a) || b.reportedAt - a.reportedAt).slice(0, count);
     const candidates = waiting.filter(isKept);
     const fresh = candidates.filter((one) => !isSettled(one));
+    if (candidates.length > 2 * BACKLOG_MAX) this.#overflowedAt = now;
     // Among fresh ones the oldest stay, or a steady stream would leave none to settle.
     const kept = new Set([
       ...best(candidates.filter(isSettled), BACKLOG_MAX),
@@ -257,9 +267,17 @@ export class Replay {
       this.#queue.delete(next.id);
       this.#current = null;
       this.#options.changed();
-      if (isShown) await sleep(REST_MS);
+      if (isShown) await this.#rest();
     }
     this.#isRunning = false;
+  }
+
+  /** A sample stays in view for longer, unless a named client's request is waiting. */
+  async #rest(): Promise<void> {
+    for (let rests = 0; rests < BUSY_RESTS; rests++) {
+      await sleep(REST_MS);
+      if (!this.isSampling || [...this.#queue.values()].some(({ isNamed }) => isNamed)) return;
+    }
   }
 
   /** Returns the exchange that began first. A node's own order overrules the clocks. */

@@ -35,6 +35,7 @@ export const FOUNDERS = ['A', 'B', 'C', 'D', 'E', 'F'];
 const NEWS_MS = 8_000;
 const SETTLE_MS_MAX = 5_000;
 const RENDER_MS = 30;
+const WAIT_MS = 1_000;
 
 export class LiveRing {
   readonly run = new RunStore();
@@ -75,6 +76,7 @@ export class LiveRing {
   /** This tab's nodes that have been seen as members. */
   readonly #wereMembers = new Set<string>();
   #renderTimer: ReturnType<typeof setTimeout> | null = null;
+  #waitTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #reopen: () => void;
   #isStopped = false;
 
@@ -186,6 +188,10 @@ export class LiveRing {
         run.takeSnapshot(snap);
       }
     }
+    // A quiet ring causes no updates, but these two states also end with time.
+    const isWaiting = !this.isSettled || run.snap?.ops.some(({ outcome }) => outcome === 'pending');
+    clearTimeout(this.#waitTimer);
+    if (isWaiting) this.#waitTimer = setTimeout(this.#updateSoon, WAIT_MS);
     ui.changed();
   }
 

@@ -83,8 +83,8 @@ export function marks(
     (name, i) => html`<p>${name} <span class="node-tag ${tintOf(i)}">${NODES[i]}</span></p>`,
   );
   const rows = writes.length
-    ? html`<div class="client-rows" role="listbox" tabindex="0" aria-label="Writes" @keydown=${keydown}
-        aria-activedescendant=${selected ? `write-${selected.number}` : nothing}
+    ? html`<div class="client-rows" role="listbox" tabindex="0" aria-label="Writes"
+        @keydown=${keydown} aria-activedescendant=${selected ? `write-${selected.number}` : nothing}
         >${CLIENTS.map(row)}</div>`
     : nothing;
   return html`<div class="marks" .style=${`--slots:${SLOTS}`}>
