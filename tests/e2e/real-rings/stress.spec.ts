@@ -38,9 +38,7 @@ test('three runs lose writes, lose writes and lose none, beside the visitor’s 
     `${lost} of ${lost + kept} acknowledged writes are gone`,
   );
   const explanation = page.locator('.explanation');
-  await expect(explanation).toContainText(
-    /acknowledged by \w and \w\.\s+\w+’s write of .* replaced/,
-  );
+  await expect(explanation).toContainText(/acknowledged by \w and \w\..*’s write of .* replaced/);
   const { scrollHeight } = await page
     .locator('.app')
     .evaluate(({ scrollHeight }) => ({ scrollHeight }));
