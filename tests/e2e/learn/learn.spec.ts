@@ -100,7 +100,7 @@ test('whichever node is killed, the next one clockwise stores the hint', async (
     await ring.node(name).click();
     await page.getByRole('group', { name: 'Actions for' }).getByText(`Kill ${name}`).click();
     if (place >= 3) {
-      await expect(page.getByTestId('caption')).toContainText(`not stored on ${name}`);
+      await expect(page.getByTestId('caption')).toContainText(`does not belong on ${name}`);
       await ring.button('Kill C').click();
     }
     const replica = place < 3 ? name : 'C';

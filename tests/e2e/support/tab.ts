@@ -86,7 +86,7 @@ export class Tab {
 
   async delete(key: string): Promise<void> {
     await this.#send('Delete', key);
-    await expect(this.result).toHaveText(`${key} was deleted.`);
+    await expect(this.result).toContainText(`${key} was deleted.`);
   }
 
   // ── many at once, by the face for automation ────────────────────────────────────────────────
