@@ -110,11 +110,11 @@ async function openPage(browser, url, [socket]) {
 async function throughput(t, browser, url, baseline) {
   const program = await nodeProgram();
   const rings = {
+    ...(baseline.program && { baseline: await threeProcesses(t, baseline.program) }),
     unobserved: await threeProcesses(t, program),
     polled: { ...(await threeProcesses(t, program)), observe: poll },
     drawn: { ...(await threeProcesses(t, program)), observe: (at) => openPage(browser, url, at) },
   };
-  if (baseline.program) rings.baseline = await threeProcesses(t, baseline.program);
   if (baseline.program && baseline.site) {
     const observe = (at) => openPage(browser, baseline.site, at);
     rings['baseline, drawn'] = { ...(await threeProcesses(t, baseline.program)), observe };

@@ -20,7 +20,8 @@ export function listOf(names: readonly string[]): string {
 const subject = (names: readonly string[], one: string, many: string): string =>
   `${listOf(names)} ${names.length > 1 ? many : one}`;
 
-const reasonOf = (text: string): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
+/** Shortens an error so that it can end a sentence. */
+export const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
 const hostOf = (address: string): string => shortened(address.replace(/^\w+:\/\/|\/.*/g, ''));
 const quorumOf = (kind: string, need: number): string => `${kind === 'get' ? 'R' : 'W'} = ${need}`;
 

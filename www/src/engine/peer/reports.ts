@@ -140,7 +140,7 @@ export class Reports {
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
     if (!document.hidden) for (const node of this.#targets()) void this.#poll(node);
-    // Without a key the picture follows gossip, which never rests.
+    // Without a key the picture shows gossip, whose messages do not count as news.
     this.#isQuiet = this.key !== '' && performance.now() > this.#activeAt + QUIET_MS;
     const ms = Math.max(this.intervalMs, this.#isQuiet ? QUIET_POLL_MS : 0);
     this.#timer = setTimeout(this.#tick, ms);
@@ -242,7 +242,7 @@ export class Reports {
   }
 }
 
-/** Whether a report tells of more than the passing of time and gossip. */
+/** Whether the node's state has changed, or it has recorded an event other than gossip. */
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
     JSON.stringify(one?.node ? { ...one, node: { ...one.node, ...VOLATILE } } : one);

@@ -188,7 +188,7 @@ export class LiveRing {
         run.takeSnapshot(snap);
       }
     }
-    // A quiet ring causes no updates, but these two states also end with time.
+    // A quiet ring causes no updates, so a timer lets the start and pending requests expire.
     const isWaiting = !this.isSettled || run.snap?.ops.some(({ outcome }) => outcome === 'pending');
     clearTimeout(this.#waitTimer);
     if (isWaiting) this.#waitTimer = setTimeout(this.#updateSoon, WAIT_MS);

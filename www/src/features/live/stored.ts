@@ -18,7 +18,7 @@ interface StoredRing {
   isFounded: boolean;
   /** The links of earlier rings whose journals have not been deleted yet. */
   obsolete: string[];
-  /** Absent for the defaults. */
+  /** The settings chosen in Start over. Without them, the ring has the defaults. */
   settings?: RingSettings;
 }
 

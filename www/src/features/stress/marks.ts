@@ -30,7 +30,7 @@ function nearest(writes: readonly Write[], client: number, slot: number): Write 
 }
 
 /** Returns the write to which a key leads, or nothing if the key is not for the marks. */
-export function afterKey(writes: readonly Write[], from: Write, key: string): Write | undefined {
+function afterKey(writes: readonly Write[], from: Write, key: string): Write | undefined {
   const own = writes.filter(({ client }) => client === from.client);
   const at = own.indexOf(from);
   const moves: Record<string, Write | undefined> = {

@@ -18,7 +18,7 @@ import { captionOf, explanationOf } from './words';
 
 const RENDER_MS = 100;
 
-/** Returns the write that says most about a finished run: a lost one, from mid-partition. */
+/** Returns the write to select after a run: if possible, a lost one from mid-partition. */
 function exampleOf({ history, found }: StressTest): Write | undefined {
   const [partition] = history.faults;
   const middleMs = partition ? (partition.fromMs + partition.toMs) / 2 : 0;

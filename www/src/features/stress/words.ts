@@ -3,8 +3,8 @@
 import { type Fate, fateOf, replacementOf } from '../../../shared/stress/checker';
 import type { FaultPeriod, Write } from '../../../shared/stress/history';
 import type { StressTest } from '../../../shared/stress/stress-test';
-import { listOf } from '../../state/sentences';
-import { count, shortened } from '../../state/text';
+import { listOf, reasonOf } from '../../state/sentences';
+import { count } from '../../state/text';
 import { CLIENTS, type Experiment, NODES } from './experiments';
 import type { Run } from './run';
 
@@ -18,8 +18,6 @@ export const FATES: Record<Fate, string> = {
   'failed but present': 'failed, but took effect',
 };
 
-const REASON_CHARS_MAX = 120;
-const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
 const clientOf = ({ client }: Write): string => CLIENTS[client] ?? 'A client';
 export const nameOf = (write: Write): string => `${clientOf(write)}’s write of ${write.number}`;
 
