@@ -122,7 +122,8 @@ test('a fault on a worker whose reports are lost has no time limit either', () =
   const lost = { type: 'drop', ms: 4_000, percent: 100, between: null };
   const steps = [{ type: 'kill', node: 2 }, lost, wait(4_000), { type: 'loseDisk', node: 2 }];
   return runCase(ring('worker', 4, steps), async ({ world }) => {
-    await world.scheduler.pass(130_000);
+    // Longer than any time limit.
+    await world.scheduler.pass(610_000);
     expect(world.machines[2].isRunning).toBe(false);
   });
 });
