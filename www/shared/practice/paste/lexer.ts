@@ -4,12 +4,16 @@ import type { Span } from './asking.ts';
 import type { Piece } from './piece.ts';
 import { NODES, type Rule, rulesOf } from './rules.ts';
 
+/** The `1e` of `1e+3` is no sign of hexadecimal numbers. */
+const POWER_OF_TEN = /\b\d+e[+-]\d+\b/gi;
+
 /**
  * A word such as `e3c2` may be a name. It is a number if it is long, if it is as long as a number
  * such as `0a4f`, or if it stands where `A: e3c2` has its position.
  */
 function hexPattern(text: string, isHexRing: boolean): string {
-  const words = text.match(/(?<![\p{L}\d_.]|[g-z_]\w*-)[\da-f]+(?![\p{L}\d_]|\.\d)/giu) ?? [];
+  const rest = text.replace(POWER_OF_TEN, '');
+  const words = rest.match(/(?<![\p{L}\d_.]|[g-z_]\w*-)[\da-f]+(?![\p{L}\d_]|\.\d)/giu) ?? [];
   const sure = words.filter((word) =>
     /^\d+(?!e\d+$|b[01]{3,}$)[a-f]|^(?=.{4})[a-f].*\d[a-f]/i.test(word),
   );

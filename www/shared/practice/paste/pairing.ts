@@ -160,7 +160,9 @@ function takeBarePositions(
     if (meaning === 'token') owner?.positions.push(...piecesOf(run));
     if (meaning !== 'key' && meaning !== 'node') continue;
     for (const { piece, role } of run) {
-      mentions.push({ role: meaning === 'key' ? 'key' : role, positions: [piece] });
+      // The student's answer outranks the noun, but a node that joins still joins.
+      const isKept = isClear || (meaning === 'node' && role === 'join');
+      mentions.push({ role: isKept ? role : meaning, positions: [piece] });
     }
   }
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { problemOf } from '../problem.ts';
@@ -5,13 +6,15 @@ import { parsePaste } from './parse.ts';
 import type { Sheet } from './sheet.ts';
 import { drawnRing, printedRing, ringIn } from './test-support.ts';
 
-const show = ({ entries, settings }: Sheet) =>
+const show = ({ entries, settings, notes }: Sheet): string =>
   [
-    ...entries.map(({ role, name, positions }) =>
-      `${role === 'node' ? '' : `${role}:`}${name}=${positions.join('&')}`.replaceAll('−', '-'),
+    ...entries.map(
+      ({ role, name, positions }) =>
+        `${role === 'node' ? '' : `${role}:`}${name}=${positions.join('&')}`,
     ),
     ...Object.entries(settings).map(([name, value]) => `[${name} ${value}]`),
-  ].join(' ');
+    ...notes.map((note) => `(${note})`),
+  ].join(' ') || 'nothing';
 
 /** Returns every reading that some answers lead to. */
 function readings(text: string, answers = {}): Sheet[] {
@@ -89,74 +92,30 @@ test.each([
   'ｎ１：－６　ｎ２：－５、 ７',
   '   n1 n2       n2\n-7 -6 -5 -4 0  7  8',
 ])('reads %j', (text) => {
-  expect(readings(text).map(show)).toEqual(['n1=-6 n2=-5&7']);
+  expect(readings(text).map(show)).toEqual(['n1=−6 n2=−5&7']);
 });
 
-test.each([
-  ['A=12, B=44, C=71, N=2, R=1, W=2', 'A=12 B=44 C=71 [n 2] [r 1] [w 2]'],
-  ['m = 7\nA: 20\nB: 60', 'A=20 B=60 [low 0] [high 127]'],
-  ['RF=2\nA: 10, B: 35 on a ring of 64', 'A=10 B=35 [n 2] [low 0] [high 63]'],
-  ['The ring has positions 1 to 99. A is at 10, B at 50.', 'A=10 B=50 [low 1] [high 99]'],
-  ['A=12, B=44, k1=30, k2=90', 'A=12 B=44 key:k1=30 key:k2=90'],
-  [
-    'Keys:\napple: 30\npear: 50\nNodes:\nred: 10\nblue: 40',
-    'key:apple=30 key:pear=50 red=10 blue=40',
-  ],
-  ['key 42, A: 10, B: 20', 'key:=42 A=10 B=20'],
-  ['Keys: K20, K70\nN18, N35\nN50 joins', 'key:K20=20 key:K70=70 N18=18 N35=35 join:N50=50'],
-  ['Nodes 12 and 40. Nodes 53 and 99 then join.', 'N12=12 N40=40 join:N53=53 join:N99=99'],
-  ['A: 5, B: 9. A new node E joins at 7.', 'A=5 B=9 join:E=7'],
-  ['A: 5, B: 9, E: 7 (new)', 'A=5 B=9 join:E=7'],
-  ['Add A at 5. Add B at 9.', 'A=5 B=9'],
-  ['A has 2 tokens: 10, 50\nB has 2 tokens: 30, 70', 'A=10&50 B=30&70'],
-  ['A: 2³, B: 2^5, C: ½', 'A=2³ B=2^5 C=½'],
-  ['A: 0,25\nB: 0,5', 'A=0.25 B=0.5'],
-  ['Server 1: 10\nServer 2: 35', 'S1=10 S2=35'],
-  ['Nodes: 0, 1, 2\nTokens: 10, 20, 30', 'N0=10 N1=20 N2=30'],
-  ['1 -> 8 -> 14', 'N1=1 N8=8 N14=14'],
-  ['Key ranges:\nA: (85, 10]\nB: (10, 85]', 'A=10 B=85'],
-  ['Ring 0..49: A [0, 25), B [25, 50)', 'A=<25 B=<50 [low 0] [high <50]'],
-  ['Node Token Weight\nA 10 2\nB 20 1', 'A=10 B=20'],
-  ['A - 6, B - 9', 'A=6 B=9'],
-  ['mc1:11211 0x1A\nmc2:11211 0x5E', 'mc1:11211=0x1A mc2:11211=0x5E'],
-  ['Server | Keys | Position\nA | 120 | 30\nB | 85 | 110', 'A=30 B=110'],
-  ['Name\tType\tHash\nx\tkey\t5\nA\tnode\t9\nB\tnode\t20', 'key:x=5 A=9 B=20'],
-  [
-    'Node Start range End range Partition key Hash value\nA 0 49 jim 60\nB 50 99 sue 7',
-    'A=49 key:jim=60 B=99 key:sue=7',
-  ],
-])('reads %j without a question', (text, expected) => {
-  const { result, question } = parsePaste(text);
-  expect(result ? show(result) : question.text).toBe(expected);
-});
+/** Returns the reading of a text, or its question with the marked parts and each answer's result. */
+function dialogue(text: string, answers = {}): string[] {
+  const { result, question } = parsePaste(text, { answers });
+  if (result) return [show(result)];
+  const marks = question.marks.map(({ start, end }) => `‹${text.slice(start, end)}›`);
+  const offers = question.offers.flatMap(({ id, label }) => {
+    const [first, ...rest] = dialogue(text, { ...answers, [question.id]: id });
+    return [`${label} → ${first}`, ...rest];
+  });
+  return [[question.text, ...marks].join(' '), ...offers.map((line) => `  ${line}`)];
+}
 
-test.each([
-  ['A: 1,400\nB: 2,600', '1,400', ['A=1400 B=2600', 'A=1.400 B=2.600', 'A=1&400 B=2&600']],
-  ['A: 1 200\nB: 2 500', '1 200', ['A=1&200 B=2&500', 'A=1200 B=2500']],
-  ['A: 1.200\nB: 900', '1.200', ['A=1.200 B=900', 'A=1200 B=900']],
-  ['A 10 50\nB 30 70', '10', ['A=10 B=30', 'A=50 B=70', 'A=10&50 B=30&70']],
-  ['A: [0, 24], B: [25, 49]', '[0, 24]', ['A=0&24 B=25&49', 'A=24 B=49']],
-  ['P=10, Q=20, R=3', 'R=3', ['P=10 Q=20 [r 3]', 'P=10 Q=20 R=3']],
-  ['A: 1, B: 2, N = 64', 'N = 64', ['A=1 B=2 [low 0] [high 63]', 'A=1 B=2 N=64']],
-  ['N = 2 nodes: 5, 9', 'N = 2', ['N5=5 N9=9 [n 2]', 'N5=5 N9=9']],
-  ['A1: 1, A2: 2, B1: 3', 'A1', ['A=1&2 B=3', 'A1=1 A2=2 B1=3']],
-  ['S1: 1, S2: 2, O1: 3', 'O1', ['S1=1 S2=2 key:O1=3', 'S=1&2 O=3', 'S1=1 S2=2 O1=3']],
-  ['A: 1, B: 2, X: 3 (key)', '3', ['A=1 B=2 key:X=3', 'A=1 B=2 X=3']],
-  ['A - 6, B 2', '-', ['A=-6 B=2', 'A=6 B=2']],
-  ['A-6, B-7', 'A-6', ['A=6 B=7', 'A=-6 B=-7']],
-  ['Ａ：１, B: 2. B has failed.', 'failed', ['A=1 B=2']],
-  ['A: 1, B, C: 5', 'B', ['A=1 C=5']],
-  ['three nodes: 1, 5', 'three nodes', ['N1=1 N5=5']],
-  ['A: 1\nB: 2\n42', '42', ['A=1 B=2 key:=42', 'A=1 B=2&42', 'A=1 B=2 N42=42', 'A=1 B=2']],
-  ['7, 9\nQ = 2', '7', ['key:=7 key:=9 Q=2', 'N7=7 N9=9 Q=2', 'Q=2']],
-  ['A: 10, B: 10', '10', []],
-  ['A: 0-24, B: 30-49', '0-24', []],
-  ['A: 2^9999, B: 1/0', '2^9999', []],
-  ['Node Rack Token\nA r1 10\nB r2 2 0', 'B r2 2 0', []],
-])('asks about %j', (text, marked, expected) => {
-  const [{ start, end } = { start: 0, end: 0 }] = parsePaste(text).question?.marks ?? [];
-  expect(text.slice(start, end)).toBe(marked);
-  expect(readings(text).map(show)).toEqual(expected);
+const HANDOUTS = readFileSync(new URL('handouts.txt', import.meta.url), 'utf8')
+  .trimEnd()
+  .split(/\r?\n(?=")/)
+  .slice(1)
+  .map((block) => block.split(/\r?\n {2}/))
+  .map(([text = '', ...expected]) => [JSON.parse(text) as string, expected] as const);
+
+test.each(HANDOUTS)('reads or asks about %j', (text, expected) => {
+  expect(dialogue(text)).toEqual(expected);
 });
 
 test('a field of keys or joins takes positions without names', () => {

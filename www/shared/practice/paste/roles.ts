@@ -26,6 +26,12 @@ export function nameNumbers(items: readonly Item[]): void {
     for (const piece of gap) if (piece.kind === 'sign') piece.kind = 'comma';
   const isWhole = (item?: Item) =>
     item?.piece.kind === 'number' && /^[\da-f]+$/i.test(item.piece.text);
+  // A table that is copied from a PDF may have each cell on a line: "Node 1", "10", "Node 2", "20".
+  const afterNumbered = items.filter(
+    (_, i) => isWhole(items[i - 1]) && nounBefore(items[i - 1] as Item)?.kind === 'node',
+  );
+  const areStacked =
+    afterNumbered.length > 1 && afterNumbered.every(({ gap }) => isOnly(gap, 'line'));
   for (const [i, item] of items.entries()) {
     const next = items[i + 1];
     if (!next || !isWhole(item) || !isPosition(next) || has(next.gap, 'node', 'key', 'stop'))
@@ -41,7 +47,7 @@ export function nameNumbers(items: readonly Item[]): void {
     const isName =
       (isLinked && !has(gap, 'line', 'comma', 'and') && (noun || !has(item.gap, 'sign', 'link'))) ||
       (noun && has(lastClause(gap), 'token') && !has(gap, 'and')) ||
-      (nounBefore(item) && isOnly(gap));
+      (nounBefore(item) && (isOnly(gap) || (areStacked && afterNumbered.includes(next))));
     if (!isName) continue;
     for (const one of items.slice(noun && !nounBefore(item) ? first : i, i + 1)) {
       Object.assign(one.piece, numberedName(one.piece, noun?.text));

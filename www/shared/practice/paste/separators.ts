@@ -64,13 +64,15 @@ export function settleSeparators(
     !/[[\]{}]/.test(source.text.charAt(start - 1) + source.text.charAt(end)) &&
     !/^\.\d/.test(source.text.slice(end, end + 2));
   const [grouped, pairs] = [commas.filter(isGrouped), commas.filter(isPair)];
-  if (grouped.length + pairs.length > 0) {
+  const unclear = commas.filter((group) => isGrouped(group) || isPair(group));
+  if (unclear.length > 0) {
+    const isDecimal = pairs.length > 0 && unclear.every(({ text }) => !/,.*,/.test(text));
     const isList = !grouped.some(({ text }) => /,0/.test(text));
-    const reading = ask(
-      'comma',
-      [...grouped, ...pairs],
-      [grouped.length > 0 && 'thousands', pairs.length > 0 && 'decimal', isList && 'list'],
-    );
+    const reading = ask('comma', unclear, [
+      grouped.length > 0 && 'thousands',
+      isDecimal && 'decimal',
+      isList && 'list',
+    ]);
     if (reading === 'thousands') source = rewritten(source, grouped, '');
     if (reading === 'decimal') source = rewritten(source, pairs, '.');
   }

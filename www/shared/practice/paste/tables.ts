@@ -1,6 +1,6 @@
 /** Finds the tables in a paste. Each kind of table returns how many lines it has read, or 0. */
 
-import { quoted, Unreadable } from './asking.ts';
+import { quoted, type Span, Unreadable } from './asking.ts';
 import { type Column, columnOf, fits, nameIn, positionsIn, readRows } from './columns.ts';
 import type { Context } from './found.ts';
 import { type Cell, isRule, linesOf, type Splitter, splittersOf } from './grid.ts';
@@ -14,6 +14,14 @@ const isNumeric = (context: Context, cell: Cell | undefined): boolean =>
 
 const isLabel = ({ text }: Cell): boolean =>
   text.split(' ').every((word) => kindOfWord(word.replace(/:$/, '')));
+
+/** Whether some cells say where something is, as in "A: 10" or "A at 10". */
+const isStatement = (cells: readonly { text: string }[]): boolean =>
+  cells.some(({ text }) => /[:=]|\p{L} \d/u.test(text));
+
+/** `shift` is the distance between the starts of the two lines. */
+const isAbove = (upper: Span, { start, end }: Span, shift: number): boolean =>
+  start - shift < upper.end && end - shift > upper.start;
 
 /** Returns the leading lines that `read` accepts. It skips rules, and gives the lines consumed. */
 function leading(
@@ -121,6 +129,11 @@ const byColumns: Table = (context, [first, ...lines], split) => {
     (kind !== 'node' && kind !== 'key')
   )
     return 0;
+  // Cells such as "10 20" need their names above them, or they may be a number line's ticks.
+  const isAligned = (line: Cell, cells: Cell[]) =>
+    /[\t|;,]/.test(line.text) ||
+    !cells.some(({ text }) => /\d \d/.test(text)) ||
+    cells.every((cell, i) => isAbove(names[i] as Cell, cell, line.start - (first as Cell).start));
   const titles: Column[] = [];
   const [rows, count] = leading(lines, (line) => {
     const cells = split(line);
@@ -137,8 +150,8 @@ const byColumns: Table = (context, [first, ...lines], split) => {
       (cells.length === names.length || (cells.length < names.length && isRagged)) &&
       (title || !hasLabels || titles.length > 0) &&
       (column.kind === 'position'
-        ? cells.every((cell) => positionsIn(context, cell))
-        : column.kind === 'other' && hasLabels);
+        ? cells.every((cell) => positionsIn(context, cell)) && isAligned(line, cells)
+        : column.kind === 'other' && hasLabels && !isStatement([{ text: column.title }, ...cells]));
     if (isRow) titles.push(column);
     return isRow ? cells : undefined;
   });
@@ -170,10 +183,7 @@ const aboveTicks: Table = (context, [first, ...lines]) => {
   )
     return 0;
   const shift = below.start - above.start;
-  const rows = names.map((name) => [
-    name,
-    ...ticks.filter(({ start, end }) => start - shift < name.end && end - shift > name.start),
-  ]);
+  const rows = names.map((name) => [name, ...ticks.filter((tick) => isAbove(name, tick, shift))]);
   const unclear = rows.flatMap((row) => (row.length === 2 ? [] : row.slice(0, 1)));
   if (unclear.length > 0) {
     throw new Unreadable(`${quoted(unclear)} is not directly above one number.`, unclear);
