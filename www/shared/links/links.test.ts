@@ -359,3 +359,100 @@ test('a vanished observer is disconnected, and the number of observers is limite
   vi.advanceTimersByTime(2_000);
   expect([all[1]?.wire.closed, links.view().observers]).toEqual([null, 1]);
 });
+
+const channel = () => Object.assign(new FakeWire(), { isChannel: true });
+
+test('a packet without a direct link goes to four relays, none of them cut off or a channel', () => {
+  const local = channel();
+  links.message(links.add(local) as Link, bytes(7, 2));
+  local.sent.length = 0;
+  const wires = [local, ...[3, 4, 5, 6, 7, 8].map((node) => linked(node).wire)];
+  links.partition({ sides: [[3], [ME]] });
+  links.send(9, bytes(9));
+  links.sendEnvelope(9, result(1), true);
+  links.sendEnvelope(9, result(1), false);
+  expect(wires.map(({ sent }) => sent.length)).toEqual([0, 0, 2, 1, 1, 1, 0]);
+  expect(links.counters).toMatchObject({ packets_unroutable: 0, reports_dropped: 1 });
+  expect([2, 3, 9].map((node) => links.hasChannelTo(node))).toEqual([true, false, false]);
+});
+
+test.each([
+  [true, true, CLOSE.superseded],
+  [true, false, null],
+  [false, true, null],
+])('a new link replaces the old one at once only if both are channels: %s, %s', (...given) => {
+  const [old, next] = given
+    .slice(0, 2)
+    .map((is) => (is ? channel() : new FakeWire())) as FakeWire[];
+  for (const [id, wire] of [old, next].entries()) {
+    const link = links.add(wire as FakeWire) as Link;
+    links.message(link, bytes(7, 2));
+    links.message(link, answerOf({ ms: 1, id }));
+  }
+  expect([old?.closed, next?.closed]).toEqual([given[2], null]);
+});
+
+test('a fourth link to one node replaces the oldest', () => {
+  const wires = [1, 2, 3, 4].map(() => linked(2).wire);
+  expect(wires.map(({ closed }) => closed)).toEqual([CLOSE.superseded, null, null, null]);
+});
+
+test('an observer that connects again replaces its own link', () => {
+  const [old, next] = [observing(5), observing(5)];
+  expect([old.wire.closed, next.wire.closed]).toEqual([CLOSE.superseded, null]);
+  expect(links.view().observers).toBe(1);
+});
+
+test('while there is no node, only observers get in, and a target is dialled again', () => {
+  const target = { address: 'ws://a', name: 'A' };
+  links.want([target]);
+  owner.isReady = () => false;
+  expect([linked(2).wire.closed, observing(5).wire.closed]).toEqual([CLOSE.later, null]);
+  expect(links.add(new FakeWire(), target)).toBe(null);
+  expect(links.counters.sockets_refused).toBe(2);
+  vi.advanceTimersByTime(3_000);
+  expect(dialled).toHaveLength(2);
+});
+
+test('a node’s link may be idle, and a largest packet passes in both directions', () => {
+  const { link, wire } = linked(2);
+  links.message(link, result(1));
+  vi.advanceTimersByTime(60_000);
+  links.message(link, new Uint8Array(PACKET_BYTES_MAX).fill(ME));
+  for (const extra of [0, 1]) links.send(2, new Uint8Array(PACKET_BYTES_MAX + extra));
+  expect([wire.closed, owner.received.length, wire.sent.length]).toEqual([null, 1, 1]);
+  expect(links.counters).toMatchObject({ packets_dropped: 1, packets_mangled: 0 });
+});
+
+test('a peer that acknowledges nothing has no budget', () => {
+  const { wire } = linked(2);
+  for (let i = 0; i < 20; i++) links.send(2, new Uint8Array(PACKET_BYTES_MAX));
+  expect(wire.sent).toHaveLength(20);
+});
+
+test('a process whose name is disputed can send no envelope', () => {
+  linked(2, null, { ms: 5, id: 0.1 });
+  links.message(linked(2, null, { ms: 1, id: 0.2 }).link, result(1));
+  expect([owner.envelope.mock.calls, links.counters.packets_dropped]).toEqual([[], 1]);
+});
+
+test('a hello with this node’s name is a dispute, which ends when its time is up', () => {
+  owner.greet = () => {
+    throw Object.assign(new Error(), { name: 'Oneself' });
+  };
+  const { wire } = linked(ME);
+  expect(wire.closed).toBe(null);
+  vi.advanceTimersByTime(2_000);
+  expect(wire.closed).toBe(CLOSE.refused);
+});
+
+test('an address whose link is lost is dialled again, unless its node has called meanwhile', () => {
+  const targets = ['a', 'b'].map((name) => ({ address: `ws://${name}`, name }));
+  links.want(targets);
+  const both = targets.map((target, i) => linked(2 + i, target).link);
+  linked(3);
+  linked(4, { address: 'ws://c', name: 'C' });
+  for (const link of both) links.closed(link);
+  vi.advanceTimersByTime(3_000);
+  expect(dialled.map(({ target }) => target.name)).toEqual(['a', 'b', 'a']);
+});

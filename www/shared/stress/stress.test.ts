@@ -1,0 +1,167 @@
+/** The stress test's own decisions, on made-up rings. tests/stack runs it on real nodes. */
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { ClientRequest } from '../observer/protocol';
+import { fateOf, figuresOf, replacementOf } from './checker';
+import { objectionTo, planFaults } from './faults';
+import { deleteKeys, finalRead } from './final-read';
+import { numbersIn, type Write } from './history';
+import type { Member, StressRing } from './ring';
+import { ownKeys } from './stress-test';
+
+const write = (number: number, fields: object = {}) =>
+  ({ number, key: 'k', outcome: 'acknowledged', parents: [], sentAt: 0, ...fields }) as Write;
+
+test('a write’s fate follows from its outcome and the final read', () => {
+  const fates = (found: Set<number> | null) =>
+    ['acknowledged', 'failed', 'unknown'].map((outcome) => fateOf(write(1, { outcome }), found));
+  expect(fates(null)).toEqual(['acknowledged', 'failed', 'unknown']);
+  expect(fates(new Set([1]))).toEqual(['kept', 'failed but present', 'unknown']);
+  expect(fates(new Set([2]))).toEqual(['lost', 'failed', 'unknown']);
+});
+
+test('latencies count acknowledged writes, and availability those that have ended', () => {
+  const writes = Array.from({ length: 200 }, (_, i) =>
+    write(i, { latencyMs: 1 + ((i * 7) % 200) }),
+  );
+  const others = ['failed', 'pending'].flatMap((outcome) =>
+    Array(50).fill(write(300, { outcome, latencyMs: 999 })),
+  );
+  expect(figuresOf([...writes, ...others], null)).toMatchObject({
+    availability: 0.8,
+    latencyMs: { median: 100, p99: 198, max: 200 },
+    lost: null,
+  });
+  expect(figuresOf([], null)).toMatchObject({ availability: null, latencyMs: null });
+});
+
+const at = (timestamp_ms: number, more = {}) => ({ receipt: { timestamp_ms }, ...more });
+
+test.each([
+  ['the next write', [at(1), at(3), at(2)], [0, 2]],
+  [
+    'after its readers',
+    [at(1), at(3, { parents: [2] }), at(2, { parents: [9, 0] }), at(4)],
+    [1, 3],
+  ],
+  ['no failed write', [at(1), at(2, { outcome: 'failed' }), at(3)], [0, 2]],
+  ['no other key', [at(1), at(2, { key: 'other' }), at(3)], [0, 2]],
+  ['no write without a receipt', [at(1), { sentAt: 2 }, at(3)], []],
+  ['no tie with the next', [at(1), at(1), at(3)], []],
+  ['no tie with the previous', [at(1), at(2), at(2, { parents: [0] }), at(3)], []],
+  ['no last write', [at(2), at(1)], []],
+])('a lost write is explained by %s', (_, given, expected) => {
+  const writes = given.map((fields, number) => write(number, fields));
+  const { last, by } = replacementOf(writes, writes[0] as Write) ?? {};
+  expect(last && by ? [last.number, by.number] : []).toEqual(expected);
+});
+
+test('planned faults take turns, hit a minority, and fill the middle of equal cycles', () => {
+  const plans = [fc.integer({ min: 2, max: 9 }), fc.integer({ min: 1, max: 99 })] as const;
+  fc.assert(
+    fc.property(...plans, fc.string(), (size, seconds, seed) => {
+      const names = [...'ABCDEFGHI'].slice(0, size);
+      const faults = planFaults(['kill', 'partition'], names, seconds * 1_000, seed);
+      expect(faults).toHaveLength(seconds < 20 ? 2 : Math.floor(seconds / 10));
+      const cycleMs = (seconds * 1_000) / faults.length;
+      for (const [i, { kind, nodes, fromMs, toMs }] of faults.entries()) {
+        const minority = [1, 1, 1, 2, 2, 3, 3, 4][size - 2];
+        expect([kind, nodes.length]).toEqual(i % 2 ? ['partition', minority] : ['kill', 1]);
+        expect(nodes).toEqual(names.filter((name) => nodes.includes(name)));
+        expect(fromMs - i * cycleMs).toBeCloseTo(cycleMs / 4);
+        expect(toMs - fromMs).toBeCloseTo(cycleMs / 2);
+      }
+    }),
+    { seed: 1 },
+  );
+  expect(planFaults([], ['A'], 60_000, '')).toEqual([]);
+});
+
+test('only the test’s own sets are read, and each key takes a bounded number of writes', () => {
+  expect(numbersIn('[3,10]')).toEqual([3, 10]);
+  for (const value of ['[]', 'x', ['[1]']]) expect(() => numbersIn(value)).toThrow('did not write');
+  const keys = [0, 1, 2].map(ownKeys(2));
+  expect(keys.map((key) => key.replace(/:\w{4,}:/, ':'))).toEqual([
+    'stress:0',
+    'stress:0',
+    'stress:1',
+  ]);
+  expect(ownKeys(2)(0)).not.toBe(keys[0]);
+});
+
+const HEALTHY = { view_digest: 'v', suspects: [], hints: 0 };
+
+/** A, B and C at rest, with changes to B's report. `respond` plays the coordinator. */
+function ringWith(
+  changes: object | null,
+  respond: (request: ClientRequest) => object = () => ({}),
+) {
+  const healthy = { acceptsFaults: true, node: HEALTHY };
+  const members = [healthy, changes && { ...healthy, ...changes }, healthy].map(
+    (report, id) => ({ id, name: 'ABC'[id], report }) as unknown as Member,
+  );
+  return {
+    members,
+    coordinators: members.slice(1),
+    view: { ring: { n: 5 } },
+    survey: async () => members,
+    request: async (_: Member, request: ClientRequest) => {
+      return { outcome: 'ok', versions: [], ...respond(request) };
+    },
+  } as unknown as StressRing;
+}
+
+test.each([
+  [{}, undefined],
+  [null, 'B does not respond'],
+  [{ killed: {} }, 'B has an injected fault already'],
+  [{ partition: {} }, 'B has an injected fault already'],
+])('with %j, the objection to faults is: %s', (changes, objection) => {
+  expect(objectionTo(ringWith(changes).members)).toBe(objection);
+});
+
+const node = (fields: object) => ({ node: { ...HEALTHY, ...fields } });
+const copies = (...hints: (number | null)[]) =>
+  node({ hints: 1, key: { copies: hints.map((hint_for) => ({ hint_for })) } });
+const readOnce = (ring: StressRing) => finalRead(ring, ['k'], 0, new AbortController().signal);
+
+test.each([
+  [{ node: null }, 'B is not running'],
+  [{ partition: {} }, 'B is still in a network partition'],
+  [node({ is_refilling: true }), 'B is refilling its storage'],
+  [node({ view_digest: 'w' }), 'B and A disagree about the members or their partitions'],
+  [node({ suspects: [2] }), 'B still thinks C is down'],
+])('with %j, there is no final read', async (changes, reason) => {
+  expect(await readOnce(ringWith(changes))).toEqual({ found: null, reason });
+});
+
+test('only a hinted replica of the test’s own keys delays the final read', async () => {
+  const results = [];
+  for (const changes of [copies(null, 2), copies(null)]) {
+    const ring = ringWith(changes);
+    ring.members.splice(0, 3, ring.members[1] as Member);
+    results.push(await readOnce(ring));
+  }
+  const reason = 'B has not handed off its hinted replica of k';
+  expect(results).toEqual([{ found: null, reason }, { found: new Set() }]);
+});
+
+test('the final read asks every replica, and merges the siblings that are not deleted', async () => {
+  const versions = [{ value: '[1,2]' }, { deleted: true }, { value: '[3]' }];
+  const ring = ringWith({}, ({ r }) => (r === 3 ? { versions } : {}));
+  expect(await readOnce(ring)).toEqual({ found: new Set([1, 2, 3]) });
+  const failing = ringWith({}, () => ({ outcome: 'timeout', error: 'late' }));
+  expect(await readOnce(failing)).toEqual({ found: null, reason: 'the read of k failed: late' });
+});
+
+test('keys are deleted with the context of the widest read, up to the first failure', async () => {
+  const deleted: string[] = [];
+  const ring = ringWith({}, ({ op, key, r, context }) => {
+    if (op === 'delete') deleted.push(`${key} ${context}`);
+    const fails = key === 'c' ? op === 'delete' : key === 'b' && r;
+    return fails ? { outcome: 'refused' } : { context: r ? 'all' : 'quorum' };
+  });
+  expect(await deleteKeys(ring, [...'abcd'])).toEqual(['c', 'd']);
+  expect(deleted).toEqual(['a all', 'b quorum', 'c all']);
+});
