@@ -7,7 +7,10 @@ import { expect, test } from 'vitest';
 import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from './content/scenarios';
 import { narrate } from './narrator';
+import { type LiveFacts, narrateLive } from './narrator-live';
+import type { RunView } from './run-store';
 import { labelOf } from './sentences';
+import type { Narration } from './statements';
 import { openApp } from './test-engine';
 
 const request = (kind: string, client: string, more: object) => (via: string) => ({
@@ -27,7 +30,9 @@ const COMMANDS: Record<string, (node: string) => object> = {
   other: request('put', 'Bob', { key: 'other', value: 'x' }),
 };
 
-async function narrationAfter(steps: string) {
+const runs = new Map<string, RunView>();
+
+async function runAfter(steps: string): Promise<RunView> {
   const { run, ui, actions, session, playback } = await openApp();
   await actions.load(FIRST_MINUTE);
   ui.select({ tab: 'key', key: CART });
@@ -49,9 +54,13 @@ async function narrationAfter(steps: string) {
       }
     }
   }
-  const { statement, action } = told();
-  return { ...statement, button: action && labelOf(action) };
+  return run;
 }
+
+const flat = ({ statement, action }: Narration) => ({
+  ...statement,
+  button: action && labelOf(action),
+});
 
 test.each<[string, object]>([
   ['read:A', { is: 'placement', n: 3, button: 'Add milk' }],
@@ -169,5 +178,131 @@ test.each<[string, object]>([
     },
   ],
 ])('after %s', async (steps, expected) => {
-  expect(await narrationAfter(steps)).toMatchObject(expected);
+  const run = await runAfter(steps);
+  expect(flat(narrate(run, run.snap as Snapshot))).toMatchObject(expected);
+});
+
+/** What a live page knows besides the run. The key `A` changes node A, and `BC` both B and C. */
+type Changes = Record<string, unknown> & { ring?: object; live?: object };
+
+/** Narrates a simulated run as if it were live. `op: true` stands for its latest request. */
+async function liveNarration(steps: string, { ring, live, op, news, ...changes }: Changes) {
+  const run = runs.get(steps) ?? (await runAfter(steps));
+  runs.set(steps, run);
+  const own = run.snap as Snapshot;
+  const snap = { ...own, ring: { ...own.ring, ...ring }, live: { unreported: [], ...live } };
+  const nodes = [...((changes.members as string) ?? 'ABCDEF')].map((name) => ({
+    name,
+    state: own.state.nodes[name]?.state === 'crashed' ? 'killed' : 'up',
+    runtime: 'worker',
+    membership: 'member',
+    acceptsFaults: true,
+    isLinked: true,
+    hasLostDisk: false,
+    ...(Object.entries(changes).find(
+      ([key]) => /^[A-G]+$/.test(key) && key.includes(name),
+    )?.[1] as object),
+  }));
+  const usual = { isSettled: true, server: '', suspended: [], leavers: [], diskLostAt: 0 };
+  const focus = { op: op && own.ops[0], news };
+  const facts = { ...usual, nodes, requests: own.ops, key: CART, focus, ...changes };
+  return flat(
+    narrateLive(Object.create(run, { snap: { value: snap } }), facts as unknown as LiveFacts),
+  );
+}
+
+const SILENT = { state: 'unknown' };
+const SERVER = { server: 'ws://a' };
+const REFUSAL = { refusal: { address: 'ws://a', reason: 'no' } };
+const JOINING = { membership: 'joining' };
+const LEAVERS = { leavers: [...'GH'].map((name) => ({ name, isTransferring: name === 'G' })) };
+const STORED = { is: 'stored', button: 'Kill C' };
+const LOST = 'button wipe:ABC restart:ABC';
+const HANDED_OFF = 'button button button button';
+const presenter = (missing?: object) => ({ room: { role: 'presenter', missing } });
+const join = (uninformed: number[], updated_ms = 0) => ({
+  news: { kind: 'join', about: 1, uninformed, updated_ms },
+});
+const left = (at: number) => ({ departure: { node: 'G', at } });
+
+test.each<[string, Changes, object]>([
+  ['button', {}, STORED],
+  ['button', { room: { role: 'participant', isLocked: true } }, { is: 'class-locked' }],
+  ['button', { room: { role: 'participant', isLocked: false } }, STORED],
+  ['button', presenter(), { is: 'class-size', members: 6 }],
+  ['button', { ...presenter(), members: '', isSettled: false }, { is: 'searching' }],
+  [
+    'button',
+    { ...presenter({ node: 'C' }), ACD: { suspects: ['C'] }, B: { suspects: [] } },
+    { is: 'class-missing', node: 'C', suspecting: 2, of: 3 },
+  ],
+  ['button', { isSettled: false, isOwnRing: true }, { is: 'starting' }],
+  ['button', { isSettled: false, ...SERVER }, { is: 'connecting' }],
+  ['button', { isSettled: false, ownNode: { name: 'G' } }, { is: 'own-node', state: 'waiting' }],
+  ['button', { ABCDEF: SILENT, ...SERVER }, { is: 'disconnected' }],
+  ['button', { ABCDEF: SILENT }, { is: 'unknown', nodes: ['A', 'B', 'C'] }],
+  ['button', { ABCDEF: SILENT, ...SERVER, ...REFUSAL }, { is: 'refused', reason: 'no' }],
+  ['button', { F: SILENT, ...SERVER, ...REFUSAL }, STORED],
+  ['button', { ABCDEF: SILENT, suspended: ['A'] }, { is: 'suspended', button: undefined }],
+  ['button', { A: SILENT, suspended: ['A'] }, { is: 'suspended', button: 'Kill C' }],
+  ['button', { F: SILENT, suspended: ['F'] }, STORED],
+  ['button kill:ABCD', { E: SILENT, ring: { w: 3 } }, { is: 'unknown', nodes: ['E'] }],
+  ['button cut:AB', { C: SILENT }, { is: 'partition' }],
+  ['button', { EF: { isAbandoned: true } }, { is: 'unknown', nodes: ['E', 'F'] }],
+  ['button', { ownNode: { name: 'G' } }, { is: 'own-node', state: 'joining' }],
+  ['button', { ownNode: { name: 'G', isLeaving: true } }, { is: 'own-node', state: 'leaving' }],
+  ['button', { ownNode: { name: 'F' } }, STORED],
+  ['button', { ABCDEF: JOINING }, { is: 'no-ring', button: undefined }],
+  ['button cut:AB', { ABCDEF: JOINING }, { is: 'no-ring', button: 'Heal the network' }],
+  [
+    'button kill:BC',
+    { ADEF: JOINING, B: { acceptsFaults: false } },
+    { is: 'no-ring', button: 'Restart C' },
+  ],
+  ['button kill:ABCDEF', { members: 'A' }, { is: 'too-few-running' }],
+  ['button', { members: 'AB', ring: { r: 3 } }, { is: 'too-small', button: 'Add a node' }],
+  ['button', { members: 'A', isAdding: true }, { is: 'too-small', button: undefined }],
+  ['button', { members: 'AB', ring: { homes_min: 2 } }, { is: 'stored' }],
+  ['button', { ring: { homes_min: 1 } }, { is: 'forming' }],
+  ['button kill:C', { ring: { homes_min: 1 } }, { is: 'killed', node: 'C', runtime: 'worker' }],
+  ['button cut:AB', { ring: { homes_min: 1 } }, { is: 'partition' }],
+  ['button', { key: 'other' }, { is: 'other-key', button: 'Show Ann’s cart' }],
+  ['button', { key: '' }, { is: 'gossip' }],
+  ['button cut:AB', { key: '' }, { is: 'partition', button: 'Heal the network' }],
+  ['button', { key: 'other', op: true }, { is: 'request', client: 'Ann' }],
+  ['button', { sending: { client: 'Ann', via: 'B' } }, { is: 'sending', client: 'Ann', via: 'B' }],
+  ['button', { isShowingRequest: true }, { is: 'request', button: undefined }],
+  ['other:A', { isShowingRequest: true }, { is: 'placement' }],
+  ['button', { op: true }, STORED],
+  ['button read:A', { op: true }, { is: 'request', kind: 'get' }],
+  ['button bob:B', { op: true }, { is: 'request', client: 'Bob' }],
+  ['button bob:B button', { op: true }, { is: 'siblings' }],
+  ['button bob:B peek:A', { op: true }, { is: 'request', client: 'Bob', kind: 'get' }],
+  ['button', { isAdding: true }, { is: 'joining' }],
+  ['button', join([]), { is: 'joined', node: 'B', isKnownToAll: true }],
+  ['button', join([0]), { is: 'joined', isKnownToAll: false }],
+  ['button', { news: { kind: 'leave', about: 1 } }, STORED],
+  ['button', left(1e6), { is: 'left', node: 'G' }],
+  ['button', { ...left(1e6), ...LEAVERS }, { is: 'leaving', nodes: ['G'] }],
+  ['button', { ...left(1e6), ...join([], 2e6) }, { is: 'joined' }],
+  ['button bob:B', { ...left(1), ...LEAVERS }, { is: 'siblings' }],
+  ['button kill:ABCDE', LEAVERS, { is: 'leaving' }],
+  ['button', { C: { acceptsFaults: false } }, { is: 'stored', button: 'Kill B' }],
+  ['button', { ABCDEF: { acceptsFaults: false } }, { next: 'refused', button: 'Add eggs' }],
+  ['button kill:C', { ABDEF: { isLinked: false } }, { is: 'killed', button: 'Restart C' }],
+  ['button kill:C', { ABDE: JOINING, F: { isLinked: false } }, { button: 'Restart C' }],
+  ['button wipe:C', { C: { hasLostDisk: true } }, { is: 'killed', hasLostDisk: true }],
+  ['button kill:BC', {}, { is: 'replicas-down' }],
+  ['button wipe:C restart:C', { C: { isRefilling: true } }, { is: 'refilling', nodes: ['C'] }],
+  ['button wipe:C restart:C', {}, { is: 'stale' }],
+  [LOST, { diskLostAt: 1e6 }, { is: 'lost' }],
+  [LOST, {}, { is: 'empty' }],
+  [LOST, { diskLostAt: 1e6, ...LEAVERS }, { is: 'leaving' }],
+  [LOST, { diskLostAt: 1e6, live: { unreported: [0] } }, { is: 'placement' }],
+  [LOST, { diskLostAt: 1e6, F: { state: 'killed' } }, { is: 'empty' }],
+  [LOST, { diskLostAt: 1e6, F: { state: 'killed', hasLostDisk: true } }, { is: 'lost' }],
+  [HANDED_OFF, {}, { is: 'handed-off', button: 'Add a node' }],
+  [HANDED_OFF, { members: 'ABCDEFG' }, { is: 'handed-off', button: 'Add jam' }],
+])('live, after %s, with %j', async (steps, changes, expected) => {
+  expect(await liveNarration(steps, changes)).toMatchObject(expected);
 });

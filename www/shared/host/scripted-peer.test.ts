@@ -1,0 +1,271 @@
+/** The host's own decisions, with a scripted node. peerhost.test.ts uses the real one. */
+
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { CLOSE, type Link } from '../links/link';
+import type { Peer } from '../peer';
+import { type HostOptions, PeerHost } from './peerhost';
+
+const HOW = { context: '', r: 0, w: 0, timeoutMs: 0 };
+const KEY = Uint8Array.of(1);
+const TRAP = new WebAssembly.RuntimeError('unreachable');
+const member = (id: number, membership = 'member') => ({ id, name: 'ABCD'[id - 1], membership });
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const throwing = (error: Error) => () => {
+  throw error;
+};
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => vi.useRealTimers());
+
+/** Starts node 1. A test changes `status` and the node's methods. */
+async function started(given: object = {}, options: Partial<HostOptions> = {}, methods = {}) {
+  const status = { membership: 'member', keys: 0, hints: 0, members: [member(1)], ...given };
+  const idle = { packets: [], replies: [], dials: [], wakeInMs: null };
+  let requests = 0;
+  const peer = {
+    node: () => 1,
+    status: () => status,
+    isMember: () => status.membership === 'member',
+    hello: () => KEY,
+    greet: (bytes: Uint8Array) => bytes[1],
+    journalKept: () => 0,
+    journalDamagedAt: vi.fn(),
+    pump: vi.fn((): object => idle),
+    get: vi.fn(() => ++requests),
+    scan: vi.fn(() => 7),
+    nextPage: vi.fn(),
+    nextRemoval: vi.fn(),
+    remove: vi.fn(),
+    leave: vi.fn(),
+    join: vi.fn(),
+    wake: vi.fn(),
+    durable: vi.fn(),
+    free: vi.fn(),
+    setFormerMembers: vi.fn(),
+    resistRemoval: vi.fn(),
+    ...methods,
+  };
+  const journal = { load: async () => new Uint8Array(), cut: vi.fn(), append: vi.fn() };
+  const [log, onTrap, make] = [vi.fn(), vi.fn(), vi.fn(() => peer as unknown as Peer)];
+  const usual = { ring: 'r', name: 'A', secret: '', targets: [], packets: {}, connect: vi.fn() };
+  const all = { ...usual, journal, log, onTrap, make, defer: queueMicrotask, ...options };
+  const host = await PeerHost.start(all as HostOptions);
+  onTestFinished(() => host.stop());
+  const link = (node: number) => {
+    const one = host.links.add({ send: vi.fn(), close: vi.fn(), queued: () => 0 }) as Link;
+    host.links.message(one, Uint8Array.of(7, node));
+    return one;
+  };
+  const asked = () => peer.join.mock.calls.join('');
+  return { host, peer, status, idle, journal, log, onTrap, make, link, asked };
+}
+
+test('a node asks its seed once a second, and after three seconds each linked node', async () => {
+  const { link, asked, status } = await started({ membership: 'joining' }, { seed: 3 });
+  link(2);
+  await pass(0);
+  expect(asked()).toBe('');
+  link(3);
+  await pass(3_000);
+  expect(asked()).toBe('3333');
+  await pass(3_000);
+  expect(asked()).toBe('3333232');
+  status.membership = 'member';
+  await pass(3_000);
+  link(4);
+  expect(asked()).toBe('3333232');
+});
+
+test.each([
+  [{ membership: 'joining' }, false, true],
+  [{ membership: 'left' }, false, false],
+  [{ membership: 'left' }, true, true],
+  [{ membership: 'left', keys: 1, hints: 1 }, true, false],
+  [{ membership: 'member' }, true, false],
+])('a node with %j and rejoins = %s joins: %s', async (status, rejoins, joins) => {
+  const { host, link, asked } = await started(status, { rejoins });
+  link(2);
+  expect(asked()).toBe(joins ? '2' : '');
+  expect(host.hasLeft()).toBe(status.membership === 'left' && !joins);
+  if (status.membership === 'member') return;
+  const error = joins
+    ? 'the node has not joined the ring yet'
+    : 'the node was removed from the ring';
+  expect(await host.get(KEY, HOW)).toMatchObject({ error, definite: true });
+});
+
+test.each([
+  ['joining', true],
+  ['leaving', false],
+])('a member that is then %s joins again: %s', async (membership, joins) => {
+  const { host, status, link, asked } = await started({}, { rejoins: true });
+  status.membership = membership;
+  host.operator.status();
+  await pass(0);
+  link(2);
+  expect([asked(), host.hasLeft()]).toEqual([joins ? '2' : '', !joins]);
+});
+
+test('requests before a turn share it, and only 1,024 wait', async () => {
+  const { host, peer } = await started();
+  expect(host.isBusy()).toBe(false);
+  for (let i = 0; i < 1_024; i++) void host.get(KEY, HOW);
+  expect(await host.get(KEY, HOW)).toMatchObject({
+    definite: true,
+    error: expect.stringMatching('busy'),
+  });
+  expect([peer.get, peer.pump, peer.wake].map(({ mock }) => mock.calls.length)).toEqual([
+    1024, 2, 1,
+  ]);
+  expect(host.isBusy()).toBe(true);
+});
+
+test('the node is woken once, at the time that it asked for last', async () => {
+  const { host, peer, idle } = await started();
+  for (const wakeInMs of [50, 99.5]) {
+    peer.pump.mockReturnValueOnce({ ...idle, wakeInMs });
+    host.operator.status();
+    await pass(0);
+  }
+  await pass(99);
+  expect(peer.wake).toHaveBeenCalledTimes(1);
+  await pass(1);
+  expect(peer.wake).toHaveBeenCalledTimes(2);
+  await pass(1_000);
+  expect(peer.wake).toHaveBeenCalledTimes(2);
+});
+
+test('a synchronous append releases its reply in the same turn', async () => {
+  const { host, peer, idle } = await started();
+  const replies = [9, 1].map((request) => ({ request, outcome: 'get' }));
+  peer.pump.mockReturnValueOnce({ ...idle, append: { batch: 4, bytes: KEY } });
+  peer.pump.mockReturnValueOnce({ ...idle, replies });
+  expect(await host.get(KEY, HOW)).toEqual(replies[1]);
+  expect(peer.durable.mock.calls).toEqual([[4]]);
+});
+
+test.each([true, false])(
+  'an append that ends (ok: %s) after a stop is not reported',
+  async (ok) => {
+    const { host, peer, idle, journal, log } = await started();
+    const end = (resolve: () => void, reject: () => void) => setTimeout(ok ? resolve : reject, 5);
+    journal.append.mockReturnValueOnce(new Promise<void>(end));
+    peer.pump.mockReturnValueOnce({ ...idle, append: { batch: 4, bytes: KEY } });
+    host.operator.status();
+    await pass(0);
+    expect(host.isBusy()).toBe(true);
+    await Promise.all([host.stop(), pass(5)]);
+    expect([peer.durable.mock.calls, log.mock.calls, host.isBusy()]).toEqual([[], [], false]);
+  },
+);
+
+test('a trap is reported, in a call and in a turn, and another error in a call is not', async () => {
+  const { host, peer, onTrap } = await started();
+  for (const error of [new Error('bad key'), TRAP]) {
+    peer.get.mockImplementationOnce(throwing(error));
+    await expect(host.get(KEY, HOW)).rejects.toBe(error);
+  }
+  peer.pump.mockImplementationOnce(throwing(TRAP));
+  host.operator.status();
+  await pass(0);
+  expect(onTrap.mock.calls).toEqual([[TRAP], [TRAP]]);
+});
+
+test('after a failure, the node is started every second until that succeeds', async () => {
+  const { host, peer, make, log } = await started();
+  peer.pump.mockImplementationOnce(throwing(new Error('disk')));
+  make.mockImplementationOnce(throwing(new Error('again')));
+  const scan = expect(host.operator.scan(undefined, 1, false)).rejects.toThrow('not be written');
+  await pass(1_999);
+  await scan;
+  expect([host.isRunning(), host.isMember(), host.hasLeft()]).toEqual([false, false, false]);
+  expect(log).toHaveBeenLastCalledWith('the node failed to restart: Error: again');
+  await pass(1);
+  expect(host.isRunning()).toBe(true);
+});
+
+test.each([
+  [Infinity, 'the node was killed'],
+  [2_500, 'the node was killed, and restarts by itself in 3 s'],
+])('a node with a stored kill of %d ms does not run', async (ms, error) => {
+  const faults = { killed: { until: Date.now() + ms, isDiskLost: false }, partition: null };
+  const { host, peer } = await started({}, { faults, formerMembers: ['A', 'Z'] });
+  expect([peer.pump.mock.calls, host.memberNames()]).toEqual([[], ['A', 'Z']]);
+  expect(await host.get(KEY, HOW)).toMatchObject({ error, definite: true });
+});
+
+test.each([
+  [0, undefined, []],
+  [6, undefined, ['discarded an incomplete write of 4 bytes']],
+  [10, 3, ['damaged at byte 3 of 10', 'kept as old']],
+])('a journal with %i good bytes and damage at %s is reported', async (kept, damage, lines) => {
+  const load = async () => new Uint8Array(10);
+  const journal = { load, cut: vi.fn(), append: vi.fn(), setAside: async () => 'old' };
+  const methods = { journalKept: () => kept, journalDamagedAt: () => damage };
+  const { log } = await started({}, { journal }, methods);
+  expect(log.mock.calls).toEqual(lines.map((line) => [expect.stringContaining(line)]));
+});
+
+test('each refusal is logged once, and no more than a hundred of them', async () => {
+  const { host, log, link } = await started();
+  host.links.closed(link(2), CLOSE.taken);
+  for (let i = 0; i < 300; i++) host.links.turnedAway({ address: `${i >> 1}`, name: '' }, 'no');
+  expect(log).toHaveBeenCalledTimes(100);
+  expect(log.mock.calls.slice(0, 3).flat()).toEqual([
+    'another running process already uses this node’s name',
+    'cannot connect to 0: no',
+    'cannot connect to 1: no',
+  ]);
+});
+
+test('a node that has not joined names its seeds', async () => {
+  const targets = ['B', 'C'].map((name) => ({ name, address: name }));
+  const waitingFor = async (membership: string, options: object) =>
+    (await started({ membership }, options)).host.operator.status().waiting_for;
+  expect(await waitingFor('joining', { targets })).toEqual(['B', 'C']);
+  expect(await waitingFor('member', { targets })).toBeUndefined();
+  expect(await waitingFor('joining', {})).toBeUndefined();
+});
+
+const THREE = { members: [member(1), member(2), member(3, 'leaving')] };
+
+test.each([
+  [{ ...THREE, membership: 'joining' }, 2, 'the node has not joined the ring yet', []],
+  [THREE, 3, null, []],
+  [THREE, 2, null, [[2]]],
+  [{ members: [member(1), member(3, 'leaving')] }, 1, 'it is the last member of the ring', []],
+])('forced removal %#', async (status, node, refusal, calls) => {
+  const { host, peer } = await started(status);
+  expect(await host.operator.remove(node, true)).toBe(refusal);
+  expect(peer.leave.mock.calls).toEqual(calls);
+});
+
+test.each([
+  [{ lacks_replica: true, error: 'down' }, '', 'down, or force the removal and lose those keys'],
+  [{}, 'no majority', 'no majority'],
+  [{}, '', null],
+])('a removal waits for a scan with %j, and the decision %j', async (page, decision, refusal) => {
+  const { host, peer } = await started(THREE);
+  const removal = host.operator.remove(2, false);
+  expect(peer.scan.mock.calls).toEqual([[undefined, 1, true]]);
+  for (const [method, result] of [
+    [peer.nextPage, { id: 7, ...page }],
+    [peer.nextRemoval, decision],
+  ] as const) {
+    await pass(0);
+    expect(host.isBusy()).toBe(method === peer.nextPage || !('error' in page));
+    method.mockReturnValueOnce(result);
+    host.operator.status();
+  }
+  expect([await removal, host.isBusy()]).toEqual([refusal, false]);
+});
+
+test('a call that the node refuses makes it unavailable', async () => {
+  const unavailable = (reason: string) => new Error(`503: ${reason}`);
+  const { host, peer } = await started(THREE, { unavailable });
+  peer.scan.mockImplementationOnce(throwing(new Error('many scans')));
+  await expect(host.operator.remove(2, false)).rejects.toThrow('503: many scans');
+  peer.nextPage.mockReturnValueOnce({ id: 7 });
+  peer.remove.mockImplementationOnce(throwing(new Error('many removals')));
+  await expect(host.operator.remove(2, false)).rejects.toThrow('503: many removals');
+});
