@@ -180,3 +180,10 @@ test('metadata comes back as it went in', async () => {
   const { versions = [] } = await node.get(bytes('k'), HOW);
   expect(versions[0]?.metadata).toEqual(metadata);
 });
+
+test('the view counts the node’s own keys', async () => {
+  const node = await started(new Held());
+  for (const key of 'ab') await node.put(bytes(key), bytes('v'), {}, HOW);
+  const { keys, hints, beliefs } = node.view() as Record<string, unknown>;
+  expect([keys, hints, beliefs]).toEqual([2, 0, {}]);
+});

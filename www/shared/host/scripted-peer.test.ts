@@ -1,7 +1,9 @@
 /** The host's own decisions, with a scripted node. peerhost.test.ts uses the real one. */
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { encodeEnvelope, observerHello } from '../links/envelope';
 import { CLOSE, type Link } from '../links/link';
+import { encodeBody } from '../observer/protocol';
 import type { Peer } from '../peer';
 import { type HostOptions, PeerHost } from './peerhost';
 
@@ -57,7 +59,17 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     return one;
   };
   const asked = () => peer.join.mock.calls.join('');
-  return { host, peer, status, idle, journal, log, onTrap, make, link, asked };
+  const page = host.links.add({ send: vi.fn(), close: vi.fn(), queued: () => 0, isChannel: true });
+  host.links.message(page as Link, observerHello(1, ''));
+  const command = (type: string, args: object) => {
+    const body = encodeBody({ id: 1, type, args });
+    host.links.message(
+      page as Link,
+      encodeEnvelope({ kind: 'command', to: 1, from: 0, observer: 0, body }),
+    );
+    return pass(0);
+  };
+  return { host, peer, status, idle, journal, log, onTrap, make, link, asked, command };
 }
 
 test('a node asks its seed once a second, and after three seconds each linked node', async () => {
@@ -268,4 +280,48 @@ test('a call that the node refuses makes it unavailable', async () => {
   peer.nextPage.mockReturnValueOnce({ id: 7 });
   peer.remove.mockImplementationOnce(throwing(new Error('many removals')));
   await expect(host.operator.remove(2, false)).rejects.toThrow('503: many removals');
+});
+
+test.each([
+  [[member(1)], true, ['A']],
+  [THREE.members, false, ['A', 'B']],
+])('after a kill among %j, the node may found a ring: %s', async (members, mayFound, names) => {
+  const { host, peer, make, command } = await started({ members });
+  for (const kind of ['lose-disk', 'restart']) await command('fault', { kind });
+  expect([host.isRunning(), make.mock.lastCall?.at(1)]).toEqual([true, mayFound]);
+  expect(peer.setFormerMembers).toHaveBeenLastCalledWith(names);
+});
+
+test.each(['kill', 'stop'])('a %s while the node restarts leaves it down', async (how) => {
+  for (const delay of [0, 1_010]) {
+    const { host, peer, make, command } = await started();
+    peer.pump.mockImplementationOnce(throwing(new Error('disk')));
+    make.mockImplementationOnce(() => new Promise((made) => setTimeout(made, 20, peer)) as never);
+    host.operator.status();
+    await pass(delay);
+    await (how === 'stop' ? host.stop() : command('fault', { kind: 'kill' }));
+    await pass(5_000);
+    expect([host.isRunning(), make.mock.calls.length]).toEqual([false, delay ? 2 : 1]);
+    expect(peer.free).toHaveBeenCalledTimes(make.mock.calls.length);
+  }
+});
+
+test.each([
+  [undefined, [1, 2]],
+  ['presenter', [1, 2]],
+  ['participant', [1]],
+] as const)('with the class role %s, a page removes %j', async (classRole, removed) => {
+  const { peer, command } = await started(THREE, { classRole });
+  for (const node of [1, 2]) await command('remove', { node, isForced: true });
+  expect(peer.leave.mock.calls.flat()).toEqual(removed);
+  expect(peer.resistRemoval).toHaveBeenCalledTimes(classRole ? 1 : 0);
+});
+
+test('a host that can give up its name is told of a rival, unless it has stopped', async () => {
+  const onTaken = vi.fn();
+  const { host, link, log } = await started({}, { onTaken });
+  host.links.closed(link(2), CLOSE.taken);
+  await host.stop();
+  host.links.closed(link(2), CLOSE.taken);
+  expect([onTaken.mock.calls, log.mock.calls]).toEqual([[[]], []]);
 });

@@ -7,7 +7,7 @@ import { type HostOptions, PeerHost } from '../host/peerhost';
 import type { Link, Wire } from '../links/link';
 import type { Links } from '../links/links';
 import type { PeerClass } from '../peer';
-import { Observer } from './observer';
+import { NoResponse, Observer } from './observer';
 import { FAULT_MS } from './protocol';
 
 const Peer = Untyped as unknown as PeerClass;
@@ -147,4 +147,33 @@ test('a participant of a class removes no other node, not even by force', async 
   const { host, observer } = await observed({ classRole: 'participant' });
   const removal = observer.call(host.id, 'remove', { node: 7, isForced: true });
   await expect(removal).rejects.toThrow('can remove only its own node');
+});
+
+test('a put has a receipt only on request, and a delete leaves no value', async () => {
+  const { host, observer } = await observed();
+  const send = (op: 'put' | 'get' | 'delete', more: object) =>
+    observer.call(host.id, 'request', { op, key: 'cart', value: 'milk', ...more });
+  const { context, receipt } = await send('put', { withReceipt: true });
+  expect(receipt?.nodes).toHaveLength(1);
+  const deleted = await send('delete', { context });
+  const read = await send('get', { withReceipt: true });
+  expect([deleted.receipt, read.receipt]).toEqual([undefined, undefined]);
+  expect(read.versions.filter(({ value }) => value !== undefined)).toEqual([]);
+});
+
+test('a killed node’s host still reports', async () => {
+  const { host, observer, fault } = await observed();
+  await fault({ kind: 'kill' });
+  expect(await observer.call(host.id, 'report', {})).toMatchObject({ node: null, killed: {} });
+});
+
+test('an observer limits the size and number of its commands, and ends them when it closes', async () => {
+  const { host, observer } = await observed();
+  const large = observer.call(host.id, 'request', { op: 'put', key: 'k', value: 'x'.repeat(3e6) });
+  await expect(large).rejects.toThrow('the request is too large');
+  const calls = Array.from({ length: 1_025 }, () => observer.call(7, 'report', {}).catch((e) => e));
+  observer.close();
+  const errors = await Promise.all(calls);
+  expect(errors.pop().message).toBe('too many requests are pending');
+  expect(errors.every((error) => error instanceof NoResponse)).toBe(true);
 });

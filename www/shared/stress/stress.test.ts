@@ -1,14 +1,15 @@
 /** The stress test's own decisions, on made-up rings. tests/stack runs it on real nodes. */
 
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClientRequest } from '../observer/protocol';
 import { fateOf, figuresOf, replacementOf } from './checker';
-import { objectionTo, planFaults } from './faults';
+import { objectionTo, planFaults, runFaults } from './faults';
 import { deleteKeys, finalRead } from './final-read';
-import { numbersIn, type Write } from './history';
-import type { Member, StressRing } from './ring';
-import { ownKeys } from './stress-test';
+import { type FaultPeriod, numbersIn, type Write } from './history';
+import { type Member, StressRing } from './ring';
+import { ownKeys, StressTest } from './stress-test';
+import { runClients } from './workload';
 
 const write = (number: number, fields: object = {}) =>
   ({ number, key: 'k', outcome: 'acknowledged', parents: [], sentAt: 0, ...fields }) as Write;
@@ -164,4 +165,133 @@ test('keys are deleted with the context of the widest read, up to the first fail
   });
   expect(await deleteKeys(ring, [...'abcd'])).toEqual(['c', 'd']);
   expect(deleted).toEqual(['a all', 'b quorum', 'c all']);
+});
+
+/** Starts a virtual clock. `finish` runs it until the work is done. */
+function virtualTime() {
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(() => void vi.useRealTimers());
+  const control = new AbortController();
+  const finish = async <T>(work: Promise<T>) =>
+    (await Promise.all([work, vi.runAllTimersAsync()]))[0];
+  return { now: () => Date.now(), signal: control.signal, abort: () => control.abort(), finish };
+}
+
+const PLAN = { clients: 3, durationMs: 1_000, paceMs: 100, seed: 's', keyOf: () => 'k' };
+
+test.each([0, 120])(
+  'with a latency of %i ms, a client begins one write in each free interval',
+  async (ms) => {
+    const time = virtualTime();
+    const ring = ringWith({});
+    const puts: string[] = [];
+    ring.request = async (_, { op, value = '' }) => {
+      if (op === 'put') puts.push(value);
+      if (ms) await new Promise((done) => setTimeout(done, ms));
+      return {
+        outcome: 'ok',
+        versions: ['[70,71]', '[70,72]'].map((set) => ({ value: set })),
+      } as never;
+    };
+    const writes: Write[] = [];
+    await time.finish(runClients(ring, PLAN, writes, time));
+    expect([puts[0], writes[0]?.parents]).toEqual(['[70,71,72,0]', [71, 72]]);
+    for (const [client, node] of [...'BCB'].entries()) {
+      let free = 0;
+      for (const write of writes.filter((one) => one.client === client)) {
+        expect(write).toMatchObject({
+          node,
+          slot: free,
+          latencyMs: 2 * ms,
+          outcome: 'acknowledged',
+        });
+        expect(Math.floor(write.startMs / 100)).toBe(free);
+        free = Math.max(free + 1, Math.floor((write.startMs + 2 * ms) / 100));
+      }
+      expect(ms ? Math.min(free, 10) : free).toBe(10);
+    }
+  },
+);
+
+test('a write whose read fails is not sent', async () => {
+  const time = virtualTime();
+  const ring = ringWith({}, ({ op }) => (op === 'get' ? { outcome: 'timeout' } : {}));
+  const writes: Write[] = [];
+  await time.finish(runClients(ring, { ...PLAN, durationMs: 100 }, writes, time));
+  expect(writes).toMatchObject(Array(3).fill({ outcome: 'failed', parents: null }));
+});
+
+test.each([
+  [Infinity, 900],
+  [700, 700],
+  [500, 400],
+])('faults keep their times, and a stop at %d ms ends them', async (stopAt, endAt) => {
+  const time = virtualTime();
+  const calls: string[] = [];
+  const note =
+    (name: string) =>
+    async (...args: unknown[]) =>
+      calls.push(`${Date.now()} ${name} ${JSON.stringify(args)}`);
+  const faults = Object.fromEntries(
+    ['kill', 'restart', 'setPartition', 'update'].map((name) => [name, note(name)]),
+  );
+  const planned: FaultPeriod[] = [
+    { kind: 'kill', nodes: ['B'], fromMs: 100, toMs: 400 },
+    { kind: 'partition', nodes: ['C'], fromMs: 600, toMs: 900 },
+  ];
+  if (stopAt < Infinity) setTimeout(time.abort, stopAt);
+  const applied: FaultPeriod[] = [];
+  await time.finish(runFaults({ ...ringWith({}), faults } as never, planned, applied, time));
+  const toAll = (ms: number) => [2, 0, 1].map((id) => `${ms} update [${id}]`);
+  const partition = [
+    '600 setPartition [{"sides":[[2],[0,1]],"isTotal":true,"endsAt":5900}]',
+    ...toAll(600),
+    `${endAt} setPartition [null]`,
+    ...toAll(endAt),
+  ];
+  expect(calls).toEqual([
+    '100 kill [1,"kill",5400]',
+    '400 restart [1]',
+    ...(stopAt < 600 ? [] : partition),
+  ]);
+  expect(applied.at(-1)?.toMs).toBe(endAt);
+});
+
+test.each([
+  ['stopWriting', 5_250],
+  ['abort', 250],
+] as const)(
+  'after %s at 250 ms, a ring that does not settle is given up at %i ms',
+  async (how, ms) => {
+    const time = virtualTime();
+    const stress = new StressTest(ringWith(null), { ...PLAN, faults: [], settleMs: 5_000 });
+    setTimeout(() => stress[how](), 250);
+    await time.finish(stress.run());
+    expect([stress.now(), stress.unsettled, stress.phase]).toEqual([
+      ms,
+      'B does not respond',
+      'done',
+    ]);
+  },
+);
+
+test('a foreign value ends the writes at once, and the test fails after its clean-up', async () => {
+  const time = virtualTime();
+  let reads = 0;
+  const ring = ringWith({}, () => ({ versions: reads++ ? [] : [{ value: 'x' }] }));
+  const stress = new StressTest(ring, { ...PLAN, faults: [], settleMs: 5_000 });
+  await expect(time.finish(stress.run())).rejects.toThrow('did not write');
+  expect([stress.history.writes.length, stress.phase]).toEqual([1, 'done']);
+});
+
+test.each([
+  ['', 'no member of the ring responds', 1_000],
+  ['wrong secret', 'wrong secret', 100],
+])('a ring that refuses with %j is reported as: %s', async (refusal, error, ms) => {
+  const time = virtualTime();
+  const ring = new StressRing({ secret: '', address: 'ws://a', connect: vi.fn() });
+  if (refusal) ring.links.turnedAway({ address: 'ws://a', name: '' }, refusal);
+  await expect(time.finish(ring.connect(1_000))).rejects.toThrow(error);
+  const response = await ring.request({ id: 1, name: 'A', report: null }, { op: 'get', key: 'k' });
+  expect([time.now(), response.outcome]).toEqual([ms, 'refused']);
 });

@@ -2,7 +2,9 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { type Goal, minutesOf, type Predicate, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { Guide } from './guide';
+import { CommandQueue } from './queue';
 import type { Reading, Run } from './reading';
+import { END, lineOf, toDo } from './todo';
 
 /** A run in which a predicate `{ after: ms }` is so from that moment on. */
 class FakeRun implements Run {
@@ -258,4 +260,212 @@ test('after a reload a task that is half done counts from its beginning', async 
 test('a lesson takes as long as its words, its runs and its tasks', () => {
   expect(minutesOf(STEPS)).toBe(3);
   expect(minutesOf([{ say: 'Short.' }])).toBe(1);
+});
+
+const TASK: Step = { say: 'So.', do: { task: 'Do.', hint: 'Thus.' }, until: { after: 10 } };
+const taskUntil = (after: number, more = {}): Step => ({
+  ...TASK,
+  do: { task: `Do ${after}.`, hint: 'Thus.', ...more },
+  until: { after },
+});
+/** A guide that sets no time and no speed would be a list. */
+const LAST: Step = { say: 'Done.', look: { key: 'last', speed_ms: 5 } };
+const lessonOf = (...steps: Step[]) => ({ title: 'L', guide: [...steps, LAST] });
+
+test('an offered lesson waits at the step of its link, and begins there', async () => {
+  await guide.opened(LESSON);
+  for (const at of [1, 0, STEPS.length]) await guide.arrive(at);
+  expect([guide.phase, guide.at, guide.isLesson, guide.reading]).toEqual(['ready', 1, false, null]);
+  expect([lineOf(guide), guide.left, guide.shownRun]).toEqual(['A lesson', null, undefined]);
+  await guide.start();
+  expect([guide.phase, guide.isLesson, lineOf(guide)]).toEqual(['asked', true, 'When?']);
+  await guide.choose(2);
+  expect(guide.phase).toBe('asked');
+});
+
+test('closing gives the run back, and remembers the step even if it is done twice', async () => {
+  await guide.open(LESSON, 99);
+  guide.present(true);
+  const [changed, showTable] = [vi.spyOn(run, 'changed'), vi.spyOn(run, 'showTable')];
+  guide.close();
+  await guide.opened({});
+  expect([guide.isLesson, guide.isPresented, guide.reading]).toEqual([false, false, null]);
+  expect([guide.left?.at, showTable.mock.lastCall]).toEqual([4, [false]]);
+  expect(changed).toHaveBeenCalledTimes(2);
+});
+
+test('a scenario that does not load leaves the guide closed, and nothing to return to', async () => {
+  vi.spyOn(run, 'load').mockRejectedValueOnce(new Error('invalid'));
+  await expect(guide.open(LESSON)).rejects.toThrow('invalid');
+  await guide.comeBack();
+  expect(guide.phase).toBe('closed');
+});
+
+test('a command starts the clock at the start of a task and after it, and nowhere else', async () => {
+  const plays = () => {
+    run.isPlaying = false;
+    guide.acted();
+    return run.isPlaying;
+  };
+  await guide.open(lessonOf(TASK));
+  expect([lineOf(guide), plays(), plays()]).toEqual(['Do.', true, false]);
+  const tell = vi.spyOn(run, 'tell');
+  await run.reach();
+  expect([lineOf(guide), plays(), guide.canShow]).toEqual(['So.', true, false]);
+  await guide.next();
+  expect([plays(), tell.mock.calls.length]).toEqual([false, 1]);
+  await guide.opened({ title: 'A tour', guide: [TASK] });
+  expect(plays()).toBe(false);
+});
+
+test.each([
+  [{ until: { after: 90 } }, 40],
+  [{ at_ms: 90 }, 10],
+])('after the reader has run on to 40 ms, a step with %j starts at %i', async (end, start) => {
+  await guide.open(lessonOf(TASK, { say: '', ...end }));
+  await run.reach();
+  run.at = 40;
+  guide.moved();
+  await guide.next();
+  expect([guide.trace?.start_ms, guide.shownRun]).toEqual([start, guide.trace]);
+  await guide.toEnd();
+  await guide.next();
+  expect([guide.at, guide.shownRun]).toEqual([2, guide.traces[1]]);
+});
+
+test('progress counts a step when it begins, but the last only when it is over', async () => {
+  const begin = vi.spyOn(run, 'begin');
+  await guide.open({ title: 'L', guide: [TASK, { say: '', at_ms: 90 }] });
+  expect([run.keep.mock.lastCall, begin.mock.lastCall]).toEqual([['L', 1], [true]]);
+  await run.reach();
+  await guide.next();
+  expect(run.keep).toHaveBeenLastCalledWith('L', 1);
+  await guide.next();
+  expect(run.keep).toHaveBeenLastCalledWith('L', 2);
+});
+
+test('a question hides its key until the answer, and a restart keeps the prediction', async () => {
+  const choices = [5, 900].map((after) => ({ text: '', when: { after, key: `at ${after}` } }));
+  const question = { ...ask(), choices, look: { key: 'before' } };
+  await guide.open(lessonOf({ say: '', at_ms: 10, look: {}, ask: question }));
+  run.shown = [];
+  await guide.again();
+  await guide.choose(1);
+  await guide.next();
+  await guide.next();
+  await guide.back();
+  expect(run.shown).toEqual(['before', '', 'at 5', 'last', '', 'at 5']);
+  await guide.again();
+  expect([guide.phase, guide.trace?.bet]).toEqual(['playing', 1]);
+});
+
+test('Back shows a finished step’s own run, and restarts a step that was left open', async () => {
+  await guide.open(lessonOf({ say: '' }, TASK));
+  await guide.next();
+  const { attempt } = guide;
+  const stop = attempt && vi.spyOn(attempt, 'stop');
+  run.scenario = { ...run.scenario, script: [{ at_ms: 1 }] };
+  await guide.back();
+  expect([run.scenario.script, guide.attempt, stop?.mock.calls]).toEqual([undefined, null, [[]]]);
+  await guide.next();
+  expect(guide.phase).toBe('task');
+});
+
+test('a repeat on a new ring is offered once, and ends with the step', async () => {
+  await guide.open({ ...lessonOf({ ...TASK, try_again: 1 }), seed: 's' });
+  expect(guide.isAgain).toBe(false);
+  await run.reach();
+  await guide.tryFresh();
+  await reload();
+  await run.reach();
+  const { loads } = run;
+  await guide.tryFresh();
+  expect([run.loads, run.scenario.seed]).toEqual([loads, 'teal-1']);
+  await guide.next();
+  await guide.back();
+  expect([run.scenario.seed, guide.isFresh, guide.isAgain]).toEqual(['s', false, false]);
+});
+
+test('a checklist is complete exactly when its task is solved', async () => {
+  const progress = [1, 2].map((after) => ({ text: `${after}`, when: { after } }));
+  const ticks = () => guide.checklist.map(({ isDone }) => Number(isDone)).join('');
+  await guide.open(lessonOf(taskUntil(10, { progress })));
+  const seen = [ticks()];
+  for (const ticked of [
+    [false, true],
+    [true, true],
+  ]) {
+    Object.assign(guide.trace ?? {}, { ticked });
+    seen.push(ticks());
+  }
+  await guide.again();
+  await run.reach();
+  seen.push(ticks());
+  await guide.again();
+  await guide.skip();
+  await guide.back();
+  expect([...seen, ticks()]).toEqual(['00', '01', '10', '11', '00']);
+});
+
+test('a reload keeps whether the hint is shown, and whether the reader has acted', async () => {
+  const flags = async () => {
+    await reload();
+    return [guide.attempt?.isHinted, guide.attempt?.hasActed];
+  };
+  await guide.open(lessonOf(TASK));
+  expect(await flags()).toEqual([false, false]);
+  guide.attempt?.hint();
+  expect(await flags()).toEqual([true, false]);
+  guide.acted();
+  expect(await flags()).toEqual([true, true]);
+});
+
+test('after a reload, a step that plays counts from its start, and one being entered begins', async () => {
+  run.at = 150;
+  await reload();
+  expect([guide.phase, run.begun, run.at]).toEqual(['playing', 100, 150]);
+  await guide.opened(LESSON, { ...(guide.reading as Reading), phase: 'entering' });
+  expect([guide.phase, run.at]).toEqual(['playing', 100]);
+});
+
+test('a list says what is next, and reopens only the tasks that ended later', async () => {
+  const tasks = [10, 20].map((after) => taskUntil(after));
+  expect(toDo(guide)).toEqual({ texts: [expect.stringMatching('Click a node')], half: '' });
+  await guide.opened({ title: 'A tour', guide: tasks });
+  expect(toDo(guide)).toEqual({ texts: ['Do 10.', 'Do 20.'], half: '' });
+  const lineAt = async (ms: number) => {
+    run.at = ms;
+    guide.moved();
+    await guide.start();
+    return lineOf(guide);
+  };
+  await run.reach();
+  await run.reach();
+  expect([await lineAt(20), await lineAt(10), toDo(guide).half]).toEqual([END, 'Do 20.', 'Do 20.']);
+  expect(await lineAt(9)).toBe('Do 10.');
+});
+
+test('Show me in a list does not reopen a task that the reader finished later', async () => {
+  const tasks = [taskUntil(50), taskUntil(90, { solution: [{ at_ms: 21 }] })];
+  await guide.opened({ title: 'A tour', guide: tasks });
+  await run.reach();
+  await guide.showSolution();
+  guide.moved();
+  await guide.start();
+  expect([guide.at, guide.phase, run.at]).toEqual([1, 'playing', 20]);
+});
+
+test('16 commands and 16 more events may wait, and clearing drops them all', async () => {
+  for (const isCleared of [false, true]) {
+    const [queue, work] = [new CommandQueue(), vi.fn()];
+    const pushed = [false, true].flatMap((isEvent) =>
+      Array.from({ length: 20 }, (_, i) =>
+        queue.push(() => work(isEvent, i), isEvent || undefined),
+      ),
+    );
+    if (isCleared) queue.clear();
+    await Promise.all(pushed);
+    expect(work).toHaveBeenCalledTimes(isCleared ? 1 : 33);
+    expect(work.mock.calls.at(-1)).toEqual(isCleared ? [false, 0] : [true, 15]);
+  }
 });
