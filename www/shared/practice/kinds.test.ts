@@ -199,3 +199,21 @@ test('the run of a quorum question shows a stale read, a fresh one, and the outa
     expect(outcomes).toEqual([true, true, false]);
   }
 });
+
+test('each form of worked answer reads as it did when it was reviewed', async () => {
+  const byForm = new Map<string, string>();
+  for (const { id: kind } of KINDS) {
+    for (const seed of range(1, 24)) {
+      const { text, explanation, scenario } = makeQuestion(Sim, { kind, seed: `${seed}` });
+      const steps = (scenario.guide ?? []).map(({ say, from_ms = '', at_ms = '' }) => {
+        const line = explanation.indexOf(say) + 1;
+        return `${from_ms}..${at_ms} ms: ${line ? `line ${line}` : say}`;
+      });
+      const words = new Set(explanation.join(' ').match(/\b[a-z]{4,}/g));
+      const form = `${kind} ${[...words].sort()}`;
+      const worked = [`${kind} ${seed}: ${text}`, ...explanation, ...steps].join('\n  ');
+      if (!byForm.has(form)) byForm.set(form, `${worked}\n`);
+    }
+  }
+  await expect([...byForm.values()].join('')).toMatchFileSnapshot('worked-answers.txt');
+});

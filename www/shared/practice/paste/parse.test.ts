@@ -123,6 +123,13 @@ test('a field of keys or joins takes positions without names', () => {
   expect(read('5, k2=7', { role: 'key' })).toBe('key:=5 key:k2=7');
   expect(read('ff', { role: 'key', isHexRing: true })).toBe('key:=ff');
   expect(read('E: 50, 60', { role: 'join' })).toBe('join:E=50&60');
+  expect(parsePaste('10,50', { role: 'key' }).question?.offers).toHaveLength(2);
+});
+
+test('a text with many ambiguities is asked about one at a time, with all options', () => {
+  const text = `A: 10, B: 20. ${'Then 30. '.repeat(12)}`;
+  const { question } = parsePaste(text);
+  expect(question?.offers.map(({ id }) => id)).toEqual(['key', 'token', 'node', 'ignore']);
 });
 
 test('a text that is too long is refused', () => {

@@ -64,7 +64,8 @@ function columnsOf(header: readonly Cell[]): Column[] | undefined {
 const byRows: Table = (context, [first, ...lines], split) => {
   const header = split(first as Cell);
   const isTitle = ({ text }: Cell) =>
-    /^(?:|#|[\p{L}(%-][^:=]{0,40})$/u.test(text) && !/(?<!\p{L}[ -]?|\d|mod |\^)\d/u.test(text);
+    /^(?:|#|(?!\p{L} \d)[\p{L}(%-][^:=]{0,40})$/u.test(text) &&
+    !/(?<!\p{L}[ -]?|\d|mod |\^)\d/u.test(text);
   const columns = header.length > 1 && header.every(isTitle) ? columnsOf(header) : undefined;
   if (!columns) return 0;
   const isSpaced = !/[\t|;,]/.test(first?.text ?? '');
