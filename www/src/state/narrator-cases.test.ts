@@ -30,9 +30,8 @@ const COMMANDS: Record<string, (node: string) => object> = {
   other: request('put', 'Bob', { key: 'other', value: 'x' }),
 };
 
-const runs = new Map<string, RunView>();
-
-async function runAfter(steps: string): Promise<RunView> {
+/** `onWork` gets each statement that is made while something is under way. */
+async function runAfter(steps: string, onWork = (_: object) => {}): Promise<RunView> {
   const { run, ui, actions, session, playback } = await openApp();
   await actions.load(FIRST_MINUTE);
   ui.select({ tab: 'key', key: CART });
@@ -41,6 +40,7 @@ async function runAfter(steps: string): Promise<RunView> {
   const commandsOf = (verb: string, nodes: string): object[] => {
     const { action } = told();
     if (verb === 'button') return action && 'command' in action ? [action.command] : [];
+    if (verb === 'heal') return [{ heal: {} }];
     if (verb !== 'cut') return [...nodes].map((node) => COMMANDS[verb]?.(node) ?? {});
     return [{ cut: { from: [...nodes], to: [...'ABCDEF'].filter((it) => !nodes.includes(it)) } }];
   };
@@ -48,6 +48,7 @@ async function runAfter(steps: string): Promise<RunView> {
     for (const command of commandsOf(verb, nodes)) {
       await actions.command(command);
       while (told().action?.do === 'continue') {
+        onWork(told().statement);
         const beat = await session.ask('beat', {});
         if (!beat) break;
         await playback.seek(beat.to_ms);
@@ -182,8 +183,70 @@ test.each<[string, object]>([
   expect(flat(narrate(run, run.snap as Snapshot))).toMatchObject(expected);
 });
 
+const brief = (one: object) => Object.values(one).flat().join(' ');
+
+test.each([
+  ['button', 'coordinating A put 2'],
+  ['button read:D', 'coordinating A put 2, coordinating D get 2'],
+  ['button button button button', 'coordinating A put 2, replicating A 3, handoff D C'],
+])('during %s', async (steps, expected) => {
+  const told = new Set<string>();
+  await runAfter(steps, (statement) => told.add(brief(statement)));
+  expect([...told].join(', ')).toBe(expected);
+});
+
+test.each([
+  ['button button button button', 'handed-off → start-lessons'],
+  ['button button button button other:A', 'handed-off → start-lessons'],
+  ['button button button button read:A', 'stored → start-lessons'],
+  ['button kill:C other:A', 'replicas-down → add A milk, eggs ann-1'],
+  ['button kill:A', 'replicas-down → add B milk, eggs ann-1'],
+  ['button kill:C button kill:A ann:A', 'request refused → restart'],
+  ['button kill:C button kill:A bob:A', 'hinted false → restart'],
+  ['button kill:C button kill:A peek:A', 'hinted true → restart'],
+  ['button bob:B button bob:C', 'siblings false → add A milk, jam, eggs ann-3'],
+  ['button bob:B kill:C button button restart:C', 'handed-off → start-lessons'],
+  ['button kill:C bob:B restart:C wipe:AB restart:AB', 'siblings false → read A'],
+  ['button bob:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
+  ['button peek:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
+  ['bob:B button button wipe:ABC restart:ABC', 'empty → add A jam, milk ann-2'],
+  ['button read:A wipe:ABC restart:ABC', 'lost → add A milk, eggs g1'],
+  ['button cut:ABD button kill:D heal wipe:AB restart:AB', 'lost → add A milk, eggs, jam ann-2'],
+  ['button kill:ABC', 'replicas-down → add D milk, eggs ann-1'],
+  ['button ann:B ann:C cut:AB button', 'request ok → add A milk, tea, eggs ann-4'],
+  ['button cut:AB button read:A', 'request ok → add C milk, jam ann-1'],
+  ['button cut:AB bob:A', 'request ok → heal'],
+  ['button cut:AB button peek:C', 'request ok → add C milk, jam ann-1'],
+  ['button cut:AB kill:D button', 'request ok → add C milk, jam ann-1'],
+  ['button cut:A peek:A', 'request timeout → heal'],
+  ['button cut:A ann:A peek:B', 'request timeout → heal'],
+  ['button kill:BCD cut:AE', 'partition → add A milk, eggs ann-1'],
+])('after %s, the statement and the command are: %s', async (steps, expected) => {
+  const run = await runAfter(steps);
+  const { statement, action } = narrate(run, run.snap as Snapshot);
+  const { put, get } = (action && 'command' in action ? action.command : {}) as Record<
+    string,
+    { via: string; value?: string; context?: string }
+  >;
+  const { is, isSaved, areRead, outcome } = statement as Record<string, unknown>;
+  const words = [
+    is,
+    isSaved,
+    areRead,
+    outcome,
+    '→',
+    action?.do,
+    (put ?? get)?.via,
+    put?.value,
+    put?.context,
+  ];
+  expect(words.filter((word) => word !== undefined).join(' ')).toBe(expected);
+});
+
 /** What a live page knows besides the run. The key `A` changes node A, and `BC` both B and C. */
 type Changes = Record<string, unknown> & { ring?: object; live?: object };
+
+const runs = new Map<string, RunView>();
 
 /** Narrates a simulated run as if it were live. `op: true` stands for its latest request. */
 async function liveNarration(steps: string, { ring, live, op, news, ...changes }: Changes) {
