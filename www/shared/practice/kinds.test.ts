@@ -200,14 +200,33 @@ test('the run of a quorum question shows a stale read, a fresh one, and the outa
   }
 });
 
+test('the order that a linearizable history is given fits its bars and its results', () => {
+  for (const seed of range(1, 200)) {
+    const question = makeQuestion(Sim, { kind: 'linearizable', seed: `${seed}` });
+    const order = question.explanation.at(-1)?.split('every result: ')[1]?.slice(0, -1);
+    const left = figureOf<'history'>(question).requests.toSorted((a, b) => a.start - b.start);
+    expect(order !== undefined).toBe(hasOrder(left, '0'));
+    let value = '0';
+    for (const step of order?.split(', ') ?? []) {
+      const at = left.findIndex((one) => `${one.client} ${one.kind}s ${one.value}` === step);
+      const [next] = left.splice(at, 1) as [Interval];
+      if (next.kind === 'write') value = next.value;
+      const earlier = left.filter(({ end }) => end < next.start);
+      expect([at >= 0, next.value, earlier], `seed ${seed}`).toEqual([true, value, []]);
+    }
+    if (order) expect(left).toEqual([]);
+  }
+});
+
 test('each form of worked answer reads as it did when it was reviewed', async () => {
   const byForm = new Map<string, string>();
   for (const { id: kind } of KINDS) {
     for (const seed of range(1, 24)) {
       const { text, explanation, scenario } = makeQuestion(Sim, { kind, seed: `${seed}` });
-      const steps = (scenario.guide ?? []).map(({ say, from_ms = '', at_ms = '' }) => {
+      const steps = (scenario.guide ?? []).map(({ say, table, from_ms = '', at_ms = '' }) => {
         const line = explanation.indexOf(say) + 1;
-        return `${from_ms}..${at_ms} ms: ${line ? `line ${line}` : say}`;
+        const rows = table?.rows.map(({ cells }) => ` [${cells}]`).join('') ?? '';
+        return `${from_ms}..${at_ms} ms: ${line ? `line ${line}` : say}${rows}`;
       });
       const words = new Set(explanation.join(' ').match(/\b[a-z]{4,}/g));
       const form = `${kind} ${[...words].sort()}`;

@@ -286,8 +286,10 @@ test('an offered lesson waits at the step of its link, and begins there', async 
 test('closing gives the run back, and remembers the step even if it is done twice', async () => {
   await guide.open(LESSON, 99);
   guide.present(true);
+  expect(guide.reading?.isPresented).toBe(true);
   const [changed, showTable] = [vi.spyOn(run, 'changed'), vi.spyOn(run, 'showTable')];
   guide.close();
+  expect(guide.isOpen).toBe(false);
   await guide.opened({});
   expect([guide.isLesson, guide.isPresented, guide.reading]).toEqual([false, false, null]);
   expect([guide.left?.at, showTable.mock.lastCall]).toEqual([4, [false]]);
@@ -328,9 +330,14 @@ test.each([
   guide.moved();
   await guide.next();
   expect([guide.trace?.start_ms, guide.shownRun]).toEqual([start, guide.trace]);
+  const changed = vi.spyOn(run, 'changed');
   await guide.toEnd();
   await guide.next();
   expect([guide.at, guide.shownRun]).toEqual([2, guide.traces[1]]);
+  expect(changed).toHaveBeenCalledTimes(2);
+  await guide.back();
+  await guide.back();
+  expect(guide.shownRun).toBe(guide.traces[0]);
 });
 
 test('progress counts a step when it begins, but the last only when it is over', async () => {
@@ -453,6 +460,16 @@ test('Show me in a list does not reopen a task that the reader finished later', 
   guide.moved();
   await guide.start();
   expect([guide.at, guide.phase, run.at]).toEqual([1, 'playing', 20]);
+});
+
+test('a step with other settings keeps the reader’s commands, unless they do not fit', async () => {
+  for (const fits of [true, false]) {
+    await guide.open(lessonOf({ say: '' }, { say: '', with: { w: 3 } }));
+    run.scenario = { ...run.scenario, script: [] };
+    if (!fits) vi.spyOn(run, 'load').mockRejectedValueOnce(new Error('no such node'));
+    await guide.next();
+    expect([run.scenario.config, run.scenario.script]).toEqual([{ w: 3 }, fits ? [] : undefined]);
+  }
 });
 
 test('16 commands and 16 more events may wait, and clearing drops them all', async () => {

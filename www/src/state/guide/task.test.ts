@@ -116,6 +116,12 @@ test('there is no feedback while an item will complete by itself', async () => {
   expect([await after(), await after()]).toEqual(['', NOT_YET]);
 });
 
+test('the hint appears after 20 seconds, also without any command', () => {
+  const { attempt } = attemptAt(task(GOAL));
+  vi.advanceTimersByTime(20_000);
+  expect(attempt.isHinted).toBe(true);
+});
+
 test('in a list, only the author’s feedback appears, and no hint', async () => {
   const feedback = [{ when: WRONG, say: 'Not that.' }];
   const { attempt, after } = attemptAt(task(LIMIT, { feedback }), true);
