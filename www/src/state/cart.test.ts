@@ -1,0 +1,148 @@
+/** The cart and the requests' statements, on made-up snapshots. */
+
+import { expect, test } from 'vitest';
+import type { Snapshot } from '../engine/protocol';
+import type { OpView } from '../engine/types';
+import { Cart } from './cart';
+import { CART } from './content/scenarios';
+import { requestOf, workOf } from './narrator';
+import type { RunView } from './run-store';
+
+const version = (value: string, counter = 1) => ({ value, clock: { A: counter } });
+const DELETED = { deleted: true, clock: { A: 9 } };
+const op = (client: string, kind: string, started_ms: number, value = '', more = {}) =>
+  ({
+    client,
+    kind,
+    started_ms,
+    key: CART,
+    outcome: 'ok',
+    versions: [version(value)],
+    ...more,
+  }) as unknown as OpView;
+
+/** A and B are the replicas, and B is down. `ops` are newest first. */
+function cartWith(ops: OpView[], alive: object[] = [], more: object = {}) {
+  const run = {
+    spots: new Map([[CART, { list: [0, 1] }]]),
+    nodeName: (node: number) => 'ABC'[node],
+    nodeIndex: (name: string) => 'ABC'.indexOf(name),
+  };
+  const hints = [{ key: 'other', for: 'A' }];
+  const nodes = {
+    A: { state: 'up', hints: [] },
+    B: { state: 'crashed', hints: [] },
+    C: { state: 'up', hints },
+  };
+  const snap = {
+    ops,
+    now: 50,
+    faults: [],
+    ring: { n: 2, r: 1, w: 2 },
+    state: { nodes, ops: {} },
+    key: { key: CART, alive, holders: [], ...more },
+    ...('faults' in more && more),
+  };
+  return new Cart(run as unknown as RunView, snap as unknown as Snapshot);
+}
+
+const MILK = op('Ann', 'put', 10, 'milk');
+const EGGS = op('Ann', 'put', 20, 'eggs');
+
+test.each([
+  ['nothing is left', [EGGS, MILK], [], true],
+  ['only her earlier write is left', [EGGS, MILK], [version('milk')], true],
+  [
+    'she has written the same again',
+    [op('Ann', 'put', 20, 'milk'), MILK],
+    [version('milk')],
+    false,
+  ],
+  ['her later write failed', [{ ...EGGS, outcome: 'timeout' }, MILK], [version('milk')], false],
+  ['Bob may have replaced it', [op('Bob', 'put', 30), EGGS, MILK], [version('milk')], false],
+  ['Bob wrote before her', [EGGS, op('Bob', 'put', 15), MILK], [version('milk')], true],
+  ['Bob has only read', [op('Bob', 'get', 30), EGGS, MILK], [version('milk')], true],
+  ['a tombstone is left', [EGGS], [DELETED], false],
+  ['she has written another key', [{ ...EGGS, key: 'other' }], [], false],
+])('whether Ann’s write is missing if %s', (_, ops, alive, isMissing) => {
+  expect(cartWith(ops as OpView[], alive).missingWrite).toBe(isMissing ? EGGS : undefined);
+});
+
+test('Ann has seen the same values in any order, as far as a node reports them', () => {
+  const long = 'x'.repeat(40);
+  const read = op('Ann', 'get', 1, '', { versions: [version('a'), version(`${long}y`), DELETED] });
+  expect(cartWith([read], [version(long), version('a')]).isSeen).toBe(true);
+  expect(cartWith([read], [version(long)]).isSeen).toBe(false);
+});
+
+test('a node is current with all newest versions as a replica, and available only while it is up', () => {
+  const [one, two] = [version('a', 1), version('b', 2)];
+  const holders = [
+    { node: 0, kind: 'replica', versions: [one] },
+    { node: 1, kind: 'replica', versions: [one, two] },
+    { node: 2, kind: 'hint', versions: [one, two] },
+  ];
+  expect([...'ABC'].filter(cartWith([], [one, two], { holders }).isCurrent)).toEqual(['B']);
+  const cases = [holders[0], holders[1], { node: 0, versions: [] }];
+  const available = cases.map((holder) => cartWith([], [], { holders: [holder] }).isAvailable);
+  expect(available).toEqual([true, false, false]);
+});
+
+test('other keys do not count, and a replica is preferred as the coordinator', () => {
+  const failed = { ...EGGS, outcome: 'timeout' } as OpView;
+  const cart = cartWith([{ ...failed, key: 'other' }, MILK], [], { key: 'other' });
+  expect([cart.view, cart.hints, cart.isLastWriteUnconfirmed]).toEqual([null, [], false]);
+  expect(cartWith([failed, MILK]).isLastWriteUnconfirmed).toBe(true);
+  expect([cart.coordinator(['C', 'B']), cart.coordinator(['C'])]).toEqual(['B', 'C']);
+});
+
+test('the last fault is the latest start or end up to now', () => {
+  const faultAt = (to_ms?: number) => cartWith([], [], { faults: [{ from_ms: 5, to_ms }] }).faultAt;
+  expect([undefined, 50, 51].map(faultAt)).toEqual([5, 50, 5]);
+});
+
+test('a full cart gets numbered items that it does not have yet', () => {
+  const full = op('Ann', 'put', 1, 'milk, eggs, jam, tea, rice, figs, item 8');
+  expect(cartWith([full]).add('A')).toMatchObject({ item: 'item 9' });
+});
+
+test.each([
+  [
+    { kind: 'get', via: 'A' },
+    { is: 'coordinating', node: 'A', need: 1 },
+  ],
+  [
+    { via: 'C', coordinator: 'A' },
+    { is: 'coordinating', node: 'A', need: 2 },
+  ],
+  [{ via: 'A', need: 3 }, { need: 3 }],
+  [
+    { via: 'A', coordinator: 'B' },
+    { is: 'coordinator-down', node: 'B' },
+  ],
+  [{ via: 'A', outcome: 'ok', got: 1 }, { is: 'replicating' }],
+  [{ via: 'A', outcome: 'timeout', got: 1 }, {}],
+])('the work on a request with %j is %j', (fields, expected) => {
+  const work = workOf(cartWith([op('Ann', 'put', 1, '', { outcome: 'pending', ...fields })]));
+  if (Object.keys(expected).length === 0) expect(work).toBeUndefined();
+  else expect(work).toMatchObject(expected);
+});
+
+test.each([
+  ['get', 0, 'cd', 'c d', true],
+  ['get', 0, 'Ad', 'A d', false],
+  ['get', 1, 'cd', 'c d', false],
+  ['put', 0, 'cd', 'c d', false],
+  ['get', 0, 'c', '', false],
+])(
+  'a %s with %i versions, answered by %s (fallbacks in lower case)',
+  (kind, count, nodes, quorum, missed) => {
+    const answers = [...nodes].map((node) => ({
+      node,
+      stands_in_for: node > 'Z' ? 'B' : undefined,
+    }));
+    const versions = Array(count).fill(version('a'));
+    const statement = requestOf(op('Ann', kind, 1, '', { need: 2, answers, versions }));
+    expect([statement.quorum.join(' '), statement.missedReplicas]).toEqual([quorum, missed]);
+  },
+);
