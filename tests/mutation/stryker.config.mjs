@@ -9,7 +9,7 @@ export default {
     'www/shared/{csv,exact-number,position-labels}.ts',
     'www/src/state/{cart,narrator,narrator-live,ring-address}.ts',
     'www/src/state/guide/*.ts',
-    '!**/*.test.ts',
+    '!**/{*.test,test-support}.ts',
   ],
   // Texts and tables are no decisions.
   mutator: { excludedMutations: ['StringLiteral', 'ObjectLiteral', 'ArrayDeclaration', 'Regex'] },
