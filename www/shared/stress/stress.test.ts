@@ -12,7 +12,14 @@ import { ownKeys, StressTest } from './stress-test';
 import { runClients } from './workload';
 
 const write = (number: number, fields: object = {}) =>
-  ({ number, key: 'k', outcome: 'acknowledged', parents: [], sentAt: 0, ...fields }) as Write;
+  ({
+    number,
+    key: 'k',
+    outcome: 'acknowledged',
+    parents: [],
+    sentAt: 0,
+    ...fields,
+  }) as unknown as Write;
 
 test('a write’s fate follows from its outcome and the final read', () => {
   const fates = (found: Set<number> | null) =>
