@@ -8,6 +8,8 @@ const FOLDERS = ['src', 'server', 'shared', 'api', 'site'];
 /** These files run a thousand seeds or every lesson, so they are in the `rest` tier. */
 const SLOW = [
   'shared/practice/kinds.test.ts',
+  'shared/practice/paste/random-rings.test.ts',
+  'src/features/lessons/tasks.test.ts',
   'src/state/lesson-runner.test.ts',
   'src/state/open-guide.test.ts',
 ];

@@ -7,7 +7,8 @@ import { BaseSequencer } from 'vitest/node';
 /** A run ends at its first failure, so the slow tests come last. */
 class UnitsFirst extends BaseSequencer {
   async sort(files) {
-    const isSlow = ({ moduleId }) => /\.mjs$|kinds|lesson-runner|open-guide|tasks/.test(moduleId);
+    const isSlow = ({ moduleId }) =>
+      /\.mjs$|kinds|random-rings|lesson-runner|open-guide|tasks/.test(moduleId);
     return files.toSorted((a, b) => isSlow(a) - isSlow(b));
   }
 }

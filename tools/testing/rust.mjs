@@ -17,6 +17,8 @@ const SLOW = ['conformance', 'lessons', 'properties', 'released', 'saboteurs', '
  * optimisation they compile and run in half the time.
  */
 const UNITS = ['--lib', '--config=profile.test.opt-level=0'];
+/** One module of unit tests takes longer than all the others together. */
+const UNIT_FILTERS = { quick: ['--skip', 'balance_tests'], rest: ['balance_tests'], all: [] };
 
 const SWARM_SECONDS = 150;
 /** Longer runs are cut short: a ring overloaded by one hot key would take many minutes. */
@@ -33,8 +35,7 @@ function commands(tier) {
   const tests = inTier(tier, names, (name) => !SLOW.includes(name)).map((name) => `--test=${name}`);
   const others = inTier(tier, ['--bins', '--examples'], (option) => option === '--bins');
   // `--doc` combines with no other target.
-  const separate = inTier(tier, [UNITS, ['--doc']], (options) => options === UNITS);
-  return [[...others, ...tests], ...separate];
+  return [[...others, ...tests], UNITS, ...(tier === 'quick' ? [] : [['--doc']])];
 }
 
 /**
@@ -44,8 +45,9 @@ function commands(tier) {
 export async function rust(args, tier) {
   let failed = 0;
   for (const options of tier === 'all' && args.length > 0 ? [[]] : commands(tier)) {
+    const filter = options === UNITS && args.length === 0 ? ['--', ...UNIT_FILTERS[tier]] : [];
+    const line = [...TEST, '--no-fail-fast', ...options, ...args, ...filter];
     // The release modules may be compiling, on one core, and every later part waits for them.
-    const line = [...TEST, '--no-fail-fast', ...options, ...args];
     failed = (await status('cargo', line, { isBehind: true })) || failed;
   }
   return failed;

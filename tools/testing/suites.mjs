@@ -33,7 +33,12 @@ export const SUITES = {
     run: rust,
   },
   wasm: { quick: true, site: ensurePage, run: (args) => nodeTests(testsIn('wasm'), args) },
-  www: { quick: true, rest: 'practice questions, the lesson runner', site: ensurePage, run: www },
+  www: {
+    quick: true,
+    rest: 'random questions and pastes, every lesson',
+    site: ensurePage,
+    run: www,
+  },
   stack: {
     rest: 'real rings under a seeded swarm',
     site: ensurePage,
