@@ -17,7 +17,7 @@ const SLOW = ['conformance', 'lessons', 'properties', 'released', 'saboteurs', '
  * optimisation they compile and run in half the time.
  */
 const UNITS = ['--lib', '--config=profile.test.opt-level=0'];
-/** One module of unit tests takes longer than all the others together. */
+/** The balance tests take longer than all other unit tests together, so they are in `rest`. */
 const UNIT_FILTERS = { quick: ['--skip', 'balance_tests'], rest: ['balance_tests'], all: [] };
 
 const SWARM_SECONDS = 150;

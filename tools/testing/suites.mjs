@@ -28,7 +28,7 @@ export const SUITES = {
   tools: { quick: true, run: (args) => nodeTests(testsIn('tools'), args) },
   rust: {
     quick: true,
-    rest: 'conformance, properties, lessons, long simulations, planted faults, doctests',
+    rest: 'conformance, properties, balance, lessons, long simulations, planted faults, doctests',
     isRustOnly: true,
     run: rust,
   },
