@@ -27,27 +27,30 @@ const SWARM_EVENTS = 200_000;
 /**
  * Returns the options of each `cargo test` command of a tier.
  * @param {Tier} tier
+ * @param {string[]} args They replace the unit tests' filter. In `all`, they select the targets.
  * @returns {string[][]}
  */
-function commands(tier) {
+export function commands(tier, args) {
+  if (tier === 'all' && args.length > 0) return [args];
   const crate = cargoMetadata().packages.find(({ name }) => name === 'dynamo-playground');
   const names = crate.targets.filter(({ kind }) => kind.includes('test')).map(({ name }) => name);
   const tests = inTier(tier, names, (name) => !SLOW.includes(name)).map((name) => `--test=${name}`);
   const others = inTier(tier, ['--bins', '--examples'], (option) => option === '--bins');
+  const units = args.length > 0 ? UNITS : [...UNITS, '--', ...UNIT_FILTERS[tier]];
   // `--doc` combines with no other target.
-  return [[...others, ...tests], UNITS, ...(tier === 'quick' ? [] : [['--doc']])];
+  const doc = tier === 'quick' ? [] : [['--doc']];
+  return [[...others, ...tests], units, ...doc].map((options) => [...options, ...args]);
 }
 
 /**
- * @param {string[]} args Without a tier, they alone select the targets.
+ * @param {string[]} args
  * @param {Tier} tier
  */
 export async function rust(args, tier) {
   let failed = 0;
-  for (const options of tier === 'all' && args.length > 0 ? [[]] : commands(tier)) {
-    const filter = options === UNITS && args.length === 0 ? ['--', ...UNIT_FILTERS[tier]] : [];
-    const line = [...TEST, '--no-fail-fast', ...options, ...args, ...filter];
+  for (const options of commands(tier, args)) {
     // The release modules may be compiling, on one core, and every later part waits for them.
+    const line = [...TEST, '--no-fail-fast', ...options];
     failed = (await status('cargo', line, { isBehind: true })) || failed;
   }
   return failed;
