@@ -4,7 +4,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { provisionBuild } from '../provision/all.mjs';
 import { fingerprint } from './files.mjs';
-import { dist, inRoot } from './paths.mjs';
+import { withLock } from './lock.mjs';
+import { inRoot } from './paths.mjs';
 import { tool } from './process.mjs';
 import { Trouble } from './trouble.mjs';
 import { ensureWasm } from './wasm.mjs';
@@ -40,14 +41,16 @@ export const ensureQuickPage = () => ensureBuilt(false);
 
 /** @param {boolean} optimised */
 async function ensureBuilt(optimised) {
-  const isThere = existsSync(STAMP) && existsSync(`${dist}/index.html`);
-  if (isThere) {
-    // The module's sources are not the page's, and it may be stale.
-    await ensureWasm({ optimised });
-    if (readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
-  }
-  console.log('Building the page. The first build takes a few minutes.');
   await provisionBuild();
   await ensureWasm({ optimised });
-  await writePage();
+  await refreshPage();
+}
+
+/** Builds dist/ from the modules in www/pkg, unless it is up to date. */
+export function refreshPage() {
+  return withLock('site', async () => {
+    if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
+    console.log('Building the page …');
+    await writePage();
+  });
 }

@@ -7,6 +7,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSyn
 import { writeEach } from './each.mjs';
 import { fingerprint } from './files.mjs';
 import { writeLimits } from './limits.mjs';
+import { withLock } from './lock.mjs';
 import { writeNames } from './names.mjs';
 import { exe, inRoot, modules, pkg, wasmFile, wasmTarget } from './paths.mjs';
 import { must } from './process.mjs';
@@ -19,21 +20,27 @@ const INPUTS = [...SOURCES, ...RECIPE.map((path) => `tools/${path}`)];
 
 // Beside the package, not in it: what is in www/pkg is what a page may load.
 const STAMP = inRoot('target/wasm.stamp');
+const LOCK = 'wasm-modules';
 
 /**
- * Builds what is stale. `optimised` selects the release modules, which users load and tests check.
- * Otherwise one quickly compiled module stands in for all three.
+ * Builds what is stale. `optimised` demands the release modules, which users load. Otherwise one
+ * quickly compiled module stands in for all three, unless the release modules are up to date.
+ * @param {{ optimised?: boolean, isBehind?: boolean }} options
  */
-export async function ensureWasm({ optimised = false } = {}) {
-  const inputs = fingerprint(INPUTS);
-  const there = readStamp();
-  const isFresh = modules.every((one) => existsSync(wasmFile(one))) && there?.inputs === inputs;
-  if (isFresh && (there.optimised || !optimised)) return writeEach();
-  // Gone until what stands there has been seen to start.
-  rmSync(STAMP, { force: true });
-  await (optimised ? buildRelease() : build(QUICK, modules));
-  await finish({ inputs, optimised }, modules);
+export function ensureWasm({ optimised = false, isBehind = false } = {}) {
+  return withLock(LOCK, async () => {
+    const inputs = fingerprint(INPUTS);
+    const there = readStamp();
+    const isFresh = hasEveryModule() && there?.inputs === inputs;
+    if (isFresh && (there.optimised || !optimised)) return writeEach();
+    // The stamp returns only once the new modules have been seen to start.
+    rmSync(STAMP, { force: true });
+    await (optimised ? buildRelease() : build(QUICK, modules, { isBehind }));
+    await finish({ inputs, optimised }, modules);
+  });
 }
+
+const hasEveryModule = () => modules.every((one) => existsSync(wasmFile(one)));
 
 /** What was written is seen to start, and then it counts. */
 async function finish(stamp, written) {
@@ -49,18 +56,16 @@ async function finish(stamp, written) {
  * Otherwise it builds what is stale. Cargo fetches the few crates that this needs itself.
  */
 export async function ensureWorld() {
-  if (modules.every((one) => existsSync(wasmFile(one)))) {
-    await ensureWasm();
-    return undefined;
-  }
-  const [world] = modules;
-  const inputs = fingerprint(INPUTS);
-  await build(FIRST, [world]);
-  await checkModule(world);
-  return async () => {
-    await build(QUICK, modules, { isBehind: true });
-    await finish({ inputs, optimised: false }, modules);
-  };
+  const isFirst = await withLock(LOCK, async () => {
+    if (hasEveryModule()) return false;
+    const [world] = modules;
+    await build(FIRST, [world]);
+    await checkModule(world);
+    return true;
+  });
+  if (isFirst) return () => ensureWasm({ isBehind: true });
+  await ensureWasm();
+  return undefined;
 }
 
 function readStamp() {
@@ -68,7 +73,7 @@ function readStamp() {
 }
 
 /** @typedef {{ name: string, feature: string, profile: string }} Module */
-/** @typedef {{ feature: string, profile: string, folder?: string, rustc?: string[] }} Build */
+/** @typedef {{ feature: string, profile: string, rustc?: string[] }} Build */
 
 /**
  * Compiles one development build and writes it under the name of each of `outputs`.
@@ -77,18 +82,17 @@ function readStamp() {
  */
 async function build(one, outputs, { isBehind = false } = {}) {
   if (!isBehind) console.log('Building the wasm module …');
-  const [file, bind] = await Promise.all([compile(one, isBehind), buildBindgen(isBehind)]);
+  const [file] = await Promise.all([compile(one, isBehind), buildBindgen()]);
   for (const output of outputs) await bind(file, output);
   writeNames();
 }
 
 /**
- * Modules of one profile share a target folder, so their dependencies are compiled once. They take
+ * Modules of one profile share an output folder, so their dependencies are compiled once. They take
  * turns in it, and wasm-opt works on one while cargo compiles the next.
  */
 async function buildRelease() {
   console.log('Building the release wasm modules …');
-  const bindgen = buildBindgen(false);
   /** @type {Record<string, Promise<string>>} */
   const lastOfProfile = {};
   const builds = modules.map(async (one) => {
@@ -100,7 +104,7 @@ async function buildRelease() {
       return copy;
     });
     lastOfProfile[one.profile] = compiled;
-    const [file, bind] = await Promise.all([compiled, bindgen]);
+    const [file] = await Promise.all([compiled, buildBindgen()]);
     await bind(file, one);
     await optimise(one);
   });
@@ -116,7 +120,7 @@ async function buildRelease() {
 async function compile(one, isBehind) {
   writeLimits();
   const target = targetFolder();
-  const args = [...(isBehind ? ['--quiet'] : []), ...building(one, target)];
+  const args = [...(isBehind ? ['--quiet'] : []), ...building(one)];
   await must('cargo', args, 'A wasm module failed to build; see above.', {
     env: envOf(one, target),
     isBehind,
@@ -124,45 +128,53 @@ async function compile(one, isBehind) {
   return moduleOf(one, target);
 }
 
-/**
- * @param {boolean} isQuiet
- * @returns {Promise<(file: string, output: Module) => Promise<void>>} Writes a module to www/pkg.
- */
-async function buildBindgen(isQuiet) {
-  const args = [...(isQuiet ? ['--quiet'] : []), 'build', '-p', 'bindgen'];
-  await must('cargo', args, 'tools/bindgen failed to build; see above.');
-  mkdirSync(pkg, { recursive: true });
-  const program = `${targetFolder()}/debug/bindgen${exe}`;
-  return (file, { name }) => must(program, [file, pkg, name], `bindgen failed on ${name}.`);
+/** @type {Promise<void> | undefined} */
+let bindgenBuilt;
+
+/** Builds tools/bindgen once per process, so that no later build waits for cargo's lock on it. */
+export function buildBindgen() {
+  bindgenBuilt ??= must(
+    'cargo',
+    ['build', '-p', 'bindgen'],
+    'tools/bindgen failed to build; see above.',
+  );
+  return bindgenBuilt;
 }
 
-const QUICK = { feature: 'world,peer,swarm', profile: 'wasm-quick', folder: 'world-peer-swarm' };
+/**
+ * Writes a compiled module and its JavaScript bindings to www/pkg.
+ * @param {string} file
+ * @param {Module} output
+ */
+async function bind(file, { name }) {
+  mkdirSync(pkg, { recursive: true });
+  const program = `${targetFolder()}/debug/bindgen${exe}`;
+  await must(program, [file, pkg, name], `bindgen failed on ${name}.`);
+}
+
+const QUICK = { feature: 'world,peer,swarm', profile: 'wasm-quick' };
 // The world's alone, and as it is written: it plays every lesson faster than people watch. In the
-// same folder, so what it is built on is compiled once.
+// same profile, so what it is built on is compiled once.
 const FIRST = { ...QUICK, feature: 'world', rustc: ['-C', 'opt-level=0'] };
 
-const folderOf = ({ profile, folder = `release-${profile}` }, target) => `${target}/${folder}`;
-const moduleOf = (one, target) =>
-  `${folderOf(one, target)}/${wasmTarget}/${one.profile}/dynamo_playground.wasm`;
+const moduleOf = (one, target) => `${target}/${wasmTarget}/${one.profile}/dynamo_playground.wasm`;
 
 /**
  * Whoever builds the quick module again has changed something, and will do so again: the second
  * build takes twice as long as the first, and each one after it a few seconds.
  */
 function envOf(one, target) {
-  const isThere =
-    existsSync(moduleOf(one, target)) && modules.every((m) => existsSync(wasmFile(m)));
+  const isThere = existsSync(moduleOf(one, target)) && hasEveryModule();
   if (one !== QUICK || !isThere) return {};
   return { CARGO_INCREMENTAL: '1', CARGO_PROFILE_WASM_QUICK_CODEGEN_UNITS: '256' };
 }
 
-function building(one, target) {
+function building(one) {
   const what = ['--lib', '--no-default-features', '--features', one.feature];
-  const where = ['--target', wasmTarget, '--target-dir', folderOf(one, target)];
   const rustc = ['--', ...(one.rustc ?? []), ...(one.feature === 'peer' ? [] : SIMD)];
   // Cargo skips link-time optimisation if it also builds an rlib.
   const command = ['rustc', '--crate-type', 'cdylib'];
-  return [...command, '--profile', one.profile, ...what, ...where, ...rustc];
+  return [...command, '--profile', one.profile, ...what, '--target', wasmTarget, ...rustc];
 }
 
 // SIMD halves the time of a run with a thousand nodes. Every supported browser has it.

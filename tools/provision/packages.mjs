@@ -1,25 +1,30 @@
 // node_modules, held against the lock file.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { withLock } from '../lib/lock.mjs';
 import { inRoot } from '../lib/paths.mjs';
 import { must } from '../lib/process.mjs';
 
 /**
- * The page needs what www/package.json lists: a twentieth of all. Whoever asks for tests or checks
- * later gets the others then.
+ * Installs the missing packages. The page needs only those of www/package.json, a twentieth of all.
+ * @param {{ forPage?: boolean }} options
  */
-export async function provisionPackages({ forPage = false } = {}) {
-  if (isFresh(forPage)) return;
-  // Whoever has the others keeps them: an editor needs them too.
-  const isFew = forPage && !existsSync(inRoot('node_modules'));
-  console.log(
-    `Installing the npm packages ${isFew ? 'that the page needs' : 'in package-lock.json'} …`,
-  );
-  await must(
-    'npm',
-    ['ci', ...(isFew ? ['--omit=dev'] : []), '--no-audit', '--no-fund', '--loglevel=error'],
-    'The npm packages named in package-lock.json could not be installed (npm ci); see above.',
-  );
+export function provisionPackages({ forPage = false } = {}) {
+  return withLock('npm-packages', async () => {
+    if (isFresh(forPage)) return;
+    const isBare = !existsSync(inRoot('node_modules'));
+    const isFew = forPage && isBare;
+    console.log(
+      `Installing the npm packages ${isFew ? 'that the page needs' : 'in package-lock.json'} …`,
+    );
+    // `npm ci` first empties node_modules, from which `npm start` may be serving the page.
+    const command = isBare ? ['ci'] : ['install', '--no-save'];
+    await must(
+      'npm',
+      [...command, ...(isFew ? ['--omit=dev'] : []), '--no-audit', '--no-fund', '--loglevel=error'],
+      `The npm packages in package-lock.json could not be installed (npm ${command[0]}); see above.`,
+    );
+  });
 }
 
 /** Is every package of the lock file there in its version? Optional ones may be absent. */

@@ -6,6 +6,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { withLock } from '../lib/lock.mjs';
 import { inRoot, wasmTarget } from '../lib/paths.mjs';
 import { capture, must, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
@@ -16,7 +17,7 @@ const RUSTUP_SCRIPT = 'https://sh.rustup.rs';
 export async function provisionRust() {
   lookInCargoHome();
   if (!which('cargo')) await installRustup();
-  if (which('rustup')) await installToolchain();
+  if (which('rustup')) await withLock('rust-toolchain', installToolchain);
   else demandTargetWithoutRustup();
 }
 
