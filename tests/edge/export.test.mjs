@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member, ringOf } from './support/members.mjs';
+import { Member, ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { ring, settled, statusWhen, tryRing } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
 import { Client, freePort, read, SECRET } from './support/ring.mjs';
@@ -137,7 +137,7 @@ async function importByProxy(t, client) {
 }
 
 test('a ring is copied to workerd with another N; an incomplete export fails', async (t) => {
-  const members = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '2'] });
+  const members = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '2'], timers: SUSPECT_SOON });
   const { client } = members[0];
   await settled(members.map((one) => one.client));
   const line = (_, i) => JSON.stringify({ key: `k${i}`, versions: [{ value: `v${i}` }] });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
-import { Member, ringOf } from './support/members.mjs';
+import { Member, NO_GRACE, ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { baseOf, ring, settled, statusWhen, tryRing } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
 import { freePort, read } from './support/ring.mjs';
@@ -11,8 +11,8 @@ import { freePort, read } from './support/ring.mjs';
 const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);
 const settle = (members) => settled(members.map(({ client }) => client));
 
-async function filledRing(t, names, flags = []) {
-  const members = await ringOf(t, names, { flags });
+async function filledRing(t, names, options) {
+  const members = await ringOf(t, names, options);
   await settle(members);
   await putAll(members[0], 'old');
   return members;
@@ -33,7 +33,7 @@ async function assertAll({ client }, values) {
 }
 
 test('writes after the restore of a live copy survive', async (t) => {
-  const all = await filledRing(t, ['A', 'B', 'C'], ['--r', '3']);
+  const all = await filledRing(t, ['A', 'B', 'C'], { flags: ['--r', '3'] });
   const [a, b] = all;
   const copy = folder(t);
   cpSync(a.data, copy, { recursive: true });
@@ -64,7 +64,7 @@ test('a restart uses the stored N, R and W, and another N is refused', async (t)
 });
 
 test('nodes that all move to new ports find each other without the founder', async (t) => {
-  const all = await filledRing(t, ['A', 'B', 'C']);
+  const all = await filledRing(t, ['A', 'B', 'C'], { timers: SUSPECT_SOON });
   const [a, b, c] = all;
   for (const one of all) await one.process.stop();
   await a.configure({ port: await freePort() }).start();
@@ -77,9 +77,14 @@ test('nodes that all move to new ports find each other without the founder', asy
 
 test('a node that was started without --join joins if it is empty, or says why not', async (t) => {
   const flags = ['--n', '1'];
-  const members = await filledRing(t, ['A'], flags);
+  const members = await filledRing(t, ['A'], { flags });
   const founder = async (name, own) => {
-    const one = new Member(t, name, { port: await freePort(), data: folder(t), flags: own });
+    const one = new Member(t, name, {
+      port: await freePort(),
+      data: folder(t),
+      flags: own,
+      timers: NO_GRACE,
+    });
     await one.start();
     return one.configure({ join: members[0].port, flags });
   };
@@ -99,7 +104,7 @@ test('a node that was started without --join joins if it is empty, or says why n
 });
 
 test('a founder that lost its folder never reports a stored key as missing', async (t) => {
-  const [a] = await filledRing(t, ['A', 'B', 'C'], ['--r', '1']);
+  const [a] = await filledRing(t, ['A', 'B', 'C'], { flags: ['--r', '1'] });
   await a.process.kill();
   rmSync(a.data, { recursive: true });
   await a.start();
@@ -109,7 +114,7 @@ test('a founder that lost its folder never reports a stored key as missing', asy
 });
 
 test('running and dead nodes are removed, unless the ring needs them', async (t) => {
-  const [a, b, c, d] = await filledRing(t, ['A', 'B', 'C', 'D']);
+  const [a, b, c, d] = await filledRing(t, ['A', 'B', 'C', 'D'], { timers: SUSPECT_SOON });
   const health = async ({ client }) => (await fetch(`${baseOf(client)}/health`)).status;
   assert.match((await tryRing(a.client, ['remove', 'Z'])).stderr, /no node Z; its nodes are A, B/);
   assert.match((await ring(d.client, ['remove', 'D'])).stdout, /Removed D. The ring has 3 members/);
@@ -136,7 +141,7 @@ test('running and dead nodes are removed, unless the ring needs them', async (t)
 });
 
 test('the only replica of a key is removed only by force', async (t) => {
-  const [a, b] = await filledRing(t, ['A', 'B'], ['--n', '1']);
+  const [a, b] = await filledRing(t, ['A', 'B'], { flags: ['--n', '1'], timers: SUSPECT_SOON });
   await b.process.kill();
   assert.match((await tryRing(a.client, ['remove', 'B'])).stderr, /no other replica/);
   await ring(a.client, ['remove', 'B', '--force']);
@@ -144,7 +149,7 @@ test('the only replica of a key is removed only by force', async (t) => {
 });
 
 test('a stalled removal and a stalled join name what they wait for', async (t) => {
-  const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '1'] });
+  const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { flags: ['--n', '1'], timers: SUSPECT_SOON });
   const [port, join] = [await freePort(), await freePort()];
   const lost = new Member(t, 'L', { port, join, data: folder(t) });
   await lost.start();

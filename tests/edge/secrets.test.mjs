@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member, nodeProgram } from './support/members.mjs';
+import { Member, NO_GRACE, nodeProgram } from './support/members.mjs';
 import { folder, Program } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -30,7 +30,8 @@ for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
     const [data, port] = [folder(t), await freePort()];
     const file = `${data}/secret`;
     const { args, members } = await launcher(data, port);
-    const start = (DYNAMO_SECRET) => new Program(t, process.execPath, args, { DYNAMO_SECRET });
+    const start = (DYNAMO_SECRET) =>
+      new Program(t, process.execPath, args, { DYNAMO_SECRET, DYNAMO_TIMERS: NO_GRACE });
     const refused = async (secret, message) => {
       const program = start(secret);
       await program.said(message, 120_000);

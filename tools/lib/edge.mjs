@@ -1,16 +1,28 @@
 // The hosts of www/server as programs: bundled into target/edge, each beside copies of the modules.
 
-import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename } from 'node:path';
+import { fingerprint } from './files.mjs';
 import { inRoot, modules, root, wasmFile } from './paths.mjs';
 
 const FOLDER = inRoot('target/edge');
+const INPUTS = ['www', 'package.json', 'package-lock.json', 'tools/lib/edge.mjs'];
+/** These packages have hundreds of modules, and a program starts sooner if it contains them. */
+const IN_ONE_FILE = { noExternal: ['hono', '@hono/node-server', 'zod'] };
 /** Nobody plays hostile runs at the edge. */
 const WASM = modules.filter(({ feature }) => feature !== 'swarm').map(wasmFile);
 /** When this changes, so does what workerd does. The same date stands in `wrangler.toml`. */
 const COMPATIBILITY_DATE = '2026-04-01';
 
-/** The program of `npm run node`; packages stay where they are. Gives its path. */
+/** The program of `npm run node`. Returns its path. */
 export function bundleNode() {
   return bundle('www/server/cli/commands/node-main.ts', 'node', { external: ['ws'] });
 }
@@ -39,12 +51,28 @@ const MODULE_ASIDE = {
     source.endsWith('.wasm') ? { id: basename(source), external: true } : null,
 };
 
-async function bundle(entry, name, { external, ssr, plugins = [] }) {
-  const { build } = await import('vite');
+/** Bundles `entry`, unless the bundle was made from the same sources. Returns its path. */
+async function bundle(entry, name, options) {
   // Several nodes may be started at once: what one of them loads is never half written.
   const outDir = `${FOLDER}/making-${process.pid}`;
   mkdirSync(outDir, { recursive: true });
   for (const file of WASM) copyFileSync(file, `${outDir}/${basename(file)}`);
+  const written = WASM.map((file) => basename(file));
+  const stamp = `${FOLDER}/${name}.stamp`;
+  const inputs = fingerprint([entry, ...INPUTS]);
+  if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== inputs) {
+    rmSync(stamp, { force: true });
+    await compile(entry, name, outDir, options);
+    writeFileSync(`${outDir}/${name}.stamp`, inputs);
+    written.push(`${name}.mjs`, `${name}.stamp`);
+  }
+  for (const file of written) renameSync(`${outDir}/${file}`, `${FOLDER}/${file}`);
+  rmSync(outDir, { recursive: true });
+  return `${FOLDER}/${name}.mjs`;
+}
+
+async function compile(entry, name, outDir, { external, ssr = IN_ONE_FILE, plugins = [] }) {
+  const { build } = await import('vite');
   await build({
     root,
     configFile: false,
@@ -61,11 +89,6 @@ async function bundle(entry, name, { external, ssr, plugins = [] }) {
       rollupOptions: { external, output: { entryFileNames: `${name}.mjs`, codeSplitting: false } },
     },
   });
-  for (const file of [...WASM.map((one) => basename(one)), `${name}.mjs`]) {
-    renameSync(`${outDir}/${file}`, `${FOLDER}/${file}`);
-  }
-  rmSync(outDir, { recursive: true });
-  return `${FOLDER}/${name}.mjs`;
 }
 
 /**

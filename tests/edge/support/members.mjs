@@ -6,6 +6,10 @@ import { Client, freePort, SECRET } from './ring.mjs';
 
 /** What the ring is called where a test does not say. */
 export const RING = 'ducks';
+/** For a test that waits until a killed node is suspected, which by default takes ten seconds. */
+export const SUSPECT_SOON = 'gossip_interval_ms=250,suspect_after_ms=4000';
+/** For a founder that is certain to be alone. */
+export const NO_GRACE = 'grace_ms=0';
 let bundled;
 
 /** The program of `npm run node`, made once for a file of tests. */
@@ -37,7 +41,7 @@ export class Member {
   }
 
   async start(runtime = [process.execPath]) {
-    const env = { DYNAMO_SECRET: SECRET };
+    const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: this.options.timers };
     const [command, ...before] = runtime;
     const program = await nodeProgram();
     this.process = new Program(this.t, command, [...before, program, ...this.args], env);
@@ -46,12 +50,13 @@ export class Member {
 }
 
 /** Members that are one ring and believe each other up. */
-export async function ringOf(t, names, { ring = RING, flags = [], runtimes = {} } = {}) {
+export async function ringOf(t, names, { runtimes = {}, ...options } = {}) {
   const data = folder(t);
+  const timers = names.length === 1 ? NO_GRACE : undefined;
   const members = [];
   for (const name of names) {
     const join = members[0]?.port;
-    const member = new Member(t, name, { ring, port: await freePort(), data, join, flags });
+    const member = new Member(t, name, { timers, ...options, port: await freePort(), data, join });
     await member.start(runtimes[name]);
     members.push(member);
   }

@@ -18,6 +18,7 @@ import { checkJoin, isSoleFounder, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { nodeSecret } from './node-secret.ts';
+import { readTimers } from './timers.ts';
 
 /** A journal may be twice as long, and is read whole: the module can have 4 GiB in all. */
 const KEPT_MIB_MAX = 512;
@@ -28,6 +29,7 @@ const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, data, allowsFaults } = flags;
+  const { grace_ms, ...timers } = readTimers(process.env.DYNAMO_TIMERS);
   const letGo = lockFolder(data);
   process.once('exit', letGo);
   const { secret, file, isStored } = nodeSecret(flags);
@@ -50,7 +52,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const at = await listening(server, flags.listen);
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
   const found = flags.join.length === 0;
-  let config: object = flags.config;
+  let config: object = { ...flags.config, ...timers };
   const kept = { kept_mib_max: KEPT_MIB_MAX };
   const options = (mayFound: boolean) =>
     JSON.stringify({ ring, secret, name, address, found: found && mayFound, config, ...kept });
@@ -65,7 +67,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       const peer = open(bytes, options(mayFound));
       checkJoin(flags, peer.status());
       // The stored settings must outlast an injected loss of the disk.
-      config = peer.settings();
+      config = { ...peer.settings(), ...timers };
       // Store the secret after the journal has accepted it, and before the first append.
       if (!isStored && !existsSync(file)) writeWhole(file, `${secret}\n`, 0o600);
       return peer;
@@ -91,7 +93,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
   served =
     mayHaveRing && isSoleFounder(host.operator.status())
-      ? withGracePeriod(host, isSoleFounder)
+      ? withGracePeriod(host, isSoleFounder, grace_ms)
       : host;
   watchMembership(host, flags);
   onStarted(host);
