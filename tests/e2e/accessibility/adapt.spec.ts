@@ -125,7 +125,7 @@ test('in forced colours bodies are Canvas with an edge of CanvasText, on the can
   tag: '@emulated',
 }, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.node('A').focus();
   const colours = await page.evaluate(() => {
     const root = document.querySelector('dynamo-playground')?.shadowRoot;
@@ -179,7 +179,7 @@ test('when the worker that draws fails, the page says so and goes on', async ({ 
       "new BroadcastChannel('ink').onmessage = () => { throw new Error('out of ink'); };";
     await route.fulfill({ response, body: `${await response.text()}\n${failing}` });
   });
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await page.evaluate(() => new BroadcastChannel('ink').postMessage(0));
   await expect(page.getByRole('alert')).toContainText(/cannot be drawn.*out of ink/);
   await ring.put('milk', 'A');
@@ -217,7 +217,7 @@ test.describe('at 400% zoom', () => {
   test.use({ viewport: { width: 320, height: 256 } });
 
   test('everything is reached by scrolling down only', async ({ page }) => {
-    const ring = await Playground.open(page);
+    const ring = await Playground.openRunning(page);
     const sheet = page.getByRole('tablist', { name: 'Details' });
     for (const tab of ['Guide', 'Actions', 'Inspect', 'Checks']) {
       await sheet.getByRole('tab', { name: tab }).press('Enter');

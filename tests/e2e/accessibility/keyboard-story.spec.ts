@@ -87,7 +87,7 @@ test('the whole story is played without a pointer', async ({ page }) => {
       window.addEventListener(kind, () => seen.pointed++, { capture: true });
     }
   });
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   const keys = new Keyboard(ring);
 
   await keys.put('milk', 'A');

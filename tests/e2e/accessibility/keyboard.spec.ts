@@ -23,7 +23,7 @@ test('the ring is one Tab stop, arrows walk round it, K kills and restarts', asy
 });
 
 test('Space holds time, a full stop steps on, a comma steps back', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.node('A').focus();
   await page.keyboard.press('Space');
   await expect(ring.button('Play')).toBeVisible();
@@ -45,7 +45,7 @@ test('Space holds time, a full stop steps on, a comma steps back', async ({ page
 });
 
 test('no letter acts while somebody types', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   const value = page.getByRole('textbox', { name: 'value' });
   await value.fill('');
   await value.pressSequentially('k ,.?');
@@ -55,7 +55,7 @@ test('no letter acts while somebody types', async ({ page }) => {
 });
 
 test('a cut is chosen without a pointer, one way if wished', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.button('Partition…').press('Enter');
   await ring.button('Side of node B').press('Enter');
   await page.getByLabel(/One-way/).press('Space');

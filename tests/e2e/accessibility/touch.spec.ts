@@ -21,7 +21,7 @@ async function smallerThan(page: Page, least: number): Promise<string[]> {
 }
 
 async function everywhere(page: Page, least: number): Promise<void> {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await expect(ring.button('Send')).toBeVisible();
   expect(await smallerThan(page, least), 'on opening').toEqual([]);
   await ring.put('milk', 'A');
@@ -63,7 +63,7 @@ test.describe('on a phone', () => {
   test('a node is tapped, killed on its card, and a put is taken all the same', async ({
     page,
   }) => {
-    const ring = await Playground.open(page);
+    const ring = await Playground.openRunning(page);
     await ring.node('C').tap();
     await ring.button('Kill C').tap();
     await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
@@ -74,7 +74,7 @@ test.describe('on a phone', () => {
   });
 
   test('what has no room in the bars stands in the guide', async ({ page }) => {
-    const ring = await Playground.open(page);
+    const ring = await Playground.openRunning(page);
     await page.getByRole('tab', { name: 'Guide' }).tap();
     await expect(ring.button(/^Settings: N 3 R 2 W 2/)).toBeVisible();
     await page.getByRole('combobox', { name: 'theme' }).selectOption('light');

@@ -6,7 +6,7 @@ import { Playground, speedSlider } from '../support/page';
 test('a delete is sent from the desk, and its tombstone is seen at every replica', async ({
   page,
 }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await (await speedSlider(page)).fill('800');
   await ring.put('milk', 'A');
   await ring.accepted(/p1.*accepted/s);
@@ -22,7 +22,7 @@ test('a delete is sent from the desk, and its tombstone is seen at every replica
 });
 
 test('in a ring that suspects by phi, a node tells its phi of each other', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await page.getByRole('button', { name: /^Settings: / }).click();
   const form = page.getByRole('dialog', { name: 'Ring settings' });
   await form.getByLabel('detector').selectOption({ label: 'gossip: phi accrual' });

@@ -42,7 +42,7 @@ const moved = (page: Page): Promise<Totals> =>
 const form = (page: Page) => page.getByRole('form', { name: 'Add a node' });
 
 test('a node is added by keyboard, and is drawn, listed and known', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.button('Add a node…').press('Enter');
   await expect(form(page).getByLabel('name')).toHaveValue('G');
   await form(page).getByLabel('join through').selectOption('C');
@@ -81,7 +81,7 @@ test('a weight that is no number is refused in the engine’s words, and the for
 });
 
 test('a node leaves from its card, and its place on the ring stays empty', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.node('B').click();
   await ring.button('Leave the ring…').click();
   await expect(page.getByRole('table', { name: 'What would move' })).toContainText(/B to [AC-F]/);

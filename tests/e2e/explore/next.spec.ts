@@ -56,7 +56,6 @@ test('where nothing is to come the page says so, and an act makes a next beat', 
   page,
 }) => {
   const ring = await Playground.open(page);
-  await ring.button('Pause').click();
   await ring.button('Next').click();
   await expect(ring.sentence).toHaveText(/Nothing more happens until you act/);
   await animations(page, 'skip');
@@ -105,7 +104,6 @@ test('axe finds nothing where a past, a future and runs before are in sight', as
 
 test('a new seed keeps the run before', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.button('Pause').click();
   await ring.put('milk', 'A');
   await newSeed(page);
   const back = page.getByRole('button', { name: 'A cart in six places, mallard-42' });

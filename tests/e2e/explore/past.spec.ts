@@ -51,7 +51,7 @@ test('a scenario opens on its key, and merged versions are a fork', async ({ pag
 
 test('on a phone the pace is one tap away, and the ring can have the page', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await speedSlider(page);
   const pace = ring.button('auto speed');
   await pace.click();

@@ -77,7 +77,7 @@ test('a script that a smaller ring cannot play is refused, and can be left out',
 test('random tokens of strategy 1 cut the ring into as many parts, and keys are served', async ({
   page,
 }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await opener(page).click();
   await panel(page).getByLabel('strategy').selectOption('1');
   await panel(page).getByLabel('tokens per node').fill('4');
@@ -124,7 +124,7 @@ test('a write buffer is set, filled, and its node tells what a crash would take'
 
 /** Two blind puts of a ring under this versioning, and what is then on the key's cards. */
 async function twoBlindPuts(page: Page, versioning: string): Promise<string[]> {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await opener(page).click();
   await panel(page).getByLabel('versioning').selectOption(versioning);
   await ring.button('Apply and restart').click();

@@ -10,7 +10,6 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
 }) => {
   const ring = await Playground.open(page);
   // Virtual time passes only where the test says so, however slowly the machine clicks.
-  await ring.button('Pause').click();
   await face(page, (it) => it.seek(0));
   const answered = async (op: string, outcome: string) => {
     await expect(ring.answers.first()).toContainText(`Operation ${op}`);

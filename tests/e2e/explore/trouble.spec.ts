@@ -48,14 +48,14 @@ test('a browser without WebAssembly is told so', async ({ page }) => {
 
 test('a browser without workers plays on the page’s own thread', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('milk', 'A');
   await ring.accepted(/p1.*accepted/s);
 });
 
 test('a refused scenario leaves the old ring running and says what was found', async ({ page }) => {
-  await Playground.open(page);
+  await Playground.openRunning(page);
   const message = await page.evaluate(async (tag) => {
     const { playground } = document.querySelector(tag) as unknown as { playground: Face };
     await playground.ready;
@@ -112,7 +112,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
 }, async ({ page, context, baseURL }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await damaged(page);
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('milk', 'A');
   await ring.accepted(/p1.*accepted/s);
@@ -181,7 +181,7 @@ for (const [opener, script] of [
     page,
   }) => {
     await page.route(`**/later-${script}*`, (route) => route.abort());
-    const ring = await Playground.open(page);
+    const ring = await Playground.openRunning(page);
     await page.getByRole('button', { name: new RegExp(`^${opener}: `) }).click();
     const panel = page.getByRole('dialog');
     await expect(panel.getByRole('alert')).toContainText(/could not be loaded.*load the page/);

@@ -11,7 +11,7 @@ for (const [width, height] of [
 ] as const) {
   test(`at ${width} by ${height} the first sentence is done as it says`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const ring = await Playground.open(page);
+    const ring = await Playground.openRunning(page);
     const isPhone = width < 720;
     const toTry = page
       .getByRole('main')
@@ -42,7 +42,6 @@ test('whichever node is dead, a put goes through one that is up, and the run rep
   page,
 }) => {
   const ring = await Playground.open(page);
-  await ring.button('Pause').click();
   for (const [i, name] of ['A', 'B', 'C', 'D', 'E', 'F'].entries()) {
     await ring.node(name).click();
     await ring.button(`Kill ${name}`).click();
@@ -66,7 +65,7 @@ test('whichever node is dead, a put goes through one that is up, and the run rep
 });
 
 test('a node that is chosen is asked, also when it is dead', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.node('B').click();
   await ring.button('Kill B').click();
   await ring.put('milk', 'B');

@@ -206,7 +206,7 @@ for (const [nodes, layout] of [
 test('Explore shows a read’s value, keeps a chosen context, and lists its tools', async ({
   page,
 }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('plums', 'A');
   await ring.accepted(/p1.*accepted/s);

@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { ACTS, send } from '../support/acts';
-import { animations } from '../support/page';
+import { animations, Playground } from '../support/page';
 import { lessonNumber, questionOf, Reader } from '../support/reader';
 
 const HASHING = lessonNumber(1);
@@ -134,4 +134,15 @@ test('a task that is half done stays half done after a reload, and says when it 
   await kill('B');
   await send(lesson, 'adds jam');
   await lesson.told('Done.');
+});
+
+test('a double click on To the end stops at the explanation', async ({ page }) => {
+  await animations(page, 'hold');
+  await page.goto('/?lesson=15');
+  const reader = new Reader(new Playground(page));
+  await reader.panel.getByRole('button', { name: /Not sure/ }).click();
+  await reader.ring.button('To the end').dblclick({ delay: 100 });
+  await reader.told('A delete is a write of a special version');
+  await reader.next();
+  await reader.step(2);
 });

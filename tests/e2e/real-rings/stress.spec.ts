@@ -17,8 +17,8 @@ test('three runs lose writes, lose writes and lose none, beside the visitor’s 
   page,
   browserName,
 }) => {
-  test.skip(browserName !== 'chromium', 'The three runs take more than a minute.');
-  test.slow();
+  test.skip(browserName !== 'chromium', 'It counts the workers, which needs Chromium.');
+  await page.addInitScript('globalThis.dynamoStressSpeed = 2');
   await page.setViewportSize({ width: 1280, height: 720 });
   const live = await Live.open(page);
   await live.press('Add milk');

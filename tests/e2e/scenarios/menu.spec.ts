@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { Playground } from '../support/page';
+import { sweep } from '../support/sweep';
 
 const folder = fileURLToPath(new URL('../../../www/content/scenarios/', import.meta.url));
 const FILES = readdirSync(folder).filter((file) => file.endsWith('.json'));
@@ -21,20 +22,22 @@ async function open(page: Page): Promise<Locator> {
 
 test('every scenario opens from the menu and says what to watch for', async ({ page }) => {
   await Playground.open(page);
-  const guide = page.getByRole('complementary', { name: 'Guide' });
   expect(FILES.length).toBeGreaterThan(39);
-  for (const file of FILES) {
-    const title = titleOf(file);
-    const all = await open(page);
-    await all.getByRole('button', { name: title.replace(': ', ' ') }).click();
-    await expect(menu(page)).toHaveCount(0);
-    await expect(guide, file).toContainText(title);
-    await expect(page.getByRole('alert')).toHaveCount(0);
-  }
+  await sweep(page, FILES.map(titleOf), async ({ find, gone, press }, titles) => {
+    for (const title of titles) {
+      await press(/^Scenario: /);
+      await press(
+        title.replace(/: (.)/, (_, first) => ` ${first.toUpperCase()}`),
+        '[role=dialog] .offer',
+      );
+      await find('[aria-label=Guide]', title);
+      await gone('[role=dialog], [role=alert]');
+    }
+  });
 });
 
 test('a search, arrows and Enter are enough, and Escape gives the focus back', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.button('Pause').click();
   const all = await open(page);
   await expect(all.getByRole('searchbox')).toBeFocused();

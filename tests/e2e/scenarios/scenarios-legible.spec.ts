@@ -1,38 +1,66 @@
 /** Every example scenario is legible at the end of each step, in both layouts and on a phone. */
 
-import { expect, test } from '@playwright/test';
-import { expectLegibleOnBoth, LAPTOP } from '../support/drawing';
-import { animations, showView } from '../support/page';
+import { test } from '@playwright/test';
+import type { Step } from '../../../www/src/state/content/format';
+import { LAPTOP, PHONE } from '../support/drawing';
+import { animations } from '../support/page';
 import { SCENARIOS } from '../support/scenarios';
+import { type Size, sweep, type Tools } from '../support/sweep';
 
-for (const { id, scenario } of SCENARIOS) {
-  test(`${id} is legible`, async ({ page }) => {
-    await page.setViewportSize(LAPTOP);
-    await animations(page, 'skip');
-    await page.goto(`/?scenario=${id}`);
-    const lesson = page.getByRole('region', { name: 'Lesson' });
-    const onward = lesson.getByRole('button', { name: /^(Next|All lessons)$/ });
-    for (const [i, step] of scenario.guide.entries()) {
-      await expect(lesson).toContainText(`Step ${i + 1} of`);
-      if (step.ask) await lesson.getByRole('button', { name: /Not sure/ }).click();
-      if (step.at_ms ?? step.until) await expect(lesson.getByText('Replay')).toBeVisible();
-      await expect(onward).toHaveAttribute('aria-disabled', 'false');
-      await expectLegibleOnBoth(page, `${id}-${i + 1}`);
+/** Scenarios share a page, which saves loading it, and two workers share the batches. */
+const BATCH = 9;
+
+test.use({ viewport: { width: LAPTOP.width, height: PHONE.height } });
+
+interface Batch {
+  scenarios: { id: string; title: string; guide: Step[] }[];
+  sizes: Size[];
+}
+
+async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: Batch) {
+  for (const { id, title, guide } of scenarios) {
+    document.querySelector('dynamo-playground')?.setAttribute('scenario', id);
+    await find('.lesson .title', title);
+    for (const [i, step] of guide.entries()) {
+      await find('.lesson', `Step ${i + 1} of`);
+      if (step.ask) await press('Not sure');
+      if (step.at_ms ?? step.until) await find('.lesson button', 'Replay');
+      const onward = await find('.lesson .go[aria-disabled=false]', /^(Next|All lessons)$/);
+      await checkDrawing(`${id}-${i + 1}`, sizes);
       if (i === 0) {
-        await page.getByRole('button', { name: 'Explore' }).click();
-        await expectLegibleOnBoth(page, `${id}-explore`);
-        await page.getByRole('button', { name: 'Learn' }).click();
+        await press(/^Explore$/);
+        await find('.views summary');
+        await checkDrawing(`${id}-explore`, sizes);
+        await press(/^Learn$/);
+        await find('.app.learn');
       }
-      if (i + 1 < scenario.guide.length) await onward.click();
+      if (i + 1 < guide.length) await press(onward.innerText, '.lesson .go');
     }
-    await page.getByRole('button', { name: 'Explore' }).click();
+    await press(/^Explore$/);
     for (const [view, drawn] of [
       ['Sequence', '.seq, .view .first'],
       ['Versions', '.lineage'],
     ] as const) {
-      await showView(page, view);
-      await expect(page.locator(drawn)).toBeVisible();
-      await expectLegibleOnBoth(page, `${id}-${view}`);
+      await press('View:', '.views summary');
+      await press(RegExp(`^${view} `), '.view-list button');
+      await find(drawn);
+      await checkDrawing(`${id}-${view}`, sizes);
     }
+    await press(/^Learn$/);
+    await find('.app.learn');
+  }
+}
+
+for (let first = 0; first < SCENARIOS.length; first += BATCH) {
+  const scenarios = SCENARIOS.slice(first, first + BATCH).map(({ id, scenario }) => {
+    return { id, title: scenario.title, guide: scenario.guide };
+  });
+
+  test(`these scenarios are legible: ${scenarios.map(({ id }) => id).join(', ')}`, async ({
+    page,
+  }) => {
+    await animations(page, 'skip');
+    await page.goto('/');
+    await sweep(page, { scenarios, sizes: [PHONE, LAPTOP] }, walk);
   });
 }

@@ -7,7 +7,6 @@ import { savedBy } from '../support/saved';
 /** A put while one of its nodes is down, paused in the middle of what follows. */
 async function story(page: Page): Promise<Playground> {
   const ring = await Playground.open(page);
-  await face(page, (face) => face.pause());
   await face(page, (face) => face.command({ crash: { node: 'C', disk: 'keep' } }));
   await ring.put('milk', 'A');
   await face(page, (face) => face.seek(123.456789));
@@ -45,7 +44,7 @@ test('whoever opens the link is at the same moment, sees the same, and can go ba
 });
 
 test('a link keeps its moment, and the ring goes on', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await linkOf(page);
   await expect(ring.button('Pause')).toBeVisible();
   const [, moment = ''] = /at ([\d.]+) s/.exec(await page.getByRole('dialog').innerText()) ?? [];

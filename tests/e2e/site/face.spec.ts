@@ -45,7 +45,7 @@ async function playAt(page: Page, slider: string): Promise<{ digest: string; now
 }
 
 test('two runs at different playback speeds end with the same digest', async ({ page }) => {
-  await Playground.open(page);
+  await Playground.openRunning(page);
   const fast = await playAt(page, '1000');
   const slow = await playAt(page, '790');
   expect(fast.digest).toMatch(/^[0-9a-f]{16}$/);

@@ -24,8 +24,11 @@ function holdStill(): CSSStyleSheet {
 
 /** What axe finds: each rule that is broken, and where. */
 export async function violations(page: Page, { rules, tags }: Asked = {}): Promise<string[]> {
+  const frames = await Promise.all(page.frames().map((frame) => frame.evaluate("'axe' in window")));
+  // Loading axe takes as long as an audit, so a page loads it once.
+  const source = frames.every(Boolean) ? { axeSource: ';' } : {};
   // Axe's types come with a Playwright of their own; the page is the same thing.
-  const axe = new AxeBuilder({ page: page as never });
+  const axe = new AxeBuilder({ page: page as never, ...source });
   // All frames are of one origin, and what is right need not be listed: a third of the time.
   axe.options({ resultTypes: ['violations'] }).setLegacyMode();
   if (rules) axe.withRules(rules);

@@ -54,10 +54,9 @@ export function misleadingGeometry(stage: Element): string[] {
 
   // Ring: a node's card is nearer to that node than to any other. Only on a phone may it instead
   // stand away from all other nodes, at the end of a thick line that touches none of them.
+  const isPhone = (stage.getRootNode() as ShadowRoot).host.clientWidth < 720;
   const thickLines = all<SVGLineElement>('.leader')
-    .filter(
-      (line) => innerWidth < 720 && Number.parseFloat(getComputedStyle(line).strokeWidth) >= 3,
-    )
+    .filter((line) => isPhone && Number.parseFloat(getComputedStyle(line).strokeWidth) >= 3)
     .map((line) => sample(line));
   for (const label of all('.label:not(.client)')) {
     const owner = label.dataset.of?.replace('Host of ', '');

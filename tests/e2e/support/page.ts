@@ -95,7 +95,15 @@ export class Playground {
     this.tasks = page.getByRole('list', { name: 'Tasks' }).getByRole('listitem');
   }
 
+  /** Opens Explore, and pauses it: a running ring redraws constantly, and changes under the test. */
   static async open(page: Page, address = '/'): Promise<Playground> {
+    const playground = await Playground.openRunning(page, address);
+    await face(page, (it) => it.pause());
+    return playground;
+  }
+
+  /** Opens Explore as a visitor finds it, with time passing. */
+  static async openRunning(page: Page, address = '/'): Promise<Playground> {
     const failures: string[] = [];
     page.on('pageerror', (error) => failures.push(error.message));
     await preferExplore(page);

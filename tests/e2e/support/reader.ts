@@ -40,7 +40,7 @@ export function questionOf({ file, guide }: Lesson, step: number) {
 }
 
 /** The numbers of a lesson's right predictions, by step. The Rust tests verify them. */
-const answersOf = (file: string): Record<string, number> =>
+export const answersOf = (file: string): Record<string, number> =>
   json(`../../fixtures/solutions/${file}.json`).answers;
 
 export class Reader {

@@ -52,7 +52,7 @@ test('an experiment can be cancelled and gone on with, and the ring plays meanwh
   page,
 }) => {
   await stallExperiments(page);
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   const panel = await growth(page);
   await expect(panel.getByRole('status')).toHaveText(/^[1-9] of 10 rings done$/, {
     timeout: 30_000,

@@ -87,7 +87,7 @@ async function stopClock(page: Page): Promise<(holds: () => Promise<boolean>) =>
 
 test('the tables change at most once a second, however fast the ring runs', async ({ page }) => {
   await page.clock.install();
-  const ring = await Playground.open(page);
+  const ring = await Playground.openRunning(page);
   await ring.hurry();
   await showView(page, 'Tables');
   const tables = page.getByRole('region', { name: 'As tables' });

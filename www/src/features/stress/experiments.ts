@@ -47,12 +47,15 @@ export const CLIENTS = ['Ann', 'Bob', 'Cy', 'Di', 'Ed'];
 /** Its replicas are on both sides of the partition, as in Jepsen's test. */
 export const KEY = 'integers';
 
+/** Browser tests set `dynamoStressSpeed` to run the same plan faster. */
+const SECOND_MS = 1_000 / (Reflect.get(globalThis, 'dynamoStressSpeed') ?? 1);
+
 /** With the start of the nodes and the final read, a run takes at most 30 seconds. */
 export const PLAN: Omit<Plan, 'seed'> = {
   clients: CLIENTS.length,
-  durationMs: 18_000,
-  paceMs: 400,
+  durationMs: 18 * SECOND_MS,
+  paceMs: 0.4 * SECOND_MS,
   settleMs: 8_000,
   keyOf: () => KEY,
-  faults: [{ kind: 'partition', nodes: ['A', 'B'], fromMs: 5_000, toMs: 13_000 }],
+  faults: [{ kind: 'partition', nodes: ['A', 'B'], fromMs: 5 * SECOND_MS, toMs: 13 * SECOND_MS }],
 };

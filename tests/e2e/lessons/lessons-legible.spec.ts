@@ -1,0 +1,112 @@
+/**
+ * Every lesson from its first step to its last, with its task done by hand. Each step must show its
+ * text, and its labels must be legible on a laptop, a phone and a projector.
+ */
+
+import { expect, test } from '@playwright/test';
+import { plain } from '../../../www/src/state/content/format';
+import { violations } from '../support/accessible';
+import { ACTS, showMe } from '../support/acts';
+import { LAPTOP, PHONE, PROJECTOR } from '../support/drawing';
+import { animations, Playground } from '../support/page';
+import { answersOf, LESSONS, type Lesson, Reader } from '../support/reader';
+import { sweep, type Tools } from '../support/sweep';
+
+const SIZES = { PHONE, LAPTOP, PROJECTOR };
+
+test.use({ viewport: { width: LAPTOP.width, height: PHONE.height } });
+
+/** One state of a lesson: the button that leads to it, and the texts that it must show. */
+interface State {
+  name: string;
+  kind: 'question' | 'task' | 'over';
+  button?: string;
+  texts: string[];
+  /** A recap, an exam question or a table has no drawing to present. */
+  isPresented: boolean;
+}
+
+function statesOf({ file, guide }: Lesson): State[] {
+  return guide.flatMap(({ say, ask, quiz, do: task, look }, i): State[] => {
+    const name = `${file.slice(0, 2)}-${i + 1}`;
+    const entry = { ...(i > 0 && { button: '^Next$' }), texts: [`Step ${i + 1} of`, plain(say)] };
+    const over = { name, kind: 'over', isPresented: Boolean(look) } as const;
+    const opening = (kind: State['kind'], text: string): State => {
+      const texts = [...entry.texts, text];
+      return { ...entry, name: `${name}-${kind}`, kind, texts, isPresented: kind === 'task' };
+    };
+    if (task) return [opening('task', task.task), { ...over, texts: [] }];
+    if (ask) {
+      const answer = { button: `^${answersOf(file)[i + 1]}`, texts: [plain(ask.right)] };
+      return [opening('question', ask.question), { ...over, ...answer }];
+    }
+    if (!quiz) return [{ ...over, ...entry }];
+    const right = quiz.choices.findIndex((choice) => choice.right);
+    const verdict = `Correct. ${plain(quiz.choices[right]?.why ?? '')}`;
+    const answer = { button: `^${right + 1}`, texts: [verdict] };
+    return [opening('question', quiz.question), { ...over, ...answer }];
+  });
+}
+
+async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: typeof SIZES }) {
+  const { find, gone, has, press, resize, checkDrawing } = tools;
+  const READY = {
+    question: ['.lesson .choice[aria-disabled=false]', ''],
+    task: ['.lesson .skip', ''],
+    over: ['.lesson .ways .go[aria-disabled=false]', /^(Next|Next lesson|All lessons)$/],
+  } as const;
+  for (const { name, kind, button, texts, isPresented } of states) {
+    if (button) await press(RegExp(button), '.lesson :is(.choice, .ways .go)');
+    for (const text of texts) await find('.lesson', text);
+    await find(READY[kind][0], READY[kind][1]);
+    if (!has('.lesson.text-only')) await checkDrawing(name, [sizes.PHONE, sizes.LAPTOP]);
+    if (!isPresented) continue;
+    resize(sizes.PROJECTOR);
+    await press(/^Present$/);
+    await find('.learn .wall');
+    // The time that the answer quotes is on the ring.
+    if (name === '10-1') await find('.centre', /after (2\.[5-9]|3\.[0-4]) s/);
+    if (kind === 'task') await gone('.desk');
+    await checkDrawing(name, [sizes.PROJECTOR]);
+    resize(sizes.LAPTOP);
+    await press(/^End presenting$/);
+    await find('.lesson button', /^Present$/);
+    await gone('.guide .task-controls');
+  }
+  resize(sizes.PROJECTOR);
+}
+
+for (const [i, lesson] of LESSONS.entries()) {
+  test(`lesson ${lesson.file} is legible at every step`, async ({ page }) => {
+    await animations(page, 'skip');
+    await page.goto(`/?lesson=${i + 1}`);
+    const reader = new Reader(new Playground(page));
+    const number = lesson.file.slice(0, 2);
+    const all = statesOf(lesson);
+    // An audit takes a second, and a lesson's questions all have the same markup.
+    const audited = all.find(({ kind }) => kind === 'question');
+    expect(audited).toBeDefined();
+
+    let states: State[] = [];
+    for (const state of all) {
+      states.push(state);
+      if (state !== audited && state.kind !== 'task' && state !== all.at(-1)) continue;
+      await sweep(page, { states, sizes: SIZES }, walk);
+      states = [];
+      if (state === audited) expect(await violations(page)).toEqual([]);
+      if (state.kind !== 'task') continue;
+      await (ACTS[number] ?? showMe)(reader);
+      await reader.told(/Done\.|That is one solution\./);
+    }
+
+    const onward = lesson === LESSONS.at(-1) ? 'All lessons' : 'Next lesson';
+    await expect(reader.ring.button(onward)).toBeVisible();
+    if (number === '07') {
+      await page.getByRole('button', { name: /^Stress test/ }).click();
+      await expect(reader.ring.button('Run with last write wins')).toBeVisible();
+    }
+    if (number !== '06') return;
+    await reader.ring.button('Open the lab').click();
+    await expect(reader.ring.button('Check')).toBeVisible();
+  });
+}

@@ -1,0 +1,30 @@
+/** The task of every lesson can be done by touch on a phone. */
+
+import { expect, test } from '@playwright/test';
+import { plain } from '../../../www/src/state/content/format';
+import { ACTS } from '../support/acts';
+import { PHONE } from '../support/drawing';
+import { animations, Playground } from '../support/page';
+import { LESSONS, Reader } from '../support/reader';
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true });
+
+  for (const [i, { file, guide }] of LESSONS.entries()) {
+    test(`the task of lesson ${file} can be done by hand`, async ({ page }) => {
+      await animations(page, 'skip');
+      await page.goto(`/?lesson=${i + 1}`);
+      const reader = new Reader(new Playground(page));
+      const at = guide.findIndex((step) => step.do);
+      for (const [before, step] of guide.slice(0, at).entries()) {
+        await reader.step(before + 1);
+        const notSure = reader.panel.getByRole('button', { name: /Not sure/ });
+        if (step.ask ?? step.quiz) await notSure.tap();
+        await reader.nextButton.and(page.locator('[aria-disabled=false]')).tap();
+      }
+      await expect(reader.ring.button('Skip')).toBeAttached();
+      await ACTS[file.slice(0, 2)]?.(reader);
+      await reader.told(`Done. ${plain(guide[at]?.do?.done ?? '')}`);
+    });
+  }
+});
