@@ -9,7 +9,7 @@ import { demandNode } from './provision/node.mjs';
 
 const TASKS = {
   start: 'build what is missing and serve the page on 127.0.0.1 (--port N)',
-  test: 'run the quick tests; or name all, rest, or parts such as rust wasm e2e',
+  test: 'run the quick tier; or name a tier (ci, release, all), parts (rust, e2e) or files',
   edge: 'start a ring of three nodes on workerd (--port N, --data FOLDER)',
   node: 'start a real node, or a simulation server, under Node (--help)',
   ring: 'operate a real ring: status, remove, keys, export, import (--help)',
@@ -20,7 +20,7 @@ const TASKS = {
   prepare: 'build the package’s contents (npm runs this before packing)',
   bench: 'benchmark two workloads, natively and as wasm under Node (--json, --runs N)',
   instructions: 'compare instructions per message with the committed baseline (--update)',
-  verify: 'run all tests and lints, then audit the dependencies',
+  verify: 'run all three tiers, then audit the dependencies (--offline)',
   fix: 'apply automatic formatting and lint fixes',
 };
 

@@ -13,6 +13,7 @@ concurrency:
 jobs:
   publish:
     runs-on: ubuntu-latest
+    timeout-minutes: 25
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
@@ -21,11 +22,21 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+          cache: npm
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            target/debug
+            target/wasm
+            target/wasm32-unknown-unknown
+          key: pages-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml') }}
       - uses: actions/configure-pages@v6
         id: pages
       - run: npm run build -- --url "${{ steps.pages.outputs.base_url }}/"
-      # Nothing is rebuilt: the browser tests run against the files that are uploaded below.
-      - run: npm test
+      # Only the site's tests, so that an edit to a fork's manual cannot stop its publication.
+      # Nothing is rebuilt: they run against the files that are uploaded below.
+      - run: npm test -- quick e2e
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

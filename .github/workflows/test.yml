@@ -1,4 +1,4 @@
-# The quick tier on three systems, and every test on Debian.
+# The quick tier on three systems, and .ci/run on Debian.
 name: test
 on:
   push:
@@ -17,7 +17,10 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 40
+    timeout-minutes: 25
+    env:
+      # The cache is for dependencies; incremental data would double its size.
+      CARGO_INCREMENTAL: 0
     steps:
       - uses: actions/checkout@v6
         with:
@@ -25,6 +28,16 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+          cache: npm
+          cache-dependency-path: path with spaces/package-lock.json
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            path with spaces/target/debug
+            path with spaces/target/wasm-quick
+            path with spaces/target/wasm32-unknown-unknown
+          key: quick-${{ runner.os }}-${{ hashFiles('*/Cargo.lock', '*/Cargo.toml', '*/rust-toolchain.toml') }}
       - run: npm test
         working-directory: path with spaces
   all:
@@ -33,12 +46,20 @@ jobs:
       # The oldest supported Node.
       image: node:20.19-bookworm
       options: --init --shm-size=2g
-    timeout-minutes: 90
+    timeout-minutes: 50
     steps:
       - uses: actions/checkout@v6
         with:
           # The guard of the Rust API compares with a released commit.
           fetch-depth: 0
+      - uses: actions/cache@v5
+        with:
+          path: |
+            /root/.cache/dynamo-playground
+            /root/.cargo/bin/wasm-pack
+            /root/.cargo/registry
+            /root/.npm
+          key: ci-${{ hashFiles('**/Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'package-lock.json', 'tools/provision/cargotools.mjs') }}
       - run: HOME=/root git config --global --add safe.directory "$PWD"
       # Firefox and rustup refuse a home folder that belongs to another user.
       - run: HOME=/root bash .ci/run

@@ -17,9 +17,10 @@ test('an engine passes only if its runner succeeds, no test fails and enough tes
 });
 
 test('engines are selected by name or by the flags of wasm-pack, which gets the rest', () => {
-  assert.deepEqual(select([]).names, ['node', 'chromium', 'firefox', 'webkit']);
-  assert.deepEqual(select(['--only=firefox,node']), { names: ['firefox', 'node'], rest: [] });
-  const selected = select(['--headless', '--chrome', '--', 'ring']);
+  assert.deepEqual(select([], ['webkit']).names, ['webkit']);
+  const only = select(['--only=firefox,node'], ['webkit']);
+  assert.deepEqual(only, { names: ['firefox', 'node'], rest: [] });
+  const selected = select(['--headless', '--chrome', '--', 'ring'], ['webkit']);
   assert.deepEqual(selected, { names: ['chromium'], rest: ['--', 'ring'] });
   assert.throws(() => select(['--only=edge']), /found edge, allowed node, chromium/);
 });

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { filesUnder } from '../../tools/lib/files.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
+import { SELECTIONS } from '../../tools/testing/plan.mjs';
 import { SUITES } from '../../tools/testing/suites.mjs';
 
 const read = (path) => readFileSync(inRoot(path), 'utf8').replaceAll('\r\n', '\n');
@@ -67,7 +68,7 @@ test('every flag is one that our commands parse, or one of another program', () 
 test('every script, part of the tests, benchmark and soak exists', () => {
   const { scripts } = JSON.parse(read('package.json'));
   check(/npm run (?:-s )?([\w:]+)/g, (name) => name in scripts);
-  check(/npm test -- ([a-z][\w-]*)/g, (name) => name in SUITES || ['all', 'rest'].includes(name));
+  check(/npm test -- ([a-z][\w-]*)(?![\w/-])/g, (name) => name in SUITES || name in SELECTIONS);
   check(/npm run bench -- ([a-z]+)/g, (name) => existsSync(inRoot(`tests/bench/${name}.mjs`)));
   const [soaks] = /const SOAKS = .*/.exec(read('tools/tasks/soak.mjs'));
   check(/npm run soak -- ([a-z]+)/g, (name) => RegExp(`\\b${name}\\b`).test(soaks));

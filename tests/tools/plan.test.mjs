@@ -1,80 +1,102 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { inTier, plan, stepsOf } from '../../tools/testing/plan.mjs';
+import { findTests } from '../../tools/testing/inventory.mjs';
+import { plan } from '../../tools/testing/plan.mjs';
+import { commands } from '../../tools/testing/rust.mjs';
 import { SUITES } from '../../tools/testing/suites.mjs';
+import { TIERS } from '../../tools/testing/tiers.mjs';
 
-const names = (...args) => plan(args, SUITES).suites.map(([name]) => name);
+// Paths in arguments are relative to the folder in which npm was called.
+delete process.env.INIT_CWD;
 
-test('the default is the quick tier, which covers every layer', () => {
-  assert.equal(plan(['--yes'], SUITES).tier, 'quick');
-  assert.deepEqual(names(), ['lint', 'tools', 'rust', 'wasm', 'www', 'edge', 'e2e']);
+const TESTS = findTests();
+const names = (...args) => plan(args).parts.map(({ name }) => name);
+const runs = (...args) =>
+  plan(args).parts.flatMap(({ name, files }) => files.map((file) => `${name} ${file}`));
+
+test('the three tiers run every test file, and no part runs a file in two tiers', () => {
+  const all = runs('all');
+  assert.deepEqual([...runs(), ...runs('ci'), ...runs('release')].sort(), all.toSorted());
+  assert.deepEqual(new Set(all.map((run) => run.split(' ')[1])), new Set(TESTS));
+  assert.deepEqual(runs('rest').sort(), [...runs('ci'), ...runs('release')].sort());
 });
 
-test('the two tiers together run every part but the three that must be named', () => {
-  const both = new Set([...names(), ...names('rest')]);
-  assert.deepEqual(both, new Set(names('all')));
-  const others = Object.keys(SUITES).filter((name) => !both.has(name));
-  assert.deepEqual(others, ['saboteurs', 'swarm', 'wasm-pack']);
+test('the table names only parts that exist, and all but those that must be named', () => {
+  const listed = new Set(Object.values(TIERS).flatMap(Object.keys));
+  assert.deepEqual(new Set([...listed, 'saboteurs', 'swarm']), new Set(Object.keys(SUITES)));
 });
 
-test('each test is in exactly one tier', () => {
-  const split = (tier) => inTier(tier, [1, 2, 3], (item) => item === 2);
-  assert.deepEqual(['quick', 'rest', 'all'].map(split), [[2], [1, 3], [1, 2, 3]]);
+test('a file’s own row overrides the row of its folder', () => {
+  assert.deepEqual(runs('quick', 'edge'), ['edge tests/edge/smoke.test.mjs']);
+  assert.ok(!runs('ci', 'edge').includes('edge tests/edge/smoke.test.mjs'));
+  assert.ok(!runs('quick', 'www').includes('www www/shared/practice/kinds.test.ts'));
 });
 
-test('a named part runs whole and gets the other arguments', () => {
-  const { tier, args } = plan(['e2e', '--grep', 'quick'], SUITES);
-  assert.deepEqual([tier, args], ['all', ['--grep', 'quick']]);
-  assert.equal(plan(['quick', 'e2e'], SUITES).tier, 'quick');
+test('a test in no tier, a row without a test and a repeated row each fail the run', () => {
+  for (const file of ['tests/new/a.test.mjs', 'tests/rust/new.rs', 'tools/lib/a.test.mjs']) {
+    assert.throws(() => plan([], { tests: [...TESTS, file] }), RegExp(`${file} is in no tier`));
+  }
+  const tests = TESTS.filter((file) => !file.endsWith('smoke.test.mjs'));
+  assert.throws(() => plan([], { tests }), /smoke.test.mjs matches no test/);
+  const table = { ...TIERS, release: { ...TIERS.release, stack: ['tests/stack/'] } };
+  assert.throws(() => plan([], { table }), /tests\/stack\/ is listed twice for stack/);
+});
+
+test('tests are found by their file name or attribute, outside built and installed files', (t) => {
+  const base = mkdtempSync(join(tmpdir(), 'inventory-'));
+  t.after(() => rmSync(base, { recursive: true }));
+  const tests = {
+    'docs/a.rs': 'mod tests {\n    #[test]\n    fn a() {}\n}',
+    'tests/b.rs': '#[wasm_bindgen_test]\nfn b() {}',
+    'tools/lib/c.test.mjs': '',
+    'www/d.spec.ts': '',
+  };
+  const others = { 'src/e.rs': '// #[test]', 'www/test.ts': '', 'www/node_modules/f.test.js': '' };
+  for (const [path, text] of Object.entries({ ...tests, ...others })) {
+    mkdirSync(dirname(join(base, path)), { recursive: true });
+    writeFileSync(join(base, path), text);
+  }
+  assert.deepEqual(findTests(base), Object.keys(tests));
+});
+
+test('only the later tiers, and parts that need them, build the release modules', () => {
+  const isRelease = (args) => plan(args).isRelease;
+  assert.deepEqual([[], ['--yes'], ['quick', 'e2e'], ['e2e']].filter(isRelease), []);
+  assert.ok([['ci'], ['release'], ['all'], ['ci', 'e2e'], ['package']].every(isRelease));
+});
+
+test('a path selects its tests in one part, which gets the other arguments', () => {
+  const golden = 'tests/e2e/explore/golden.spec.ts';
+  assert.deepEqual(runs(`./${golden}`), [`e2e ${golden}`]);
+  assert.deepEqual(runs('firefox', golden), [`firefox ${golden}`]);
+  assert.deepEqual(names('tests/stack', 'src/data'), ['stack', 'rust']);
+  assert.deepEqual(plan([golden, '--grep', 'quick']).args, ['--grep', 'quick']);
+  assert.deepEqual(plan(['e2e', '--grep', 'rust']).args, ['--grep', 'rust']);
 });
 
 test('arguments that would run nothing, or are ambiguous, are refused', () => {
-  assert.throws(() => names('al'), /found al, allowed quick, rest, all, lint/);
+  assert.throws(() => names('al'), /found al, allowed quick, ci, release, rest, all, lint/);
   assert.throws(() => names('quick', 'clippy'), /clippy has no tests in the tier quick/);
   assert.throws(() => names('rust', 'wasm', '--lib'), /name exactly one/);
+  assert.throws(() => names('tests/edge/smoke.mjs'), /no test to run in tests\/edge\/smoke.mjs/);
+  assert.throws(() => names('quick', 'tests/stack'), /no test to run in tests\/stack\//);
 });
 
-/** The steps of these suites by name, and the log that they write. */
-function stepsFor(tier, suitesWith) {
-  const log = [];
-  const note = (entry) => async () => void log.push(entry);
-  const steps = stepsOf(plan([tier], suitesWith(note)), async () => {});
-  return { log, steps: Object.fromEntries(steps) };
-}
-
-test('the site builds once, during the Rust tests, and its failure follows them', async () => {
-  const { log, steps } = stepsFor('quick', (note) => {
-    const site = () => note('site')().then(() => Promise.reject(new Error('no site')));
-    const www = { quick: true, site };
-    return { rust: { quick: true, run: note('rust') }, www, edge: www };
-  });
-  assert.deepEqual(Object.keys(steps), ['provision', 'rust', 'build the site', 'www', 'edge']);
-  await steps.provision();
-  await steps.rust();
-  assert.deepEqual(log, ['site', 'rust']);
-  await assert.rejects(steps['build the site'](), /no site/);
+test('the unit tests that the quick tier skips are those that CI selects', () => {
+  const filter = (tier) =>
+    commands(plan([tier, 'rust']).parts[0].files).find(({ filter }) => filter).filter;
+  assert.ok(filter('ci').includes('protocol::membership::balance_tests::'));
+  assert.deepEqual(
+    filter('quick'),
+    filter('ci').flatMap((module) => ['--skip', module]),
+  );
+  assert.deepEqual(filter('all'), []);
 });
 
-test('a later part precompiles while an earlier one runs, and waits for its compiler', async () => {
-  let finish;
-  const { log, steps } = stepsFor('rest', (note) => ({
-    edge: { rest: 'rings', site: note('site'), run: note('edge') },
-    clippy: {
-      rest: 'lints',
-      precompile: () => {
-        log.push('started');
-        return new Promise((resolve) => {
-          finish = resolve;
-        });
-      },
-      run: note('clippy'),
-    },
-  }));
-  for (const name of ['provision', 'build the site', 'edge']) await steps[name]();
-  const clippy = steps.clippy();
-  await new Promise(setImmediate);
-  assert.deepEqual(log, ['site', 'started', 'edge']);
-  finish();
-  await clippy;
-  assert.equal(log.at(-1), 'clippy');
+test('a Rust test that no program of Cargo.toml contains is an error', () => {
+  assert.match(commands(['tests/rust/host/kept.rs'])[0].cargo.join(' '), / --test=host$/);
+  assert.throws(() => commands(['docs/examples/new.rs']), /belongs to no test program/);
 });

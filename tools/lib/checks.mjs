@@ -4,7 +4,7 @@
 import { provisionLints } from '../provision/rust.mjs';
 import { filesUnder } from './files.mjs';
 import { wasmTarget } from './paths.mjs';
-import { precompile, status, tool } from './process.mjs';
+import { status, tool } from './process.mjs';
 import { writeScenarioTypes } from './scenario-types.mjs';
 
 const DENY = ['--', '-D', 'warnings'];
@@ -12,7 +12,8 @@ const DENY = ['--', '-D', 'warnings'];
 const WASM = ['--target', wasmTarget, '--lib', '--tests'];
 const MEND = ['--fix', '--allow-dirty', '--allow-staged'];
 const SCHEMA = ['test', '--quiet', '--features', 'saboteurs', '--lib', 'the_committed_schema'];
-const HOST = ['--workspace', '--all-targets', '--features', 'saboteurs'];
+// Without tools/runner: checking its two lines would first check 150 crates.
+const HOST = ['--workspace', '--exclude', 'runner', '--all-targets', '--features', 'saboteurs'];
 
 /** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
 export async function lint() {
@@ -21,22 +22,24 @@ export async function lint() {
   return (await tool('biome', ['check', '--error-on-warnings', '.'])) || rustfmt;
 }
 
-/** @returns {Promise<number>} The exit status of clippy for this machine and for wasm. */
-export async function clippy() {
+/**
+ * @param {import('./process.mjs').Exec} exec
+ * @returns {Promise<number>} The exit status of clippy for this machine and for wasm.
+ */
+export async function clippy(exec) {
   await provisionLints();
-  const host = await status('cargo', ['clippy', ...HOST, ...DENY]);
-  return (await status('cargo', ['clippy', ...WASM, ...DENY])) || host;
+  const host = await exec('cargo', ['clippy', ...HOST, ...DENY]);
+  return (await exec('cargo', ['clippy', ...WASM, ...DENY])).code || host.code;
 }
 
-export async function precompileClippy() {
-  for (const targets of [HOST, WASM]) await precompile(['clippy', ...targets, ...DENY]);
-}
-
-/** @returns {Promise<number>} The exit status of rustdoc, with warnings as errors. */
-export function rustdoc() {
+/**
+ * @param {import('./process.mjs').Exec} exec
+ * @returns {Promise<number>} The exit status of rustdoc, with warnings as errors.
+ */
+export async function rustdoc(exec) {
   // The program has the library's name and would overwrite its pages.
   const args = ['doc', '--lib', '--no-deps', '--document-private-items'];
-  return status('cargo', args, { env: { RUSTDOCFLAGS: '-D warnings' } });
+  return (await exec('cargo', args, { env: { RUSTDOCFLAGS: '-D warnings' } })).code;
 }
 
 /** @returns {Promise<number>} The exit status of tsc over every project. */

@@ -3,9 +3,15 @@
 
 import { dirname } from 'node:path';
 import { findChromium, findFirefox } from '../provision/browser.mjs';
-import { demandCargoTool, findCargoTool, pathWith } from '../provision/cargotools.mjs';
-import { provisionRunner, RUNNER_ON_PATH } from '../provision/runner.mjs';
+import {
+  demandCargoTool,
+  findCargoTool,
+  pathWith,
+  provisionCargoTool,
+} from '../provision/cargotools.mjs';
+import { provisionRunner, runnerOption } from '../provision/runner.mjs';
 import { heading, skip } from './parts.mjs';
+import { wasmTarget } from './paths.mjs';
 import { tee, which } from './process.mjs';
 import { Trouble } from './trouble.mjs';
 
@@ -22,10 +28,10 @@ const TESTS_MIN = 40;
 /** With its optimising tier, WebKitGTK sometimes traps or computes a wrong digest. */
 export const STRICT_WEBKIT = { JSC_useOMGJIT: 'false' };
 
+/** The unit tests are short, so optimising them takes longer than it saves. */
+const UNOPTIMISED = '--config=profile.dev.opt-level=0';
+
 const RUNNER_ENV = {
-  // A browser starts slowly on a busy machine.
-  WASM_BINDGEN_TEST_TIMEOUT: '120',
-  WASM_BINDGEN_TEST_DRIVER_TIMEOUT: '30',
   // A backtrace would show the runner, not the failed test.
   RUST_BACKTRACE: '0',
   ...STRICT_WEBKIT,
@@ -38,19 +44,20 @@ const ENGINES = {
   firefox: { flag: '--firefox', driver: ['--geckodriver', 'geckodriver'], browser: findFirefox },
   webkit: { flag: '--safari', driver: ['--safaridriver', 'WebKitWebDriver', 'safaridriver'] },
 };
-const REQUIRED = process.env.CI ? ['node', 'chromium', 'firefox'] : ['node'];
+const REQUIRED = process.env.CI ? ['node', 'chromium'] : ['node'];
 
 /**
- * Runs every engine, or those that `--only=firefox` or wasm-pack's own flags name. Other arguments
- * go to wasm-pack.
+ * Runs the engines that `--only=firefox` or wasm-pack's own flags name, or else the default ones.
+ * Other arguments go to wasm-pack.
  * @param {string[]} args
+ * @param {string[]} defaults
  * @returns {Promise<number>} The exit status.
  */
-export async function engines(args) {
-  const { names, rest } = select(args);
+export async function engines(args, defaults) {
+  const { names, rest } = select(args, defaults);
   const wasmPack = await demandCargoTool('wasm-pack');
   // Debian 12 has no package of Firefox's driver.
-  if (process.env.CI && names.includes('firefox')) await demandCargoTool('geckodriver');
+  if (names.includes('firefox') && findFirefox()) await provisionCargoTool('geckodriver');
   // wasm-pack downloads no runner if it finds the right version on PATH.
   const env = { ...RUNNER_ENV, PATH: pathWith(dirname(await provisionRunner())) };
   const lines = [];
@@ -68,7 +75,8 @@ export async function engines(args) {
     const own = [flag, ...(driver ? ['--headless'] : [])];
     if (driver && !given) own.push(driverFlag, driver);
     // Options for cargo go after wasm-pack's own, and before those for the tests.
-    const others = rest.toSpliced([...rest, '--'].indexOf('--'), 0, RUNNER_ON_PATH);
+    const cargo = [UNOPTIMISED, runnerOption({ inBrowser: Boolean(driver) })];
+    const others = rest.toSpliced([...rest, '--'].indexOf('--'), 0, ...cargo);
     const [program, ...line] = [...prefix, wasmPack, 'test', ...own, ...others];
     const { code, out } = await tee(program, line, { env });
     lines.push(verdict(name, code, out));
@@ -78,15 +86,25 @@ export async function engines(args) {
   return lines.every((line) => line.startsWith('✓')) ? 0 : 1;
 }
 
+/** @param {import('./process.mjs').Exec} exec */
+export async function precompileEngines(exec) {
+  await exec('cargo', ['build', '-p', 'runner']);
+  await exec('cargo', ['build', '--tests', '--target', wasmTarget, UNOPTIMISED]);
+  // Elsewhere the installation needs the user's consent.
+  if (process.env.CI) await provisionCargoTool('wasm-pack', exec).catch(() => {});
+}
+
 /**
  * @param {string[]} args
+ * @param {string[]} defaults
  * @returns {{ names: string[], rest: string[] }}
  */
-export function select(args) {
+export function select(args, defaults) {
   const all = Object.keys(ENGINES);
   const only = args.find((arg) => arg.startsWith('--only='));
   const flagged = all.filter((name) => args.includes(ENGINES[name].flag));
-  const names = only?.slice('--only='.length).split(',') ?? (flagged.length > 0 ? flagged : all);
+  const names =
+    only?.slice('--only='.length).split(',') ?? (flagged.length > 0 ? flagged : defaults);
   const unknown = names.find((name) => !all.includes(name));
   if (unknown !== undefined) {
     throw new Trouble(`engines --only: found ${unknown}, allowed ${all.join(', ')}`, 2);

@@ -16,19 +16,23 @@ export function skip(reason) {
   console.log(`– skipped: ${reason}`);
 }
 
-/** `parts` are `[name, work, options]`; the work gives an exit status, or nothing for success. */
+/**
+ * `parts` are `[name, work, options]`; the work gives an exit status, or nothing for success. A row
+ * shows how long the run waited for its part, and then what `options.note` returns.
+ */
 export async function runParts(parts) {
   const rows = [];
-  for (const [name, work, { needed = false } = {}] of parts) {
+  for (const [name, work, { needed = false, note = () => '' } = {}] of parts) {
     heading(name);
     const began = performance.now();
     const code = await attempt(work);
-    rows.push({ name, code, seconds: (performance.now() - began) / 1000 });
+    rows.push({ name, code, seconds: (performance.now() - began) / 1000, remark: note() });
     if (needed && code !== 0) break;
   }
   heading('Summary');
-  for (const { name, code, seconds } of rows) {
-    console.log(`${code === 0 ? '✓' : '✕'} ${name.padEnd(24)} ${duration(seconds).padStart(12)}`);
+  for (const { name, code, seconds, remark } of rows) {
+    const row = `${code === 0 ? '✓' : '✕'} ${name.padEnd(24)} ${duration(seconds).padStart(12)}`;
+    console.log(`${row}  ${remark}`.trimEnd());
   }
   const failed = rows.filter((row) => row.code !== 0).map((row) => row.name);
   const skipped = parts.slice(rows.length).map(([name]) => name);
@@ -54,6 +58,6 @@ export function heading(text) {
   console.log(`\n── ${text} ${'─'.repeat(Math.max(3, 72 - text.length))}`);
 }
 
-function duration(seconds) {
+export function duration(seconds) {
   return seconds < 60 ? `${seconds.toFixed(1)} s` : `${(seconds / 60).toFixed(1)} min`;
 }

@@ -47,17 +47,36 @@ export function status(command, args, { env = {}, cwd = root, isBehind = false }
 }
 
 /**
- * Runs cargo silently at the lowest priority, to fill its cache. A failure is left for the command
- * that needs the result to report.
- * @param {string[]} args
- * @returns {Promise<void>}
+ * Runs a program, and resolves with its exit status and its standard output.
+ * @typedef {(command: string, args: string[], options?: { env?: object }) =>
+ *   Promise<{ code: number, out: string }>} Exec
  */
-export function precompile(args) {
-  return new Promise((resolve) => {
-    const child = spawn('cargo', args, { cwd: root, stdio: 'ignore' });
-    if (child.pid) setPriority(child.pid, LOWEST_PRIORITY);
-    child.on('error', () => resolve()).on('close', () => resolve());
-  });
+
+/**
+ * Returns a replacement for `tee` that runs programs at the lowest priority, without the terminal.
+ * @param {(text: string) => void} write Receives all that they print.
+ * @param {AbortSignal} signal Ends them.
+ * @returns {Exec}
+ */
+export function inBackground(write, signal) {
+  return (command, args, { env = {} } = {}) =>
+    new Promise((resolve) => {
+      const child = spawn(...invocation(command, args), {
+        cwd: root,
+        env: { ...process.env, ...env },
+        stdio: ['ignore', 'pipe', 'pipe'],
+        signal,
+      });
+      if (child.pid) setPriority(child.pid, LOWEST_PRIORITY);
+      let out = '';
+      child.stdout.setEncoding('utf8').on('data', (text) => {
+        out += text;
+        write(text);
+      });
+      child.stderr.setEncoding('utf8').on('data', write);
+      child.on('error', (error) => write(`${error.message}\n`));
+      child.on('close', (code) => resolve({ code: code ?? 1, out }));
+    });
 }
 
 /** Runs a program with our terminal and keeps what it printed: `{ code, out }`. */

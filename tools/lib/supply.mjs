@@ -10,7 +10,8 @@ import { Trouble } from './trouble.mjs';
 
 const KEPT = ['bans', 'licenses', 'sources'];
 
-export async function cargoDeny() {
+/** @param {{ offline: boolean }} options */
+export async function cargoDeny({ offline }) {
   if (!(await provisionCargoTool('cargo-deny'))) {
     const line = `cargo install cargo-deny --version ${VERSIONS['cargo-deny']} --locked`;
     skip(`cargo-deny is not installed (${line})`);
@@ -18,6 +19,10 @@ export async function cargoDeny() {
   }
   const env = { PATH: pathWith() };
   const kept = await status('cargo', ['deny', '--locked', 'check', ...KEPT], { env });
+  if (offline) {
+    skip('the RustSec advisories, because of --offline');
+    return kept;
+  }
   if (!capture('cargo', ['deny', 'fetch', 'db'], { env }).ok) {
     skip('the RustSec advisory database is unreachable.');
     return kept;
@@ -26,7 +31,12 @@ export async function cargoDeny() {
   return kept || known;
 }
 
-export async function npmAudit() {
+/** @param {{ offline: boolean }} options */
+export async function npmAudit({ offline }) {
+  if (offline) {
+    skip('npm’s advisories, because of --offline');
+    return 0;
+  }
   const verdict = readAudit(capture('npm', ['audit', '--json']).out);
   console.log(verdict.text);
   return verdict.code;

@@ -1,7 +1,7 @@
 // Where cargo builds.
 
 import { exe } from './paths.mjs';
-import { capture, must, precompile } from './process.mjs';
+import { capture, must } from './process.mjs';
 
 export function cargoMetadata() {
   const { out } = capture('cargo', ['metadata', '--format-version', '1', '--no-deps', '--offline']);
@@ -22,5 +22,3 @@ export async function buildProgram() {
   await must('cargo', ['build', '--release'], 'The native command failed to build; see above.');
   return program();
 }
-
-export const precompileProgram = () => precompile(['build', '--release']);

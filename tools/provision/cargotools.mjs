@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { cargoTools, exe } from '../lib/paths.mjs';
-import { isProgram, must, which } from '../lib/process.mjs';
+import { isProgram, tee, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { consent } from './consent.mjs';
 
@@ -31,7 +31,7 @@ export function findCargoTool(name) {
 }
 
 /** Its path, after installing it where that is agreed to; undefined where it is not. */
-export async function provisionCargoTool(name) {
+export async function provisionCargoTool(name, exec = tee) {
   const version = VERSIONS[name];
   const there = installed(name) === version ? `${cargoTools}/bin/${name}${exe}` : which(name);
   if (there) return there;
@@ -42,10 +42,9 @@ export async function provisionCargoTool(name) {
   const root = process.env.CI ? cargoHome() : cargoTools;
   console.log(`Installing ${name} ${version} under ${root} …`);
   const args = ['install', name, '--version', version, '--locked', '--root', root];
-  await must('cargo', args, `${name} ${version} could not be installed (cargo install).`, {
-    env: { ...FAST, CARGO_TARGET_DIR: `${cargoTools}/build` },
-    isBehind: true,
-  });
+  const env = { ...FAST, CARGO_TARGET_DIR: `${cargoTools}/build` };
+  const { code } = await exec('cargo', args, { env });
+  if (code !== 0) throw new Trouble(`${name} ${version} could not be installed (cargo install).`);
   return `${root}/bin/${name}${exe}`;
 }
 

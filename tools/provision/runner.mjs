@@ -4,8 +4,15 @@ import { exe, wasmTarget } from '../lib/paths.mjs';
 import { must } from '../lib/process.mjs';
 import { targetFolder } from '../lib/target.mjs';
 
-/** Makes cargo find the runner on PATH. Cargo would split the runner's full path at its spaces. */
-export const RUNNER_ON_PATH = `--config=target.${wasmTarget}.runner='wasm-bindgen-test-runner'`;
+/**
+ * Returns the option that makes cargo find the runner on PATH. Cargo would split the runner's full
+ * path at its spaces. For Node, it unsets the variable that .cargo/config.toml sets.
+ * @param {{ inBrowser: boolean }} engine
+ */
+export function runnerOption({ inBrowser }) {
+  const prefix = inBrowser ? '' : 'env -u WASM_BINDGEN_USE_BROWSER ';
+  return `--config=target.${wasmTarget}.runner='${prefix}wasm-bindgen-test-runner'`;
+}
 
 /** Gives the runner's path. Beside it stands `wasm-bindgen`, for wasm-pack. */
 export async function provisionRunner() {

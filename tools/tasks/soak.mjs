@@ -112,7 +112,7 @@ async function stack(args) {
   }
   await provisionBuild();
   await ensureWasm({ optimised: true });
-  return virtualTests('stack/swarm', [], { SEEDS: `${from}..${to}` });
+  return virtualTests(['tests/stack/swarm.test.mjs'], [], { SEEDS: `${from}..${to}` });
 }
 
 /**

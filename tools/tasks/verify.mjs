@@ -1,12 +1,16 @@
 // @ts-check
-// `npm test -- all`, and the audits of dependencies, which need advisory databases on the internet.
+// Everything that must pass before a release: all three tiers, and the audits of dependencies.
 
-import { runParts } from '../lib/parts.mjs';
+import { readFlags } from '../lib/flags.mjs';
 import { cargoDeny, npmAudit } from '../lib/supply.mjs';
-import { plan, stepsOf } from '../testing/plan.mjs';
-import { SUITES } from '../testing/suites.mjs';
+import { plan } from '../testing/plan.mjs';
+import { runPlan } from '../testing/steps.mjs';
 
-export default async function verify() {
-  const tests = stepsOf(plan(['all'], SUITES));
-  return runParts([...tests, ['cargo deny', cargoDeny], ['npm audit', npmAudit]]);
+/** @param {string[]} args `--offline` skips the advisory databases, which are on other hosts. */
+export default async function verify(args) {
+  const offline = 'offline' in readFlags(args, { offline: { type: 'boolean' } });
+  return runPlan(plan(['all']), [
+    ['cargo deny', () => cargoDeny({ offline })],
+    ['npm audit', () => npmAudit({ offline })],
+  ]);
 }

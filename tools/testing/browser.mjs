@@ -9,18 +9,40 @@ import { buildProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs';
 
+const WITH_COMMAND_LINE = 'tests/e2e/scenarios/scenarios-figures.spec.ts';
+
 /**
+ * @param {string[]} files
  * @param {string[]} args
- * @param {import('./plan.mjs').Tier} tier
  */
-export async function e2e(args, tier) {
-  const env = {
+export async function inChromium(files, args) {
+  return playwright(files, args, {
+    E2E_BROWSER: 'chromium',
     CHROME_PATH: await chromium(),
-    FIREFOX_PATH: tier === 'quick' ? '' : await firefox(),
-    E2E_PORT: String(await freePort()),
-    E2E_TIER: tier,
     // A selection of tests seldom needs the command line, and then runs it through cargo.
-    E2E_PROGRAM: tier === 'quick' || args.length > 0 ? '' : await buildProgram(),
+    E2E_PROGRAM: files.includes(WITH_COMMAND_LINE) && args.length === 0 ? await buildProgram() : '',
+  });
+}
+
+/**
+ * @param {string[]} files
+ * @param {string[]} args
+ */
+export async function inFirefox(files, args) {
+  const path = await firefox();
+  return path ? playwright(files, args, { E2E_BROWSER: 'firefox', FIREFOX_PATH: path }) : 0;
+}
+
+/**
+ * @param {string[]} files
+ * @param {string[]} args
+ * @param {Record<string, string>} settings
+ */
+async function playwright(files, args, settings) {
+  const env = {
+    ...settings,
+    TEST_FILES: JSON.stringify(files),
+    E2E_PORT: String(await freePort()),
   };
   const config = ['--config', 'tests/e2e/playwright.config.ts'];
   return tool('playwright', ['test', ...config, ...args], { env });

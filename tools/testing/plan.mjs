@@ -1,111 +1,106 @@
 // @ts-check
-// Turns the arguments of `npm test` into steps. Every test is in exactly one of two tiers, `quick`
-// and `rest`; `all` runs both.
+// Turns the arguments of `npm test` into a list of parts, each with its test files.
 
+import { existsSync, statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { root } from '../lib/paths.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { provisionBuild, provisionCargo } from '../provision/all.mjs';
+import { covers, faultsOf, findTests, tierOf } from './inventory.mjs';
+import { SUITES } from './suites.mjs';
+import { TIERS } from './tiers.mjs';
 
-/** @typedef {'quick' | 'rest' | 'all'} Tier */
+/** @typedef {import('./tiers.mjs').Tier} Tier */
+/** @typedef {import('./suites.mjs').Suite} Suite */
+/** @typedef {{ name: string, suite: Suite, files: string[] }} Part */
 /**
- * @typedef {object} Suite
- * @property {boolean} [quick] Whether it has tests in the quick tier.
- * @property {string} [rest] Describes what it has in the other tier.
- * @property {boolean} [isRustOnly] Whether it runs without npm packages.
- * @property {() => Promise<unknown>} [site] Builds the site, for a part that tests it.
- * @property {() => Promise<unknown>} [precompile] Fills cargo's cache, so that `run` is quick.
- * @property {(args: string[], tier: Tier) => Promise<number> | number} run Returns an exit status.
+ * @typedef {object} Plan
+ * @property {Part[]} parts
+ * @property {string[]} args For the runner of the only part.
+ * @property {boolean} isRelease Whether the release modules are tested.
  */
-/** @typedef {{ tier: Tier, suites: [string, Suite][], args: string[] }} Plan */
 
-/** @type {Tier[]} */
-const TIERS = ['quick', 'rest', 'all'];
+/** @type {Record<string, Tier[]>} */
+export const SELECTIONS = {
+  quick: ['quick'],
+  ci: ['ci'],
+  release: ['release'],
+  rest: ['ci', 'release'],
+  all: ['quick', 'ci', 'release'],
+};
 
 /**
- * Reads `[TIER] [PART…] [arguments for one part's runner]`. A part without a tier runs whole.
+ * Reads `[TIER] [PART… | PATH…] [arguments for one part's runner]`. Without a tier, parts and paths
+ * select from every tier, and run on whichever modules are up to date.
  * @param {string[]} given
- * @param {Record<string, Suite>} known
  * @returns {Plan}
  */
-export function plan(given, known) {
+export function plan(given, { table = TIERS, suites = SUITES, tests = findTests() } = {}) {
+  const faults = faultsOf(table, tests);
+  if (faults.length > 0) {
+    throw new Trouble(`Update tools/testing/tiers.mjs:\n  ${faults.join('\n  ')}`);
+  }
   const words = given.filter((word) => word !== '--yes');
-  const named = TIERS.find((tier) => tier === words[0]);
-  if (named) words.shift();
-  const names = words.filter((word) => Object.hasOwn(known, word));
-  const args = words.filter((word) => !names.includes(word));
-  const unknown = args.find((word) => !word.startsWith('-'));
-  if (names.length === 0 && unknown) {
-    const allowed = [...TIERS, ...Object.keys(known)].join(', ');
-    throw new Trouble(`test: found ${unknown}, allowed ${allowed}`, 2);
+  const selection = Object.hasOwn(SELECTIONS, words[0]) ? words.shift() : undefined;
+  const names = takeWhile(words, (word) => Object.hasOwn(suites, word));
+  const paths = takeWhile(words, (word) => word.includes('/') && !word.startsWith('-')).map(pathOf);
+  const isNamed = names.length + paths.length > 0;
+  if (!isNamed && words.length > 0 && !words[0].startsWith('-')) {
+    const allowed = [...Object.keys(SELECTIONS), ...Object.keys(suites)].join(', ');
+    throw new Trouble(`test: found ${words[0]}, allowed ${allowed}, or the path of a test`, 2);
   }
-  if (names.length !== 1 && args.length > 0) {
-    throw new Trouble(`test: name exactly one part to receive the arguments ${args.join(' ')}`, 2);
+  const tiers = SELECTIONS[selection ?? (isNamed ? 'all' : 'quick')];
+
+  /** @type {Part[]} */
+  let parts = Object.entries(suites)
+    .filter(([name]) =>
+      names.length > 0 ? names.includes(name) : tiers.some((tier) => name in table[tier]),
+    )
+    .map(([name, suite]) => {
+      const files = tests.filter((file) => tiers.includes(tierOf(table, name, file)));
+      return { name, suite, files };
+    });
+  const absent = selection && names.find((name) => !tiers.some((tier) => name in table[tier]));
+  if (absent) throw new Trouble(`test: ${absent} has no tests in the tier ${selection}`, 2);
+  if (paths.length > 0) parts = narrowed(parts, paths);
+  if (parts.length !== 1 && words.length > 0) {
+    throw new Trouble(`test: name exactly one part to receive the arguments ${words.join(' ')}`, 2);
   }
-  const tier = named ?? (names.length > 0 ? 'all' : 'quick');
-  const empty = names.find((name) => tier !== 'all' && !known[name][tier]);
-  if (empty) throw new Trouble(`test: ${empty} has no tests in the tier ${tier}`, 2);
-  const suites = Object.entries(known).filter(([name, suite]) => {
-    if (names.length > 0) return names.includes(name);
-    return tier === 'all' ? suite.quick || suite.rest : suite[tier];
-  });
-  return { tier, suites, args };
+  const isLate = selection !== undefined && selection !== 'quick';
+  return { parts, args: words, isRelease: isLate || parts.some(({ suite }) => suite.isRelease) };
 }
 
 /**
- * Returns the steps for `runParts`. Parts run one at a time, and compilers use the idle processor
- * time: the site builds during the parts that precede its first use, and the parts after that
- * precompile while the site and the real rings are tested.
- * @param {Plan} chosen
- * @param {() => Promise<void>} provision
+ * Keeps the files under these paths, each in the first part that has it.
+ * @param {Part[]} parts
+ * @param {string[]} paths
+ * @returns {Part[]}
  */
-export function stepsOf({ tier, suites, args }, provision = provisionFor(suites)) {
-  /** @type {Map<Suite, Promise<unknown> | undefined>} */
-  const precompiling = new Map();
-  /** @param {[string, Suite]} part */
-  const step = ([name, suite]) => [
-    name,
-    async () => {
-      await precompiling.get(suite);
-      return suite.run(args, tier);
-    },
-  ];
-  const first = suites.findIndex(([, suite]) => suite.site);
-  if (first < 0) return [['provision', provision, { needed: true }], ...suites.map(step)];
-
-  /** @type {Promise<unknown> | undefined} */
-  let site;
-  const startSite = async () => {
-    await provision();
-    site = suites[first][1].site?.();
-    // The step that waits for it reports its failure.
-    site?.catch(() => {});
-  };
-  const finishSite = async () => {
-    await site;
-    // The quick tier has nothing left to compile, and a part with arguments may need less.
-    if (tier === 'quick' || args.length > 0) return;
-    for (const [, suite] of suites.slice(first)) precompiling.set(suite, suite.precompile?.());
-  };
-  return [
-    ['provision', startSite, { needed: true }],
-    ...suites.slice(0, first).map(step),
-    ['build the site', finishSite, { needed: true }],
-    ...suites.slice(first).map(step),
-  ];
-}
-
-/** @param {Plan['suites']} suites */
-function provisionFor(suites) {
-  return suites.every(([, suite]) => suite.isRustOnly) ? provisionCargo : provisionBuild;
+function narrowed(parts, paths) {
+  const all = parts.flatMap(({ files }) => files);
+  const empty = paths.find((path) => !all.some((file) => covers(path, file)));
+  if (empty) throw new Trouble(`test: there is no test to run in ${empty}`, 2);
+  const left = new Set(all.filter((file) => paths.some((path) => covers(path, file))));
+  return parts
+    .map((part) => ({ ...part, files: part.files.filter((file) => left.delete(file)) }))
+    .filter(({ files }) => files.length > 0);
 }
 
 /**
- * Returns the items that belong to a tier.
- * @template T
- * @param {Tier} tier
- * @param {T[]} items
- * @param {(item: T) => boolean} isQuick
- * @returns {T[]}
+ * Returns a path as the table writes it. npm runs scripts in the root, wherever it was called.
+ * @param {string} word
  */
-export function inTier(tier, items, isQuick) {
-  return items.filter((item) => tier === 'all' || isQuick(item) === (tier === 'quick'));
+function pathOf(word) {
+  const absolute = resolve(process.env.INIT_CWD ?? root, word);
+  const path = relative(root, absolute).replaceAll('\\', '/');
+  return existsSync(absolute) && statSync(absolute).isDirectory() ? `${path}/` : path;
+}
+
+/**
+ * Removes and returns the leading words that pass a test.
+ * @param {string[]} words
+ * @param {(word: string) => boolean} test
+ */
+function takeWhile(words, test) {
+  const end = words.findIndex((word) => !test(word));
+  return words.splice(0, end < 0 ? words.length : end);
 }

@@ -1,77 +1,119 @@
 // @ts-check
 // The native Rust tests.
 
-import { precompile, status } from '../lib/process.mjs';
-import { cargoMetadata } from '../lib/target.mjs';
-import { inTier } from './plan.mjs';
-
-/** @typedef {import('./plan.mjs').Tier} Tier */
+import { basename, relative } from 'node:path';
+import { root } from '../lib/paths.mjs';
+import { status } from '../lib/process.mjs';
+import { cargoMetadata, targetFolder } from '../lib/target.mjs';
+import { Trouble } from '../lib/trouble.mjs';
+import { covers, findTests } from './inventory.mjs';
 
 /** Always with plantable faults, so that the crate is compiled once. */
 const TEST = ['test', '--features', 'saboteurs'];
-/** Test programs outside the quick tier. A new program is in it. */
-const SLOW = ['conformance', 'lessons', 'properties', 'released', 'saboteurs', 'simulation'];
-
 /**
  * The unit tests are a second compilation of the whole crate. They are short, so without
  * optimisation they compile and run in half the time.
  */
 const UNITS = ['--lib', '--config=profile.test.opt-level=0'];
-/** The balance tests take longer than all other unit tests together, so they are in `rest`. */
-const UNIT_FILTERS = { quick: ['--skip', 'balance_tests'], rest: ['balance_tests'], all: [] };
+/** The layer check is a package of its own, because it does not need the crate compiled. */
+const TIDY = 'tests/rust/tidy/';
+const COMMAND_LINE = 'src/cli/';
 
 const SWARM_SECONDS = 150;
 /** Longer runs are cut short: a ring overloaded by one hot key would take many minutes. */
 const SWARM_EVENTS = 200_000;
 
+/** @typedef {import('../lib/process.mjs').Exec} Exec */
+/** @typedef {{ cargo: string[], filter?: string[] }} Command `filter` goes to the test program. */
+
+/** @param {string} file */
+const isUnitTest = (file) => file.startsWith('src/') && !covers(COMMAND_LINE, file);
+
 /**
- * Returns the options of each `cargo test` command of a tier.
- * @param {Tier} tier
- * @param {string[]} args They replace the unit tests' filter. In `all`, they select the targets.
- * @returns {string[][]}
+ * Returns the cargo commands that run the tests of these files, and no others of the library.
+ * @param {string[]} files
+ * @returns {Command[]}
  */
-export function commands(tier, args) {
-  if (tier === 'all' && args.length > 0) return [args];
-  const crate = cargoMetadata().packages.find(({ name }) => name === 'dynamo-playground');
-  const names = crate.targets.filter(({ kind }) => kind.includes('test')).map(({ name }) => name);
-  const tests = inTier(tier, names, (name) => !SLOW.includes(name)).map((name) => `--test=${name}`);
-  const others = inTier(tier, ['--bins', '--examples'], (option) => option === '--bins');
-  const units = args.length > 0 ? UNITS : [...UNITS, '--', ...UNIT_FILTERS[tier]];
-  // `--doc` combines with no other target.
-  const doc = tier === 'quick' ? [] : [['--doc']];
-  return [[...others, ...tests], units, ...doc].map((options) => [...options, ...args]);
+export function commands(files) {
+  const units = files.filter(isUnitTest);
+  const programs = files.filter((file) => !isUnitTest(file) && !covers(TIDY, file));
+  return [
+    ...(files.some((file) => covers(TIDY, file)) ? [{ cargo: ['test', '-p', 'tidy'] }] : []),
+    ...(units.length > 0 ? [{ cargo: [...TEST, ...UNITS], filter: filterOf(units) }] : []),
+    ...(programs.length > 0 ? [{ cargo: [...TEST, ...targetsOf(programs)] }] : []),
+  ];
 }
 
 /**
- * @param {string[]} args
- * @param {Tier} tier
+ * Selects unit tests by their modules, with the shorter of the two possible lists.
+ * @param {string[]} files
  */
-export async function rust(args, tier) {
-  let failed = 0;
-  for (const options of commands(tier, args)) {
-    // The release modules may be compiling, on one core, and every later part waits for them.
-    const line = [...TEST, '--no-fail-fast', ...options];
-    failed = (await status('cargo', line, { isBehind: true })) || failed;
+function filterOf(files) {
+  const others = findTests().filter((file) => isUnitTest(file) && !files.includes(file));
+  /** @param {string} file */
+  const moduleOf = (file) => `${file.replace(/^src\/|(\/mod)?\.rs$/g, '').replaceAll('/', '::')}::`;
+  if (files.length <= others.length) return files.map(moduleOf);
+  return others.flatMap((file) => ['--skip', moduleOf(file)]);
+}
+
+/**
+ * Returns cargo's options for the programs that these files belong to.
+ * @param {string[]} files
+ */
+function targetsOf(files) {
+  const { targets } = cargoMetadata().packages.find(({ name }) => name === 'dynamo-playground');
+  const options = files.map((file) => {
+    if (covers(COMMAND_LINE, file)) return '--bins';
+    const target = targets.find(({ src_path }) => {
+      const path = relative(root, src_path).replaceAll('\\', '/');
+      return covers(path.replace(/main\.rs$/, ''), file);
+    });
+    if (!target) throw new Trouble(`${file} belongs to no test program. Add one to Cargo.toml.`);
+    return `--${target.kind[0]}=${target.name}`;
+  });
+  return [...new Set(options)];
+}
+
+/**
+ * @param {string[]} files
+ * @param {string[]} args Options of `cargo test`. If they name a target, they replace `files`.
+ * @param {Exec} exec
+ * @returns {Promise<number>} The exit status. It is a failure if no test ran.
+ */
+export async function rust(files, args, exec) {
+  const hasTarget = args.some((arg) => /^--(lib|doc|(bin|example|test)s?)(=|$)/.test(arg));
+  const isFiltered = args.includes('--') || args.some((arg) => !arg.startsWith('-'));
+  let [failed, passed] = [0, 0];
+  for (const { cargo, filter = [] } of hasTarget ? [{ cargo: TEST }] : commands(files)) {
+    const line = [...cargo, '--no-fail-fast', ...args, ...(isFiltered ? [] : ['--', ...filter])];
+    const { code, out } = await exec('cargo', line);
+    failed ||= code;
+    passed += [...out.matchAll(/^test result: ok\. [1-9]/gm)].length;
   }
+  if (!failed && passed === 0 && !args.includes('--no-run')) throw new Trouble('No Rust test ran.');
   return failed;
 }
 
-/** @returns {string[]} */
-function referenceCommand() {
-  const target = `${cargoMetadata().target_directory}/reference`;
-  const crate = ['--manifest-path', 'tests/rust/reference/Cargo.toml', '--target-dir', target];
-  return ['test', '--locked', ...crate];
+/**
+ * @param {string[]} args
+ * @param {Exec} exec
+ */
+export async function doctests(args, exec) {
+  return (await exec('cargo', [...TEST, '--doc', ...args])).code;
 }
 
 /**
- * Compares the linearizability checker with Porcupine, and the crate's API with the last release.
+ * Compares the crate's API with the last release, and the linearizability checker with Porcupine.
+ * @param {string[]} files
  * @param {string[]} args
+ * @param {Exec} exec
  */
-export function reference(args) {
-  return status('cargo', [...referenceCommand(), ...args]);
+export async function reference(files, args, exec) {
+  const manifest = ['--manifest-path', 'tests/rust/reference/Cargo.toml'];
+  const tests = files.map((file) => `--test=${basename(file, '.rs')}`);
+  const line = ['test', '--locked', ...manifest, '--target-dir', targetFolder(), ...tests, ...args];
+  return (await exec('cargo', line)).code;
 }
-
-export const precompileReference = () => precompile([...referenceCommand(), '--no-run']);
 
 /**
  * Runs only the tests that plant a fault and check that it is caught.

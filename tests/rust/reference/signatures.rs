@@ -10,7 +10,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "5d2960ce";
+const RELEASED_COMMIT: &str = "5231e891";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")

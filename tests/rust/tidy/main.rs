@@ -2,7 +2,6 @@
 //!
 //! Each check maps sources to complaints, and has a test with a planted fault. No Rust is parsed:
 //! comments and strings are blanked out, and the rest is read as words and paths.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::path::Path;
 
@@ -15,7 +14,7 @@ mod source;
 use source::{Source, read_tree};
 
 fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(3).expect("this is tests/rust/tidy")
 }
 
 fn rust_sources() -> Vec<Source> {
