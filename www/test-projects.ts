@@ -9,7 +9,7 @@ const CHANGES_GLOBAL_STATE = /\bvi\.(mock|doMock|stubGlobal|stubEnv|useFakeTimer
 
 /** Returns the files that `npm test` selected or, when Vitest is called directly, all of them. */
 function testFiles(root: string): string[] {
-  const selected: string[] | null = JSON.parse(process.env.TEST_FILES ?? 'null');
+  const selected: string[] | null = JSON.parse(process.env.UNIT_FILES ?? 'null');
   if (selected) return selected.map((path) => path.replace(/^www\//, ''));
   return readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.test.ts') && !path.includes('node_modules'))

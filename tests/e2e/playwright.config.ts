@@ -9,7 +9,7 @@ const vite = (task: string): string => `vite ${task} www -c www/vite.config.ts -
 const preview = `${vite('preview')} --port ${port} --strictPort`;
 // Set by `npm test`, which has built dist/. When Playwright is called directly, it runs every file,
 // and dist/ is built here from whatever modules are in www/pkg.
-const files: string[] | null = JSON.parse(process.env.TEST_FILES ?? 'null');
+const files: string[] | null = JSON.parse(process.env.E2E_FILES ?? 'null');
 // `npm test` finds a Chromium and names it here; without it Playwright takes its own.
 const chromiumPath = process.env.CHROME_PATH;
 // Chromium refuses its sandbox to root, and in most containers.

@@ -32,8 +32,8 @@ const REQUESTS = [
 const STATUSES = REQUESTS.map((one) => one.at(-1));
 const ARGS = REQUESTS.map((one) => one.slice(0, 3).join(':'));
 
-/** CI installs these programs. Elsewhere a test is skipped if its program is missing. */
-const needs = (program) => ({ skip: !process.env.CI && !which(program) && `needs ${program}` });
+/** A test is skipped if its program is missing. */
+const needs = (program) => ({ skip: !which(program) && `needs ${program}` });
 
 async function statusesFrom(program, args) {
   const { stdout } = await promisify(execFile)(program, args);

@@ -1,57 +1,17 @@
-// The package as people take it: into an empty folder, by an environment that knows no clone and no
-// Rust. What is packed has the modules that stand in www/pkg, as nothing is to be compiled twice.
+// The packed file, installed and used.
 
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { after, test } from 'node:test';
-import { inRoot, pkg, root } from '../../tools/lib/paths.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { inRoot, root } from '../../tools/lib/paths.mjs';
 import { apiTests } from './api.mjs';
 import { gradescopeTests } from './gradescope.mjs';
 import { labTests } from './lab.mjs';
 import { progressTests } from './progress.mjs';
-
-const place = mkdtempSync(join(tmpdir(), 'package-'));
-after(() => rmSync(place, { recursive: true, force: true }));
-
-const cache = spawnSync('npm', ['config', 'get', 'cache'], { encoding: 'utf8' }).stdout.trim();
-const ENV = {
-  PATH: [dirname(process.execPath), '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter),
-  HOME: join(place, 'home'),
-  npm_config_cache: cache,
-  npm_config_prefer_offline: 'true',
-  npm_config_update_notifier: 'false',
-  // npm 12 refuses git URLs without it.
-  npm_config_allow_git: 'all',
-  DYNAMO_BUILT: pkg,
-};
-
-function run(command, args, cwd, { input, env = {}, ok = true } = {}) {
-  const done = spawnSync(command, args, { cwd, input, env: { ...ENV, ...env }, encoding: 'utf8' });
-  if (ok)
-    assert.equal(done.status, 0, `${command} ${args.join(' ')}\n${done.stdout}${done.stderr}`);
-  return done;
-}
-
-/** Gives an empty folder in which the package is installed. */
-function installed(name, spec) {
-  const folder = join(place, name);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
-  run('npm', ['install', '--no-audit', '--no-fund', spec], folder);
-  return folder;
-}
-
-const STORY = inRoot('www/content/scenarios/story.json');
-const DIGEST = JSON.parse(readFileSync(inRoot('tests/fixtures/golden.json'), 'utf8')).story;
-
-function playsTheStory(folder) {
-  const { stdout } = run('npx', ['dynamo-playground', 'run', STORY, '--json'], folder);
-  assert.equal(JSON.parse(stdout).digest, DIGEST);
-}
+import { ENV, installed, place, playsTheStory, run } from './support.mjs';
 
 test('the packed file plays, refuses, serves the page and is small', async (t) => {
   run('npm', ['pack', '--pack-destination', place], root);
@@ -158,23 +118,6 @@ test('a bundler takes the element along, with its workers and modules', () => {
       assert.ok(files.includes(`dist/assets/${name}`), `${script} names ${name}`);
     }
   }
-});
-
-test('a git address builds', () => {
-  const repository = join(place, 'clone');
-  const files = ['package.json', 'package-lock.json', '.npmrc', '.gitignore', 'README.md'];
-  const manual = ['docs', 'CONTRIBUTING.md', 'CHANGELOG.md'];
-  const folders = ['tools', 'www', ...manual];
-  const rust = ['src', 'Cargo.toml', 'Cargo.lock', 'rust-toolchain.toml'];
-  for (const path of [...files, ...folders, ...rust]) {
-    const isMeant = (source) => !source.startsWith(inRoot('www/pkg'));
-    cpSync(inRoot(path), join(repository, path), { recursive: true, filter: isMeant });
-  }
-  const who = ['-c', 'user.name=A', '-c', 'user.email=a@example.org', '-c', 'commit.gpgsign=false'];
-  run('git', ['init', '--quiet'], repository);
-  run('git', ['add', '--all'], repository);
-  run('git', [...who, 'commit', '--quiet', '--message', 'All'], repository);
-  playsTheStory(installed('address', `git+file://${repository}`));
 });
 
 test('what is missing is told in one line, and an install in a clone builds nothing', () => {

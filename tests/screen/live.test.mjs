@@ -13,7 +13,8 @@ import { Thread } from '../stack/scheduler.mjs';
 import { loadModule, replace, World } from '../stack/world.mjs';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
 
-const [FROM, TO] = (process.env.SEEDS ?? '0..40').split('..').map(Number);
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
+const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
 const CART = 'cart:ann';
 /** The longest time for which the screen may be behind the nodes. */

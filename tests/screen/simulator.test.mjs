@@ -10,7 +10,8 @@ import { narrate } from '../../www/src/state/narrator';
 import { RunStore } from '../../www/src/state/run-store';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
 
-const [FROM, TO] = (process.env.SEEDS ?? '0..640').split('..').map(Number);
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..200');
+const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 30;
 
 initSync({

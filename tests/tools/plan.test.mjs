@@ -13,15 +13,36 @@ import { TIERS } from '../../tools/testing/tiers.mjs';
 delete process.env.INIT_CWD;
 
 const TESTS = findTests();
+const TITLED = [...TIERS.ci.e2e, ...TIERS.release.e2e].filter((row) => row.includes(' › '));
 const names = (...args) => plan(args).parts.map(({ name }) => name);
 const runs = (...args) =>
   plan(args).parts.flatMap(({ name, files }) => files.map((file) => `${name} ${file}`));
 
-test('the three tiers run every test file, and no part runs a file in two tiers', () => {
+test('the three tiers run every test file, and a part runs a whole file in one tier only', () => {
   const all = runs('all');
-  assert.deepEqual([...runs(), ...runs('ci'), ...runs('release')].sort(), all.toSorted());
+  const isWhole = (run) => !TITLED.some((row) => row.startsWith(run.replace(/^e2e /, '')));
+  const each = [...runs(), ...runs('ci'), ...runs('release')];
+  assert.deepEqual(new Set(each), new Set(all));
+  assert.deepEqual(each.filter(isWhole).sort(), all.filter(isWhole).sort());
   assert.deepEqual(new Set(all.map((run) => run.split(' ')[1])), new Set(TESTS));
-  assert.deepEqual(runs('rest').sort(), [...runs('ci'), ...runs('release')].sort());
+  assert.deepEqual(runs('quick', 'ci').sort(), [...runs(), ...runs('ci')].sort());
+  assert.deepEqual(new Set(runs('rest')), new Set([...runs('ci'), ...runs('release')]));
+});
+
+test('a browser test runs in the tier of its title’s row, or else in that of its file', () => {
+  const tiersOf = (file, title) =>
+    ['quick', 'ci', 'release', 'all'].filter((tier) => {
+      const [{ files, excluded }] = plan([tier, 'e2e']).parts;
+      const name = `chromium ${file.replace('tests/e2e/', '')} ${title}`;
+      return files.includes(file) && !(excluded && RegExp(excluded).test(name));
+    });
+  assert.ok(TITLED.length > 0);
+  for (const row of TITLED) {
+    const [file, title] = row.split(' › ');
+    const [own, other] = TIERS.ci.e2e.includes(row) ? ['ci', 'release'] : ['release', 'ci'];
+    assert.deepEqual(tiersOf(file, `a group ${title} and so on`), [own, 'all'], row);
+    assert.deepEqual(tiersOf(file, 'another test'), [other, 'all'], row);
+  }
 });
 
 test('the table names only parts that exist, and all but those that must be named', () => {
@@ -41,8 +62,11 @@ test('a test in no tier, a row without a test and a repeated row each fail the r
   }
   const tests = TESTS.filter((file) => !file.endsWith('smoke.test.mjs'));
   assert.throws(() => plan([], { tests }), /smoke.test.mjs matches no test/);
-  const table = { ...TIERS, release: { ...TIERS.release, stack: ['tests/stack/'] } };
-  assert.throws(() => plan([], { table }), /tests\/stack\/ is listed twice for stack/);
+  const withRows = (rows) => () =>
+    plan([], { table: { ...TIERS, release: { ...TIERS.release, ...rows } } });
+  assert.throws(withRows({ stack: ['tests/stack/'] }), /tests\/stack\/ is listed twice for stack/);
+  const renamed = 'tests/e2e/explore/story.spec.ts › no such title';
+  assert.throws(withRows({ firefox: [renamed] }), /no such title matches no test/);
 });
 
 test('tests are found by their file name or attribute, outside built and installed files', (t) => {
@@ -65,7 +89,7 @@ test('tests are found by their file name or attribute, outside built and install
 test('only the later tiers, and parts that need them, build the release modules', () => {
   const isRelease = (args) => plan(args).isRelease;
   assert.deepEqual([[], ['--yes'], ['quick', 'e2e'], ['e2e']].filter(isRelease), []);
-  assert.ok([['ci'], ['release'], ['all'], ['ci', 'e2e'], ['package']].every(isRelease));
+  assert.ok([['quick', 'ci'], ['release'], ['all'], ['ci', 'e2e'], ['package']].every(isRelease));
 });
 
 test('a path selects its tests in one part, which gets the other arguments', () => {
@@ -85,13 +109,13 @@ test('arguments that would run nothing, or are ambiguous, are refused', () => {
   assert.throws(() => names('quick', 'tests/stack'), /no test to run in tests\/stack\//);
 });
 
-test('the unit tests that the quick tier skips are those that CI selects', () => {
+test('the unit tests that the quick tier skips are those that a later tier selects', () => {
   const filter = (tier) =>
     commands(plan([tier, 'rust']).parts[0].files).find(({ filter }) => filter).filter;
-  assert.ok(filter('ci').includes('protocol::membership::balance_tests::'));
+  assert.ok(filter('rest').includes('protocol::membership::balance_tests::'));
   assert.deepEqual(
     filter('quick'),
-    filter('ci').flatMap((module) => ['--skip', module]),
+    filter('rest').flatMap((module) => ['--skip', module]),
   );
   assert.deepEqual(filter('all'), []);
 });

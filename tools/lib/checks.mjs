@@ -12,8 +12,8 @@ const DENY = ['--', '-D', 'warnings'];
 const WASM = ['--target', wasmTarget, '--lib', '--tests'];
 const MEND = ['--fix', '--allow-dirty', '--allow-staged'];
 const SCHEMA = ['test', '--quiet', '--features', 'saboteurs', '--lib', 'the_committed_schema'];
-// Without tools/runner: checking its two lines would first check 150 crates.
-const HOST = ['--workspace', '--exclude', 'runner', '--all-targets', '--features', 'saboteurs'];
+// Without tools/bindgen and tools/runner: checking their few lines would first check 150 crates.
+const HOST = ['-p', 'dynamo-playground', '-p', 'tidy', '--all-targets', '--features', 'saboteurs'];
 
 /** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
 export async function lint() {

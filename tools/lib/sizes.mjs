@@ -79,10 +79,11 @@ function weigh(path) {
     path,
     raw: bytes.length,
     gzip: gzipSync(bytes, { level: 9 }).length,
-    brotli: brotliCompressSync(bytes).length,
+    // Brotli is slow, and only the limit of the modules needs it.
+    brotli: path.endsWith('.wasm') ? brotliCompressSync(bytes).length : Number.NaN,
   };
 }
 
 function kib(bytes) {
-  return (bytes / KIB).toFixed(1).padStart(9);
+  return (Number.isNaN(bytes) ? '' : (bytes / KIB).toFixed(1)).padStart(9);
 }

@@ -11,6 +11,9 @@ import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs
 
 const WITH_COMMAND_LINE = 'tests/e2e/scenarios/scenarios-figures.spec.ts';
 
+/** @param {string[]} args */
+const isSelection = (args) => args.some((arg) => /^(-g|--grep|--list)(=|$)/.test(arg));
+
 /**
  * @param {string[]} files
  * @param {string[]} args
@@ -20,7 +23,8 @@ export async function inChromium(files, args) {
     E2E_BROWSER: 'chromium',
     CHROME_PATH: await chromium(),
     // A selection of tests seldom needs the command line, and then runs it through cargo.
-    E2E_PROGRAM: files.includes(WITH_COMMAND_LINE) && args.length === 0 ? await buildProgram() : '',
+    E2E_PROGRAM:
+      files.includes(WITH_COMMAND_LINE) && !isSelection(args) ? await buildProgram() : '',
   });
 }
 
@@ -41,7 +45,7 @@ export async function inFirefox(files, args) {
 async function playwright(files, args, settings) {
   const env = {
     ...settings,
-    TEST_FILES: JSON.stringify(files),
+    E2E_FILES: JSON.stringify(files),
     E2E_PORT: String(await freePort()),
   };
   const config = ['--config', 'tests/e2e/playwright.config.ts'];

@@ -39,44 +39,80 @@ export const covers = (path, file) => (path.endsWith('/') ? file.startsWith(path
 
 /**
  * @param {Table} table
- * @returns {{ tier: Tier, part: string, path: string }[]}
+ * @returns {{ tier: Tier, part: string, row: string, path: string, title?: string }[]}
  */
 function rowsOf(table) {
   return Object.entries(table).flatMap(([tier, parts]) =>
-    Object.entries(parts).flatMap(([part, paths]) =>
-      paths.map((path) => ({ tier: /** @type {Tier} */ (tier), part, path })),
+    Object.entries(parts).flatMap(([part, rows]) =>
+      rows.map((row) => {
+        const [path, title] = row.split(' › ');
+        return { tier: /** @type {Tier} */ (tier), part, row, path, title };
+      }),
     ),
   );
 }
 
 /**
- * Returns the tier in which a part runs a file, or undefined if it does not run it.
+ * Returns the files that a part runs in these tiers, and a pattern for the tests among them that it
+ * leaves out. The pattern matches a file's name, followed by a space and a title.
  * @param {Table} table
  * @param {string} part
- * @param {string} file
- * @returns {Tier | undefined}
+ * @param {Tier[]} tiers
+ * @param {string[]} tests
+ * @returns {{ files: string[], excluded: string }}
  */
-export function tierOf(table, part, file) {
-  const rows = rowsOf(table).filter((row) => row.part === part && covers(row.path, file));
-  return rows.sort((a, b) => b.path.length - a.path.length)[0]?.tier;
+export function select(table, part, tiers, tests) {
+  const rows = rowsOf(table).filter((row) => row.part === part);
+  const [files, exclusions] = [[], []];
+  for (const file of tests) {
+    const matching = rows.filter(({ path }) => covers(path, file));
+    const [own] = matching
+      .filter(({ title }) => !title)
+      .sort((a, b) => b.path.length - a.path.length);
+    const isSelected = tiers.includes(own?.tier);
+    const exceptions = matching
+      .filter(({ title, tier }) => title && tiers.includes(tier) !== isSelected)
+      .map(({ title }) => literal(title));
+    if (isSelected || exceptions.length > 0) files.push(file);
+    if (exceptions.length === 0) continue;
+    const name = literal(file.split('/').slice(-2).join('/')).replace('/', '.');
+    exclusions.push(`${name} (?${isSelected ? '=' : '!'}.*(${exceptions.join('|')}))`);
+  }
+  return { files, excluded: exclusions.join('|') };
 }
 
+/** @param {string} text */
+const literal = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
 /**
- * Describes each test that is in no tier or in two, and each path that matches no test.
+ * Describes each test that is in no tier or in two, and each row that matches no test.
  * @param {Table} table
  * @param {string[]} tests
  * @returns {string[]}
  */
 export function faultsOf(table, tests) {
   const rows = rowsOf(table);
-  const untiered = tests.filter((file) => !rows.some(({ path }) => covers(path, file)));
-  const unused = rows.filter(({ path }) => !tests.some((file) => covers(path, file)));
-  const repeated = rows.filter((row, i) =>
-    rows.slice(0, i).some(({ part, path }) => part === row.part && path === row.path),
+  const untiered = tests.filter((file) => !rows.some(({ row }) => covers(row, file)));
+  const unused = rows.filter(
+    ({ path, title }) => !tests.some((file) => covers(path, file) && hasTitle(file, title)),
+  );
+  const repeated = rows.filter((one, i) =>
+    rows.slice(0, i).some(({ part, row }) => part === one.part && row === one.row),
   );
   return [
     ...untiered.map((file) => `${file} is in no tier`),
-    ...unused.map(({ path }) => `${path} matches no test`),
-    ...repeated.map(({ part, path }) => `${path} is listed twice for ${part}`),
+    ...unused.map(({ row }) => `${row} matches no test`),
+    ...repeated.map(({ part, row }) => `${row} is listed twice for ${part}`),
   ];
+}
+
+/**
+ * A title's numbers may be computed, so its numbers and the texts between them are searched singly.
+ * @param {string} file
+ * @param {string} [title]
+ */
+function hasTitle(file, title) {
+  if (!title) return true;
+  const source = readFileSync(`${root}/${file}`, 'utf8');
+  return title.split(/(\d+)/).every((piece) => source.includes(piece));
 }

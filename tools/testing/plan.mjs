@@ -5,13 +5,13 @@ import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { covers, faultsOf, findTests, tierOf } from './inventory.mjs';
+import { covers, faultsOf, findTests, select } from './inventory.mjs';
 import { SUITES } from './suites.mjs';
 import { TIERS } from './tiers.mjs';
 
 /** @typedef {import('./tiers.mjs').Tier} Tier */
 /** @typedef {import('./suites.mjs').Suite} Suite */
-/** @typedef {{ name: string, suite: Suite, files: string[] }} Part */
+/** @typedef {{ name: string, suite: Suite, files: string[], excluded?: string }} Part */
 /**
  * @typedef {object} Plan
  * @property {Part[]} parts
@@ -29,7 +29,7 @@ export const SELECTIONS = {
 };
 
 /**
- * Reads `[TIER] [PART… | PATH…] [arguments for one part's runner]`. Without a tier, parts and paths
+ * Reads `[TIER…] [PART… | PATH…] [arguments for one part's runner]`. Without a tier, parts and paths
  * select from every tier, and run on whichever modules are up to date.
  * @param {string[]} given
  * @returns {Plan}
@@ -40,7 +40,7 @@ export function plan(given, { table = TIERS, suites = SUITES, tests = findTests(
     throw new Trouble(`Update tools/testing/tiers.mjs:\n  ${faults.join('\n  ')}`);
   }
   const words = given.filter((word) => word !== '--yes');
-  const selection = Object.hasOwn(SELECTIONS, words[0]) ? words.shift() : undefined;
+  const selections = takeWhile(words, (word) => Object.hasOwn(SELECTIONS, word));
   const names = takeWhile(words, (word) => Object.hasOwn(suites, word));
   const paths = takeWhile(words, (word) => word.includes('/') && !word.startsWith('-')).map(pathOf);
   const isNamed = names.length + paths.length > 0;
@@ -48,24 +48,24 @@ export function plan(given, { table = TIERS, suites = SUITES, tests = findTests(
     const allowed = [...Object.keys(SELECTIONS), ...Object.keys(suites)].join(', ');
     throw new Trouble(`test: found ${words[0]}, allowed ${allowed}, or the path of a test`, 2);
   }
-  const tiers = SELECTIONS[selection ?? (isNamed ? 'all' : 'quick')];
+  const named = selections.flatMap((word) => SELECTIONS[word]);
+  const tiers = named.length > 0 ? named : SELECTIONS[isNamed ? 'all' : 'quick'];
 
   /** @type {Part[]} */
   let parts = Object.entries(suites)
     .filter(([name]) =>
       names.length > 0 ? names.includes(name) : tiers.some((tier) => name in table[tier]),
     )
-    .map(([name, suite]) => {
-      const files = tests.filter((file) => tiers.includes(tierOf(table, name, file)));
-      return { name, suite, files };
-    });
-  const absent = selection && names.find((name) => !tiers.some((tier) => name in table[tier]));
-  if (absent) throw new Trouble(`test: ${absent} has no tests in the tier ${selection}`, 2);
+    .map(([name, suite]) => ({ name, suite, ...select(table, name, tiers, tests) }));
+  const absent =
+    named.length > 0 && names.find((name) => !tiers.some((tier) => name in table[tier]));
+  if (absent)
+    throw new Trouble(`test: ${absent} has no tests in the tier ${selections.join(' or ')}`, 2);
   if (paths.length > 0) parts = narrowed(parts, paths);
   if (parts.length !== 1 && words.length > 0) {
     throw new Trouble(`test: name exactly one part to receive the arguments ${words.join(' ')}`, 2);
   }
-  const isLate = selection !== undefined && selection !== 'quick';
+  const isLate = named.some((tier) => tier !== 'quick');
   return { parts, args: words, isRelease: isLate || parts.some(({ suite }) => suite.isRelease) };
 }
 

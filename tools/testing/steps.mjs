@@ -52,7 +52,7 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
 
   /** @type {Step[]} */
   const steps = [['provision', provision, { needed: true }]];
-  for (const [i, { name, suite, files }] of parts.entries()) {
+  for (const [i, { name, suite, files, excluded }] of parts.entries()) {
     if (i === firstOnModules) {
       const label = isRelease ? 'build release modules' : 'build modules';
       steps.push([label, () => modules.then(() => 0), { needed: true }]);
@@ -62,7 +62,7 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
       const job = jobs.get(name);
       if (job && suite.isBackground) return follow(job);
       await job?.result;
-      return suite.run(files, args, tee);
+      return suite.run(files, [...(excluded ? ['--grep-invert', excluded] : []), ...args], tee);
     };
     const note = () => {
       const seconds = jobs.get(name)?.seconds;

@@ -27,11 +27,11 @@ export const SUITES = {
   lint: { needs: 'packages', run: lint },
   tools: { needs: 'packages', run: nodeTests },
   wasm: { needs: 'modules', run: nodeTests },
-  modules: { needs: 'modules', isRelease: true, run: nodeTests },
   types: { needs: 'modules', run: typecheck },
-  www: { needs: 'modules', run: unitTests },
+  www: { needs: 'modules', run: (files, args) => unitTests(files, args) },
   stack: { needs: 'modules', run: (files, args) => virtualTests(files, args) },
   screen: { needs: 'modules', run: (files, args) => virtualTests(files, args) },
+  seeds: { needs: 'modules', run: withAllSeeds },
   sizes: { needs: 'site', isRelease: true, run: reportSizes },
   package: { needs: 'site', isRelease: true, run: nodeTests },
   edge: { needs: 'modules', run: nodeTests },
@@ -53,10 +53,23 @@ export const SUITES = {
   swarm: { run: (_, args) => swarm(args) },
 };
 
-/** @type {Suite['run']} */
-function unitTests(files, args) {
-  const env = { TEST_FILES: JSON.stringify(files) };
+/**
+ * @param {string[]} files
+ * @param {string[]} args
+ * @param {Record<string, string>} settings
+ */
+function unitTests(files, args, settings = {}) {
+  const env = { ...settings, UNIT_FILES: JSON.stringify(files) };
   return tool('vitest', ['run', '--config', 'www/vite.config.ts', ...args], { env });
+}
+
+/** @type {Suite['run']} */
+async function withAllSeeds(files, args) {
+  const env = { ALL_SEEDS: '1' };
+  const units = files.filter((file) => file.startsWith('www/'));
+  const others = files.filter((file) => !units.includes(file));
+  const failed = units.length > 0 ? await unitTests(units, args, env) : 0;
+  return (others.length > 0 ? await virtualTests(others, args, env) : 0) || failed;
 }
 
 /**

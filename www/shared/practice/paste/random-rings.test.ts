@@ -45,6 +45,7 @@ const STRAYS = [...'#$%&*?!~^/\\"\'`()[]{}<>+§€×°·…\u00a7\u2603\u{1f600}
 test('a stray character gives the same ring or a question, never another ring', {
   timeout: 0,
 }, () => {
+  const numRuns = process.env.ALL_SEEDS ? 2000 : 400;
   const counts = { same: 0, asked: 0 };
   fc.assert(
     fc.property(printedRing, fc.nat(), fc.constantFrom(...STRAYS), (printed, place, stray) => {
@@ -59,9 +60,9 @@ test('a stray character gives the same ring or a question, never another ring', 
         expect(ringIn(result, printed), before + stray + after).toEqual(drawnRing(printed));
       counts[result ? 'same' : 'asked'] += 1;
     }),
-    { seed: 2, numRuns: 2000 },
+    { seed: 2, numRuns },
   );
   // The mutation tests end a property early.
   const { same, asked } = counts;
-  if (same + asked === 2000) expect(Math.min(same, asked)).toBeGreaterThan(100);
+  if (same + asked === numRuns) expect(Math.min(same, asked)).toBeGreaterThan(numRuns / 20);
 });
