@@ -47,6 +47,11 @@ jobs:
       image: node:20.19-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 50
+    env:
+      CARGO_HOME: /cache/cargo
+      CARGO_TARGET_DIR: /cache/target
+      RUSTUP_HOME: /cache/rustup
+      npm_config_cache: /cache/npm
     steps:
       - uses: actions/checkout@v6
         with:
@@ -54,11 +59,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/cache@v5
         with:
-          path: |
-            /root/.cache/dynamo-playground
-            /root/.cargo/bin/wasm-pack
-            /root/.cargo/registry
-            /root/.npm
+          path: /cache
           key: ci-${{ hashFiles('**/Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'package-lock.json', 'tools/provision/cargotools.mjs') }}
       - run: HOME=/root git config --global --add safe.directory "$PWD"
       # Firefox and rustup refuse a home folder that belongs to another user.

@@ -274,6 +274,12 @@ test('a founder makes a secret, keeps it for itself, and prints a line that work
   assert.match(curl.out, /503$/, 'alone it cannot keep W copies, and says so');
 });
 
+test('a timer of DYNAMO_TIMERS reaches the node, which refuses an unknown one', async (t) => {
+  const timers = 'suspect_before_ms=1';
+  const member = new Member(t, 'A', { port: await freePort(), data: folder(t), timers });
+  await assert.rejects(member.start(), /"code":2.*suspect_before_ms/s);
+});
+
 test('a node is not taken for another, nor for one of another ring', async (t) => {
   const data = folder(t);
   const member = new Member(t, 'A', { port: await freePort(), data });

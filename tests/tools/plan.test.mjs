@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { findTests } from '../../tools/testing/inventory.mjs';
-import { plan } from '../../tools/testing/plan.mjs';
+import { plan as planOf } from '../../tools/testing/plan.mjs';
 import { commands } from '../../tools/testing/rust.mjs';
 import { SUITES } from '../../tools/testing/suites.mjs';
 import { TIERS } from '../../tools/testing/tiers.mjs';
@@ -13,7 +13,8 @@ import { TIERS } from '../../tools/testing/tiers.mjs';
 delete process.env.INIT_CWD;
 
 const TESTS = findTests();
-const TITLED = [...TIERS.ci.e2e, ...TIERS.release.e2e].filter((row) => row.includes(' › '));
+const TITLED = TIERS.ci.e2e.filter((row) => row.includes(' › '));
+const plan = (args, options) => planOf(args, { tests: TESTS, ...options });
 const names = (...args) => plan(args).parts.map(({ name }) => name);
 const runs = (...args) =>
   plan(args).parts.flatMap(({ name, files }) => files.map((file) => `${name} ${file}`));
@@ -30,18 +31,20 @@ test('the three tiers run every test file, and a part runs a whole file in one t
 });
 
 test('a browser test runs in the tier of its title’s row, or else in that of its file', () => {
+  const parts = ['quick', 'ci', 'release', 'all'].map((tier) => [
+    tier,
+    plan([tier, 'e2e']).parts[0],
+  ]);
   const tiersOf = (file, title) =>
-    ['quick', 'ci', 'release', 'all'].filter((tier) => {
-      const [{ files, excluded }] = plan([tier, 'e2e']).parts;
+    parts.flatMap(([tier, { files, excluded }]) => {
       const name = `chromium ${file.replace('tests/e2e/', '')} ${title}`;
-      return files.includes(file) && !(excluded && RegExp(excluded).test(name));
+      return files.includes(file) && !(excluded && RegExp(excluded).test(name)) ? [tier] : [];
     });
   assert.ok(TITLED.length > 0);
   for (const row of TITLED) {
     const [file, title] = row.split(' › ');
-    const [own, other] = TIERS.ci.e2e.includes(row) ? ['ci', 'release'] : ['release', 'ci'];
-    assert.deepEqual(tiersOf(file, `a group ${title} and so on`), [own, 'all'], row);
-    assert.deepEqual(tiersOf(file, 'another test'), [other, 'all'], row);
+    assert.deepEqual(tiersOf(file, `a group ${title} and so on`), ['ci', 'all'], row);
+    assert.deepEqual(tiersOf(file, 'another test'), ['release', 'all'], row);
   }
 });
 
@@ -98,6 +101,7 @@ test('a path selects its tests in one part, which gets the other arguments', () 
   assert.deepEqual(runs('firefox', golden), [`firefox ${golden}`]);
   assert.deepEqual(names('tests/stack', 'src/data'), ['stack', 'rust']);
   assert.deepEqual(plan([golden, '--grep', 'quick']).args, ['--grep', 'quick']);
+  assert.deepEqual(plan(['e2e', 'explore/story']).args, ['explore/story']);
   assert.deepEqual(plan(['e2e', '--grep', 'rust']).args, ['--grep', 'rust']);
 });
 

@@ -3,7 +3,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { root } from '../lib/paths.mjs';
+import { inRoot, root } from '../lib/paths.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 import { covers, faultsOf, findTests, select } from './inventory.mjs';
 import { SUITES } from './suites.mjs';
@@ -42,7 +42,10 @@ export function plan(given, { table = TIERS, suites = SUITES, tests = findTests(
   const words = given.filter((word) => word !== '--yes');
   const selections = takeWhile(words, (word) => Object.hasOwn(SELECTIONS, word));
   const names = takeWhile(words, (word) => Object.hasOwn(suites, word));
-  const paths = takeWhile(words, (word) => word.includes('/') && !word.startsWith('-')).map(pathOf);
+  // After a part's name, a word that is no path is a filter for the part's runner.
+  const isPath = (/** @type {string} */ word) =>
+    /^[^-].*[/\\]/.test(word) && (names.length === 0 || existsSync(inRoot(pathOf(word))));
+  const paths = takeWhile(words, isPath).map(pathOf);
   const isNamed = names.length + paths.length > 0;
   if (!isNamed && words.length > 0 && !words[0].startsWith('-')) {
     const allowed = [...Object.keys(SELECTIONS), ...Object.keys(suites)].join(', ');
@@ -59,8 +62,9 @@ export function plan(given, { table = TIERS, suites = SUITES, tests = findTests(
     .map(([name, suite]) => ({ name, suite, ...select(table, name, tiers, tests) }));
   const absent =
     named.length > 0 && names.find((name) => !tiers.some((tier) => name in table[tier]));
-  if (absent)
+  if (absent) {
     throw new Trouble(`test: ${absent} has no tests in the tier ${selections.join(' or ')}`, 2);
+  }
   if (paths.length > 0) parts = narrowed(parts, paths);
   if (parts.length !== 1 && words.length > 0) {
     throw new Trouble(`test: name exactly one part to receive the arguments ${words.join(' ')}`, 2);

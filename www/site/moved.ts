@@ -61,6 +61,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'studying-alone': 'teaching.html#teaching',
     'writing-your-own-lesson': 'guides.html#writing-a-lesson',
   },
+  'testing.html': { parts: 'testing.html#tiers' },
   'wire.html': { errors: 'wire.html#rules' },
   'writing-tests.html': { 'unit-tests-in-webassembly': 'writing-tests.html#writing-tests' },
 };

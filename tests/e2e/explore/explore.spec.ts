@@ -27,7 +27,8 @@ for (const [width, height] of [
 }
 
 test('the legend, the checks and the details of time appear on request', async ({ page }) => {
-  const ring = await Playground.open(page);
+  // The legend lists the types of the messages that have been sent.
+  const ring = await Playground.openRunning(page);
   for (const [opener, detail] of [
     [ring.button('Legend'), page.getByRole('list', { name: 'Message types' })],
     [page.getByRole('heading', { name: /^Checks/ }), page.getByRole('list', { name: 'Checks' })],
