@@ -78,6 +78,8 @@ export default defineConfig({
       },
     },
   },
+  // The scan does not follow workers. A package that is found late can make the page reload.
+  optimizeDeps: { entries: ['index.html', 'src/**/*worker.ts'] },
   server: { host: '127.0.0.1', port: 5173 },
   preview: { host: '127.0.0.1' },
   // Without `css`, Vitest imports every stylesheet as an empty string.

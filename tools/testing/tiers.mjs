@@ -26,7 +26,6 @@ export const TIERS = {
       spec('accessibility/keyboard'),
       spec('explore/inspect'),
       spec('explore/story'),
-      spec('real-rings/tabs-kept'),
       spec('released/released-links'),
     ],
     rust: ['src/', 'tests/rust/tidy/'],
@@ -35,9 +34,12 @@ export const TIERS = {
   // What guards the users of a release. `.ci/run` runs it with the quick tier.
   ci: {
     www: [
+      'www/shared/lab/grade.test.ts',
       'www/shared/practice/kinds.test.ts',
       'www/shared/practice/paste/random-rings.test.ts',
+      'www/src/features/history/oracle.test.ts',
       'www/src/features/lessons/tasks.test.ts',
+      'www/src/features/puzzles/puzzles.test.ts',
       'www/src/state/lesson-runner.test.ts',
       'www/src/state/open-guide.test.ts',
     ],
@@ -73,6 +75,7 @@ export const TIERS = {
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
+      spec('real-rings/tabs-kept'),
       spec('real-rings/tabs-recovery', 'deletes nothing'),
       spec('released/released-storage'),
       spec('scenarios/own', 'a file is dropped'),
@@ -95,6 +98,7 @@ export const TIERS = {
     rust: [
       'docs/examples/',
       'src/cli/',
+      'src/host/tests/removal.rs',
       'tests/rust/allocation/',
       'tests/rust/bad_input/',
       'tests/rust/cli.rs',
