@@ -12,7 +12,8 @@ const DENY = ['--', '-D', 'warnings'];
 const WASM = ['--target', wasmTarget, '--lib', '--tests'];
 const MEND = ['--fix', '--allow-dirty', '--allow-staged'];
 const SCHEMA = ['test', '--quiet', '--features', 'saboteurs', '--lib', 'the_committed_schema'];
-// Without tools/bindgen and tools/runner: checking their few lines would first check 150 crates.
+// Checked apart from the rest, because their few lines depend on 150 crates.
+const TOOLS = ['-p', 'bindgen', '-p', 'runner'];
 const HOST = ['-p', 'dynamo-playground', '-p', 'tidy', '--all-targets', '--features', 'saboteurs'];
 
 /** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
@@ -30,6 +31,15 @@ export async function clippy(exec) {
   await provisionLints();
   const host = await exec('cargo', ['clippy', ...HOST, ...DENY]);
   return (await exec('cargo', ['clippy', ...WASM, ...DENY])).code || host.code;
+}
+
+/**
+ * @param {import('./process.mjs').Exec} exec
+ * @returns {Promise<number>} The exit status of clippy for the crates under `tools/`.
+ */
+export async function clippyTools(exec) {
+  await provisionLints();
+  return (await exec('cargo', ['clippy', ...TOOLS, ...DENY])).code;
 }
 
 /**

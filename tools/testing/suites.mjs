@@ -1,7 +1,7 @@
 // @ts-check
 // How each part of `npm test` runs, in the order in which they run. `tiers.mjs` says when.
 
-import { clippy, lint, rustdoc, typecheck } from '../lib/checks.mjs';
+import { clippy, clippyTools, lint, rustdoc, typecheck } from '../lib/checks.mjs';
 import { engines, precompileEngines } from '../lib/engines.mjs';
 import { instructions } from '../lib/instructions.mjs';
 import { status, tool } from '../lib/process.mjs';
@@ -40,6 +40,7 @@ export const SUITES = {
   rust: { isBackground: true, run: rust },
   doctests: { isBackground: true, run: (_, args, exec) => doctests(args, exec) },
   clippy: { isBackground: true, run: (_, __, exec) => clippy(exec) },
+  'clippy-tools': { isBackground: true, run: (_, __, exec) => clippyTools(exec) },
   rustdoc: { isBackground: true, run: (_, __, exec) => rustdoc(exec) },
   reference: { isBackground: true, run: reference },
   'wasm-pack': { precompile: precompileEngines, run: (_, args) => engines(args, ['chromium']) },

@@ -153,6 +153,7 @@ export const TIERS = {
       'tests/rust/saboteurs/',
       'tests/rust/search/',
     ],
+    'clippy-tools': [],
     rustdoc: [],
     reference: ['tests/rust/reference/porcupine.rs'],
     engines: ['src/', 'tests/rust/node.rs'],
