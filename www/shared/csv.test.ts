@@ -13,3 +13,10 @@ test('other texts and all numbers are unchanged, and a formula cannot hide in a 
   expect(same.map(written)).toEqual(same.map(String));
   expect(['x;=1', 'x\n=1', 'a"b'].map(written)).toEqual([`"x;'=1"`, `"x\n'=1"`, '"a""b"']);
 });
+
+test('a program gets exact values, except where a spreadsheet would run a formula', () => {
+  const exact = (value: string) => csv([[value]], { isExact: true }).slice(2, -3);
+  const same = ['0012345', '1.5', '2026-12-28', '12345678901234567', 'a  b'];
+  expect(same.map(exact)).toEqual(same);
+  expect(['=1+1', ' @a', 'x;-1', 'x\n=1'].map(exact)).toEqual(["'=1+1", "' @a", "x;'-1", 'x =1']);
+});

@@ -53,7 +53,7 @@ export function main(args: string[]): void {
     }
     done += 1;
   }
-  if (values.out === undefined) print(csv(rows));
+  if (values.out === undefined) print(csv(rows, { isExact: true }));
   else write(values.out, rows);
 }
 
@@ -110,7 +110,7 @@ function readFile(file: string): Progress {
 
 function write(file: string, rows: readonly Cell[][]): void {
   try {
-    writeFileSync(file, csv(rows));
+    writeFileSync(file, csv(rows, { isExact: true }));
     say(`Wrote ${file} with ${rows.length - 1} ${rows.length === 2 ? 'row' : 'rows'}.`);
   } catch (error) {
     say(`${file} could not be written: ${systemReason(error)}`);
