@@ -53,8 +53,15 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   assert.deepEqual(names, [
     '@hono/node-server',
     '@noble/hashes',
+    'bare-addon-resolve',
+    'bare-host-parser',
+    'bare-module-resolve',
+    'bare-semver',
     'dynamo-playground',
+    'fs-native-extensions',
     'hono',
+    'require-addon',
+    'which-runtime',
     'ws',
     'zod',
   ]);

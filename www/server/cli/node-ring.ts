@@ -24,17 +24,18 @@ import { readTimers } from './timers.ts';
 const KEPT_MIB_MAX = 512;
 /** How long a request that is under way may hold up the end. */
 const FAREWELL_MS = 1_000;
+/** A node that only serves reads notices the loss of its folder within this time. */
+const LOCK_CHECK_MS = 1_000;
 /** Where `npm start` and `dynamo-playground serve` serve the page by default. */
 const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, data, allowsFaults } = flags;
   const { grace_ms, ...timers } = readTimers(process.env.DYNAMO_TIMERS);
-  const letGo = lockFolder(data);
-  process.once('exit', letGo);
+  const checkOwner = ownFolder(flags);
   const { secret, file, isStored } = nodeSecret(flags);
   const origins = [...LOOPBACK, ...flags.origins];
-  const journal = new JournalFile(data);
+  const journal = new JournalFile(data, undefined, checkOwner);
   let host: PeerHost | undefined;
   let served: RingNode | undefined;
   let isNew = false;
@@ -127,6 +128,26 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     await journal.close();
     process.exit(status);
   }
+}
+
+/** Locks the data folder. Returns a function that ends the process if it has lost the lock. */
+function ownFolder({ name, data }: NodeFlags): () => void {
+  const lock = lockFolder(data);
+  process.once('exit', lock.release);
+  if (!lock.isExclusive) {
+    console.error(
+      `${name}: this system cannot lock ${data}. If another container or machine starts a node ` +
+        'in it, this one stops',
+    );
+  }
+  const check = () => {
+    if (lock.isHeld()) return;
+    const cause = 'its lock was deleted, or taken over by another process';
+    console.error(`✕ ${name} has stopped, because it no longer owns ${data}: ${cause}`);
+    process.exit(1);
+  };
+  setInterval(check, LOCK_CHECK_MS).unref();
+  return check;
 }
 
 /** What the node says about its options and its journal is about the flags. */

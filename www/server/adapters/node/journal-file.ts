@@ -1,7 +1,7 @@
 /** A journal in a folder of its own: one file that grows, and now and then is written anew. */
 
 import { constants, statfsSync, writeSync } from 'node:fs';
-import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
+import { copyFile, type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Journal } from '../../../shared/host/peerhost.ts';
 import { makeFolder, syncFolder } from './durable.ts';
@@ -25,6 +25,7 @@ export class JournalFile implements Journal {
   /** Where a new journal lies until it is whole. */
   readonly #beside: string;
   readonly #open: Open;
+  readonly #checkOwner: () => void;
   #file: Opened | null = null;
   /** Durable bytes. */
   #length = 0;
@@ -34,7 +35,9 @@ export class JournalFile implements Journal {
    */
   #isDoubtful = false;
 
-  constructor(folder: string, opener: Open = open) {
+  /** `checkOwner` must not return once another process may have the folder. */
+  constructor(folder: string, opener: Open = open, checkOwner: () => void = () => undefined) {
+    this.#checkOwner = checkOwner;
     this.#folder = folder;
     this.#path = join(folder, 'journal');
     this.#beside = `${this.#path}.new`;
@@ -42,6 +45,7 @@ export class JournalFile implements Journal {
   }
 
   async load(): Promise<Uint8Array> {
+    this.#checkOwner();
     // Half a new journal, left by a kill or a full disk, would keep the disk full.
     await rm(this.#beside, { force: true });
     if (this.#isDoubtful) return this.#rescued();
@@ -64,13 +68,20 @@ export class JournalFile implements Journal {
   }
 
   async cut(length: number): Promise<void> {
+    this.#checkOwner();
     this.#length = length;
     await this.#opened().truncate(length);
     await this.#flushed(this.#opened().sync());
   }
 
+  /** A process that takes the folder after the second check reads the journal with these bytes. */
   async append(bytes: Uint8Array, replace: boolean): Promise<void> {
-    if (replace) return this.#replace(bytes);
+    this.#checkOwner();
+    await (replace ? this.#replace(bytes) : this.#extend(bytes));
+    this.#checkOwner();
+  }
+
+  async #extend(bytes: Uint8Array): Promise<void> {
     const file = this.#opened();
     try {
       writeNow(file, bytes, this.#length);
@@ -98,7 +109,8 @@ export class JournalFile implements Journal {
   async setAside(): Promise<string> {
     const aside = `${this.#path}.damaged`;
     await rm(aside, { force: true });
-    await link(this.#path, aside);
+    // exFAT and some network file systems have no hard links.
+    await link(this.#path, aside).catch(() => copyFile(this.#path, aside));
     return aside;
   }
 
@@ -123,6 +135,7 @@ export class JournalFile implements Journal {
       await fresh.sync();
       // Windows refuses to rename over an open file.
       await this.close();
+      this.#checkOwner();
       await rename(this.#beside, this.#path);
     } catch (thrown) {
       await fresh.close().catch(() => undefined);
@@ -135,6 +148,8 @@ export class JournalFile implements Journal {
     // Until its folder is durable, the name may lead back to the old file.
     this.#isDoubtful = true;
     syncFolder(this.#folder);
+    // Windows cannot flush a folder. Flushing the file also flushes its name there.
+    if (process.platform === 'win32') await fresh.sync();
     this.#isDoubtful = false;
   }
 

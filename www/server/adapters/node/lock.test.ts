@@ -1,67 +1,109 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { lockFolder } from './lock';
+import { JournalFile } from './journal-file';
+import { lockFolder, type TryLock } from './lock';
 
 let folder: string;
+let path: string;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dynamo-lock-'));
+  path = join(folder, 'lock');
   return () => rmSync(folder, { recursive: true });
 });
 
+const unsupported: TryLock = () => {
+  throw new Error('ENOLCK');
+};
+/** Makes the holder look like a process of another container. Linux numbers processes up to 2^22. */
+const moveHolder = () =>
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/"pid":\d+/, `"pid":${2 ** 30}`));
+
 test('a folder has one owner, and is free when it lets go', () => {
-  const letGo = lockFolder(folder);
+  const lock = lockFolder(folder);
   expect(() => lockFolder(folder)).toThrow(`locked by the running process ${process.pid}`);
-  letGo();
-  lockFolder(folder)();
+  expect([lock.isExclusive, lock.isHeld()]).toEqual([true, true]);
+  lock.release();
+  lockFolder(folder).release();
 });
 
-test('a lock left by a process that is gone, or that had the same number, is taken over', () => {
-  // Linux numbers processes up to 2^22.
-  writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: 2 ** 30, started: '1' }));
-  lockFolder(folder)();
-  writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: process.pid, started: 'earlier' }));
-  lockFolder(folder)();
+test('a holder keeps the folder although its process id means nothing here', () => {
+  onTestFinished(lockFolder(folder).release);
+  moveHolder();
+  expect(() => lockFolder(folder)).toThrow('locked by the running process');
 });
 
-test.each(['', '\0\0\0\0', '{"pid":1'])('a lock that lost power left as %j is taken', (left) => {
-  writeFileSync(join(folder, 'lock'), left);
-  lockFolder(folder)();
-  expect(readdirSync(folder)).toEqual([]);
+test('the lock of a process that was killed is free', () => {
+  const program = `const file = fs.openSync(process.argv[1], 'w+');
+    const isLocked = require('fs-native-extensions').tryLock(file);
+    fs.writeSync(file, JSON.stringify({ pid: ${process.pid}, isExclusive: isLocked }));
+    process.kill(process.pid, 'SIGKILL');`;
+  spawnSync(process.execPath, ['-e', program, path]);
+  expect(JSON.parse(readFileSync(path, 'utf8')).isExclusive).toBe(true);
+  lockFolder(folder).release();
+});
+
+test.each(['', '\0\0\0\0', '{"pid":1', 'null'])('a lock that was left as %j is taken', (left) => {
+  writeFileSync(path, left);
+  lockFolder(folder).release();
 });
 
 const onLinux = test.runIf(process.platform === 'linux');
 
-onLinux('a killed process holds no lock, also when its parent never asks for it', async () => {
+onLinux('a node of release 0.5.0 holds the folder until it ends, even unreaped', async () => {
   const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60']);
   onTestFinished(() => void parent.kill());
   const pid = Number(String(await once(parent.stdout, 'data')));
   const stat = (of = pid) => readFileSync(`/proc/${of}/stat`, 'utf8').split(' ');
   const patiently = { timeout: 4_000 };
   await expect.poll(() => stat(parent.pid)[1], patiently).toBe('(sleep)');
-  writeFileSync(join(folder, 'lock'), JSON.stringify({ pid, started: stat()[21] }));
+  writeFileSync(path, JSON.stringify({ pid, started: 'earlier' }));
+  lockFolder(folder).release();
+  writeFileSync(path, JSON.stringify({ pid, started: stat()[21] }));
   expect(() => lockFolder(folder)).toThrow('locked by the running process');
   process.kill(pid, 'SIGKILL');
   await expect.poll(() => stat()[2], patiently).toBe('Z');
-  lockFolder(folder)();
+  lockFolder(folder).release();
 });
 
-test('without /proc, a lock is stale if it is older than the process with its id', () => {
-  const HOUR = 3_600_000;
-  const leave = (lockedAt?: number) =>
-    writeFileSync(
-      join(folder, 'lock'),
-      JSON.stringify({ pid: process.pid, started: '', lockedAt }),
-    );
-  for (const lockedAt of [Date.now() + HOUR, undefined]) {
-    leave(lockedAt);
-    expect(() => lockFolder(folder)).toThrow('locked by the running process');
-  }
-  leave(Date.now() - HOUR);
-  lockFolder(folder)();
-  expect(readdirSync(folder)).toEqual([]);
-}, 60_000);
+onLinux('without the system’s locks, a holder that can be seen keeps the folder', () => {
+  const lock = lockFolder(folder, unsupported);
+  expect(() => lockFolder(folder, unsupported)).toThrow('locked by the running process');
+  expect([lock.isExclusive, lock.isHeld()]).toEqual([false, true]);
+  lock.release();
+  lockFolder(folder, unsupported).release();
+});
+
+test.each([
+  ['deleted', undefined, () => rmSync(path)],
+  ['not supported', unsupported, moveHolder],
+])('a holder whose lock is %s finds out that it is taken over', (_, tryLock, free) => {
+  const first = lockFolder(folder, tryLock);
+  free();
+  const second = lockFolder(folder, tryLock);
+  expect(first.isHeld()).toBe(false);
+  first.release();
+  expect(second.isHeld()).toBe(true);
+  second.release();
+});
+
+test.each([false, true])(
+  'a journal that has lost its folder confirms no append (replace: %s)',
+  async (replace) => {
+    let isOwner = true;
+    const journal = new JournalFile(folder, undefined, () => {
+      if (!isOwner) throw new Error('taken over');
+    });
+    onTestFinished(() => journal.close());
+    await journal.load();
+    const during = journal.append(Buffer.from('one'), replace);
+    isOwner = false;
+    await expect(during).rejects.toThrow('taken over');
+    await expect(journal.append(Buffer.from('two'), replace)).rejects.toThrow('taken over');
+    expect(readFileSync(join(folder, 'journal'), 'utf8')).toBe(replace ? '' : 'one');
+  },
+);

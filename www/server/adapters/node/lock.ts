@@ -1,88 +1,115 @@
-/** A lock in a node's folder, so that one process owns the journal. */
+/**
+ * A lock on a node's folder, so that one process owns the journal. The operating system holds it,
+ * so it applies across containers, and ends with the process. The file also names its holder: one
+ * that finds another name there has lost the folder, for example because the file was deleted.
+ */
 
-import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import {
+  closeSync,
+  constants,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  readFileSync,
+  writeSync,
+} from 'node:fs';
+import { createRequire } from 'node:module';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { makeFolder } from './durable.ts';
 import { Mistake } from './mistake.ts';
-import { processStartTime } from './process-start.ts';
 
-interface Holder {
-  pid: number;
-  /** When the process started: numbers of processes come again. Empty where it is not told. */
-  started: string;
-  /** When the lock was taken, in Unix milliseconds. Absent in locks of earlier releases. */
-  lockedAt?: number;
+export interface FolderLock {
+  /** False if the operating system does not hold the lock, so that another process may take it. */
+  isExclusive: boolean;
+  /** Whether the lock file still names this process. */
+  isHeld(): boolean;
+  release(): void;
 }
 
-/** Takes a folder for this process, or throws who has it. Gives the way to let go of it. */
-export function lockFolder(folder: string): () => void {
+/** Locks a range of a file, and returns false if another has it. Throws if locks are unsupported. */
+export type TryLock = (file: number, offset: number, length: number) => boolean;
+
+/** The contents of the lock file. Releases up to 0.5.0 read and write the first two fields. */
+interface Holder {
+  pid: number;
+  /** When the process started, where Linux tells that. Process ids are reused. */
+  started: string;
+  host?: string;
+  isExclusive?: boolean;
+}
+
+/** Windows refuses to read a locked range, so it lies beyond the end of the file. */
+const LOCKED_BYTE = 2 ** 30;
+/** Every holder writes this many bytes, so a full disk does not keep a node from restarting. */
+const FILE_BYTES = 512;
+
+/** The package has a binary for most systems, but not for all that run Node. */
+const systemLock: TryLock = (...range) =>
+  createRequire(import.meta.url)('fs-native-extensions').tryLock(...range);
+
+/** Takes a folder for this process, or throws an error that names the process that has it. */
+export function lockFolder(folder: string, tryLock: TryLock = systemLock): FolderLock {
   makeFolder(folder);
   const path = join(folder, 'lock');
-  const { started } = statusOf(process.pid);
-  const mine = JSON.stringify({ pid: process.pid, started, lockedAt: Date.now() });
-  for (let tries = 0; tries < 3; tries++) {
-    if (hasMade(path, mine)) return () => letGo(path, mine);
-    const found = textOf(path);
-    if (found === null) continue;
-    const holder = holderIn(found);
-    if (holder && isAlive(holder)) {
-      const why =
-        `locked by the running process ${holder.pid}; stop it, or choose another folder with ` +
-        '--data';
-      throw new Mistake(`${folder}: ${why}`);
-    }
-    // Left by a process that is gone. Another process that sees this too may be a step ahead.
-    letGo(path, found);
+  const file = openSync(path, constants.O_RDWR | constants.O_CREAT);
+  let isExclusive: boolean | undefined;
+  try {
+    isExclusive = tryLock(file, LOCKED_BYTE, 1);
+  } catch {
+    // The holder's process id, and `isHeld`, have to do instead.
   }
-  throw new Mistake(
-    `${path}: cannot acquire the lock; if no node is running in this folder, delete the file`,
-  );
+  const holder = holderOf(path);
+  const isUnguarded = !isExclusive || !holder?.isExclusive;
+  if (isExclusive === false || (holder && isUnguarded && isRunning(holder))) {
+    closeSync(file);
+    const where = holder?.host && holder.host !== hostname() ? ` on ${holder.host}` : '';
+    const who = holder ? `the running process ${holder.pid}${where}` : 'a running process';
+    throw new Mistake(`${folder}: locked by ${who}; stop it, or choose another folder with --data`);
+  }
+  const own = { pid: process.pid, started: statusOf(process.pid).started, host: hostname() };
+  const text = JSON.stringify({ ...own, isExclusive, id: randomUUID() }).padEnd(FILE_BYTES);
+  ftruncateSync(file, writeSync(file, text, 0));
+  const isHeld = () => {
+    try {
+      return readFileSync(path, 'utf8') === text;
+    } catch (error) {
+      // A process that has run out of file descriptors can only ask whether the file still exists.
+      const isBusy = ['EMFILE', 'ENFILE'].includes((error as NodeJS.ErrnoException).code ?? '');
+      return isBusy && fstatSync(file).nlink > 0;
+    }
+  };
+  return {
+    isExclusive: isExclusive === true,
+    isHeld,
+    release() {
+      // Deleting the file would let two processes lock different files of this name.
+      if (isHeld()) writeSync(file, ' '.repeat(FILE_BYTES), 0);
+      closeSync(file);
+    },
+  };
+}
+
+/** Whether Linux shows that the holder runs in this container. */
+function isRunning({ pid, started }: Holder): boolean {
+  // A process keeps its number until its parent asks how it ended. In a container none may ask.
+  const status = statusOf(pid);
+  return started !== '' && started === status.started && !status.hasEnded;
 }
 
 /** What Linux tells of a process. Other systems tell nothing. */
 function statusOf(pid: number): { started: string; hasEnded: boolean } {
-  const stat = textOf(`/proc/${pid}/stat`) ?? '';
+  const stat = textOf(`/proc/${Number(pid)}/stat`) ?? '';
   // The name, in parentheses, may hold anything. The state comes after it, the start 19 later.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return { started: fields[19] ?? '', hasEnded: fields[0] === 'Z' };
 }
 
-function isAlive({ pid, started, lockedAt }: Holder): boolean {
+/** The file is not flushed, so after a power failure it may hold anything. */
+function holderOf(path: string): Holder | null {
   try {
-    process.kill(pid, 0);
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code === 'ESRCH') return false;
-  }
-  if (started === '') {
-    // No /proc. A process that started after the lock was taken only reuses the holder's id.
-    // When in doubt the lock counts as held, because two writers would corrupt the journal.
-    const startedAt = processStartTime(pid);
-    return startedAt === undefined || lockedAt === undefined || startedAt <= lockedAt;
-  }
-  // A process keeps its number until its parent asks how it ended. In a container none may ask.
-  const status = statusOf(pid);
-  return started === status.started && !status.hasEnded;
-}
-
-/** The lock appears with its contents, or not at all. */
-function hasMade(path: string, text: string): boolean {
-  const beside = `${path}.${process.pid}`;
-  try {
-    writeFileSync(beside, text);
-    linkSync(beside, path);
-    return true;
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw thrown;
-  } finally {
-    rmSync(beside, { force: true });
-  }
-}
-
-/** A lock is not flushed: after the power was lost it may be empty, and then nobody holds it. */
-function holderIn(text: string): Holder | null {
-  try {
-    return JSON.parse(text) as Holder;
+    return JSON.parse(textOf(path) ?? '') as Holder;
   } catch {
     return null;
   }
@@ -93,13 +120,5 @@ function textOf(path: string): string | null {
     return readFileSync(path, 'utf8');
   } catch {
     return null;
-  }
-}
-
-function letGo(path: string, text: string): void {
-  try {
-    if (textOf(path) === text) rmSync(path);
-  } catch {
-    // Gone already.
   }
 }

@@ -1,6 +1,5 @@
 /** Storage under the rules of Windows, imitated so that these tests run on every system. */
 
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { type FileHandle, open, rename } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,7 +7,6 @@ import { dirname, join, resolve, win32 } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { makeFolder } from './durable';
 import { JournalFile } from './journal-file';
-import { processStartTime } from './process-start';
 
 const { spyingOn } = vi.hoisted(() => ({
   spyingOn: (real: Record<string, () => unknown>, ...names: string[]) => ({
@@ -16,7 +14,6 @@ const { spyingOn } = vi.hoisted(() => ({
     ...Object.fromEntries(names.map((name) => [name, vi.fn(real[name])])),
   }),
 }));
-vi.mock('node:child_process', async (real) => spyingOn(await real(), 'execFileSync'));
 vi.mock('node:fs', async (real) => spyingOn(await real(), 'mkdirSync'));
 vi.mock('node:fs/promises', async (real) => spyingOn(await real(), 'rename'));
 vi.mock('node:path', async (real) => spyingOn(await real(), 'dirname', 'resolve'));
@@ -83,11 +80,4 @@ test('the old journal stays in use when a virus scanner blocks the rename', asyn
   await journal.append(Buffer.from('new'), true);
   await journal.close();
   expect(stored()).toBe('new');
-});
-
-test('a start time is read from PowerShell, and is unknown if it prints none', () => {
-  vi.mocked(execFileSync).mockReturnValueOnce('2026-03-04T05:06:07.1234560Z\r\n');
-  expect(processStartTime(42)).toBe(Date.UTC(2026, 2, 4, 5, 6, 7, 123));
-  vi.mocked(execFileSync).mockReturnValueOnce('\r\n');
-  expect(processStartTime(42)).toBeUndefined();
 });
