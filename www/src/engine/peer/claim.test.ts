@@ -6,10 +6,10 @@ import { syllables } from './names';
 
 const LINK: RingLink = { ring: 'teal', secret: '', via: '', as: '', without: [] };
 
-function browser(journals: string[]) {
+function browser(journals: string[], kind: Locks['kind'] = 'lock') {
   const held = new Set<string>();
   const locks: Locks = {
-    kind: 'lock',
+    kind,
     async claim(name): Promise<Claim | null> {
       if (held.has(name)) return null;
       held.add(name);
@@ -50,4 +50,12 @@ test('beside nodes of other machines a tab is called by no letter', async () => 
   const { open } = browser([]);
   expect(await open({ via: 'ws://127.0.0.1:7001/' })).toMatch(/^[A-Z][a-z]{3}$/);
   expect(syllables(() => 0).next().value).toBe('Baba');
+});
+
+test('a node whose worker runs is not taken, although the lease of its hidden tab has expired', async () => {
+  const { open, held } = browser(['A'], 'lease');
+  held.add('dynamo/teal/A');
+  expect(await open()).toBe('B');
+  held.delete('dynamo/teal/A');
+  expect(await open()).toBe('A');
 });

@@ -16,6 +16,7 @@ export interface Identity {
 const RELOAD_MS = 1500;
 /** The most nodes of one ring in one browser. */
 const TRIES = 64;
+const RETRY_MS = 200;
 
 /** The lease of a tab that died has to expire, whereas a lock is released when the tab ends. */
 const patienceOf = (locks: Locks): number =>
@@ -36,13 +37,19 @@ export class RunningElsewhere extends Error {
 
 const tabLock = (ring: string, name: string): string => `dynamo/${ring}/${name}/tab`;
 
+const journalLock = (ring: string, name: string): string => `dynamo/${ring}/${name}`;
+
+/** A browser slows the timers of a hidden tab, whose lease then expires, but not its workers'. */
+const hasWorker = async (ring: string, name: string, locks: Locks): Promise<boolean> =>
+  locks.kind === 'lease' && (await locks.isHeld(journalLock(ring, name)));
+
 /** Whether any tab supervises the node. */
-export const isClaimed = (ring: string, name: string, locks: Locks): Promise<boolean> =>
-  locks.isHeld(tabLock(ring, name));
+export const isClaimed = async (ring: string, name: string, locks: Locks): Promise<boolean> =>
+  (await locks.isHeld(tabLock(ring, name))) || hasWorker(ring, name, locks);
 
 export async function claimJournal(ring: string, name: string, locks: Locks): Promise<Claim> {
   // A terminated worker also takes a moment to release its lock.
-  const claim = await locks.claim(`dynamo/${ring}/${name}`, 5000 + patienceOf(locks));
+  const claim = await locks.claim(journalLock(ring, name), 5000 + patienceOf(locks));
   if (!claim) throw new RunningElsewhere(name);
   return claim;
 }
@@ -54,6 +61,11 @@ export async function claimNode(
   locks: Locks,
   waits: boolean,
 ): Promise<Identity | null> {
+  const until = Date.now() + (waits ? patienceOf(locks) : 0);
+  while (await hasWorker(ring, name, locks)) {
+    if (Date.now() >= until) return null;
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
   const claim = await locks.claim(tabLock(ring, name), waits ? patienceOf(locks) : 0);
   return claim && { name, claim };
 }

@@ -12,6 +12,8 @@ export interface Journal {
   append(bytes: Uint8Array): void | Promise<void>;
   /** The journal is these bytes and nothing else, from one moment to the next. */
   replace(bytes: Uint8Array): void | Promise<void>;
+  /** Whether further appends may exceed the browser's quota. */
+  isFull?(): boolean;
   close(): void;
 }
 

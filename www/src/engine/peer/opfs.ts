@@ -5,6 +5,7 @@
  */
 
 import type { Journal, Journals } from './journal';
+import { withReserve } from './reserve';
 
 const FOLDER = 'dynamo';
 const MAGIC = 0x44594e4a;
@@ -29,10 +30,13 @@ export function opfsJournals(root: FileSystemDirectoryHandle): Journals {
     async open(ring, node) {
       const home = await (await folder(ring, true)).getDirectoryHandle(node, { create: true });
       const files = [await openFile(home, '0'), await openFile(home, '1')] as const;
+      // If the quota is used up already, the node runs without a reserve.
+      const reserve = await openFile(home, 'reserve').catch(() => null);
       try {
-        return openJournal(...files);
+        const journal = openJournal(...files);
+        return reserve ? withReserve(journal, reserve) : journal;
       } catch (error) {
-        for (const file of files) file.close();
+        for (const file of [...files, reserve]) file?.close();
         throw error;
       }
     },
@@ -143,7 +147,8 @@ function writeAll(file: SyncFile, bytes: Uint8Array, at: number): void {
   if (written === bytes.length) return;
   // What is half there must not be taken for an entry's beginning by the next one.
   file.truncate(at);
-  throw new Error(`only ${written} of ${bytes.length} bytes could be written`);
+  const message = `only ${written} of ${bytes.length} bytes could be written`;
+  throw new DOMException(message, 'QuotaExceededError');
 }
 
 function writeHead(file: SyncFile, generation: number): void {

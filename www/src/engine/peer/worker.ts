@@ -95,6 +95,7 @@ function hostJournal(store: Journals, ring: string, name: string, claim: Claim):
     },
     cut: async (length) => opened().cut(length),
     append: (bytes, replace) => (replace ? opened().replace(bytes) : opened().append(bytes)),
+    isFull: () => open?.isFull?.() ?? false,
   };
 }
 
