@@ -40,15 +40,15 @@ export function conditional(request: Request, found: Response): Response {
       ETag: tag,
     });
   }
-  // Only `If-None-Match` accepts weak tags (RFC 9110, section 13.1).
   const known = request.headers.get('If-None-Match');
-  if (known === null || !isAmong(tag, known.replaceAll('W/"', '"'))) return found;
+  if (known === null || !isAmong(tag, known)) return found;
   const headers = new Headers(found.headers);
   headers.delete('Content-Type');
   return new Response(null, { status: 304, headers });
 }
 
+/** A proxy that compresses a response marks its tag as weak. The tag still names the same value. */
 function isAmong(tag: string, list: string): boolean {
-  const tags = list.split(',').map((one) => one.trim());
+  const tags = list.split(',').map((one) => one.trim().replace(/^W\//, ''));
   return tags.includes('*') || tags.includes(tag);
 }

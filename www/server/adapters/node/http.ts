@@ -6,8 +6,14 @@ import { json } from '../../http/answer.ts';
 import type { Handler } from '../../http/route.ts';
 import { refuseNoise } from './noise.ts';
 
-/** Slower clients are disconnected, so that they cannot hold sockets open. */
-const TIMEOUTS = { requestTimeout: 30_000, headersTimeout: 10_000 };
+const TIMEOUTS = {
+  // Slower clients are disconnected, so that they cannot hold sockets open.
+  requestTimeout: 30_000,
+  headersTimeout: 10_000,
+  connectionsCheckingInterval: 1_000,
+  // Proxies reuse an idle connection for a minute, and return 502 if it closes just then.
+  keepAliveTimeout: 75_000,
+};
 
 /**
  * A request that counts as an upgrade only if it asks for a WebSocket. Node passes every other
