@@ -14,6 +14,9 @@ api! {
         /// Client requests since the node started.
         pub requests: u64,
         pub suspects: Vec<u32>,
+        /// Nodes with different wire versions do not connect. Up to 0.5.0, it is not reported.
+        pub wire_version: u16,
+        pub stranded: Option<Stranded>,
         pub view_digest: String,
         /// Null if the observer has this view already.
         pub view: Option<ReportedView>,
@@ -21,6 +24,43 @@ api! {
         pub events: Vec<TraceEvent>,
         /// The id from which to request events next time.
         pub next_event: u64,
+    }
+
+    /// Partitions whose only replicas are on leaving nodes that are down.
+    pub struct Stranded {
+        pub nodes: Vec<StrandedNode>,
+        pub partitions: usize,
+    }
+
+    pub struct StrandedNode {
+        pub id: u32,
+        pub name: String,
+    }
+
+    /// The partitions that the forced removal of the node `removed` has given up.
+    pub struct Abandoned {
+        pub removed: u32,
+        /// The names of the nodes that held their only complete replicas.
+        pub nodes: Vec<String>,
+        pub partitions: u32,
+    }
+
+    /// The part of a node's status that [`RingStatus`](super::RingStatus) lacks.
+    pub struct StatusDetails {
+        pub quorum: &'static str,
+        pub read_repair: FlagOrWord,
+        pub partitioning: PartitioningSetting,
+        pub wire_version: u16,
+        pub stranded: Option<Stranded>,
+    }
+
+    /// As a scenario's `config` writes it.
+    pub struct PartitioningSetting {
+        pub strategy: u32,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub tokens_per_node: Option<u32>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub partitions: Option<u32>,
     }
 
     /// A node's members and token map.

@@ -13,7 +13,8 @@ use crate::protocol::modes::Modes;
 #[derive(Debug, Default)]
 pub struct Keeping {
     stored: Stored,
-    modes: Modes,
+    /// `None` until the journal has a record of them.
+    modes: Option<Modes>,
     held: usize,
     journal: usize,
     /// Of `held`, what the floors take.
@@ -32,7 +33,7 @@ impl Keeping {
     pub fn new(stored: Stored, journal: usize, is_damaged: bool) -> Keeping {
         let held = stored.writes().map(|write| bytes_of(&write)).sum();
         let floors = stored.floors.keys().map(floor_bytes).sum();
-        Keeping { stored, modes: Modes::default(), held, journal, floors, is_stale: is_damaged }
+        Keeping { stored, modes: None, held, journal, floors, is_stale: is_damaged }
     }
 
     /// The node writes this.
@@ -71,11 +72,11 @@ impl Keeping {
         self.stored.replication
     }
 
-    pub fn modes(&self) -> Modes {
+    pub fn modes(&self) -> Option<Modes> {
         self.modes
     }
 
-    pub fn set_modes(&mut self, modes: Modes) {
+    pub fn set_modes(&mut self, modes: Option<Modes>) {
         self.modes = modes;
     }
 
@@ -95,8 +96,8 @@ impl Keeping {
     /// Appends to `journal`, which is to take the place of the old one, all that is kept.
     pub fn write_anew(&mut self, journal: &mut Vec<u8>) {
         self.stored.writes().for_each(|write| journal::append(&write, journal));
-        if self.modes != Modes::default() {
-            journal::append_modes(self.modes, journal);
+        if let Some(modes) = self.modes {
+            journal::append_modes(modes, journal);
         }
         self.journal = journal.len();
         self.is_stale = false;

@@ -1,6 +1,8 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+mod forced_removal;
 mod membership;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod observer;
@@ -18,7 +20,7 @@ use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
-use crate::host::adopt::adopt;
+use crate::host::changes;
 use crate::host::commit::{Append, Commit, Leaving};
 use crate::host::founders::founding_view;
 use crate::host::journal;
@@ -60,6 +62,7 @@ pub struct Host {
     actors: ActorNumbers,
     scans: Scans,
     removals: removal::Removals,
+    forced: forced_removal::ForcedRemovals,
     membership: membership::OwnMembership,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
@@ -149,8 +152,7 @@ impl Host {
         }
         // A node that has not joined yet is not bound to the settings that it tried.
         read.stored.view.take_if(|view| !view.ring().is_known());
-        read.stored.view.as_ref().map_or(Ok(()), |view| start.check_against(view))?;
-        let stored = adopt(read.stored, start.config.versioning)?;
+        let stored = changes::apply(&start, read.stored, journal)?;
         let blank = || Rc::new(View::blank(start.partitioning, start.config.n));
         let founds = start.founding == Founding::Found && stored.view.is_none();
         let founded = founding_view(&start, founders)?.filter(|_| founds).map(Rc::new);
@@ -161,6 +163,7 @@ impl Host {
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
         let mut node = Node::new(me, start.config.clone(), recovered, seed);
         node.balance_replicas();
+        node.keep_partitions();
         let mut host = Host {
             me,
             ring,
@@ -181,11 +184,12 @@ impl Host {
             actors,
             scans: Scans::new(seed as u32),
             removals: removal::Removals::new(seed as u32),
+            forced: forced_removal::ForcedRemovals::new(seed as u32),
             membership: membership::OwnMembership::default(),
             trace: None,
             start,
         };
-        host.keeping.set_modes(journal::modes(journal));
+        host.keeping.set_modes(journal::stored_modes(journal));
         host.restore_read_repair();
         host.outbox.writes.extend(founded.map(Write::View));
         host.give(now, Input::Wakeup);
@@ -278,6 +282,7 @@ impl Host {
             }
             rest = after;
         }
+        self.finish_forced_removals(now);
     }
 
     /// A client's operation. Its reply comes out under the number given back.
@@ -302,6 +307,7 @@ impl Host {
             self.give(now, Input::Wakeup);
             self.resend_removal_messages(now.monotonic);
             self.survey_former_members(now);
+            self.finish_forced_removals(now);
         }
     }
 

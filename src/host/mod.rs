@@ -14,7 +14,7 @@
 //! Deliberately absent: sockets, files, threads, a clock.
 
 mod actors;
-mod adopt;
+mod changes;
 mod commit;
 mod founders;
 mod keeping;

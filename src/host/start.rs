@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
-use crate::data::view::View;
 use crate::host::journal::BadJournal;
 use crate::protocol::config::Config;
 use crate::wire::{self, Secret};
@@ -60,17 +59,6 @@ impl Start {
         }
         Ok(())
     }
-
-    /// Refuses settings under which the stored ring would have to place its data differently.
-    pub(super) fn check_against(&self, stored: &View) -> Result<(), BadStart> {
-        if self.config.n != stored.n() {
-            return Err(BadStart::OtherN { found: self.config.n, stored: stored.n() });
-        }
-        if self.partitioning != stored.entries().partitioning {
-            return Err(BadStart::OtherPartitioning);
-        }
-        Ok(())
-    }
 }
 
 /// A host that cannot start. Its journal is as it was.
@@ -117,7 +105,8 @@ impl fmt::Display for BadStart {
             BadStart::Journal(bad) => bad.fmt(f),
             BadStart::Versioning { found, kept } => write!(
                 f,
-                "config.versioning: found {found}, allowed {kept}, which the existing journal uses"
+                "versioning is {found}, but this ring uses {kept}, and the change could lose \
+                 writes. Set it to {kept}. To change it, {MIGRATE}."
             ),
         }
     }

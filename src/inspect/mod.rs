@@ -12,5 +12,7 @@ mod operator;
 pub mod peer;
 pub mod placement;
 pub mod sequence;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+mod stranded;
 pub mod trees;
 pub mod views;

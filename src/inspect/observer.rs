@@ -19,6 +19,7 @@ use crate::sim::kind::MessageKind;
 use crate::sim::op::of_failure;
 use crate::sim::report::describe::version;
 use crate::sim::words::{Names, of_notice};
+use crate::wire::FORMAT_VERSION;
 
 /// What an observer wants to know.
 pub(crate) struct Query<'q> {
@@ -54,6 +55,8 @@ impl PeerView<'_> {
             hints: node.hints().len(),
             requests: self.host.requests(),
             suspects: node.suspects().map(|(suspect, ..)| suspect.0).collect(),
+            wire_version: FORMAT_VERSION,
+            stranded: self.stranded(),
             view: (view_digest != query.view_digest).then(|| self.reported_view()),
             view_digest,
             key: query.key.map(|key| self.key_report(key)),

@@ -49,8 +49,10 @@ impl PeerView<'_> {
             let (homes, targets) = (ring.homes(partition), ring.targets(partition));
             receivers.extend(targets.iter().filter(|target| !homes.contains(target)).copied());
             // Any replica can send in place of a removed node, but not in place of a member.
-            let is_needed = |home: &NodeId| !targets.contains(home) || homes.iter().all(is_down);
-            senders.extend(homes.iter().copied().filter(|h| view.has_joined(*h) && is_needed(h)));
+            let is_needed = |home: &NodeId| {
+                view.has_joined(*home) && !targets.contains(home) || homes.iter().all(is_down)
+            };
+            senders.extend(homes.iter().copied().filter(is_needed));
         }
         let down: Vec<NodeId> = senders.union(&receivers).copied().filter(is_down).collect();
         self.names(&if down.is_empty() { Vec::from_iter(receivers) } else { down })
@@ -157,7 +159,7 @@ impl PeerView<'_> {
         }
     }
 
-    fn names(&self, nodes: &[NodeId]) -> Vec<String> {
+    pub(super) fn names(&self, nodes: &[NodeId]) -> Vec<String> {
         let mut names: Vec<String> = nodes.iter().map(|&node| self.name(node)).collect();
         names.sort();
         names

@@ -40,7 +40,7 @@ impl Node {
         let siblings = siblings.as_ref();
         let held = self.hints.get(target, key);
         let own_counter = self.counter_at_risk(held);
-        let has_room = siblings.versioning() == self.config.versioning
+        let has_room = self.can_copy(siblings)
             && self.disk_takes(held, siblings)
             && match held {
                 Some(held) => held.fits_with(siblings),

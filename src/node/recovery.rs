@@ -120,6 +120,7 @@ impl Node {
         self.anti_entropy.entropy.end();
         if self.recovery.refilled_from.replace(Vec::new()).is_none() {
             out.writes.push(Write::Refilling(true));
+            self.is_replanning = true;
         }
     }
 

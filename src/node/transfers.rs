@@ -12,7 +12,9 @@ use crate::node::Node;
 use crate::node::stamp::highest_counter;
 use crate::protocol::config::FailureDetection;
 use crate::protocol::message::{Asks, Chunk, Durability, Message, Notice, Outbox, Write};
-use crate::protocol::transfer::{Bounds, Duty, Route, Step, Then, Transfers, duties};
+use crate::protocol::transfer::{
+    Bounds, Duty, Route, Step, Then, Transfers, duties, duties_with_records,
+};
 
 /// The partitions that this node sends or receives.
 #[derive(Clone, Debug, Default)]
@@ -22,9 +24,37 @@ pub(super) struct Moving {
     pub duties: Vec<Duty>,
     /// A home that has left and was asked whether it is up, and until when it may answer.
     pub asked_leaver: Option<(NodeId, Instant)>,
+    /// See [`Node::keep_partitions`].
+    keeps_partitions: bool,
 }
 
 impl Node {
+    /// Makes the node pass a replica's place on only with a complete copy of the partition, as the
+    /// nodes of a real ring do. Without such a copy, a removal waits.
+    pub(crate) fn keep_partitions(&mut self) {
+        self.moving.keeps_partitions = true;
+    }
+
+    /// Passes the places of these nodes in these partitions on, without their records.
+    pub(crate) fn abandon(
+        &mut self,
+        now: Instant,
+        places: &[(PartitionId, NodeId)],
+        out: &mut Outbox,
+    ) {
+        let view = self.membership.view().clone();
+        let (ring, mut entries) = (view.ring(), view.entries().clone());
+        for group in places.chunk_by(|one, other| one.0 == other.0) {
+            let partition = group[0].0;
+            let targets = ring.targets(partition).iter().copied();
+            let mut coming = targets.filter(|&node| !ring.is_home(partition, node));
+            for &(_, from) in group {
+                entries.pass_home(partition, Some(from), coming.next());
+            }
+        }
+        self.decide(now, View::of(entries), out);
+    }
+
     /// What a round is for: whoever was silent or refused is asked again, and who is believed
     /// down is looked at anew. There are rounds only while something has to move.
     pub(super) fn transfer_round(&mut self, now: Instant, out: &mut Outbox) {
@@ -109,9 +139,12 @@ impl Node {
         let is_down = |node| self.is_suspected(node);
         let is_lost = |node| self.is_lost(node);
         let mut all = Vec::new();
-        if ring.is_moving() {
+        let keeps_partitions = self.moving.keeps_partitions;
+        // A node that is refilling may lack records, which its successor would not know.
+        if ring.is_moving() && !(keeps_partitions && self.view().is_refilling()) {
+            let plan = if keeps_partitions { duties_with_records } else { duties };
             for partition in ring.partitions() {
-                all.extend(duties(ring, partition, self.id, &is_down, &is_lost));
+                all.extend(plan(ring, partition, self.id, &is_down, &is_lost));
             }
         }
         for partition in self.store.partitions() {
@@ -258,7 +291,10 @@ impl Node {
         let is_ours = ours.is_some();
         let max = self.config.limits.offers_max;
         let mut hints = self.hints.targets().flat_map(|(_, records)| records.keys());
-        let has_hints = hints.any(|key| Some(ring.partition_of(key.position())) == ours);
+        // Hints that are never handed off would block the transfer for ever.
+        let may_wait = self.config.hinted_handoff || !self.moving.keeps_partitions;
+        let has_hints =
+            may_wait && hints.any(|key| Some(ring.partition_of(key.position())) == ours);
         let stays = |ours| ring.targets(ours).contains(&from);
         let is_home = ours.is_some_and(|ours| ring.is_home(ours, self.id));
         let accepted = ours

@@ -59,6 +59,42 @@ pub fn duties(
     is_lost: &dyn Fn(NodeId) -> bool,
 ) -> Vec<Duty> {
     let (homes, targets) = (ring.homes(partition), ring.targets(partition));
+    let mut staying = homes.iter().copied().filter(|node| targets.contains(node));
+    let is_first_staying = staying.find(|&node| node == own || !is_down(node)) == Some(own);
+    let is_heir = homes.iter().all(|&home| is_lost(home)) && targets.first() == Some(&own);
+    let replaces = |leaver| (is_first_staying || is_heir) && is_lost(leaver);
+    pair_places(ring, partition, own, is_heir || is_first_up(homes, own, is_down), &replaces)
+}
+
+/// Like [`duties`], but only a replica passes places on, so no partition starts again empty. Every
+/// replica that stays sends in place of a lost one, because the others may be refilling.
+pub(crate) fn duties_with_records(
+    ring: &Ring,
+    partition: PartitionId,
+    own: NodeId,
+    is_down: &dyn Fn(NodeId) -> bool,
+    is_lost: &dyn Fn(NodeId) -> bool,
+) -> Vec<Duty> {
+    let homes = ring.homes(partition);
+    let stays = homes.contains(&own) && ring.targets(partition).contains(&own);
+    let replaces = |leaver| stays && is_lost(leaver);
+    pair_places(ring, partition, own, is_first_up(homes, own, is_down), &replaces)
+}
+
+fn is_first_up(homes: &[NodeId], own: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> bool {
+    homes.iter().find(|&&node| node == own || !is_down(node)) == Some(&own)
+}
+
+/// Returns the duties of `own` for its own place, for those of the nodes that it `replaces`, and,
+/// if it `fills` them, for the empty places.
+fn pair_places(
+    ring: &Ring,
+    partition: PartitionId,
+    own: NodeId,
+    fills: bool,
+    replaces: &dyn Fn(NodeId) -> bool,
+) -> Vec<Duty> {
+    let (homes, targets) = (ring.homes(partition), ring.targets(partition));
     let mut duties = Vec::new();
     if homes == targets || targets.is_empty() {
         return duties;
@@ -69,22 +105,16 @@ pub fn duties(
     };
     let goes = |node: &&NodeId| !targets.contains(node);
     let comes = |node: &&NodeId| !homes.contains(node);
-    let first_up = homes.iter().copied().find(|&node| node == own || !is_down(node));
-    let first_staying = homes.iter().copied().filter(|node| targets.contains(node));
-    let first_staying = first_staying.into_iter().find(|&node| node == own || !is_down(node));
-    let is_heir = homes.iter().all(|&home| is_lost(home)) && targets[0] == own;
     let mut coming = targets.iter().filter(comes);
     for &leaver in homes.iter().filter(goes) {
         let next = coming.next();
-        if leaver == own || is_lost(leaver) && (first_staying == Some(own) || is_heir) {
+        if leaver == own || replaces(leaver) {
             let receivers = next.map_or(targets, std::slice::from_ref);
             add(receivers, Some(leaver), next.copied());
         }
     }
-    for newcomer in coming {
-        if first_up == Some(own) || is_heir {
-            add(std::slice::from_ref(newcomer), None, Some(*newcomer));
-        }
+    for newcomer in coming.filter(|_| fills) {
+        add(std::slice::from_ref(newcomer), None, Some(*newcomer));
     }
     duties
 }

@@ -26,6 +26,7 @@ pub struct Timeline {
     checkpoints: Vec<World>,
     /// The latest moment this future has been played to.
     horizon: Instant,
+    keeps_history: bool,
 }
 
 /// How far one step goes.
@@ -49,7 +50,19 @@ const BYTES_MAX: usize = 96 << 20;
 impl Timeline {
     pub fn new(scenario: Scenario) -> Timeline {
         let world = World::new(scenario.setup());
-        Timeline { scenario, checkpoints: vec![world.clone()], world, horizon: Instant::ZERO }
+        Timeline::of(scenario, world, true)
+    }
+
+    /// Returns a timeline that keeps no log and no checkpoints, so it rewinds from the start.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+    pub(crate) fn without_history(scenario: Scenario) -> Timeline {
+        let world = World::without_log(scenario.setup());
+        Timeline::of(scenario, world, false)
+    }
+
+    fn of(scenario: Scenario, world: World, keeps_history: bool) -> Timeline {
+        let (checkpoints, horizon) = (vec![world.clone()], Instant::ZERO);
+        Timeline { scenario, checkpoints, world, horizon, keeps_history }
     }
 
     pub fn world(&self) -> &World {
@@ -201,7 +214,7 @@ impl Timeline {
         let near = self.gap() / 2;
         let is_near = |other: &World| other.events().abs_diff(events) < near;
         let neighbours = &self.checkpoints[index.saturating_sub(1)..];
-        if neighbours.iter().take(2).any(is_near) {
+        if !self.keeps_history || neighbours.iter().take(2).any(is_near) {
             return;
         }
         self.checkpoints.insert(index, self.world.clone());

@@ -108,12 +108,15 @@ impl Peer {
     /// The other side's first message: its number. Throws when it may not come in; until it has
     /// been greeted, nothing else that it sends may be handed on. What is thrown is named `Oneself`
     /// when the other side says that it is this very node, and `OtherSettings` when those differ.
+    /// If a node of this ring has other settings or another release, the error's `cause` is
+    /// `[id, name]` of that node.
     pub fn greet(&mut self, hello: &[u8]) -> Result<u32, js_sys::Error> {
         self.host.greet(hello).map(|hello| hello.node.0).map_err(|refused| {
-            let error = js_sys::Error::new(&match (refused, wire::Hello::decode(hello)) {
-                (Refused::OtherSettings, Ok(hello)) => self.host.disagreement(&hello),
-                _ => refused.to_string(),
-            });
+            let error = js_sys::Error::new(&refused.to_string());
+            if let Some((other, reason)) = self.host.conflict(hello) {
+                error.set_message(&reason);
+                error.set_cause(&Array::of2(&other.node.0.into(), &other.name.into()));
+            }
             match refused {
                 Refused::Oneself => error.set_name("Oneself"),
                 Refused::OtherSettings => error.set_name("OtherSettings"),
@@ -182,7 +185,7 @@ impl Peer {
         self.host.join(clock::now(), NodeId(via));
     }
 
-    /// This node, or another, leaves the ring for good (§4.8.1).
+    /// Forces the removal of this node or another (§4.8.1).
     pub fn leave(&mut self, node: u32) {
         self.host.leave(clock::now(), NodeId(node));
     }

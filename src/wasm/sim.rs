@@ -38,6 +38,13 @@ impl Sim {
         Ok(Sim { timeline, frame: Vec::new(), since: Since::default() })
     }
 
+    /// Like the constructor, for a run that nobody inspects or rewinds. It needs far less memory.
+    #[wasm_bindgen(js_name = withoutHistory)]
+    pub fn without_history(scenario: &str) -> Result<Sim, JsError> {
+        let timeline = Timeline::without_history(Scenario::parse(scenario).map_err(said)?);
+        Ok(Sim { timeline, frame: Vec::new(), since: Since::default() })
+    }
+
     /// The text of a file; throws where it has none. `name` is what the file is called.
     pub fn decode(name: &str, bytes: &[u8]) -> Result<String, JsError> {
         bytes::decode(name, bytes).map_err(said)

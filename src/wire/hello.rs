@@ -44,6 +44,11 @@ impl Hello {
     /// # Errors
     /// When the bytes are no hello, or more than one.
     pub fn decode(bytes: &[u8]) -> Result<Hello, DecodeError> {
+        Hello::decode_as(FORMAT_VERSION, bytes)
+    }
+
+    /// Decodes the hello of any release. Its layout has never changed.
+    pub(crate) fn decode_as(expected: u16, bytes: &[u8]) -> Result<Hello, DecodeError> {
         if bytes.len() > HELLO_BYTES_MAX {
             return Err(DecodeError::TooLong { found: bytes.len(), allowed: HELLO_BYTES_MAX });
         }
@@ -54,7 +59,7 @@ impl Hello {
             return Err(DecodeError::WrongMagic);
         }
         let version = u16::from_be_bytes(array(take(2)?));
-        if version != FORMAT_VERSION {
+        if version != expected {
             return Err(DecodeError::OtherVersion { found: version });
         }
         let ring = RingId(array(take(16)?));

@@ -13,6 +13,7 @@ use std::fmt;
 use crate::base::digest::md5;
 use crate::base::id::NodeId;
 use crate::base::sabotage::{Fault, is_planted};
+use crate::data::version::Versioning;
 use crate::protocol::config::Config;
 use crate::protocol::message::{Replication, Stored, Write};
 use crate::protocol::modes::Modes;
@@ -27,6 +28,8 @@ const RECORD_BYTES_MAX: usize = 16 << 20;
 /// The first byte of an encoded [`Write::View`], and of a [`Write::Replication`].
 const VIEW_KIND: u8 = 1;
 const REPLICATION_KIND: u8 = 10;
+/// The same for [`Write::Record`], [`Write::Hint`] and [`Write::Grave`].
+const VERSIONED_KINDS: [u8; 3] = [2, 4, 7];
 /// The first byte of a record with a ring's [`Modes`]. No [`Write`] begins with it.
 const MODES_KIND: u8 = 100;
 
@@ -137,17 +140,41 @@ pub fn replication(bytes: &[u8]) -> Option<Replication> {
     found
 }
 
-/// Returns the stored modes without reading the keys, or the defaults if there are none.
+/// Returns the modes with which the node last ran, without reading all keys.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) fn modes(bytes: &[u8]) -> Modes {
-    let mut rest = bytes.get(HEADER_BYTES..).unwrap_or_default();
-    let mut found = Modes::default();
+    stored_modes(bytes).unwrap_or_else(|| match latest_versioning(bytes) {
+        // A node converts plain vector clocks, unless it is told to keep them.
+        None | Some(Versioning::VectorClock) => Modes::default(),
+        Some(versioning) => Modes { versioning, ..Modes::default() },
+    })
+}
+
+/// Returns the last record of modes. Up to 0.5.0, a journal may have none.
+pub(crate) fn stored_modes(bytes: &[u8]) -> Option<Modes> {
+    modes_in(last_record(bytes, &[MODES_KIND])?)
+}
+
+/// Returns the versioning of the last replica, hinted replica or tombstone that was appended.
+pub(crate) fn latest_versioning(bytes: &[u8]) -> Option<Versioning> {
+    match wire::decode_write(last_record(bytes, &VERSIONED_KINDS)?).ok()? {
+        Write::Record { siblings: record, .. }
+        | Write::Hint { siblings: record, .. }
+        | Write::Grave { tombstone: record, .. } => Some(record.versioning()),
+        _ => None,
+    }
+}
+
+/// Returns the body of the last intact record of one of these kinds.
+fn last_record<'b>(bytes: &'b [u8], kinds: &[u8]) -> Option<&'b [u8]> {
+    let (mut rest, mut starts) = (bytes.get(HEADER_BYTES..)?, Vec::new());
     while let Some(length) = announced(rest) {
-        if rest[PREFIX_BYTES] == MODES_KIND {
-            found = record(rest).and_then(|(body, _)| modes_in(body)).unwrap_or(found);
+        if kinds.contains(&rest[PREFIX_BYTES]) {
+            starts.push(rest);
         }
         rest = &rest[length..];
     }
-    found
+    starts.into_iter().rev().find_map(record).map(|(body, _)| body)
 }
 
 fn modes_in(body: &[u8]) -> Option<Modes> {

@@ -14,6 +14,8 @@
 mod body;
 mod context;
 mod error;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod fingerprint;
 mod frame;
 mod hello;
 pub mod journal;
@@ -36,4 +38,4 @@ pub use names::{
 };
 
 /// Nodes of another version are refused, and told so. It rises when any encoding changes.
-pub const FORMAT_VERSION: u16 = 6;
+pub const FORMAT_VERSION: u16 = 7;

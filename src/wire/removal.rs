@@ -37,6 +37,18 @@ pub(crate) enum RemovalMessage {
         round: u32,
         view: Rc<View>,
     },
+    /// Tells the other hosts, for their logs.
+    Abandoned(Abandoned),
+}
+
+/// What a forced removal has given up.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Abandoned {
+    /// The node whose removal was forced.
+    pub removed: NodeId,
+    /// The leaving nodes that held the only complete replicas.
+    pub nodes: Vec<NodeId>,
+    pub partitions: u32,
 }
 
 impl RemovalMessage {

@@ -18,7 +18,7 @@ macro_rules! packets {
     };
 }
 
-const PACKETS: &[(&str, &[u8])] = &packets! {
+pub(super) const PACKETS: &[(&str, &[u8])] = &packets! {
     "beats-of-4-gib" "body-empty" "body-ends-in-a-number" "body-goes-on" "body-of-an-unknown-kind"
     "body-with-a-bit-turned" "bool-of-2" "check-of-another-frame" "clock-of-257-entries"
     "clock-out-of-order" "clock-whose-gap-is-none" "clock-with-a-counter-of-0"

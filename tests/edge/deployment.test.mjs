@@ -2,11 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { inRoot } from '../../tools/lib/paths.mjs';
 import { Member } from './support/members.mjs';
-import { statusWhen } from './support/operator.mjs';
+import { ring, statusWhen } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -100,4 +102,41 @@ test('wiped objects do not report the keys of a process as missing', async (t) =
   await statusWhen(client, ({ keys, is_refilling }) => keys > 1 && !is_refilling);
   assert.equal((await client.get('k')).text, 'old');
   assert.equal((await client.get('missing')).status, 404);
+});
+
+test('a new object gets the settings that CONFIG no longer names', async (t) => {
+  const data = folder(t);
+  const start = async (NODES, CONFIG) => {
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES, CONFIG };
+    const { runtime, url } = await startWorkerd({ script, folder: data, bindings });
+    const client = new Client(`${url}/nodes/${NODES.at(-1)}/rings/edge`);
+    const count = NODES.split(',').length;
+    const isJoined = ({ members }) => members.length === count;
+    return statusWhen(client, isJoined).finally(() => runtime.dispose());
+  };
+  await start('A,B,C', '{"quorum":"strict","w":3}');
+  const { node, quorum, w } = await start('A,B,C,D', '');
+  assert.deepEqual([node, quorum, w], ['D', 'strict', 3]);
+});
+
+test('without ADDRESS, the stress test has clients on every object', async (t) => {
+  const { url } = await deploy(t);
+  const { stdout } = await ring(new Client(url), [
+    'stress',
+    '--seconds',
+    '1',
+    '--clients',
+    '20',
+    '--json',
+  ]);
+  assert.deepEqual(JSON.parse(stdout).client_nodes, ['A', 'B', 'C']);
+});
+
+test('a simulation stops at its memory limit, and the next one runs', async (t) => {
+  const { url } = await deploy(t);
+  const headers = { Authorization: `Bearer ${SECRET}` };
+  const run = (body) => fetch(`${url}/run`, { method: 'POST', headers, body });
+  const large = await run(readFileSync(inRoot('tests/fixtures/limits/too-large.json')));
+  assert.match(`${large.status} ${await large.text()}`, /^503 .*the memory limit was reached/);
+  assert.equal((await run('{"version":1,"until_ms":100}')).status, 200);
 });

@@ -144,7 +144,10 @@ test('the only replica of a key is removed only by force', async (t) => {
   const [a, b] = await filledRing(t, ['A', 'B'], { flags: ['--n', '1'], timers: SUSPECT_SOON });
   await b.process.kill();
   assert.match((await tryRing(a.client, ['remove', 'B'])).stderr, /no other replica/);
-  await ring(a.client, ['remove', 'B', '--force']);
+  const { partitions } = (await statusWhen(a.client, Boolean)).members[1];
+  const gaveUp = new RegExp(`forced removal gave up ${partitions} partitions, whose .* are on B`);
+  assert.match((await ring(a.client, ['remove', 'B', '--force'])).stdout, gaveUp);
+  await a.process.said(gaveUp);
   assert.match((await tryRing(a.client, ['remove', 'A', '--force'])).stderr, /last member/);
 });
 
@@ -166,4 +169,39 @@ test('a stalled removal and a stalled join name what they wait for', async (t) =
   await lost.process.said(new RegExp(`cannot connect to 127.0.0.1:${join}`));
   const health = await (await fetch(`${baseOf(lost.client)}/health`)).json();
   assert.match(health.error, new RegExp(`waiting for 127.0.0.1:${join}`));
+});
+
+test('a node that its settings cut off says so, and the ring’s status names every setting', async (t) => {
+  const flags = ['--versioning', 'last-write-wins', '--quorum', 'strict', '--read-repair', 'false'];
+  const [a, , c] = await filledRing(t, ['A', 'B', 'C'], { flags });
+  await c.process.stop();
+  await c.configure({ flags: ['--w', '3'] }).start();
+  await statusWhen(c.client, ({ conflicts }) => conflicts.length === 2);
+  const health = await fetch(`${baseOf(c.client)}/health`);
+  const get = await c.client.get('k0');
+  assert.deepEqual([health.status, get.status], [503, 503]);
+  assert.match(get.text, /cut off from its ring.*w is . on ., but . on /);
+  assert.equal(health.headers.get('Keep-Alive'), 'timeout=75');
+  const { stdout } = await ring(a.client, ['status']);
+  assert.match(stdout, /last-write-wins. Quorum: strict. Read repair: false.\n.*3, 128 partitions/);
+  assert.match(stdout, /^C +incompatible .*^C cannot connect: the settings differ: w is/ms);
+  await c.process.stop();
+  await assert.rejects(
+    c.configure({ flags: ['--versioning', 'dotted'] }).start(),
+    /"code":2.*ring export/,
+  );
+});
+
+test('a node whose lock is taken over acknowledges nothing more, and exits', async (t) => {
+  const [first] = await filledRing(t, ['A'], { flags: ['--n', '1'] });
+  first.process.child.kill('SIGSTOP');
+  rmSync(`${first.data}/lock`);
+  const second = new Member(t, 'A', { ...first.options, port: await freePort() });
+  await second.start();
+  const late = first.client.put('k0', 'late').catch(() => ({}));
+  first.process.child.kill('SIGCONT');
+  assert.notEqual((await late).status, 204);
+  assert.equal((await first.process.over).code, 1);
+  assert.match(first.process.out, /no longer owns/);
+  await assertAll(second, ['old']);
 });

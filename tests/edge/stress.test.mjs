@@ -28,6 +28,8 @@ test('a ring with siblings loses nothing, keeps its data, and is healed afterwar
   const report = await stress(client, '--seconds', '6', '--faults', 'kill,partition');
   assert.deepEqual([report.code, report.lost, report.failed_but_present], [0, 0, 0]);
   assert.ok(report.acknowledged > 0 && report.failed > 0 && report.availability < 1);
+  assert.deepEqual(report.client_nodes, ['A', 'B', 'C', 'D']);
+  assert.ok(report.failures.some(({ reason }) => reason === 'the node was killed'));
   assert.equal(await keys(), before);
 
   const args = ['ring', 'stress', '--url', baseOf(client), '--faults', 'partition'];

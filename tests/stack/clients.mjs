@@ -1,13 +1,13 @@
 // Clients that add unique items to sets, through the page or straight to a node as HTTP does.
 
-import { itemsIn } from './oracle.mjs';
+import { itemsIn } from './writes.mjs';
 
 export const DEFAULTS = { context: '', r: 0, w: 0, timeoutMs: 0 };
 export const bytesOf = (text) => new TextEncoder().encode(text);
 
 /** Sends a request to a node's host. Resolves to `{ outcome, items, context }`. */
 export function direct(machine) {
-  return async ({ kind, key, value, context = '', r = 0 }) => {
+  const send = async ({ kind, key, value, context = '', r = 0 }) => {
     if (!machine.host) return { outcome: 'refused', error: 'no connection', items: [] };
     const [{ host }, how] = [machine, { ...DEFAULTS, context, r }];
     const reply = await machine.thread.run(() =>
@@ -21,6 +21,7 @@ export function direct(machine) {
     const { error, context: next } = reply;
     return { outcome, error, values, items: itemsIn(values.join()), context: next };
   };
+  return Object.assign(send, { via: machine.name });
 }
 
 /** The same through the page, whose contexts are the names of its earlier requests. */
@@ -36,10 +37,10 @@ export function throughPage(page, via) {
       .catch(({ message }) => ({ outcome: 'refused', error: message, items: [] }));
 }
 
-/** Reads the set, and writes it back with one more item. If the read fails, it writes blindly. */
-export async function addItem(oracle, send, key) {
-  const read = await send({ kind: 'get', key });
-  const item = oracle.beginWrite(key);
+/** Reads the set, and writes it back with one more item. Without a read, it writes blindly. */
+export async function addItem(oracle, send, key, isBlind = false) {
+  const read = isBlind ? { items: [] } : await send({ kind: 'get', key });
+  const item = oracle.beginWrite(key, read.items, send.via);
   const value = [...new Set(read.items), item].join('');
   const context = read.outcome === 'ok' ? read.context : undefined;
   const reply = await send({ kind: 'put', key, value, context });

@@ -38,6 +38,11 @@ export class Disk {
     this.#parts = [this.bytes.subarray(0, length)];
   }
 
+  /** Puts a backup in place. */
+  replace(bytes) {
+    this.#parts = [bytes];
+  }
+
   append(bytes, replace) {
     const { current: thread, rng } = this.scheduler;
     const tear = () => replace || this.#parts.push(bytes.subarray(0, rng.below(bytes.length + 1)));
@@ -102,21 +107,24 @@ export class Server extends Machine {
   /** `founders` found the ring with this node, and `seeds` are the nodes that it dials. */
   constructor(world, name, { runtime, founders, seeds, allowsFaults = true }) {
     super(world, name);
-    Object.assign(this, { runtime, founders, seeds, allowsFaults });
+    Object.assign(this, { runtime, founders, seeds, allowsFaults, address: addressOf(name) });
   }
 
   get keepsFaults() {
     return this.runtime === 'durable-object';
   }
 
+  /** Does nothing if the server is running, or its folder was deleted. */
   start() {
-    const { name, world, founders } = this;
+    const { name, world, founders, address } = this;
+    if (this.thread?.isEnded === false || !world.machines.includes(this)) return;
+    const { config } = world;
     const thread = new Thread(world.scheduler, name);
     this.thread = thread;
     // An operator gives a replaced founder `--join`, so it founds the ring only once.
     this.founders = undefined;
     return thread.run(async () => {
-      const own = { ...RING, name, address: addressOf(name), config: world.config };
+      const own = { ...RING, name, address, config };
       const options = (mayFound) =>
         JSON.stringify({ ...own, found: Boolean(founders) && mayFound });
       const host = await PeerHost.start({
@@ -128,7 +136,10 @@ export class Server extends Machine {
         packets: Peer,
         journal: this.disk,
         connect: dial,
-        targets: this.seeds.map((seed) => ({ name: seed, address: addressOf(seed) })),
+        targets: this.seeds.map((seed) => ({
+          name: seed,
+          address: world.machine(seed)?.address ?? addressOf(seed),
+        })),
         siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
         rejoins: this.runtime === 'process',
         faults: this.keepsFaults ? this.#faults : undefined,
@@ -138,7 +149,7 @@ export class Server extends Machine {
         log: (line) => world.log(`${name}: ${line}`),
       });
       this.adopt(host, thread);
-      world.network.listeners.set(addressOf(name), { thread, accept: (one) => accept(host, one) });
+      world.network.listeners.set(address, { thread, accept: (one) => accept(host, one) });
     });
   }
 }

@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { RING } from './machines.mjs';
+import { itemsIn, Writes } from './writes.mjs';
 
 const MIB = 2 ** 20;
 const PACKET_BYTES_MAX = 1.25 * MIB;
@@ -15,22 +16,22 @@ export const OBSERVERS_MAX = 32;
 const TIMERS_MAX = REQUESTS_MAX + 4 * 256;
 export const FAULT_MS = 120_000;
 
-/** An item has four digits or more, because a journal's checksums can spell a shorter one. */
-export const itemsIn = (text) => text.match(/<\d{4,}>/g) ?? [];
-
 export class Oracle {
-  /** For each item that a client has added to a key: `{ key, outcome, mayBeLost }`. */
-  writes = new Map();
+  writes = new Writes(() => this.scheduler.now);
+  /** While the nodes change their versioning in turn, the one that some still have. */
+  formerVersioning = undefined;
   /** The partition in effect: `{ side, until, enforcers, page }`. The rest are the other side. */
   partition = null;
   /** For each machine that was killed, the time until which it must stay down. */
   killed = new Map();
-  /** Whether the ring has had all its founders, so that only removals can make it smaller. */
-  isFormed = false;
-  /** How much the checks have had to judge. */
+  /** The members that removals must leave. It is 0 until the ring has formed, and after force. */
+  membersMin = 0;
+  /** How much the checks have had to judge, and how often each procedure was carried out. */
   counts = { acknowledged: 0, refused: 0, excused: 0, partitioned: 0, removals: 0 };
   /** A digest of all messages with their times. */
   #trace = createHash('md5');
+  /** What `#copiesOn` has found, by the journal's bytes. */
+  #copies = new WeakMap();
 
   constructor(world) {
     this.world = world;
@@ -56,29 +57,48 @@ export class Oracle {
     return this.#trace.digest('hex');
   }
 
-  /** Returns a new item, which the caller is about to add to the key. */
-  beginWrite(key) {
-    const item = `<${String(this.writes.size).padStart(4, '0')}>`;
-    this.writes.set(item, { key, outcome: 'pending', mayBeLost: false });
-    return item;
+  count(name) {
+    this.counts[name] = (this.counts[name] ?? 0) + 1;
+  }
+
+  /** Returns a new item, which the caller is about to add to the items that it has seen. */
+  beginWrite(key, seen, via) {
+    const { versioning = 'dotted', forward_puts } = this.world.config;
+    return this.writes.begin({
+      key,
+      seen,
+      via: forward_puts ? undefined : via,
+      versioning: versioning === 'dotted' ? (this.formerVersioning ?? versioning) : versioning,
+    });
   }
 
   endWrite(item, outcome) {
-    this.writes.get(item).outcome = outcome;
+    this.writes.end(item, outcome);
     if (outcome === 'ok') this.counts.acknowledged += 1;
     if (outcome === 'refused') this.counts.refused += 1;
   }
 
-  /** Returns the acknowledged items of a key that a read should have returned. */
-  missingFrom(key, found) {
-    const isDue = (write) => write.key === key && write.outcome === 'ok' && !write.mayBeLost;
-    const due = [...this.writes].filter(([, write]) => isDue(write));
-    return due.map(([item]) => item).filter((item) => !found.includes(item));
+  /** Ends a server's process, and with it the faults that it does not store. */
+  stop(machine) {
+    this.#forgetFaults(machine);
+    machine.wasStopped = true;
+    machine.thread.end();
+  }
+
+  stopTab() {
+    for (const one of this.world.machines) if (one.runtime === 'worker') this.#forgetFaults(one);
+    this.world.stopTab();
+  }
+
+  #forgetFaults(machine) {
+    if (machine.keepsFaults) return;
+    this.killed.delete(machine);
+    this.partition?.enforcers.delete(machine.id);
   }
 
   /** The checks that follow every step. */
   check() {
-    const { machines, config } = this.world;
+    const { machines } = this.world;
     for (const machine of machines) {
       const { name, disk } = machine;
       const refused = itemsIn(disk.bytes.toString('latin1')).find(
@@ -91,7 +111,7 @@ export class Oracle {
       }
       const { members } = machine.status();
       const count = members.filter(({ membership }) => membership === 'member').length;
-      if (this.isFormed && members.length > 0 && count < Math.max(config.r, config.w)) {
+      if (members.length > 0 && count < this.membersMin) {
         this.scheduler.fail(`removals have left ${count} members, as ${name} knows`);
       }
       const { observers } = machine.host.links.view();
@@ -110,7 +130,7 @@ export class Oracle {
     const { side, until = 0, enforcers } = this.partition ?? {};
     if (this.scheduler.now >= until || !enforcers.has(own)) return;
     if (side.includes(own) === side.includes(other)) return;
-    const [one, two] = [own, other].map((id) => this.world.machines.find((m) => m.id === id).name);
+    const [one, two] = [own, other].map((id) => this.world.machines.find((m) => m.id === id)?.name);
     this.scheduler.fail(`${one} ${what} ${two}, across the partition`);
   }
 
@@ -123,35 +143,102 @@ export class Oracle {
     if (thread.timers > TIMERS_MAX && !thread.isPaused) fail(`has ${thread.timers} timers`);
   }
 
+  /** Notes the writes that all their replicas store. Only force may then lose one in a removal. */
+  noteReplicated() {
+    const { machines, config } = this.world;
+    const disks = machines.map((machine) => this.#copiesOn(machine));
+    if (disks.some(({ view }) => view !== disks[0].view)) return;
+    for (const [item, write] of this.writes) {
+      write.isReplicated ||= disks.filter(({ kept }) => kept.has(item)).length >= config.n;
+    }
+  }
+
+  /** Returns the items on the disks of the nodes that a status lists as replicas of something. */
+  itemsOnMembers({ members }) {
+    const isListed = ({ id }) => members.some((one) => one.id === id && one.partitions > 0);
+    const disks = this.world.machines.filter(isListed).map((one) => this.#copiesOn(one));
+    return new Set(disks.flatMap(({ all }) => [...all]));
+  }
+
+  /**
+   * The operator deletes the folder of a removed node. A node that was down takes with it the
+   * writes that had not reached their other replicas. All else must survive, unless the removal
+   * said that it abandons partitions.
+   */
+  onDiscarded(machine, hasAbandoned) {
+    const isExcused = ({ isReplicated }) => hasAbandoned || !isReplicated;
+    const lost = this.#copiesOn(machine).all;
+    const others = this.#copiesBeside(machine);
+    for (const item of lost) {
+      const write = this.writes.get(item);
+      const survives = others.some(({ kept }) => kept.has(item));
+      if (!survives && isExcused(write)) this.#excuse(write);
+    }
+  }
+
+  onRestored(machine, backup) {
+    const restored = this.#copiesOn(machine, backup).all;
+    this.#onDiskLost(machine, restored);
+    for (const [item, write] of this.writes) write.isReplicated &&= restored.has(item);
+  }
+
+  /** Excuses the writes that only hinted replicas hold, for a ring that never hands those off. */
+  excuseHints() {
+    const disks = this.world.machines.map((machine) => this.#copiesOn(machine));
+    for (const [item, write] of this.writes) {
+      const isIn = (kind) => disks.some((disk) => disk[kind].has(item));
+      if (isIn('all') && !isIn('kept')) this.#excuse(write);
+    }
+  }
+
+  #excuse(write) {
+    if (write.outcome === 'ok' && !write.mayBeLost) this.counts.excused += 1;
+    write.mayBeLost = true;
+  }
+
   /**
    * A write may be lost from now on if no other disk has a copy of it. A copy that is being handed
    * over does not count if the lost disk had the write too: it may have confirmed the handover.
    */
-  #onDiskLost(machine) {
-    const lost = this.#copiesOn(machine).all;
-    const others = this.world.machines.filter((other) => other !== machine);
-    const disks = others.map((other) => this.#copiesOn(other));
+  #onDiskLost(machine, restored = new Set()) {
+    this.world.mayBeForgotten = new Set(this.world.discarded);
+    const { all: lost, replicasOf } = this.#copiesOn(machine);
+    const disks = this.#copiesBeside(machine);
+    const isLeaving = ({ name }) => this.world.machine(name)?.wasAskedToLeave;
     for (const [item, write] of this.writes) {
+      // A leaving node is responsible for a write only while it is a replica of the key.
+      if (lost.has(item)) write.isReplicated &&= replicasOf(write.key).some(isLeaving);
       const survives = disks.some(({ all, kept }) => (lost.has(item) ? kept : all).has(item));
-      if (survives || write.mayBeLost) continue;
-      write.mayBeLost = true;
-      if (write.outcome === 'ok') this.counts.excused += 1;
+      if (!survives && !restored.has(item)) this.#excuse(write);
     }
   }
 
+  #copiesBeside(machine) {
+    const others = this.world.machines.filter((other) => other !== machine);
+    return others.map((other) => this.#copiesOn(other));
+  }
+
   /** Returns all items in a journal, and those that its node is sure to keep as a replica. */
-  #copiesOn({ name, disk }) {
-    const peer = new Peer(JSON.stringify({ ...RING, name, config: this.world.config }), disk.bytes);
-    const keys = new Set([...this.writes.values()].map(({ key }) => key));
-    const views = [...keys].map((key) => peer.keyView(key));
-    const isSettled = peer.status().moving_partitions === 0;
+  #copiesOn({ name, id, disk }, bytes = disk.bytes) {
+    const known = this.#copies.get(bytes);
+    if (known) return known;
+    const config = { partitioning: this.world.config.partitioning };
+    const peer = new Peer(JSON.stringify({ ...RING, name, config }), bytes);
+    const { keys, hints } = peer.state();
+    const { members, moving_partitions } = peer.status();
+    const view = members.map((one) => [one.name, one.membership, one.partitions]).join();
+    const names = [...Object.keys(keys), ...hints.map(({ key }) => key)];
+    const replicas = new Map(names.map((key) => [key, peer.report(key, 0, '').key.replicas]));
     peer.free();
-    const replicas = views.flatMap(({ holders, walk }) =>
-      holders.filter(
-        ({ kind, node }) => kind === 'replica' && walk.some((one) => one.node === node),
-      ),
-    );
+    const isKept = ([key]) => moving_partitions === 0 && replicas.get(key).includes(id);
     const items = (copies) => new Set(itemsIn(JSON.stringify(copies)));
-    return { all: items(views), kept: items(isSettled ? replicas : []) };
+    const copies = {
+      all: items([keys, hints]),
+      kept: items(Object.entries(keys).filter(isKept)),
+      view,
+      replicasOf: (key) => members.filter((one) => replicas.get(key).includes(one.id)),
+    };
+    this.#copies.set(bytes, copies);
+    return copies;
   }
 }

@@ -9,7 +9,7 @@ import { Thread } from './scheduler.mjs';
 export class Page {
   client = new Client();
   ownName = '';
-  ui = { changed() {} };
+  ui = { changed() {}, say() {} };
   commands = new Commands(this);
 
   constructor(world) {

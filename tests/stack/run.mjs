@@ -3,7 +3,9 @@
 import fc from 'fast-check';
 import { addItem, direct } from './clients.mjs';
 import { Oracle } from './oracle.mjs';
-import { STEPS, step } from './steps.mjs';
+import { attend, discardRemoved } from './procedures.mjs';
+import { deployment, modes, quorum } from './settings.mjs';
+import { command, STEPS, steps } from './steps.mjs';
 import { replace, World } from './world.mjs';
 
 const RECOVERY_MS = 180_000;
@@ -14,9 +16,11 @@ export const cases = fc.record(
   {
     seed: fc.noShrink(fc.nat()),
     hosts: fc.constantFrom('worker', 'process', 'durable-object'),
-    size: fc.integer({ min: 3, max: 6 }),
-    quorum: fc.constantFrom([3, 2, 2], [3, 2, 2], [3, 1, 3], [3, 3, 2], [2, 1, 2]),
-    steps: fc.array(step, { maxLength: 24, size: 'max' }),
+    size: fc.integer({ min: 2, max: 7 }),
+    quorum,
+    modes,
+    deployment,
+    steps,
   },
   { noNullPrototype: true },
 );
@@ -44,6 +48,8 @@ export async function runCase(given, script = async () => {}) {
   const world = new World(given);
   const oracle = new Oracle(world);
   const take = async (one) => {
+    if (STEPS[one.type].needsRecovery && world.config.safe_recovery === false) return;
+    discardRemoved({ world, oracle });
     world.log(JSON.stringify(one));
     await STEPS[one.type].run({ world, oracle }, one);
     await world.scheduler.pass(world.scheduler.rng.below(40));
@@ -53,13 +59,17 @@ export async function runCase(given, script = async () => {}) {
   try {
     world.found();
     await converge(world);
-    oracle.isFormed = true;
+    oracle.membersMin = Math.max(world.config.r, world.config.w);
+    for (const setting of Object.entries({ hosts: world.hosts, ...world.config })) {
+      oracle.count(setting.map((part) => JSON.stringify(part).replaceAll('"', '')).join(' = '));
+    }
     for (const one of given.steps) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
-    const members = await converge(world);
+    const members = await convergeWithQuorum(world);
     await checkService(world, oracle, members);
-    checkBalance(members[0].status());
+    // Random tokens are not balanced.
+    if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
     oracle.check();
     await world.scheduler.pass(0);
     return { digest: oracle.digest(), counts: oracle.counts };
@@ -83,8 +93,13 @@ function describe(machine) {
 
 /** Waits for pauses, crashes and losses to end, and ends the other faults as a person would. */
 async function endFaults(world, oracle) {
-  const { scheduler, machines, network } = world;
+  const { scheduler, network } = world;
   world.log('all faults end');
+  // The operator deletes no more folders, and starts the servers that are still stopped.
+  scheduler.clock.clearInterval(world.operatorTimer);
+  world.operatorTimer = scheduler.clock.setInterval(() => attend({ world, oracle }), 10_000);
+  const { machines } = world;
+  for (const machine of machines) machine.start?.();
   const isBack = ({ runtime, thread }) =>
     !thread || (thread.isEnded ? runtime === 'worker' : !thread.isPaused);
   await scheduler.until(() => !network.loss && machines.every(isBack), 20_000);
@@ -119,7 +134,7 @@ async function endFaults(world, oracle) {
 }
 
 /** Returns what is still to be done before the ring is at rest, or nothing. */
-function unrest(machines) {
+function unrest({ machines, config }) {
   const stopped = machines.find(({ isRunning }) => !isRunning);
   if (stopped) return `${stopped.name} is not running`;
   const statuses = machines.map((machine) => machine.status());
@@ -129,7 +144,10 @@ function unrest(machines) {
       .flatMap((one) => (one.membership === 'member' ? `${one.name}:${one.partitions}` : []))
       .join();
   for (const status of statuses) {
-    const { node, membership, keys, hints } = status;
+    const { node, membership, keys } = status;
+    const hints = config.hinted_handoff === false ? 0 : status.hints;
+    // Without handoff, a node that holds hints never finishes leaving.
+    if (membership === 'leaving' && keys === 0 && hints < status.hints) continue;
     if (membership === 'joining' || membership === 'leaving') return `${node} is ${membership}`;
     if (hints > 0 || (membership === 'removed' && keys > 0)) return `${node} keeps data of others`;
     if (membership === 'removed') continue;
@@ -143,16 +161,30 @@ function unrest(machines) {
 }
 
 /** Returns the members, once the ring has been at rest for longer than a gossip round. */
-export async function converge({ scheduler, machines }) {
+export async function converge(world) {
+  const { scheduler } = world;
   let checks = 0;
   const isAtRest = () => {
-    checks = unrest(machines) ? 0 : checks + 1;
+    checks = unrest(world) ? 0 : checks + 1;
     return checks > 3;
   };
   if (!(await scheduler.until(isAtRest, RECOVERY_MS, 400))) {
-    throw new Error(`the ring did not re-form: ${unrest(machines)}`);
+    throw new Error(`the ring did not re-form: ${unrest(world)}`);
   }
-  return machines.filter((machine) => machine.status().membership === 'member');
+  return world.machines.filter((machine) => machine.status().membership === 'member');
+}
+
+/** Forced removals, or a higher R or W, may have left too few members. The operator adds some. */
+async function convergeWithQuorum(world) {
+  const members = await converge(world);
+  if (members.length >= Math.max(world.config.r, world.config.w)) return members;
+  const seeds = members.flatMap(({ name, runtime }) => (runtime === 'worker' ? [] : name));
+  if (seeds.length > 0) world.addServer({ runtime: 'process', seeds });
+  else if (!(await command(world, (commands) => commands.addNode()))) {
+    throw new Error('no node can be added');
+  }
+  world.closePage();
+  return convergeWithQuorum(world);
 }
 
 /** Every member must serve, and a read of all replicas must return every acknowledged write. */
@@ -162,13 +194,17 @@ async function checkService(world, oracle, members) {
   const { value: replies = [{}] } = await scheduler.settle(Promise.all(writes));
   const failed = replies.find(({ outcome }) => outcome !== 'ok');
   if (failed) throw new Error(`the ring does not serve: ${failed.error}`);
-  const keys = [...new Set([...oracle.writes.values()].map(({ key }) => key))];
+  if (config.hinted_handoff === false) oracle.excuseHints();
+  const [keys, due] = [oracle.writes.writtenKeys, oracle.writes.due()];
   const r = Math.min(config.n, members.length);
   const read = (key, i) => direct(members[i % members.length])({ kind: 'get', key, r });
   const { value: reads } = await scheduler.settle(Promise.all(keys.map(read)));
+  oracle.counts.verified = due.length;
   for (const [i, key] of keys.entries()) {
     if (reads[i].outcome !== 'ok') throw new Error(`the ring does not serve: ${reads[i].error}`);
-    const missing = oracle.missingFrom(key, reads[i].items);
+    const isMissing = (item) =>
+      oracle.writes.get(item).key === key && !reads[i].items.includes(item);
+    const missing = due.filter(isMissing);
     if (missing.length > 0) throw new Error(`acknowledged writes to ${key} are lost: ${missing}`);
   }
 }

@@ -188,9 +188,9 @@ test('the page and HTTP both refuse to remove one of a key’s three dead replic
     const http = await scheduler.settle(
       thread.run(() => host.operator.remove(machines[0].id, false)),
     );
-    expect(http.value).toContain('some keys have no other replica');
+    expect(http.value.refusal).toContain('some keys have no other replica');
     const { error } = await scheduler.settle(page.run((commands) => commands.remove('A')));
-    expect(error.message).toContain(http.value);
+    expect(error.message).toContain(http.value.refusal);
     expect(await command(world, (commands) => commands.remove('A', true))).toBe(true);
   });
 });

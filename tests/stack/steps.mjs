@@ -1,20 +1,22 @@
 // The steps of a run. Each has a weight, the generators of its fields, and its effect. A field that
 // names a node is an index, taken modulo the number of machines, so that any steps can be dropped.
+// A step with `needsRecovery` is skipped in a ring that has turned `safe_recovery` off.
 
 import fc from 'fast-check';
 import { Observer } from '../../www/shared/observer/observer';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { dial } from '../../www/src/engine/peer/socket';
 import { addItem, bytesOf, DEFAULTS, direct, throughPage } from './clients.mjs';
-import { addressOf, RING } from './machines.mjs';
+import { RING } from './machines.mjs';
 import { FAULT_MS, OBSERVERS_MAX, REQUESTS_MAX } from './oracle.mjs';
+import { PROCEDURES } from './procedures.mjs';
 import { Thread } from './scheduler.mjs';
 
-const MACHINES_MAX = 24;
 /** The page has told a node of a partition within this time, if nothing disturbs them. */
 const REPEATED_MS = 5_000;
 
 const node = fc.nat(11);
+const isBlind = fc.constantFrom(false, false, true);
 const duration = fc.constantFrom(50, 400, 1_500, 4_000, 12_000);
 
 const pick = (world, index) => world.machines[index % world.machines.length];
@@ -45,20 +47,13 @@ function restart({ world, oracle }, machine) {
   return command(world, (commands) => commands.restart(machine.name));
 }
 
-/** The end of a process or a tab ends the faults that it does not store. */
-function forgetFaults({ oracle }, machine) {
-  if (machine.keepsFaults) return;
-  oracle.killed.delete(machine);
-  oracle.partition?.enforcers.delete(machine.id);
-}
-
 /** Returns an observer without a page, linked to one node, or to all workers. */
 function observe(world, machine, onLink = () => {}) {
   const thread = new Thread(world.scheduler, 'observer');
   const started = thread.run(() => {
     const observer = new Observer({ secret: RING.secret, connect: dial, onLink, onRefusal() {} });
     if (machine.runtime === 'worker') new Channels(RING, 'observer', observer.links);
-    else observer.links.want([{ name: machine.name, address: addressOf(machine.name) }]);
+    else observer.links.want([{ name: machine.name, address: machine.address }]);
     thread.cleanups.add(() => observer.close());
     return observer;
   });
@@ -66,6 +61,8 @@ function observe(world, machine, onLink = () => {}) {
 }
 
 export const STEPS = {
+  ...PROCEDURES,
+
   wait: {
     weight: 5,
     fields: { ms: duration },
@@ -86,13 +83,13 @@ export const STEPS = {
   /** The writes run on while later steps happen. */
   write: {
     weight: 10,
-    fields: { node, key: fc.nat(7), count: fc.integer({ min: 1, max: 6 }) },
-    run({ world, oracle }, { node: first, key, count }) {
+    fields: { node, key: fc.nat(7), count: fc.integer({ min: 1, max: 6 }), isBlind },
+    run({ world, oracle }, { node: first, key, count, isBlind }) {
       for (let i = 0; i < count; i++) {
         const machine = pick(world, first + i);
         const isOnPage = i % 2 === 0 && world.page?.member(machine.name);
         const send = isOnPage ? throughPage(world.page, machine.name) : direct(machine);
-        void addItem(oracle, send, `key-${(key + (i >> 1)) % 8}`);
+        void addItem(oracle, send, `key-${(key + (i >> 1)) % 8}`, isBlind);
       }
     },
   },
@@ -106,12 +103,14 @@ export const STEPS = {
   loseDisk: {
     weight: 2,
     fields: { node },
+    needsRecovery: true,
     run: (run, step) => kill(run, pick(run.world, step.node), 'lose-disk'),
   },
 
   loseAllDisks: {
     weight: 1,
     fields: {},
+    needsRecovery: true,
     async run(run) {
       for (const machine of run.world.machines) await kill(run, machine, 'lose-disk');
     },
@@ -140,16 +139,14 @@ export const STEPS = {
   crash: {
     weight: 2,
     fields: { node, ms: duration },
-    run(run, step) {
-      const { world } = run;
+    run({ world, oracle }, step) {
       const machine = pick(world, step.node);
       if (machine.runtime === 'worker') {
-        for (const one of world.machines) if (one.runtime === 'worker') forgetFaults(run, one);
+        oracle.stopTab();
         return world.reloadTab();
       }
       if (machine.thread.isEnded) return;
-      forgetFaults(run, machine);
-      machine.thread.end();
+      oracle.stop(machine);
       later(world, step.ms, () => machine.start());
     },
   },
@@ -174,7 +171,7 @@ export const STEPS = {
         return commands.partition(names(side), names(others));
       });
       if (!isApplied || !reporting?.length) return;
-      const isLocal = reporting.every(({ name }) => world.machine(name).runtime === 'worker');
+      const isLocal = reporting.every(({ name }) => world.machine(name)?.runtime === 'worker');
       oracle.partition = {
         side: side.map(({ id }) => id),
         until: isLocal ? Infinity : now + FAULT_MS - 1_000,
@@ -223,16 +220,20 @@ export const STEPS = {
   addWorker: {
     weight: 3,
     fields: {},
-    run: ({ world }) =>
-      world.machines.length < MACHINES_MAX && command(world, (commands) => commands.addNode()),
+    async run({ world, oracle }) {
+      // A tab has no way to choose a partitioning.
+      if (world.isFull || world.config.partitioning) return;
+      if (await command(world, (commands) => commands.addNode())) oracle.count('join');
+    },
   },
 
   addProcess: {
     weight: 2,
     fields: { node },
-    run({ world }, step) {
+    run({ world, oracle }, step) {
       const servers = world.machines.filter(({ runtime }) => runtime !== 'worker');
-      if (servers.length === 0 || world.machines.length >= MACHINES_MAX) return;
+      if (servers.length === 0 || world.isFull) return;
+      oracle.count('join');
       world.addServer({ runtime: 'process', seeds: [servers[step.node % servers.length].name] });
     },
   },
@@ -244,11 +245,14 @@ export const STEPS = {
     async run({ world, oracle }, { node: first, via, count }) {
       const page = await world.openPage();
       for (let i = 0; i < count; i++) {
-        const [{ name, id }, { host, thread }] = [pick(world, first + i), pick(world, via + i)];
+        const [machine, { host, thread }] = [pick(world, first + i), pick(world, via + i)];
+        if (machine === world.keeper) continue;
+        machine.wasAskedToLeave = true;
+        const { name, id } = machine;
         const removal =
           i === 0 || !host
             ? page.run((commands) => commands.remove(name))
-            : thread.run(() => host.operator.remove(id, false));
+            : thread.run(async () => (await host.operator.remove(id, false)).refusal);
         const report = (refusal) => {
           oracle.counts.removals += Number(!refusal);
           world.log(`removal of ${name}: ${refusal ?? 'accepted'}`);
@@ -341,7 +345,8 @@ export const STEPS = {
         thread.run(async () => {
           const get = () => host.get(bytesOf('absent'), DEFAULTS).then(() => pending--);
           Array.from({ length: pending }, get);
-          await Promise.resolve();
+          // A refusal takes a few microtasks, and an accepted request at least one turn.
+          for (let i = 0; i < 5; i++) await Promise.resolve();
           if (pending > REQUESTS_MAX) world.scheduler.fail(`${name} accepted ${pending} requests`);
         }),
       );
@@ -365,9 +370,14 @@ export const STEPS = {
   },
 };
 
-export const step = fc.oneof(
-  ...Object.entries(STEPS).map(([type, { weight, fields }]) => ({
-    weight: Math.round(10 * weight),
+/** Generates a list of steps, in which procedures have `factor` times their weight. */
+function stepsWith(factor) {
+  const choices = Object.entries(STEPS).map(([type, { weight, fields }]) => ({
+    weight: Math.round(10 * weight * (type in PROCEDURES ? factor : 1)),
     arbitrary: fc.record({ type: fc.constant(type), ...fields }, { noNullPrototype: true }),
-  })),
-);
+  }));
+  return fc.array(fc.oneof(...choices), { maxLength: 24, size: 'max' });
+}
+
+/** A third of the runs are mostly faults, and the others mostly procedures. */
+export const steps = fc.oneof(stepsWith(0.5), stepsWith(3), stepsWith(6));

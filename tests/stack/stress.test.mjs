@@ -4,8 +4,9 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { fateOf, replacementOf } from '../../www/shared/stress/checker';
 import { planFaults } from '../../www/shared/stress/faults';
+import { ownKeys } from '../../www/shared/stress/keys';
 import { StressRing } from '../../www/shared/stress/ring';
-import { ownKeys, StressTest } from '../../www/shared/stress/stress-test';
+import { StressTest } from '../../www/shared/stress/stress-test';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { dial } from '../../www/src/engine/peer/socket';
 import { direct } from './clients.mjs';
@@ -97,7 +98,7 @@ test.each(seeds)('with siblings, %s nodes lose nothing (seed %i)', async (hosts,
   expect(figures).toMatchObject({ lost: 0, failedButPresent: 0 });
   expect(Math.min(acknowledged, failed)).toBeGreaterThan(0);
   expect(acknowledged + failed + unknown).toBe(stress.history.writes.length);
-  expect(figures.availability).toBe(acknowledged / stress.history.writes.length);
+  expect(figures.availability).toBe(acknowledged / 200);
   expect(stress.history.faults.map(({ kind }) => kind)).toEqual(['kill', 'partition']);
 });
 
@@ -177,6 +178,17 @@ test('there is no verdict while a node that may hold writes is down', async () =
   expect([stress.unsettled, stress.figures.lost]).toEqual(['D does not respond', null]);
 });
 
+test('a ring that freezes for half of a run is about half available', async () => {
+  const world = await founded();
+  const { stress, end } = await begin(world);
+  await world.scheduler.pass(2_000);
+  for (const { thread } of world.machines) thread.pause();
+  await world.scheduler.pass(4_000);
+  for (const { thread } of world.machines) thread.resume();
+  await end();
+  expect(stress.figures.availability).toBeCloseTo(0.5, 1);
+});
+
 test('there is no verdict while a hint waits', async () => {
   const world = await founded({ modes: { hinted_handoff: false } });
   const { stress } = await run(world, { kinds: ['partition'], settleMs: 15_000 });
@@ -210,7 +222,7 @@ test('no fault is injected unless every node allows it', async () => {
   expect((await end()).error.message).toBe(
     'F does not accept faults: start it with --allow-faults',
   );
-  expect(stress.history).toEqual({ writes: [], faults: [] });
+  expect(stress.history).toEqual({ writes: [], notSent: 0, faults: [] });
 });
 
 test.each([

@@ -6,6 +6,12 @@ import { loadModule } from './world.mjs';
 
 const [FROM, TO] = (process.env.SEEDS ?? '0..100').split('..').map(Number);
 
+const JUDGED = [
+  ...['verified', 'refused', 'excused', 'partitioned', 'removals', 'join', 'move', 'replacement'],
+  ...['removed while down', 'removed while running', 'forced removal', 'restore of a folder'],
+  ...['export', 'import', 'change of n refused', 'change of w accepted'],
+];
+
 beforeAll(loadModule);
 
 test(`seeds ${FROM} to ${TO - 1} violate nothing`, async () => {
@@ -21,8 +27,9 @@ test(`seeds ${FROM} to ${TO - 1} violate nothing`, async () => {
     console.error(`Seed ${seed}: ${shrinks ? error : error.split('\n')[0]}`);
     if (shrinks) console.error(`The smallest case that fails: ${JSON.stringify(smallest)}`);
   }
-  console.log(`${TO - FROM} seeds: ${JSON.stringify(totals)}`);
+  const rows = Object.entries(totals).map(([name, count]) => `  ${name}: ${count}`);
+  console.log([`${TO - FROM} seeds`, ...rows.sort()].join('\n'));
   expect(failures).toEqual([]);
   // Each check must have had something to judge.
-  if (TO - FROM >= 100) expect(Math.min(...Object.values(totals))).toBeGreaterThan(0);
+  if (TO - FROM >= 100) expect(JUDGED.filter((name) => !totals[name])).toEqual([]);
 });

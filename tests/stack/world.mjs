@@ -6,8 +6,10 @@ import { addressOf, RING, Server, Tab, WorkerMachine, workerClass } from './mach
 import { Network } from './network.mjs';
 import { Page } from './page.mjs';
 import { Scheduler } from './scheduler.mjs';
+import { configOf } from './settings.mjs';
 
 const NAMES = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+const MACHINES_MAX = 24;
 
 /** Replaces properties, and returns a function that restores them. */
 export function replace(replacements) {
@@ -36,13 +38,23 @@ export class World {
   page = null;
   /** The results of the removals that were requested. */
   removals = [];
+  /** The nodes whose partitions a forced removal said that it abandons. */
+  abandoned = new Set();
+  /** The nodes whose folders were deleted, and those of them after which a disk was lost. */
+  discarded = [];
+  mayBeForgotten = new Set();
+  /** How many names have been given out. */
+  #named = 0;
 
   /**
    * `hosts` says where the founders run: `worker`, `process` or `durable-object`. `journals` has
-   * what their disks hold at the start, by name. `modes` has further settings.
+   * what their disks hold at the start, by name. `configOf` describes the settings.
    */
-  constructor({ seed, hosts, size, quorum: [n, r, w], modes, journals = {}, via }) {
-    Object.assign(this, { hosts, size, journals, config: { n, r, w, ...modes } });
+  constructor(given) {
+    const { seed, hosts, journals = {}, via } = given;
+    const config = configOf(given);
+    const size = Math.max(given.size, config.r, config.w);
+    Object.assign(this, { hosts, size, journals, config });
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);
     this.link = {
@@ -87,7 +99,7 @@ export class World {
   }
 
   addWorker(options) {
-    return this.tab.start(this.worker(NAMES[this.machines.length]).name, options);
+    return this.tab.start(this.worker(NAMES[this.#named]).name, options);
   }
 
   /** Returns the machine of a worker, which exists from its first start. */
@@ -96,19 +108,50 @@ export class World {
   }
 
   addServer(options) {
-    return this.#add(new Server(this, NAMES[this.machines.length], options)).start();
+    return this.#add(new Server(this, NAMES[this.#named], options)).start();
   }
 
   #add(machine) {
+    this.#named = Math.max(this.#named, NAMES.indexOf(machine.name) + 1);
     this.machines.push(machine);
     this.onMachine(machine);
     return machine;
   }
 
+  get isFull() {
+    return this.#named >= MACHINES_MAX;
+  }
+
+  /** Forgets a stopped server and its disk. */
+  discard(machine) {
+    this.machines = this.machines.filter((other) => other !== machine);
+    this.discarded.push(machine.name);
+    this.#updateSeeds();
+  }
+
+  /** Gives a stopped server another address. */
+  move(machine) {
+    machine.address += '+';
+    this.#updateSeeds();
+  }
+
+  /** The operator gives the current addresses to every later start, and to the page. */
+  #updateSeeds() {
+    const servers = this.machines.filter(({ runtime }) => runtime !== 'worker');
+    for (const one of servers) {
+      one.seeds = servers.flatMap(({ name }) => (name === one.name ? [] : name));
+    }
+    this.link.via = servers[0].address;
+  }
+
+  stopTab() {
+    this.tab.thread.end();
+  }
+
   /** Ends the tab with its workers, and starts them all in a new one. */
   reloadTab() {
     const names = [...this.tab.supervisors.keys()];
-    this.tab.thread.end();
+    this.stopTab();
     this.tab = new Tab(this);
     const formerMembers = this.link.via ? undefined : names;
     // Another reload may end a worker before it has started.
@@ -133,6 +176,7 @@ export class World {
   }
 
   end() {
+    this.scheduler.clock.clearInterval(this.operatorTimer);
     for (const thread of [...this.scheduler.threads].reverse()) thread.end();
   }
 }

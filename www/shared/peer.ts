@@ -1,6 +1,7 @@
 /** The module's class `Peer`, as its hosts use it: one node of a real ring. */
 
 import type {
+  Abandoned,
   FrameCounts,
   NodeReport,
   NodeView,
@@ -10,6 +11,7 @@ import type {
   RingSettings,
   RingStatus,
   ScanPage,
+  StatusDetails,
 } from './generated/api.ts';
 
 export type {
@@ -53,7 +55,8 @@ export interface Peer {
   hello(): Uint8Array;
   /**
    * The other side's first message: its node id. Throws a sentence when it may not come in, named
-   * `Oneself` when it says that it is this very node.
+   * `Oneself` when it says that it is this very node. If a node of this ring has other settings or
+   * another release, the error's `cause` is `[id, name]` of that node.
    */
   greet(bytes: Uint8Array): number;
   admits(secret: string): boolean;
@@ -63,7 +66,12 @@ export interface Peer {
   delete(key: Uint8Array, context: string, w: number): number;
   get(key: Uint8Array, r: number): number;
   join(via: number): void;
+  /** Forces a removal. If the node is down, that gives up the partitions that only it has. */
   leave(node: number): void;
+  /** Whether it is still open what `leave` gives up. */
+  isForcing(node: number): boolean;
+  /** Returns what a forced removal through any node has given up, once for each. */
+  nextAbandoned(): Abandoned | null;
   /** If none of these members knows the ring any more, the node founds it again with them. */
   setFormerMembers(names: string[]): void;
   /** Makes the node join again whenever another node removes it. */
@@ -73,6 +81,8 @@ export interface Peer {
   /** The result of the oldest `remove`, once decided: why it was refused, or an empty text. */
   nextRemoval(): string | undefined;
   status(): RingStatus;
+  statusDetails(): StatusDetails;
+  replicasOf(key: Uint8Array): ArrayLike<number>;
   /** Returns the id under which `nextPage` delivers the result. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
   nextPage(): ScanPage | null;

@@ -35,6 +35,12 @@ export const MODES: Record<Mode, [value: string | boolean, description: string][
 
 const NAMES = Object.keys(DEFAULT_SETTINGS) as (keyof RingSettings)[];
 
+/** Returns only the settings of an object that has other fields too. */
+export function settingsIn(source: RingSettings): RingSettings {
+  const { n, r, w, versioning, quorum, read_repair } = source;
+  return { n, r, w, versioning, quorum, read_repair };
+}
+
 export const areSame = (one: RingSettings, other: RingSettings): boolean =>
   NAMES.every((name) => one[name] === other[name]);
 

@@ -42,7 +42,8 @@ impl Host {
         }
     }
 
-    pub fn leave(&mut self, now: Now, node: NodeId) {
+    /// Takes a member out of the ring. Its partitions move once a replica can send them.
+    pub(super) fn begin_leave(&mut self, now: Now, node: NodeId) {
         self.membership.has_asked_to_leave |= node == self.me;
         self.give(now, Input::Admin(Admin::Leave { node }));
     }

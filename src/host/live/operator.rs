@@ -59,11 +59,14 @@ impl Host {
                 let page = local_page(self.view(), after.as_ref(), limit);
                 self.send_scan(from, ScanMessage::Response { scan, page });
             }
-            ScanMessage::Response { scan, page } => self.scans.on_response(scan, from, page),
+            ScanMessage::Response { scan, page } => {
+                self.forced.on_response(scan, from, page.is_refilling);
+                self.scans.on_response(scan, from, page);
+            }
         }
     }
 
-    fn send_scan(&mut self, to: NodeId, message: ScanMessage) {
+    pub(super) fn send_scan(&mut self, to: NodeId, message: ScanMessage) {
         if to == self.me {
             return self.on_scan_message(to, message);
         }

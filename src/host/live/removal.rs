@@ -129,7 +129,7 @@ impl Host {
             return Err(RemovalError::NotAMember);
         }
         self.majority()?;
-        self.leave(now, node);
+        self.begin_leave(now, node);
         Ok(())
     }
 
@@ -178,6 +178,7 @@ impl Host {
                     self.send_removal(from, &RemovalMessage::Request { round: own_round });
                 }
             }
+            RemovalMessage::Abandoned(abandoned) => self.forced.report(abandoned),
             RemovalMessage::Defer { .. }
             | RemovalMessage::Grant { .. }
             | RemovalMessage::Query { .. } => {}
@@ -250,7 +251,7 @@ impl Host {
         self.send_removal(to, &RemovalMessage::End { round, view });
     }
 
-    fn send_removal(&mut self, to: NodeId, message: &RemovalMessage) {
+    pub(super) fn send_removal(&mut self, to: NodeId, message: &RemovalMessage) {
         let mut leaving = Leaving::default();
         match message.encode(self.ring, self.me, to) {
             Ok(frame) => leaving.push_frame(to, frame),

@@ -9,7 +9,7 @@ use crate::host::journal;
 use crate::protocol::config::N_MAX;
 use crate::protocol::message::{Admin, Input, Replication, Write};
 use crate::protocol::modes::{Modes, ReadRepair};
-use crate::wire::Hello;
+use crate::wire::{DecodeError, FORMAT_VERSION, Hello};
 
 impl Host {
     /// See [`Node::set_blocking_read_repair`](crate::node::Node::set_blocking_read_repair).
@@ -24,7 +24,8 @@ impl Host {
 
     /// Takes over the stored kind of read repair, which is the only mode that `Config` lacks.
     pub(super) fn restore_read_repair(&mut self) {
-        let is_blocking = self.keeping.modes().read_repair == ReadRepair::Blocking;
+        let is_blocking =
+            self.keeping.modes().is_some_and(|modes| modes.read_repair == ReadRepair::Blocking);
         self.set_blocking_read_repair(is_blocking && self.start.config.read_repair);
     }
 
@@ -40,10 +41,10 @@ impl Host {
             self.empty_outbox(now);
         }
         let modes = self.modes();
-        if self.keeping.modes() != modes {
+        if self.keeping.modes() != Some(modes) {
             let mut record = Vec::new();
             journal::append_modes(modes, &mut record);
-            self.keeping.set_modes(modes);
+            self.keeping.set_modes(Some(modes));
             self.commit.call(&record, Leaving::default());
         }
     }
@@ -54,10 +55,34 @@ impl Host {
         digest(replication, self.modes(), self.layout(replication.n))
     }
 
+    /// Returns the hello of a node of this ring that cannot work with this one, and the reason.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn conflict(&self, bytes: &[u8]) -> Option<(Hello, String)> {
+        let version = match Hello::decode(bytes) {
+            Err(DecodeError::OtherVersion { found }) => found,
+            _ => FORMAT_VERSION,
+        };
+        let hello = Hello::decode_as(version, bytes).ok()?;
+        if !self.admits(&hello.secret) || hello.ring != self.ring {
+            return None;
+        }
+        let (own, other) = (&self.start.name, &hello.name);
+        let reason = if version != FORMAT_VERSION {
+            let (older, newer) = if version < FORMAT_VERSION { (other, own) } else { (own, other) };
+            format!(
+                "incompatible release: {older} runs an older one than {newer}; update all nodes"
+            )
+        } else if hello.settings != self.settings() {
+            self.disagreement(&hello)
+        } else {
+            return None;
+        };
+        Some((hello, reason))
+    }
+
     /// Names the settings in which another node differs from this one. Its handshake has only
     /// their digest, so this tries every combination.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-    pub(crate) fn disagreement(&self, hello: &Hello) -> String {
+    fn disagreement(&self, hello: &Hello) -> String {
         let (own, other) = (&self.start.name, &hello.name);
         let found = (1..=N_MAX as u8).find_map(|n| {
             let layout = self.layout(n);
@@ -85,15 +110,11 @@ impl Host {
     }
 }
 
-/// The default quorum and read repair add nothing, so that nodes of earlier releases still agree.
 fn digest(Replication { n, r, w }: Replication, modes: Modes, layout: u64) -> u64 {
     let mut digest = Digest::default();
     let [versioning, quorum, read_repair] = modes.encode();
-    [n, r, w, versioning].into_iter().for_each(|number| digest.word(number.into()));
+    [n, r, w, versioning, quorum, read_repair].iter().for_each(|&one| digest.word(one.into()));
     digest.word(layout);
-    if [quorum, read_repair] != [0, 0] {
-        digest.words([quorum, read_repair].map(u64::from));
-    }
     digest.value()
 }
 

@@ -17,6 +17,34 @@ impl Peer {
         to_js(&PeerView::new(&self.host).status())
     }
 
+    /// Returns the settings and the state that `status` lacks.
+    #[wasm_bindgen(js_name = statusDetails, unchecked_return_type = "StatusDetails")]
+    pub fn status_details(&self) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).status_details())
+    }
+
+    /// Returns the replicas of a key.
+    #[wasm_bindgen(js_name = replicasOf)]
+    pub fn replicas_of(&self, key: &[u8]) -> Vec<u32> {
+        let ring = self.host.view().ring();
+        ring.homes(ring.partition_of(Key::new(key).position())).iter().map(|node| node.0).collect()
+    }
+
+    /// Returns whether it is still open what `leave` of this member gives up.
+    #[wasm_bindgen(js_name = isForcing)]
+    pub fn is_forcing(&self, node: u32) -> bool {
+        self.host.is_forcing(NodeId(node))
+    }
+
+    /// Returns what a forced removal through any node has given up, once for each.
+    #[wasm_bindgen(js_name = nextAbandoned, unchecked_return_type = "Abandoned | null")]
+    pub fn next_abandoned(&mut self) -> Result<JsValue, JsError> {
+        match self.host.next_abandoned() {
+            Some(abandoned) => to_js(&PeerView::new(&self.host).abandoned(&abandoned)),
+            None => Ok(JsValue::NULL),
+        }
+    }
+
     /// Begins to list up to `limit` keys of the whole ring after a key. Returns the id under which
     /// `nextPage` delivers them.
     pub fn scan(

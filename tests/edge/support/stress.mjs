@@ -5,7 +5,8 @@ import { dial, load } from './observer.mjs';
 import { until } from './programs.mjs';
 
 const { StressRing } = await load('www/shared/stress/ring.ts');
-const { ownKeys, StressTest } = await load('www/shared/stress/stress-test.ts');
+const { ownKeys } = await load('www/shared/stress/keys.ts');
+const { StressTest } = await load('www/shared/stress/stress-test.ts');
 
 /** Many keys, so that every node is a replica of some. */
 const PACE = { clients: 6, paceMs: 10, numbersPerKey: 5 };

@@ -28,7 +28,10 @@ fn kept_start(name: &str, config: &str) -> Start {
 
 #[test]
 fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
-    [".", "dotted", "settings"].map(kept_in).into_iter().for_each(assert_whole);
+    [".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89"]
+        .map(kept_in)
+        .into_iter()
+        .for_each(assert_whole);
 }
 
 fn assert_whole(mut ring: Loopback) {
@@ -83,9 +86,6 @@ fn a_journal_is_refused_under_settings_with_which_puts_to_its_keys_would_vanish(
     let (found, kept) = (Versioning::VectorClock, Versioning::Dotted);
     let refused = open("vector-clock").unwrap_err();
     assert_eq!(refused, BadStart::Versioning { found, kept });
-    let said =
-        "config.versioning: found vector-clock, allowed dotted, which the existing journal uses";
-    assert_eq!(refused.to_string(), said);
 }
 
 #[test]

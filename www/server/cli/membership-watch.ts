@@ -1,6 +1,8 @@
 /** Logs what a node's operator must know about its membership. */
 
 import type { RingStatus } from '../../shared/generated/api.ts';
+import { cutOff } from '../../shared/host/conflicts.ts';
+import type { Status } from '../../shared/host/operator.ts';
 import type { PeerHost } from '../../shared/host/peerhost.ts';
 import type { NodeFlags } from './flags.ts';
 import { isSoleFounder } from './founder.ts';
@@ -41,12 +43,16 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
 }
 
 /** Says which node or address this node's join, or the ring's transfers, are waiting for. */
-function stallOf(status: RingStatus, isConnected: boolean): string | null {
+function stallOf(status: Status, isConnected: boolean): string | null {
   if (status.membership !== 'joining') {
+    const reason = cutOff(status.conflicts, status);
+    if (reason) return reason;
     const waiting = waitingForDown(status);
     return waiting && `transfers are ${waiting}`;
   }
   const seeds = status.waiting_for.join(' or ');
+  if (status.join_error && !isConnected)
+    return `cannot join through ${seeds}: ${status.join_error}`;
   return isConnected
     ? `still waiting for ${seeds} to admit this node; check that it is a member of the ring`
     : `cannot connect to ${seeds}, and keeps trying; check --join, and that the node there runs`;

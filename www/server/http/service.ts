@@ -1,6 +1,7 @@
 /** What the routes of a ring need from the node and from the runtime. */
 
-import type { RingStatus, ScanPage } from '../../shared/generated/api.ts';
+import type { ScanPage } from '../../shared/generated/api.ts';
+import type { Removal, Status } from '../../shared/host/operator.ts';
 import type { Reply, RequestOptions } from '../../shared/peer.ts';
 import type { RouterOptions } from './router.ts';
 
@@ -24,9 +25,9 @@ export interface RingNode {
 
 /** The calls behind the operator's routes. */
 export interface RingOperator {
-  status(): RingStatus;
-  /** Begins to remove the member with this id, and returns null, or returns why that is refused. */
-  remove(node: number, isForced: boolean): Promise<string | null>;
+  status(): Status;
+  /** Begins to remove the member with this id, unless that is refused. */
+  remove(node: number, isForced: boolean): Promise<Removal>;
   /** Lists the keys after `after`. The result has an `error` if it could be incomplete. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage>;
 }

@@ -1,6 +1,18 @@
 // Generated from src/api by every wasm build (`npm run wasm`). Do not edit.
 
 /**
+ * The partitions that the forced removal of the node `removed` has given up.
+ */
+export interface Abandoned {
+    removed: number;
+    /**
+     * The names of the nodes that held their only complete replicas.
+     */
+    nodes: string[];
+    partitions: number;
+}
+
+/**
  * A replica's acknowledgement.
  */
 export interface Answer {
@@ -659,6 +671,11 @@ export interface NodeReport {
      */
     requests: number;
     suspects: number[];
+    /**
+     * Nodes with different wire versions do not connect. Up to 0.5.0, it is not reported.
+     */
+    wire_version: number;
+    stranded: Stranded | null;
     view_digest: string;
     /**
      * Null if the observer has this view already.
@@ -781,6 +798,15 @@ export interface PaperPoint {
     at: string;
     measured: number;
     published?: number;
+}
+
+/**
+ * As a scenario's `config` writes it.
+ */
+export interface PartitioningSetting {
+    strategy: number;
+    tokens_per_node?: number;
+    partitions?: number;
 }
 
 /**
@@ -1214,6 +1240,17 @@ export interface StalePlayed {
     put_ms: number[];
 }
 
+/**
+ * The part of a node's status that [`RingStatus`](super::RingStatus) lacks.
+ */
+export interface StatusDetails {
+    quorum: string;
+    read_repair: FlagOrWord;
+    partitioning: PartitioningSetting;
+    wire_version: number;
+    stranded: Stranded | null;
+}
+
 export interface StoredHint {
     for: string;
     key: Value;
@@ -1223,6 +1260,19 @@ export interface StoredHint {
 export interface StoredKey {
     key: Value;
     versions: Version[];
+}
+
+/**
+ * Partitions whose only replicas are on leaving nodes that are down.
+ */
+export interface Stranded {
+    nodes: StrandedNode[];
+    partitions: number;
+}
+
+export interface StrandedNode {
+    id: number;
+    name: string;
 }
 
 export interface Suspicion {

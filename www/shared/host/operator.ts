@@ -1,77 +1,122 @@
 /** An operator's calls to a running node. Turns its scans and removals into promises. */
 
-import type { RingStatus, ScanPage } from '../generated/api.ts';
+import type { Abandoned, RingStatus, ScanPage, StatusDetails } from '../generated/api.ts';
 import type { Peer } from '../peer.ts';
+import { abandonedText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
+import { amongMembers, type Conflict, cutOff, describe } from './conflicts.ts';
 
-/** Calls the node and schedules its next turn. */
-type Call = <T>(work: (peer: Peer) => T) => T;
+/** What `GET /rings/RING/members` returns. */
+export interface Status extends RingStatus, StatusDetails {
+  conflicts: Conflict[];
+  /** Why the ring refuses this node, while it has not joined. */
+  join_error: string | null;
+}
+
+/** A removal that has begun has no `refusal`. Only a forced one can have given up partitions. */
+export interface Removal {
+  refusal?: string;
+  abandoned?: Abandoned;
+}
+
+/** What the operator needs of the node's host. */
+export interface OperatorHost {
+  /** Calls the node and schedules its next turn. */
+  call<T>(work: (peer: Peer) => T): T;
+  unavailable(reason: string): Error;
+  log(line: string): void;
+  /** The names or addresses through which the node joins its ring. */
+  seeds: string[];
+  conflicts(): Conflict[];
+  /** The reason that a seed has recently given for refusing this node. */
+  joinError(): string | null;
+}
 
 type Pending<T> = { resolve(result: T): void; reject(error: Error): void };
 
 export class Operator {
-  readonly #call: Call;
-  readonly #unavailable: (reason: string) => Error;
+  readonly #host: OperatorHost;
   /** The node limits the number of scans. */
   readonly #scans = new Map<number, Pending<ScanPage>>();
   /** Oldest first. The node limits their number too. */
   readonly #removals: Pending<string | null>[] = [];
-  /** The names or addresses through which the node joins its ring. */
-  readonly #seeds: string[];
+  /** By member. Concurrent calls for one member share their result. */
+  readonly #forced = new Map<number, Pending<Removal> & { result: Promise<Removal> }>();
 
-  constructor(call: Call, unavailable: (reason: string) => Error, seeds: string[]) {
-    this.#seeds = seeds;
-    this.#call = call;
-    this.#unavailable = unavailable;
+  constructor(host: OperatorHost) {
+    this.#host = host;
   }
 
   get isBusy(): boolean {
-    return this.#scans.size + this.#removals.length > 0;
+    return this.#scans.size + this.#removals.length + this.#forced.size > 0;
   }
 
-  status(): RingStatus {
-    const status = this.#call((peer) => peer.status());
-    if (status.membership !== 'joining' || this.#seeds.length === 0) return status;
-    const problem = `${status.problem}; it is waiting for ${this.#seeds.join(' or ')}`;
-    return { ...status, problem, waiting_for: this.#seeds };
+  status(): Status {
+    const { call, seeds } = this.#host;
+    const conflicts = this.#host.conflicts();
+    const own = call((peer) => ({ ...peer.status(), ...peer.statusDetails() }));
+    const status = { ...own, conflicts, join_error: null };
+    if (own.membership === 'member') {
+      return { ...status, problem: cutOff(conflicts, own) ?? own.problem };
+    }
+    if (own.membership !== 'joining' || seeds.length === 0) return status;
+    const join_error = this.#host.joinError();
+    const cause = join_error ? `, but ${join_error}` : '';
+    const problem = `${own.problem}; it is waiting for ${seeds.join(' or ')}${cause}`;
+    return { ...status, problem, join_error, waiting_for: seeds };
   }
 
   /**
-   * Begins to remove a member, and returns null, or returns why that is refused. Unless it is
-   * forced, every key needs a replica that responds, a majority of the members must respond, and R
-   * and W members must remain. The page and HTTP share this rule.
+   * Begins to remove a member. Unless that is forced, every key needs a replica that responds, a
+   * majority of the members must respond, and R and W members must remain. The page and HTTP share
+   * this rule. Force also applies to a node that is leaving already.
    */
-  async remove(node: number, isForced: boolean): Promise<string | null> {
+  async remove(node: number, isForced: boolean): Promise<Removal> {
     const status = this.status();
-    if (status.membership === 'joining') return 'the node has not joined the ring yet';
+    if (status.membership === 'joining') return { refusal: 'the node has not joined the ring yet' };
     const members = status.members.filter(({ membership }) => membership === 'member');
-    if (!members.some(({ id }) => id === node)) return null;
-    if (members.length === 1) return 'it is the last member of the ring';
-    if (isForced) {
-      this.#call((peer) => peer.leave(node));
-      return null;
-    }
+    const isMember = members.some(({ id }) => id === node);
+    if (isMember && members.length === 1) return { refusal: 'it is the last member of the ring' };
+    if (isForced) return this.#force(node);
+    if (!isMember) return {};
     // A scan asks every node now; the failure detector takes seconds to notice a crash.
     const { error, lacks_replica } = await this.scan(undefined, 1, true);
-    if (lacks_replica) return `${error}, or force the removal and lose those keys`;
-    return this.#removeInTurn(node);
+    const refusal = lacks_replica
+      ? `${error}, or force the removal and lose those keys`
+      : await this.#removeInTurn(node);
+    if (!refusal) return {};
+    // Nodes that run, but cannot connect, are no reason to use force.
+    const conflicts = amongMembers(status.conflicts, status);
+    return { refusal: conflicts.length > 0 ? `${describe(conflicts)}, so ${refusal}` : refusal };
+  }
+
+  #force(node: number): Promise<Removal> {
+    const running = this.#forced.get(node);
+    if (running) return running.result;
+    this.#host.call((peer) => peer.leave(node));
+    let pending!: Pending<Removal>;
+    const result = new Promise<Removal>((resolve, reject) => {
+      pending = { resolve, reject };
+    });
+    this.#forced.set(node, { ...pending, result });
+    return result;
   }
 
   async #removeInTurn(node: number): Promise<string | null> {
     try {
-      this.#call((peer) => peer.remove(node));
+      this.#host.call((peer) => peer.remove(node));
       return new Promise((resolve, reject) => this.#removals.push({ resolve, reject }));
     } catch (error) {
-      throw isTrap(error) ? error : this.#unavailable((error as Error).message);
+      throw isTrap(error) ? error : this.#host.unavailable((error as Error).message);
     }
   }
 
   async scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage> {
     try {
-      const id = this.#call((peer) => peer.scan(after, limit, allowDown));
+      const id = this.#host.call((peer) => peer.scan(after, limit, allowDown));
       return new Promise((resolve, reject) => this.#scans.set(id, { resolve, reject }));
     } catch (error) {
-      throw isTrap(error) ? error : this.#unavailable((error as Error).message);
+      throw isTrap(error) ? error : this.#host.unavailable((error as Error).message);
     }
   }
 
@@ -81,8 +126,9 @@ export class Operator {
       const refusal = peer.nextRemoval();
       if (refusal === undefined) break;
       // Another turn stores the decision and reports its end to the other hosts.
-      this.#call(() => this.#removals.shift()?.resolve(refusal || null));
+      this.#host.call(() => this.#removals.shift()?.resolve(refusal || null));
     }
+    this.#collectForced(peer);
     while (this.#scans.size > 0) {
       const page = peer.nextPage();
       if (!page) return;
@@ -91,10 +137,23 @@ export class Operator {
     }
   }
 
+  #collectForced(peer: Peer): void {
+    for (let abandoned = peer.nextAbandoned(); abandoned; abandoned = peer.nextAbandoned()) {
+      this.#host.log(`a ${abandonedText(abandoned)}`);
+      this.#forced.get(abandoned.removed)?.resolve({ abandoned });
+    }
+    for (const [node, { resolve }] of this.#forced) {
+      if (peer.isForcing(node)) continue;
+      resolve({});
+      this.#forced.delete(node);
+    }
+  }
+
   /** Fails all calls, because the node has stopped. */
   abort(reason: string): void {
-    const calls = [...this.#scans.values(), ...this.#removals.splice(0)];
-    for (const call of calls) call.reject(this.#unavailable(reason));
+    const calls = [...this.#scans.values(), ...this.#removals.splice(0), ...this.#forced.values()];
+    for (const call of calls) call.reject(this.#host.unavailable(reason));
     this.#scans.clear();
+    this.#forced.clear();
   }
 }

@@ -10,8 +10,10 @@ import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
 import { isTrap } from '../trap.ts';
+import { Conflicts, cutOff, isConflict, REFUSAL_MS } from './conflicts.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
+import { viewOf } from './view.ts';
 
 export interface Journal extends JournalWriter {
   load(): Promise<Uint8Array>;
@@ -90,13 +92,21 @@ export class PeerHost {
   #restarting: Promise<void> = Promise.resolve();
   #restartTimer: ReturnType<typeof setTimeout> | null = null;
   readonly #told = new Set<string>();
+  readonly #conflicts = new Conflicts();
+  #lastRejection = { reason: '', until: 0 };
 
   private constructor(options: HostOptions) {
     this.#options = options;
     this.ring = options.ring;
     this.#formerMembers = options.formerMembers ?? [];
-    const seeds = options.targets.map(({ name }) => name);
-    this.operator = new Operator((work) => this.#call(work), this.#unavailable, seeds);
+    this.operator = new Operator({
+      call: (work) => this.#call(work),
+      unavailable: this.#unavailable,
+      log: options.log,
+      seeds: options.targets.map(({ name }) => name),
+      conflicts: () => this.#conflicts.all,
+      joinError: () => (Date.now() < this.#lastRejection.until ? this.#lastRejection.reason : null),
+    });
     this.links = new Links(this.#linkOwner(), options.connect);
   }
 
@@ -117,25 +127,46 @@ export class PeerHost {
       isReady: () => this.#peer !== null,
       node: () => this.id,
       hello: () => this.#living().hello(),
-      greet: (bytes) => this.#call((peer) => peer.greet(bytes)),
+      greet: (bytes) => this.#greet(bytes),
       route: (packet) => packets.route(packet),
       sender: (packet) => packets.sender(packet),
       receive: (packet) => this.#call((peer) => peer.receive(packet)),
       greetObserver: (hello) => checkObserverHello(hello, secret),
       envelope: (bytes, link) => this.#agent.receive(bytes, link),
       linked: (node) => {
+        this.#conflicts.onLinked(node);
         if (this.#seeds().includes(node)) this.join(node);
       },
-      alien: (address, why) => {
-        const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
-        this.#tellOnce(`${how} ${address}: ${why}`);
-      },
+      alien: (address, reason) => this.#onRejected(address, reason),
       taken: () => {
         if (this.#isStopped) return;
         if (onTaken) onTaken();
         else this.#tellOnce('another running process already uses this node’s name');
       },
     };
+  }
+
+  #greet(hello: Uint8Array): number {
+    try {
+      return this.#call((peer) => peer.greet(hello));
+    } catch (error) {
+      const { cause, message: reason } = error as Error;
+      if (Array.isArray(cause)) {
+        this.#conflicts.add({ id: cause[0], name: cause[1], reason }, { isOwnWording: true });
+      }
+      throw error;
+    }
+  }
+
+  /** Whoever is at an address that this node has dialled does not accept it. */
+  #onRejected(address: string, reason: string): void {
+    this.#lastRejection = { reason, until: Date.now() + REFUSAL_MS };
+    const member = this.#dials?.find((dial) => dial.address === address);
+    if (member && isConflict(reason)) {
+      this.#conflicts.add({ id: member.node, name: member.name, reason }, { isOwnWording: false });
+    }
+    const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
+    this.#tellOnce(`${how} ${address}: ${reason}`);
   }
 
   #acceptObservers(): void {
@@ -155,13 +186,15 @@ export class PeerHost {
       faults: this.#faults,
       id: () => this.id,
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
-      request: (submit) => this.#request(submit, 0),
+      conflicts: () => this.#conflicts.all,
+      request: (submit, key) => this.#request(submit, 0).then((one) => this.#checked(key, one)),
       remove: async (node, isForced) => {
         if (this.#options.classRole === 'participant' && node !== this.id) {
           throw new Error('a participant of a class can remove only its own node');
         }
-        const refusal = await this.operator.remove(node, isForced);
+        const { refusal, abandoned = null } = await this.operator.remove(node, isForced);
         if (refusal) throw new Error(refusal);
+        return abandoned;
       },
     });
   }
@@ -211,8 +244,8 @@ export class PeerHost {
     return this.#request((peer) => peer.delete(key, how.context, how.w), how.timeoutMs);
   }
 
-  get(key: Uint8Array, how: RequestOptions) {
-    return this.#request((peer) => peer.get(key, how.r), how.timeoutMs);
+  async get(key: Uint8Array, how: RequestOptions) {
+    return this.#checked(key, await this.#request((peer) => peer.get(key, how.r), how.timeoutMs));
   }
 
   view(): object {
@@ -383,8 +416,21 @@ export class PeerHost {
       const state = this.#isJoining ? 'has not joined the ring yet' : 'was removed from the ring';
       return failed(0, `the node ${state}`, true);
     }
+    const conflicts = this.#conflicts.all;
+    const reason = conflicts.length > 0 && cutOff(conflicts, this.#peer.status());
+    if (reason) return failed(0, reason, true);
     if (this.#waiting.size < REQUESTS_MAX) return null;
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
+  }
+
+  /** Replaces "not found" with a failure, if the key may be on nodes that cannot connect. */
+  #checked(key: Uint8Array, reply: Reply): Reply {
+    if (reply.outcome !== 'got' || reply.versions?.length || !this.#peer) return reply;
+    const conflicts = this.#conflicts;
+    if (!conflicts.isRecent) return reply;
+    const [status, replicas] = [this.#peer.status(), Array.from(this.#peer.replicasOf(key))];
+    const reason = cutOff(conflicts.all, status) ?? conflicts.doubtOfAbsence(status, replicas);
+    return reason ? failed(reply.request, reason, true) : reply;
   }
 
   #want(dials: readonly Dial[]): void {
@@ -414,25 +460,6 @@ export class PeerHost {
     this.#told.add(line);
     this.#options.log(line);
   }
-}
-
-/** Where an own row's numbers stand in a frame: after the header, eight to a node. */
-const FRAME = { header: 16, stride: 8, keys: 2, hints: 3 };
-
-/** The ring as this node knows it, what it believes of the others, and how much it holds. */
-function viewOf(peer: Peer) {
-  const ring = peer.ring();
-  const row = FRAME.header + FRAME.stride * (ring.self ?? 0);
-  const frame = peer.frame();
-  const others = ring.nodes.filter(({ index }) => index !== ring.self);
-  const beliefs = others.map(({ name, index }) => [name, peer.nodeView(index).state]);
-  return {
-    ...ring,
-    beliefs: Object.fromEntries(beliefs) as Record<string, string>,
-    keys: frame[row + FRAME.keys] ?? 0,
-    hints: frame[row + FRAME.hints] ?? 0,
-    counts: peer.counts(),
-  };
 }
 
 /**

@@ -39,6 +39,9 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     nextRemoval: vi.fn(),
     remove: vi.fn(),
     leave: vi.fn(),
+    isForcing: vi.fn(),
+    nextAbandoned: vi.fn(),
+    statusDetails: vi.fn(),
     join: vi.fn(),
     wake: vi.fn(),
     durable: vi.fn(),
@@ -243,19 +246,19 @@ const THREE = { members: [member(1), member(2), member(3, 'leaving')] };
 
 test.each([
   [{ ...THREE, membership: 'joining' }, 2, 'the node has not joined the ring yet', []],
-  [THREE, 3, null, []],
-  [THREE, 2, null, [[2]]],
+  [THREE, 3, undefined, [[3]]],
+  [THREE, 2, undefined, [[2]]],
   [{ members: [member(1), member(3, 'leaving')] }, 1, 'it is the last member of the ring', []],
 ])('forced removal %#', async (status, node, refusal, calls) => {
   const { host, peer } = await started(status);
-  expect(await host.operator.remove(node, true)).toBe(refusal);
+  expect(await host.operator.remove(node, true)).toEqual({ refusal });
   expect(peer.leave.mock.calls).toEqual(calls);
 });
 
 test.each([
   [{ lacks_replica: true, error: 'down' }, '', 'down, or force the removal and lose those keys'],
   [{}, 'no majority', 'no majority'],
-  [{}, '', null],
+  [{}, '', undefined],
 ])('a removal waits for a scan with %j, and the decision %j', async (page, decision, refusal) => {
   const { host, peer } = await started(THREE);
   const removal = host.operator.remove(2, false);
@@ -269,7 +272,7 @@ test.each([
     method.mockReturnValueOnce(result);
     host.operator.status();
   }
-  expect([await removal, host.isBusy()]).toEqual([refusal, false]);
+  expect([await removal, host.isBusy()]).toEqual([{ refusal }, false]);
 });
 
 test('a call that the node refuses makes it unavailable', async () => {

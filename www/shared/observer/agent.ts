@@ -6,7 +6,7 @@
  *            ◀── result ──          ◀── result ──           observer has a link to.
  */
 
-import type { RawVersion, Value, Version } from '../generated/api.ts';
+import type { Abandoned, RawVersion, Value, Version } from '../generated/api.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../links/envelope.ts';
 import { type Link, PACKET_BYTES_MAX } from '../links/link.ts';
 import type { Links } from '../links/links.ts';
@@ -42,10 +42,11 @@ export interface AgentHost {
   id(): number;
   /** Null while the node is not running. */
   running(): { peer: Peer; incarnation: number } | null;
-  /** Runs a client's request, which `submit` passes to the node. */
-  request(submit: (peer: Peer) => number): Promise<Reply>;
+  conflicts?(): Report['conflicts'];
+  /** Runs a client's request for a key, which `submit` passes to the node. */
+  request(submit: (peer: Peer) => number, key: Uint8Array): Promise<Reply>;
   /** Rejects with the reason if the removal is refused. */
-  remove(node: number, isForced: boolean): Promise<void>;
+  remove(node: number, isForced: boolean): Promise<Abandoned | null>;
 }
 
 const CLIENTS_MAX = 16;
@@ -118,8 +119,7 @@ export class Agent {
       case 'request':
         return this.#request(command.args);
       case 'remove':
-        await this.#host.remove(command.args.node, command.args.isForced ?? false);
-        return null;
+        return this.#host.remove(command.args.node, command.args.isForced ?? false);
       case 'fault':
         if (!acceptsFaults) {
           throw new Error(`${name} does not accept faults: ${OPT_IN[runtime]}`);
@@ -146,6 +146,7 @@ export class Agent {
       acceptsFaults,
       links: this.#host.links.nodes(),
       siblingPaths,
+      conflicts: this.#host.conflicts?.(),
       clients: incarnation === this.#clientsIncarnation ? Object.fromEntries(this.#clients) : {},
       node: peer?.report(query.key, first, viewDigest) ?? null,
       ...this.#host.faults.status(),
@@ -159,7 +160,7 @@ export class Agent {
       const number = submit(peer, request);
       if (request.client) this.#nameClient(number, request.client);
       return number;
-    });
+    }, utf8(request.key));
     const { outcome, definite, error, context, versions = [] } = reply;
     if (outcome === 'failed') {
       return { outcome: definite ? 'refused' : 'timeout', error, versions: [] };

@@ -3,7 +3,7 @@
 import { decodeEnvelope, encodeEnvelope, observerHello, readWelcome } from '../links/envelope.ts';
 import { PACKET_BYTES_MAX } from '../links/link.ts';
 import { type Connect, Links, NO_NODE } from '../links/links.ts';
-import { type Commands, decodeBody, encodeBody, type Result } from './protocol.ts';
+import { type Commands, decodeBody, encodeBody, type Report, type Result } from './protocol.ts';
 
 export interface ObserverOptions {
   secret: string;
@@ -25,6 +25,14 @@ export class NoResponse extends Error {}
 
 const TIMEOUT_MS = 10_000;
 const PENDING_MAX = 1_024;
+
+/** Returns an address, and those of the other nodes of its deployment, as far as they are reported. */
+export function addressesBeside(address: string, reports: readonly (Report | null)[]): string[] {
+  const paths = new Set(reports.flatMap((report) => report?.siblingPaths ?? []));
+  const siblings = [...paths].map((path) => new URL(path, address));
+  const sameOrigin = siblings.filter(({ origin }) => origin === new URL(address).origin);
+  return [address, ...sameOrigin.map(({ href }) => href)];
+}
 
 export class Observer {
   readonly links: Links;

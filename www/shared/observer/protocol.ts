@@ -1,6 +1,7 @@
 /** The messages between an observer and a node. Each command gets exactly one result. */
 
-import type { NodeReport, Outcome, Receipt, Version } from '../generated/api.ts';
+import type { Abandoned, NodeReport, Outcome, Receipt, Version } from '../generated/api.ts';
+import type { Conflict } from '../host/conflicts.ts';
 import type { Partition } from '../links/partition.ts';
 import type { Arguments } from './commands.ts';
 
@@ -41,6 +42,8 @@ export interface Report extends FaultStatus {
   links: number[];
   /** Where the other nodes of its deployment accept sockets, on the same origin. */
   siblingPaths: string[];
+  /** The nodes that cannot connect to it. Releases up to 0.5.0 do not report them. */
+  conflicts?: Conflict[];
   /** The names that clients gave, by the number of their request. */
   clients: Record<number, string>;
   /** Null while the node is not running. */
@@ -60,7 +63,7 @@ export interface Commands {
   fault: { in: Fault; out: FaultStatus };
   request: { in: ClientRequest; out: ClientResponse };
   /** Removes a member (§4.8.1). See `Operator.remove` for when it is refused. */
-  remove: { in: Arguments['remove']; out: null };
+  remove: { in: Arguments['remove']; out: Abandoned | null };
 }
 
 export type Command = {

@@ -1,6 +1,6 @@
 /** Compares a history with the final read, and explains what became of each write. */
 
-import type { Write } from './history.ts';
+import type { History, Write } from './history.ts';
 
 export interface Figures {
   acknowledged: number;
@@ -11,7 +11,8 @@ export interface Figures {
   /** Definite failures that the final read has all the same. Null without a final read. */
   failedButPresent: number | null;
   unknown: number;
-  /** The share of all writes that were acknowledged. Null if there were none. */
+  notSent: number;
+  /** The share of the writes that were due that was acknowledged. Null if there were none. */
   availability: number | null;
   /** Of the acknowledged writes, each with its read. Null if there were none. */
   latencyMs: { median: number; p99: number; max: number } | null;
@@ -29,7 +30,10 @@ export function fateOf({ outcome, number }: Write, found: Found): Fate {
   return outcome === 'failed' && found.has(number) ? 'failed but present' : outcome;
 }
 
-export function figuresOf(writes: readonly Write[], found: Found): Figures {
+export function figuresOf(
+  { writes, notSent }: Pick<History, 'writes' | 'notSent'>,
+  found: Found,
+): Figures {
   const withOutcome = (wanted: Write['outcome']): Write[] =>
     writes.filter(({ outcome }) => outcome === wanted);
   const count = (fate: Fate): number | null =>
@@ -37,16 +41,36 @@ export function figuresOf(writes: readonly Write[], found: Found): Figures {
   const latencies = withOutcome('acknowledged').map(({ latencyMs }) => latencyMs);
   latencies.sort((a, b) => a - b);
   const at = (share: number): number => latencies[Math.ceil(share * latencies.length) - 1] ?? 0;
-  const ended = writes.length - withOutcome('pending').length;
+  const due = writes.length - withOutcome('pending').length + notSent;
   return {
     acknowledged: latencies.length,
     lost: count('lost'),
     failed: withOutcome('failed').length,
     failedButPresent: count('failed but present'),
     unknown: withOutcome('unknown').length,
-    availability: ended > 0 ? latencies.length / ended : null,
+    notSent,
+    availability: due > 0 ? latencies.length / due : null,
     latencyMs: latencies.length > 0 ? { median: at(0.5), p99: at(0.99), max: at(1) } : null,
   };
+}
+
+export interface Failure {
+  outcome: 'failed' | 'unknown';
+  reason: string;
+  count: number;
+}
+
+/** Counts the writes that were not acknowledged by their reason, the most frequent first. */
+export function failuresOf(writes: readonly Write[]): Failure[] {
+  const failures = new Map<string, Failure>();
+  for (const { outcome, error = 'no reason given' } of writes) {
+    if (outcome !== 'failed' && outcome !== 'unknown') continue;
+    // A countdown would make a reason of each second.
+    const reason = error.replace(/, and restarts by itself in \d+ s$/, '');
+    const failure = failures.get(outcome + reason) ?? { outcome, reason, count: 0 };
+    failures.set(outcome + reason, { ...failure, count: failure.count + 1 });
+  }
+  return [...failures.values()].sort((a, b) => b.count - a.count);
 }
 
 export interface Replacement {

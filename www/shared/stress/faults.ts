@@ -14,12 +14,16 @@ const CYCLE_MS = 10_000;
 /** A fault ends by itself this long after its planned end, if the test cannot end it. */
 const GRACE_MS = 5_000;
 
-/** Returns faults that take turns: a kill of one node, or a partition of a minority. */
+/**
+ * Returns faults that take turns: a kill of one node, or a partition of a minority. If two nodes
+ * or more have clients, a partition has some on each side.
+ */
 export function planFaults(
   kinds: readonly FaultKind[],
   names: readonly string[],
   durationMs: number,
   seed: string,
+  withClients: readonly string[] = names,
 ): FaultPeriod[] {
   if (kinds.length === 0) return [];
   const rng = new Rng(`${seed} faults`);
@@ -28,7 +32,10 @@ export function planFaults(
   return Array.from({ length: count }, (_, i) => {
     const kind = kinds[i % kinds.length] as FaultKind;
     const size = kind === 'kill' ? 1 : Math.max(1, Math.floor((names.length - 1) / 2));
-    const nodes = rng.shuffled([...names]).slice(0, size);
+    const mustSplit = kind === 'partition' && new Set(withClients).size > 1;
+    let nodes: string[];
+    do nodes = rng.shuffled([...names]).slice(0, size);
+    while (mustSplit && new Set(withClients.map((name) => nodes.includes(name))).size < 2);
     return { kind, nodes: nodes.sort(), fromMs: (i + 0.25) * cycleMs, toMs: (i + 0.75) * cycleMs };
   });
 }

@@ -25,11 +25,27 @@ export async function finalRead(
   }
 }
 
+/** Names a member that does not report as running, if there is one. */
+export function absenceIn(members: readonly Member[]): string | undefined {
+  const absent = members.find(({ report }) => !report?.node);
+  return absent && `${absent.name} ${absent.report ? 'is not running' : 'does not respond'}`;
+}
+
+/** Returns what would keep the ring from settling unless somebody intervenes, or nothing. */
+export function obstacleIn(members: readonly Member[]): string | undefined {
+  for (const { name, report } of members) {
+    const conflict = report?.conflicts?.find(({ id }) => members.some((one) => one.id === id));
+    if (conflict) return `${name} cannot connect to ${conflict.name} (${conflict.reason})`;
+    if (report?.partition) return `${name} is in a network partition`;
+  }
+  return absenceIn(members);
+}
+
 /** Returns why some version of these keys may still be outside their replicas, or nothing. */
 async function unrestOf(ring: StressRing, keys: readonly string[]): Promise<string | undefined> {
   const members = await ring.survey();
-  const absent = members.find(({ report }) => !report?.node);
-  if (absent) return `${absent.name} ${absent.report ? 'is not running' : 'does not respond'}`;
+  const absence = absenceIn(members);
+  if (absence) return absence;
   for (const { name, report } of members) {
     if (report?.partition) return `${name} is still in a network partition`;
     if (report?.node?.is_refilling) return `${name} is refilling its storage`;

@@ -35,6 +35,8 @@ export interface FaultPeriod {
 
 export interface History {
   writes: Write[];
+  /** The writes that were due, and were not begun because their client was still waiting. */
+  notSent: number;
   faults: FaultPeriod[];
 }
 

@@ -19,7 +19,11 @@ function ringWith(linked: number[]) {
     if (!linked.includes(id) && (id !== 3 || how?.gateway !== 2)) throw new NoResponse('silent');
     // Node 3 has an older view.
     const view = id === 3 ? { revision: 1, ring: { nodes: [] } } : { revision: 2, ring: { nodes } };
-    return { links: id === 2 ? [3] : [], node: { view }, partitionSerial: 0 } as never;
+    return {
+      links: id === 2 ? [3] : [],
+      node: { view, suspects: [] },
+      partitionSerial: 0,
+    } as never;
   });
   const ring = new StressRing({ secret: '', address: 'ws://first', connect: vi.fn() });
   vi.spyOn(ring.links, 'nodes').mockImplementation(() => linked);

@@ -2,7 +2,7 @@
 
 import type { ReportedView } from '../generated/api.ts';
 import type { Connect, Links } from '../links/links.ts';
-import { NoResponse, Observer } from '../observer/observer.ts';
+import { addressesBeside, NoResponse, Observer } from '../observer/observer.ts';
 import type { ClientRequest, ClientResponse, Report } from '../observer/protocol.ts';
 import { RingFaults } from '../observer/ring-faults.ts';
 import { sleep } from './sleep.ts';
@@ -64,11 +64,15 @@ export class StressRing {
     return this.members.filter(({ id }) => this.#isLinked(id));
   }
 
-  /** Waits until all members report, or `limitMs` is over. Throws if none does. */
+  /** Waits until all members report, or are suspected, or until `limitMs`. Throws if none reports. */
   async connect(limitMs: number): Promise<void> {
     const deadline = performance.now() + limitMs;
+    const isSuspected = (id: number): boolean =>
+      this.coordinators.some(({ report }) => report?.node?.suspects.includes(id));
     const isReached = ({ id, report }: Member): boolean =>
-      Boolean(report?.node) && (this.#isLinked(id) || !this.#addressOf(id));
+      report?.node
+        ? this.#isLinked(id) || !(this.#addressOf(id) || report.runtime === 'durable-object')
+        : isSuspected(id);
     do {
       await sleep(RETRY_MS);
       await this.survey();
@@ -98,6 +102,19 @@ export class StressRing {
     return this.members;
   }
 
+  /** Returns the names of a key's replicas. */
+  async replicasOf(key: string): Promise<string[]> {
+    const { id = 0 } = this.coordinators[0] ?? {};
+    const report = await this.#observer.call(
+      id,
+      'report',
+      { key },
+      { timeoutMs: REPORT_TIMEOUT_MS },
+    );
+    const replicas = report.node?.key?.replicas ?? [];
+    return this.members.flatMap((one) => (replicas.includes(one.id) ? one.name : []));
+  }
+
   /** Never rejects: a request without a response has the outcome `timeout`. */
   async request({ id, name }: Member, request: ClientRequest): Promise<ClientResponse> {
     if (!this.#isLinked(id)) {
@@ -119,8 +136,9 @@ export class StressRing {
       const address = this.#addressOf(id);
       return address ? { node: id, name, address } : [];
     });
-    const first = this.#address ? [{ name: '', address: this.#address }] : [];
-    this.links.want([...first, ...members]);
+    const reports = this.members.map(({ report }) => report);
+    const gateways = this.#address ? addressesBeside(this.#address, reports) : [];
+    this.links.want([...gateways.map((address) => ({ name: '', address })), ...members]);
   }
 
   #addressOf(id: number): string | undefined {

@@ -13,20 +13,14 @@ export interface Plan extends WorkloadPlan {
   settleMs: number;
 }
 
-/** Returns a `keyOf` with keys that no other client uses, and sets of a bounded size. */
-export function ownKeys(numbersPerKey: number): Plan['keyOf'] {
-  const id = [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36));
-  return (number) => `stress:${id.join('')}:${Math.floor(number / numbersPerKey)}`;
-}
-
 export class StressTest {
   readonly plan: Plan;
-  readonly history: History = { writes: [], faults: [] };
+  readonly history: History = { writes: [], notSent: 0, faults: [] };
   phase: 'writing' | 'settling' | 'deleting' | 'done' = 'writing';
   found: Found = null;
   /** Why there was no final read. */
   unsettled = '';
-  /** The keys that the test could not delete. */
+  /** The keys that the test could not delete, or that may come back. */
   leftovers: string[] = [];
   readonly #ring: StressRing;
   readonly #writing = new AbortController();
@@ -42,7 +36,7 @@ export class StressTest {
   now = (): number => performance.now() - this.#startedAt;
 
   get figures(): Figures {
-    return figuresOf(this.history.writes, this.found);
+    return figuresOf(this.history, this.found);
   }
 
   /** Ends the writes and the faults early. The final read and the deletion still follow. */
@@ -63,7 +57,7 @@ export class StressTest {
     if (objection) throw new Error(objection);
     const control = { now: this.now, signal: this.#writing.signal };
     const parts = [
-      runClients(ring, plan, history.writes, control),
+      runClients(ring, plan, history, control),
       runFaults(ring, plan.faults, history.faults, control),
     ];
     for (const part of parts) part.catch(() => this.stopWriting());
@@ -74,7 +68,9 @@ export class StressTest {
     this.found = read.found;
     this.unsettled = 'reason' in read ? read.reason : '';
     this.phase = 'deleting';
-    this.leftovers = await deleteKeys(ring, keys);
+    const undeleted = await deleteKeys(ring, keys);
+    // In a ring that has not settled, a delete can miss versions that are not on their replicas.
+    this.leftovers = read.found ? undeleted : keys;
     this.phase = 'done';
     await Promise.all(parts);
   }

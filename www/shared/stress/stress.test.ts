@@ -3,12 +3,13 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClientRequest } from '../observer/protocol';
-import { fateOf, figuresOf, replacementOf } from './checker';
+import { failuresOf, fateOf, figuresOf, replacementOf } from './checker';
 import { objectionTo, planFaults, runFaults } from './faults';
 import { deleteKeys, finalRead } from './final-read';
 import { type FaultPeriod, numbersIn, type Write } from './history';
+import { keysUnder, ownKeys } from './keys';
 import { type Member, StressRing } from './ring';
-import { ownKeys, StressTest } from './stress-test';
+import { StressTest } from './stress-test';
 import { runClients } from './workload';
 
 const write = (number: number, fields: object = {}) =>
@@ -29,19 +30,34 @@ test('a write’s fate follows from its outcome and the final read', () => {
   expect(fates(new Set([2]))).toEqual(['lost', 'failed', 'unknown']);
 });
 
-test('latencies count acknowledged writes, and availability those that have ended', () => {
+test('latencies count acknowledged writes, and availability those that were due', () => {
   const writes = Array.from({ length: 200 }, (_, i) =>
     write(i, { latencyMs: 1 + ((i * 7) % 200) }),
   );
   const others = ['failed', 'pending'].flatMap((outcome) =>
     Array(50).fill(write(300, { outcome, latencyMs: 999 })),
   );
-  expect(figuresOf([...writes, ...others], null)).toMatchObject({
-    availability: 0.8,
+  expect(figuresOf({ writes: [...writes, ...others], notSent: 150 }, null)).toMatchObject({
+    availability: 0.5,
     latencyMs: { median: 100, p99: 198, max: 200 },
     lost: null,
   });
-  expect(figuresOf([], null)).toMatchObject({ availability: null, latencyMs: null });
+  expect(figuresOf({ writes: [], notSent: 0 }, null)).toMatchObject({
+    availability: null,
+    latencyMs: null,
+  });
+});
+
+test('failures are counted by outcome and reason, without a countdown', () => {
+  const killed = (s: number) => ({
+    outcome: 'failed',
+    error: `killed, and restarts by itself in ${s} s`,
+  });
+  const given = [{ outcome: 'unknown', error: 'killed' }, killed(9), {}, killed(10)];
+  expect(failuresOf(given.map((fields, i) => write(i, fields)))).toEqual([
+    { outcome: 'failed', reason: 'killed', count: 2 },
+    { outcome: 'unknown', reason: 'killed', count: 1 },
+  ]);
 });
 
 const at = (timestamp_ms: number, more = {}) => ({ receipt: { timestamp_ms }, ...more });
@@ -86,6 +102,37 @@ test('planned faults take turns, hit a minority, and fill the middle of equal cy
   expect(planFaults([], ['A'], 60_000, '')).toEqual([]);
 });
 
+test('every fault hits the key that is in use, and a partition has clients on both sides', () => {
+  const numbers = [
+    fc.integer({ min: 2, max: 9 }),
+    fc.integer({ min: 1, max: 3 }),
+    fc.nat(7),
+  ] as const;
+  const property = fc.asyncProperty(...numbers, fc.string(), async (size, n, more, seed) => {
+    const names = [...'ABCDEFGHI'].slice(0, size);
+    const withClients = names.slice(0, 2 + more);
+    const replicasOf = (key: string) => {
+      const first = Number(key.split(':')[2]) % size;
+      return [...names, ...names].slice(first, first + Math.min(n, size));
+    };
+    const faults = planFaults(['kill', 'partition'], names, 40_000, seed, withClients);
+    let draws = 0;
+    const placed = new Map<string, string[]>();
+    const place = async (key: string) =>
+      placed.set(key, replicasOf(`::${Math.floor(1e6 * Math.abs(Math.sin(++draws)))}`)).get(key);
+    const keyOf = await keysUnder(faults, { replicasOf: place } as StressRing);
+    for (const { kind, nodes, fromMs, toMs } of faults) {
+      const sidesOf = (some: string[] = []) => new Set(some.map((name) => nodes.includes(name)));
+      expect(keyOf(0, fromMs - 2_000)).toBe(keyOf(0, toMs + 2_000));
+      const replicas = sidesOf(placed.get(keyOf(0, fromMs)));
+      expect(replicas).toContain(true);
+      if (kind === 'kill') continue;
+      expect([sidesOf(withClients).size, replicas.size]).toEqual([2, Math.min(n, 2)]);
+    }
+  });
+  return fc.assert(property, { seed: 1 });
+});
+
 test('only the test’s own sets are read, and each key takes a bounded number of writes', () => {
   expect(numbersIn('[3,10]')).toEqual([3, 10]);
   for (const value of ['[]', 'x', ['[1]']]) expect(() => numbersIn(value)).toThrow('did not write');
@@ -95,7 +142,7 @@ test('only the test’s own sets are read, and each key takes a bounded number o
     'stress:0',
     'stress:1',
   ]);
-  expect(ownKeys(2)(0)).not.toBe(keys[0]);
+  expect(ownKeys(2)(0, 0)).not.toBe(keys[0]);
 });
 
 const HEALTHY = { view_digest: 'v', suspects: [], hints: 0 };
@@ -201,7 +248,9 @@ test.each([0, 120])(
       } as never;
     };
     const writes: Write[] = [];
-    await time.finish(runClients(ring, PLAN, writes, time));
+    const history = { writes, notSent: 0 };
+    await time.finish(runClients(ring, PLAN, history, time));
+    expect([writes.length + history.notSent, history.notSent > 0]).toEqual([30, ms > 0]);
     expect([puts[0], writes[0]?.parents]).toEqual(['[70,71,72,0]', [71, 72]]);
     for (const [client, node] of [...'BCB'].entries()) {
       let free = 0;
@@ -220,11 +269,21 @@ test.each([0, 120])(
   },
 );
 
+test('writes are due only until the test is stopped', async () => {
+  const time = virtualTime();
+  const ring = ringWith({});
+  ring.request = () => new Promise((fail) => setTimeout(fail, 5_000, { outcome: 'timeout' }));
+  const history = { writes: [], notSent: 0 };
+  setTimeout(time.abort, 450);
+  await time.finish(runClients(ring, PLAN, history, time));
+  expect([history.writes.length, history.notSent]).toEqual([3, 9]);
+});
+
 test('a write whose read fails is not sent', async () => {
   const time = virtualTime();
   const ring = ringWith({}, ({ op }) => (op === 'get' ? { outcome: 'timeout' } : {}));
   const writes: Write[] = [];
-  await time.finish(runClients(ring, { ...PLAN, durationMs: 100 }, writes, time));
+  await time.finish(runClients(ring, { ...PLAN, durationMs: 100 }, { writes, notSent: 0 }, time));
   expect(writes).toMatchObject(Array(3).fill({ outcome: 'failed', parents: null }));
 });
 
@@ -279,6 +338,8 @@ test.each([
       'B does not respond',
       'done',
     ]);
+    // B may hold versions that the deletes have not superseded.
+    expect(stress.leftovers).toEqual(['k']);
   },
 );
 

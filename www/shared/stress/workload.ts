@@ -2,7 +2,7 @@
 
 import type { Version } from '../generated/api.ts';
 import { Rng } from '../rng.ts';
-import { numbersIn, type Write } from './history.ts';
+import { type History, numbersIn, type Write } from './history.ts';
 import type { Member, StressRing } from './ring.ts';
 import { sleep } from './sleep.ts';
 
@@ -12,27 +12,33 @@ export interface WorkloadPlan {
   /** Each client begins one write in every interval of this length, at a random moment. */
   paceMs: number;
   seed: string;
-  /** Returns the key of a number's set. */
-  keyOf(number: number): string;
+  /** Returns the key of a number's set, for a write that begins at this time. */
+  keyOf(number: number, atMs: number): string;
 }
 
 /** Returns the set in each sibling. */
 export const setsIn = (versions: readonly Version[]): number[][] =>
   versions.filter(({ deleted }) => !deleted).map(({ value }) => numbersIn(value));
 
-/** Appends each write to `writes` as it begins. Resolves when all have their outcomes. */
+/** Returns the node of each client. */
+export const nodesOfClients = ({ coordinators }: StressRing, clients: number): Member[] =>
+  Array.from({ length: clients }, (_, i) => coordinators[i % coordinators.length] as Member);
+
+/** Appends each write to the history as it begins. Resolves when all have their outcomes. */
 export async function runClients(
   ring: StressRing,
   plan: WorkloadPlan,
-  writes: Write[],
+  history: Pick<History, 'writes' | 'notSent'>,
   { now, signal }: { now(): number; signal: AbortSignal },
 ): Promise<void> {
-  const { coordinators } = ring;
-  const { paceMs, durationMs } = plan;
-  const run = async (client: number): Promise<void> => {
-    const member = coordinators[client % coordinators.length] as Member;
+  const [{ writes }, { paceMs }] = [history, plan];
+  let endMs = plan.durationMs;
+  signal.addEventListener('abort', () => {
+    endMs = Math.min(endMs, now());
+  });
+  const run = async (member: Member, client: number): Promise<void> => {
     const rng = new Rng(`${plan.seed} client ${client}`);
-    for (let slot = 0; (slot + 1) * paceMs <= durationMs; ) {
+    for (let slot = 0; (slot + 1) * paceMs <= endMs; ) {
       await sleep(slot * paceMs + rng.below(paceMs) - now(), signal);
       if (signal.aborted) return;
       const number = writes.length;
@@ -40,7 +46,7 @@ export async function runClients(
         number,
         client,
         node: member.name,
-        key: plan.keyOf(number),
+        key: plan.keyOf(number, now()),
         slot,
         startMs: now(),
         latencyMs: 0,
@@ -50,10 +56,12 @@ export async function runClients(
       };
       writes.push(write);
       Object.assign(write, await add(ring, member, write), { latencyMs: now() - write.startMs });
-      slot = Math.max(slot + 1, Math.floor(now() / paceMs));
+      const next = Math.max(slot + 1, Math.floor(Math.min(now(), endMs) / paceMs));
+      history.notSent += next - slot - 1;
+      slot = next;
     }
   };
-  await Promise.all(Array.from({ length: plan.clients }, (_, client) => run(client)));
+  await Promise.all(nodesOfClients(ring, plan.clients).map(run));
 }
 
 const OUTCOMES = { ok: 'acknowledged', refused: 'failed', timeout: 'unknown' } as const;

@@ -99,8 +99,3 @@ fn a_refusal_gives_both_values() {
     let other = open(Start { partitioning, ..start("N", USUAL, modes) }, modes, &[]);
     assert_eq!(host.disagreement(&other.hello()), "the partitioning differs between A and N");
 }
-
-#[test]
-fn the_default_settings_have_the_digest_of_release_0_4_0() {
-    assert_eq!(founder("A", USUAL, Modes::default()).settings(), 0x7ae9_5694_ee00_2803);
-}

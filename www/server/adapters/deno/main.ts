@@ -28,7 +28,7 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 const bytes = Deno.readFileSync(new URL('../../../pkg/dynamo_playground_bg.wasm', import.meta.url));
 initSync({ module: bytes });
 const face = worldApi({
-  build: (scenario) => new Sim(scenario),
+  build: (scenario) => Sim.withoutHistory(scenario),
   onTrap: (thrown) => {
     console.error('The wasm module crashed, so the process is exiting:', thrown);
     setTimeout(() => Deno.exit(70), 100);

@@ -37,6 +37,8 @@ export interface Env {
 
 /** The path at which an object receives the ring's deadline. The gateway does not forward it. */
 export const AWAKE_PATH = '/stay-awake';
+/** The path at which an object tells a sibling its settings. The gateway does not forward it. */
+export const SETTINGS_PATH = '/settings';
 /** The header that marks a sibling's socket, with the ring's deadline. The gateway removes it. */
 export const SIBLING = 'X-Dynamo-Sibling';
 
@@ -101,5 +103,5 @@ export function addressOf(env: Env, name: string): string {
 export const socketPath = (env: Env, name: string): string =>
   `/nodes/${name}/rings/${env.RING}/socket`;
 
-/** The gateway's header that names the nodes that may serve for a removed or killed one. */
+/** The gateway's header that names the nodes that may serve for one that cannot. */
 export const ALTERNATIVES = 'X-Dynamo-Alternatives';

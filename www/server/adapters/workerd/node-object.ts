@@ -5,11 +5,13 @@
  */
 
 import { DurableObject } from 'cloudflare:workers';
-import type { RingStatus } from '../../../shared/generated/api.ts';
+import type { RingSettings, RingStatus } from '../../../shared/generated/api.ts';
 import { PeerHost } from '../../../shared/host/peerhost.ts';
 import { CLOSE } from '../../../shared/links/link.ts';
 import { encodeRejection } from '../../../shared/links/rejection.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
+import type { PeerOptions } from '../../../shared/peer.ts';
+import { settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { answered, notYet, Refusal } from '../../http/answer.ts';
 import { withGracePeriod } from '../../http/grace-period.ts';
@@ -27,6 +29,7 @@ import {
   nodes,
   objectOf,
   origins,
+  SETTINGS_PATH,
   SIBLING,
   secret,
   socketPath,
@@ -97,6 +100,7 @@ export class NodeObject extends DurableObject<Env> {
       const host = await this.#started();
       return Response.json({ isMember: host.isMember() || host.isKilled() });
     }
+    if (pathname === SETTINGS_PATH) return Response.json(await this.#ringSettings());
     const isSocket = pathname === `/rings/${this.env.RING}/socket`;
     if (isSocket && request.headers.get('Upgrade') === 'websocket') {
       return answered(request, () => this.#accept(request));
@@ -127,9 +131,9 @@ export class NodeObject extends DurableObject<Env> {
     return isServing || this.#clients.some(({ isOpen }) => isOpen);
   }
 
-  /** Whether the node was removed or killed. It answers without starting the node. */
+  /** Whether the node has not joined, or was removed or killed. It does not start the node. */
   #isUnavailable(): boolean {
-    if (this.#host) return this.#host.hasLeft() || this.#host.isKilled();
+    if (this.#host) return !this.#host.isMember();
     const killedUntil = this.#storedFaults()?.killed?.until ?? 0;
     return killedUntil > Date.now() || this.ctx.storage.kv.get(HAS_LEFT) === true;
   }
@@ -217,14 +221,7 @@ export class NodeObject extends DurableObject<Env> {
       throw new Refusal(503, `this node is not in the ring’s node list: ${nodes(env).join(', ')}`);
     }
     const Peer = ownModule();
-    const options = {
-      ring: env.RING,
-      secret: secret(env),
-      name,
-      address: env.ADDRESS ? addressOf(env, name) : undefined,
-      config: JSON.parse(env.CONFIG || '{}'),
-      kept_mib_max: storeMib(env),
-    };
+    const options = this.#options(name);
     let isNew = false;
     const host = await PeerHost.start({
       ring: env.RING,
@@ -239,13 +236,16 @@ export class NodeObject extends DurableObject<Env> {
       make: async (journal, mayFound) => {
         isNew = journal.length === 0;
         const peer = new Peer(JSON.stringify(options), journal);
-        const isFirst = mayFound && name === nodes(env)[0];
-        if (!isFirst || peer.isMember() || (await this.#isFounded())) return peer;
+        if (peer.isMember()) return peer;
         peer.free();
-        return Peer.withFounders(JSON.stringify({ ...options, found: true }), journal, nodes(env));
+        // `CONFIG` need not repeat the settings that the ring has stored.
+        const config = { ...(await this.#siblingSettings()), ...options.config };
+        const found = mayFound && name === nodes(env)[0] && !(await this.#isFounded());
+        const text = JSON.stringify({ ...options, config, found });
+        return Peer.withFounders(text, journal, found ? nodes(env) : []);
       },
       packets: Peer,
-      journal: new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written')),
+      journal: this.#journal(),
       connect: dial(env, () => this.#schedule.deadline),
       targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),
       onTrap: () => ctx.abort('the wasm module crashed'),
@@ -258,6 +258,44 @@ export class NodeObject extends DurableObject<Env> {
     this.#startedAt = Date.now();
     this.#schedule.onStarted();
     return host;
+  }
+
+  #options(name: string): PeerOptions {
+    const { env } = this;
+    return {
+      ring: env.RING,
+      secret: secret(env),
+      name,
+      address: env.ADDRESS ? addressOf(env, name) : undefined,
+      config: JSON.parse(env.CONFIG || '{}'),
+      kept_mib_max: storeMib(env),
+    };
+  }
+
+  #journal(): JournalTable {
+    const { ctx } = this;
+    return new JournalTable(ctx.storage, () => ctx.abort('the journal could not be written'));
+  }
+
+  /** Returns a member's settings. It does not start the node, which may be waiting for the asker. */
+  async #ringSettings(): Promise<RingSettings | null> {
+    const name = this.#name;
+    if (this.#host?.isMember()) return settingsIn(this.#host.operator.status());
+    const journal = await this.#journal().load();
+    if (name === undefined || journal.length === 0) return null;
+    const peer = new (ownModule())(JSON.stringify(this.#options(name)), journal);
+    const settings = peer.isMember() ? peer.settings() : null;
+    peer.free();
+    return settings;
+  }
+
+  async #siblingSettings(): Promise<RingSettings | null> {
+    for (const name of this.#siblings) {
+      const response = await objectOf(this.env, name).fetch(`http://node${SETTINGS_PATH}`);
+      const settings = await response.json<RingSettings | null>();
+      if (settings) return settings;
+    }
+    return null;
   }
 
   /** Whether a sibling is in the ring already: this node may be new at the head of the list. */

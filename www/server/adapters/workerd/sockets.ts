@@ -2,12 +2,14 @@
 
 import { guarded } from '../../../shared/guard.ts';
 import type { Target } from '../../../shared/links/dialler.ts';
-import type { Link, Wire } from '../../../shared/links/link.ts';
+import { CLOSE, type Link, type Wire } from '../../../shared/links/link.ts';
 import type { Connect, Links } from '../../../shared/links/links.ts';
 import { type Env, nodes, objectOf, SIBLING } from './env.ts';
 
 /** A client sends two messages before the node replies. Further ones are dropped. */
 const BUFFERED_MAX = 16;
+/** A sibling accepts a socket only after it has read its journal. */
+const DIAL_MS = 10_000;
 
 type Message = Uint8Array | string;
 
@@ -81,9 +83,20 @@ export class Socket {
  */
 export function dial(env: Env, deadline: () => number): Connect {
   return (target, failed, links) => {
+    let isLate = false;
+    const timer = setTimeout(() => {
+      isLate = true;
+      failed();
+    }, DIAL_MS);
+    const settle = (socket?: Socket): void => {
+      clearTimeout(timer);
+      if (isLate) socket?.wire.close(CLOSE.later, 'the connection took too long');
+      else if (socket) socket.attach(links, target);
+      else failed();
+    };
     open(env, target, deadline()).then(
-      (socket) => new Socket(socket).attach(links, target),
-      () => failed(),
+      (socket) => settle(new Socket(socket)),
+      () => settle(),
     );
   };
 }
@@ -107,7 +120,7 @@ export function wireOf(socket: WebSocket): Wire & { send(text: string): void } {
       if (socket.readyState === WebSocket.READY_STATE_OPEN) socket.send(data);
     },
     close: (code, reason) => close(socket, code, reason),
-    // workerd does not tell: it holds up the sender itself.
+    // workerd queues without a limit, and does not tell. A link's budget bounds that queue.
     queued: () => 0,
   };
 }

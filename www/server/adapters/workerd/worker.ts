@@ -6,7 +6,7 @@ import { instance } from '../../../pkg/dynamo_playground_each.js';
 import { errorResponse } from '../../http/answer.ts';
 import { preflight, shared } from '../../http/origins.ts';
 import { worldApi } from '../../http/routes/api.ts';
-import type { WorldOptions } from '../../http/routes/run.ts';
+import type { World } from '../../http/routes/run.ts';
 import { checkReady, type Env, origins, runMs, secret } from './env.ts';
 import { route } from './gateway.ts';
 
@@ -14,11 +14,13 @@ export { NodeObject } from './node-object.ts';
 export { RoomsObject } from './rooms-object.ts';
 
 const METHODS = 'GET, HEAD, PUT, POST, DELETE, OPTIONS';
+/** An isolate has 128 MB for two runs, and may hold the ring's nodes too. */
+const RUN_BYTES_MAX = 48 << 20;
 
 /** One object that runs whole simulated worlds. */
 export class WorldObject extends DurableObject<Env> {
   readonly #face = worldApi({
-    build: ownModule(),
+    build,
     onTrap: () => this.ctx.abort('the wasm module crashed'),
     secret: secret(this.env),
     origins: origins(this.env),
@@ -30,11 +32,15 @@ export class WorldObject extends DurableObject<Env> {
   }
 }
 
-/** The isolate outlives an object that has trapped, so the next object must not get its memory. */
-function ownModule(): WorldOptions['build'] {
+/**
+ * Gives each run an instance of its own. An instance never returns memory, and the isolate outlives
+ * an object that has trapped.
+ */
+function build(scenario: string): World {
   const { initSync, Sim } = instance();
-  initSync({ module });
-  return (scenario) => new Sim(scenario);
+  const { memory } = initSync({ module });
+  const isTooLarge = () => memory.buffer.byteLength > RUN_BYTES_MAX;
+  return Object.assign(Sim.withoutHistory(scenario), { isTooLarge });
 }
 
 export default {

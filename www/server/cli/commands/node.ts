@@ -26,7 +26,7 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
   initWorld({ module: readModule('dynamo_playground') });
   const secret = readSecret(flags.secretFile);
   const face = worldApi({
-    build: (scenario) => new Sim(scenario),
+    build: (scenario) => Sim.withoutHistory(scenario),
     onTrap: (thrown) => {
       console.error('The wasm module crashed, so the process is exiting:', thrown);
       setTimeout(() => process.exit(70), 100);

@@ -1,7 +1,8 @@
 /** `ring remove NODE`: removes a node, and waits until its partitions have moved. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RingStatus } from '../../../shared/generated/api.ts';
+import type { Removal, Status } from '../../../shared/host/operator.ts';
+import { abandonedText } from '../../../shared/removal-text.ts';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
@@ -12,7 +13,8 @@ export const usage = (invocation: string): string => `Usage: ${invocation} NODE 
 
 Removes a running or dead node from the ring, and waits until its partitions have moved.
 
-  --force              remove it even if data is lost, or too few nodes remain or respond
+  --force              remove it even if too few nodes remain or respond, and give up the
+                       partitions whose only replicas are on leaving nodes that are down
   --no-wait            return as soon as the removal has begun
 ${CONNECTION_USAGE}`;
 
@@ -26,38 +28,76 @@ const POLL_MS = 500;
 const STALLED_MS = 120_000;
 /** The same while a node that the removal needs is down. */
 const BLOCKED_MS = 30_000;
+/** A forced removal of a node that is down is repeated when nothing has moved for this long. */
+const FORCE_AGAIN_MS = 5_000;
 
 export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseFlags({ args, options: OPTIONS, allowPositionals: true });
   const [name, ...rest] = positionals;
   if (!name || rest.length > 0) throw new BadFlag('name exactly one node to remove');
   const client = await RingClient.connect(values);
-  await client.request('DELETE', `/members/${encodeURIComponent(name)}?force=${values.force}`);
-  if (values['no-wait']) return console.log(`${name} is leaving. Follow it with \`ring status\`.`);
   const progress = new Progress();
-  const { n, members } = await removal(client, name, progress).finally(() => progress.clear());
+  let hasAbandoned = false;
+  const remove = async (): Promise<void> => {
+    const path = `/members/${encodeURIComponent(name)}?force=${values.force}`;
+    const { abandoned } = await client.request<Removal>('DELETE', path);
+    if (!abandoned) return;
+    hasAbandoned = true;
+    progress.clear();
+    console.log(`The ${abandonedText(abandoned)}.`);
+  };
+  await remove();
+  if (values['no-wait']) return console.log(`${name} is leaving. Follow it with \`ring status\`.`);
+  const done = follow(client, name, progress, values.force ? remove : undefined);
+  const { status, wasDown } = await done.finally(() => progress.clear());
+  const { n, members } = status;
   const remaining = members.filter(({ membership }) => membership === 'member').length;
   console.log(`Removed ${name}. The ring has ${count(remaining, 'member')}.`);
   if (remaining < n) console.log(`Keys have fewer than ${n} replicas until more nodes join.`);
+  if (hasAbandoned) return;
+  console.log(
+    wasDown
+      ? `${name} was down, so other replicas sent its partitions. A write that had reached no other node is only in its folder.`
+      : `If ${name} is running, stop it when it logs that you can.`,
+  );
 }
 
-async function removal(client: RingClient, name: string, progress: Progress): Promise<RingStatus> {
-  let [fewest, movedAt] = [Infinity, performance.now()];
+/** Waits until the node has no partitions. `force` gives up those that cannot move. */
+async function follow(
+  client: RingClient,
+  name: string,
+  progress: Progress,
+  force?: () => Promise<void>,
+): Promise<{ status: Status; wasDown: boolean }> {
+  let [fewest, movedAt, forcedAt, wasDown] = [Infinity, performance.now(), 0, false];
   for (;;) {
-    const status = await client.request<RingStatus>('GET', '/members');
-    const { membership, partitions = 0 } = status.members.find((one) => one.name === name) ?? {};
-    if (membership === 'removed') return status;
+    const status = await client.request<Status>('GET', '/members');
+    const member = status.members.find((one) => one.name === name);
+    const { membership, partitions = 0, is_up } = member ?? {};
+    if (membership === 'removed') return { status, wasDown };
+    wasDown = !is_up;
     if (partitions < fewest) [fewest, movedAt] = [partitions, performance.now()];
     const waiting = waitingForDown(status);
     if (performance.now() - movedAt > (waiting ? BLOCKED_MS : STALLED_MS)) {
-      const receivers = status.waiting_for.join(' and ') || name;
-      const cause = waiting ?? `waiting for ${receivers}: check the free space and the logs there`;
+      const left = `with ${count(partitions, 'partition')} left`;
+      const cause = waiting ?? otherCause(name, status, wasDown);
       throw new Mistake(
-        `the removal of ${name} has stalled, and resumes by itself. It is ${cause}`,
+        `the removal of ${name} has stalled ${left}, and resumes by itself. It is ${cause}`,
       );
+    }
+    if (force && wasDown && performance.now() > Math.max(movedAt, forcedAt) + FORCE_AGAIN_MS) {
+      await force();
+      forcedAt = performance.now();
     }
     const line = `Removing ${name}: ${count(partitions, 'partition')} still to move`;
     progress.update(waiting ? `${line}; ${waiting}` : line);
     await sleep(POLL_MS);
   }
+}
+
+function otherCause(name: string, { waiting_for }: Status, isDown: boolean): string {
+  const receivers = `waiting for ${waiting_for.join(' and ') || name}`;
+  const check = `${receivers}: check the free space and the logs there`;
+  if (!isDown) return `${check}, and that ${name} is not refilling`;
+  return `${check}. If the other replicas are refilling, only ${name} has the data: restart it, or use --force`;
 }

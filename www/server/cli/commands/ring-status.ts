@@ -1,6 +1,7 @@
 /** `ring status`: the settings and members of a ring, as one node sees them. */
 
-import type { MemberStatus, RingStatus } from '../../../shared/generated/api.ts';
+import type { MemberStatus } from '../../../shared/generated/api.ts';
+import type { Status } from '../../../shared/host/operator.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count } from '../ring/progress.ts';
@@ -17,26 +18,28 @@ export async function main(args: string[]): Promise<void> {
   const options = { ...CONNECTION_OPTIONS, json: { type: 'boolean' } } as const;
   const { values } = parseFlags({ args, options });
   const client = await RingClient.connect(values);
-  const status = await client.request<RingStatus>('GET', '/members');
+  const status = await client.request<Status>('GET', '/members');
   console.log(values.json ? JSON.stringify(status, null, 2) : report(status));
 }
 
-function report(status: RingStatus): string {
-  const { ring, node, n, r, w, keys, hints, problem } = status;
+function report(status: Status): string {
+  const { ring, node, n, r, w, keys, hints, problem, conflicts = [] } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
   const rows = members.map((one) => [
     one.name,
-    stateOf(one),
+    stateOf(one, status),
     `${one.partitions}`,
     one.address || '-',
   ]);
   const lines = [
     `Ring ${ring} (N = ${n}, R = ${r}, W = ${w}), as node ${node} sees it`,
+    settingsOf(status),
     '',
     ...table([['NODE', 'STATE', 'PARTITIONS', 'ADDRESS'], ...rows]),
     '',
     `${node} stores ${count(keys, 'key')} and ${count(hints, 'hinted replica')}.`,
   ];
+  for (const { name, reason } of conflicts) lines.push(`${name} cannot connect: ${reason}.`);
   if (status.moving_partitions > 0) {
     lines.push(`Rebalancing: ${count(status.moving_partitions, 'partition')} still to move.`);
   }
@@ -48,8 +51,23 @@ function report(status: RingStatus): string {
   return lines.join('\n');
 }
 
-function stateOf({ is_up, membership }: MemberStatus): string {
-  return `${is_up ? 'up' : 'down'}${membership === 'member' ? '' : `, ${membership}`}`;
+/** Uses the words of the flags and of `CONFIG`, so that they can be copied for a new node. */
+function settingsOf({ versioning, quorum, read_repair, partitioning }: Status): string {
+  if (!partitioning)
+    return `Versioning: ${versioning}. The node’s release reports no more settings.`;
+  const { strategy, tokens_per_node: tokens, partitions } = partitioning;
+  const layout = [
+    `strategy ${strategy}`,
+    tokens && `${count(tokens, 'token')} per node`,
+    partitions && count(partitions, 'partition'),
+  ];
+  const modes = `Versioning: ${versioning}. Quorum: ${quorum}. Read repair: ${read_repair}.`;
+  return `${modes}\nPartitioning: ${layout.filter(Boolean).join(', ')}.`;
+}
+
+function stateOf({ id, is_up, membership }: MemberStatus, { conflicts = [] }: Status): string {
+  const state = conflicts.some((one) => one.id === id) ? 'incompatible' : is_up ? 'up' : 'down';
+  return membership === 'member' ? state : `${state}, ${membership}`;
 }
 
 function table(rows: string[][]): string[] {

@@ -1,8 +1,11 @@
 /** `ring stress`: adds numbers to sets on a real ring, and counts the writes that it loses. */
 
 import { type FaultKind, objectionTo, planFaults } from '../../../shared/stress/faults.ts';
+import { obstacleIn } from '../../../shared/stress/final-read.ts';
+import { keysUnder, ownKeys } from '../../../shared/stress/keys.ts';
 import { StressRing } from '../../../shared/stress/ring.ts';
-import { ownKeys, type Plan, StressTest } from '../../../shared/stress/stress-test.ts';
+import { type Plan, StressTest } from '../../../shared/stress/stress-test.ts';
+import { nodesOfClients } from '../../../shared/stress/workload.ts';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { dial } from '../../adapters/node/sockets.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
@@ -18,7 +21,8 @@ It uses keys of its own, which begin with "stress:", and deletes them. Ctrl+C en
   --seconds N          how long the clients write (default: 30)
   --clients N          how many clients write, each about five times a second (default: 5)
   --faults KINDS       kill, partition, or both with a comma. One fault in every ten seconds,
-                       for five. Every node must allow faults. No disk is erased
+                       for five, on nodes that store the test's data. Every node must allow
+                       faults. No disk is erased
   --seed S             repeats the faults and the clients' timing of an earlier run
   --json               print JSON instead of a table
 ${CONNECTION_FLAGS_USAGE}
@@ -59,15 +63,21 @@ export async function main(args: string[]): Promise<void> {
     throw new BadFlag('--faults: found partition, allowed only in a ring of two or more nodes');
   }
   const objection = kinds.length > 0 && objectionTo(ring.members);
-  if (objection) throw new NoVerdict(`no fault was injected, because ${objection}`);
+  if (objection) noVerdict(new Error(objection));
+  const withClients = nodesOfClients(ring, clients).map(({ name }) => name);
+  warn(ring, kinds, withClients);
+  const faults = planFaults(kinds, names, durationMs, seed, withClients);
+  const keyOf = await (faults.length > 0
+    ? keysUnder(faults, ring).catch(noVerdict)
+    : ownKeys(NUMBERS_PER_KEY));
   const plan: Plan = {
     clients,
     durationMs,
     seed,
     paceMs: PACE_MS,
     settleMs: SETTLE_MS,
-    keyOf: ownKeys(NUMBERS_PER_KEY),
-    faults: planFaults(kinds, names, durationMs, seed),
+    keyOf,
+    faults,
   };
   const test = new StressTest(ring, plan);
   const isInterrupted = await runInTerminal(test).finally(() => ring.close());
@@ -75,6 +85,23 @@ export async function main(args: string[]): Promise<void> {
   console.log(values.json ? JSON.stringify(report, null, 2) : reportText(report));
   const hasViolation = Boolean(report.lost || report.failed_but_present);
   process.exitCode = hasViolation ? 1 : isInterrupted ? 130 : report.unjudged ? 3 : 0;
+}
+
+function noVerdict(error: Error): never {
+  throw new NoVerdict(`no fault was injected, because ${error.message}`);
+}
+
+/** Says before the run what it will be unable to show. */
+function warn(ring: StressRing, kinds: readonly FaultKind[], withClients: readonly string[]): void {
+  const obstacle = obstacleIn(ring.members);
+  if (obstacle) {
+    console.error(`Warning: ${obstacle}. There will be no verdict unless that ends in time.`);
+  }
+  if (kinds.includes('partition') && new Set(withClients).size < 2) {
+    console.error(
+      `Warning: only ${withClients[0]} has clients, so no writes will conflict across a partition.`,
+    );
+  }
 }
 
 function whole(flag: string, text: string, max: number): number {

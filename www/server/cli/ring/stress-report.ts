@@ -2,44 +2,51 @@
 
 import type { RingSettings } from '../../../shared/generated/api.ts';
 import { settingsText } from '../../../shared/ring-settings.ts';
-import type { Figures } from '../../../shared/stress/checker.ts';
+import { type Failure, type Figures, failuresOf } from '../../../shared/stress/checker.ts';
 import type { FaultPeriod } from '../../../shared/stress/history.ts';
 import type { StressRing } from '../../../shared/stress/ring.ts';
 import type { StressTest } from '../../../shared/stress/stress-test.ts';
 import { count } from './progress.ts';
 
 /** What `--json` prints. */
-export interface StressReport extends Omit<Figures, 'failedButPresent' | 'latencyMs'> {
+export interface StressReport extends Omit<Figures, 'failedButPresent' | 'latencyMs' | 'notSent'> {
   nodes: string[];
   /** Null if the nodes run a release that does not report them. */
   settings: RingSettings | null;
   clients: number;
+  /** The nodes that had clients. */
+  client_nodes: string[];
   seed: string;
   faults: { kind: FaultPeriod['kind']; nodes: string[]; from_ms: number; to_ms: number }[];
   failed_but_present: number | null;
+  not_sent: number;
+  failures: Failure[];
   latency_ms: Figures['latencyMs'];
   /** Why there is no verdict, or null. */
   unjudged: string | null;
-  /** The keys that could not be deleted. */
+  /** The keys that could not be deleted, or that may come back. */
   leftover_keys: string[];
 }
 
 const tenths = (number: number): number => Math.round(10 * number) / 10;
 
 export function reportOf(test: StressTest, ring: StressRing): StressReport {
-  const { failedButPresent, latencyMs: latency, ...figures } = test.figures;
+  const { failedButPresent, latencyMs: latency, notSent, ...figures } = test.figures;
   const unsettled = test.unsettled && `the ring did not settle: ${test.unsettled}`;
   const idle = figures.acknowledged === 0 ? 'no write was acknowledged' : null;
   return {
     nodes: ring.members.map(({ name }) => name),
     settings: ring.view?.settings ?? null,
     clients: test.plan.clients,
+    client_nodes: [...new Set(test.history.writes.map(({ node }) => node))].sort(),
     seed: test.plan.seed,
     faults: test.history.faults.map(({ kind, nodes, fromMs, toMs }) => {
       return { kind, nodes, from_ms: Math.round(fromMs), to_ms: Math.round(toMs) };
     }),
     ...figures,
     failed_but_present: failedButPresent,
+    not_sent: notSent,
+    failures: failuresOf(test.history.writes),
     latency_ms: latency && {
       median: tenths(latency.median),
       p99: tenths(latency.p99),
@@ -71,6 +78,10 @@ export function reportText(report: StressReport): string {
   const { nodes, settings, acknowledged, lost, availability, latency_ms: latency } = report;
   const row = (name: string, number: number | null, note = ''): string =>
     `  ${name.padEnd(14)}${(number?.toLocaleString('en') ?? '?').padStart(9)}  ${note}`.trimEnd();
+  const reasons = (wanted: Failure['outcome']): string[] =>
+    report.failures
+      .filter(({ outcome }) => outcome === wanted)
+      .map(({ count, reason }) => `      ${count.toLocaleString('en')} × ${reason}`);
   const present = report.failed_but_present;
   const ring = `${count(nodes.length, 'node')}${settings ? ` (${settingsText(settings)})` : ''}`;
   const faults = report.faults.map(({ from_ms, to_ms, ...fault }) => {
@@ -78,12 +89,20 @@ export function reportText(report: StressReport): string {
   });
   const lines = [
     `${count(report.clients, 'client')} on ${ring}, seed ${report.seed}`,
+    `  The clients were on ${report.client_nodes.join(', ') || 'no node'}.`,
     ...faults,
     '',
     row('acknowledged', acknowledged),
     row('lost', lost, lost ? `${percentOf(lost / acknowledged)} of the acknowledged` : ''),
     row('failed', report.failed, present ? `${present} took effect all the same` : ''),
+    ...reasons('failed'),
     row('unknown', report.unknown, report.unknown ? 'no response; may have taken effect' : ''),
+    ...reasons('unknown'),
+    row(
+      'not sent',
+      report.not_sent,
+      report.not_sent ? 'due while the client was still waiting' : '',
+    ),
     '',
   ];
   if (availability !== null) lines.push(`Availability: ${percentOf(availability)}`);
@@ -94,7 +113,7 @@ export function reportText(report: StressReport): string {
     );
   }
   const [leftover] = report.leftover_keys;
-  if (leftover) lines.push(`Not deleted: the keys that begin with ${leftover.replace(/\d+$/, '')}`);
+  if (leftover) lines.push(`May remain: the keys that begin with ${leftover.replace(/\d+$/, '')}`);
   return [...lines, verdictOf(report)].join('\n');
 }
 

@@ -1,9 +1,15 @@
 /** Names the nodes that a join or a removal is waiting for. */
 
-import type { RingStatus } from '../../../shared/generated/api.ts';
+import type { Status } from '../../../shared/host/operator.ts';
+import { strandedText } from '../../../shared/removal-text.ts';
 
 /** Returns advice such as "waiting for E (ws://…), which is down: …", unless none is down. */
-export function waitingForDown({ members, waiting_for = [] }: RingStatus): string | null {
+export function waitingForDown({ members, waiting_for = [], stranded }: Status): string | null {
+  if (stranded) {
+    const force = `ring remove ${stranded.nodes[0]?.name} --force`;
+    const them = stranded.nodes.length === 1 ? 'it' : 'them';
+    return `waiting because ${strandedText(stranded)}: restart ${them}, or lose their keys with \`${force}\``;
+  }
   const down = members.filter(({ name, is_up }) => !is_up && waiting_for.includes(name));
   if (down.length === 0) return null;
   const names = down.map(({ name, address }) => (address ? `${name} (${address})` : name));

@@ -39,24 +39,28 @@ export const importBatch: Route<RingService> = {
     async handle({ request }, service) {
       const body = readBody(request, BATCH.bytesMax, 'send fewer records at a time');
       const records = parse(await body.then(textOf).catch(badRequest));
-      const node = await service.node();
-      const { versioning, reachable_replicas: r, problem } = node.operator.status();
-      if (problem) throw new Refusal(503, problem, {}, { definite: true });
-      const counts: ImportCounts = { keys: records.length, written: 0, unchanged: 0 };
-      for (const wave of waves(records)) {
-        const imports = wave.map(async (record) => {
-          const written = await importRecord(node, record, r, versioning === 'dotted');
-          counts.written += written;
-          counts.unchanged += record.versions.length - written;
-        });
-        // No write may still be running when the client retries.
-        await Promise.allSettled(imports);
-        await Promise.all(imports);
-      }
-      return json(counts);
+      return json(await importRecords(await service.node(), records));
     },
   },
 };
+
+/** Writes the versions that the ring lacks. Throws a `Refusal` at the first failure. */
+export async function importRecords(node: RingNode, records: KeyRecord[]): Promise<ImportCounts> {
+  const { versioning, reachable_replicas: r, problem } = node.operator.status();
+  if (problem) throw new Refusal(503, problem, {}, { definite: true });
+  const counts: ImportCounts = { keys: records.length, written: 0, unchanged: 0 };
+  for (const wave of waves(records)) {
+    const imports = wave.map(async (record) => {
+      const written = await importRecord(node, record, r, versioning === 'dotted');
+      counts.written += written;
+      counts.unchanged += record.versions.length - written;
+    });
+    // No write may still be running when the client retries.
+    await Promise.allSettled(imports);
+    await Promise.all(imports);
+  }
+  return counts;
+}
 
 function parse(text: string): KeyRecord[] {
   const records: KeyRecord[] = [];

@@ -20,6 +20,15 @@ const content = asJson(
     n: 'integer',
     r: 'integer',
     w: 'integer',
+    versioning: 'string',
+    quorum: 'string',
+    read_repair: { enum: [true, false, 'blocking'] },
+    partitioning: object(
+      { strategy: 'integer' },
+      { tokens_per_node: 'integer', partitions: 'integer' },
+    ),
+    wire_version: 'integer',
+    conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
     members: { type: 'array', items: MEMBER },
     moving_partitions: 'integer',
     waiting_for: { type: 'array', items: { type: 'string' } },
@@ -42,7 +51,9 @@ export const member: Route<RingService> = {
   parameters: [RING, parameter('path', 'member', 'The name of a node')],
   delete: {
     summary: 'Remove a node from the ring',
-    description: 'Its partitions move to the other members. Repeating the request is harmless.',
+    description:
+      'Its partitions move to the other members. Repeating the request is harmless. If force ' +
+      'gives up partitions, `abandoned` has their number, and the nodes that held them.',
     parameters: [
       parameter('query', 'force', 'Accept the loss of data or of quorums', { type: 'boolean' }),
     ],
@@ -60,9 +71,9 @@ export const member: Route<RingService> = {
         const names = status.members.map(({ name }) => name).join(', ');
         throw new Refusal(404, `the ring has no node ${params.member}; its nodes are ${names}`);
       }
-      const objection = await operator.remove(target.id, isForced);
-      if (objection) throw new Refusal(409, `cannot remove ${target.name}: ${objection}`);
-      return json(operator.status(), 202);
+      const { refusal, abandoned = null } = await operator.remove(target.id, isForced);
+      if (refusal) throw new Refusal(409, `cannot remove ${target.name}: ${refusal}`);
+      return json({ ...operator.status(), abandoned }, 202);
     },
   },
 };

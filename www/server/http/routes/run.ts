@@ -16,6 +16,8 @@ export interface World {
   frame(): Float64Array;
   state(): unknown;
   free(): void;
+  /** Whether it has used more memory than its host allows. */
+  isTooLarge?(): boolean;
 }
 
 export interface WorldOptions extends RouterOptions {
@@ -99,9 +101,10 @@ async function play(
       const now = performance.now();
       spentMs += now - previous || ASSUMED_SLICE_MS;
       previous = now;
-      if (spentMs < wallMsMax) continue;
+      const isTooLarge = world.isTooLarge?.();
+      if (spentMs < wallMsMax && !isTooLarge) continue;
       const at = Math.floor(world.frame()[NOW] ?? 0);
-      const limit = `the time limit of ${wallMsMax / 1000} s was reached`;
+      const limit = `the ${isTooLarge ? 'memory limit' : `time limit of ${wallMsMax / 1000} s`} was reached`;
       throw new Refusal(
         503,
         `${limit} after ${at} of ${until} simulated ms; try a smaller scenario`,

@@ -1,7 +1,7 @@
 /** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
 
 import type { Target } from '../../../shared/links/dialler';
-import { Observer } from '../../../shared/observer/observer';
+import { addressesBeside, Observer } from '../../../shared/observer/observer';
 import type { Commands, Report } from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import type { RingLink } from '../link';
@@ -166,13 +166,11 @@ export class Reports {
   #addresses(): Target[] {
     const { via } = this.#link;
     if (!this.#options.dialsVia) return [];
-    const paths = [...this.nodes.values()].flatMap(({ report }) => report?.siblingPaths ?? []);
-    const siblings = via ? [...new Set(paths)].map((path) => new URL(path, via)) : [];
-    const sameOrigin = siblings.filter(({ origin }) => origin === new URL(via).origin);
+    const reports = [...this.nodes.values()].map(({ report }) => report);
     const members = (this.view?.ring.nodes ?? []).flatMap(({ id, name, address }) =>
       address ? [{ node: id, name, address }] : [],
     );
-    const others = [...(via ? [via] : []), ...sameOrigin.map(({ href }) => href)];
+    const others = via ? addressesBeside(via, reports) : [];
     return [...others.map((address) => ({ name: '', address })), ...members];
   }
 

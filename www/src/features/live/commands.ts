@@ -5,12 +5,13 @@ import type { Sides } from '../../../shared/links/partition';
 import { NoResponse } from '../../../shared/observer/observer';
 import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/protocol';
 import type { TimedPartition } from '../../../shared/observer/ring-faults';
+import { abandonedText } from '../../../shared/removal-text';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
 import type { OpKind, OpView } from '../../engine/types';
 import { listOf } from '../../state/sentences';
 import type { Request } from './client';
-import { type Member, partitionOf, restartsAt } from './members';
+import { type Member, partitionOf, restartsAt, strandedOf } from './members';
 import type { LiveRing } from './ring';
 
 /** A page adds no node to a ring of this size. */
@@ -23,6 +24,11 @@ const REQUEST_TIMEOUT_MS = 15_000;
 const REMOVAL_TIMEOUT_MS = 20_000;
 
 const sentence = (text: string): string => `${text.replace(/\.$/, '')}.`;
+
+function isTrue(field: string, value: unknown): boolean {
+  if (typeof value === 'boolean') return value;
+  throw new Error(`${field}: found ${JSON.stringify(value)}, allowed true or false`);
+}
 
 /** The ring has refused a removal, which only force can overrule. */
 export class RemovalRefused extends Error {}
@@ -39,7 +45,7 @@ export class Commands {
   /** Runs a scenario command. Returns the name of a request, without waiting for it. */
   async run(entry: object, client = PAGE_CLIENT): Promise<string> {
     const [[verb, form] = ['nothing', {}]] = Object.entries(entry);
-    const { node = '', disk, from = [], to = [] } = form ?? {};
+    const { node = '', disk, force = false, from = [], to = [] } = form ?? {};
     if (verb === 'put' || verb === 'get' || verb === 'delete') {
       const { key, value, context, via } = form ?? {};
       return this.request({ kind: verb as OpKind, key, value, context, via, client }).op.id;
@@ -49,7 +55,7 @@ export class Commands {
     else if (verb === 'cut') await this.partition(from, to);
     else if (verb === 'heal') await this.heal();
     else if (verb === 'join') await this.addNode();
-    else if (verb === 'leave') await this.remove(node);
+    else if (verb === 'leave') await this.remove(node, isTrue('force', force));
     else {
       const allowed = 'put, get, delete, crash, restart, cut, heal, join and leave';
       throw new Error(`command: found ${verb}, allowed ${allowed} in a live ring`);
@@ -184,15 +190,22 @@ export class Commands {
 
   /** Removes a member for good. One that is running transfers its data first (§4.8.1). */
   async remove(name: string, isForced = false): Promise<void> {
-    const member = this.#member(name);
-    const isReachable = member.state === 'up' && this.#reports.isLinked(member.id);
+    const leaving = strandedOf(this.#ring.members)?.nodes.find((one) => one.name === name);
+    const member = leaving ?? this.#member(name);
+    const isReachable =
+      this.#ring.member(name)?.state === 'up' && this.#reports.isLinked(member.id);
     const { id } = isReachable ? member : this.#anyNode();
-    // A tab can always take its own node out, as it could by closing.
-    const removal = { node: member.id, isForced: isForced || name === this.#ring.ownName };
-    await this.#reports.call(id, 'remove', removal, REMOVAL_TIMEOUT_MS).catch((error: Error) => {
+    // A tab can always take its own node out, as it could by closing. That gives up no partition.
+    const isOwn = isReachable && name === this.#ring.ownName;
+    const removal = { node: member.id, isForced: isForced || isOwn };
+    const refuse = (error: Error): never => {
       const Failure = error instanceof NoResponse || removal.isForced ? Error : RemovalRefused;
       throw new Failure(sentence(`The removal of ${name} failed: ${error.message}`));
-    });
+    };
+    const abandoned = await this.#reports
+      .call(id, 'remove', removal, REMOVAL_TIMEOUT_MS)
+      .catch(refuse);
+    if (abandoned) this.#ring.ui.say(`The ${abandonedText(abandoned)}.`);
   }
 
   /** Sends a fault to each member. `subject` names it in the error if any of them fails. */

@@ -1,5 +1,6 @@
 /** The members of a live ring, with the state and the host that each one reports. */
 
+import type { Stranded } from '../../../shared/generated/api';
 import { type Sides, sideOf } from '../../../shared/links/partition';
 import type { Report } from '../../../shared/observer/protocol';
 import type { TimedPartition } from '../../../shared/observer/ring-faults';
@@ -83,6 +84,12 @@ export function partitionOf(members: readonly Member[]): TimedPartition | null {
   const sides = [0, 1].map((side) => [...ids].filter((id) => sideOf(partition, id) === side));
   const endsAt = at + (partition.leftMs ?? Infinity);
   return { sides: sides as Sides, isTotal: partition.isTotal, endsAt };
+}
+
+/** Returns the partitions that a removal waits for, if all running members report some. */
+export function strandedOf(members: readonly Member[]): Stranded | null {
+  const reports = members.flatMap(({ observed }) => observed?.report?.node ?? []);
+  return reports.every(({ stranded }) => stranded) ? (reports[0]?.stranded ?? null) : null;
 }
 
 /** Returns when a killed node restarts by itself, which may be never. */

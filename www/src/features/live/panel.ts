@@ -9,6 +9,7 @@ import { count, shortened } from '../../state/text';
 import { tintOf } from '../../ui/tint';
 import type { Commands } from './commands';
 import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } from './members';
+import { problems } from './problems';
 import { RequestForm } from './request-form';
 import type { LiveRing } from './ring';
 
@@ -34,7 +35,7 @@ export class Panel {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
-    return html`<section class="hosts"><h2>Where the nodes run</h2>
+    return html`${problems(ring, commands)}<section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#settings()}
         <button class="btn" ?disabled=${commands.isFull} @click=${add}
           >${commands.isFull ? 'The ring is full' : 'Add a worker'}</button></section>

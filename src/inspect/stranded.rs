@@ -1,0 +1,55 @@
+//! Describes the partitions that a removal waits for or gives up, and the rest of a node's status.
+
+use std::collections::BTreeSet;
+
+use crate::api::observer::{
+    Abandoned, PartitioningSetting, RingSettings, StatusDetails, Stranded, StrandedNode,
+};
+use crate::base::id::NodeId;
+use crate::data::partitioning::Partitioning;
+use crate::inspect::peer::PeerView;
+use crate::sim::words::Names;
+use crate::wire::{self, FORMAT_VERSION};
+
+impl PeerView<'_> {
+    pub(crate) fn status_details(&self) -> StatusDetails {
+        let RingSettings { quorum, read_repair, .. } = self.settings();
+        let setting = self.host.start().partitioning;
+        let (tokens_per_node, partitions) = match setting {
+            Partitioning::ByToken { tokens_per_node, .. } => (Some(tokens_per_node), None),
+            Partitioning::EqualByToken { tokens_per_node, partitions, .. } => {
+                (Some(tokens_per_node), Some(partitions))
+            }
+            Partitioning::Equal { partitions } => (None, Some(partitions)),
+        };
+        let strategy = setting.strategy();
+        StatusDetails {
+            quorum,
+            read_repair,
+            partitioning: PartitioningSetting { strategy, tokens_per_node, partitions },
+            wire_version: FORMAT_VERSION,
+            stranded: self.stranded(),
+        }
+    }
+
+    /// Returns the partitions whose replicas have all left, and are suspected by this node.
+    pub(super) fn stranded(&self) -> Option<Stranded> {
+        let node = self.host.view();
+        let (view, ring) = (node.membership(), node.ring());
+        let is_lost = |&other: &NodeId| {
+            other != self.host.id() && !view.has_joined(other) && node.is_suspected(other)
+        };
+        let all = ring.partitions().map(|partition| ring.homes(partition));
+        let stranded: Vec<_> = all.filter(|homes| homes.iter().all(is_lost)).collect();
+        let holders: BTreeSet<NodeId> = stranded.iter().copied().flatten().copied().collect();
+        let named = |&id: &NodeId| StrandedNode { id: id.0, name: self.name(id) };
+        let mut nodes: Vec<_> = holders.iter().map(named).collect();
+        nodes.sort_by(|a, b| a.name.cmp(&b.name));
+        (!nodes.is_empty()).then_some(Stranded { nodes, partitions: stranded.len() })
+    }
+
+    pub(crate) fn abandoned(&self, abandoned: &wire::removal::Abandoned) -> Abandoned {
+        let (removed, partitions) = (abandoned.removed.0, abandoned.partitions);
+        Abandoned { removed, nodes: self.names(&abandoned.nodes), partitions }
+    }
+}

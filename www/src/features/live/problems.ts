@@ -1,0 +1,41 @@
+/** Problems of a live ring that need a person: nodes that cannot connect, and a removal that waits. */
+
+import { html, type TemplateResult } from 'lit';
+import { strandedText } from '../../../shared/removal-text';
+import { listOf } from '../../state/sentences';
+import type { Commands } from './commands';
+import { type Member, strandedOf } from './members';
+import type { LiveRing } from './ring';
+
+/** Returns why some members cannot connect to others, or nothing. */
+export function conflictText(members: readonly Member[]): string {
+  const running = members.flatMap(({ name, host, observed }) => {
+    const { node, conflicts = [] } = observed?.report ?? {};
+    return node ? { name, host, conflicts, version: node.wire_version ?? 0 } : [];
+  });
+  const newest = Math.max(...running.map(({ version }) => version));
+  const older = running.filter(({ version }) => version < newest);
+  if (older.length > 0) {
+    // The first reload installs the new release for offline use, and the second one runs it.
+    const isInBrowser = older.some(({ host }) => host !== 'process' && host !== 'durable-object');
+    const advice = isInBrowser ? 'Reload every tab of this ring twice.' : 'Update all nodes.';
+    const subject = `${listOf(older.map(({ name }) => name))} ${older.length > 1 ? 'run' : 'runs'}`;
+    return `${subject} an older release, and cannot connect to the other nodes. ${advice}`;
+  }
+  for (const { name, conflicts } of running) {
+    const conflict = conflicts.find(({ id }) => members.some((member) => member.id === id));
+    if (conflict) return `${name} cannot connect to ${conflict.name}: ${conflict.reason}.`;
+  }
+  return '';
+}
+
+export function problems(ring: LiveRing, commands: Commands): TemplateResult[] {
+  const [conflict, stranded] = [conflictText(ring.members), strandedOf(ring.members)];
+  const all = conflict ? [html`<p class="problem" role="alert">${conflict}</p>`] : [];
+  const [first] = stranded?.nodes ?? [];
+  if (!stranded || !first) return all;
+  const force = () => ring.ui.guard(commands.remove(first.name, true));
+  return all.concat(html`<div class="problem" role="alert">
+    <p>A removal is waiting: ${strandedText(stranded)}.</p>
+    <button class="btn" @click=${force}>Give up the data of ${first.name}</button></div>`);
+}
