@@ -94,7 +94,7 @@ test('a write for which there is no room is refused, and the journal stays whole
   const journal = openJournal(a, b);
   journal.append(bytes('kept'));
   a.room = a.data.length + 2;
-  expect(() => journal.append(bytes('lost'))).toThrow(/2 of 4 bytes/);
+  expect(() => journal.append(bytes('lost'))).toThrow(/not all of 4 bytes/);
   expect(text(openJournal(a, b).bytes)).toBe('kept');
 });
 

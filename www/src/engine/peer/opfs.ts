@@ -30,13 +30,10 @@ export function opfsJournals(root: FileSystemDirectoryHandle): Journals {
     async open(ring, node) {
       const home = await (await folder(ring, true)).getDirectoryHandle(node, { create: true });
       const files = [await openFile(home, '0'), await openFile(home, '1')] as const;
-      // If the quota is used up already, the node runs without a reserve.
-      const reserve = await openFile(home, 'reserve').catch(() => null);
       try {
-        const journal = openJournal(...files);
-        return reserve ? withReserve(journal, reserve) : journal;
+        return withReserve(openJournal(...files), (bytes) => resizeReserve(home, bytes));
       } catch (error) {
-        for (const file of [...files, reserve]) file?.close();
+        for (const file of files) file.close();
         throw error;
       }
     },
@@ -53,6 +50,15 @@ const isMissing = (error: unknown): boolean =>
 async function openFile(home: FileSystemDirectoryHandle, name: string): Promise<SyncFile> {
   const file = await home.getFileHandle(name, { create: true });
   return whenReleased(() => file.createSyncAccessHandle());
+}
+
+async function resizeReserve(home: FileSystemDirectoryHandle, bytes: number): Promise<void> {
+  const file = await openFile(home, 'reserve');
+  try {
+    file.truncate(bytes);
+  } finally {
+    file.close();
+  }
 }
 
 function unlessMissing(error: unknown): undefined {
@@ -147,7 +153,7 @@ function writeAll(file: SyncFile, bytes: Uint8Array, at: number): void {
   if (written === bytes.length) return;
   // What is half there must not be taken for an entry's beginning by the next one.
   file.truncate(at);
-  const message = `only ${written} of ${bytes.length} bytes could be written`;
+  const message = `not all of ${bytes.length} bytes could be written`;
   throw new DOMException(message, 'QuotaExceededError');
 }
 

@@ -1,47 +1,58 @@
-import { expect, test } from 'vitest';
-import { openJournal, type SyncFile } from './opfs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { withReserve } from './reserve';
 
 const MIB = 2 ** 20;
 
-/** Returns a journal whose files share a quota. They keep only their sizes. */
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** Returns a journal that shares a quota with its reserve. Both keep only their sizes. */
 function journalWithin(quota: { bytes: number }) {
-  const sizes = [0, 0, 0];
-  const [first, second, reserve] = sizes.map((_, i) => {
-    const truncate = (size: number): void => {
-      const total = sizes.reduce((sum, one) => sum + one) - (sizes[i] ?? 0) + size;
-      if (total > quota.bytes) throw new DOMException('no space', 'QuotaExceededError');
-      sizes[i] = size;
-    };
-    const write = ({ length }: Uint8Array, { at = 0 }): number => {
-      truncate(Math.max(sizes[i] ?? 0, at + length));
-      return length;
-    };
-    const file = { truncate, write, read: () => 0, getSize: () => sizes[i], flush() {} };
-    return file as unknown as SyncFile;
-  }) as [SyncFile, SyncFile, SyncFile];
-  return withReserve(openJournal(first, second), reserve);
+  let [length, reserved] = [0, 0];
+  const need = (bytes: number): void => {
+    if (bytes > quota.bytes) throw new DOMException('no space', 'QuotaExceededError');
+  };
+  const plain = {
+    bytes: new Uint8Array(),
+    cut() {},
+    close() {},
+    append(bytes: Uint8Array) {
+      need(length + reserved + bytes.length);
+      length += bytes.length;
+    },
+    replace(whole: Uint8Array) {
+      need(length + reserved + whole.length);
+      length = whole.length;
+    },
+  };
+  const journal = withReserve(plain, async (bytes) => {
+    need(length + bytes);
+    reserved = bytes;
+  });
+  const isFullAfter = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms);
+    journal.isFull?.();
+    await vi.advanceTimersByTimeAsync(0);
+    return journal.isFull?.();
+  };
+  return { journal, isFullAfter };
 }
 
-test.each([4, 9, 40])(
-  'within %i MiB, a full journal still takes deletes and a compaction',
-  (mib) => {
-    const quota = { bytes: mib * MIB };
-    const journal = journalWithin(quota);
-    let length = 0;
-    for (; !journal.isFull?.(); length += 100_000) journal.append(new Uint8Array(100_000));
-    expect(length).toBeGreaterThan((quota.bytes - 2.5 * MIB) / 1.5);
-    for (let i = 0; i < 1_000; i++) journal.append(new Uint8Array(1_000));
-    expect(journal.isFull?.()).toBe(true);
-    journal.replace(new Uint8Array(Math.floor(length / 2)));
-    expect(journal.isFull?.()).toBe(false);
-  },
-);
+test.each([4, 9, 40])('in %i MiB, a full journal takes deletes and a compaction', async (mib) => {
+  const { journal, isFullAfter } = journalWithin({ bytes: mib * MIB });
+  let length = 0;
+  for (; !(await isFullAfter(1)); length += 100_000) await journal.append(new Uint8Array(100_000));
+  expect(length).toBeGreaterThan(((mib - 3) * MIB) / 1.5);
+  for (let i = 0; i < 1_000; i++) await journal.append(new Uint8Array(1_000));
+  expect(await isFullAfter(3_000)).toBe(true);
+  await journal.replace(new Uint8Array(Math.floor(length / 2)));
+  expect(await isFullAfter(3_000)).toBe(false);
+});
 
-test('a journal is full no longer when other sites or rings make room', () => {
+test('a journal is full no longer when other rings make room', async () => {
   const quota = { bytes: MIB };
-  const journal = journalWithin(quota);
-  expect(journal.isFull?.()).toBe(true);
+  const { isFullAfter } = journalWithin(quota);
+  expect(await isFullAfter(0)).toBe(true);
   quota.bytes = 3 * MIB;
-  expect(journal.isFull?.()).toBe(false);
+  expect([await isFullAfter(1_000), await isFullAfter(2_000)]).toEqual([true, false]);
 });

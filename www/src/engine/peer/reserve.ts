@@ -1,61 +1,68 @@
 /**
  * Keeps a node working when the browser's quota runs out. A browser does not say how much is left,
- * so an empty file holds a part of the quota in reserve. When the file cannot grow, the node counts
- * as full and refuses puts. Its deletes and compactions then use the reserve.
+ * so an empty file holds a part of the quota in reserve. Without that reserve, the node counts as
+ * full and refuses puts. Its deletes and compactions use the space that the reserve has released.
  */
 
 import type { Journal } from './journal';
-import type { SyncFile } from './opfs';
 
 /** For deletes and writes under way. A compaction needs up to half of the journal besides. */
 const SPARE_BYTES = 2 << 20;
 /** The reserve grows by this much at a time. */
-const STEP_BYTES = 256 << 10;
+const STEP_BYTES = 1 << 20;
+/** A full node waits this long before it tries to get its reserve back. */
+const RETRY_MS = 2_000;
 
-/** `journal` must write synchronously, and be unchanged after a failure. */
-export function withReserve(journal: Journal, file: SyncFile): Journal {
+/**
+ * `journal` must be unchanged after a failed write. `resize` sets the size of the reserve's file,
+ * and closes it: Chromium counts an open file with the largest size that it has had.
+ */
+export function withReserve(journal: Journal, resize: (bytes: number) => Promise<void>): Journal {
   let length = journal.bytes.length;
-  let reserved = file.getSize();
-  const resize = (size: number): void => {
-    file.truncate(size);
-    reserved = size;
-  };
-  /** Other nodes share the quota, so no more is released than the write needs. */
-  const write = (bytes: number, work: () => unknown): void => {
+  let reserved = 0;
+  /** When the reserve was released, or could not grow. Null while the node has room. */
+  let fullAt: number | null = null;
+  let resizing: Promise<void> | null = null;
+
+  const reserve = async (bytes: number): Promise<void> => {
     try {
-      work();
+      await resize(bytes);
+      [reserved, fullAt] = [bytes, null];
     } catch (error) {
-      if (reserved === 0 || !isOutOfSpace(error)) throw error;
-      resize(Math.max(0, reserved - bytes));
-      work();
+      // Any other error is left for the journal's own writes to report.
+      if (isOutOfSpace(error)) fullAt = performance.now();
+      else reserved = bytes;
+    }
+    resizing = null;
+  };
+  const release = async (): Promise<void> => {
+    await resizing;
+    [reserved, fullAt] = [0, performance.now()];
+    await resize(0);
+  };
+  const write = (work: () => void | Promise<void>): void | Promise<void> => {
+    try {
+      return work();
+    } catch (error) {
+      if (!isOutOfSpace(error)) throw error;
+      return release().then(work);
     }
   };
   return {
-    bytes: journal.bytes,
-    cut(kept) {
-      length = kept;
-      return journal.cut(kept);
-    },
+    ...journal,
     append(bytes) {
-      write(bytes.length, () => journal.append(bytes));
       length += bytes.length;
+      return write(() => journal.append(bytes));
     },
     replace(whole) {
-      write(whole.length + STEP_BYTES, () => journal.replace(whole));
       length = whole.length;
+      return write(() => journal.replace(whole));
     },
     isFull() {
-      const wanted = STEP_BYTES * Math.ceil((length / 2 + SPARE_BYTES) / STEP_BYTES);
-      try {
-        if (wanted !== reserved) resize(wanted);
-        return false;
-      } catch (error) {
-        return isOutOfSpace(error);
-      }
-    },
-    close() {
-      file.close();
-      journal.close();
+      const wanted = STEP_BYTES * Math.round((length / 2 + SPARE_BYTES) / STEP_BYTES);
+      const isDue = fullAt === null ? wanted !== reserved : performance.now() > fullAt + RETRY_MS;
+      if (isDue) resizing ??= reserve(wanted);
+      return fullAt !== null;
     },
   };
 }
