@@ -16,7 +16,9 @@ use crate::node::Node;
 use crate::node::put::Errand;
 use crate::protocol::config::FORWARD_HOPS_MAX;
 use crate::protocol::coordinator::table::{Forwarding, Kind, Places, Running};
-use crate::protocol::message::{Message, Notice, Origin, Outbox, Put, Replica, Reply};
+use crate::protocol::message::{
+    Failure, FailureReason, Message, Notice, Origin, Outbox, Put, Replica, Reply,
+};
 
 impl Node {
     /// Returns whether this node coordinates a put. A replica does, because the coordinator stamps
@@ -84,7 +86,7 @@ impl Node {
         now: Instant,
         from: NodeId,
         request: RequestId,
-        reply: Pooled<Reply>,
+        mut reply: Pooled<Reply>,
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
@@ -94,7 +96,39 @@ impl Node {
             return;
         }
         let (origin, deadline) = (running.origin, running.deadline);
+        if forwarding.tried.len() > 1 {
+            make_indefinite(&mut reply);
+        }
         self.requests.end(sequence);
         self.answer_put(now, (origin, deadline), reply, out);
+    }
+
+    /// Coordinates a put that the nodes to which it was forwarded have not taken.
+    pub(super) fn take_back(
+        &mut self,
+        now: Instant,
+        errand: Errand,
+        put: Rc<Put>,
+        out: &mut Outbox,
+    ) {
+        let (replies, sends) = (out.replies.len(), out.sends.len());
+        self.on_put(now, errand, put, out);
+        out.replies[replies..].iter_mut().for_each(|one| make_indefinite(&mut one.reply));
+        for (_, message) in &mut out.sends[sends..] {
+            if let Message::Forwarded { reply, .. } = message {
+                make_indefinite(reply);
+            }
+        }
+    }
+}
+
+/// A node that was too slow to take a put may still store it, so another's refusal is not final.
+fn make_indefinite(reply: &mut Pooled<Reply>) {
+    if let Reply::Failed(failure) = &**reply
+        && failure.is_definite()
+    {
+        let failure =
+            Failure { reason: FailureReason::Timeout, needed: failure.needed, reached: 0 };
+        *reply = Reply::Failed(failure).into();
     }
 }

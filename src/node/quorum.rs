@@ -337,7 +337,7 @@ impl Node {
                 self.requests.end(sequence);
                 self.requests.forget(&origin);
                 let errand = Errand { origin, hops: FORWARD_HOPS_MAX, deadline };
-                self.on_put(now, errand, put, out);
+                self.take_back(now, errand, put, out);
             }
         }
     }

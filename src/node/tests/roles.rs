@@ -4,6 +4,7 @@ use super::*;
 use crate::data::partitioning::Partitioning;
 use crate::data::view::{Home, Token};
 use crate::protocol::config::{Limits, QuorumRule};
+use crate::protocol::message::Failure;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -251,4 +252,32 @@ fn a_member_without_tokens_takes_its_share_when_it_receives_a_view() {
     bench
         .receive(A, Message::View { view: View::of(entries).unwrap().into(), asks: Asks::Nothing });
     assert_eq!(bench.node.ring().tokens_of(E), 1);
+}
+
+#[test]
+fn a_refusal_is_definite_only_if_no_other_node_may_still_coordinate_the_put() {
+    let refusal = Failure { reason: FailureReason::TooFewHealthy, needed: 2, reached: 1 };
+    for (ms, expected) in [(0, refusal.reason), (100, FailureReason::Timeout)] {
+        let mut bench = Bench::of(E);
+        bench.put(1, &key_at(A));
+        let sent = [bench.out.sends.clone(), bench.pass(ms)].concat();
+        let latest = sent.iter().rev().find_map(|(to, message)| match message {
+            Message::Forward { request, .. } => Some((*to, *request)),
+            _ => None,
+        });
+        let (from, request) = latest.expect("the put is forwarded");
+        bench.receive(from, Message::Forwarded { request, reply: Reply::Failed(refusal).into() });
+        assert_eq!(failure(&bench.out.replies), Some(expected), "after {ms} ms");
+    }
+}
+
+#[test]
+fn a_node_that_takes_a_forwarded_put_back_cannot_refuse_it_definitely() {
+    let mut bench = Bench::with(D, Config { quorum: QuorumRule::Strict, ..Config::default() });
+    bench.put(1, &key_at(A));
+    let failed = (0..1_000).find_map(|_| {
+        bench.pass(1);
+        failure(&bench.out.replies)
+    });
+    assert_eq!(failed, Some(FailureReason::Timeout));
 }
