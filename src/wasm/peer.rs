@@ -348,7 +348,9 @@ impl Peer {
         {
             return dialled.clone();
         }
-        let others = view.joined().filter(|member| member.node != self.host.id());
+        // A node that is leaving cannot dial the tabs to which it has to send its partitions.
+        let roster = view.roster().nodes().iter().filter_map(|&node| view.member(node));
+        let others = roster.filter(|member| member.node != self.host.id());
         let reached = others.filter(|member| !member.address.is_empty()).map(|member| api::Dial {
             node: member.node.0,
             name: &member.name,

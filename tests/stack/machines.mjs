@@ -176,6 +176,7 @@ export class Tab {
 
   constructor(world) {
     this.world = world;
+    this.via = world.link.via;
     this.thread = new Thread(world.scheduler, 'tab');
     this.thread.cleanups.add(() => {
       for (const supervisor of this.supervisors.values()) supervisor.stop();

@@ -32,25 +32,43 @@ function opens({ name }, bytes, config) {
 /** Deletes the folders of the nodes that the operator was removing, once that is reported done. */
 export function discardRemoved({ world, oracle }) {
   for (const machine of serversOf(world).filter(({ removal }) => removal)) {
-    const { via, hasAbandoned } = machine.removal;
     // For a running node, the manual says to wait for its own word.
-    const { members = [] } = (machine.thread.isEnded ? via : machine).status() ?? {};
-    if (members.find(({ id }) => id === machine.id)?.membership !== 'removed') continue;
-    if (serversOf(world).length === 1) continue;
-    world.log(`${machine.name} is removed, and its folder is deleted`);
-    oracle.count(machine.thread.isEnded ? 'removed while down' : 'removed while running');
-    oracle.stop(machine);
-    oracle.onDiscarded(machine, hasAbandoned());
-    world.discard(machine);
-    // Restoring every node to an earlier membership would mean removing this one again.
-    for (const other of world.machines) other.backup = undefined;
+    const witness = machine.thread.isEnded ? machine.removal.via : machine;
+    if (isRemoved(machine, witness) && serversOf(world).length > 1)
+      discard({ world, oracle }, machine);
   }
 }
 
-/** Does what only an operator can after the loss of disks. */
+const isRemoved = ({ id }, witness) =>
+  witness.status()?.members.find((one) => one.id === id)?.membership === 'removed';
+
+function discard({ world, oracle }, machine) {
+  world.log(`${machine.name} is removed, and its folder is deleted`);
+  oracle.count(machine.thread.isEnded ? 'removed while down' : 'removed while running');
+  oracle.stop(machine);
+  oracle.onDiscarded(machine, world.abandoned.has(machine.name));
+  world.discard(machine);
+  // Restoring every node to an earlier membership would mean removing this one again.
+  for (const other of world.machines) other.backup = undefined;
+}
+
+/** Does what only an operator can after disks are lost, or servers have gone. */
 export function attend({ world, oracle }) {
+  // The tab's link names a server that has moved or is gone.
+  if (world.tab.supervisors.size > 0 && world.tab.via !== world.link.via) {
+    oracle.stopTab();
+    world.reloadTab();
+  }
   foundAgain(world, oracle);
   forceForgottenRemovals(world);
+  // A removed node that knows none of the present members never learns of its removal.
+  for (const machine of serversOf(world).filter(isMember)) {
+    const others = machine.status().members.filter(({ id }) => id !== machine.id);
+    const isOrphan = others.every(({ name }) => world.discarded.includes(name));
+    if (isOrphan && world.machines.some((one) => isRemoved(machine, one))) {
+      discard({ world, oracle }, machine);
+    }
+  }
 }
 
 /** If no disk and no process remembers the ring, one server is started without `--join`. */
@@ -84,7 +102,7 @@ function remove(run, machine, via, isForced) {
     oracle.count(refusal ? 'removal refused' : isForced ? 'forced removal' : 'removal');
     if (abandoned) oracle.count('partitions abandoned');
     for (const name of abandoned?.nodes ?? []) world.abandoned.add(name);
-    if (!refusal) machine.removal = { via, hasAbandoned: () => world.abandoned.has(machine.name) };
+    if (!refusal) machine.removal = { via };
   };
   machine.wasAskedToLeave = true;
   const removal = thread.run(() => host.operator.remove(machine.id, isForced));

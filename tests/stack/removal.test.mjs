@@ -167,3 +167,20 @@ test('hints that are never handed off do not block a removal', () =>
     await world.scheduler.pass(LONG_MS);
     expect(via.status().moving_partitions).toBe(0);
   }));
+
+test('a tab reconnects to a server that restarts while it is leaving', () => {
+  const steps = [{ type: 'addWorker' }, { type: 'wait', ms: 4_000 }];
+  return runCase({ ...ring([1, 1, 1], 2), hosts: 'process', steps }, async ({ world }) => {
+    // The tab's link names only the first server.
+    const [first, leaver, worker] = world.machines;
+    first.thread.end();
+    await world.scheduler.settle(
+      leaver.thread.run(() => leaver.host.operator.remove(leaver.id, true)),
+    );
+    await world.scheduler.pass(4_000);
+    leaver.thread.end();
+    leaver.start();
+    await world.scheduler.pass(4_000);
+    expect(worker.host.links.nodes()).toEqual([leaver.id]);
+  });
+});

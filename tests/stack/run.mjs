@@ -134,7 +134,7 @@ async function endFaults(world, oracle) {
 }
 
 /** Returns what is still to be done before the ring is at rest, or nothing. */
-function unrest({ machines, config }) {
+function unrest({ machines, config, discarded }) {
   const stopped = machines.find(({ isRunning }) => !isRunning);
   if (stopped) return `${stopped.name} is not running`;
   const statuses = machines.map((machine) => machine.status());
@@ -154,7 +154,8 @@ function unrest({ machines, config }) {
     if (loads(status) !== loads(members[0])) return `${node} has another view: ${loads(status)}`;
     if (status.moving_partitions > 0) return `${node} waits for ${status.waiting_for}`;
     if (status.is_refilling) return `${node} is refilling`;
-    const suspect = status.members.find((one) => one.membership === 'member' && !one.is_up);
+    const isDown = ({ is_up, name }) => !is_up || discarded.includes(name);
+    const suspect = status.members.find((one) => one.membership === 'member' && isDown(one));
     if (suspect) return `${node} suspects ${suspect.name}`;
   }
   return members.length === 0 ? 'there is no member' : undefined;

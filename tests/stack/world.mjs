@@ -141,7 +141,7 @@ export class World {
     for (const one of servers) {
       one.seeds = servers.flatMap(({ name }) => (name === one.name ? [] : name));
     }
-    this.link.via = servers[0].address;
+    this.link.via = servers[0]?.address ?? this.link.via;
   }
 
   stopTab() {

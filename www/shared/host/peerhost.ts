@@ -166,7 +166,9 @@ export class PeerHost {
       this.#conflicts.add({ id: member.node, name: member.name, reason }, { isOwnWording: false });
     }
     const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
-    this.#tellOnce(`${how} ${address}: ${reason}`);
+    // Each attempt within a browser has a channel of its own, whose number means nothing.
+    const other = address.startsWith('channel:') ? 'a node in this browser' : address;
+    this.#tellOnce(`${how} ${other}: ${reason}`);
   }
 
   #acceptObservers(): void {

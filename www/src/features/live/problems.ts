@@ -1,6 +1,6 @@
 /** Problems of a live ring that need a person: nodes that cannot connect, and a removal that waits. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { strandedText } from '../../../shared/removal-text';
 import { listOf } from '../../state/sentences';
 import type { Commands } from './commands';
@@ -34,8 +34,13 @@ export function problems(ring: LiveRing, commands: Commands): TemplateResult[] {
   const all = conflict ? [html`<p class="problem" role="alert">${conflict}</p>`] : [];
   const [first] = stranded?.nodes ?? [];
   if (!stranded || !first) return all;
-  const force = () => ring.ui.guard(commands.remove(first.name, true));
+  const { journals = [], names = [] } = ring.local ?? {};
+  const { name: stored } =
+    stranded.nodes.find(({ name }) => journals.includes(name) && !names.includes(name)) ?? {};
+  const button = (label: string, run: () => Promise<void>) =>
+    html`<button class="btn" @click=${() => ring.ui.guard(run())}>${label}</button>`;
   return all.concat(html`<div class="problem" role="alert">
     <p>A removal is waiting: ${strandedText(stranded)}.</p>
-    <button class="btn" @click=${force}>Give up the data of ${first.name}</button></div>`);
+    ${stored ? button(`Restart ${stored} here`, () => commands.adopt([stored])) : nothing}
+    ${button(`Give up the data of ${first.name}`, () => commands.remove(first.name, true))}</div>`);
 }

@@ -15,7 +15,7 @@ import { RunStore } from '../../state/run-store';
 import { isSame } from '../../state/same';
 import { UiState } from '../../state/ui-state';
 import { Client } from './client';
-import { type Member, membersOf, partitionOf } from './members';
+import { type Member, membersOf, partitionOf, strandedOf } from './members';
 import { OtherTabs } from './other-tabs';
 import { Picture } from './picture';
 import { Replay } from './replay';
@@ -68,6 +68,7 @@ export class LiveRing {
   /** The member that left last. */
   departure: { node: string; at: number } | undefined;
   #faults = '';
+  #isStranded = false;
   #picture: Picture | null = null;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
   #key = CART;
@@ -164,6 +165,7 @@ export class LiveRing {
     this.#noteFaults();
     this.#deleteRemoved();
     this.#shareSettings();
+    this.#listForRemoval();
     // A class's ring is not drawn before its text can be masked.
     const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
     if (reports.view && reports.key === this.#key && !awaitsClass) {
@@ -374,6 +376,14 @@ export class LiveRing {
       const restarted = local.reconfigure(name)?.then(ui.dismissNotice);
       if (restarted) ui.guard(restarted);
     }
+  }
+
+  /** This browser may have the journal of a node that a removal waits for. */
+  #listForRemoval(): void {
+    const wasStranded = this.#isStranded;
+    this.#isStranded = strandedOf(this.members) !== null;
+    // Without storage, there is no such journal.
+    if (this.#isStranded && !wasStranded) this.local?.list().then(this.#updateSoon, () => {});
   }
 
   /** A node that has left and transferred all its data needs neither a worker nor a journal. */
