@@ -1,6 +1,6 @@
 /**
  * Tracks the nodes that cannot connect to this one because their settings or releases differ. They
- * look like nodes that are down, but they keep their data, so a fallback node's "not found" is false.
+ * look like nodes that are down, but they may stay so for long, and hold keys that others lack.
  */
 
 import type { RingStatus } from '../generated/api.ts';

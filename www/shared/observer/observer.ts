@@ -26,7 +26,7 @@ export class NoResponse extends Error {}
 const TIMEOUT_MS = 10_000;
 const PENDING_MAX = 1_024;
 
-/** Returns an address, and those of the other nodes of its deployment, as far as they are reported. */
+/** Returns an address, and the reported addresses of the other nodes of its deployment. */
 export function addressesBeside(address: string, reports: readonly (Report | null)[]): string[] {
   const paths = new Set(reports.flatMap((report) => report?.siblingPaths ?? []));
   const siblings = [...paths].map((path) => new URL(path, address));

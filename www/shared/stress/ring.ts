@@ -64,10 +64,13 @@ export class StressRing {
     return this.members.filter(({ id }) => this.#isLinked(id));
   }
 
-  /** Waits until all members report, or are suspected, or until `limitMs`. Throws if none reports. */
+  /** Waits up to `limitMs` until each member reports or is suspected. Throws if none reports. */
   async connect(limitMs: number): Promise<void> {
     const deadline = performance.now() + limitMs;
+    // A survey asks only the members that an earlier one has found.
+    let asked: Member[] = [];
     const isSuspected = (id: number): boolean =>
+      asked.some((member) => member.id === id) &&
       this.coordinators.some(({ report }) => report?.node?.suspects.includes(id));
     const isReached = ({ id, report }: Member): boolean =>
       report?.node
@@ -75,6 +78,7 @@ export class StressRing {
         : isSuspected(id);
     do {
       await sleep(RETRY_MS);
+      asked = this.members;
       await this.survey();
       if (this.view ? this.members.every(isReached) : this.#refusal) break;
     } while (performance.now() < deadline);

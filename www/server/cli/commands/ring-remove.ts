@@ -55,11 +55,10 @@ export async function main(args: string[]): Promise<void> {
   console.log(`Removed ${name}. The ring has ${count(remaining, 'member')}.`);
   if (remaining < n) console.log(`Keys have fewer than ${n} replicas until more nodes join.`);
   if (hasAbandoned) return;
-  console.log(
-    wasDown
-      ? `${name} was down, so other replicas sent its partitions. A write that had reached no other node is only in its folder.`
-      : `If ${name} is running, stop it when it logs that you can.`,
-  );
+  const afterDown =
+    `${name} was down, so other replicas sent its partitions. A write that had reached no ` +
+    'other node is only in its folder.';
+  console.error(wasDown ? afterDown : `If ${name} is running, stop it when it logs that you can.`);
 }
 
 /** Waits until the node has no partitions. `force` gives up those that cannot move. */
@@ -99,5 +98,6 @@ function otherCause(name: string, { waiting_for }: Status, isDown: boolean): str
   const receivers = `waiting for ${waiting_for.join(' and ') || name}`;
   const check = `${receivers}: check the free space and the logs there`;
   if (!isDown) return `${check}, and that ${name} is not refilling`;
-  return `${check}. If the other replicas are refilling, only ${name} has the data: restart it, or use --force`;
+  const advice = `only ${name} has the data: restart it, or use --force`;
+  return `${check}. If the other replicas are refilling, ${advice}`;
 }

@@ -8,7 +8,8 @@ export function waitingForDown({ members, waiting_for = [], stranded }: Status):
   if (stranded) {
     const force = `ring remove ${stranded.nodes[0]?.name} --force`;
     const them = stranded.nodes.length === 1 ? 'it' : 'them';
-    return `waiting because ${strandedText(stranded)}: restart ${them}, or lose their keys with \`${force}\``;
+    const advice = `restart ${them}, or give those partitions up with \`${force}\``;
+    return `waiting because ${strandedText(stranded)}: ${advice}`;
   }
   const down = members.filter(({ name, is_up }) => !is_up && waiting_for.includes(name));
   if (down.length === 0) return null;

@@ -104,7 +104,8 @@ async function play(
       const isTooLarge = world.isTooLarge?.();
       if (spentMs < wallMsMax && !isTooLarge) continue;
       const at = Math.floor(world.frame()[NOW] ?? 0);
-      const limit = `the ${isTooLarge ? 'memory limit' : `time limit of ${wallMsMax / 1000} s`} was reached`;
+      const kind = isTooLarge ? 'memory limit' : `time limit of ${wallMsMax / 1000} s`;
+      const limit = `the ${kind} was reached`;
       throw new Refusal(
         503,
         `${limit} after ${at} of ${until} simulated ms; try a smaller scenario`,

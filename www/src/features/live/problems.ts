@@ -1,4 +1,4 @@
-/** Problems of a live ring that need a person: nodes that cannot connect, and a removal that waits. */
+/** Problems that need a person: nodes that cannot connect, and a removal that waits. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { strandedText } from '../../../shared/removal-text';
