@@ -113,7 +113,10 @@ async function answers(url) {
 }
 
 test('one list of requests has the same answers under Node, Deno and workerd', async (t) => {
-  const [node, ...others] = await Promise.all(Object.values(HOSTS).map((start) => start(t)));
+  const starts = Object.values(HOSTS).map((start) => start(t));
+  // A host that started after the test had failed would never be stopped.
+  await Promise.allSettled(starts);
+  const [node, ...others] = await Promise.all(starts);
   const expected = await answers(node.url);
   for (const { url } of others) assert.deepEqual(await answers(url), expected);
   const statuses = expected.map((line) => Number(/: (\d{3}) /.exec(line)[1]));

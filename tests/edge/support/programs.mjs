@@ -51,8 +51,13 @@ export class Program {
   /** SIGKILL, to all of its group. */
   async kill() {
     if (this.ended) return;
-    // Windows has no process groups.
-    process.kill(process.platform === 'win32' ? this.child.pid : -this.child.pid, 'SIGKILL');
+    try {
+      // Windows has no process groups.
+      process.kill(process.platform === 'win32' ? this.child.pid : -this.child.pid, 'SIGKILL');
+    } catch (error) {
+      // It has just exited, and its output is still being read.
+      if (error.code !== 'ESRCH') throw error;
+    }
     await this.over;
   }
 

@@ -46,8 +46,11 @@ const LOCKED_BYTE = 2 ** 30;
 const FILE_BYTES = 512;
 
 /** The package has a binary for most systems, but not for all that run Node. */
-const systemLock: TryLock = (...range) =>
-  createRequire(import.meta.url)('fs-native-extensions').tryLock(...range);
+const systemLock: TryLock = (...range) => {
+  // Deno lacks a function that the binary calls, which would end the process.
+  if (process.versions.deno) throw new Error('Deno cannot take this lock');
+  return createRequire(import.meta.url)('fs-native-extensions').tryLock(...range);
+};
 
 /** Takes a folder for this process, or throws an error that names the process that has it. */
 export function lockFolder(folder: string, tryLock: TryLock = systemLock): FolderLock {
