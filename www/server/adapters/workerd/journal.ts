@@ -19,6 +19,10 @@ export class JournalTable implements Journal {
     storage.sql.exec('CREATE TABLE IF NOT EXISTS journal (id INTEGER PRIMARY KEY, bytes BLOB)');
   }
 
+  isEmpty(): boolean {
+    return this.#storage.sql.exec('SELECT id FROM journal LIMIT 1').toArray().length === 0;
+  }
+
   async load(): Promise<Uint8Array> {
     const { sql } = this.#storage;
     // The database's size bounds the journal's. The exact sum would read every row, which

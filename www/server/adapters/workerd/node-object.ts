@@ -67,6 +67,8 @@ export class NodeObject extends DurableObject<Env> {
   #graced: RingNode | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
+  /** Whether the running node was not a member when it started. */
+  #beganOutside = false;
 
   constructor(ctx: DurableObjectState, env: Env) {
     super(ctx, env);
@@ -236,6 +238,7 @@ export class NodeObject extends DurableObject<Env> {
       make: async (journal, mayFound) => {
         isNew = journal.length === 0;
         const peer = new Peer(JSON.stringify(options), journal);
+        this.#beganOutside = !peer.isMember();
         if (peer.isMember()) return peer;
         peer.free();
         // `CONFIG` need not repeat the settings that the ring has stored.
@@ -281,9 +284,9 @@ export class NodeObject extends DurableObject<Env> {
   async #ringSettings(): Promise<RingSettings | null> {
     const name = this.#name;
     if (this.#host?.isMember()) return settingsIn(this.#host.operator.status());
-    const journal = await this.#journal().load();
-    if (name === undefined || journal.length === 0) return null;
-    const peer = new (ownModule())(JSON.stringify(this.#options(name)), journal);
+    const journal = this.#journal();
+    if (name === undefined || this.#beganOutside || journal.isEmpty()) return null;
+    const peer = new (ownModule())(JSON.stringify(this.#options(name)), await journal.load());
     const settings = peer.isMember() ? peer.settings() : null;
     peer.free();
     return settings;
@@ -319,6 +322,7 @@ export class NodeObject extends DurableObject<Env> {
     this.#host = null;
     this.#graced = null;
     this.#starting = null;
+    this.#beganOutside = false;
     this.#clients = [];
     if (host) ctx.waitUntil(host.stop());
   }
