@@ -34,7 +34,7 @@ function agentWith(allowsFaults = false) {
     id: () => ME,
     running: () => node,
     request: async (submit: (given: object) => number) => submit(peer) && node.reply,
-    remove: vi.fn(async () => null),
+    remove: vi.fn(async (_node: number, _isForced: boolean) => null),
   };
   const options = { name: 'A', secret: '', runtime: 'worker', allowsFaults } as const;
   const agent = new Agent(options, host as unknown as AgentHost);
