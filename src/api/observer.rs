@@ -1,6 +1,6 @@
 //! What a real node reports to an observer. Nodes are identified by their ids.
 
-use super::{EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
+use super::{Bytes, EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
 
 api! {
     /// The state of a running node, and its events since the observer's previous request.
@@ -52,6 +52,27 @@ api! {
         pub partitioning: PartitioningSetting,
         pub wire_version: u16,
         pub stranded: Option<Stranded>,
+        /// The members that are not suspected, but have not responded since this node started.
+        pub unheard: Vec<String>,
+    }
+
+    /// What the nodes of a ring refuse to store, as far as one of them knows.
+    pub struct RingRefusals<'a> {
+        pub full: Vec<FullNode>,
+        pub keys: Vec<RefusedKey<'a>>,
+        /// Whether another node refuses more keys than it has reported.
+        pub has_more: bool,
+    }
+
+    pub struct FullNode {
+        pub id: u32,
+        pub name: String,
+    }
+
+    /// A key whose siblings together exceed the limits, and the nodes that refuse some of them.
+    pub struct RefusedKey<'a> {
+        pub key: Bytes<'a>,
+        pub nodes: Vec<String>,
     }
 
     /// As a scenario's `config` writes it.

@@ -10,6 +10,7 @@
 
 use crate::base::id::NodeId;
 use crate::base::sabotage::{Fault, is_planted};
+use crate::host::read_only::without_promises;
 use crate::protocol::message::ClientReply;
 use crate::wire::FRAME_BYTES_MAX;
 
@@ -40,6 +41,8 @@ pub struct Commit {
     held: Leaving,
     under_way: Option<(u32, Leaving)>,
     ready: Leaving,
+    /// The batch under way has found no room, and nothing waits for it.
+    is_suspended: bool,
 }
 
 /// Bytes that may gather in the open batch, writes and held frames together. Past it the host
@@ -93,7 +96,23 @@ impl Commit {
             return self.ready.append(leaving);
         }
         self.writes.extend_from_slice(writes);
-        self.held.append(leaving);
+        match self.is_suspended {
+            true => self.ready.append(without_promises(leaving)),
+            false => self.held.append(leaving),
+        }
+    }
+
+    /// Stops holding back output until the batch under way is durable. See [`without_promises`].
+    pub(crate) fn suspend(&mut self) {
+        let Some((_, held)) = &mut self.under_way else { return };
+        self.is_suspended = true;
+        for held in [held, &mut self.held] {
+            self.ready.append(without_promises(std::mem::take(held)));
+        }
+    }
+
+    pub(crate) fn is_suspended(&self) -> bool {
+        self.is_suspended
     }
 
     /// What stands on nothing that is still to be written.
@@ -138,6 +157,7 @@ impl Commit {
     /// The batch is durable: what it held may leave. Any other number means nothing.
     pub fn on_durable(&mut self, batch: u32) {
         if let Some((_, held)) = self.under_way.take_if(|(number, _)| *number == batch) {
+            self.is_suspended = false;
             self.ready.append(held);
         }
     }
@@ -149,7 +169,8 @@ impl Commit {
 
     /// Neither the disk nor the driver keeps up.
     pub fn is_full(&self) -> bool {
-        let open = self.writes.len() + self.held.bytes;
+        // A read-only node adds only deletions, which are bounded by what it stores.
+        let open = if self.is_suspended { 0 } else { self.writes.len() + self.held.bytes };
         open > OPEN_BYTES_MAX || self.ready.bytes > READY_BYTES_MAX
     }
 }

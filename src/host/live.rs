@@ -1,12 +1,16 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
+mod arrival;
+mod disk;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod forced_removal;
 mod membership;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod observer;
 mod operator;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+mod refusals;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod removal;
 mod settings;
@@ -21,18 +25,19 @@ use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
 use crate::host::changes;
-use crate::host::commit::{Append, Commit, Leaving};
+use crate::host::commit::{Commit, Leaving};
 use crate::host::founders::founding_view;
 use crate::host::journal;
 use crate::host::keeping::Keeping;
 use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start};
 use crate::host::trace::Trace;
-use crate::node::{Node, NodeView};
+use crate::node::{Node, NodeView, PartialChunk};
 use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Outbox, Recovered,
     Reply, Write,
 };
+use crate::wire::refusal::RefusalMessage;
 use crate::wire::removal::RemovalMessage;
 use crate::wire::scan::ScanMessage;
 use crate::wire::{self, DecodeError, Frame, Hello, RingId, Secret};
@@ -51,6 +56,8 @@ pub struct Host {
     is_full: bool,
     /// The driver says that its disk has none.
     is_disk_full: bool,
+    /// Whether the node has written a record or a hint since it started.
+    has_stored_records: bool,
     kept: usize,
     damaged_at: Option<usize>,
     outbox: Outbox,
@@ -64,6 +71,8 @@ pub struct Host {
     removals: removal::Removals,
     forced: forced_removal::ForcedRemovals,
     membership: membership::OwnMembership,
+    arrival: arrival::Arrival,
+    reports: refusals::Reports,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
 }
@@ -164,6 +173,7 @@ impl Host {
         let mut node = Node::new(me, start.config.clone(), recovered, seed);
         node.balance_replicas();
         node.keep_partitions();
+        node.stop_pacing();
         let mut host = Host {
             me,
             ring,
@@ -173,6 +183,7 @@ impl Host {
             is_repair_blocking: false,
             is_full: false,
             is_disk_full: false,
+            has_stored_records: false,
             kept: read.kept,
             damaged_at,
             outbox: Outbox::default(),
@@ -186,6 +197,8 @@ impl Host {
             removals: removal::Removals::new(seed as u32),
             forced: forced_removal::ForcedRemovals::new(seed as u32),
             membership: membership::OwnMembership::default(),
+            arrival: arrival::Arrival::default(),
+            reports: refusals::Reports::default(),
             trace: None,
             start,
         };
@@ -268,10 +281,19 @@ impl Host {
                     Ok(message) => self.on_removal_message(now, header.from, message),
                     Err(_) => self.counts.mangled += 1,
                 }
+            } else if let Some(refusal) = RefusalMessage::decode(body) {
+                match refusal {
+                    Ok(message) => self.on_refusal_message(now, header.from, message),
+                    Err(_) => self.counts.mangled += 1,
+                }
             } else {
                 match wire::decode_body(body) {
                     Ok(message) if header.from != self.me => {
                         self.counts.taken += 1;
+                        self.note_sender(header.from);
+                        if message.is_answer() {
+                            self.arrival.on_response(header.from);
+                        }
                         if let Message::View { view, .. } = &message {
                             self.on_surveyed_view(now, header.from, view);
                         }
@@ -309,35 +331,6 @@ impl Host {
             self.survey_former_members(now);
             self.finish_forced_removals(now);
         }
-    }
-
-    /// Whether the disk has room. Without it the node refuses puts, definitely, and takes deletes:
-    /// so it goes on to serve, where an append that fails would end it.
-    pub fn disk(&mut self, is_full: bool) {
-        self.is_disk_full = is_full;
-    }
-
-    pub fn durable(&mut self, batch: u32) {
-        self.commit.on_durable(batch);
-    }
-
-    /// What to make durable next; one at a time.
-    pub fn next_append(&mut self) -> Option<Append> {
-        if self.keeping.is_due_anew() && !self.commit.is_under_way() {
-            let mut whole = Vec::with_capacity(self.keeping.held_bytes());
-            journal::begin(self.ring, self.me, &mut whole);
-            self.keeping.write_anew(&mut whole);
-            return self.commit.replace(whole);
-        }
-        let mut append = self.commit.next_append()?;
-        if self.keeping.journal_bytes() == 0 {
-            let mut with_header = Vec::with_capacity(append.bytes.len() + 32);
-            journal::begin(self.ring, self.me, &mut with_header);
-            with_header.append(&mut append.bytes);
-            append.bytes = with_header;
-        }
-        self.keeping.on_append(append.bytes.len());
-        Some(append)
     }
 
     pub fn take_ready(&mut self) -> Leaving {
@@ -389,16 +382,13 @@ impl Host {
     }
 
     fn give(&mut self, now: Now, input: Input) {
-        let has_kept_enough = self.keeping.held_bytes() >= self.start.kept_bytes_max;
-        let is_full = self.is_disk_full || has_kept_enough;
-        if is_full != self.is_full {
-            self.is_full = is_full;
-            self.handle(now, Input::Disk { is_full });
-        }
+        self.update_fullness(now);
         self.handle(now, input);
         self.undo_removal(now);
         self.bound_floors(now);
         self.publish_settings(now);
+        self.publish_refusals(now.monotonic);
+        self.introduce(now);
     }
 
     /// Each deleted key leaves a floor. They would fill the node in the end, and no delete helps.
@@ -417,6 +407,9 @@ impl Host {
             trace.on_input(&input);
         }
         self.node.handle(now, input, &mut self.outbox);
+        if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {
+            self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
+        }
         self.empty_outbox(now);
     }
 
@@ -429,6 +422,7 @@ impl Host {
         for write in out.writes.drain(..) {
             journal::append(&write, &mut self.writes);
             self.actors.add(&write);
+            self.has_stored_records |= matches!(write, Write::Record { .. } | Write::Hint { .. });
             self.keeping.apply(write);
         }
         let mut leaving = Leaving::default();

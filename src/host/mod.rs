@@ -19,6 +19,7 @@ mod commit;
 mod founders;
 mod keeping;
 mod live;
+mod read_only;
 mod scan;
 mod start;
 #[cfg(all(test, not(target_arch = "wasm32")))]

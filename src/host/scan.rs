@@ -10,14 +10,18 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::limits;
+use crate::data::merkle::record_hash;
 use crate::data::version::Record;
-use crate::node::NodeView;
+use crate::node::{Node, NodeView};
+use crate::wire::refusal::PagePart;
 use crate::wire::scan::LocalPage;
 
 /// The most keys in a page.
 pub const PAGE_KEYS_MAX: u32 = limits::PAGE_KEYS_MAX;
 /// The most bytes in one member's page, unless its first record is larger.
 const PAGE_BYTES_MAX: usize = 256 << 10;
+/// The most parts of a page: a replica, and a hint for each other replica, with room to spare.
+const PARTS_MAX: u32 = 4 * limits::REPLICAS_MAX as u32;
 /// The most scans that one host runs at a time.
 const SCANS_MAX: usize = 8;
 /// How long a member has to respond. The deadline is checked whenever the node wakes.
@@ -71,6 +75,8 @@ struct Scan {
     deadline: Instant,
     waiting: Vec<NodeId>,
     pages: BTreeMap<NodeId, LocalPage>,
+    /// The parts that have arrived of the pages that are still incomplete.
+    parts: BTreeMap<NodeId, Vec<PagePart>>,
 }
 
 impl Scans {
@@ -90,7 +96,8 @@ impl Scans {
             return Err(ScanError::Busy);
         }
         self.next_id = self.next_id.wrapping_add(1);
-        let scan = Scan { query, deadline: now + TIMEOUT, waiting, pages: BTreeMap::new() };
+        let (pages, parts) = Default::default();
+        let scan = Scan { query, deadline: now + TIMEOUT, waiting, pages, parts };
         self.running.insert(self.next_id, scan);
         Ok(self.next_id)
     }
@@ -99,6 +106,24 @@ impl Scans {
         if let Some(scan) = self.running.get_mut(&id).filter(|scan| scan.waiting.contains(&from)) {
             scan.waiting.retain(|&node| node != from);
             scan.pages.insert(from, page);
+        }
+    }
+
+    /// Collects the parts of a member's page. The last one completes its response.
+    pub fn on_part(&mut self, id: u32, from: NodeId, part: PagePart) {
+        let Some(scan) = self.running.get_mut(&id).filter(|scan| scan.waiting.contains(&from))
+        else {
+            return;
+        };
+        let parts = scan.parts.entry(from).or_default();
+        parts.retain(|other| other.hash == part.hash && other.index != part.index);
+        if parts.len() + 1 < part.count.min(PARTS_MAX) as usize {
+            return parts.push(part);
+        }
+        let mut page = part.page;
+        page.records.extend(parts.drain(..).flat_map(|other| other.page.records));
+        if part.count <= PARTS_MAX {
+            self.on_response(id, from, page);
         }
     }
 
@@ -148,8 +173,9 @@ impl Scan {
     }
 }
 
-/// Returns the node's first records after a key.
-pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) -> LocalPage {
+/// Returns the node's first records after a key. One that exceeds the limits has a page to itself.
+pub(super) fn local_page(source: &Node, after: Option<&Key>, limit: u32) -> LocalPage {
+    let node = source.view();
     let (store, mut window) = (node.store(), Window::new(limit));
     for records in store.partitions().filter_map(|partition| store.partition(partition)) {
         window.extend(records.after(after));
@@ -160,6 +186,7 @@ pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) ->
     let (mut records, mut bytes, mut has_more) = (Vec::new(), 0, window.has_more);
     for (key, record) in window.records {
         bytes += key.bytes().len() + record.bytes();
+        bytes += if source.fits(&record) { 0 } else { PAGE_BYTES_MAX };
         if bytes > PAGE_BYTES_MAX && !records.is_empty() {
             has_more = true;
             break;
@@ -168,6 +195,23 @@ pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) ->
     }
     let (view, is_refilling) = (node.membership().digest(), node.is_refilling());
     LocalPage { records, has_more, view, is_refilling }
+}
+
+/// Splits a page whose record exceeds the limits into the replica and the hints that it consists
+/// of. Returns no parts if the page can be sent whole.
+pub(super) fn parts_of(source: &Node, page: &LocalPage) -> Vec<PagePart> {
+    let Some((key, whole)) = page.records.first().filter(|(_, record)| !source.fits(record)) else {
+        return Vec::new();
+    };
+    let node = source.view();
+    let replica = node.store().get(node.ring().partition_of(key.position()), key);
+    let records: Vec<&Record> = replica.into_iter().chain(node.hints().of_key(key)).collect();
+    let (hash, count) = (record_hash(key, whole), records.len() as u32);
+    let part = |(index, record): (u32, &Record)| {
+        let page = LocalPage { records: vec![(key.clone(), record.clone())], ..*page };
+        PagePart { hash, index, count, page }
+    };
+    (0..).zip(records).map(part).collect()
 }
 
 /// The first `limit` keys of several sorted sequences, with their records merged.

@@ -89,9 +89,21 @@ impl PeerView<'_> {
                 Some("the node was removed from the ring".into())
             }
             Membership::Member if reachable < r.max(w) => {
-                Some(format!("too few replicas are reachable ({reachable}) for R = {r}, W = {w}"))
+                let problem =
+                    format!("too few replicas are reachable ({reachable}) for R = {r}, W = {w}");
+                Some(match self.names(&self.host.unheard()).join(", ").as_str() {
+                    "" => problem,
+                    names => format!("{problem}; it has not heard from {names} since it started"),
+                })
             }
-            Membership::Member => self.host.is_full().then(|| "the disk is full".into()),
+            Membership::Member if self.host.is_full() => Some("the disk is full".into()),
+            Membership::Member => {
+                let full = self.names(&self.host.full_nodes()).join(", ");
+                let is_short = !full.is_empty() && self.host.writable_replicas() < w;
+                is_short.then(|| {
+                    format!("too few replicas have room for W = {w}; the disk is full on {full}")
+                })
+            }
         }
     }
 

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::api::Bytes;
 use crate::api::observer::{
-    Abandoned, PartitioningSetting, RingSettings, StatusDetails, Stranded, StrandedNode,
+    Abandoned, FullNode, PartitioningSetting, RefusedKey, RingRefusals, RingSettings,
+    StatusDetails, Stranded, StrandedNode,
 };
 use crate::base::id::NodeId;
 use crate::data::partitioning::Partitioning;
@@ -29,6 +31,20 @@ impl PeerView<'_> {
             partitioning: PartitioningSetting { strategy, tokens_per_node, partitions },
             wire_version: FORMAT_VERSION,
             stranded: self.stranded(),
+            unheard: self.names(&self.host.unheard()),
+        }
+    }
+
+    pub(crate) fn refusals(&self) -> RingRefusals<'_> {
+        let full = self.host.full_nodes().into_iter();
+        let (keys, has_more) = self.host.refused_keys();
+        let keys = keys
+            .iter()
+            .map(|(key, nodes)| RefusedKey { key: Bytes(key.bytes()), nodes: self.names(nodes) });
+        RingRefusals {
+            full: full.map(|id| FullNode { id: id.0, name: self.name(id) }).collect(),
+            keys: keys.collect(),
+            has_more,
         }
     }
 

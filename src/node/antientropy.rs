@@ -123,7 +123,8 @@ impl Node {
         out.send(from, Message::Mended { request, accepted });
     }
 
-    /// Merges what another home has; false when some of it found no room.
+    /// Merges another replica's records. Returns false if this node is out of room. A record that
+    /// is refused because of its own key does not count.
     fn mend(&mut self, from: NodeId, records: &Chunk, out: &mut Outbox) -> bool {
         let mut has_room = true;
         for (key, record) in records.iter().filter(|_| !is_planted(Fault::NothingMended)) {
@@ -132,7 +133,7 @@ impl Node {
                 continue;
             }
             let before = out.writes.len();
-            has_room &= self.store_own(key, record, out);
+            has_room &= self.store_own(key, record, out) || self.is_unmergeable(key, record);
             if out.writes.len() > before {
                 out.notice(|| Notice::RecordMended { from, key: key.clone() });
             }
@@ -185,9 +186,10 @@ impl Node {
         }
     }
 
-    pub(super) fn on_mended(&mut self, from: NodeId, request: RequestId, accepted: bool) {
+    /// Goes on even if the other replica is out of room, because this node may lack its records.
+    pub(super) fn on_mended(&mut self, from: NodeId, request: RequestId) {
         let Some(sequence) = self.own_sequence(request) else { return };
-        self.anti_entropy.entropy.on_mended(from, sequence, accepted);
+        self.anti_entropy.entropy.on_mended(from, sequence, true);
     }
 }
 

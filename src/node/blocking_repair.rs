@@ -76,10 +76,14 @@ impl Node {
         reply: Pooled<Reply>,
         out: &mut Outbox,
     ) {
+        let Some(Running { kind: Kind::Get(op), .. }) = self.requests.get_mut(sequence) else {
+            return;
+        };
+        // A record that is too large to send must stay readable, or no client could shrink it.
+        let result = op.merged().clone().filter(|result| self.fits(result));
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Get(op) = &mut running.kind else { return };
-        // A record that is too large to send must stay readable, or no client could shrink it.
-        let Some(result) = op.merged().clone().filter(|result| result.fits()) else {
+        let Some(result) = result else {
             let (origin, deadline) = (running.origin, running.deadline);
             self.watch_answer(now, origin, deadline, out);
             return answer(origin, reply, out);

@@ -181,9 +181,14 @@ impl Node {
         let ring = self.membership.view().ring();
         let is_due = |&(node, _): &_| self.config.read_repair && ring.is_home(partition, node);
         let stale: SmallVec<[(NodeId, Record); 4]> = op.repairs().filter(is_due).collect();
+        let is_oversized = op.merged().as_ref().is_some_and(|merged| !merged.fits());
         match op.tally.is_unanimous() {
             true => self.requests.end(sequence),
             false => op.on_repaired(),
+        }
+        // No message could carry such a repair, so no replica gets to refuse it.
+        if is_oversized && self.is_home_of(&key) {
+            self.note_refusal(&key);
         }
         for (node, siblings) in stale {
             out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });

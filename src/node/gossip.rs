@@ -33,6 +33,18 @@ impl Node {
         self.refill_round(out);
         self.ask_to_join(out);
         self.repair_tokens(now, out);
+        self.refusals.on_round();
+    }
+
+    /// Sends a member this node's heartbeat, and then a probe. Its response shows that it has seen
+    /// the heartbeat, and so knows that this node is back.
+    pub(crate) fn introduce(&mut self, to: NodeId, out: &mut Outbox) {
+        let membership = &mut self.membership;
+        if membership.own_row().is_some() && membership.roster().index_of(to).is_some() {
+            let (beats, view) = (membership.digest(), membership.view().digest());
+            out.send(to, Message::Digest { beats, view });
+            out.send(to, Message::Probe { request: self.request_id(self.next_probe) });
+        }
     }
 
     /// Any other member, or a seed that is none by what is known here.

@@ -11,6 +11,7 @@
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
+use crate::base::map::Map;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::version::Record;
@@ -25,6 +26,8 @@ pub(super) struct HintedHandoff {
     pub deliveries: Handoff,
     /// Some hint has to go another way, and there was no room for it.
     has_stray_hints: bool,
+    /// The keys of the hints that their targets have refused.
+    pub refused: Map<Key, ()>,
 }
 
 impl Node {
@@ -42,10 +45,8 @@ impl Node {
         let own_counter = self.counter_at_risk(held);
         let has_room = self.can_copy(siblings)
             && self.disk_takes(held, siblings)
-            && match held {
-                Some(held) => held.fits_with(siblings),
-                None => siblings.fits() && self.hints.len() < self.config.limits.hints_max,
-            };
+            && self.fits_with(held, siblings)
+            && (held.is_some() || self.hints.len() < self.config.limits.hints_max);
         if !has_room {
             out.notice(|| Notice::Overloaded { key: key.clone() });
             return false;
@@ -65,6 +66,9 @@ impl Node {
     /// Scans the hint store for nodes that are back (§4.6). Their hints go with all other
     /// background work of this call.
     pub(super) fn handoff_round(&mut self) {
+        self.handoff.refused.retain(|key, ()| self.hints.of_key(key).next().is_some());
+        // A client may have merged the key, or room may have become free.
+        self.is_replanning |= self.handoff.has_stray_hints && !self.is_paced;
         let is_never = is_planted(Fault::HintNeverHandedOver);
         if !self.config.hinted_handoff || self.hints.is_empty() || is_never {
             return;
@@ -72,7 +76,10 @@ impl Node {
         let batch_max = self.config.limits.handoff_batch_max;
         let (detector, roster) = (&self.detector, self.membership.roster());
         let is_back = |node| roster.index_of(node).is_some_and(|row| !detector.is_suspected(row));
-        self.handoff.deliveries.on_scan(&self.hints, is_back, batch_max);
+        match self.is_paced {
+            true => self.handoff.deliveries.on_scan(&self.hints, is_back, batch_max),
+            false => self.handoff.deliveries.on_rotating_scan(&self.hints, is_back, batch_max),
+        }
     }
 
     /// Sends hints that a scan has picked.
@@ -108,6 +115,9 @@ impl Node {
     ) {
         let is_home = self.is_home_of(key) || is_planted(Fault::StrangerTakesHint);
         let accepted = is_home && self.store_own(key, siblings, out);
+        if is_home && !accepted {
+            self.store_what_fits(key, siblings, out);
+        }
         out.durability = Durability::Everything;
         out.send(from, Message::HandedOver { request, accepted });
         if !is_home {
@@ -128,6 +138,15 @@ impl Node {
         let Some(sequence) = self.own_sequence(request) else { return };
         let Some(delivery) = self.handoff.deliveries.on_answer(from, sequence) else { return };
         let (target, key) = (delivery.target, delivery.key);
+        if !self.is_paced && accepted {
+            self.handoff.deliveries.pick_more(
+                &self.hints,
+                target,
+                self.config.limits.handoff_batch_max,
+            );
+        } else if !self.is_paced {
+            self.handoff.refused.insert(key.clone(), ());
+        }
         let Some(held) = self.hints.get(target, &key) else { return };
         if !accepted || !delivery.siblings.includes(held) {
             return;
@@ -168,6 +187,8 @@ impl Node {
             if has_room && !homes.is_empty() {
                 self.hints.remove(target, &key);
                 out.writes.push(Write::HintGone { target, key });
+            } else if homes.contains(&self.id) {
+                self.store_what_fits(&key, &record, out);
             }
             found_room &= has_room;
         }

@@ -24,7 +24,7 @@ use crate::protocol::coordinator::put::{PutOp, recipients};
 use crate::protocol::coordinator::table::{Kind, PutMemory, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{
-    Durability, FailureReason, Message, Notice, Origin, Outbox, Put, Reply,
+    Durability, Failure, FailureReason, Message, Notice, Origin, Outbox, Put, Reply,
 };
 
 /// Where a put came from, how often it has been forwarded, and when it times out.
@@ -58,6 +58,9 @@ impl Node {
         let need = put.w.unwrap_or(self.config.w as u32);
         if let Some(reason) = self.refusal(&put.key, size_of(&put.content), need) {
             return refuse(origin, reason, need, 0, out);
+        }
+        if self.is_read_only {
+            return refuse(origin, FailureReason::DiskFull, need, 0, out);
         }
         let partition = self.ring().partition_of(put.key.position());
         let uses_fallbacks = self.config.quorum.puts_to_stand_ins();
@@ -173,7 +176,24 @@ impl Node {
         }
         if is_unanimous {
             self.requests.end(sequence);
+        } else if !self.is_paced {
+            self.fail_if_short(now, sequence, out);
         }
+    }
+
+    /// Fails a put that lacks acknowledgements, once all nodes have responded. Some have stored it,
+    /// so the failure is indefinite, like a timeout.
+    pub(super) fn fail_if_short(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        let Some(running) = self.requests.get_mut(sequence) else { return };
+        let Kind::Put(PutOp { tally, .. }) = &running.kind else { return };
+        if tally.is_client_told() || tally.may_get_answer() {
+            return;
+        }
+        let (needed, reached) = (tally.need() as u32, tally.answered() as u32);
+        let failure = Failure { reason: FailureReason::Timeout, needed, reached };
+        let asked = (running.origin, running.deadline);
+        self.requests.end(sequence);
+        self.answer_put(now, asked, Reply::Failed(failure).into(), out);
     }
 
     /// Sends the result of a put, and remembers it in case the put is repeated.

@@ -167,6 +167,9 @@ impl Node {
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(op) = &running.kind else { return };
         if !op.tally.is_refused_by_all() {
+            if !self.is_paced {
+                self.fail_if_short(now, sequence, out);
+            }
             return;
         }
         let failure = Failure { reason, needed: op.tally.need() as u32, reached: 0 };

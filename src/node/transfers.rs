@@ -8,8 +8,8 @@ use crate::base::time::Instant;
 use crate::data::partitioning::Range;
 use crate::data::version::Record;
 use crate::data::view::View;
-use crate::node::Node;
 use crate::node::stamp::highest_counter;
+use crate::node::{Node, PartialChunk};
 use crate::protocol::config::FailureDetection;
 use crate::protocol::message::{Asks, Chunk, Durability, Message, Notice, Outbox, Write};
 use crate::protocol::transfer::{
@@ -185,7 +185,7 @@ impl Node {
 
     /// Passes on every place whose receiver has all that is here, in one change of the view. Who
     /// receives is told at once: it is a home from here on. The records are forgotten when it has
-    /// said that it knows.
+    /// said that it knows. A record that a receiver has refused stays here, and is offered again.
     fn settle(&mut self, now: Instant, out: &mut Outbox) {
         let transfers = &self.moving.transfers;
         let is_done =
@@ -194,6 +194,7 @@ impl Node {
         if done.is_empty() {
             return;
         }
+        let refused: Vec<_> = done.iter().map(|duty| transfers.refused(duty.partition)).collect();
         let mut entries = self.membership.view().entries().clone();
         for duty in &done {
             if let Then::Pass { from, to } = duty.then
@@ -204,11 +205,13 @@ impl Node {
         }
         self.decide(now, View::of(entries), out);
         let mut told: Vec<NodeId> = Vec::new();
-        for duty in &done {
+        for (duty, refused) in done.iter().zip(&refused) {
             match duty.then {
                 _ if self.ring().concerns(duty.partition, self.id) => {}
+                // The records now belong elsewhere, so they are sent to all their replicas.
+                Then::Pass { to: Some(_), .. } if !refused.is_empty() => {}
                 Then::Pass { to: Some(to), .. } => self.moving.transfers.pass(duty.partition, to),
-                _ => self.forget_partition(duty.partition, out),
+                _ => self.forget_partition(duty.partition, refused, out),
             }
             if duty.then != Then::Forget {
                 told.extend(&duty.receivers);
@@ -250,16 +253,24 @@ impl Node {
             self.moving.transfers.passed().iter().copied().filter(done).collect();
         self.moving.transfers.forget_passed(received);
         for (partition, _) in done {
-            self.forget_partition(partition, out);
+            self.forget_partition(partition, &[], out);
         }
         self.is_replanning = true;
     }
 
-    /// The records of a partition are at its homes, and this node is none of them. Its own
-    /// counters are remembered, so that none is issued twice.
-    fn forget_partition(&mut self, partition: PartitionId, out: &mut Outbox) {
+    /// Deletes the records of a partition that its replicas have, which are all but the `refused`.
+    /// The node remembers its own counters, so that none is issued twice.
+    fn forget_partition(&mut self, partition: PartitionId, refused: &[Key], out: &mut Outbox) {
         self.anti_entropy.trees.forget(partition);
+        if !refused.is_empty() {
+            self.moving.transfers.retry_later(partition);
+        }
         for (key, record) in self.store.remove_partition(partition).iter() {
+            if refused.contains(key) {
+                self.store.merge(partition, key, record);
+                continue;
+            }
+            self.refusals.on_change(key);
             self.reaping.on_change(key, false);
             let own_counter = highest_counter(record, self.identity.actor);
             if own_counter > 0 {
@@ -290,8 +301,9 @@ impl Node {
         let ours = ring.partition_named(range).filter(|&ours| ring.concerns(ours, self.id));
         let is_ours = ours.is_some();
         let max = self.config.limits.offers_max;
-        let mut hints = self.hints.targets().flat_map(|(_, records)| records.keys());
-        // Hints that are never handed off would block the transfer for ever.
+        // Hints that are refused, or never handed off, would block the transfer for ever.
+        let hints = self.hints.targets().flat_map(|(_, records)| records.keys());
+        let mut hints = hints.filter(|key| !self.handoff.refused.contains_key(key));
         let may_wait = self.config.hinted_handoff || !self.moving.keeps_partitions;
         let has_hints =
             may_wait && hints.any(|key| Some(ring.partition_of(key.position())) == ours);
@@ -322,11 +334,18 @@ impl Node {
             return out.send(from, Message::Transferred { request, accepted: false });
         };
         let mut accepted = self.moving.transfers.is_accepted(from, partition);
-        for (key, record) in records.iter() {
-            if accepted && self.ring().partition_of(key.position()) == partition {
-                let is_ignored = is_planted(Fault::ReceiverStoresNothing);
-                accepted &= is_ignored || self.store_moved(key, record, out);
+        let mut refused = Vec::new();
+        for (key, record) in records.iter().filter(|_| !is_planted(Fault::ReceiverStoresNothing)) {
+            let is_wanted = accepted && self.ring().partition_of(key.position()) == partition;
+            if is_wanted && !self.store_moved(key, record, out) {
+                accepted = self.is_unmergeable(key, record);
+                refused.push(key.clone());
+                self.store_what_fits(key, record, out);
             }
+        }
+        if accepted && !refused.is_empty() {
+            self.refusals.partial_chunk = Some(PartialChunk { sender: from, request, refused });
+            accepted = false;
         }
         if !is_planted(Fault::ChunkNotAwaited) {
             out.durability = Durability::Everything;
@@ -343,6 +362,13 @@ impl Node {
         match self.graves.get(key) {
             Some(grave) if record.includes(grave) => self.take_in(key, record, out),
             _ => self.store_own(key, record, out),
+        }
+    }
+
+    /// Records that a receiver has stored a chunk except for the `refused` records.
+    pub(crate) fn on_partial_chunk(&mut self, from: NodeId, request: RequestId, refused: Vec<Key>) {
+        if let Some(sequence) = self.own_sequence(request) {
+            self.moving.transfers.on_partial_chunk(from, sequence, refused);
         }
     }
 

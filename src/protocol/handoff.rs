@@ -7,9 +7,13 @@ use std::collections::VecDeque;
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::store::HintStore;
 use crate::data::version::Record;
+
+/// [`Handoff::pick_more`] stops when so many bytes are on their way to one target.
+const WINDOW_BYTES: usize = 2 << 20;
 
 /// The deliveries under way.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +25,8 @@ pub struct Handoff {
     /// Unanswered in time, and not sent again yet: a late answer still counts. At most one for
     /// each hint.
     overdue: Vec<Delivery>,
+    /// For each target, the last key that [`Handoff::pick_more`] has picked.
+    cursors: Map<NodeId, Key>,
     next_sequence: u32,
 }
 
@@ -59,6 +65,54 @@ impl Handoff {
                 .collect();
             self.picked.extend(more);
         }
+    }
+
+    /// Like [`Handoff::on_scan`], but continues after the last hint that was picked, and then
+    /// wraps around. So hints that their target refuses do not hold up the others.
+    pub(crate) fn on_rotating_scan(
+        &mut self,
+        hints: &HintStore,
+        is_back: impl Fn(NodeId) -> bool,
+        batch_max: usize,
+    ) {
+        self.overdue.retain(|old| hints.get(old.target, &old.key).is_some());
+        for (target, _) in hints.targets().filter(|&(target, _)| is_back(target)) {
+            if self.pick_more(hints, target, batch_max) {
+                self.cursors.remove(&target);
+                self.pick_more(hints, target, batch_max);
+            }
+        }
+    }
+
+    /// Picks the next hints for a target, until `batch_max` are picked or on their way. Returns
+    /// whether it has passed the last one.
+    pub(crate) fn pick_more(
+        &mut self,
+        hints: &HintStore,
+        target: NodeId,
+        batch_max: usize,
+    ) -> bool {
+        let Some((_, waiting)) = hints.targets().find(|&(other, _)| other == target) else {
+            return true;
+        };
+        let picked = self.picked.iter().filter(|(to, _)| *to == target);
+        let sent = self.under_way.iter().filter(|d| d.target == target).map(|d| &d.siblings);
+        let (mut count, mut bytes) = (0, 0);
+        for record in picked.filter_map(|(_, key)| waiting.get(key)).chain(sent) {
+            (count, bytes) = (count + 1, bytes + record.bytes());
+        }
+        let cursor = self.cursors.get(&target).cloned();
+        for (key, record) in waiting.after(cursor.as_ref()) {
+            if count >= batch_max || bytes >= WINDOW_BYTES {
+                return false;
+            }
+            self.cursors.insert(target, key.clone());
+            if !self.has(target, key) {
+                self.picked.push_back((target, key.clone()));
+                (count, bytes) = (count + 1, bytes + record.bytes());
+            }
+        }
+        true
     }
 
     /// The next of what was picked, to be sent now. What has gone since, or whose target is not

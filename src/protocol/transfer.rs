@@ -119,6 +119,9 @@ fn pair_places(
     duties
 }
 
+/// How many rounds a node waits before it offers refused records again.
+const RETRY_ROUNDS: u8 = 4;
+
 /// What goes where.
 pub type Route = (PartitionId, NodeId);
 
@@ -147,6 +150,12 @@ struct Job {
     is_through: bool,
     /// What changed after it was sent.
     changed: Map<Key, ()>,
+    /// The records that the receiver has refused because of their own keys.
+    refused: Vec<Key>,
+    /// The number of a chunk whose other records the receiver has stored.
+    partial_chunk: Option<u32>,
+    /// How many more rounds it rests.
+    rests: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -212,8 +221,39 @@ impl Transfers {
     /// What rested may try again.
     pub fn on_round(&mut self) {
         for (_, job) in self.jobs.iter_mut().filter(|(_, job)| job.stage == Stage::Resting) {
-            *job = Job::default();
+            match job.rests {
+                0 => *job = Job::default(),
+                _ => job.rests -= 1,
+            }
         }
+    }
+
+    /// Makes the jobs of a partition start again after some rounds.
+    pub(crate) fn retry_later(&mut self, partition: PartitionId) {
+        self.waiting.retain(|&(.., (other, _))| other != partition);
+        for (_, job) in self.jobs.iter_mut().filter(|((other, _), _)| *other == partition) {
+            *job = Job { stage: Stage::Resting, rests: RETRY_ROUNDS, ..Job::default() };
+        }
+    }
+
+    /// Records that the receiver has stored a chunk except for these records. Its negative
+    /// response to that chunk then does not end the job.
+    pub(crate) fn on_partial_chunk(&mut self, from: NodeId, sequence: u32, refused: Vec<Key>) {
+        let ours =
+            |&&(number, _, (_, to)): &&(u32, Instant, Route)| number == sequence && to == from;
+        let route = self.waiting.iter().find(ours).map(|&(.., route)| route);
+        if let Some(job) = route.and_then(|route| self.job(route)) {
+            job.partial_chunk = Some(sequence);
+            job.refused.extend(refused);
+            job.refused.sort();
+            job.refused.dedup();
+        }
+    }
+
+    /// Returns the keys of a partition that any of its receivers has refused.
+    pub(crate) fn refused(&self, partition: PartitionId) -> Vec<Key> {
+        let jobs = self.jobs.iter().filter(|((other, _), _)| *other == partition);
+        jobs.flat_map(|(_, job)| &job.refused).cloned().collect()
     }
 
     /// What to send next, with its number: offers, and chunks of what is in `records`.
@@ -262,7 +302,8 @@ impl Transfers {
         let Some(at) = self.waiting.iter().position(ours) else { return };
         let (.., route) = self.waiting.swap_remove(at);
         if let Some(job) = self.job(route) {
-            job.stage = if accepted { Stage::Open } else { Stage::Resting };
+            let goes_on = accepted || job.partial_chunk == Some(sequence);
+            job.stage = if goes_on { Stage::Open } else { Stage::Resting };
         }
     }
 

@@ -126,6 +126,11 @@ impl Peer {
         })
     }
 
+    /// There is a new link to this greeted node.
+    pub fn linked(&mut self, node: u32) {
+        self.host.on_linked(clock::now(), NodeId(node));
+    }
+
     /// Whether this is the ring's secret. Takes the same time wherever it differs.
     pub fn admits(&self, secret: &str) -> bool {
         Secret::from_hex(secret).is_some_and(|secret| self.host.admits(&secret))
@@ -211,6 +216,13 @@ impl Peer {
     /// Whether the disk is full, or nearly so: the node then refuses puts, and takes deletes.
     pub fn disk(&mut self, is_full: bool) {
         self.host.disk(is_full);
+    }
+
+    /// The batch under way has found no room, and will be repeated. Until it is durable the node
+    /// serves only reads. Returns false if it must restart from its journal instead.
+    #[wasm_bindgen(js_name = suspendWrites)]
+    pub fn suspend_writes(&mut self) -> bool {
+        self.host.suspend_writes(clock::now())
     }
 
     /// The batch of this number is durable.

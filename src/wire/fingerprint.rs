@@ -2,18 +2,19 @@
 
 use std::rc::Rc;
 
+use super::refusal::{PagePart, RefusalMessage, RefusalReport};
 use super::removal::{Abandoned, RemovalMessage};
 use super::scan::{LocalPage, ScanMessage};
 use super::vectors::PACKETS;
 use super::{FORMAT_VERSION, HEADER_BYTES, Hello, RingId, Secret, decode_body};
 use crate::base::blob::Key;
 use crate::base::digest::Digest;
-use crate::base::id::NodeId;
+use crate::base::id::{NodeId, RequestId};
 use crate::data::partitioning::Partitioning;
 use crate::data::view::View;
 
 /// The fingerprint of each version. Never edit the row of a version that has been released.
-const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x3e5d_cbe8_bd5a_55cb)];
+const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da)];
 
 /// Returns the body of one message of every kind.
 fn samples() -> Vec<Vec<u8>> {
@@ -32,12 +33,24 @@ fn samples() -> Vec<Vec<u8>> {
         }),
     ];
     let page = LocalPage { records: Vec::new(), has_more: true, view: 6, is_refilling: false };
+    let keys = vec![Key::new(b"k")];
+    let part = PagePart { hash: 9, index: 1, count: 2, page: page.clone() };
+    let refusals = [
+        RefusalMessage::Report(RefusalReport {
+            is_full: true,
+            keys: keys.clone(),
+            has_more: false,
+        }),
+        RefusalMessage::PartialChunk { request: RequestId { life: 1, sequence: 2 }, refused: keys },
+        RefusalMessage::PagePart { scan: 7, part },
+    ];
     let scans = [
         ScanMessage::Request { scan: 7, after: Some(Key::new(b"k")), limit: 8 },
         ScanMessage::Response { scan: 7, page },
     ];
     let of_hosts = removals.iter().map(|message| message.encode(ring, node, node));
     let of_hosts = of_hosts.chain(scans.iter().map(|message| message.encode(ring, node, node)));
+    let of_hosts = of_hosts.chain(refusals.iter().map(|message| message.encode(ring, node, node)));
     let of_nodes = PACKETS.iter().filter(|(name, _)| name.starts_with("good-"));
     let frames = of_hosts.map(Result::unwrap).chain(of_nodes.map(|(_, frame)| frame.to_vec()));
     frames.map(|frame| frame[HEADER_BYTES..].to_vec()).collect()
@@ -47,6 +60,7 @@ fn samples() -> Vec<Vec<u8>> {
 fn verdict(body: &[u8]) -> String {
     let of_host = RemovalMessage::decode(body).map(Result::err);
     let of_host = of_host.or_else(|| ScanMessage::decode(body).map(Result::err));
+    let of_host = of_host.or_else(|| RefusalMessage::decode(body).map(Result::err));
     format!("{:?}", of_host.unwrap_or_else(|| decode_body(body).err()))
 }
 

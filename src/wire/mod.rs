@@ -20,6 +20,7 @@ mod frame;
 mod hello;
 pub mod journal;
 mod names;
+pub(crate) mod refusal;
 pub(crate) mod removal;
 pub mod scan;
 #[cfg(test)]

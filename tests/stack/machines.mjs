@@ -11,6 +11,9 @@ import { Thread } from './scheduler.mjs';
 export const RING = { ring: 'swarm', secret: '0f'.repeat(16) };
 export const addressOf = (name) => `ws://swarm/${name}`;
 
+/** A disk with less room counts as full. */
+const SPARE_BYTES = 1_000;
+
 const defer = (turn) => setTimeout(turn, 0);
 
 /** A journal in memory. An append takes time, and a crash in that time leaves a part of it. */
@@ -18,6 +21,10 @@ export class Disk {
   #parts;
   /** Called before the journal is emptied. */
   onErase = () => {};
+  /** The most bytes that the journal can have. */
+  capacity = Infinity;
+  /** While the disk is stalled, what completes each of its appends. */
+  #stalled = null;
 
   constructor(scheduler, bytes = Buffer.alloc(0)) {
     this.scheduler = scheduler;
@@ -43,17 +50,40 @@ export class Disk {
     this.#parts = [bytes];
   }
 
+  stall() {
+    this.#stalled ??= [];
+  }
+
+  resume() {
+    for (const complete of this.#stalled ?? []) complete();
+    this.#stalled = null;
+  }
+
+  isFull() {
+    return this.capacity < Infinity && this.capacity - this.bytes.length < SPARE_BYTES;
+  }
+
+  isOutOfSpace(error) {
+    return error.message === 'ENOSPC';
+  }
+
   append(bytes, replace) {
     const { current: thread, rng } = this.scheduler;
+    if (this.capacity < Infinity && this.bytes.length + bytes.length > this.capacity) {
+      return new Promise((_, reject) => thread.after(1, () => reject(new Error('ENOSPC'))));
+    }
     const tear = () => replace || this.#parts.push(bytes.subarray(0, rng.below(bytes.length + 1)));
     thread.cleanups.add(tear);
     return new Promise((resolve) => {
-      thread.after(1 + rng.below(4), () => {
-        thread.cleanups.delete(tear);
-        if (replace) this.#parts = [];
-        this.#parts.push(bytes);
-        resolve();
-      });
+      const complete = () =>
+        thread.after(1 + rng.below(4), () => {
+          thread.cleanups.delete(tear);
+          if (replace) this.#parts = [];
+          this.#parts.push(bytes);
+          resolve();
+        });
+      if (this.#stalled) this.#stalled.push(complete);
+      else complete();
     });
   }
 }

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { importRecords } from '../../www/server/http/routes/import';
 import { addItem, direct } from './clients.mjs';
+import { checkRestore } from './limits.mjs';
 import { RING } from './machines.mjs';
 import { CHOICES } from './settings.mjs';
 import { itemsIn } from './writes.mjs';
@@ -135,6 +136,19 @@ async function fill({ world, oracle }, first) {
   return keys;
 }
 
+/** Returns the records of all pages, or nothing if the export fails. */
+export async function exportThrough({ scheduler }, { host, thread }) {
+  const records = [];
+  for (let after; ; ) {
+    const scan = thread.run(() => host.operator.scan(after, 1_000, false));
+    const { value: page } = await scheduler.settle(scan, 8_000);
+    if (!page || page.error) return undefined;
+    records.push(...page.records);
+    if (!page.next) return records;
+    after = page.next;
+  }
+}
+
 export const PROCEDURES = {
   fill: { weight: 2, fields: { node }, run: (run, step) => fill(run, step.node) },
 
@@ -225,7 +239,7 @@ export const PROCEDURES = {
     },
   },
 
-  /** An export that succeeds has every earlier write. Importing it must lose no later one. */
+  /** An export that succeeds has every earlier write. It can be restored, and loses no later write. */
   exportAndImport: {
     weight: 1.5,
     fields: { node },
@@ -234,18 +248,18 @@ export const PROCEDURES = {
       if (!via) return;
       const [{ host, thread }, { scheduler }] = [via, world];
       const [began, reachable] = [scheduler.now, oracle.itemsOnMembers(via.status())];
-      const scan = thread.run(() => host.operator.scan(undefined, 1_000, false));
-      const { value: page } = await scheduler.settle(scan, 8_000);
-      if (!page || page.error) return;
+      const records = await exportThrough(world, via);
+      if (!records) return;
       oracle.count('export');
-      const values = page.records.flatMap(({ versions }) => versions.map(({ value }) => value));
+      const values = records.flatMap(({ versions }) => versions.map(({ value }) => value));
       const exported = itemsIn(Buffer.concat(values).toString());
       const missing = oracle.writes.due(began).filter((item) => !exported.includes(item));
       const lacking = missing.filter((item) => reachable.has(item));
       if (lacking.length > 0) scheduler.fail(`an export lacks ${lacking}`);
+      await checkRestore(world, oracle, records);
       // Under another versioning, an import is a write that may replace others.
       if ((world.config.versioning ?? 'dotted') !== 'dotted') return;
-      const imported = thread.run(() => importRecords(host, page.records));
+      const imported = thread.run(() => importRecords(host, records));
       imported.then(
         () => oracle.count('import'),
         (error) => world.log(`the import failed: ${error.message}`),

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { addItem, direct } from './clients.mjs';
+import { checkReplicas, heldForOthers, limits, mergeNamedKeys, namedKeys } from './limits.mjs';
 import { Oracle } from './oracle.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
 import { deployment, modes, quorum } from './settings.mjs';
@@ -20,6 +21,7 @@ export const cases = fc.record(
     quorum,
     modes,
     deployment,
+    limits,
     steps,
   },
   { noNullPrototype: true },
@@ -60,13 +62,19 @@ export async function runCase(given, script = async () => {}) {
     world.found();
     await converge(world);
     oracle.membersMin = Math.max(world.config.r, world.config.w);
-    for (const setting of Object.entries({ hosts: world.hosts, ...world.config })) {
+    for (const setting of Object.entries({
+      hosts: world.hosts,
+      ...world.config,
+      ...given.limits,
+    })) {
       oracle.count(setting.map((part) => JSON.stringify(part).replaceAll('"', '')).join(' = '));
     }
     for (const one of given.steps) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
     const members = await convergeWithQuorum(world);
+    await checkReplicas(world, members);
+    await mergeNamedKeys(world, oracle, members);
     await checkService(world, oracle, members);
     // Random tokens are not balanced.
     if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
@@ -99,6 +107,7 @@ async function endFaults(world, oracle) {
   scheduler.clock.clearInterval(world.operatorTimer);
   world.operatorTimer = scheduler.clock.setInterval(() => attend({ world, oracle }), 10_000);
   const { machines } = world;
+  world.limits.lift(machines);
   for (const machine of machines) machine.start?.();
   const isBack = ({ runtime, thread }) =>
     !thread || (thread.isEnded ? runtime === 'worker' : !thread.isPaused);
@@ -118,13 +127,15 @@ async function endFaults(world, oracle) {
   const restart = ({ id }) => page.run(() => page.reports.faults.restart(id)).catch(() => {});
   const isHealed = () => {
     machines.filter((machine) => reportOf(machine)?.killed).forEach(restart);
-    // The page does not reach a removed node, or a process that has not joined.
-    const unreached = ({ runtime }) =>
-      runtime === 'worker' ? ['removed'] : ['removed', 'joining'];
+    // The page does not reach a node that has left, or a process that has not joined.
+    const isUnreached = (machine) => {
+      const { membership, members } = machine.status();
+      if (membership === 'joining') return machine.runtime !== 'worker';
+      const { partitions } = members.find(({ id }) => id === machine.id);
+      return membership !== 'member' && partitions === 0;
+    };
     const isWhole = (machine) =>
-      reportOf(machine)
-        ? !reportOf(machine).partition
-        : unreached(machine).includes(machine.status().membership);
+      reportOf(machine) ? !reportOf(machine).partition : isUnreached(machine);
     return machines.every((machine) => machine.isRunning && isWhole(machine));
   };
   // A page cannot find the nodes behind one that knows no ring, but their faults have a limit.
@@ -134,7 +145,8 @@ async function endFaults(world, oracle) {
 }
 
 /** Returns what is still to be done before the ring is at rest, or nothing. */
-function unrest({ machines, config, discarded }) {
+function unrest(world) {
+  const { machines, config, discarded } = world;
   const stopped = machines.find(({ isRunning }) => !isRunning);
   if (stopped) return `${stopped.name} is not running`;
   const statuses = machines.map((machine) => machine.status());
@@ -144,10 +156,14 @@ function unrest({ machines, config, discarded }) {
       .flatMap((one) => (one.membership === 'member' ? `${one.name}:${one.partitions}` : []))
       .join();
   for (const status of statuses) {
-    const { node, membership, keys } = status;
-    const hints = config.hinted_handoff === false ? 0 : status.hints;
-    // Without handoff, a node that holds hints never finishes leaving.
-    if (membership === 'leaving' && keys === 0 && hints < status.hints) continue;
+    const { node, membership } = status;
+    const isStuck = status.refused_keys.length > 0 && holdsOnlyNamedKeys(world, node);
+    const hints = config.hinted_handoff === false || isStuck ? 0 : status.hints;
+    const keys = isStuck ? 0 : status.keys;
+    // A node never finishes leaving while it holds what it cannot hand off.
+    if (membership === 'leaving' && keys === 0 && hints + keys < status.hints + status.keys)
+      continue;
+    if (status.full_nodes.length > 0) return `${node} takes ${status.full_nodes} for full`;
     if (membership === 'joining' || membership === 'leaving') return `${node} is ${membership}`;
     if (hints > 0 || (membership === 'removed' && keys > 0)) return `${node} keeps data of others`;
     if (membership === 'removed') continue;
@@ -159,6 +175,11 @@ function unrest({ machines, config, discarded }) {
     if (suspect) return `${node} suspects ${suspect.name}`;
   }
   return members.length === 0 ? 'there is no member' : undefined;
+}
+
+function holdsOnlyNamedKeys(world, name) {
+  const named = namedKeys(world);
+  return heldForOthers(world, world.machine(name)).every((key) => named.includes(key));
 }
 
 /** Returns the members, once the ring has been at rest for longer than a gossip round. */

@@ -10,6 +10,7 @@ const JUDGED = [
   ...['verified', 'refused', 'excused', 'partitioned', 'removals', 'join', 'move', 'replacement'],
   ...['removed while down', 'removed while running', 'forced removal', 'restore of a folder'],
   ...['export', 'import', 'change of n refused', 'change of w accepted'],
+  ...['full disk', 'stalled disk', 'merge of refused keys'],
 ];
 
 beforeAll(loadModule);

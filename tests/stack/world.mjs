@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { peerModule } from '../../www/src/engine/peer/module';
+import { Limits } from './limits.mjs';
 import { addressOf, RING, Server, Tab, WorkerMachine, workerClass } from './machines.mjs';
 import { Network } from './network.mjs';
 import { Page } from './page.mjs';
@@ -55,6 +56,7 @@ export class World {
     const config = configOf(given);
     const size = Math.max(given.size, config.r, config.w);
     Object.assign(this, { hosts, size, journals, config });
+    this.limits = new Limits(given.limits);
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);
     this.link = {
@@ -70,6 +72,7 @@ export class World {
     return [
       ...this.scheduler.globals(),
       ...this.network.globals(),
+      ...this.limits.globals(),
       [globalThis, 'Worker', workerClass(this)],
       [globalThis, 'document', { hidden: false }],
     ];

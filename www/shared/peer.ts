@@ -8,6 +8,7 @@ import type {
   PeerRing,
   Pumped,
   Receipt,
+  RingRefusals,
   RingSettings,
   RingStatus,
   ScanPage,
@@ -59,6 +60,8 @@ export interface Peer {
    * another release, the error's `cause` is `[id, name]` of that node.
    */
   greet(bytes: Uint8Array): number;
+  /** Tells a node to which there is a new link that this one is up, and what it refuses. */
+  linked(node: number): void;
   admits(secret: string): boolean;
   receive(bytes: Uint8Array): void;
   /** Gives the request's number. 0 for `w` or `r`: the ring's. Throws a sentence when refused. */
@@ -82,6 +85,10 @@ export interface Peer {
   nextRemoval(): string | undefined;
   status(): RingStatus;
   statusDetails(): StatusDetails;
+  /** Returns the full nodes and the refused keys of the whole ring. */
+  refusals(): RingRefusals;
+  /** Returns a number that changes whenever the result of `refusals` does. */
+  refusalRevision(): number;
   replicasOf(key: Uint8Array): ArrayLike<number>;
   /** Returns the id under which `nextPage` delivers the result. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
@@ -89,6 +96,8 @@ export interface Peer {
   wake(): void;
   /** Whether the disk is full: puts are refused then, and deletes are taken. */
   disk(isFull: boolean): void;
+  /** Serves only reads until the batch under way is durable. False if the node must restart. */
+  suspendWrites(): boolean;
   durable(batch: number): void;
   pump(): Pumped;
   ring(): PeerRing;

@@ -4,18 +4,28 @@ use super::Host;
 use crate::base::id::NodeId;
 use crate::base::time::Now;
 use crate::host::commit::Leaving;
-use crate::host::scan::{Page, ScanError, ScanQuery, local_page};
+use crate::host::scan::{Page, ScanError, ScanQuery, local_page, parts_of};
 use crate::protocol::coordinator::quorum::{countable, first_healthy};
+use crate::wire::refusal::RefusalMessage;
 use crate::wire::scan::ScanMessage;
 
 impl Host {
     /// Returns the smallest number of nodes that a request for any key can count on. The node can
     /// serve every key if this is at least R and W.
     pub fn reachable_replicas(&self) -> usize {
+        self.replicas_without(&self.unheard())
+    }
+
+    /// Like [`Host::reachable_replicas`], but counts only nodes that have room for writes.
+    pub(crate) fn writable_replicas(&self) -> usize {
+        self.replicas_without(&[self.unheard(), self.full_nodes()].concat())
+    }
+
+    fn replicas_without(&self, excluded: &[NodeId]) -> usize {
         let (node, rule) = (self.view(), self.start.config.quorum);
         let need = self.start.config.r.max(self.start.config.w);
         let reachable = |partition| {
-            let is_down = |other| node.is_suspected(other);
+            let is_down = |other| node.is_suspected(other) || excluded.contains(&other);
             let replicas = first_healthy(node.ring(), partition, rule.counts_stand_ins(), is_down);
             let count = countable(rule, &replicas) as usize;
             if count < need && node.has_pending_quorum(partition, need) { need } else { count }
@@ -56,8 +66,14 @@ impl Host {
     pub(super) fn on_scan_message(&mut self, from: NodeId, message: ScanMessage) {
         match message {
             ScanMessage::Request { scan, after, limit } => {
-                let page = local_page(self.view(), after.as_ref(), limit);
-                self.send_scan(from, ScanMessage::Response { scan, page });
+                let page = local_page(&self.node, after.as_ref(), limit);
+                let parts = parts_of(&self.node, &page);
+                if parts.is_empty() || from == self.me {
+                    return self.send_scan(from, ScanMessage::Response { scan, page });
+                }
+                for part in parts {
+                    self.send_refusal(from, RefusalMessage::PagePart { scan, part });
+                }
             }
             ScanMessage::Response { scan, page } => {
                 self.forced.on_response(scan, from, page.is_refilling);

@@ -88,6 +88,12 @@ impl Tally {
         self.asked.iter().all(|&(_, standing)| standing == Standing::Answered)
     }
 
+    /// Returns whether a node that was asked has not responded yet.
+    pub(crate) fn may_get_answer(&self) -> bool {
+        let is_open = |standing| matches!(standing, Standing::Waiting | Standing::Silent);
+        self.asked.iter().any(|&(_, standing)| is_open(standing))
+    }
+
     /// Whether every node asked has refused: nothing was done, and nothing more can come.
     pub fn is_refused_by_all(&self) -> bool {
         self.asked.iter().all(|&(_, standing)| standing == Standing::Refused)

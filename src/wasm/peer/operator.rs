@@ -23,6 +23,24 @@ impl Peer {
         to_js(&PeerView::new(&self.host).status_details())
     }
 
+    /// Returns the full nodes and the refused keys of the whole ring.
+    #[wasm_bindgen(unchecked_return_type = "RingRefusals")]
+    pub fn refusals(&self) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).refusals())
+    }
+
+    /// Returns a number that changes whenever the result of `refusals` does.
+    #[wasm_bindgen(js_name = refusalRevision)]
+    pub fn refusal_revision(&self) -> u32 {
+        self.host.refusal_revision()
+    }
+
+    /// Sets the most siblings of a key, and the most records and hints of the node, for tests.
+    #[wasm_bindgen(js_name = setLimits, skip_typescript)]
+    pub fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
+        self.host.set_limits(siblings, records, hints);
+    }
+
     /// Returns the replicas of a key.
     #[wasm_bindgen(js_name = replicasOf)]
     pub fn replicas_of(&self, key: &[u8]) -> Vec<u32> {

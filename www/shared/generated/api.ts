@@ -225,6 +225,11 @@ export interface FrameCounts {
     unwelcome: number;
 }
 
+export interface FullNode {
+    id: number;
+    name: string;
+}
+
 /**
  * The throughput of a ring of one size.
  */
@@ -907,6 +912,14 @@ export interface Redirect {
 }
 
 /**
+ * A key whose siblings together exceed the limits, and the nodes that refuse some of them.
+ */
+export interface RefusedKey {
+    key: Bytes;
+    nodes: string[];
+}
+
+/**
  * The response to a client's request.
  */
 export interface Reply {
@@ -1032,6 +1045,18 @@ export interface RingNode {
      * A real node's id.
      */
     id?: number;
+}
+
+/**
+ * What the nodes of a ring refuse to store, as far as one of them knows.
+ */
+export interface RingRefusals {
+    full: FullNode[];
+    keys: RefusedKey[];
+    /**
+     * Whether another node refuses more keys than it has reported.
+     */
+    has_more: boolean;
 }
 
 /**
@@ -1249,6 +1274,10 @@ export interface StatusDetails {
     partitioning: PartitioningSetting;
     wire_version: number;
     stranded: Stranded | null;
+    /**
+     * The members that are not suspected, but have not responded since this node started.
+     */
+    unheard: string[];
 }
 
 export interface StoredHint {

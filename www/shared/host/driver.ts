@@ -8,13 +8,21 @@
 
 import type { Append, Dial, Peer, Pumped, Reply } from '../peer.ts';
 
-export type DrivenPeer = Pick<Peer, 'pump' | 'wake' | 'durable' | 'disk' | 'join' | 'isMember'>;
+export type DrivenPeer = Pick<
+  Peer,
+  'pump' | 'wake' | 'durable' | 'disk' | 'suspendWrites' | 'join' | 'isMember'
+>;
+
+/** How often an append that has found no room is repeated. */
+const RETRY_MS = 1_000;
 
 export interface JournalWriter {
   /** The bytes are durable on return, or when the promise resolves. `replace` drops older ones. */
   append(bytes: Uint8Array, replace: boolean): void | Promise<void>;
   /** Whether further appends may run out of space. */
   isFull?(): boolean;
+  /** Whether an append was rejected with this error for lack of space, and may be repeated. */
+  isOutOfSpace?(error: unknown): boolean;
 }
 
 export interface Transport {
@@ -39,6 +47,12 @@ export interface DriverOptions {
   defer(turn: () => void): void;
   onReply(reply: Reply): void;
   afterTurn(): void;
+  /** An append that takes longer has stalled. */
+  stallMs: number;
+  /** The append in flight has stalled, or has ended after that. */
+  onStall(isStalled: boolean): void;
+  /** An append has found no room. The node serves only reads until it succeeds. */
+  onOutOfSpace(error: unknown): void;
   /** An append failed or the module trapped. The driver has stopped; discard the `Peer`. */
   onFailure(error: unknown): void;
 }
@@ -47,11 +61,14 @@ export class Driver {
   readonly #options: DriverOptions;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #joinTimer: ReturnType<typeof setTimeout> | null = null;
+  /** Watches the append in flight, or waits to repeat one. */
+  #appendTimer: ReturnType<typeof setTimeout> | null = null;
   #joinAttempts = 0;
   #appending: Promise<void> | null = null;
   #isScheduled = false;
   #isTimerDue = true;
   #isStopped = false;
+  #isStalled = false;
 
   constructor(options: DriverOptions) {
     this.#options = options;
@@ -59,6 +76,10 @@ export class Driver {
 
   get isAppending(): boolean {
     return this.#appending !== null;
+  }
+
+  get isStalled(): boolean {
+    return this.#isStalled && !this.#isStopped;
   }
 
   /** Runs the first turn. */
@@ -91,7 +112,8 @@ export class Driver {
   /** Makes no further call to the `Peer`. Resolves when the append in flight has ended. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    for (const timer of [this.#timer, this.#joinTimer]) if (timer) clearTimeout(timer);
+    const timers = [this.#timer, this.#joinTimer, this.#appendTimer];
+    for (const timer of timers) if (timer) clearTimeout(timer);
     await this.#appending;
   }
 
@@ -123,28 +145,47 @@ export class Driver {
     afterTurn();
   }
 
-  #append({ batch, bytes, replace }: Append): void {
-    const { peer, journal } = this.#options;
+  #append(append: Append, isRepeated = false): void {
+    const { peer, journal, stallMs, defer } = this.#options;
     const confirm = () => {
       this.#checkDisk();
-      peer.durable(batch);
+      peer.durable(append.batch);
     };
-    const pending = journal.append(bytes, replace);
+    const pending = journal.append(append.bytes, append.replace);
     if (!pending) {
       confirm();
       return;
     }
-    this.#appending = pending.then(
-      () => {
-        this.#appending = null;
-        this.#guard(confirm);
-        this.schedule();
-      },
-      (error: unknown) => {
-        this.#appending = null;
-        this.#fail(error);
-      },
+    const appending = pending.then(
+      () => this.#endAppend(confirm),
+      (error: unknown) => this.#endAppend(() => this.#suspend(append, error, isRepeated)),
     );
+    this.#appending = appending;
+    // A process that was paused sees its timers before the end of the append.
+    const check = () => defer(() => this.#appending === appending && this.#setStalled(true));
+    this.#appendTimer = setTimeout(check, stallMs);
+  }
+
+  #endAppend(then: () => void): void {
+    this.#appending = null;
+    if (this.#appendTimer) clearTimeout(this.#appendTimer);
+    this.#guard(then);
+    this.#setStalled(false);
+    this.schedule();
+  }
+
+  /** Repeats a failed append later, if the node can serve reads until then. Otherwise throws. */
+  #suspend(append: Append, error: unknown, isRepeated: boolean): void {
+    const { peer, journal, onOutOfSpace } = this.#options;
+    if (!journal.isOutOfSpace?.(error) || !peer.suspendWrites()) throw error;
+    if (!isRepeated) onOutOfSpace(error);
+    this.#appendTimer = setTimeout(() => this.#guard(() => this.#append(append, true)), RETRY_MS);
+  }
+
+  #setStalled(isStalled: boolean): void {
+    if (isStalled === this.#isStalled || this.#isStopped) return;
+    this.#isStalled = isStalled;
+    this.#options.onStall(isStalled);
   }
 
   #checkDisk(): void {

@@ -5,9 +5,10 @@ import type { Peer } from '../peer.ts';
 import { abandonedText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { amongMembers, type Conflict, cutOff, describe } from './conflicts.ts';
+import type { RefusalStatus, Refusals } from './refusals.ts';
 
 /** What `GET /rings/RING/members` returns. */
-export interface Status extends RingStatus, StatusDetails {
+export interface Status extends RingStatus, StatusDetails, RefusalStatus {
   conflicts: Conflict[];
   /** Why the ring refuses this node, while it has not joined. */
   join_error: string | null;
@@ -28,6 +29,9 @@ export interface OperatorHost {
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
   conflicts(): Conflict[];
+  refusals: Refusals;
+  /** Says for how long the disk has not responded, if that is too long. */
+  stall(): string | null;
   /** The reason that a seed has recently given for refusing this node. */
   joinError(): string | null;
 }
@@ -52,12 +56,16 @@ export class Operator {
   }
 
   status(): Status {
-    const { call, seeds } = this.#host;
+    const { call, seeds, refusals, stall } = this.#host;
     const conflicts = this.#host.conflicts();
-    const own = call((peer) => ({ ...peer.status(), ...peer.statusDetails() }));
+    const own = call((peer) => ({
+      ...peer.status(),
+      ...peer.statusDetails(),
+      ...refusals.status(peer),
+    }));
     const status = { ...own, conflicts, join_error: null };
     if (own.membership === 'member') {
-      return { ...status, problem: cutOff(conflicts, own) ?? own.problem };
+      return { ...status, problem: stall() ?? cutOff(conflicts, own) ?? own.problem };
     }
     if (own.membership !== 'joining' || seeds.length === 0) return status;
     const join_error = this.#host.joinError();

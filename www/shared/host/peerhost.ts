@@ -13,6 +13,8 @@ import { isTrap } from '../trap.ts';
 import { Conflicts, cutOff, isConflict, REFUSAL_MS } from './conflicts.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
+import { Refusals } from './refusals.ts';
+import { failed, REQUESTS_MAX, Requests } from './requests.ts';
 import { viewOf } from './view.ts';
 
 export interface Journal extends JournalWriter {
@@ -50,21 +52,18 @@ export interface HostOptions extends AgentOptions {
   faultTarget?: Partial<FaultTarget>;
   /** Creates the error for a call that the node cannot serve now. */
   unavailable?: (reason: string) => Error;
+  /** How long an append may take before the node refuses requests. */
+  stallMs?: number;
   /** Runs `turn` after pending network input. */
   defer?: (turn: () => void) => void;
   log: (line: string) => void;
 }
 
-/** Requests waited for at a time; one more is refused, definitely. */
-const REQUESTS_MAX = 1_024;
-/** The node itself answers long before; this is for a node that does not. */
-const PATIENCE_MS = 60_000;
+const STALL_MS = 5_000;
 const AGAIN_MS = 1_000;
 /** Who is refused tries again for ever; what is new of that is told, so often at most. */
 const TOLD_MAX = 100;
 const SEED_MS = 3_000;
-
-type Waiting = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTimeout> };
 
 export class PeerHost {
   readonly ring: string;
@@ -74,7 +73,8 @@ export class PeerHost {
   /** The node's id. */
   id = 0;
   readonly #options: HostOptions;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #requests = new Requests();
+  readonly #refusals: Refusals;
   #faults!: Faults;
   #agent!: Agent;
   #peer: Peer | null = null;
@@ -99,12 +99,15 @@ export class PeerHost {
     this.#options = options;
     this.ring = options.ring;
     this.#formerMembers = options.formerMembers ?? [];
+    this.#refusals = new Refusals(options.log);
     this.operator = new Operator({
       call: (work) => this.#call(work),
       unavailable: this.#unavailable,
       log: options.log,
       seeds: options.targets.map(({ name }) => name),
       conflicts: () => this.#conflicts.all,
+      refusals: this.#refusals,
+      stall: () => this.#stall(),
       joinError: () => (Date.now() < this.#lastRejection.until ? this.#lastRejection.reason : null),
     });
     this.links = new Links(this.#linkOwner(), options.connect);
@@ -135,6 +138,7 @@ export class PeerHost {
       envelope: (bytes, link) => this.#agent.receive(bytes, link),
       linked: (node) => {
         this.#conflicts.onLinked(node);
+        if (this.#peer) this.#call((peer) => peer.linked(node));
         if (this.#seeds().includes(node)) this.join(node);
       },
       alien: (address, reason) => this.#onRejected(address, reason),
@@ -189,7 +193,8 @@ export class PeerHost {
       id: () => this.id,
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
       conflicts: () => this.#conflicts.all,
-      request: (submit, key) => this.#request(submit, 0).then((one) => this.#checked(key, one)),
+      request: async (submit, key, isWrite) =>
+        isWrite ? this.#write(key, submit, 0) : this.#checked(key, await this.#request(submit, 0)),
       remove: async (node, isForced) => {
         if (this.#options.classRole === 'participant' && node !== this.id) {
           throw new Error('a participant of a class can remove only its own node');
@@ -234,16 +239,20 @@ export class PeerHost {
 
   /** Whether an append, or an answer to a request, is still to come. */
   isBusy(): boolean {
-    return this.#driver?.isAppending || this.#waiting.size > 0 || this.operator.isBusy;
+    return this.#driver?.isAppending || this.#requests.size > 0 || this.operator.isBusy;
   }
 
   put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
     const text = JSON.stringify(metadata);
-    return this.#request((peer) => peer.put(key, value, text, how.context, how.w), how.timeoutMs);
+    return this.#write(
+      key,
+      (peer) => peer.put(key, value, text, how.context, how.w),
+      how.timeoutMs,
+    );
   }
 
   delete(key: Uint8Array, how: RequestOptions) {
-    return this.#request((peer) => peer.delete(key, how.context, how.w), how.timeoutMs);
+    return this.#write(key, (peer) => peer.delete(key, how.context, how.w), how.timeoutMs);
   }
 
   async get(key: Uint8Array, how: RequestOptions) {
@@ -299,7 +308,7 @@ export class PeerHost {
     this.links.closeNodes();
     this.#dials = null;
     this.operator.abort(error);
-    for (const request of [...this.#waiting.keys()]) this.#answer(failed(request, error, false));
+    this.#requests.failAll(error);
     this.#peer?.free();
     this.#peer = null;
   }
@@ -328,7 +337,7 @@ export class PeerHost {
   }
 
   #run(peer: Peer): void {
-    const { journal, defer = afterArrivals } = this.#options;
+    const { journal, log, defer = afterArrivals, stallMs = STALL_MS } = this.#options;
     this.#peer = peer;
     this.#incarnation = Math.random();
     this.#startedAt = Date.now();
@@ -346,14 +355,22 @@ export class PeerHost {
       seeds: () => this.#seeds(),
       joinRetryMs: AGAIN_MS,
       defer,
-      onReply: (reply) => this.#answer(reply),
+      onReply: (reply) => this.#requests.settle(reply),
       afterTurn: () => {
         const isMember = peer.isMember();
         // A node that has founded its ring again may then find the old one, which does not list it.
         if (isMember !== wasMember) this.#isJoining = peer.status().membership === 'joining';
         wasMember = isMember;
         this.operator.collect(peer);
+        this.#refusals.update(peer);
       },
+      stallMs,
+      onStall: () => {
+        const stall = this.#stall();
+        if (stall) this.#requests.failAll(stall);
+        log(stall ? `${stall}, so the node refuses requests` : 'the disk responds again');
+      },
+      onOutOfSpace: (error) => log(`the node serves only reads until there is room: ${error}`),
       onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),
     });
     this.#driver.start();
@@ -401,15 +418,19 @@ export class PeerHost {
     }
   }
 
-  #request(submit: (peer: Peer) => number, timeoutMs: number): Promise<Reply> {
-    const refused = this.#refusal();
-    if (refused) return Promise.resolve(refused);
-    return new Promise((resolve) => {
-      const request = this.#call(submit);
-      const ms = timeoutMs || PATIENCE_MS;
-      const expire = () => this.#answer(failed(request, `no response within ${ms} ms`, false));
-      this.#waiting.set(request, { resolve, timer: setTimeout(expire, ms) });
-    });
+  async #request(submit: (peer: Peer) => number, timeoutMs: number): Promise<Reply> {
+    return this.#refusal() ?? this.#requests.wait(this.#call(submit), timeoutMs);
+  }
+
+  async #write(key: Uint8Array, submit: (peer: Peer) => number, timeoutMs: number) {
+    const reply = await this.#request(submit, timeoutMs);
+    return this.#peer ? this.#refusals.explain(this.#peer, key, reply) : reply;
+  }
+
+  /** Describes a stalled append. All output of the node waits for it, even the replies to reads. */
+  #stall(): string | null {
+    if (!this.#driver?.isStalled) return null;
+    return `the disk has not completed a write for ${(this.#options.stallMs ?? STALL_MS) / 1000} s`;
   }
 
   #refusal(): Reply | null {
@@ -419,9 +440,10 @@ export class PeerHost {
       return failed(0, `the node ${state}`, true);
     }
     const conflicts = this.#conflicts.all;
-    const reason = conflicts.length > 0 && cutOff(conflicts, this.#peer.status());
+    const reason =
+      this.#stall() ?? (conflicts.length > 0 && cutOff(conflicts, this.#peer.status()));
     if (reason) return failed(0, reason, true);
-    if (this.#waiting.size < REQUESTS_MAX) return null;
+    if (this.#requests.size < REQUESTS_MAX) return null;
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
   }
 
@@ -449,14 +471,6 @@ export class PeerHost {
     this.#restartSoon();
   }
 
-  #answer(reply: Reply): void {
-    const waiting = this.#waiting.get(reply.request);
-    if (!waiting) return;
-    this.#waiting.delete(reply.request);
-    clearTimeout(waiting.timer);
-    waiting.resolve(reply);
-  }
-
   #tellOnce(line: string): void {
     if (this.#told.has(line) || this.#told.size >= TOLD_MAX) return;
     this.#told.add(line);
@@ -472,8 +486,4 @@ export class PeerHost {
 function afterArrivals(then: () => void): void {
   const { setImmediate } = globalThis as { setImmediate?: (then: () => void) => void };
   (setImmediate ?? queueMicrotask)(then);
-}
-
-function failed(request: number, error: string, definite: boolean): Reply {
-  return { request, outcome: 'failed', error, definite, needed: 0, reached: 0 };
 }

@@ -44,7 +44,7 @@ export interface AgentHost {
   running(): { peer: Peer; incarnation: number } | null;
   conflicts?(): Report['conflicts'];
   /** Runs a client's request for a key, which `submit` passes to the node. */
-  request(submit: (peer: Peer) => number, key: Uint8Array): Promise<Reply>;
+  request(submit: (peer: Peer) => number, key: Uint8Array, isWrite: boolean): Promise<Reply>;
   /** Rejects with the reason if the removal is refused. */
   remove(node: number, isForced: boolean): Promise<Abandoned | null>;
 }
@@ -154,13 +154,14 @@ export class Agent {
   }
 
   async #request(request: ClientRequest): Promise<ClientResponse> {
-    const reply = await this.#host.request((peer) => {
+    const start = (peer: Peer) => {
       // A named client has an observer, which wants to see this request even under load.
       if (request.client) peer.watch(undefined);
       const number = submit(peer, request);
       if (request.client) this.#nameClient(number, request.client);
       return number;
-    }, utf8(request.key));
+    };
+    const reply = await this.#host.request(start, utf8(request.key), request.op !== 'get');
     const { outcome, definite, error, context, versions = [] } = reply;
     if (outcome === 'failed') {
       return { outcome: definite ? 'refused' : 'timeout', error, versions: [] };

@@ -1,0 +1,65 @@
+//! The host's side of the journal: what to append next, and what to do when there is no room.
+
+use super::Host;
+use crate::base::time::Now;
+use crate::host::commit::Append;
+use crate::host::journal;
+use crate::protocol::message::Input;
+
+impl Host {
+    /// Says whether the disk is nearly full. The node then refuses puts, and accepts deletes.
+    pub fn disk(&mut self, is_full: bool) {
+        self.is_disk_full = is_full;
+    }
+
+    /// Says that a batch is durable, which releases the messages and replies that waited for it.
+    pub fn durable(&mut self, batch: u32) {
+        self.commit.on_durable(batch);
+        self.node.set_read_only(self.commit.is_suspended());
+    }
+
+    /// Returns the next batch to make durable, unless one is under way.
+    pub fn next_append(&mut self) -> Option<Append> {
+        if self.keeping.is_due_anew() && !self.commit.is_under_way() {
+            let mut whole = Vec::with_capacity(self.keeping.held_bytes());
+            journal::begin(self.ring, self.me, &mut whole);
+            self.keeping.write_anew(&mut whole);
+            return self.commit.replace(whole);
+        }
+        let mut append = self.commit.next_append()?;
+        if self.keeping.journal_bytes() == 0 {
+            let mut with_header = Vec::with_capacity(append.bytes.len() + 32);
+            journal::begin(self.ring, self.me, &mut with_header);
+            with_header.append(&mut append.bytes);
+            append.bytes = with_header;
+        }
+        self.keeping.on_append(append.bytes.len());
+        Some(append)
+    }
+
+    /// Makes the node serve only reads until the batch under way is durable. Returns false if the
+    /// node must restart from its journal instead.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn suspend_writes(&mut self, now: Now) -> bool {
+        // Blocking read repair takes every response to a read for a durable copy.
+        let may_break_reads = self.is_repair_blocking && self.has_stored_records;
+        if !self.start.config.safe_recovery || may_break_reads {
+            return false;
+        }
+        self.commit.suspend();
+        self.node.set_read_only(true);
+        self.update_fullness(now);
+        self.publish_refusals(now.monotonic);
+        true
+    }
+
+    /// Tells the node when it has run out of room, or has room again.
+    pub(super) fn update_fullness(&mut self, now: Now) {
+        let has_kept_enough = self.keeping.held_bytes() >= self.start.kept_bytes_max;
+        let is_full = self.is_disk_full || has_kept_enough || self.commit.is_suspended();
+        if is_full != self.is_full {
+            self.is_full = is_full;
+            self.handle(now, Input::Disk { is_full });
+        }
+    }
+}

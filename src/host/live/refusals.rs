@@ -1,0 +1,147 @@
+//! Hosts report to each other what they refuse, so that any node can name a full disk or a key
+//! that cannot be merged. A host that refuses nothing sends no reports.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Host;
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Now, Span};
+use crate::host::commit::Leaving;
+use crate::wire::refusal::{RefusalMessage, RefusalReport};
+
+/// The most keys in a report.
+const KEYS_MAX: usize = 64;
+/// The least time between two reports.
+const PAUSE: Span = Span::from_ms(250);
+/// A report that is not empty is repeated at this interval.
+const INTERVAL: Span = Span::from_ms(2_000);
+/// A report counts for this long, unless another replaces it.
+const VALIDITY: Span = Span::from_ms(7_000);
+
+#[derive(Debug, Default)]
+pub(super) struct Reports {
+    /// The other nodes' reports, each with the time when it expires.
+    received: BTreeMap<NodeId, (Instant, RefusalReport)>,
+    /// Whether this node was full, and its revision of refused keys, when it last looked.
+    own: (bool, u32),
+    pause_until: Instant,
+    due: Option<Instant>,
+    /// The removed nodes that have been heard from since the last report. They may hold a record
+    /// that this node refuses.
+    leavers: BTreeSet<NodeId>,
+    revision: u32,
+}
+
+impl Host {
+    /// Returns a number that changes whenever the full nodes or the refused keys do.
+    pub(crate) fn refusal_revision(&self) -> u32 {
+        self.reports.revision
+    }
+
+    /// Returns the nodes that have no room for writes, this one included.
+    pub(crate) fn full_nodes(&self) -> Vec<NodeId> {
+        let others = self.reports.received.iter().filter(|(_, (_, report))| report.is_full);
+        others.map(|(&node, _)| node).chain(self.is_full.then_some(self.me)).collect()
+    }
+
+    /// Returns the refused keys with the nodes that refuse them, and whether there are more.
+    pub(crate) fn refused_keys(&self) -> (BTreeMap<&Key, Vec<NodeId>>, bool) {
+        let mut keys: BTreeMap<&Key, Vec<NodeId>> =
+            self.node.refused_keys().map(|key| (key, vec![self.me])).collect();
+        let mut has_more = false;
+        for (&node, (_, report)) in &self.reports.received {
+            report.keys.iter().for_each(|key| keys.entry(key).or_default().push(node));
+            has_more |= report.has_more;
+        }
+        (keys, has_more)
+    }
+
+    /// See [`crate::Node::set_limits`].
+    pub(crate) fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
+        self.node.set_limits(siblings, records, hints);
+    }
+
+    /// Sends this node's report if that is due, and drops the expired reports of others.
+    pub(super) fn publish_refusals(&mut self, now: Instant) {
+        let (own, reports) = ((self.is_full, self.node.refusal_revision()), &mut self.reports);
+        let count = reports.received.len();
+        reports.received.retain(|_, (until, _)| now < *until);
+        if own != reports.own || reports.received.len() < count {
+            reports.revision = reports.revision.wrapping_add(1);
+        }
+        if own != reports.own {
+            (reports.own, reports.due) = (own, Some(reports.pause_until));
+        }
+        if reports.due.is_none_or(|due| now < due) {
+            return;
+        }
+        let report = self.own_report();
+        self.reports.pause_until = now + PAUSE;
+        self.reports.due = (report != RefusalReport::default()).then_some(now + INTERVAL);
+        let mut receivers = std::mem::take(&mut self.reports.leavers);
+        receivers.extend(self.view().membership().roster().nodes());
+        receivers.remove(&self.me);
+        for to in receivers {
+            self.send_refusal(to, RefusalMessage::Report(report.clone()));
+        }
+    }
+
+    fn own_report(&self) -> RefusalReport {
+        let keys = self.node.refused_keys();
+        let has_more = keys.len() > KEYS_MAX;
+        let keys = keys.take(KEYS_MAX).cloned().collect();
+        RefusalReport { is_full: self.is_full, keys, has_more }
+    }
+
+    /// Includes a removed node that still sends messages in the next report.
+    pub(super) fn note_sender(&mut self, from: NodeId) {
+        if self.reports.due.is_some() && self.view().membership().member(from).is_some() {
+            self.reports.leavers.insert(from);
+        }
+    }
+
+    /// Starts again with a node that has connected, because it may have restarted.
+    pub(super) fn exchange_reports(&mut self, with: NodeId) {
+        self.set_report(with, None);
+        let report = self.own_report();
+        if report != RefusalReport::default() {
+            self.send_refusal(with, RefusalMessage::Report(report));
+        }
+    }
+
+    fn set_report(&mut self, from: NodeId, report: Option<(Instant, RefusalReport)>) {
+        let Reports { received, revision, .. } = &mut self.reports;
+        let before = received.remove(&from).map(|(_, report)| report);
+        let has_changed = before.as_ref() != report.as_ref().map(|(_, report)| report);
+        *revision = revision.wrapping_add(u32::from(has_changed));
+        received.extend(report.map(|report| (from, report)));
+    }
+
+    pub(super) fn on_refusal_message(&mut self, now: Now, from: NodeId, message: RefusalMessage) {
+        match message {
+            RefusalMessage::Report(mut report) => {
+                if from != self.me && self.view().membership().member(from).is_some() {
+                    report.keys.truncate(KEYS_MAX);
+                    self.set_report(from, Some((now.monotonic + VALIDITY, report)));
+                }
+            }
+            RefusalMessage::PartialChunk { request, refused } => {
+                self.node.on_partial_chunk(from, request, refused);
+            }
+            RefusalMessage::PagePart { scan, part } => {
+                self.forced.on_response(scan, from, part.page.is_refilling);
+                self.scans.on_part(scan, from, part);
+            }
+        }
+    }
+
+    pub(super) fn send_refusal(&mut self, to: NodeId, message: RefusalMessage) {
+        let mut leaving = Leaving::default();
+        match message.encode(self.ring, self.me, to) {
+            Ok(frame) => leaving.push_frame(to, frame),
+            Err(_) => self.counts.too_long += 1,
+        }
+        self.commit.call(&[], leaving);
+    }
+}

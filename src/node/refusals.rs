@@ -1,0 +1,140 @@
+//! Records that a node refuses because of their own key: together with the stored siblings, they
+//! exceed the limits of a record. Such a key stays divergent until a client merges it, so the node
+//! remembers it for its operator. Other keys are not affected.
+
+use std::rc::Rc;
+
+use crate::base::blob::Key;
+use crate::base::id::{NodeId, RequestId};
+use crate::base::map::Map;
+use crate::data::version::{Record, Siblings, Versioning};
+use crate::node::Node;
+use crate::protocol::message::Outbox;
+
+/// The most refused keys that a node remembers.
+const KEYS_MAX: usize = 1_024;
+
+#[derive(Clone, Debug)]
+pub(super) struct Refusals {
+    /// For each key, the gossip rounds until it is forgotten unless it is refused again.
+    keys: Map<Key, u64>,
+    /// Rises whenever a key is added or forgotten.
+    revision: u32,
+    /// Tests lower this, so that ordinary runs reach it.
+    siblings_max: usize,
+    /// Set when the node has stored a chunk except for some records, until the host takes it.
+    pub partial_chunk: Option<PartialChunk>,
+}
+
+/// The records of a chunk that were refused, while all its others were stored.
+#[derive(Clone, Debug)]
+pub(crate) struct PartialChunk {
+    pub sender: NodeId,
+    pub request: RequestId,
+    pub refused: Vec<Key>,
+}
+
+impl Default for Refusals {
+    fn default() -> Refusals {
+        let siblings_max = Siblings::COUNT_MAX;
+        Refusals { keys: Map::default(), revision: 0, siblings_max, partial_chunk: None }
+    }
+}
+
+impl Refusals {
+    /// Forgets a key whose record has changed. If it is still divergent, it is refused again.
+    #[inline]
+    pub fn on_change(&mut self, key: &Key) {
+        if !self.keys.is_empty() && self.keys.remove(key).is_some() {
+            self.revision = self.revision.wrapping_add(1);
+        }
+    }
+
+    /// Forgets the keys that nobody has offered for long.
+    pub fn on_round(&mut self) {
+        let before = self.keys.len();
+        self.keys.retain(|_, rounds| {
+            *rounds -= 1;
+            *rounds > 0
+        });
+        self.revision = self.revision.wrapping_add(u32::from(self.keys.len() < before));
+    }
+}
+
+impl Node {
+    /// Returns whether a record is within the limits of a key.
+    #[inline]
+    pub(crate) fn fits(&self, record: &Siblings) -> bool {
+        record.fits() && record.versions().len() <= self.refusals.siblings_max
+    }
+
+    /// Returns whether `more` is within the limits of a key when it is merged with `held`.
+    #[inline]
+    pub(super) fn fits_with(&self, held: Option<&Record>, more: &Siblings) -> bool {
+        let Some(held) = held else { return self.fits(more) };
+        if held.versions().len() + more.versions().len() <= self.refusals.siblings_max {
+            return held.fits_with(more);
+        }
+        let mut both = Siblings::clone(held);
+        both.merge(more);
+        self.fits(&both)
+    }
+
+    /// Returns whether the replica store would refuse the record however much room it had.
+    pub(super) fn is_unmergeable(&self, key: &Key, record: &Siblings) -> bool {
+        let held = self.store.get(self.ring().partition_of(key.position()), key);
+        !self.can_copy(record) || !self.fits_with(held, record)
+    }
+
+    /// Stores those versions of a refused record that fit. Reads do not reach the node that holds
+    /// the record, so only this lets a client merge them, and make room for the others.
+    #[cold]
+    pub(super) fn store_what_fits(&mut self, key: &Key, record: &Record, out: &mut Outbox) {
+        let versioning = record.versioning();
+        // A record clock would make a part of the record supersede the rest.
+        if versioning != Versioning::RecordClock && self.is_unmergeable(key, record) {
+            for version in record.versions() {
+                self.store_own(key, &Siblings::record_under(versioning, version.clone()), out);
+            }
+            self.note_refusal(key);
+        }
+    }
+
+    /// Remembers a refused key until anti-entropy has compared it with every other replica.
+    #[cold]
+    pub(super) fn note_refusal(&mut self, key: &Key) {
+        let config = &self.config;
+        let exchanges = self.membership.roster().len() as u64 + 1;
+        let rounds = match config.anti_entropy {
+            true => exchanges * config.anti_entropy_interval.0 / config.gossip_interval.0 + 1,
+            false => u64::MAX,
+        };
+        let Refusals { keys, revision, .. } = &mut self.refusals;
+        if keys.len() < KEYS_MAX || keys.contains_key(key) {
+            let is_new = keys.insert(key.clone(), rounds).is_none();
+            *revision = revision.wrapping_add(u32::from(is_new));
+        }
+    }
+
+    pub(crate) fn refused_keys(&self) -> impl ExactSizeIterator<Item = &Key> {
+        self.refusals.keys.keys()
+    }
+
+    /// Returns a number that changes whenever [`Node::refused_keys`] does.
+    pub(crate) fn refusal_revision(&self) -> u32 {
+        self.refusals.revision
+    }
+
+    /// Returns what the sender of the last chunk must be told before it gets the node's response.
+    pub(crate) fn take_partial_chunk(&mut self) -> Option<PartialChunk> {
+        self.refusals.partial_chunk.take()
+    }
+
+    /// Sets the most siblings of a key, and the most records and hints of the node.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
+        self.refusals.siblings_max = siblings.max(1);
+        let limits = &mut Rc::make_mut(&mut self.config).limits;
+        (limits.records_max, limits.hints_max) = (records.max(1), hints.max(1));
+    }
+}

@@ -1,0 +1,175 @@
+// Disks that fill or stall, and nodes that come back. All times are virtual.
+
+import { beforeAll, expect, test } from 'vitest';
+import { addItem, bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { runCase } from './run.mjs';
+import { loadModule } from './world.mjs';
+
+const ring = (size, more) => ({
+  seed: 1,
+  hosts: 'process',
+  size,
+  quorum: [3, 2, 2],
+  steps: [],
+  ...more,
+});
+const problemOf = (machine) => machine.status()?.problem;
+const settled = async ({ scheduler }, promise, ms) => (await scheduler.settle(promise, ms)).value;
+const logOf = ({ lines }, { name }) => lines.filter((line) => line.includes(` ${name}: `)).join();
+
+beforeAll(loadModule);
+
+test('a coordinator names full replicas at once, and serves again when they have room', () =>
+  runCase(ring(3), async ({ world, oracle }) => {
+    const [a, b, c] = world.machines;
+    const write = () => settled(world, addItem(oracle, direct(a), 'key'), 200);
+    c.disk.capacity = c.disk.bytes.length + 900;
+    await world.scheduler.pass(20_000);
+    expect(a.status()).toMatchObject({ full_nodes: ['C'], problem: null });
+    expect((await write()).outcome).toBe('ok');
+
+    b.disk.capacity = b.disk.bytes.length + 900;
+    await world.scheduler.pass(2_000);
+    expect(await write()).toMatchObject({
+      outcome: 'timeout',
+      error: expect.stringMatching(/too few replicas stored.*disks of B and C are full/),
+    });
+    expect(problemOf(a)).toMatch(/too few replicas have room.*B, C/);
+    expect(logOf(world, a)).toContain('the disk of B is full');
+
+    b.disk.capacity = Infinity;
+    await world.scheduler.pass(2_000);
+    expect([(await write()).outcome, problemOf(a)]).toEqual(['ok', null]);
+    expect(logOf(world, b)).toContain('the disk has room again');
+    oracle.stop(c);
+    await world.scheduler.pass(10_000);
+    expect(a.status().full_nodes).toEqual([]);
+  }));
+
+test('with no byte free a node serves every read, acknowledges nothing, and resumes', () =>
+  runCase(ring(3), async ({ world, oracle }) => {
+    const [a, , c] = world.machines;
+    const keys = Array.from({ length: 20 }, (_, i) => `doomed-${i}`);
+    const puts = keys.map((key) => direct(a)({ kind: 'put', key, value: 'v' }));
+    await settled(world, Promise.all([...puts, addItem(oracle, direct(a), 'kept')]));
+    const remove = async ({ host, thread }, key, w) => {
+      const { context } = await settled(world, direct(a)({ kind: 'get', key }));
+      const done = thread.run(() => host.delete(bytesOf(key), { ...DEFAULTS, context, w }));
+      return (await settled(world, done)).outcome;
+    };
+    const reads = [];
+    const read = () => reads.push(direct(c)({ kind: 'get', key: 'kept', r: 3 }));
+    const reader = world.scheduler.clock.setInterval(read, 7);
+    c.disk.capacity = c.disk.bytes.length;
+    expect(await remove(a, keys.pop(), 3)).toBe('failed');
+    expect(await remove(c, keys.pop(), 1)).toBe('failed');
+    for (const key of keys) expect(await remove(a, key, 2)).toBe('put');
+    await world.scheduler.pass(3_000);
+    world.scheduler.clock.clearInterval(reader);
+    const outcomes = (await settled(world, Promise.all(reads))).map(({ items }) => items.length);
+    expect(new Set(outcomes)).toEqual(new Set([1]));
+    expect(problemOf(c)).toBe('the disk is full');
+    expect(logOf(world, c)).not.toContain('restarting');
+
+    oracle.stop(c);
+    c.start();
+    await world.scheduler.pass(1_000);
+    const [{ items }] = await settled(
+      world,
+      Promise.all([direct(c)({ kind: 'get', key: 'kept' })]),
+    );
+    expect(items).toHaveLength(1);
+
+    c.disk.capacity = Infinity;
+    await world.scheduler.pass(3_000);
+    expect([await remove(c, keys[0], 3), problemOf(c)]).toEqual(['put', null]);
+  }));
+
+test('the put that finds no room is not acknowledged', () =>
+  runCase(ring(1, { quorum: [1, 1, 1] }), async ({ world, oracle }) => {
+    const [a] = world.machines;
+    a.disk.capacity = a.disk.bytes.length;
+    const reply = await settled(world, addItem(oracle, direct(a), 'key'), 200);
+    expect(reply).toMatchObject({ outcome: 'timeout', error: expect.stringMatching('A is full') });
+  }));
+
+test('under blocking read repair, a node serves no version that its disk lacks', () =>
+  runCase(ring(1, { quorum: [1, 1, 1], modes: { read_repair: 'blocking' } }), async (run) => {
+    const { world, oracle } = run;
+    const [a] = world.machines;
+    await settled(world, addItem(oracle, direct(a), 'key'));
+    a.disk.capacity = a.disk.bytes.length;
+    await settled(world, addItem(oracle, direct(a), 'key'));
+    await world.scheduler.pass(3_000);
+    expect((await settled(world, direct(a)({ kind: 'get', key: 'key' }))).items).toHaveLength(1);
+  }));
+
+test('a stalled disk fails requests after five seconds, and then at once', () =>
+  runCase(ring(3), async ({ world, oracle }) => {
+    const [a, , c] = world.machines;
+    const stall = 'the disk has not completed a write for 5 s';
+    c.disk.stall();
+    const first = addItem(oracle, direct(c), 'key', true);
+    await world.scheduler.pass(4_900);
+    expect(problemOf(c)).not.toBe(stall);
+    expect(await settled(world, first, 200)).toMatchObject({ outcome: 'timeout', error: stall });
+    const read = await settled(world, direct(c)({ kind: 'get', key: 'key' }), 10);
+    expect([read.outcome, read.error, problemOf(c)]).toEqual(['refused', stall, stall]);
+    expect((await settled(world, addItem(oracle, direct(a), 'key'))).outcome).toBe('ok');
+
+    c.disk.resume();
+    await world.scheduler.pass(2_000);
+    expect((await settled(world, addItem(oracle, direct(c), 'key'))).outcome).toBe('ok');
+    expect(logOf(world, c)).toMatch(/refuses requests.*responds again/);
+  }));
+
+test('a node that starts alone is not healthy', () =>
+  runCase(ring(3), async ({ world, oracle }) => {
+    const [a, b] = world.machines;
+    for (const machine of world.machines) oracle.stop(machine);
+    a.start();
+    await world.scheduler.pass(100);
+    expect(problemOf(a)).toMatch(/reachable \(1\).*has not heard from B, C/);
+    b.start();
+    await world.scheduler.pass(200);
+    expect(a.status()).toMatchObject({ problem: null, unheard: ['C'] });
+  }));
+
+test.each([1, 2, 3])('a restart in turn that waits for /health fails no request (%i)', (seed) =>
+  runCase(ring(3, { seed }), async ({ world, oracle }) => {
+    const { scheduler, machines } = world;
+    const [replies, sent] = [[], { down: null }];
+    const client = scheduler.clock.setInterval(() => {
+      const up = machines.filter((one) => one !== sent.down);
+      const via = up[replies.length % up.length];
+      const reply = direct(via)({ kind: 'get', key: 'key' });
+      replies.push(reply.then(({ outcome }) => (via === sent.down ? 'ok' : outcome)));
+    }, 30);
+    for (const machine of [...machines, ...machines]) {
+      sent.down = machine;
+      await scheduler.pass(50);
+      oracle.stop(machine);
+      await scheduler.pass(4_000);
+      machine.start();
+      expect(await scheduler.until(() => problemOf(machine) === null, 500, 10)).toBe(true);
+    }
+    scheduler.clock.clearInterval(client);
+    expect(new Set(await settled(world, Promise.all(replies)))).toEqual(new Set(['ok']));
+  }),
+);
+
+test('hints drain as fast as their target accepts them', () =>
+  runCase(ring(2, { quorum: [1, 1, 1] }), async ({ world, oracle }) => {
+    const [a, b] = world.machines;
+    oracle.stop(b);
+    await world.scheduler.pass(12_000);
+    for (const batch of 'xyz') {
+      const put = (_, i) => direct(a)({ kind: 'put', key: `${batch}${i}`, value: 'v' });
+      await settled(world, Promise.all(Array.from({ length: 1_000 }, put)));
+    }
+    expect(a.status().hints).toBeGreaterThan(1_200);
+    b.start();
+    // A batch of 64 in each scan would take twenty seconds.
+    expect(await world.scheduler.until(() => a.status().hints === 0, 3_000)).toBe(true);
+    expect(a.status().keys + b.status().keys).toBe(3_000);
+  }));

@@ -1,0 +1,43 @@
+/** The client requests for which a host is waiting on its node. */
+
+import type { Reply } from '../peer.ts';
+
+export const REQUESTS_MAX = 1_024;
+/** The node itself replies long before. This is for one that does not. */
+const DEFAULT_TIMEOUT_MS = 60_000;
+
+type Pending = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTimeout> };
+
+export class Requests {
+  readonly #pending = new Map<number, Pending>();
+
+  get size(): number {
+    return this.#pending.size;
+  }
+
+  /** Resolves with the node's reply to a request, or with an indefinite failure. */
+  wait(request: number, timeoutMs: number): Promise<Reply> {
+    const ms = timeoutMs || DEFAULT_TIMEOUT_MS;
+    const expire = () => this.settle(failed(request, `no response within ${ms} ms`, false));
+    return new Promise((resolve) => {
+      this.#pending.set(request, { resolve, timer: setTimeout(expire, ms) });
+    });
+  }
+
+  settle(reply: Reply): void {
+    const pending = this.#pending.get(reply.request);
+    if (!pending) return;
+    this.#pending.delete(reply.request);
+    clearTimeout(pending.timer);
+    pending.resolve(reply);
+  }
+
+  /** Ends all requests with an indefinite failure. */
+  failAll(error: string): void {
+    for (const request of [...this.#pending.keys()]) this.settle(failed(request, error, false));
+  }
+}
+
+export function failed(request: number, error: string, definite: boolean): Reply {
+  return { request, outcome: 'failed', error, definite, needed: 0, reached: 0 };
+}
