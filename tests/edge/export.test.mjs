@@ -71,7 +71,7 @@ test('invalid input is refused with its line, and nothing is written', async (t)
     [SAMPLE.replace('"value":"one"', '"valu":"one"'), /line 3: a version has no field "valu"/],
     [SAMPLE.replace('/wA=', '?'), /line 7: "key_base64" is not valid base64/],
     [SAMPLE.replace('kept', 'x'.repeat(2 << 20)), /line 5: a value has 2097152 bytes/],
-    ['x'.repeat(5 << 20), /line 1: the line is longer/],
+    ['x'.repeat(129 << 20), /line 1: the line is longer/],
   ]) {
     writeFileSync(file, text);
     const { code, stderr } = await tryRing(client, ['import', file]);
@@ -88,6 +88,31 @@ test('invalid input is refused with its line, and nothing is written', async (t)
     assert.equal((await stranger.ask(...request.split(' '))).status, 401, request);
   }
   assert.deepEqual(JSON.parse((await client.ask('GET', '/export')).text).records, []);
+});
+
+test('an import stores all but what a key cannot take, names that, and fails', async (t) => {
+  const [client, file] = [await emptyNode(t), `${folder(t)}/backup.jsonl`];
+  const line = (key, count, bytes) => {
+    const versions = Array.from({ length: count }, (_, i) => ({
+      value: `${i}`.padEnd(bytes, 'é'),
+    }));
+    return JSON.stringify({ key, versions });
+  };
+  const others = (name) => Array.from({ length: 200 }, (_, i) => line(`${name}${i}`, 1, 1));
+  const full = [line('large', 2, 300_000), line('many', 300, 1), line('huge', 5, 500_000)];
+  writeFileSync(file, [...others('before'), ...full, ...others('after')].join('\n'));
+  for (const counts of ['658 versions written, 0 versions', '0 versions written, 658 versions']) {
+    const { code, stderr } = await tryRing(client, ['import', file]);
+    assert.match(stderr, /line 201: the key "large" lacks 1 of 2 versions/);
+    assert.match(stderr, /line 202: the key "many" lacks 44 of 300 versions/);
+    assert.match(stderr, /line 203: the key "huge" lacks 4 of 5 versions/);
+    assert.match(stderr, new RegExp(`Imported 400 keys: ${counts}.*\n✕ 3 other keys`));
+    assert.equal(code, 1);
+  }
+  assert.equal((await client.get('after199')).text, '0');
+  const { stdout } = await ring(client, ['status']);
+  assert.match(stdout, /A stores 403 keys.*A refuses versions of the key "large".*To merge/s);
+  assert.equal((await client.ask('POST', '/import', { body: full[0] })).status, 409);
 });
 
 test('backups survive handling', async (t) => {

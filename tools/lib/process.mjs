@@ -148,7 +148,10 @@ export function isProgram(path) {
   }
 }
 
-/** npm starts us through a shell that keeps a SIGTERM for itself: when it has gone, we go too. */
+/**
+ * Sends this process SIGTERM when its parent has ended, because npm's shell does not forward that
+ * signal. Returns a function that cancels this.
+ */
 export function endWithParent() {
   const parent = process.ppid;
   const look = () => {
@@ -157,4 +160,5 @@ export function endWithParent() {
     process.kill(process.pid, 'SIGTERM');
   };
   const timer = setInterval(look, 500).unref();
+  return () => clearInterval(timer);
 }

@@ -24,6 +24,7 @@ const BENCHMARKS = {
   search: { needs: [buildProgram, releaseModules] },
   history: { needs: [releaseModules] },
   ring: { needs: [releaseModules], key: 'ring' },
+  against: { needs: [releaseModules], flags: ['baseline'] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
   frames: { needs: [ensureWasm], key: 'frames' },
   page: { needs: [ensureWasm], key: 'page' },

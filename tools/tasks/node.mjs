@@ -13,5 +13,6 @@ export default async function node(args) {
   // In this process, so that a signal to it reaches the node.
   process.argv = [process.execPath, program, ...args.filter((arg) => arg !== '--yes')];
   await import(pathToFileURL(program).href);
-  endWithParent();
+  // npm does not survive SIGHUP even under `nohup`. The node decides for itself.
+  process.once('SIGHUP', endWithParent());
 }

@@ -43,7 +43,7 @@ export class Member {
   async start(runtime = [process.execPath]) {
     const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: this.options.timers };
     const [command, ...before] = runtime;
-    const program = await nodeProgram();
+    const program = this.options.program ?? (await nodeProgram());
     this.process = new Program(this.t, command, [...before, program, ...this.args], env);
     await this.process.said(/Node \S+ at/);
   }

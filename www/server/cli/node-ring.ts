@@ -3,6 +3,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
+import { drainer } from '../adapters/node/drain.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
@@ -18,24 +19,40 @@ import { checkJoin, isSoleFounder, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { nodeSecret } from './node-secret.ts';
+import { stopOnSignals } from './signals.ts';
 import { readTimers } from './timers.ts';
 
 /** A journal may be twice as long, and is read whole: the module can have 4 GiB in all. */
 const KEPT_MIB_MAX = 512;
-/** How long a request that is under way may hold up the end. */
-const FAREWELL_MS = 1_000;
-/** A node that only serves reads notices the loss of its folder within this time. */
-const LOCK_CHECK_MS = 1_000;
+/** How long the HTTP requests that were accepted may delay a shutdown. */
+const DRAIN_MS = 5_000;
+/** How long the requests of pages, and then the last append, may delay it further. */
+const FINISH_MS = 1_000;
+/** A node that only serves reads notices the loss of its folder or journal within this time. */
+const CHECK_MS = 1_000;
 /** Where `npm start` and `dynamo-playground serve` serve the page by default. */
 const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, data, allowsFaults } = flags;
-  const { grace_ms, ...timers } = readTimers(process.env.DYNAMO_TIMERS);
+  const {
+    grace_ms,
+    stall_ms,
+    drain_ms = DRAIN_MS,
+    ...timers
+  } = readTimers(process.env.DYNAMO_TIMERS);
   const checkOwner = ownFolder(flags);
   const { secret, file, isStored } = nodeSecret(flags);
   const origins = [...LOOPBACK, ...flags.origins];
-  const journal = new JournalFile(data, undefined, checkOwner);
+  const journal = new JournalFile(data, undefined, checkOwner, (cause) => {
+    checkOwner();
+    console.error(`✕ ${name} has stopped, because ${cause} in ${data}. Start it again to recover`);
+    process.exit(1);
+  });
+  setInterval(() => {
+    checkOwner();
+    journal.check();
+  }, CHECK_MS).unref();
   let host: PeerHost | undefined;
   let served: RingNode | undefined;
   let isNew = false;
@@ -44,6 +61,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     throw notYet('the node is starting');
   };
   const server = httpServer(ringApi({ ring, secret, origins, node }));
+  const drain = drainer(server);
   let onStarted: (host: PeerHost) => void = () => undefined;
   const started = new Promise<PeerHost>((resolve) => {
     onStarted = resolve;
@@ -76,6 +94,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     packets: Peer,
     unavailable: notYet,
     journal,
+    stallMs: stall_ms,
     connect: dial,
     targets: flags.join,
     rejoins: !found,
@@ -99,7 +118,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   watchMembership(host, flags);
   onStarted(host);
   // Whoever reads that it is there may end it at once.
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end(0));
+  stopOnSignals(() => void end(0));
   tell(flags, at, address, file);
 
   /** A joining node discards an unused ring that has another secret or other settings. */
@@ -113,12 +132,15 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   }
 
   async function end(status: number): Promise<void> {
-    server.close();
-    server.closeIdleConnections();
-    const deadline = performance.now() + FAREWELL_MS;
+    await drain(status === 0 ? drain_ms : 0);
+    const deadline = performance.now() + FINISH_MS;
     while (status === 0 && host?.isBusy() && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
+    setTimeout(() => {
+      console.error(`✕ ${name} has stopped before its disk completed the last write`);
+      process.exit(1);
+    }, 2 * FINISH_MS);
     const isBlank = isNew && host?.isRunning() && !host.isMember() && !host.hasLeft();
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
@@ -140,14 +162,12 @@ function ownFolder({ name, data }: NodeFlags): () => void {
         'in it, this one stops',
     );
   }
-  const check = () => {
+  return () => {
     if (lock.isHeld()) return;
     const cause = 'its lock was deleted, or taken over by another process';
     console.error(`✕ ${name} has stopped, because it no longer owns ${data}: ${cause}`);
     process.exit(1);
   };
-  setInterval(check, LOCK_CHECK_MS).unref();
-  return check;
 }
 
 /** What the node says about its options and its journal is about the flags. */

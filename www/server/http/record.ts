@@ -1,6 +1,6 @@
 /** The JSON form of a key with its siblings, as exports and imports use it. */
 
-import { KEY_BYTES_MAX, SIBLINGS_MAX, VALUE_BYTES_MAX } from '../../shared/generated/limits.ts';
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../shared/generated/limits.ts';
 import type { Version } from '../../shared/peer.ts';
 import { base64 } from './versions.ts';
 
@@ -12,7 +12,7 @@ export interface KeyRecord {
   versions: Sibling[];
 }
 
-/** The limits of one import request. Any single record fits. */
+/** The limits of one import request. Any record that a ring can store fits. */
 export const BATCH = { bytesMax: 4 << 20, recordsMax: 1_000 };
 
 type Fields = Record<string, unknown>;
@@ -53,8 +53,9 @@ export function decodeRecord(json: unknown): KeyRecord {
     throw new Error(`the key has ${key.length} bytes; it must have 1 to ${KEY_BYTES_MAX}`);
   }
   const { versions } = fields;
-  if (!Array.isArray(versions) || versions.length < 1 || versions.length > SIBLINGS_MAX) {
-    throw new Error(`"versions" must be an array of 1 to ${SIBLINGS_MAX} versions`);
+  // An export has the siblings of all replicas, which may be more than one replica can store.
+  if (!Array.isArray(versions) || versions.length < 1) {
+    throw new Error('"versions" must be an array of 1 or more versions');
   }
   return { key, versions: versions.map(decodeSibling) };
 }

@@ -3,6 +3,7 @@ import {
   existsSync,
   mkdtempSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -71,6 +72,9 @@ test.skipIf(process.platform === 'win32')('only the owner may read a journal', a
 /** A disk whose flushes fail while it is told so. Once one has, the next says that all is well. */
 class Disk {
   isFailing = false;
+  error: Error = new Error('EIO');
+  /** Runs during each flush. */
+  meanwhile: () => void = () => undefined;
   opened = 0;
 
   readonly open = async (path: string, flags: string | number, mode: number) => {
@@ -78,7 +82,8 @@ class Disk {
     this.opened += 1;
     const flush = file.datasync.bind(file);
     file.datasync = async () => {
-      if (this.isFailing) throw new Error('EIO');
+      this.meanwhile();
+      if (this.isFailing) throw this.error;
       await flush();
     };
     return file;
@@ -100,6 +105,53 @@ test('after a failed flush only what was durable before it counts, in a new file
   expect(text(await journal.load())).toBe('good again');
   await journal.close();
 });
+
+test('an append that has found no room can be repeated', async () => {
+  const disk = new Disk();
+  const journal = new JournalFile(folder, disk.open);
+  await journal.load();
+  await journal.append(bytes('one'), false);
+  expect(journal.isOutOfSpace(disk.error)).toBe(false);
+  disk.error = Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  disk.isFailing = true;
+  const error = await journal.append(bytes(' two'), false).catch((thrown: unknown) => thrown);
+  expect(journal.isOutOfSpace(error)).toBe(true);
+  disk.isFailing = false;
+  await journal.append(bytes(' two'), false);
+  expect(text(await journal.load())).toBe('one two');
+  await journal.close();
+});
+
+const TAMPERING: Record<string, (path: string) => void> = {
+  deleted: (path) => rmSync(path, { force: true }),
+  'replaced by a file of the same length': (path) => {
+    writeFileSync(`${path}.copy`, readFileSync(path));
+    renameSync(`${path}.copy`, path);
+  },
+  'replaced in place': (path) => writeFileSync(path, 'old'),
+};
+
+// Windows refuses to rename over an open file.
+test.skipIf(process.platform === 'win32').each(Object.entries(TAMPERING))(
+  'no append succeeds once the journal is %s',
+  async (how, tamper) => {
+    const path = join(folder, 'journal');
+    for (const moment of ['before an append', 'before a compaction', 'during a flush']) {
+      const disk = new Disk();
+      const journal = new JournalFile(folder, disk.open);
+      await journal.load();
+      await journal.append(bytes('some bytes'), true);
+      if (moment === 'during a flush') disk.meanwhile = () => tamper(path);
+      else tamper(path);
+      const append = journal.append(bytes('more'), moment === 'before a compaction');
+      await expect(append, moment).rejects.toThrow(`its journal was ${how.split(' ')[0]}`);
+      if (moment !== 'during a flush' && existsSync(path)) {
+        expect(readFileSync(path, 'utf8')).not.toContain('more');
+      }
+      await journal.close();
+    }
+  },
+);
 
 test('an append to a journal that is closed fails', async () => {
   await expect(new JournalFile(folder).append(bytes('x'), false)).rejects.toThrow('not open');

@@ -1,6 +1,6 @@
 /** A journal in a folder of its own: one file that grows, and now and then is written anew. */
 
-import { constants, statfsSync, writeSync } from 'node:fs';
+import { constants, fstatSync, statfsSync, statSync, writeSync } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Journal } from '../../../shared/host/peerhost.ts';
@@ -19,6 +19,13 @@ export type Opened = Pick<
 >;
 type Open = (path: string, flags: string | number, mode: number) => Promise<Opened>;
 
+/** Gets the reason why the file is no longer this node's journal. It must not return. */
+type OnLost = (cause: string) => never;
+
+const throwLost: OnLost = (cause) => {
+  throw new Error(cause);
+};
+
 export class JournalFile implements Journal {
   readonly #folder: string;
   readonly #path: string;
@@ -26,7 +33,10 @@ export class JournalFile implements Journal {
   readonly #beside: string;
   readonly #open: Open;
   readonly #checkOwner: () => void;
+  readonly #onLost: OnLost;
   #file: Opened | null = null;
+  /** The operations in progress, during which the file's name and length may be changing. */
+  #operations = 0;
   /** Durable bytes. */
   #length = 0;
   /**
@@ -36,7 +46,13 @@ export class JournalFile implements Journal {
   #isDoubtful = false;
 
   /** `checkOwner` must not return once another process may have the folder. */
-  constructor(folder: string, opener: Open = open, checkOwner: () => void = () => undefined) {
+  constructor(
+    folder: string,
+    opener: Open = open,
+    checkOwner: () => void = () => undefined,
+    onLost = throwLost,
+  ) {
+    this.#onLost = onLost;
     this.#checkOwner = checkOwner;
     this.#folder = folder;
     this.#path = join(folder, 'journal');
@@ -44,8 +60,32 @@ export class JournalFile implements Journal {
     this.#open = opener;
   }
 
-  async load(): Promise<Uint8Array> {
+  /** Calls `onLost` if another program has deleted, replaced or resized the file. */
+  check(): void {
+    if (!this.#file || this.#operations > 0) return;
+    const named = statSync(this.#path, { throwIfNoEntry: false });
+    if (!named) this.#onLost('its journal was deleted');
+    const isResized = named.size !== this.#length && !this.#isDoubtful;
+    if (isResized || named.ino !== fstatSync(this.#file.fd).ino) {
+      this.#onLost('its journal was replaced');
+    }
+  }
+
+  async #operate<T>(operation: () => Promise<T>): Promise<T> {
     this.#checkOwner();
+    this.#operations += 1;
+    try {
+      return await operation();
+    } finally {
+      this.#operations -= 1;
+    }
+  }
+
+  load(): Promise<Uint8Array> {
+    return this.#operate(() => this.#load());
+  }
+
+  async #load(): Promise<Uint8Array> {
     // Half a new journal, left by a kill or a full disk, would keep the disk full.
     await rm(this.#beside, { force: true });
     if (this.#isDoubtful) return this.#rescued();
@@ -67,18 +107,20 @@ export class JournalFile implements Journal {
     return bytes;
   }
 
-  async cut(length: number): Promise<void> {
-    this.#checkOwner();
-    this.#length = length;
-    await this.#opened().truncate(length);
-    await this.#flushed(this.#opened().sync());
+  cut(length: number): Promise<void> {
+    return this.#operate(async () => {
+      this.#length = length;
+      await this.#opened().truncate(length);
+      await this.#flushed(this.#opened().sync());
+    });
   }
 
-  /** A process that takes the folder after the second check reads the journal with these bytes. */
+  /** A process that takes the folder after the last checks reads the journal with these bytes. */
   async append(bytes: Uint8Array, replace: boolean): Promise<void> {
+    this.check();
+    await this.#operate(() => (replace ? this.#replace(bytes) : this.#extend(bytes)));
     this.#checkOwner();
-    await (replace ? this.#replace(bytes) : this.#extend(bytes));
-    this.#checkOwner();
+    this.check();
   }
 
   async #extend(bytes: Uint8Array): Promise<void> {
@@ -88,20 +130,30 @@ export class JournalFile implements Journal {
       await this.#flushed(file.datasync());
     } catch (thrown) {
       // Should this process end now, the next one finds nothing that was not durable.
-      await file.truncate(this.#length).catch(() => undefined);
+      await this.#flushed(file.truncate(this.#length)).catch(() => undefined);
       throw thrown;
     }
     this.#length += bytes.length;
+    // A repeated append has written all doubtful bytes again.
+    this.#isDoubtful = false;
   }
 
   /** A journal is written anew when it is twice as long as what it holds: so much room it needs. */
   isFull(): boolean {
+    return this.#freeBytes() < this.#length / 2 + SPARE_BYTES;
+  }
+
+  isOutOfSpace(error: unknown): boolean {
+    return ['ENOSPC', 'EDQUOT'].includes((error as NodeJS.ErrnoException).code ?? '');
+  }
+
+  #freeBytes(): number {
     try {
       const { bavail, bsize } = statfsSync(this.#folder);
-      return bavail * bsize < this.#length / 2 + SPARE_BYTES;
+      return bavail * bsize;
     } catch {
       // Not every system tells: then an append that fails does.
-      return false;
+      return Infinity;
     }
   }
 
@@ -129,6 +181,11 @@ export class JournalFile implements Journal {
 
   /** Whoever looks, at whatever moment, finds the old journal or the new one, whole. */
   async #replace(bytes: Uint8Array): Promise<void> {
+    // Each attempt would fill the disk for every other program.
+    if (this.#freeBytes() < bytes.length) {
+      const message = `compacting the journal needs ${bytes.length} free bytes`;
+      throw Object.assign(new Error(message), { code: 'ENOSPC' });
+    }
     const fresh = await this.#open(this.#beside, 'w+', OWN);
     try {
       await writeAll(fresh, bytes, 0);
@@ -139,6 +196,7 @@ export class JournalFile implements Journal {
       await rename(this.#beside, this.#path);
     } catch (thrown) {
       await fresh.close().catch(() => undefined);
+      await rm(this.#beside, { force: true }).catch(() => undefined);
       // If this fails too, the next `load` opens the journal.
       await this.#reopen().catch(() => undefined);
       throw thrown;

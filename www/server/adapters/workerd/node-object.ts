@@ -310,8 +310,11 @@ export class NodeObject extends DurableObject<Env> {
 
   /** Waits, for a while after the start only, until the siblings are there. */
   async #gathered(host: PeerHost): Promise<void> {
-    const isHere = () => host.isMember() && host.links.nodes().length >= this.#siblings.length;
-    while (!isHere() && Date.now() < this.#startedAt + GATHER_MS) await sleep(20);
+    const isHere = () =>
+      host.isMember() &&
+      host.links.nodes().length >= this.#siblings.length &&
+      !host.operator.status().unheard.some((name) => this.#siblings.includes(name));
+    while (Date.now() < this.#startedAt + GATHER_MS && !isHere()) await sleep(20);
   }
 
   #stop(): void {

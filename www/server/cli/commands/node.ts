@@ -11,6 +11,7 @@ import { readFlags, type WorldFlags } from '../flags.ts';
 import { listening } from '../node-listen.ts';
 import { serveNode } from '../node-ring.ts';
 import { readSecret } from '../node-secret.ts';
+import { stopOnSignals } from '../signals.ts';
 
 export { usage } from '../flags.ts';
 
@@ -37,12 +38,7 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
   const server = httpServer(face);
   const at = await listening(server, flags.listen);
   // Whoever reads that it is there may end it at once.
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    process.once(signal, () => {
-      server.close(() => process.exit(0));
-      server.closeIdleConnections();
-    });
-  }
+  stopOnSignals(() => server.close(() => process.exit(0)));
   const header = secret ? ' -H "Authorization: Bearer $SECRET"' : '';
   console.log(`The simulation server is at http://${at}. Try:`);
   console.log(`  curl http://${at}/run${header} --data-binary @www/content/scenarios/story.json`);

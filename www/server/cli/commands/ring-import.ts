@@ -3,17 +3,18 @@
 import { createReadStream, statSync } from 'node:fs';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { BATCH } from '../../http/record.ts';
-import type { ImportCounts } from '../../http/routes/import.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
-import { BodyRefused, CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { readRecords } from '../ring/export-file.ts';
 import { count, Progress, percent } from '../ring/progress.ts';
+import { type Incomplete, upload } from '../ring/upload.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [FILE] [OPTIONS]
 
 Adds the keys of an export to the ring, from FILE or standard input. Versions that the ring has
 already are skipped, so an import can be repeated. Other values of a key remain as siblings.
-The input may be compressed with gzip.
+The input may be compressed with gzip. If a key cannot take all its siblings, the command names
+it, imports the rest, and exits with status 1.
 
 ${CONNECTION_USAGE}`;
 
@@ -27,16 +28,19 @@ export async function main(args: string[]): Promise<void> {
   const progress = new Progress();
   const total = file === '-' ? 0 : await validate(file, progress).finally(() => progress.clear());
   const client = await RingClient.connect(values);
-  const records =
-    file === '-'
-      ? readRecords('the input', process.stdin)
-      : readRecords(file, createReadStream(file));
-  let [keys, written, unchanged] = [0, 0, 0];
+  const name = file === '-' ? 'the input' : file;
+  const records = readRecords(name, file === '-' ? process.stdin : createReadStream(file));
+  let [keys, written, unchanged, incomplete] = [0, 0, 0, 0];
   try {
-    for await (const counts of upload(client, records)) {
-      keys += counts.keys;
-      written += counts.written;
-      unchanged += counts.unchanged;
+    for await (const batch of upload(client, records)) {
+      keys += batch.keys;
+      written += batch.written;
+      unchanged += batch.unchanged;
+      incomplete += batch.incomplete.length;
+      for (const record of batch.incomplete) {
+        progress.clear();
+        console.error(describe(name, record));
+      }
       progress.update(
         `Importing: ${count(keys, 'key')}${total ? ` (${percent(keys / total)})` : ''}`,
       );
@@ -53,6 +57,19 @@ export async function main(args: string[]): Promise<void> {
   console.error(
     `Imported ${count(keys, 'key')}: ${count(written, 'version')} written, ${present}.`,
   );
+  if (incomplete === 0) return;
+  throw new Mistake(
+    `${count(incomplete, 'other key')} could not be stored whole. Each line named above has all ` +
+      'values of its key in "versions". Give each value a line with a key of its own, and import ' +
+      'those lines; or merge the values, and PUT the result with the context of a GET.',
+  );
+}
+
+function describe(file: string, { line, record, missing, reason }: Incomplete): string {
+  const key =
+    record.key === undefined ? `${record.key_base64} (base64)` : JSON.stringify(record.key);
+  const versions = `${missing} of ${count(record.versions.length, 'version')}`;
+  return `${file}, line ${line}: the key ${key} lacks ${versions}, because ${reason}.`;
 }
 
 /** Checks a whole file before anything is written. Returns its number of keys, or 0 for a pipe. */
@@ -65,44 +82,4 @@ async function validate(file: string, progress: Progress): Promise<number> {
     if (++keys % BATCH.recordsMax === 0) progress.update(`Checking: ${count(keys, 'key')}`);
   }
   return keys;
-}
-
-/** Sends the records in batches, and halves their size whenever a proxy refuses one. */
-async function* upload(
-  client: RingClient,
-  records: AsyncIterable<string>,
-): AsyncGenerator<ImportCounts> {
-  const limit = { bytes: BATCH.bytesMax };
-  async function* send(lines: AsyncIterable<string> | string[]): AsyncGenerator<ImportCounts> {
-    for await (const batch of batches(lines, limit)) {
-      const body = batch.join('\n');
-      try {
-        yield await client.request<ImportCounts>('POST', '/import', body);
-      } catch (error) {
-        if (!(error instanceof BodyRefused) || batch.length === 1) throw error;
-        limit.bytes = Buffer.byteLength(body) / 2;
-        yield* send(batch);
-      }
-    }
-  }
-  yield* send(records);
-}
-
-/** Groups the lines. A line beyond the limit forms a batch of its own. */
-async function* batches(
-  lines: AsyncIterable<string> | string[],
-  limit: { bytes: number },
-): AsyncGenerator<string[]> {
-  const batch: string[] = [];
-  let bytes = 0;
-  for await (const line of lines) {
-    const size = Buffer.byteLength(line) + 1;
-    if (batch.length === BATCH.recordsMax || (batch.length > 0 && bytes + size > limit.bytes)) {
-      yield batch.splice(0);
-      bytes = 0;
-    }
-    batch.push(line);
-    bytes += size;
-  }
-  if (batch.length > 0) yield batch;
 }

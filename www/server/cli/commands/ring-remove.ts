@@ -2,11 +2,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Removal, Status } from '../../../shared/host/operator.ts';
+import { fullText } from '../../../shared/refusal-text.ts';
 import { abandonedText } from '../../../shared/removal-text.ts';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count, Progress } from '../ring/progress.ts';
+import { refusedKeyLines } from '../ring/refused-keys.ts';
 import { waitingForDown } from '../ring/waiting.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} NODE [OPTIONS]
@@ -50,6 +52,12 @@ export async function main(args: string[]): Promise<void> {
   if (values['no-wait']) return console.log(`${name} is leaving. Follow it with \`ring status\`.`);
   const done = follow(client, name, progress, values.force ? remove : undefined);
   const { status, wasDown } = await done.finally(() => progress.clear());
+  const refused = refusedKeyLines(status);
+  if (refused.length > 0 && !wasDown) {
+    const outcome = `the partitions of ${name} have moved, but it may hold the only copy of a version`;
+    const advice = `Keep ${name} running until it logs that it can be stopped.`;
+    throw new Mistake([`${outcome} that the replicas refuse.`, ...refused, advice].join('\n'));
+  }
   const { n, members } = status;
   const remaining = members.filter(({ membership }) => membership === 'member').length;
   console.log(`Removed ${name}. The ring has ${count(remaining, 'member')}.`);
@@ -94,8 +102,11 @@ async function follow(
   }
 }
 
-function otherCause(name: string, { waiting_for }: Status, isDown: boolean): string {
+function otherCause(name: string, status: Status, isDown: boolean): string {
+  const { waiting_for, full_nodes = [] } = status;
   const receivers = `waiting for ${waiting_for.join(' and ') || name}`;
+  const full = full_nodes.filter((one) => waiting_for.includes(one));
+  if (full.length > 0) return `${receivers}: ${fullText(full)}`;
   const check = `${receivers}: check the free space and the logs there`;
   if (!isDown) return `${check}, and that ${name} is not refilling`;
   const advice = `only ${name} has the data: restart it, or use --force`;

@@ -2,9 +2,11 @@
 
 import type { MemberStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
+import { fullText } from '../../../shared/refusal-text.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count } from '../ring/progress.ts';
+import { refusedKeyLines } from '../ring/refused-keys.ts';
 import { waitingForDown } from '../ring/waiting.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
@@ -23,7 +25,7 @@ export async function main(args: string[]): Promise<void> {
 }
 
 function report(status: Status): string {
-  const { ring, node, n, r, w, keys, hints, problem, conflicts = [] } = status;
+  const { ring, node, n, r, w, keys, hints, problem, conflicts = [], full_nodes = [] } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
   const rows = members.map((one) => [
     one.name,
@@ -47,6 +49,8 @@ function report(status: Status): string {
   if (waiting) lines.push(`Transfers are ${waiting}.`);
   if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
+  if (full_nodes.length > 0) lines.push(`Writes are refused: ${fullText(full_nodes)}.`);
+  lines.push(...refusedKeyLines(status));
   if (problem) lines.push(`${node} cannot serve: ${problem}.`);
   return lines.join('\n');
 }
@@ -65,8 +69,10 @@ function settingsOf({ versioning, quorum, read_repair, partitioning }: Status): 
   return `${modes}\nPartitioning: ${layout.filter(Boolean).join(', ')}.`;
 }
 
-function stateOf({ id, is_up, membership }: MemberStatus, { conflicts = [] }: Status): string {
-  const state = conflicts.some((one) => one.id === id) ? 'incompatible' : is_up ? 'up' : 'down';
+function stateOf({ id, name, is_up, membership }: MemberStatus, status: Status): string {
+  const { conflicts = [], unheard = [] } = status;
+  const liveness = unheard.includes(name) ? 'unknown' : is_up ? 'up' : 'down';
+  const state = conflicts.some((one) => one.id === id) ? 'incompatible' : liveness;
   return membership === 'member' ? state : `${state}, ${membership}`;
 }
 

@@ -6,6 +6,7 @@ import { refuseNoise } from '../../adapters/node/noise.ts';
 import { serveSite } from '../../adapters/node/site.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { listening } from '../node-listen.ts';
+import { stopOnSignals } from '../signals.ts';
 
 const DEFAULT_PORT = 5173;
 
@@ -30,8 +31,7 @@ export async function main(args: string[]): Promise<void> {
   if (!/^\d{1,5}$/.test(requested ?? '0') || port > 65_535) {
     throw new BadFlag(`--port: found ${requested}, allowed 0 to 65535`);
   }
-  // As process 1 of a container, Node has no default action for these.
-  for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, () => process.exit(0));
+  stopOnSignals(() => process.exit(0));
   // The path is relative to the bundle in lib/.
   const folder = fileURLToPath(new URL('../dist', import.meta.url));
   const host = '127.0.0.1';

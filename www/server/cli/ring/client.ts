@@ -39,6 +39,18 @@ type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
 /** A request whose body may have been too large for a proxy in front of the node. */
 export class BodyRefused extends Mistake {}
 
+/** An error response of a node, which may say more than its message. */
+export class ErrorResponse extends Mistake {
+  readonly httpStatus: number;
+  readonly body: object;
+
+  constructor(message: string, httpStatus: number, body: object = {}) {
+    super(message);
+    this.httpStatus = httpStatus;
+    this.body = body;
+  }
+}
+
 export class RingClient {
   readonly #url: string;
   readonly #secret: string;
@@ -81,7 +93,8 @@ export class RingClient {
       }
       const pause = RETRY_MS[attempt];
       if (!TRANSIENT.includes(status) || pause === undefined) {
-        throw new Mistake(json?.error ?? `${this.#url} returned status ${status} without JSON`);
+        const message = json?.error ?? `${this.#url} returned status ${status} without JSON`;
+        throw new ErrorResponse(message, status, json);
       }
       await sleep(pause);
     }

@@ -3,7 +3,7 @@
  * file without a header, such as one that a script wrote, needs no trailer.
  */
 
-import { BATCH, decodeRecord } from '../../http/record.ts';
+import { decodeRecord } from '../../http/record.ts';
 import { encodingOf } from '../../http/text.ts';
 import { BadFlag } from '../flags.ts';
 import { garblingCodePage } from './code-pages.ts';
@@ -12,17 +12,26 @@ import { decompress } from './decompress.ts';
 export const HEADER = { format: 'dynamo-playground-export', version: 1 };
 export const trailer = (keys: number) => ({ end: true, keys });
 
+/** Room for a full record from each of 16 replicas and from a hint for each, all escaped. */
+const LINE_CHARS_MAX = 128 << 20;
+
+/** A valid record as the file has it, and the number of its line. */
+export interface RecordLine {
+  line: number;
+  record: { key?: string; key_base64?: string; versions: unknown[] };
+}
+
 /** Returns a line of ASCII, which no shell, editor or mail program re-encodes. */
 export function asciiLine(json: unknown): string {
   const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `${JSON.stringify(json).replace(/[\x7f-\uffff]/g, escaped)}\n`;
 }
 
-/** Yields each record as compact JSON. Throws at an invalid line, or if the file is cut short. */
+/** Yields each record. Throws at an invalid line, or if the file is cut short. */
 export async function* readRecords(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<string> {
+): AsyncGenerator<RecordLine> {
   let [number, keys, isOpen, isEmpty] = [1, 0, false, true];
   let isUtf16 = false;
   const texts = decode(decompress(name, chunks), (encoding) => {
@@ -42,7 +51,7 @@ export async function* readRecords(
       } else if (json !== undefined) {
         decodeRecord(json);
         keys += 1;
-        yield JSON.stringify(json);
+        yield { line: number, record: json };
       }
       isEmpty &&= json === undefined;
       number += 1;
@@ -90,12 +99,14 @@ async function* decode(
 
 /** Splits text into lines. Unlike `node:readline`, it limits their length. */
 async function* lines(texts: AsyncIterable<string>): AsyncGenerator<string> {
-  let rest = '';
+  let [rest, endedWithReturn] = ['', false];
   for await (const text of texts) {
-    // A carriage return at the end may be the first half of a line break.
-    const parts = (rest + text).split(/\r\n|\n|\r(?!$)/);
-    if (Buffer.byteLength(parts[0] ?? '') >= BATCH.bytesMax) {
-      throw new Error(`the line is longer than ${BATCH.bytesMax} bytes`);
+    // A carriage return at the end of a chunk may be the first half of a line break.
+    const parts = (endedWithReturn ? text.replace(/^\n/, '') : text).split(/\r\n|\n|\r/);
+    if (text) endedWithReturn = text.endsWith('\r');
+    parts[0] = rest + parts[0];
+    if (parts[0].length > LINE_CHARS_MAX) {
+      throw new Error(`the line is longer than ${LINE_CHARS_MAX} characters`);
     }
     rest = parts.pop() ?? '';
     yield* parts;

@@ -1,14 +1,23 @@
 /** `POST /rings/{ring}/import`: adds the versions that the ring does not have yet. */
 
+import { SIBLINGS_MAX } from '../../../shared/generated/limits.ts';
 import type { Reply } from '../../../shared/peer.ts';
 import { badRequest, json, Refusal, readBody } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, RING } from '../openapi.ts';
-import { BATCH, decodeRecord, encodeBytes, fingerprint, type KeyRecord } from '../record.ts';
+import {
+  BATCH,
+  decodeRecord,
+  encodeBytes,
+  fingerprint,
+  type KeyRecord,
+  type Sibling,
+} from '../record.ts';
 import type { Route } from '../route.ts';
 import type { RequestOptions, RingNode, RingService } from '../service.ts';
 import { textOf } from '../text.ts';
 
 export interface ImportCounts {
+  /** Keys that are stored whole. */
   keys: number;
   /** Versions that were written. */
   written: number;
@@ -16,10 +25,33 @@ export interface ImportCounts {
   unchanged: number;
 }
 
+/** A record that cannot be stored whole. */
+export interface RefusedRecord {
+  /** Its position among the records of the request, from 0. */
+  index: number;
+  /** How many of its versions the ring lacks. */
+  missing: number;
+  reason: string;
+}
+
+export interface ImportResult extends ImportCounts {
+  refused: RefusedRecord[];
+}
+
+export const TOO_LARGE = 'the siblings together exceed the limits of a key';
+const NOT_DOTTED = 'siblings can be imported only into a ring with dotted versioning';
+
 /** How many keys are imported at a time, and about how many bytes of values. */
 const WAVE = { keysMax: 128, bytesMax: 512 << 10 };
 const DEFAULTS: RequestOptions = { context: '', r: 0, w: 0, timeoutMs: 0 };
-const COUNTS = object({ keys: 'integer', written: 'integer', unchanged: 'integer' });
+const COUNTS = { keys: 'integer', written: 'integer', unchanged: 'integer' };
+const REFUSED = object({ index: 'integer', missing: 'integer', reason: 'string' });
+const PARTIAL = asJson(
+  object(
+    { error: 'string', definite: 'boolean' },
+    { ...COUNTS, refused: { type: 'array', items: REFUSED } },
+  ),
+);
 
 export const importBatch: Route<RingService> = {
   path: '/rings/{ring}/import',
@@ -31,35 +63,45 @@ export const importBatch: Route<RingService> = {
       'values remain as siblings. After a failure, send the same records again.',
     requestBody: { content: { 'application/jsonl': {} } },
     responses: {
-      200: { description: 'All records are stored', content: asJson(COUNTS) },
-      409: failed('A key cannot take the siblings. Other records may have been written'),
+      200: { description: 'All records are stored', content: asJson(object(COUNTS)) },
+      409: { description: 'All records are stored, except those in `refused`', content: PARTIAL },
       413: failed(`More than ${BATCH.recordsMax} records or ${BATCH.bytesMax} bytes`),
       ...NODE_ERRORS,
+      504: { description: 'A request failed. The counts are those so far', content: PARTIAL },
     },
     async handle({ request }, service) {
       const body = readBody(request, BATCH.bytesMax, 'send fewer records at a time');
       const records = parse(await body.then(textOf).catch(badRequest));
-      return json(await importRecords(await service.node(), records));
+      const { refused, ...counts } = await importRecords(await service.node(), records);
+      const [first] = refused;
+      if (!first) return json(counts);
+      const error = errorOf((records[first.index] as KeyRecord).key, first.reason);
+      return json({ error, definite: false, ...counts, refused }, 409);
     },
   },
 };
 
-/** Writes the versions that the ring lacks. Throws a `Refusal` at the first failure. */
-export async function importRecords(node: RingNode, records: KeyRecord[]): Promise<ImportCounts> {
+/**
+ * Writes the versions that the ring lacks, as far as their keys can take them. Any other failure
+ * throws a `Refusal`, which has the result so far.
+ */
+export async function importRecords(node: RingNode, records: KeyRecord[]): Promise<ImportResult> {
   const { versioning, reachable_replicas: r, problem } = node.operator.status();
   if (problem) throw new Refusal(503, problem, {}, { definite: true });
-  const counts: ImportCounts = { keys: records.length, written: 0, unchanged: 0 };
+  const result: ImportResult = { keys: 0, written: 0, unchanged: 0, refused: [] };
+  const job = { node, r, keepsSiblings: versioning === 'dotted', result };
+  let index = 0;
   for (const wave of waves(records)) {
-    const imports = wave.map(async (record) => {
-      const written = await importRecord(node, record, r, versioning === 'dotted');
-      counts.written += written;
-      counts.unchanged += record.versions.length - written;
-    });
     // No write may still be running when the client retries.
-    await Promise.allSettled(imports);
-    await Promise.all(imports);
+    const outcomes = await Promise.allSettled(wave.map((one) => importRecord(job, one, index++)));
+    result.refused.sort((a, b) => a.index - b.index);
+    const failure = outcomes.find((outcome) => outcome.status === 'rejected');
+    if (failure?.reason instanceof Failed) {
+      throw new Refusal(504, failure.reason.message, {}, { definite: false, ...result });
+    }
+    if (failure) throw failure.reason;
   }
-  return counts;
+  return result;
 }
 
 function parse(text: string): KeyRecord[] {
@@ -95,47 +137,60 @@ function* waves(records: KeyRecord[]): Generator<KeyRecord[]> {
   yield [...wave.values()];
 }
 
-/**
- * Writes the versions that are missing, and returns their number. Reads all `r` reachable
- * replicas, so that it also finds a write of an earlier attempt that timed out.
- */
-async function importRecord(
-  node: RingNode,
-  { key, versions }: KeyRecord,
-  r: number,
-  keepsSiblings: boolean,
-): Promise<number> {
-  if (versions.every(({ deleted }) => deleted)) return 0;
-  const read = succeeded(key, await node.get(key, { ...DEFAULTS, r }));
-  const stored = read.versions ?? [];
-  // Equal siblings are matched one to one.
+interface Job {
+  node: RingNode;
+  /** All reachable replicas, so that a read also finds an earlier write that timed out. */
+  r: number;
+  keepsSiblings: boolean;
+  result: ImportResult;
+}
+
+/** Writes the versions of one record that are missing, and adds the outcome to the result. */
+async function importRecord(job: Job, { key, versions }: KeyRecord, index: number): Promise<void> {
+  const { node, r, keepsSiblings, result } = job;
+  const isDeleted = versions.every(({ deleted }) => deleted);
+  const read = isDeleted ? null : succeeded(key, await node.get(key, { ...DEFAULTS, r }));
+  const stored = read?.versions ?? [];
+  const missing = isDeleted ? [] : without(versions, stored);
+  result.unchanged += versions.length - missing.length;
+  if (!keepsSiblings && missing.length > 0 && stored.length + missing.length > 1) {
+    result.refused.push({ index, missing: missing.length, reason: NOT_DOTTED });
+    return;
+  }
+  // Supersede the tombstone of a deleted key, and nothing else.
+  const options = { ...DEFAULTS, context: stored.length === 0 ? (read?.context ?? '') : '' };
+  let written = 0;
+  for (const { value, metadata, deleted } of missing.slice(0, SIBLINGS_MAX)) {
+    const reply = await (deleted
+      ? node.delete(key, options)
+      : node.put(key, value, metadata, options));
+    if (reply.reason === 'too many siblings' || reply.reason === 'too large') continue;
+    succeeded(key, reply);
+    written += 1;
+    result.written += 1;
+  }
+  if (written === missing.length) result.keys += 1;
+  else result.refused.push({ index, missing: missing.length - written, reason: TOO_LARGE });
+}
+
+/** Returns the versions that are not stored. Equal siblings are matched one to one. */
+function without(versions: Sibling[], stored: Sibling[]): Sibling[] {
   const unmatched = stored.map(fingerprint);
-  const missing = versions.filter((version) => {
+  return versions.filter((version) => {
     const index = unmatched.indexOf(fingerprint(version));
     if (index >= 0) unmatched.splice(index, 1);
     return index < 0;
   });
-  if (!keepsSiblings && missing.length > 0 && stored.length + missing.length > 1) {
-    throw refusal(409, key, 'siblings can be imported only into a ring with dotted versioning');
-  }
-  // Supersede the tombstone of a deleted key, and nothing else.
-  const options = { ...DEFAULTS, context: stored.length === 0 ? (read.context ?? '') : '' };
-  for (const { value, metadata, deleted } of missing) {
-    succeeded(
-      key,
-      await (deleted ? node.delete(key, options) : node.put(key, value, metadata, options)),
-    );
-  }
-  return missing.length;
 }
+
+/** A request that may succeed if it is repeated. */
+class Failed extends Error {}
 
 function succeeded(key: Uint8Array, reply: Reply): Reply {
   if (reply.outcome !== 'failed') return reply;
-  const isPermanent = reply.reason === 'too many siblings' || reply.reason === 'too large';
-  throw refusal(isPermanent ? 409 : 504, key, reply.error ?? 'the request failed');
+  throw new Failed(errorOf(key, reply.error ?? 'the request failed'));
 }
 
-function refusal(status: number, key: Uint8Array, reason: string): Refusal {
-  const message = `cannot import ${JSON.stringify(encodeBytes('key', key))}: ${reason}`;
-  return new Refusal(status, message, {}, { definite: false });
+function errorOf(key: Uint8Array, reason: string): string {
+  return `cannot import ${JSON.stringify(encodeBytes('key', key))}: ${reason}`;
 }

@@ -16,7 +16,8 @@ import { nothing, versionsAnswer } from '../versions.ts';
 
 const TIMEOUT_MS_MAX = 60_000;
 const SPLIT_ADVICE = 'split it across several keys';
-const DISK_FULL = 'the disk is full, and this delete supersedes no stored version';
+const DISK_FULL =
+  'the disk has no room at all, or is full and this delete supersedes no stored version';
 /** Failure reasons that are the client's error, so that a retry cannot help. */
 const CLIENT_ERRORS: Record<string, number> = { 'too large': 413, 'bad quorum': 400 };
 
@@ -113,7 +114,8 @@ const remove: Operation<RingService> = {
       timeoutMs &&= Math.max(1, Math.ceil(deadline - performance.now()));
     }
     const reply = await node.delete(key, { ...options, context, timeoutMs }).catch(badRequest);
-    return writeResponse(reply.reason === 'disk full' ? { ...reply, error: DISK_FULL } : reply);
+    const isRefused = reply.reason === 'disk full' && reply.definite;
+    return writeResponse(isRefused ? { ...reply, error: DISK_FULL } : reply);
   },
 };
 

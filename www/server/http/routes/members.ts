@@ -6,6 +6,7 @@ import { booleanIn, queryOf } from '../query.ts';
 import type { Route } from '../route.ts';
 import type { RingService } from '../service.ts';
 
+const NAMES = { type: 'array', items: { type: 'string' } };
 const MEMBER = object({
   name: 'string',
   address: 'string',
@@ -31,8 +32,12 @@ const content = asJson(
     conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
     members: { type: 'array', items: MEMBER },
     moving_partitions: 'integer',
-    waiting_for: { type: 'array', items: { type: 'string' } },
+    waiting_for: NAMES,
     is_refilling: 'boolean',
+    unheard: NAMES,
+    full_nodes: NAMES,
+    refused_keys: { type: 'array', items: object({ key: 'string', path: 'string', nodes: NAMES }) },
+    has_more_refused_keys: 'boolean',
   }),
 );
 
