@@ -139,11 +139,8 @@ impl Node {
         let Some(delivery) = self.handoff.deliveries.on_answer(from, sequence) else { return };
         let (target, key) = (delivery.target, delivery.key);
         if !self.is_paced && accepted {
-            self.handoff.deliveries.pick_more(
-                &self.hints,
-                target,
-                self.config.limits.handoff_batch_max,
-            );
+            let batch_max = self.config.limits.handoff_batch_max;
+            self.handoff.deliveries.pick_more(&self.hints, target, batch_max);
         } else if !self.is_paced {
             self.handoff.refused.insert(key.clone(), ());
         }

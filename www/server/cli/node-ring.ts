@@ -46,7 +46,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const origins = [...LOOPBACK, ...flags.origins];
   const journal = new JournalFile(data, undefined, checkOwner, (cause) => {
     checkOwner();
-    console.error(`✕ ${name} has stopped, because ${cause} in ${data}. Start it again to recover`);
+    const advice = 'Start it again, with --join if its ring has other nodes';
+    console.error(`✕ ${name} has stopped, because ${cause} in ${data}. ${advice}`);
     process.exit(1);
   });
   setInterval(() => {
