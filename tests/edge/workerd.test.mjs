@@ -78,7 +78,8 @@ test('an object whose storage fails begins anew, and what was acknowledged is th
   await underStress(clients[1], async (more) => {
     await more(60);
     const told = await fetch(`${url}/nodes/B/rings/edge/fail`, { method: 'POST' });
-    assert.equal(told.status, 204);
+    // A write of the load can end the object before this response has left it.
+    assert.ok([204, 504].includes(told.status), `${told.status}`);
     await more(60);
   });
   assert.ok((await clients[1].view()).awake.since_ms > before, 'it is another object');

@@ -153,6 +153,11 @@ export class Server extends Machine {
     this.thread = thread;
     // An operator gives a replaced founder `--join`, so it founds the ring only once.
     this.founders = undefined;
+    this.targets = this.seeds.map((seed) => ({
+      name: seed,
+      address: world.machine(seed)?.address ?? addressOf(seed),
+    }));
+    const { targets } = this;
     return thread.run(async () => {
       const own = { ...RING, name, address, config };
       const options = (mayFound) =>
@@ -166,10 +171,7 @@ export class Server extends Machine {
         packets: Peer,
         journal: this.disk,
         connect: dial,
-        targets: this.seeds.map((seed) => ({
-          name: seed,
-          address: world.machine(seed)?.address ?? addressOf(seed),
-        })),
+        targets,
         siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
         rejoins: this.runtime === 'process',
         faults: this.keepsFaults ? this.#faults : undefined,

@@ -61,6 +61,13 @@ export function attend({ world, oracle }) {
     world.reloadTab();
   }
   foundAgain(world, oracle);
+  // A process logs that it cannot connect to the address after `--join`.
+  for (const machine of serversOf(world).filter((one) => one.status()?.membership === 'joining')) {
+    const isGone = ({ address }) => serversOf(world).every((one) => one.address !== address);
+    if (machine.targets.length === 0 || !machine.targets.every(isGone)) continue;
+    oracle.stop(machine);
+    machine.start();
+  }
   forceForgottenRemovals(world);
   // A removed node that knows none of the present members never learns of its removal.
   for (const machine of serversOf(world).filter(isMember)) {

@@ -73,6 +73,9 @@ async function withAllSeeds(files, args) {
   return (others.length > 0 ? await virtualTests(others, args, env) : 0) || failed;
 }
 
+/** The slowest file installs from git, and so compiles the release modules. */
+const FILE_LIMIT_MS = 25 * 60_000;
+
 /**
  * Two files at a time, on any machine: starved nodes would suspect each other.
  * @type {Suite['run']}
@@ -81,5 +84,7 @@ function nodeTests(files, args) {
   // Without a file, Node would search the whole repository for tests.
   if (files.length === 0) throw new Trouble('This part has no test file.');
   const options = ['--test', '--test-reporter=spec', '--test-concurrency=2'];
-  return status(process.execPath, [...options, ...args, ...files]);
+  // A failed test can leave a timer behind. `--test-force-exit` would skip tests after an `await`.
+  const limit = `--test-timeout=${FILE_LIMIT_MS}`;
+  return status(process.execPath, [...options, limit, ...args, ...files]);
 }

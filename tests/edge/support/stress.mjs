@@ -26,7 +26,14 @@ export async function underStress({ url, secret }, work, { numbersPerKey, ...pac
       const enough = test.figures.acknowledged + count;
       return until(() => test.figures.acknowledged >= enough, 60_000, `${enough} writes`);
     };
-    await Promise.all([test.run(), work(more).finally(() => test.stopWriting())]);
+    const worked = work(more).then(
+      () => test.stopWriting(),
+      (error) => {
+        test.abort();
+        throw error;
+      },
+    );
+    await Promise.all([test.run(), worked]);
     const { figures, unsettled, leftovers } = test;
     assert.deepEqual([unsettled, figures.lost, figures.failedButPresent], ['', 0, 0]);
     assert.deepEqual(leftovers, []);

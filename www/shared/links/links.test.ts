@@ -456,3 +456,14 @@ test('an address whose link is lost is dialled again, unless its node has called
   vi.advanceTimersByTime(3_000);
   expect(dialled.map(({ target }) => target.name)).toEqual(['a', 'b', 'a']);
 });
+
+test('after close, nothing is dialled, a late socket is closed, and no timer remains', () => {
+  const target = { address: 'ws://b', name: 'B' };
+  links.want([target]);
+  links.close();
+  const late = new FakeWire();
+  expect(links.add(late, target)).toBeNull();
+  links.want([target]);
+  for (const { failed } of dialled) failed();
+  expect([dialled.length, late.closed, vi.getTimerCount()]).toEqual([1, CLOSE.later, 0]);
+});

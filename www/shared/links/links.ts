@@ -112,6 +112,7 @@ export class Links {
   readonly #byNode = new Map<number, Link[]>();
   readonly #observers = new Map<number, Link>();
   #partition: Partition | null = null;
+  #isClosed = false;
   readonly #dialler: Dialler;
   readonly #id = Math.random();
   readonly #begunAt = Date.now();
@@ -126,7 +127,7 @@ export class Links {
 
   /** A socket that is open. `target` is what was dialled; none, when the other side dialled us. */
   add(wire: Wire, target: Target | null = null): Link | null {
-    if (this.#all.size >= LINKS_MAX || (target && !this.#owner.isReady())) {
+    if (this.#isClosed || this.#all.size >= LINKS_MAX || (target && !this.#owner.isReady())) {
       this.counters.sockets_refused += 1;
       wire.close(CLOSE.later, 'try again later');
       if (target) this.#dialler.failed(target);
@@ -186,7 +187,7 @@ export class Links {
 
   /** Whom to keep a link to. */
   want(targets: readonly Target[]): void {
-    this.#dialler.want(targets);
+    if (!this.#isClosed) this.#dialler.want(targets);
   }
 
   send(to: number, packet: Uint8Array): void {
@@ -223,7 +224,9 @@ export class Links {
     return this.#linkTo(node)?.wire.isChannel ?? false;
   }
 
+  /** Final: work that was in progress can neither dial nor add a link afterwards. */
   close(): void {
+    this.#isClosed = true;
     this.#observers.clear();
     this.closeNodes();
   }
