@@ -67,6 +67,8 @@ pub struct Admission {
     /// The number of the step that is counted in.
     step: u64,
     decides_at: Instant,
+    /// When a client was last answered.
+    answered_at: Instant,
     /// Steps of background work that may begin in the present turn.
     room: usize,
     /// When the turn began whose steps are not all answered.
@@ -84,6 +86,7 @@ impl Admission {
             window: [Answers::default(); STEPS],
             step: 0,
             decides_at: Instant::ZERO,
+            answered_at: Instant::ZERO,
             room: 0,
             begun: None,
             rests_until: None,
@@ -111,6 +114,7 @@ impl Admission {
     /// A client was answered, or told that its time is over.
     pub fn on_answer(&mut self, now: Instant, took: Span) -> Option<Change> {
         let bound = self.bound?;
+        self.answered_at = now;
         self.move_window(now);
         let step = &mut self.window[self.step as usize % STEPS];
         step.all = step.all.saturating_add(1);
@@ -151,6 +155,16 @@ impl Admission {
             (self.begun, self.rests_until) = (None, None);
         }
         Some(Change { slices, answers })
+    }
+
+    /// No request is in progress. If there has been none for a second either, background work
+    /// delays no client, so it gets all slices and the window starts again.
+    pub(crate) fn on_idle(&mut self, now: Instant) -> Option<Change> {
+        if self.is_open() || now < self.answered_at + EVERY {
+            return None;
+        }
+        *self = Admission::new(self.bound);
+        Some(Change { slices: SLICES, answers: Answers::default() })
     }
 
     fn move_window(&mut self, now: Instant) {
@@ -281,6 +295,16 @@ mod tests {
             assert!(now < at(140_000), "it wakes until it is open again, and no longer");
         }
         assert!(admission.is_open());
+    }
+
+    #[test]
+    fn a_second_without_clients_returns_all_slices_until_clients_are_late_again() {
+        let mut admission = Admission::new(Some(BOUND));
+        answered(&mut admission, 0, 10, 9);
+        assert_eq!((admission.on_idle(at(10_989)), admission.slices()), (None, 1));
+        assert_eq!(admission.on_idle(at(10_990)).map(|change| change.slices), Some(SLICES));
+        assert_eq!(answered(&mut admission.clone(), 11, 4, 0), [SLICES; 4]);
+        assert_eq!(answered(&mut admission, 11, 4, 9), [16, 16, 8, 4]);
     }
 
     #[test]

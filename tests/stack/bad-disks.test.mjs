@@ -158,18 +158,34 @@ test.each([1, 2, 3])('a restart in turn that waits for /health fails no request 
   }),
 );
 
-test('hints drain as fast as their target accepts them', () =>
-  runCase(ring(2, { quorum: [1, 1, 1] }), async ({ world, oracle }) => {
+/** Collects hints for B at A, which has answered a burst of clients late, and restarts B. */
+const withHints = (work) =>
+  runCase(ring(2, { quorum: [1, 1, 1], modes: { admission_p99_ms: 1 } }), async (run) => {
+    const { world, oracle } = run;
     const [a, b] = world.machines;
     oracle.stop(b);
     await world.scheduler.pass(12_000);
-    for (const batch of 'xyz') {
-      const put = (_, i) => direct(a)({ kind: 'put', key: `${batch}${i}`, value: 'v' });
-      await settled(world, Promise.all(Array.from({ length: 1_000 }, put)));
+    for (let batch = 0; batch < 6; batch++) {
+      const put = (_, i) => direct(a)({ kind: 'put', key: `${batch}-${i}`, value: 'v' });
+      await settled(world, Promise.all(Array.from({ length: 500 }, put)));
+      await world.scheduler.pass(800);
     }
     expect(a.status().hints).toBeGreaterThan(1_200);
     b.start();
     // A batch of 64 in each scan would take twenty seconds.
-    expect(await world.scheduler.until(() => a.status().hints === 0, 3_000)).toBe(true);
+    await work(world, () => world.scheduler.until(() => a.status().hints === 0, 4_000));
+  });
+
+test('hints drain as fast as their target accepts them, even just after an overload', () =>
+  withHints(async ({ machines: [a, b] }, drains) => {
+    expect(await drains()).toBe(true);
     expect(a.status().keys + b.status().keys).toBe(3_000);
+  }));
+
+test('hints yield to clients that are answered late', () =>
+  withHints(async ({ machines: [a], scheduler }, drains) => {
+    const client = scheduler.clock.setInterval(() => direct(a)({ kind: 'get', key: 'key' }), 100);
+    expect(await drains()).toBe(false);
+    scheduler.clock.clearInterval(client);
+    expect(await drains()).toBe(true);
   }));

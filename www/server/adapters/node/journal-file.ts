@@ -1,6 +1,6 @@
 /** A journal in a folder of its own: one file that grows, and now and then is written anew. */
 
-import { constants, fstatSync, statfsSync, statSync, writeSync } from 'node:fs';
+import { constants, fstatSync, type Stats, statfsSync, statSync, writeSync } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Journal } from '../../../shared/host/peerhost.ts';
@@ -35,6 +35,7 @@ export class JournalFile implements Journal {
   readonly #checkOwner: () => void;
   readonly #onLost: OnLost;
   #file: Opened | null = null;
+  #inode = 0;
   /** The operations in progress, during which the file's name and length may be changing. */
   #operations = 0;
   /** Durable bytes. */
@@ -65,14 +66,22 @@ export class JournalFile implements Journal {
     if (!this.#file || this.#operations > 0) return;
     const named = statSync(this.#path, { throwIfNoEntry: false });
     if (!named) this.#onLost('its journal was deleted');
-    const isResized = named.size !== this.#length && !this.#isDoubtful;
-    if (isResized || named.ino !== fstatSync(this.#file.fd).ino) {
+    if (this.#isResized(named) || named.ino !== this.#inode) {
       this.#onLost('its journal was replaced');
     }
   }
 
-  async #operate<T>(operation: () => Promise<T>): Promise<T> {
+  #isResized({ size }: Stats): boolean {
+    return size !== this.#length && !this.#isDoubtful;
+  }
+
+  /** Throws or exits unless this process still has the folder and the file. */
+  #checkAll(): void {
     this.#checkOwner();
+    this.check();
+  }
+
+  async #operate<T>(operation: () => Promise<T>): Promise<T> {
     this.#operations += 1;
     try {
       return await operation();
@@ -81,18 +90,24 @@ export class JournalFile implements Journal {
     }
   }
 
+  #use(file: Opened): Opened {
+    this.#file = file;
+    this.#inode = fstatSync(file.fd).ino;
+    return file;
+  }
+
   load(): Promise<Uint8Array> {
     return this.#operate(() => this.#load());
   }
 
   async #load(): Promise<Uint8Array> {
+    this.#checkOwner();
     // Half a new journal, left by a kill or a full disk, would keep the disk full.
     await rm(this.#beside, { force: true });
     if (this.#isDoubtful) return this.#rescued();
     await this.#file?.close();
     makeFolder(this.#folder);
-    const file = await this.#open(this.#path, constants.O_RDWR | constants.O_CREAT, OWN);
-    this.#file = file;
+    const file = this.#use(await this.#open(this.#path, constants.O_RDWR | constants.O_CREAT, OWN));
     syncFolder(this.#folder);
     // A process that was killed may have left bytes that are in the system's memory only.
     await file.datasync();
@@ -109,6 +124,7 @@ export class JournalFile implements Journal {
 
   cut(length: number): Promise<void> {
     return this.#operate(async () => {
+      this.#checkOwner();
       this.#length = length;
       await this.#opened().truncate(length);
       await this.#flushed(this.#opened().sync());
@@ -117,10 +133,10 @@ export class JournalFile implements Journal {
 
   /** A process that takes the folder after the last checks reads the journal with these bytes. */
   async append(bytes: Uint8Array, replace: boolean): Promise<void> {
-    this.check();
+    // Extending a file of the expected length overwrites nothing, and that is cheap to check.
+    if (replace || this.#isResized(fstatSync(this.#opened().fd))) this.#checkAll();
     await this.#operate(() => (replace ? this.#replace(bytes) : this.#extend(bytes)));
-    this.#checkOwner();
-    this.check();
+    this.#checkAll();
   }
 
   async #extend(bytes: Uint8Array): Promise<void> {
@@ -201,7 +217,7 @@ export class JournalFile implements Journal {
       await this.#reopen().catch(() => undefined);
       throw thrown;
     }
-    this.#file = fresh;
+    this.#use(fresh);
     this.#length = bytes.length;
     // Until its folder is durable, the name may lead back to the old file.
     this.#isDoubtful = true;
@@ -212,8 +228,7 @@ export class JournalFile implements Journal {
   }
 
   async #reopen(): Promise<Opened> {
-    this.#file ??= await this.#open(this.#path, 'r+', OWN);
-    return this.#file;
+    return this.#file ?? this.#use(await this.#open(this.#path, 'r+', OWN));
   }
 
   #opened(): Opened {

@@ -103,7 +103,9 @@ test.each([false, true])(
     const during = journal.append(Buffer.from('one'), replace);
     isOwner = false;
     await expect(during).rejects.toThrow('taken over');
+    const path = join(folder, 'journal');
+    writeFileSync(path, ' of the next owner', { flag: 'a' });
     await expect(journal.append(Buffer.from('two'), replace)).rejects.toThrow('taken over');
-    expect(readFileSync(join(folder, 'journal'), 'utf8')).toBe(replace ? '' : 'one');
+    expect(readFileSync(path, 'utf8')).toBe(`${replace ? '' : 'one'} of the next owner`);
   },
 );
