@@ -9,7 +9,9 @@ import { Load } from './ring.mjs';
 
 const HINTS = 8_000;
 const WARM_UP_SECONDS = 12;
-const ROUNDS = 30;
+/** Short turns, because the machine's speed changes within seconds. */
+const TURN_SECONDS = 0.25;
+const ROUNDS = 120;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 /** `baseline` is the other release's `node` program. Rows: `{ what, baseline, current, ratio }`. */
@@ -56,7 +58,7 @@ const loadOn = (members) =>
     16,
   );
 
-/** Loads one ring of each program in turns of a second. Returns the puts of each turn. */
+/** Loads one ring of each program in turns. Returns the puts a second of each turn. */
 async function writeRates(t, programs) {
   const loads = [];
   for (const program of programs) loads.push(loadOn(await ringOf(t, program, 'ABC')));
@@ -65,8 +67,8 @@ async function writeRates(t, programs) {
   for (let round = 0; round < ROUNDS; round++) {
     for (const at of round % 2 ? [1, 0] : [0, 1]) {
       loads[at].forget();
-      await loads[at].run(1);
-      rates[at].push(loads[at].took.length);
+      await loads[at].run(TURN_SECONDS);
+      rates[at].push(loads[at].took.length / TURN_SECONDS);
     }
   }
   return rates;

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { JournalFile } from './journal-file';
 import { lockFolder, type TryLock } from './lock';
@@ -89,6 +90,16 @@ test.each([
   first.release();
   expect(second.isHeld()).toBe(true);
   second.release();
+});
+
+test('a holder notices a process that ignores the system’s lock', async () => {
+  const first = lockFolder(folder);
+  onTestFinished(first.release);
+  // File times advance in ticks.
+  await sleep(50);
+  moveHolder();
+  onTestFinished(lockFolder(folder, unsupported).release);
+  expect(first.isHeld()).toBe(false);
 });
 
 test.each([false, true])(

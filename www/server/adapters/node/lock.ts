@@ -12,6 +12,7 @@ import {
   ftruncateSync,
   openSync,
   readFileSync,
+  type Stats,
   writeSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -74,8 +75,12 @@ export function lockFolder(folder: string, tryLock: TryLock = systemLock): Folde
   const own = { pid: process.pid, started: statusOf(process.pid).started, host: hostname() };
   const text = JSON.stringify({ ...own, isExclusive, id: randomUUID() }).padEnd(FILE_BYTES);
   ftruncateSync(file, writeSync(file, text, 0));
+  const written = fstatSync(file);
+  // Renaming or writing the file changes its ctime. That is cheaper to check than its text.
+  const isUntouched = ({ nlink, ctimeMs }: Stats) => nlink > 0 && ctimeMs === written.ctimeMs;
   const isHeld = () => {
     try {
+      if (isExclusive && isUntouched(fstatSync(file))) return true;
       return readFileSync(path, 'utf8') === text;
     } catch (error) {
       // A process that has run out of file descriptors can only ask whether the file still exists.
