@@ -28,9 +28,9 @@ export const cases = fc.record(
 );
 
 /** Runs the case of a seed. Returns `{ digest, counts }`, or `{ error, smallest }` if it fails. */
-export async function runSeed(seed, shrinks) {
+export async function runSeed(seed, shrinks, generator = cases) {
   let result;
-  const property = fc.asyncProperty(cases, async (given) => {
+  const property = fc.asyncProperty(generator, async (given) => {
     result = await runCase(given);
   });
   const { failed, errorInstance, counterexample } = await fc.check(property, {
@@ -170,6 +170,7 @@ function unrest(world) {
     if (loads(status) !== loads(members[0])) return `${node} has another view: ${loads(status)}`;
     if (status.moving_partitions > 0) return `${node} waits for ${status.waiting_for}`;
     if (status.is_refilling) return `${node} is refilling`;
+    if (status.unheard.length > 0) return `${node} has not heard from ${status.unheard}`;
     const isDown = ({ is_up, name }) => !is_up || discarded.includes(name);
     const suspect = status.members.find((one) => one.membership === 'member' && isDown(one));
     if (suspect) return `${node} suspects ${suspect.name}`;

@@ -7,7 +7,7 @@ import { Links } from '../../www/shared/links/links';
 import { partitionOf } from '../../www/src/features/live/members';
 import { addItem, direct } from './clients.mjs';
 import { checkBalance, converge, runCase, runSeed } from './run.mjs';
-import { command } from './steps.mjs';
+import { command, steps } from './steps.mjs';
 import { loadModule, replace } from './world.mjs';
 
 const HOSTS = ['worker', 'process', 'durable-object'];
@@ -31,7 +31,9 @@ test('a seed replays exactly, message for message', async () => {
 test('a failure shrinks to a few steps', async () => {
   onTestFinished(replace([[Links.prototype, 'partition', () => {}]]));
   let result = {};
-  for (let seed = 0; !result.error && seed < 20; seed++) result = await runSeed(seed, true);
+  // A small ring keeps the many runs short.
+  const small = steps.map((drawn) => ({ ...ring('process', 3), steps: drawn }));
+  for (let seed = 0; !result.error && seed < 20; seed++) result = await runSeed(seed, true, small);
   expect(result.error).toContain('across the partition');
   expect(result.smallest.steps.length).toBeLessThanOrEqual(3);
 });
