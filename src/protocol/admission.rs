@@ -157,8 +157,8 @@ impl Admission {
         Some(Change { slices, answers })
     }
 
-    /// No request is in progress. If there has been none for a second either, background work
-    /// delays no client, so it gets all slices and the window starts again.
+    /// Returns all slices to background work and clears the window, if no client has been
+    /// answered for a second. The caller must have no request in progress.
     pub(crate) fn on_idle(&mut self, now: Instant) -> Option<Change> {
         if self.is_open() || now < self.answered_at + EVERY {
             return None;

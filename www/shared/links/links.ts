@@ -224,7 +224,7 @@ export class Links {
     return this.#linkTo(node)?.wire.isChannel ?? false;
   }
 
-  /** Final: work that was in progress can neither dial nor add a link afterwards. */
+  /** Closes all links permanently. Later calls of `want` and `add` open none. */
   close(): void {
     this.#isClosed = true;
     this.#observers.clear();
