@@ -3,6 +3,8 @@
 
 pub mod beliefs;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod health;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod history;
 pub mod lineage;
 pub mod message;
@@ -14,5 +16,7 @@ pub mod placement;
 pub mod sequence;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod stranded;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod trace;
 pub mod trees;
 pub mod views;

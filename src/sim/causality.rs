@@ -31,11 +31,17 @@ pub struct Wrongs {
 pub struct Causality {
     keys: Followed<Made>,
     wrongs: Wrongs,
+    /// Lost versions that a write has replaced, until the invariants take them.
+    overwritten: Vec<(Key, Version)>,
 }
 
 impl Default for Causality {
     fn default() -> Causality {
-        Causality { keys: Followed::new(KEYS_MAX), wrongs: Wrongs::default() }
+        Causality {
+            keys: Followed::new(KEYS_MAX),
+            wrongs: Wrongs::default(),
+            overwritten: Vec::new(),
+        }
     }
 }
 
@@ -85,6 +91,22 @@ impl Causality {
         self.keys.get(key).map_or(self.wrongs.false_dominance > 0, |made| made.has_lost)
     }
 
+    /// Returns whether a version has been replaced by one that does not truly descend from it.
+    pub(crate) fn is_lost(&self, key: &Key, dot: Dot) -> bool {
+        let is_lost =
+            |made: &Made| made.slot_of(dot).is_some_and(|slot| made.versions[slot].is_lost);
+        self.wrongs.false_dominance > 0 && self.keys.get(key).is_some_and(is_lost)
+    }
+
+    pub(crate) fn take_overwritten(&mut self) -> Option<(Key, Version)> {
+        self.overwritten.pop()
+    }
+
+    /// Returns the bytes of each key's versions.
+    pub(crate) fn sizes(&self) -> impl Iterator<Item = usize> {
+        self.keys.iter().map(|(_, made)| made.versions.capacity() * size_of::<Known>())
+    }
+
     /// How many keys are followed.
     pub fn keys(&self) -> usize {
         self.keys.held()
@@ -130,7 +152,10 @@ impl Causality {
         let Some(made) = self.keys.get_mut(key) else { return };
         let old = old.map_or(&[][..], |old| old.versions());
         for version in old {
-            self.wrongs.false_dominance += u64::from(made.is_now_lost(version.dot, new));
+            if made.is_now_lost(version.dot, new) {
+                self.wrongs.false_dominance += 1;
+                self.overwritten.push((key.clone(), version.clone()));
+            }
         }
         // What was there before was held against what else was. Each of the others is held against
         // all; that two of them meet twice does no harm.

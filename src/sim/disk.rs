@@ -267,10 +267,34 @@ impl Disk {
         records.get(key).into_iter().chain(hints.of_key(key))
     }
 
+    /// Returns the node's own replica of the key: what is durable, and what is not yet.
+    pub(crate) fn replicas_of(&self, key: &Key) -> impl Iterator<Item = &Record> {
+        let pending = self.pending_writes().filter_map(move |write| match write {
+            Write::Record { key: other, siblings } if other == key => Some(siblings),
+            _ => None,
+        });
+        self.stored.records.get(key).into_iter().chain(pending)
+    }
+
+    /// Returns the hinted replicas of the key, durable or not, each with its intended node.
+    pub(crate) fn hints_of(&self, key: &Key) -> impl Iterator<Item = (NodeId, &Record)> {
+        let pending = self.pending_writes().filter_map(move |write| match write {
+            Write::Hint { target, key: other, siblings } if other == key => {
+                Some((*target, siblings))
+            }
+            _ => None,
+        });
+        let targets = self.stored.hints.targets();
+        targets.filter_map(move |(target, hints)| Some((target, hints.get(key)?))).chain(pending)
+    }
+
+    fn pending_writes(&self) -> impl Iterator<Item = &Write> {
+        self.flushing.writes.iter().chain(&self.gathering.writes)
+    }
+
     /// Every copy of the key that is not durable yet.
     pub fn pending_of(&self, key: &Key) -> impl Iterator<Item = &Record> {
-        let writes = [&self.flushing, &self.gathering].into_iter().flat_map(|batch| &batch.writes);
-        writes.filter_map(move |write| match write {
+        self.pending_writes().filter_map(move |write| match write {
             Write::Record { key: other, siblings } | Write::Hint { key: other, siblings, .. } => {
                 (other == key).then_some(siblings)
             }

@@ -4,6 +4,7 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Span;
 use crate::sim::counters::Counters;
+use crate::sim::grammar::questions::STATUS_COUNTER;
 use crate::sim::op::OpKind;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -126,6 +127,18 @@ impl Predicate {
             Predicate::Not(inner) => inner.is_costly(),
             Predicate::Converged | Predicate::Members { .. } | Predicate::Invariants { .. } => true,
             Predicate::Linearizable { .. } => true,
+            _ => self.is_about_status(),
+        }
+    }
+
+    /// Returns whether it, or any part of it, asks for the ring's status.
+    pub(crate) fn is_about_status(&self) -> bool {
+        match self {
+            Predicate::All(parts) | Predicate::Any(parts) => {
+                parts.iter().any(Self::is_about_status)
+            }
+            Predicate::Not(inner) => inner.is_about_status(),
+            Predicate::Counter { name, .. } => name == STATUS_COUNTER,
             _ => false,
         }
     }

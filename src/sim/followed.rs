@@ -48,6 +48,13 @@ impl<V: Clone + Default> Followed<V> {
         Rc::make_mut(self.by_key.or_insert_with(key.clone(), Rc::default))
     }
 
+    /// Returns the key that following `key` would make the table forget.
+    pub(crate) fn evicted_by(&self, key: &Key) -> Option<&Key> {
+        self.order
+            .front()
+            .filter(|_| self.order.len() >= self.max && !self.by_key.contains_key(key))
+    }
+
     pub fn iter(&self) -> impl Iterator<Item = (&Key, &V)> {
         self.by_key.iter().map(|(key, value)| (key, &**value))
     }

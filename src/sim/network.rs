@@ -189,6 +189,10 @@ impl Links {
         !self.cuts.iter().chain(clogs).any(|cut| cut.stops(from, to))
     }
 
+    pub(crate) fn is_clogged(&self, now: Instant, from: NodeId, to: NodeId) -> bool {
+        self.clogs(now).any(|(link, _)| link.stops(from, to))
+    }
+
     pub fn clog(&mut self, link: Cut, now: Instant, until: Instant) {
         self.clogs.retain(|&(_, until)| until > now);
         self.clogs.push((link, until));

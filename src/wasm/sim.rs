@@ -19,6 +19,8 @@ use crate::sim::world::World;
 use crate::sim::world::answer::evaluate;
 use crate::wasm::{frame, said, to_js};
 
+mod health;
+
 /// A simulated world with its timeline. Times are milliseconds of virtual time.
 #[wasm_bindgen]
 pub struct Sim {
@@ -140,6 +142,11 @@ impl Sim {
     /// Goes to a moment, back or on. The digest there is that of a straight run.
     pub fn seek(&mut self, ms: f64) {
         self.timeline.seek(Instant::from_ms_f64(ms));
+    }
+
+    /// Like `seek`, but stops after `max_events`. Returns whether it has arrived.
+    pub fn approach(&mut self, ms: f64, max_events: u32) -> bool {
+        self.timeline.approach(Instant::from_ms_f64(ms), u64::from(max_events))
     }
 
     /// One entry of a script, without `at_ms`, now. Answers the operation's name, or nothing.

@@ -52,6 +52,21 @@ export function apiTests(folder, run) {
     assert.equal(script(SIM.code), SIM.output);
   });
 
+  test('the sample of a shop meets its expectations, and reports its health', async () => {
+    const { run, simulate } = await load('sim');
+    const shop = readFileSync(inRoot('tests/fixtures/released/shop.json'), 'utf8');
+    assert.deepEqual(
+      (await run(shop)).expects.map(({ ok }) => ok),
+      [true, true],
+    );
+    const sim = await simulate(shop);
+    sim.seek(7000);
+    const { status, keys, hints } = sim.health();
+    assert.equal(status, 'degraded');
+    assert.equal(keys.replicated + keys.hinted + keys.under_replicated, 40);
+    assert.ok(hints >= keys.hinted && keys.hinted > 0);
+  });
+
   test('running and stepping give the golden digest', async () => {
     const { run, simulate } = await load('sim');
     const story = readFileSync(inRoot('www/content/scenarios/story.json'), 'utf8');

@@ -11,7 +11,8 @@ use crate::data::version::{Value, Version};
 const ITEMS_MAX: usize = 12;
 /// Deleted items that are remembered of each cart; the oldest is forgotten.
 const DELETED_MAX: usize = 64;
-const GOODS: [&str; 8] = ["milk", "eggs", "tea", "bread", "rice", "apples", "soap", "figs"];
+pub(super) const GOODS: [&str; 8] =
+    ["milk", "eggs", "tea", "bread", "rice", "apples", "soap", "figs"];
 
 /// What a client does to a cart that it has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,6 +103,11 @@ impl CartWatch {
                 }
             }
         }
+    }
+
+    /// Returns about how much memory a copy takes.
+    pub(crate) fn bytes(&self) -> usize {
+        size_of::<CartWatch>() + 64 * (self.kept.len() + self.deleted.len())
     }
 
     fn place_of(&self, item: &str) -> Option<usize> {

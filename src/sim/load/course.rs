@@ -85,6 +85,11 @@ impl Course {
         }
     }
 
+    /// Like [`Self::on_begun`], for a load that has no end.
+    pub(crate) fn begin_with_width(&mut self, now: Instant, width: Span) {
+        self.on_begun(now, now + Span(width.0 * SLICES));
+    }
+
     pub fn add(&mut self, now: Instant, is_read: bool, took: Span) {
         let passed = (now - self.now.began).0 / self.width.0.max(1);
         if passed > 0 {

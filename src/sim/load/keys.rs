@@ -36,7 +36,9 @@ impl Keys {
     }
 
     pub(crate) fn contains(&self, key: &Key) -> bool {
-        self.keys.contains(key)
+        let number = key.bytes().rsplit(|&byte| byte == b'-').next().unwrap_or_default();
+        let place = str::from_utf8(number).ok().and_then(|number| number.parse::<usize>().ok());
+        place.and_then(|place| self.keys.get(place)) == Some(key)
     }
 
     /// The place of a key, as likely as its weight says.

@@ -2,6 +2,7 @@
 //! coordinators execute a put once, and for all N of its homes.
 
 use std::collections::VecDeque;
+use std::collections::btree_map::Entry;
 
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -110,7 +111,7 @@ impl Conduct {
         let what = || format!("node {} created two versions for the request {origin:?}", node.0);
         self.executes_once.see(moment, is_new, what);
         if before.is_none() {
-            self.remember(execution);
+            self.remember(execution, moment.at);
         }
     }
 
@@ -129,12 +130,16 @@ impl Conduct {
         self.requests_judged
     }
 
-    fn remember(&mut self, execution: Execution) {
+    /// Also forgets the oldest execution if its process may have forgotten it too.
+    fn remember(&mut self, execution: Execution, now: Instant) {
         self.order.push_back(execution);
-        if self.order.len() > EXECUTIONS_MAX
-            && let Some(oldest) = self.order.pop_front()
+        let oldest = self.order[0];
+        let is_full = self.order.len() > EXECUTIONS_MAX;
+        if let Entry::Occupied(entry) = self.known.entry(oldest)
+            && (is_full || *entry.get() + self.remembered_for < now)
         {
-            self.known.remove(&oldest);
+            entry.remove();
+            self.order.pop_front();
         }
     }
 

@@ -10,6 +10,7 @@ pub(crate) mod availability;
 pub mod conduct;
 pub mod contexts;
 pub mod deleted;
+mod discards;
 pub mod dots;
 pub mod owed;
 pub mod past;
@@ -28,6 +29,7 @@ use antichain::Antichain;
 use conduct::Conduct;
 use contexts::Contexts;
 use deleted::Deleted;
+use discards::Discards;
 use dots::Dots;
 use owed::{Acknowledged, Owed};
 use past::Past;
@@ -146,6 +148,8 @@ pub struct Oracle {
     /// Since when each of [`RULES`] was put to the test, though it may be promised no more.
     armed: [Option<Instant>; RULES.len()],
     conduct: Conduct,
+    discards: Discards,
+    versions_made: u64,
 }
 
 impl Oracle {
@@ -162,6 +166,8 @@ impl Oracle {
             contexts: Contexts::default(),
             armed: [None; RULES.len()],
             conduct: Conduct::new(config.request_timeout),
+            discards: Discards::default(),
+            versions_made: 0,
         }
     }
 
@@ -208,6 +214,22 @@ impl Oracle {
         let new = Acknowledged { version: version.clone(), asked_at, at: moment.at, copies: w };
         self.owed.on_acknowledged(key, new);
         self.dots.on_dot(moment, &self.past, key, version);
+        if self.pasts.truth.is_lost(key, version.dot) {
+            self.discards.add(key.clone(), version.clone(), moment.at);
+        }
+    }
+
+    pub(crate) fn discards(&self) -> &Discards {
+        &self.discards
+    }
+
+    pub(crate) fn versions_made(&self) -> u64 {
+        self.versions_made
+    }
+
+    /// Returns the bytes that the true past of each key takes.
+    pub(crate) fn past_sizes(&self) -> impl Iterator<Item = usize> {
+        self.pasts.truth.sizes()
     }
 
     /// The same put handed in one context and was handed back another.
@@ -217,6 +239,7 @@ impl Oracle {
 
     /// A coordinator made a version of a put whose client had been shown this.
     pub fn on_made(&mut self, key: &Key, dot: Dot, shown: Shown<'_>) {
+        self.versions_made += 1;
         self.pasts.truth.on_made(key, dot, shown);
     }
 
@@ -237,6 +260,11 @@ impl Oracle {
 
     /// What clocks got wrong so far.
     pub fn wrongs(&mut self, moment: CheckedAt) -> Wrongs {
+        while let Some((key, write)) = self.pasts.truth.take_overwritten() {
+            if self.dots.is_acknowledged(&key, write.dot) {
+                self.discards.add(key, write, moment.at);
+            }
+        }
         self.pasts.wrongs(moment, &self.past)
     }
 

@@ -83,6 +83,11 @@ impl Owed {
         self.acknowledged.get(key).map_or(&[], Vec::as_slice)
     }
 
+    /// Returns the key that is forgotten when a write of `key` is acknowledged, if any is.
+    pub(crate) fn evicted_by(&self, key: &Key) -> Option<&Key> {
+        self.acknowledged.evicted_by(key)
+    }
+
     pub fn reaped_of(&self, key: &Key) -> &[Acknowledged] {
         self.reaped.get(key).map_or(&[], Vec::as_slice)
     }

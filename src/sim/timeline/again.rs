@@ -34,7 +34,8 @@ impl Timeline {
 
     /// The newest event that a question is about: the windows of the checkpoints overlap.
     fn last_subject(&self, about: &About) -> Option<u64> {
-        let past = self.checkpoints.iter().rev().filter(|past| past.now() <= self.world.now());
+        let past =
+            self.checkpoints.all().iter().rev().filter(|past| past.now() <= self.world.now());
         let known = [&self.world].into_iter().chain(past).find_map(|past| subject(past, about));
         known.map(|event| event.id)
     }
@@ -54,7 +55,13 @@ impl Timeline {
     /// The run up to this event, with a log of everything from `first` on.
     fn again(&self, first: u64, last: u64) -> Option<World> {
         let is_before = |past: &&World| past.log().next_id() <= first;
-        let past = self.checkpoints.iter().rev().find(is_before).or(self.checkpoints.first())?;
+        let past = self
+            .checkpoints
+            .all()
+            .iter()
+            .rev()
+            .find(is_before)
+            .or(self.checkpoints.all().first())?;
         let mut world = past.clone();
         world.set_setup(self.scenario.setup());
         world.log_mut().forget_nothing();

@@ -22,6 +22,7 @@ pub mod pause;
 pub mod put;
 pub mod restart;
 pub mod resume;
+mod shop;
 pub mod skew;
 pub mod slow;
 pub mod workload;
@@ -126,6 +127,8 @@ macro_rules! verbs {
                 at_ms: Option<Moment> = default,
                 $($(#[$doc])* $verb: Option<Box<<$type as Verb>::Form>> = default,)+
                 expect: Option<Box<PredicateForm>> = default,
+            } + {
+                shop: shop::ShopForm => workload by shop::store,
             }
         }
 

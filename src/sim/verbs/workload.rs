@@ -11,7 +11,7 @@ use crate::sim::grammar::form::object;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::scalar::{Between, Factor, Fraction, Whole, spans};
 use crate::sim::grammar::terms::{Exponent, Interval, Name};
-use crate::sim::load::{CLIENTS_MAX, KEYS_MAX, LoadPlan, Pace};
+use crate::sim::load::{CLIENTS_MAX, KEYS_MAX, LoadPlan, Pace, SHOP_VALUE_BYTES};
 use crate::sim::verbs::{Acts, Named, Verb};
 
 const VALUE_BYTES_MAX: u64 = 65_536;
@@ -72,7 +72,7 @@ impl Verb for Workload {
                 "only one of them, because clients do not wait at a fixed request rate",
             );
         }
-        if is_cart && form.value_bytes.is_some() {
+        if is_cart && form.value_bytes.is_some_and(|given| given.0 != u64::from(SHOP_VALUE_BYTES)) {
             return refused(
                 "value_bytes",
                 "a size",
@@ -115,6 +115,12 @@ impl Verb for Workload {
 
     fn tell(&self, _: &impl Named) -> String {
         let LoadPlan { clients, keys, lasts, pace, .. } = &*self.0;
+        if self.0.is_shop() {
+            return match *lasts {
+                Span::ZERO => "The shoppers stop.".into(),
+                _ => format!("Shoppers start to use {}.", count(keys, "cart")),
+            };
+        }
         let pace = match pace {
             Pace::Open { mean } => format!(", one request every {} on average", duration(*mean)),
             Pace::Closed { .. } => String::new(),

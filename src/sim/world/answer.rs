@@ -1,5 +1,6 @@
 //! Answers to questions about a world.
 
+use crate::api::health::{HealthStatus, RingHealth};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::prose;
@@ -8,6 +9,8 @@ use crate::data::roster::Roster;
 use crate::data::version::{Content, Siblings, Version};
 use crate::sim::expect::{Ending, Figure, Predicate, Since, WhichOp};
 use crate::sim::grammar::bad_input::{joined, quoted_up_to};
+use crate::sim::grammar::questions::StatusWord;
+use crate::sim::grammar::word::Word as _;
 use crate::sim::history;
 use crate::sim::machine::MachineState;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
@@ -64,6 +67,7 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
             None => (true, "every acknowledged write is still stored".into()),
             Some((key, _)) => (false, format!("no node stores an acknowledged write of {key:?}")),
         },
+        Predicate::Counter { equals, .. } if predicate.is_about_status() => status(world, *equals),
         Predicate::Counter { name, since, at_least, at_most, equals } => {
             counter(world, (name, *since), [*at_least, *at_most, *equals])
         }
@@ -76,6 +80,21 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
             (found == Some(*is), why)
         }
     }
+}
+
+fn status(world: &World, wanted: Option<u64>) -> (bool, String) {
+    let RingHealth { status, keys, hints, .. } = world.health().health;
+    let found = match status {
+        HealthStatus::Healthy => StatusWord::Healthy,
+        HealthStatus::Degraded => StatusWord::Degraded,
+        HealthStatus::Recovering => StatusWord::Recovering,
+    };
+    let wanted = wanted.and_then(|number| StatusWord::WORDS.get(number as usize)).unwrap_or(&"");
+    let short = prose::count(keys.hinted + keys.under_replicated + keys.offline, "key");
+    let (found, hints) = (found.word(), prose::count(hints, "hint"));
+    let why =
+        format!("the ring is {found} ({short} short of a replica, {hints}), expected {wanted}");
+    (found == *wanted, why)
 }
 
 fn linearizable(world: &World, key: &Key) -> (Option<bool>, String) {

@@ -217,6 +217,7 @@ impl World {
         w: usize,
     ) {
         let moment = self.moment();
+        self.monitor_acknowledged(key);
         if let Some(oracle) = self.seen.oracle() {
             oracle.on_acknowledged(moment, asked_at, key, version, w);
         }

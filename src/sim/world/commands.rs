@@ -32,6 +32,7 @@ impl World {
             self.follow_command(command);
         }
         self.check();
+        self.check_health_after_command();
     }
 
     /// What the views say together, when one of them is lost: what it alone knew, or had not yet

@@ -10,7 +10,7 @@ use crate::protocol::message::{ClientReply, Input, Op, Put, Reply};
 use crate::sim::load::cart::{self, Change};
 use crate::sim::load::stats::VERSIONS_TOLD;
 use crate::sim::load::{
-    Errand, FIRST_NUMBER, Flight, IN_FLIGHT_MAX, LOAD_OP, LoadPlan, Pace, pace,
+    Errand, FIRST_NUMBER, Flight, IN_FLIGHT_MAX, LOAD_OP, LoadPlan, Pace, pace, shop,
 };
 use crate::sim::log::What;
 use crate::sim::op::{OpKind, OpRecord, Outcome, of_failure};
@@ -29,6 +29,10 @@ impl World {
     pub(super) fn start_load(&mut self, plan: Rc<LoadPlan>) {
         let index = self.loads.begin(plan.clone(), &self.chance, self.now);
         let load = &mut self.loads.all[index];
+        if plan.is_shop() {
+            self.seen.load.course.begin_with_width(self.now, shop::CHART_SLICE);
+            self.seen.load.period = self.seen.load.period.map(|(began, _)| (began, self.now));
+        }
         self.seen.load.on_begun(self.now, load.ends);
         self.begin_load_polls(index);
         let load = &mut self.loads.all[index];
@@ -52,6 +56,12 @@ impl World {
         if load.is_over(self.now) {
             return self.end_load_if_done(index);
         }
+        if let Some(cart) = self.loads.open_cart(index) {
+            self.schedule
+                .at(self.now + shop::FILL_INTERVAL, Event::Arrival { load: index, client });
+            return self.load_asks(index, client, cart, OpKind::Get, Errand::ToChange, None);
+        }
+        let load = &mut self.loads.all[index];
         if let Pace::Open { mean } = load.plan.pace {
             client = load.rng.index(load.clients.len());
             let at = self.now + pace::interval(mean, &mut load.rng);
@@ -359,6 +369,18 @@ impl World {
     fn change_cart(&mut self, read: &Flight, mut items: Vec<String>) {
         let number = self.loads.flights.next_number() - crate::sim::load::FIRST_NUMBER as u64;
         let load = &mut self.loads.all[read.load];
+        if load.plan.is_shop() {
+            shop::change(&mut items, &mut load.rng);
+            let value = Some(cart::value(&items));
+            return self.load_asks(
+                read.load,
+                read.client,
+                read.key,
+                OpKind::Put,
+                Errand::Plain,
+                value,
+            );
+        }
         let change: Change = cart::change(&mut items, number, &mut load.rng);
         let key = load.keys.key(read.key).clone();
         self.seen.load.carts.or_insert_with(key, Default::default).on_asked(&change);

@@ -16,16 +16,6 @@ pub struct TableSize {
 }
 
 impl World {
-    /// What a copy of this world takes, about, without its log: records and heartbeats share
-    /// memory until they change.
-    pub fn bytes(&self) -> usize {
-        let nodes = self.node_count();
-        let views = self.nodes().filter_map(|node| self.view(node));
-        let records: usize = views.map(|view| view.store().len() + view.hints().len()).sum();
-        let waiting = self.schedule.len() * 256 + self.seen.served.len() * 64;
-        nodes * (8_000 + nodes * 16) + records * 128 + self.seen.ops.len() * 600 + waiting
-    }
-
     /// Of each kind of table of nodes the fullest, then those of the world.
     pub fn tables(&self) -> Vec<TableSize> {
         let mut sizes: Vec<TableSize> = Vec::new();

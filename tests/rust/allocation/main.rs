@@ -20,6 +20,7 @@ use dynamo_playground::protocol::message::{
 };
 use dynamo_playground::sim::disk::Disk;
 
+mod timeline;
 mod wire;
 
 /// The system's allocator, counting what this thread asks of it.

@@ -262,6 +262,80 @@ export interface HashSpace {
     start: number;
 }
 
+/**
+ * All that the page shows of a ring's health.
+ */
+export interface HealthReport {
+    health: RingHealth;
+    /**
+     * The latest one, which may have ended.
+     */
+    incident: Incident | null;
+    hints: HintGroup[];
+    suspicions: Suspecting[];
+    /**
+     * The newest writes that were lost with a disk or a write buffer, one for each key.
+     */
+    lost: LostWrite[];
+    /**
+     * The newest writes that the versioning has discarded.
+     */
+    discarded: LostWrite[];
+    /**
+     * Every key. Empty if there are too many, in which case `ranges` counts them.
+     */
+    keys: KeyMark[];
+    /**
+     * Equal ranges of the circle, clockwise from the top.
+     */
+    ranges: KeyCounts[];
+}
+
+export interface HealthSample {
+    served: number;
+    failed: number;
+    /**
+     * The most keys in the state `hinted` during the interval.
+     */
+    hinted: number;
+    /**
+     * The keys that were under-replicated or offline at the same time.
+     */
+    short: number;
+}
+
+/**
+ * Requests and unrepaired keys over time, in consecutive intervals.
+ */
+export interface HealthSeries {
+    from_ms: number;
+    width_ms: number;
+    samples: HealthSample[];
+}
+
+export type HealthStatus = "healthy" | "degraded" | "recovering";
+
+/**
+ * The hints that one node stores for another.
+ */
+export interface HintGroup {
+    holder: number;
+    target: number;
+    count: number;
+}
+
+/**
+ * The handoff of one hinted replica.
+ */
+export interface HintTrace {
+    sent_ms: number;
+    arrived_ms: number;
+    /**
+     * When the fallback node deleted its copy.
+     */
+    deleted_ms: number;
+}
+
 export interface History {
     key: string;
     /**
@@ -424,6 +498,30 @@ export interface IgnoredCommand {
     why: string;
 }
 
+/**
+ * The time from a fault until the ring is healthy again.
+ */
+export interface Incident {
+    began_ms: number;
+    /**
+     * When the ring last became `recovering`. Null while it is degraded.
+     */
+    recovery_ms: number | null;
+    /**
+     * When the members' views last came to agree. Null if they have not differed.
+     */
+    agreed_ms: number | null;
+    ended_ms: number | null;
+    served: number;
+    failed: number;
+    hints_delivered: number;
+    /**
+     * The records that have moved to a new replica after a join or a removal.
+     */
+    transferred: number;
+    restored: Restored;
+}
+
 export interface Invariant {
     name: string;
     class: string;
@@ -435,6 +533,23 @@ export interface Invariant {
     armed_since_ms?: Decimal;
     count?: number;
     broken?: Violation;
+}
+
+export interface KeyCounts {
+    replicated: number;
+    hinted: number;
+    under_replicated: number;
+    offline: number;
+    lost: number;
+}
+
+export interface KeyMark {
+    key: string;
+    /**
+     * The key's position as a fraction of the circle.
+     */
+    angle: number;
+    state: KeyState;
 }
 
 /**
@@ -453,6 +568,12 @@ export interface KeyReport {
     replicas: number[];
     copies: ReportedCopy[];
 }
+
+/**
+ * A node has a key if it stores every acknowledged write of it, or versions that supersede
+ * them.
+ */
+export type KeyState = "replicated" | "hinted" | "under_replicated" | "offline" | "lost";
 
 /**
  * Where a key belongs, and which nodes store it.
@@ -585,6 +706,18 @@ export interface LogEvent {
      * A caption. Its wording may change.
      */
     text: string;
+}
+
+/**
+ * An acknowledged write that no longer exists.
+ */
+export interface LostWrite {
+    key: string;
+    /**
+     * Null for a delete.
+     */
+    value: Value | null;
+    at_ms: number;
 }
 
 /**
@@ -790,6 +923,52 @@ export type Opinion = "up" | "suspect";
 
 export type Outcome = "pending" | "ok" | "refused" | "timeout";
 
+/**
+ * The reasons for a ring's status.
+ */
+export interface Outstanding {
+    /**
+     * The members that have crashed or are paused.
+     */
+    down: string[];
+    /**
+     * Whether some member cannot reach another.
+     */
+    is_partitioned: boolean;
+    /**
+     * How many more members it takes to have N.
+     */
+    missing_members: number;
+    /**
+     * The members that have no room for more records.
+     */
+    full: string[];
+    /**
+     * Some keys whose records a replica refuses, because they have too many siblings.
+     */
+    refused: string[];
+    /**
+     * The keys that lack a replica until hinted handoff is enabled.
+     */
+    need_handoff: number;
+    /**
+     * The keys that lack a replica until anti-entropy is enabled.
+     */
+    need_anti_entropy: number;
+    /**
+     * The running members that suspect another running member.
+     */
+    suspicious: number;
+    /**
+     * The running members whose view of the membership is out of date.
+     */
+    stale_views: number;
+    /**
+     * The partitions that are moving to other replicas.
+     */
+    moving: number;
+}
+
 export interface Packet {
     to: number;
     bytes: Bytes;
@@ -981,6 +1160,24 @@ export interface ReportedView {
 }
 
 /**
+ * The keys that have regained all their replicas in a recovery, by what supplied the last.
+ */
+export interface Restored {
+    /**
+     * The replica came back with its disk.
+     */
+    restart: number;
+    handoff: number;
+    read_repair: number;
+    anti_entropy: number;
+    transfer: number;
+    /**
+     * A client wrote the key again.
+     */
+    write: number;
+}
+
+/**
  * The settings, members and token map of a simulated or real ring.
  */
 export interface Ring {
@@ -1026,6 +1223,20 @@ export interface Ring {
      * The time of the script's last entry.
      */
     scenario_end_ms: number;
+}
+
+export interface RingHealth {
+    status: HealthStatus;
+    keys: KeyCounts;
+    /**
+     * The number of hinted replicas that members store.
+     */
+    hints: number;
+    /**
+     * The number of acknowledged writes that the versioning has discarded.
+     */
+    discarded: number;
+    outstanding: Outstanding;
 }
 
 export interface RingNode {
@@ -1304,6 +1515,18 @@ export interface StrandedNode {
     name: string;
 }
 
+/**
+ * A node suspects that another has failed.
+ */
+export interface Suspecting {
+    node: number;
+    whom: number;
+    /**
+     * True if its own requests have timed out, false if the other's heartbeat is too old.
+     */
+    is_timeout: boolean;
+}
+
 export interface Suspicion {
     node: string;
     why: SuspicionReason;
@@ -1335,6 +1558,16 @@ export interface TraceEvent {
      */
     exchange: string | null;
     detail: TraceDetail;
+}
+
+export interface TracedCopy {
+    node: number;
+    hint_for: number | null;
+    sent_ms: number;
+    /**
+     * Null if the node never acknowledged the copy.
+     */
+    acknowledged_ms: number | null;
 }
 
 export interface TracedMessage {
@@ -1537,4 +1770,44 @@ export interface WorldState {
     without_effect?: IgnoredCommand[];
     invariants: Invariant[];
     expects: Expectation[];
+}
+
+/**
+ * The course of one write that a fault affects. Nodes are given by their index.
+ */
+export interface WriteTrace {
+    /**
+     * The number that the write's messages carry in a frame.
+     */
+    op: number;
+    key: string;
+    value: Value | null;
+    started_ms: number;
+    /**
+     * The node that the client contacted.
+     */
+    via: number;
+    /**
+     * Null if the write was refused before any node coordinated it.
+     */
+    coordinator: number | null;
+    coordinated_ms: number;
+    /**
+     * The first N nodes of the key's preference list.
+     */
+    replicas: number[];
+    /**
+     * In the order in which the coordinator sent them.
+     */
+    copies: TracedCopy[];
+    /**
+     * The nodes whose acknowledgements counted toward W.
+     */
+    quorum: number[];
+    finished_ms: number;
+    outcome: Outcome;
+    /**
+     * Why the write has failed. Empty if it has not.
+     */
+    why: string;
 }

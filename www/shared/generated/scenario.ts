@@ -398,6 +398,7 @@ export interface EntryForm {
   chance?: string | null;
   message?: MessageForm | null;
   expect?: PredicateForm | null;
+  shop?: ShopForm | null;
 }
 /**
  * Writes a key: the paper's `put(key, context, object)`.
@@ -830,6 +831,12 @@ export interface PredicateForm {
   counter?: CounterForm | null;
   latency?: LatencyForm | null;
   invariants?: InvariantsForm | null;
+  /**
+   * The ring's status. "degraded": a member is down or cut off, or no enabled mechanism will
+   * repair what is outstanding. "recovering": views differ, or hints, transfers or repairs
+   * are outstanding. "healthy": nothing is.
+   */
+  status?: 'healthy' | 'degraded' | 'recovering' | null;
 }
 /**
  * True if an operation ended with this outcome.
@@ -961,6 +968,20 @@ export interface LatencyForm {
  */
 export interface InvariantsForm {
   ok: boolean;
+}
+/**
+ * Starts shoppers, who put an item into every cart, and then read carts, add items and check
+ * out until the run ends. They replace any shoppers that were started before.
+ */
+export interface ShopForm {
+  /**
+   * The number of carts. Their keys are cart-0, cart-1 and so on.
+   */
+  carts: number;
+  /**
+   * The mean rate of reads and writes together. 0 stops the shoppers.
+   */
+  requests_per_second: number;
 }
 export interface StepForm {
   /**
@@ -1103,6 +1124,12 @@ export interface PredicateForm1 {
   counter?: CounterForm | null;
   latency?: LatencyForm | null;
   invariants?: InvariantsForm | null;
+  /**
+   * The ring's status. "degraded": a member is down or cut off, or no enabled mechanism will
+   * repair what is outstanding. "recovering": views differ, or hints, transfers or repairs
+   * are outstanding. "healthy": nothing is.
+   */
+  status?: 'healthy' | 'degraded' | 'recovering' | null;
 }
 export interface TaskForm {
   /**

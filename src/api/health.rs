@@ -1,0 +1,243 @@
+//! The health of a ring: the state of its keys, what is outstanding, and the course of a recovery.
+
+use super::{Outcome, Value};
+
+api! {
+    #[derive(Copy, Default, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum HealthStatus {
+        /// Nothing is outstanding.
+        #[default]
+        Healthy,
+        /// A member is down or cut off, or no enabled mechanism will repair what is outstanding.
+        Degraded,
+        /// All members reach each other, but views differ, or hints, transfers or repairs remain.
+        Recovering,
+    }
+
+    /// A node has a key if it stores every acknowledged write of it, or versions that supersede
+    /// them.
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum KeyState {
+        /// All N replicas are up and have the key.
+        Replicated,
+        /// N running nodes have the key, counting hinted replicas.
+        Hinted,
+        /// Fewer than N running nodes have the key.
+        UnderReplicated,
+        /// An acknowledged write is only on nodes that are down.
+        Offline,
+        /// An acknowledged write is on no disk and in no buffer.
+        Lost,
+    }
+
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct KeyCounts {
+        pub replicated: u32,
+        pub hinted: u32,
+        pub under_replicated: u32,
+        pub offline: u32,
+        pub lost: u32,
+    }
+
+    #[derive(PartialEq)]
+    pub struct RingHealth {
+        pub status: HealthStatus,
+        pub keys: KeyCounts,
+        /// The number of hinted replicas that members store.
+        pub hints: u32,
+        /// The number of acknowledged writes that the versioning has discarded.
+        pub discarded: u64,
+        pub outstanding: Outstanding,
+    }
+
+    /// The reasons for a ring's status.
+    #[derive(Default, PartialEq)]
+    pub struct Outstanding {
+        /// The members that have crashed or are paused.
+        pub down: Vec<String>,
+        /// Whether some member cannot reach another.
+        pub is_partitioned: bool,
+        /// How many more members it takes to have N.
+        pub missing_members: u32,
+        /// The members that have no room for more records.
+        pub full: Vec<String>,
+        /// Some keys whose records a replica refuses, because they have too many siblings.
+        pub refused: Vec<String>,
+        /// The keys that lack a replica until hinted handoff is enabled.
+        pub need_handoff: u32,
+        /// The keys that lack a replica until anti-entropy is enabled.
+        pub need_anti_entropy: u32,
+        /// The running members that suspect another running member.
+        pub suspicious: u32,
+        /// The running members whose view of the membership is out of date.
+        pub stale_views: u32,
+        /// The partitions that are moving to other replicas.
+        pub moving: u32,
+    }
+
+    /// The time from a fault until the ring is healthy again.
+    #[derive(Default, PartialEq)]
+    pub struct Incident {
+        pub began_ms: f64,
+        /// When the ring last became `recovering`. Null while it is degraded.
+        pub recovery_ms: Option<f64>,
+        /// When the members' views last came to agree. Null if they have not differed.
+        pub agreed_ms: Option<f64>,
+        pub ended_ms: Option<f64>,
+        pub served: u64,
+        pub failed: u64,
+        pub hints_delivered: u64,
+        /// The records that have moved to a new replica after a join or a removal.
+        pub transferred: u64,
+        pub restored: Restored,
+    }
+
+    /// The keys that have regained all their replicas in a recovery, by what supplied the last.
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct Restored {
+        /// The replica came back with its disk.
+        pub restart: u32,
+        pub handoff: u32,
+        pub read_repair: u32,
+        pub anti_entropy: u32,
+        pub transfer: u32,
+        /// A client wrote the key again.
+        pub write: u32,
+    }
+
+    /// An acknowledged write that no longer exists.
+    pub struct LostWrite {
+        pub key: String,
+        /// Null for a delete.
+        pub value: Option<Value>,
+        pub at_ms: f64,
+    }
+
+    pub struct KeyMark {
+        pub key: String,
+        /// The key's position as a fraction of the circle.
+        pub angle: f64,
+        pub state: KeyState,
+    }
+
+    /// The hints that one node stores for another.
+    pub struct HintGroup {
+        pub holder: u32,
+        pub target: u32,
+        pub count: u32,
+    }
+
+    /// A node suspects that another has failed.
+    pub struct Suspecting {
+        pub node: u32,
+        pub whom: u32,
+        /// True if its own requests have timed out, false if the other's heartbeat is too old.
+        pub is_timeout: bool,
+    }
+
+    /// All that the page shows of a ring's health.
+    pub struct HealthReport {
+        pub health: RingHealth,
+        /// The latest one, which may have ended.
+        pub incident: Option<Incident>,
+        pub hints: Vec<HintGroup>,
+        pub suspicions: Vec<Suspecting>,
+        /// The newest writes that were lost with a disk or a write buffer, one for each key.
+        pub lost: Vec<LostWrite>,
+        /// The newest writes that the versioning has discarded.
+        pub discarded: Vec<LostWrite>,
+        /// Every key. Empty if there are too many, in which case `ranges` counts them.
+        pub keys: Vec<KeyMark>,
+        /// Equal ranges of the circle, clockwise from the top.
+        pub ranges: Vec<KeyCounts>,
+    }
+
+    /// Requests and unrepaired keys over time, in consecutive intervals.
+    #[derive(PartialEq)]
+    pub struct HealthSeries {
+        pub from_ms: f64,
+        pub width_ms: f64,
+        pub samples: Vec<HealthSample>,
+    }
+
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct HealthSample {
+        pub served: u32,
+        pub failed: u32,
+        /// The most keys in the state `hinted` during the interval.
+        pub hinted: u16,
+        /// The keys that were under-replicated or offline at the same time.
+        pub short: u16,
+    }
+
+    /// The course of one write that a fault affects. Nodes are given by their index.
+    pub struct WriteTrace {
+        /// The number that the write's messages carry in a frame.
+        pub op: usize,
+        pub key: String,
+        pub value: Option<Value>,
+        pub started_ms: f64,
+        /// The node that the client contacted.
+        pub via: u32,
+        /// Null if the write was refused before any node coordinated it.
+        pub coordinator: Option<u32>,
+        pub coordinated_ms: f64,
+        /// The first N nodes of the key's preference list.
+        pub replicas: Vec<u32>,
+        /// In the order in which the coordinator sent them.
+        pub copies: Vec<TracedCopy>,
+        /// The nodes whose acknowledgements counted toward W.
+        pub quorum: Vec<u32>,
+        pub finished_ms: f64,
+        pub outcome: Outcome,
+        /// Why the write has failed. Empty if it has not.
+        pub why: String,
+    }
+
+    pub struct TracedCopy {
+        pub node: u32,
+        pub hint_for: Option<u32>,
+        pub sent_ms: f64,
+        /// Null if the node never acknowledged the copy.
+        pub acknowledged_ms: Option<f64>,
+    }
+
+    /// The handoff of one hinted replica.
+    pub struct HintTrace {
+        pub sent_ms: f64,
+        pub arrived_ms: f64,
+        /// When the fallback node deleted its copy.
+        pub deleted_ms: f64,
+    }
+}
+
+impl KeyCounts {
+    pub fn add(&mut self, state: KeyState) {
+        *match state {
+            KeyState::Replicated => &mut self.replicated,
+            KeyState::Hinted => &mut self.hinted,
+            KeyState::UnderReplicated => &mut self.under_replicated,
+            KeyState::Offline => &mut self.offline,
+            KeyState::Lost => &mut self.lost,
+        } += 1;
+    }
+}
+
+impl Outstanding {
+    /// Returns the ring's status. `has_work` says whether hints, transfers or repairs remain.
+    pub fn status(&self, has_work: bool) -> HealthStatus {
+        let Outstanding { down, full, refused, .. } = self;
+        let is_blocked = self.is_partitioned
+            || !(down.is_empty() && full.is_empty() && refused.is_empty())
+            || self.missing_members + self.need_handoff + self.need_anti_entropy > 0;
+        if is_blocked {
+            HealthStatus::Degraded
+        } else if has_work || self.suspicious + self.stale_views > 0 {
+            HealthStatus::Recovering
+        } else {
+            HealthStatus::Healthy
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! `shop`: shoppers who fill carts and check out. It runs as a workload that has no end.
+
+use crate::sim::grammar::bad_input::BadInput;
+use crate::sim::grammar::form::object;
+use crate::sim::grammar::scalar::{Factor, Millis, Whole};
+use crate::sim::grammar::terms::UNTIL_MS_MAX;
+use crate::sim::load::{KEYS_MAX, SHOP_VALUE_BYTES};
+use crate::sim::verbs::workload::WorkloadForm;
+
+const SHOPPERS: u64 = 10;
+/// Half of the visits only read a cart. The others read it and then write it.
+const REQUESTS_PER_VISIT: f64 = 1.5;
+
+object! {
+    /// Starts shoppers, who put an item into every cart, and then read carts, add items and check
+    /// out until the run ends. They replace any shoppers that were started before.
+    #[non_exhaustive]
+    ShopForm, "an object with carts and requests_per_second" {
+        /// The number of carts. Their keys are cart-0, cart-1 and so on.
+        carts: Whole<1, KEYS_MAX>,
+        /// The mean rate of reads and writes together. 0 stops the shoppers.
+        requests_per_second: Whole<0, 10_000>,
+    }
+}
+
+/// Stores a `shop` entry as the workload that runs it.
+pub(super) fn store(shop: ShopForm, into: &mut Option<Box<WorkloadForm>>) -> Result<(), BadInput> {
+    if into.is_some() {
+        return Err(BadInput::new("", "both shop and workload", "exactly one of them"));
+    }
+    let rate = shop.requests_per_second.0;
+    *into = Some(Box::new(WorkloadForm {
+        clients: Whole(SHOPPERS),
+        keys: shop.carts,
+        ops_per_second: Some(Factor(rate.max(1) as f64 / REQUESTS_PER_VISIT)),
+        for_ms: Millis(if rate == 0 { 0.0 } else { UNTIL_MS_MAX as f64 }),
+        value_bytes: Some(Whole(SHOP_VALUE_BYTES.into())),
+        cart: Some(true),
+        ..WorkloadForm::default()
+    }));
+    Ok(())
+}

@@ -1,0 +1,133 @@
+//! Keeps the state of every key current, by reassessing only the keys that have changed.
+
+use super::key::{Assessor, KeyHealth};
+use crate::api::health::{KeyCounts, KeyState};
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::map::Map;
+use crate::base::time::Instant;
+use crate::data::version::Version;
+use crate::sim::world::World;
+
+/// The most earlier writes that are remembered of a key whose writes are always in flight.
+const EARLIER_MAX: usize = 16;
+
+/// What gave a replica the write that it lacked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::sim::world) enum Mechanism {
+    Restart,
+    Handoff,
+    ReadRepair,
+    AntiEntropy,
+    Transfer,
+    Write,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Census {
+    /// The keys that are not replicated.
+    pub impaired: Map<Key, KeyHealth>,
+    changed: Map<Key, Change>,
+    /// Nothing if every key must be reassessed.
+    conditions: Option<Conditions>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Change {
+    /// Acknowledged writes that later ones have followed.
+    earlier: Vec<Version>,
+    mechanism: Option<Mechanism>,
+}
+
+/// What all keys depend on, and may change without a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Conditions {
+    view: u64,
+    running: usize,
+    refilling: usize,
+    clogs: usize,
+}
+
+impl Conditions {
+    fn of(world: &World, at: Instant) -> Conditions {
+        let views = world.nodes().filter_map(|node| world.view(node));
+        Conditions {
+            view: world.truth().digest(),
+            running: world.machines.iter().filter(|machine| machine.is_up()).count(),
+            refilling: views.filter(|view| view.is_refilling()).count(),
+            clogs: world.links.clogs(at).count(),
+        }
+    }
+}
+
+impl Census {
+    pub fn invalidate(&mut self) {
+        self.conditions = None;
+    }
+
+    pub fn on_change(&mut self, key: &Key) {
+        self.change(key);
+    }
+
+    /// Records that a node has written the key. Only a replica that lacked it is restored.
+    pub fn on_write(&mut self, node: NodeId, key: &Key, mechanism: Mechanism) {
+        let lacked = self.impaired.get(key).is_some_and(|health| health.lacking.contains(&node));
+        let change = self.change(key);
+        change.mechanism = change.mechanism.or(lacked.then_some(mechanism));
+    }
+
+    /// Call it before the world records a new acknowledged write of the key.
+    pub fn on_acknowledged<'v>(&mut self, key: &Key, earlier: impl Iterator<Item = &'v Version>) {
+        let known = &mut self.change(key).earlier;
+        for write in earlier {
+            if known.len() < EARLIER_MAX && !known.contains(write) {
+                known.push(write.clone());
+            }
+        }
+    }
+
+    fn change(&mut self, key: &Key) -> &mut Change {
+        self.changed.or_insert_with(key.clone(), Change::default)
+    }
+
+    /// Brings every key up to date. Returns the mechanism of each that has become replicated.
+    pub fn refresh(&mut self, world: &World, at: Instant) -> Vec<Mechanism> {
+        let now = Conditions::of(world, at);
+        let before = self.conditions.replace(now);
+        let has_moved = before.is_some_and(|before| before.view != now.view);
+        let default = if has_moved { Mechanism::Transfer } else { Mechanism::Restart };
+        let (assessor, owed) = (Assessor::new(world, at), world.seen.oracle.owed());
+        let changed = std::mem::take(&mut self.changed);
+        let mut restored = Vec::new();
+        let unchanged = Change::default();
+        let every = (before != Some(now)).then(|| owed.all().map(|(key, _)| key));
+        let others = every.into_iter().flatten().filter(|key| !changed.contains_key(key));
+        for (key, change) in changed.iter().chain(others.map(|key| (key, &unchanged))) {
+            let (health, is_in_flight) = assessor.assess(key, &change.earlier);
+            if is_in_flight {
+                let mut earlier = change.earlier.clone();
+                earlier.retain(|write| !assessor.is_on_all_replicas(key, write));
+                self.change(key).earlier = earlier;
+            }
+            match health {
+                Some(health) => _ = self.impaired.insert(key.clone(), health),
+                None if self.impaired.remove(key).is_some() && !owed.of_key(key).is_empty() => {
+                    restored.push(change.mechanism.unwrap_or(default));
+                }
+                None => {}
+            }
+        }
+        restored
+    }
+
+    pub fn state_of(&self, key: &Key) -> KeyState {
+        self.impaired.get(key).map_or(KeyState::Replicated, |health| health.state)
+    }
+
+    /// Counts the keys that are not replicated.
+    pub fn impaired_counts(&self) -> KeyCounts {
+        let mut counts = KeyCounts::default();
+        self.impaired.values().for_each(|health| counts.add(health.state));
+        counts
+    }
+}

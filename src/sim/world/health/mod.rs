@@ -1,0 +1,184 @@
+//! The health of a simulated ring: the state of each key, and the ring's status.
+//!
+//! ```text
+//!   disks, writes in flight ──▶ key ──▶ census ──▶ status ──▶ history
+//! ```
+//!
+//! A world monitors its health only on request. It then checks at fixed times and after each
+//! command. A query works on a copy, so it cannot change the history.
+
+mod census;
+mod history;
+mod key;
+mod status;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::api::health::{Incident, KeyState, RingHealth};
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Span};
+use crate::data::version::Version;
+use crate::protocol::message::{Input, Message, Write};
+use crate::sim::world::World;
+use census::Census;
+pub(super) use census::Mechanism;
+use history::History;
+pub(crate) use history::Series;
+
+/// The interval between two checks.
+const TICK: Span = Span::from_ms(100);
+
+#[derive(Clone, Debug)]
+pub(super) struct Monitor {
+    census: Census,
+    history: History,
+}
+
+/// The health of a world at one instant.
+pub(crate) struct Assessment<'w> {
+    pub health: RingHealth,
+    world: &'w World,
+    monitor: Monitor,
+}
+
+impl Mechanism {
+    /// Returns the mechanism behind any record that a node writes when it handles this input.
+    pub(super) fn of(input: &Input) -> Mechanism {
+        let Input::Receive { message, .. } = input else { return Mechanism::Write };
+        match message {
+            Message::Handoff { .. } => Mechanism::Handoff,
+            Message::Repair { .. } | Message::Fetched { .. } => Mechanism::ReadRepair,
+            Message::Different { .. } | Message::Wanted { .. } => Mechanism::AntiEntropy,
+            Message::Transfer { .. } => Mechanism::Transfer,
+            _ => Mechanism::Write,
+        }
+    }
+}
+
+impl Monitor {
+    fn starting(world: &World) -> Monitor {
+        Monitor { census: Census::default(), history: History::starting(world) }
+    }
+
+    /// Call it when a node issues a write, and again when the write becomes durable.
+    #[inline(never)]
+    pub(super) fn on_write(&mut self, write: &Write, by: Option<(NodeId, Mechanism)>) {
+        match (write, by) {
+            (Write::Record { key, .. }, Some((node, mechanism))) => {
+                self.census.on_write(node, key, mechanism);
+            }
+            (Write::Record { key, .. } | Write::RecordGone { key }, _)
+            | (Write::Hint { key, .. } | Write::HintGone { key, .. }, _) => self.on_change(key),
+            _ => {}
+        }
+    }
+
+    pub(super) fn on_change(&mut self, key: &Key) {
+        self.census.on_change(key);
+    }
+
+    fn check(&mut self, world: &World, at: Instant, tick: Instant) -> RingHealth {
+        let restored = self.census.refresh(world, at);
+        let health = world.assess_ring(&self.census, at);
+        self.history.record_losses(&self.census, at);
+        self.history.observe(world, (at, tick), &health, &restored);
+        health
+    }
+
+    /// Makes the checks from `tick` up to `to`, and returns the time of the next.
+    fn check_until(&mut self, world: &World, mut tick: Instant, to: Instant) -> Instant {
+        while tick <= to {
+            self.check(world, tick, tick);
+            self.history.on_tick(world, tick);
+            tick += TICK;
+        }
+        tick
+    }
+}
+
+fn tick_after(at: Instant) -> Instant {
+    Instant((at.0 / TICK.0 + 1) * TICK.0)
+}
+
+impl World {
+    /// Starts to monitor the ring's health, unless it is monitored already.
+    pub(crate) fn monitor_health(&mut self) {
+        if self.seen.monitor.is_none() {
+            self.seen.monitor = Some(Box::new(Monitor::starting(self)));
+            self.seen.next_check = tick_after(self.now);
+        }
+    }
+
+    /// Returns the current health. Unless the world is monitored, this examines every key.
+    pub(crate) fn health(&self) -> Assessment<'_> {
+        let (mut monitor, tick) = match &self.seen.monitor {
+            Some(monitor) => (Monitor::clone(monitor), self.seen.next_check),
+            None => (Monitor::starting(self), tick_after(self.now)),
+        };
+        let tick = monitor.check_until(self, tick, self.now);
+        let mut health = monitor.check(self, self.now, tick);
+        health.keys.replicated =
+            (self.tracked_keys().count() - monitor.census.impaired.len()) as u32;
+        Assessment { health, world: self, monitor }
+    }
+
+    pub(crate) fn health_series(&self) -> Option<&Series> {
+        self.seen.monitor.as_ref().map(|monitor| &monitor.history.series)
+    }
+
+    /// Returns the keys that have an acknowledged write.
+    fn tracked_keys(&self) -> impl Iterator<Item = &Key> {
+        let all = self.seen.oracle.owed().all();
+        all.filter(|(_, writes)| !writes.is_empty()).map(|(key, _)| key)
+    }
+
+    /// Makes the checks that precede the next event, while its message is still in flight.
+    #[inline(never)]
+    pub(super) fn check_health_before_next(&mut self, limit: Instant) {
+        let is_due = |next: &Instant| (self.seen.next_check..=limit).contains(next);
+        let Some(to) = self.next_time().filter(is_due) else { return };
+        let Some(mut monitor) = self.seen.monitor.take() else { return };
+        self.seen.next_check = monitor.check_until(self, self.seen.next_check, to);
+        self.seen.monitor = Some(monitor);
+    }
+
+    /// Checks every key after a command, which may have changed any disk or link.
+    pub(super) fn check_health_after_command(&mut self) {
+        let Some(mut monitor) = self.seen.monitor.take() else { return };
+        monitor.census.invalidate();
+        monitor.history.on_command();
+        monitor.history.forget_found(self);
+        monitor.check(self, self.now, self.seen.next_check);
+        self.seen.monitor = Some(monitor);
+    }
+
+    /// Call it before the invariants record an acknowledged write of the key.
+    pub(super) fn monitor_acknowledged(&mut self, key: &Key) {
+        let Some(monitor) = &mut self.seen.monitor else { return };
+        let owed = self.seen.oracle.owed();
+        monitor.census.on_acknowledged(key, owed.of_key(key).iter().map(|write| &write.version));
+        if let Some(evicted) = owed.evicted_by(key) {
+            monitor.on_change(evicted);
+        }
+    }
+
+    /// Returns the newest acknowledged writes that the versioning has discarded, oldest first.
+    pub(crate) fn discarded(&self) -> impl Iterator<Item = &(Key, Version, Instant)> {
+        self.seen.oracle.discards().newest.iter()
+    }
+}
+
+impl Assessment<'_> {
+    pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {
+        self.world.tracked_keys().map(|key| (key, self.monitor.census.state_of(key)))
+    }
+
+    pub fn incident(&self) -> Option<&Incident> {
+        self.monitor.history.incident.as_ref()
+    }
+
+    pub fn losses(&self) -> impl Iterator<Item = (&Key, &(Version, Instant))> {
+        self.monitor.history.losses.iter()
+    }
+}

@@ -1,0 +1,52 @@
+//! The simulator's queries about the ring's health.
+
+use wasm_bindgen::prelude::*;
+
+use super::Sim;
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::time::Instant;
+use crate::inspect::{health, trace};
+use crate::wasm::to_js;
+
+#[wasm_bindgen]
+impl Sim {
+    /// Records the ring's health from now on. Call it at time 0 to get the whole run's history.
+    #[wasm_bindgen(js_name = monitorHealth)]
+    pub fn monitor_health(&mut self) {
+        self.timeline.monitor_health();
+    }
+
+    /// Returns the ring's status, and the number of keys in each state.
+    #[wasm_bindgen(unchecked_return_type = "RingHealth")]
+    pub fn health(&mut self) -> Result<JsValue, JsError> {
+        self.monitor_health();
+        to_js(&self.world().health().health)
+    }
+
+    /// Like `health`, with each key, the hints, the losses and the latest incident.
+    #[wasm_bindgen(js_name = healthReport, unchecked_return_type = "HealthReport")]
+    pub fn health_report(&self) -> Result<JsValue, JsError> {
+        to_js(&health::report(self.world()))
+    }
+
+    /// Returns about `count` samples of the given time. After a rewind they include the future.
+    #[wasm_bindgen(js_name = healthSeries, unchecked_return_type = "HealthSeries")]
+    pub fn health_series(&self, from_ms: f64, to_ms: f64, count: u32) -> Result<JsValue, JsError> {
+        let [from, to] = [from_ms, to_ms].map(Instant::from_ms_f64);
+        to_js(&self.timeline.health_series().between(from, to, count.into()))
+    }
+
+    /// Returns the next write that a fault will affect if nobody acts, or null if none comes soon.
+    #[wasm_bindgen(js_name = traceWrite, unchecked_return_type = "WriteTrace | null")]
+    pub fn trace_write(&self) -> Result<JsValue, JsError> {
+        to_js(&trace::next_affected_write(self.world()))
+    }
+
+    /// Returns when a hint will be handed off if nobody acts, or null if not soon.
+    #[wasm_bindgen(js_name = traceHint, unchecked_return_type = "HintTrace | null")]
+    pub fn trace_hint(&self, holder: u32, target: u32, key: &str) -> Result<JsValue, JsError> {
+        let key = Key::new(key.as_bytes());
+        to_js(&trace::handoff(self.world(), NodeId(holder), NodeId(target), &key))
+    }
+}
