@@ -92,6 +92,7 @@ function randomCommand(rng, { state, ops }, number) {
     [2, { get: request }],
     [1, { delete: { ...request, context } }],
     [1, { put: { key: 'k'.repeat(1000), value: 'v', via: node } }],
+    [1, { slow: { node, factor: 20 } }],
     [1, { join: {} }],
     [1, { leave: { node } }],
     [1, { pause: { node, for_ms: 2000 } }],

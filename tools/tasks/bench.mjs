@@ -23,6 +23,7 @@ const BENCHMARKS = {
   growth: { needs: [buildProgram] },
   search: { needs: [buildProgram, releaseModules] },
   history: { needs: [releaseModules] },
+  shop: { needs: [releaseModules], key: 'shop' },
   ring: { needs: [releaseModules], key: 'ring' },
   against: { needs: [releaseModules], flags: ['baseline'] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },

@@ -51,7 +51,7 @@ test('each term of the glossary has the anchor that lessons link to', () => {
 
 test('each lesson names a function, and the site shows the file that has it', () => {
   const lessons = readdirSync(join(ROOT, 'www/content/lessons')).map((name) => parseInt(name, 10));
-  expect([0, ...catalogue.code.map(({ lesson }) => lesson)]).toEqual(lessons);
+  expect(catalogue.code.map(({ lesson }) => lesson)).toEqual(lessons);
   for (const { file, name } of catalogue.code) {
     expect(textOf(publishedAs(file)).includes(`fn ${name}(`), `${name} in ${file}`).toBe(true);
   }

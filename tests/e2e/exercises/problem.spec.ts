@@ -77,7 +77,6 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   await expect(friend.getByText('B already has a token there.')).toBeVisible();
   await field(friend, 'position').fill('7/8');
   await button(friend, 'Join').click();
-  await button(friend, 'Play').click();
   await expect(friend.locator('svg.ring .position').getByText('7/8')).toBeVisible({
     timeout: 60_000,
   });

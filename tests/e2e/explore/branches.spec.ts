@@ -116,7 +116,7 @@ async function shared(page: Page): Promise<Page> {
 }
 
 test('a link opens with the tasks that are done', async ({ page }) => {
-  const ring = await Playground.open(page);
+  const ring = await Playground.openTasks(page);
   await face(page, (face) => face.command({ crash: { node: 'C' } }));
   await ring.hurry();
   await ring.put('milk', 'A');

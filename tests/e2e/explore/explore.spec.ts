@@ -1,7 +1,7 @@
 /** Explore opens calm: few controls, none of them on the drawing, and the rest on request. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { Playground, preferExplore } from '../support/page';
+import { Playground, preferExplore, SIX_NODES } from '../support/page';
 
 const CONTROLS = 'button, a, input, select, summary, [role=slider], [role=button]:not(.ring *)';
 const controlsIn = (page: Page, part: string) =>
@@ -15,14 +15,14 @@ for (const [width, height] of [
 ] as const) {
   test(`at ${width} pixels Explore opens with at most 25 controls`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await page.goto('/');
-    await page.getByRole('button', { name: 'Explore' }).click();
-    await expect(page.getByRole('button', { name: 'Legend' })).toBeVisible();
-    expect(await controlsIn(page, '.app').count()).toBeLessThanOrEqual(25);
-
-    await Playground.open(page, '/?layout=explore');
-    expect(await controlsIn(page, '.app').count()).toBeLessThanOrEqual(25);
-    await expect(controlsIn(page, '.view')).toHaveCount(0);
+    for (const address of ['/?explore', SIX_NODES]) {
+      await Playground.open(page, address);
+      await expect(page.getByTestId('status')).toBeAttached();
+      // The rows of the legend and of the things to try are read as text.
+      const rows = await controlsIn(page, '.states, .things').count();
+      expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(25);
+      await expect(controlsIn(page, '.view')).toHaveCount(0);
+    }
   });
 }
 

@@ -42,6 +42,7 @@ test('a click among a thousand dots means the nearest one, and in the dial none'
     await ring.node(name).click();
     await expect(chosen).toHaveText(`Node ${name}`);
   }
+  await page.keyboard.press('Escape');
   // Beside a dot, where nothing is drawn; the rows are further from each other than that.
   const box = await ring.node('M').locator('.dot').boundingBox();
   if (!box) throw new Error('node M is not drawn');

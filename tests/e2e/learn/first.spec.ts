@@ -1,4 +1,4 @@
-/** The first minute: whoever does what the first sentence says succeeds, and sees a hint kept. */
+/** A guide that is a list of tasks can be followed as it is written. */
 
 import { expect, test } from '@playwright/test';
 import { face, Playground } from '../support/page';
@@ -11,7 +11,8 @@ for (const [width, height] of [
 ] as const) {
   test(`at ${width} by ${height} the first sentence is done as it says`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const ring = await Playground.openRunning(page);
+    const ring = await Playground.openTasks(page);
+    await face(page, (it) => it.run());
     const isPhone = width < 720;
     const toTry = page
       .getByRole('main')

@@ -1,4 +1,4 @@
-/** The guided story by Next and the pointer alone: on a laptop, on a wall, on a phone. */
+/** A list of tasks by Next and the pointer alone: on a laptop, on a wall, on a phone. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { animations, Playground } from '../support/page';
@@ -77,7 +77,7 @@ for (const [width, height] of [
 ] as const) {
   test(`at ${width} by ${height} the guided story needs Next and the pointer`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const reader = new Reader(await Playground.open(page));
+    const reader = new Reader(await Playground.openTasks(page));
     await animations(page, 'skip');
     await reader.act('C', 'Kill C');
     await reader.put('milk');

@@ -64,9 +64,7 @@ test('the first screen is small, and the keyboard alone gets through it', async 
   for (const key of ['Shift+Tab', 'Shift+Tab', 'ArrowRight', 'ArrowRight', 'Enter']) {
     await page.keyboard.press(key);
   }
-  await expect(
-    page.getByRole('group', { name: 'Actions for C' }).getByRole('button'),
-  ).toBeFocused();
+  await expect(ring.menuEntry('Restart C')).toBeFocused();
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await ring.button('Start lesson 1').press('Enter');
@@ -118,29 +116,27 @@ test('whichever node is killed, the next one clockwise stores the hint', async (
 });
 
 test('a switch keeps the run and is remembered, and a link keeps its layout', async ({ page }) => {
-  const ring = await firstVisit(page);
-  await ring.button('Add milk').click();
-  await expect(ring.button('Kill C')).toBeVisible();
+  await animations(page, 'skip');
+  await page.goto('/?lesson=2');
+  const ring = new Playground(page);
+  await expect(ring.button('Next')).toBeVisible();
   const digest = await face(page, (it) => it.digest());
   await ring.button('Share').click();
   const field = page.getByRole('textbox', { name: 'link to this moment' });
   await expect(field).toHaveValue(/#run=/);
   const link = await field.inputValue();
   await page.keyboard.press('Escape');
-  await ring.button('Explore').click();
-  await expect(ring.button('Key cart:ann')).toHaveAttribute('aria-pressed', 'true');
-  await expectTrueValues(page);
-  expect(await face(page, (it) => it.digest())).toBe(digest);
+  await ring.button('Inspect').click();
   const time = ((await stateOf(page)).now_ms / 1000).toFixed(3);
   await expect(page.getByRole('timer')).toContainText(time);
+  expect(await face(page, (it) => it.digest())).toBe(digest);
   await ring.button('Learn').click();
-  await ring.button('Explore').click();
+  await ring.button('Inspect').click();
   await expect(page.getByRole('timer')).toContainText(time);
   await page.reload();
   await expect(ring.button('Learn')).toBeVisible();
   await page.goto(link);
-  await expect(ring.button('Explore')).toBeVisible();
-  await expect(ring.button('Kill C')).toBeVisible();
+  await expect(ring.button('Inspect')).toBeVisible();
 });
 
 test('an embedded lesson has a large ring in a 740 px column', async ({ page }) => {

@@ -20,7 +20,7 @@ test('nobody lives twice', async ({ context }) => {
   await again.isMember();
   expect(await again.name()).toBe('B');
   // Closed, it can be lived again.
-  await a.page.getByRole('link', { name: 'Learn' }).click();
+  await a.page.getByRole('link', { name: 'Explore' }).click();
   await expect(a.page.getByRole('link', { name: 'Live ring' })).toBeVisible();
   const back = await Tab.open(context, `${link}&as=A`);
   await back.isMember();

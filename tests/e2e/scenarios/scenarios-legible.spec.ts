@@ -28,7 +28,7 @@ async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: 
       const onward = await find('.lesson .go[aria-disabled=false]', /^(Next|All lessons)$/);
       await checkDrawing(`${id}-${i + 1}`, sizes);
       if (i === 0) {
-        await press(/^Explore$/);
+        await press(/^Inspect$/);
         await find('.views summary');
         await checkDrawing(`${id}-explore`, sizes);
         await press(/^Learn$/);
@@ -36,7 +36,7 @@ async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: 
       }
       if (i + 1 < guide.length) await press(onward.innerText, '.lesson .go');
     }
-    await press(/^Explore$/);
+    await press(/^Inspect$/);
     for (const [view, drawn] of [
       ['Sequence', '.seq, .view .first'],
       ['Versions', '.lineage'],

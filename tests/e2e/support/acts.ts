@@ -120,14 +120,12 @@ export const ACTS: Record<string, Act> = {
     await send(reader, 'reads', { Key: 'cart:52' });
   },
   '09': async (reader) => {
-    const { ring, page } = reader;
+    const { ring } = reader;
     await kill(reader, 'B');
     await isTold(reader, 'still a member');
     await restart(reader, 'B');
-    await ring.node('B').click();
-    if (await page.locator('.app.learn').isVisible()) return ring.button('Leave the ring').click();
-    await ring.button('Leave the ring…').click();
-    await ring.button('Let B leave').click();
+    await ring.act('B', 'Remove from the ring…');
+    await ring.menuEntry('Remove B for good').click();
   },
   '10': async (reader) => {
     await kill(reader, 'C');

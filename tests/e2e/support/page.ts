@@ -2,6 +2,7 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { AnimationMode } from '../../../www/src/state/guide/animations';
+import TASK_LIST from '../../fixtures/task-list.json' with { type: 'json' };
 
 /** Sets how the steps of a run or a lesson are animated, from now on and after a reload. */
 export async function animations(page: Page, mode: AnimationMode): Promise<void> {
@@ -82,6 +83,9 @@ export async function newSeed(page: Page): Promise<void> {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
+/** Six quiet nodes in Explore's layout. Explore itself opens on the shop. */
+export const SIX_NODES = '/?layout=explore';
+
 export class Playground {
   readonly page: Page;
   readonly sentence: Locator;
@@ -96,14 +100,14 @@ export class Playground {
   }
 
   /** Opens Explore, and pauses it: a running ring redraws constantly, and changes under the test. */
-  static async open(page: Page, address = '/'): Promise<Playground> {
+  static async open(page: Page, address = SIX_NODES): Promise<Playground> {
     const playground = await Playground.openRunning(page, address);
     await face(page, (it) => it.pause());
     return playground;
   }
 
   /** Opens Explore as a visitor finds it, with time passing. */
-  static async openRunning(page: Page, address = '/'): Promise<Playground> {
+  static async openRunning(page: Page, address = SIX_NODES): Promise<Playground> {
     const failures: string[] = [];
     page.on('pageerror', (error) => failures.push(error.message));
     await preferExplore(page);
@@ -111,6 +115,13 @@ export class Playground {
     const playground = new Playground(page);
     await expect(playground.node('A')).toBeVisible();
     expect(failures).toEqual([]);
+    return playground;
+  }
+
+  /** Opens six nodes with a guide that is a list of tasks, paused. */
+  static async openTasks(page: Page): Promise<Playground> {
+    const playground = await Playground.open(page);
+    await playground.at(TASK_LIST, 0);
     return playground;
   }
 
@@ -142,6 +153,16 @@ export class Playground {
 
   node(name: string): Locator {
     return this.page.getByRole('button', { name: new RegExp(`^Node ${name},`) });
+  }
+
+  /** Clicks a node, and then an entry of its menu. */
+  async act(node: string, action: string): Promise<void> {
+    await this.node(node).click();
+    await this.menuEntry(action).click();
+  }
+
+  menuEntry(name: string): Locator {
+    return this.page.locator('.node-menu').getByRole('button', { name, exact: true });
   }
 
   button(name: string | RegExp): Locator {

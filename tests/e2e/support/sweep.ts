@@ -87,12 +87,7 @@ function toolsOf(checks: typeof CHECKS, faults: string[]) {
 
     /** Records the controls that cannot be pressed at the present size. */
     async checkControls(state: string): Promise<void> {
-      // The key may still be moving to its place at this size.
-      const deadline = performance.now() + (faults.length > 0 ? 0 : 15_000);
-      let found: string[];
-      do found = await checks.unreachableControls();
-      while (found.length > 0 && performance.now() < deadline);
-      faults.push(...found.map((fault) => `${state}: ${fault}`));
+      faults.push(...(await checks.unreachableControls()).map((fault) => `${state}: ${fault}`));
     },
   };
 }

@@ -12,7 +12,7 @@ struct Lesson(Value);
 
 impl Lesson {
     fn number(number: usize) -> Lesson {
-        Lesson(read(&files("lessons")[number]))
+        Lesson(read(&files("lessons")[number - 1]))
     }
 
     fn steps(&self) -> &[Value] {
@@ -229,7 +229,7 @@ fn likely_mistakes_get_the_feedback_that_fits() {
 
 #[test]
 fn every_lesson_has_a_guided_task_and_a_recap_followed_by_two_exam_questions() {
-    for number in 1..files("lessons").len() {
+    for number in 1..=files("lessons").len() {
         let lesson = Lesson::number(number);
         let steps = lesson.steps();
         let task = &steps.iter().find(|step| step["do"].is_object()).expect("a task")["do"];

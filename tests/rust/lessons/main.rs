@@ -219,7 +219,7 @@ fn files(folder: &str) -> Vec<PathBuf> {
 #[test]
 fn every_lesson_agrees_with_its_solution() {
     let lessons = files("lessons");
-    assert!(lessons.len() >= 14, "{lessons:?}");
+    assert!(lessons.len() >= 13, "{lessons:?}");
     std::thread::scope(|scope| {
         for path in &lessons {
             scope.spawn(|| assert_sound(path));
@@ -237,7 +237,7 @@ fn the_scenarios_with_a_guide_tell_what_happens_in_them() {
 
 #[test]
 fn a_guide_changes_nothing_that_happens() {
-    let lesson = read(&files("lessons")[1]);
+    let lesson = read(&files("lessons")[0]);
     let mut bare = lesson.clone();
     bare.as_object_mut().expect("an object").remove("guide");
     let digest = |scenario: &Value| {

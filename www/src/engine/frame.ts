@@ -180,3 +180,6 @@ export const isBackground = (kind: number): boolean => isGossip(kind) || kind >=
 
 /** Not a kind of the engine's: the legend's row for whatever was lost. */
 export const LOST_KIND = 99;
+
+/** Read repair, handoff, a transfer, or a record that anti-entropy sends. */
+export const isRestoring = (kind: number): boolean => [6, 8, 23, 28].includes(kind);

@@ -37,7 +37,8 @@ export class Here extends Inline<SimRequest> {
     for (;;) {
       const [now, until] = reached(this.#own);
       const to = Math.min(ms, until);
-      if (this.isTerminated || now >= to) return;
+      // The engine counts whole nanoseconds, so it may stop just short of `to`.
+      if (this.isTerminated || now >= to - 1e-5) return;
       const reply = await answer({ id: 0, call: 'tick', args: { to } }, this.#own);
       if (!('value' in reply)) return;
       await nextTask();

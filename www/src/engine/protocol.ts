@@ -10,6 +10,9 @@ import type {
   Comparison,
   Fault,
   Growth,
+  HealthReport,
+  HealthSeries,
+  HintTrace,
   KeyView,
   LoadAct,
   LogEvent,
@@ -27,6 +30,7 @@ import type {
   ValidScenario,
   Why,
   WorldState,
+  WriteTrace,
 } from './types';
 
 /** What a call that moves the world answers: where it stands now. */
@@ -36,6 +40,8 @@ export interface Moved {
   moved: boolean;
   /** The operation's name, when the call was a put or a get. */
   name: string;
+  /** A seek has used its budget before it arrived. */
+  isPartial?: boolean;
   /** The last event has met the goal. */
   met?: boolean;
   /** The scenario with every command so far, each time that it has changed. */
@@ -63,6 +69,8 @@ export interface Ask {
   marksFrom: number;
   /** By the name of their reader. */
   questions: Record<string, Question>;
+  /** The time that the timeline shows, if it shows the ring's health. */
+  series?: { from_ms: number; to_ms: number };
 }
 
 /** What of a key never changes: where its hash lies, and whose list it is. */
@@ -100,6 +108,8 @@ export interface Snapshot {
   failed: OpView[];
   /** The latest join, leave, failure or recovery, and who knows of it. */
   news?: News | null;
+  health?: HealthReport;
+  series?: HealthSeries;
   key: KeyView | null;
   /** The nodes whose copy of that key is only in their write buffer. */
   buffering?: number[];
@@ -153,7 +163,10 @@ export interface SimCalls {
   difference: { in: { key: string }; out: string | undefined };
   /** What comes next; nothing where nothing happens until somebody acts. */
   beat: { in: Record<never, never>; out: BeatView | null };
-  seek: { in: { ms: number }; out: Moved };
+  /** With `isSliced`, a long seek returns early, and has to be repeated. */
+  seek: { in: { ms: number; isSliced?: boolean }; out: Moved };
+  traceWrite: { in: Record<never, never>; out: WriteTrace | null };
+  traceHint: { in: { holder: number; target: number; key: string }; out: HintTrace | null };
   /** Of a join or a leave, as the script has it. */
   plan: { in: { json: string }; out: Plan };
   /** A step of a guide begins: its questions count from now on. */

@@ -18,11 +18,13 @@ import {
   type Spot,
 } from './protocol';
 import { once, replyTo } from './reply';
-import type { About, LoadAct, Why } from './types';
+import type { About, Fault, LoadAct, Ring, Why } from './types';
 
 const SLICE_MS = 100;
 const SLICE_EVENTS = 4000;
 const BUDGET_MS = 8;
+const SEEK_BUDGET_MS = 200;
+const SERIES_SAMPLES = 120;
 const RECENT = 80;
 const CHUNK = 2000;
 /** After a long way the newest are enough, and a person who seeks does not wait for the rest. */
@@ -68,6 +70,7 @@ function load(scenario: string): Moved {
   const next = new Sim(scenario);
   own.sim?.free();
   own.sim = next;
+  next.monitorHealth();
   own.news.reset();
   return { ...look(), ...script() };
 }
@@ -75,6 +78,7 @@ function load(scenario: string): Moved {
 function turn({ scenario, given, at_ms }: SimCalls['turn']['in']): Moved {
   own.sim ??= new Sim(scenario);
   own.sim.turn(scenario, given);
+  own.sim.monitorHealth();
   own.sim.seek(at_ms);
   own.news.reset();
   return { ...look(), ...script() };
@@ -98,6 +102,15 @@ function tick(to: number, until = ''): Moved {
     if (reached === 'goal') return { ...look(), met: true };
     if (until ? reached === 'moment' : world().advance(slice, SLICE_EVENTS)) at = slice;
     if (performance.now() > deadline) break;
+  }
+  return look();
+}
+
+function seek({ ms, isSliced }: SimCalls['seek']['in']): Moved {
+  const deadline = isSliced ? performance.now() + SEEK_BUDGET_MS : Number.POSITIVE_INFINITY;
+  own.news.reset();
+  while (!world().approach(ms, SLICE_EVENTS)) {
+    if (performance.now() > deadline) return { ...look(), isPartial: true };
   }
   return look();
 }
@@ -166,10 +179,12 @@ function snapshot(ask: Ask): Snapshot {
     recent: w.events(Math.max(0, next - RECENT), RECENT),
     marks: w.marks(ask.marksFrom, MARKS_AT_ONCE),
     marksTo: next,
-    faults,
+    faults: faults.map((fault) => endedByRemoval(fault, ring)),
     news: own.news.read(w, { ring, faults, state, now: head[FrameHead.Now] ?? 0 }),
     loads: own.loads.filter(isPast),
-    failed: own.loads.length ? w.failedLoadOps() : [],
+    failed: state.load ? w.failedLoadOps() : [],
+    health: w.healthReport(),
+    series: ask.series && w.healthSeries(ask.series.from_ms, ask.series.to_ms, SERIES_SAMPLES),
     key: ask.key ? w.key(ask.key) : null,
     buffering: ask.key ? [...w.buffering(ask.key)] : [],
     // What was chosen in the run before may not be there.
@@ -179,6 +194,13 @@ function snapshot(ask: Ask): Snapshot {
     labels: own.keyNames?.labels,
     keyNames: own.keyNames?.names,
   };
+}
+
+/** A node's fault stops mattering to the ring when the node is removed. */
+function endedByRemoval(fault: Fault, { changes = [] }: Ring): Fault {
+  const change = changes.find(({ node }) => node === fault.node);
+  if (change?.change !== 'left' || fault.to_ms !== undefined) return fault;
+  return { ...fault, to_ms: Math.max(fault.from_ms, change.at_ms) };
 }
 
 function answersOf(questions: Ask['questions']): Snapshot['answers'] {
@@ -213,11 +235,9 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   step: (a) => look(world().step(a.by)),
   back: () => back(),
   next: (a) => next(a.from),
-  seek: (a) => {
-    world().seek(a.ms);
-    own.news.reset();
-    return look();
-  },
+  seek,
+  traceWrite: () => world().traceWrite(),
+  traceHint: (a) => world().traceHint(a.holder, a.target, a.key),
   turn,
   label,
   counted: (a) => world().lastCounted(a.name),

@@ -6,6 +6,7 @@
 
 import type { ScenarioJson } from '../state/content/scenarios';
 import { isFirstMinute } from '../state/layout';
+import { SHOP } from '../state/shop';
 import type { Parts } from './parts';
 import { grant, openDefault, PLACES, type Wish, wishIn } from './wish';
 
@@ -20,6 +21,7 @@ interface Entry {
 /** Returns the parameter that opens a lesson, a puzzle or a built-in scenario. */
 export async function placeOf(source: ScenarioJson): Promise<Wish> {
   if (!source.title || isFirstMinute({ run: { source } })) return {};
+  if (source.title === SHOP.title) return { explore: '' };
   if (source.search) {
     const puzzle = (await import('../features/puzzles/catalogue')).puzzleOf(source);
     if (puzzle) return { puzzle: puzzle.id };
@@ -133,10 +135,12 @@ export class Address {
     if (!isCovered) app.ui.cover?.close();
     if (menu.isOpen) menu.close();
     const isSameTitle = title === app.run.source.title;
+    // The shop has a layout of its own, which must not stay when the user goes back.
+    if (!isSameTitle) app.ui.layout = title === SHOP.title ? 'explore' : app.ui.chosenLayout;
     const isRestored = run !== undefined && (await app.past.stepTo(run, title));
     if (!isRestored && !isSameTitle && !isCovered && course === null && scenarios === null) {
-      if (place.lesson || place.scenario || place.puzzle) await grant(this.parts, place, step);
-      else await openDefault(app);
+      const isNamed = place.lesson || place.scenario || place.puzzle || place.explore !== null;
+      await (isNamed ? grant(this.parts, place, step) : openDefault(app));
     }
     if (place.view === 'puzzles') app.ui.showView('puzzles');
     else if (app.ui.view === 'puzzles' && !place.puzzle) app.ui.showView('');

@@ -17,6 +17,7 @@ import { opening, splitTitle } from '../state/content/scenarios';
 import { canLearn } from '../state/layout';
 import { goToRing } from '../state/ring-address';
 import { knownRings } from '../state/rings';
+import { openShop, SHOP } from '../state/shop';
 import { ARTICLE, GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { MenuPage } from './menu';
 import type { Parts } from './parts';
@@ -95,12 +96,14 @@ class Directory {
     const { app, door, firstMinute } = this.parts;
     const { title, scenario } = opening();
     const entries = [
-      this.#entry(
-        'The first minute',
-        'A write survives the failure of a replica',
-        firstMinute.open,
+      this.#entry('The first minute', 'A write survives the failure of a replica', () => {
+        app.ui.layout = app.ui.chosenLayout;
+        return firstMinute.open();
+      }),
+      this.#entry(SHOP.title ?? '', 'Kill a node, and watch every cart recover', () =>
+        openShop(app),
       ),
-      this.#entry(title, 'Six nodes, with a list of things to try', () =>
+      this.#entry(title, 'Six quiet nodes, for one request at a time', () =>
         begin(app, scenario, false),
       ),
       this.#entry('Open a file…', 'Or drop it onto the page, or paste its text', door.pick),

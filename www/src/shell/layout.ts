@@ -2,18 +2,21 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { checksBox } from '../features/checks/checks';
-import { RING_TOOLS } from '../features/ring/tools';
+import { RING_TOOLS, type Tool } from '../features/ring/tools';
 import { rowsOf } from '../features/timeline/branches';
-import { canLearn, isLearn } from '../state/layout';
+import { isLearn } from '../state/layout';
+import { isShop } from '../state/shop';
+import type { UiState } from '../state/ui-state';
 import { keyPanel, type Settings, settingsRows } from '../ui/keyhelp';
 import { notice } from '../ui/notice';
-import { liveLink } from '../ui/places';
 import { guide, lineNow, strip } from './guide';
-import { courseButton, learnFooter, learnHeader, learnLesson } from './learn';
+import { exploreHeader, learnHeader, settingsButton } from './header';
+import { learnFooter, learnLesson } from './learn';
 import type { Parts } from './parts';
 import { sentence } from './sentence';
 import { Sheet } from './sheet';
-import { setup, shareButton, top } from './top';
+
+const SHOP_TOOLS: readonly Tool[] = ['heal', 'shoppers', 'request', 'cut', 'add'];
 
 export class Layout {
   #sheet = new Sheet(() => this.render());
@@ -29,11 +32,7 @@ export class Layout {
     ui.on('step', () => this.#sheet.choose('guide'));
     ui.on('inspect', () => this.#sheet.choose('insp'));
     ui.on('told', () => this.#sheet.choose('insp'));
-  }
-
-  /** Whether the menu of views, the links and Share fit into the top bar. */
-  get #isRoomy(): boolean {
-    return this.#parts.app.ui.width >= 900;
+    ui.on('opened', () => isShop(parts.app.run) && this.#sheet.choose('health'));
   }
 
   /** Both layouts share one stage element, so that switching keeps the view and its canvas. */
@@ -50,11 +49,11 @@ export class Layout {
         }
       : this.#explore(preferences);
     return html`${app.ui.cover?.template()} ${menu.template()}
-    <div ?inert=${menu.isOpen} class="app ${learn ? 'learn' : ''} ${fatal ? 'stopped' : ''}
+    <div ?inert=${menu.isOpen} class="app ${learn ? 'learn' : this.#isShop ? 'shop' : ''} ${fatal ? 'stopped' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}
       <main class="stage" id="stage" aria-label="Stage">
-        ${views.template()} ${below} ${notice(app)} ${app.ui.room?.stage?.()} ${panic.template()}
+        ${views.template()} ${below} ${notice(app)} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main>
       ${after}
       ${settings.template()} ${share.template()} ${experiments.template()}
@@ -63,51 +62,50 @@ export class Layout {
     </div>`;
   }
 
+  get #isShop(): boolean {
+    const { run, guide } = this.#parts.app;
+    return isShop(run) && !guide.isLesson;
+  }
+
   #explore(preferences: Settings): Record<'before' | 'below' | 'after', unknown[]> {
-    const { app, views, time, door, settings, share, menu, toggleKeys } = this.#parts;
+    const { app, views, time, door, desk, tools, explorer } = this.#parts;
     const { isPhone, width, room } = app.ui;
     const needsGuide = app.guide.isLesson || room?.title || door.writing;
     const isWide = width >= 1200 || (needsGuide && !isPhone);
-    const [viewMenu, places] = [views.menu(), this.#places()] as const;
-    const inBar = this.#isRoomy
-      ? ({ share, views: viewMenu, places } as const)
-      : ({ share: null, views: nothing, places: nothing } as const);
+    const hasOwnCaption = this.#isShop && !door.writing;
+    const form = this.#isShop && tools.hasRequestForm ? desk.template() : nothing;
+    const shopTools = this.#isShop && !isPhone ? tools.template(SHOP_TOOLS) : nothing;
     return {
       before: [
-        top(app, isPhone, { toggleKeys, settings, menu, ...inBar }),
+        exploreHeader(this.#parts),
         isWide ? this.#wideGuide() : isPhone ? nothing : this.#foldedGuide(),
-        this.#isRoomy
-          ? nothing
-          : html`<nav aria-label="Views and places">${viewMenu}${places}</nav>`,
       ],
       below: [
-        sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
-        isPhone ? nothing : this.#actions(),
+        hasOwnCaption
+          ? explorer.get()?.narration()
+          : sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
+        isPhone ? nothing : this.#isShop ? form : this.#actions(),
       ],
-      after: [isPhone ? this.#bottomSheet(preferences) : this.#aside(), time.template()],
+      after: [isPhone ? this.#bottomSheet(preferences) : this.#aside(), time.template(shopTools)],
     };
-  }
-
-  /** The links to the course, Learn and the live ring. */
-  #places(): TemplateResult | typeof nothing {
-    const parts = this.#parts;
-    if (!canLearn(parts.app)) return nothing;
-    return html`<div class="places">${courseButton(parts)}
-      <button class="quiet switch" ?disabled=${parts.door.writing !== null}
-        @click=${() => parts.switchLayout('learn')}>Learn</button>
-      ${liveLink(parts.app.ui, parts.host)}</div>`;
   }
 
   #actions(): TemplateResult {
     const { desk, tools, taskControls } = this.#parts;
     if (taskControls.isOffered) return taskControls.template();
+    if (this.#isShop)
+      return html`${tools.template(['shoppers', 'cut', 'add', 'heal'])} ${desk.template()}`;
     return html`${desk.template()} ${tools.template([...RING_TOOLS, 'legend'])}`;
   }
 
   /** The editor and a classroom each replace the guide. */
   #guide(withChecks: boolean): TemplateResult {
-    const { app, door, menu } = this.#parts;
-    const usual = () => app.ui.room?.guide?.() ?? guide(app, menu.name(), withChecks);
+    const { app, door, menu, explorer } = this.#parts;
+    const own = () =>
+      this.#isShop && !app.guide.isOpen
+        ? html`${explorer.get()?.thingsToTry.template()} ${withChecks ? checksBox(app) : nothing}`
+        : guide(app, menu.name(), withChecks);
+    const usual = () => app.ui.room?.guide?.() ?? own();
     return door.writing?.template(usual) ?? usual();
   }
 
@@ -121,33 +119,44 @@ export class Layout {
       this.#isDrawerOpen = !this.#isDrawerOpen;
       this.render();
     };
-    const drawer = () => html`${this.#guide(true)} ${this.#overflow()}`;
-    return strip(lineNow(app), this.#isDrawerOpen, toggle, drawer);
+    const line = (this.#isShop && this.#parts.explorer.get()?.thingsToTry.line) || lineNow(app);
+    return strip(line, this.#isDrawerOpen, toggle, () => this.#guide(true));
+  }
+
+  /** A lesson asks what will happen, so the panel must not tell. */
+  #health(): unknown {
+    const { app, explorer } = this.#parts;
+    return app.guide.isLesson ? nothing : explorer.get()?.panel();
   }
 
   #aside(): TemplateResult {
-    return html`<aside class="insp" aria-label="Inspector">${this.#parts.views.aside()}
-      ${this.#parts.inspector.template()}</aside>`;
-  }
-
-  /** What does not fit into the top bar of a narrow page. */
-  #overflow(): TemplateResult {
-    const { app, settings, share } = this.#parts;
-    const button = this.#isRoomy ? nothing : html`<p>${shareButton(share, 'btn')}</p>`;
-    return section('This run', [setup(app, settings), button]);
+    const { app, views, inspector } = this.#parts;
+    const { selection, why, isPhone, spotlight } = app.ui;
+    const isInspecting = !spotlight && (selection.tab !== 'ring' || why || selection.message >= 0);
+    const hasOwnTab = this.#isShop && isPhone;
+    return html`<aside class="insp" aria-label="Inspector">${hasOwnTab ? nothing : this.#health()}
+      ${views.aside()} ${!this.#isShop || isPhone || isInspecting ? inspector.template() : nothing}</aside>`;
   }
 
   #bottomSheet(preferences: Settings): TemplateResult {
     const { app } = this.#parts;
     return this.#sheet.template({
-      guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(false)}
-        ${this.#overflow()} ${section('Page', settingsRows(preferences))}</aside>`,
+      health: this.#isShop ? () => html`${this.#health()}` : undefined,
+      guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(this.#isShop)}
+        ${section('This run', settingsButton(this.#parts))} ${section('Page', settingsRows(preferences))}</aside>`,
       desk: () => this.#actions(),
       insp: () => this.#aside(),
-      checks: () => checksBox(app, true),
+      checks: this.#isShop ? undefined : () => checksBox(app, true),
     });
   }
 }
 
 const section = (title: string, body: unknown): TemplateResult =>
   html`<section class="more"><h3>${title}</h3>${body}</section>`;
+
+function replayProgress({ replay }: UiState): TemplateResult | typeof nothing {
+  if (!replay) return nothing;
+  const minute = Math.ceil(replay.to_ms / 60_000);
+  return html`<label class="notice replaying">Replaying the run up to minute ${minute}…
+    <progress max=${replay.to_ms} value=${replay.at_ms}></progress></label>`;
+}

@@ -1,53 +1,17 @@
 /** The parts of the Learn layout that surround the stage. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { askForCode, hostsClasses } from '../features/classroom/entry';
 import { guidePanel, taskButtons } from '../features/lessons/panel';
 import { settingsNote } from '../features/lessons/settings-note';
 import { RING_TOOLS } from '../features/ring/tools';
 import { hasControls, isFirstMinute } from '../state/layout';
 import { duration } from '../state/text';
 import { pressNext } from '../state/ways';
-import { ARTICLE, hasManual, MANUAL, manualLink } from '../ui/manual';
-import { liveLink } from '../ui/places';
 import { lineNow } from './guide';
 import type { Parts } from './parts';
-import { shareButton } from './top';
 
 /** Shorter jumps in time are not worth a mention. */
 const NOTABLE_SKIP_MS = 1000;
-
-export function learnHeader(parts: Parts): TemplateResult {
-  const { share, toggleKeys } = parts;
-  return html`<header class="masthead">
-    <h1>Dynamo Playground</h1>
-    <p><span>How Amazon’s Dynamo, a key-value store, keeps accepting writes while machines
-      fail</span>
-      ${hasManual(parts.app.ui) ? readingLinks() : nothing}</p>
-    <div class="links">
-      ${courseButton(parts)}
-      <button class="quiet switch" @click=${() => parts.switchLayout('explore')}>Explore</button>
-      ${liveLink(parts.app.ui, parts.host)}
-      ${shareButton(share, 'quiet')}
-      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
-        @click=${toggleKeys}>?</button>
-    </div>
-    ${joinButton(parts)}
-  </header>`;
-}
-
-export const courseButton = ({ menu }: Parts): TemplateResult =>
-  html`<button class="quiet to-course" aria-haspopup="dialog"
-    aria-expanded=${menu.page === 'course'} aria-label="Course: lessons, puzzles and the lab"
-    @click=${() => menu.show('course')}>Course</button>`;
-
-function joinButton({ app }: Parts): TemplateResult | typeof nothing {
-  if (!hostsClasses(app) || app.guide.isLesson) return nothing;
-  return html`<div><button class="btn" @click=${askForCode(app)}>Join a class</button></div>`;
-}
-
-const readingLinks = (): TemplateResult =>
-  html`${manualLink(ARTICLE, 'Article')} ${manualLink(MANUAL, 'Manual')}`;
 
 export function learnLesson(parts: Parts): TemplateResult | typeof nothing {
   const { app, views } = parts;

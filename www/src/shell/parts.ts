@@ -14,8 +14,10 @@ import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
 import { chooseLayout, isFirstMinute, isLearn, type LayoutName } from '../state/layout';
+import { isShop } from '../state/shop';
 import { reveal } from '../ui/reveal';
 import { ViewBox } from './box';
+import { LazyExplorer } from './explorer';
 import { LaterPanel } from './later';
 import { LiveRegion } from './live';
 import { Menu } from './menu';
@@ -33,6 +35,7 @@ export class Parts {
   readonly inspector: Inspector;
   readonly time: TimeBar;
   readonly live: LiveRegion;
+  readonly explorer: LazyExplorer;
   readonly panic: PanicPanel;
   readonly settings: LaterPanel;
   readonly share: LaterPanel;
@@ -102,6 +105,7 @@ export class Parts {
     });
     this.menu = new Menu(this, changed);
     this.live = new LiveRegion(render);
+    this.explorer = new LazyExplorer(app, host, (sentence) => this.live.say(sentence));
     this.#listen();
   }
 
@@ -112,6 +116,11 @@ export class Parts {
     };
     app.ui.on('change', this.#changed);
     app.ui.on('step', scrollToTop);
+    app.ui.on('inspect', () => {
+      // In the shop, the inspector is below the panel.
+      const show = () => reveal(host.renderRoot.querySelector('.shop > .insp .inspected'));
+      void host.updateComplete.then(show);
+    });
     app.ui.on('class', () => teach(app, host.shadowRoot));
     app.ui.on('lab', () => app.ui.guard(enterLab(app, host)));
     app.ui.on('puzzle', () => app.ui.guard(openPuzzle(app, app.ui.wantedPuzzle)));
@@ -130,8 +139,8 @@ export class Parts {
   }
 
   #changed = (): void => {
-    // The first minute announces its own captions.
-    const isNarrated = isLearn(this.app) && isFirstMinute(this.app);
+    // The first minute announces its own captions, and the shop its status.
+    const isNarrated = isLearn(this.app) ? isFirstMinute(this.app) : isShop(this.app.run);
     if (!isNarrated) this.live.hear(this.app.run.marks, this.app.run.frame.nextEvent);
     this.host.requestUpdate();
   };

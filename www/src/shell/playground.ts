@@ -15,6 +15,7 @@ import { isLayoutName, storedLayout } from '../state/layout';
 import { withoutPunctuation } from '../state/punctuation';
 import { takeLink } from '../state/ring-address';
 import { sourceOf } from '../state/runs';
+import { openShop } from '../state/shop';
 import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
 import { guardComposition } from '../ui/composition';
@@ -203,11 +204,12 @@ export class DynamoPlayground extends LitElement {
     const app = createApp(new UiState(this.isWhole));
     app.ui.width = this.clientWidth;
     app.ui.guideExit = this.guideExit;
-    const { layout } = this.wish();
+    const { layout, explore } = this.wish();
     if (this.isWhole && leadsToSeat()) app.ui.layout = 'explore';
     else if (isLayoutName(layout)) app.ui.layout = layout;
     else app.ui.layout = this.isWhole ? storedLayout() : 'learn';
     app.ui.chosenLayout = app.ui.layout;
+    if (typeof explore === 'string') app.ui.layout = 'explore';
     announce(app, this);
     this.#parts = new Parts(app, this);
     this.#layout.show(this.#parts);
@@ -239,9 +241,12 @@ export class DynamoPlayground extends LitElement {
       }
     }
     if (!trouble && (await this.#isResumable(app, wish)) && (await app.past.recall())) return;
-    const isAsked = Boolean(wish.scenario || wish.lesson || wish.puzzle);
+    const isAsked =
+      Boolean(wish.scenario || wish.lesson || wish.puzzle) || typeof wish.explore === 'string';
     if (trouble || (!isAsked && !(await app.past.recall()))) {
-      await openDefault(app, Boolean(wish.view));
+      // A returning visitor who prefers Explore's layout gets the shop.
+      const isExploring = this.isWhole && app.ui.layout === 'explore' && !wish.layout && !wish.view;
+      await (isExploring ? openShop(app) : openDefault(app, Boolean(wish.view)));
     }
     if (trouble) app.ui.say(trouble);
     else await this.show(wish);

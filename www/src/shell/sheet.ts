@@ -2,9 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 
-export type Pane = 'guide' | 'desk' | 'insp' | 'checks';
+export type Pane = 'health' | 'guide' | 'desk' | 'insp' | 'checks';
 
 const PANES: readonly [Pane, string][] = [
+  ['health', 'Health'],
   ['guide', 'Guide'],
   ['desk', 'Actions'],
   ['insp', 'Inspect'],

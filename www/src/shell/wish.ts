@@ -9,6 +9,7 @@ import { FIRST_MINUTE, opening, type ScenarioJson } from '../state/content/scena
 import { isLayoutName, isLearn } from '../state/layout';
 import { openGuide } from '../state/open-guide';
 import { withoutPunctuation } from '../state/punctuation';
+import { openShop } from '../state/shop';
 import type { Parts } from './parts';
 import { VIEWS } from './views';
 
@@ -29,6 +30,8 @@ export interface Wish {
   watch?: string | null;
   view?: string | null;
   layout?: string | null;
+  /** Any text, even an empty one, opens Explore's shop. */
+  explore?: string | null;
   /** Any text, even an empty one, opens the course map or the gallery. */
   course?: string | null;
   scenarios?: string | null;
@@ -36,6 +39,7 @@ export interface Wish {
 
 /** The parameters that say what is open. */
 export const PLACES = [
+  'explore',
   'scenario',
   'lesson',
   'puzzle',
@@ -61,6 +65,7 @@ export async function grant({ app, host, menu }: Parts, wish: Wish, step = 0): P
   if (lesson) await openLesson(app, lesson, step);
   else if (puzzle) await openPuzzle(app, puzzle);
   else if (scenario) await openScenario(app, scenario.trim(), step);
+  else if (typeof wish.explore === 'string') await openShop(app);
   if (view) look(app, view);
   if (layout) {
     if (!isLayoutName(layout)) throw new Error(`layout: found ${layout}, allowed learn, explore`);
@@ -74,7 +79,7 @@ export async function grant({ app, host, menu }: Parts, wish: Wish, step = 0): P
   }
 }
 
-/** Opens the first minute in Learn, and a running ring in Explore or for another view. */
+/** Opens the first minute in Learn, and six running nodes in Explore's layout or for a view. */
 export async function openDefault(app: App, hasView = false): Promise<void> {
   const isGuided = isLearn(app) && !hasView;
   const isFirstRun = isGuided && app.ui.isWhole && !app.run.snap;

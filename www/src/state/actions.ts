@@ -37,16 +37,18 @@ export class Actions {
     return this.#pendingLoad;
   }
 
-  /** Reopens a saved run at its saved time. */
-  restore(saved: KeptRun): Promise<void> {
+  /** Reopens a saved run at its saved time. With `keepsCurrent`, the user can return to this one. */
+  restore(saved: KeptRun, keepsCurrent = false): Promise<void> {
     const { run, session, playback } = this.app;
     const { scenario, given, at_ms, end_ms = at_ms } = saved;
     return playback.whilePaused(async () => {
       // Run to the furthest point first, so that the timeline shows all of it.
-      const moved = await session.ask('turn', { scenario, given, at_ms: end_ms });
-      await takeRun(this.app, sourceOf(saved), moved);
+      const script = await session.ask('turn', { scenario, given, at_ms: 0 });
+      if (keepsCurrent) this.app.ui.emit('replacing');
+      await takeRun(this.app, sourceOf(saved), { ...script, ...(await session.seek(end_ms)) });
       await this.#opened(saved.reading);
-      await (end_ms > at_ms ? session.move('seek', { ms: at_ms }) : session.pull());
+      if (end_ms > at_ms) session.take(await session.seek(at_ms));
+      await session.pull();
       run.acted = (JSON.parse(run.kept) as ScenarioJson).script?.length !== 0;
     });
   }

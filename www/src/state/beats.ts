@@ -9,6 +9,12 @@ import { Course, legsOf } from './course';
 import { foremost } from './telling';
 
 const NOTHING_TO_COME = 'Nothing more happens until you act.';
+const PRESS_PLAY = 'Press Play to let time pass.';
+const STATUS_WORDS = {
+  healthy: 'The ring is healthy.',
+  degraded: 'The ring stays degraded.',
+  recovering: 'The ring is still recovering in the background.',
+};
 /** While beats follow each other by themselves, a sentence stays so long, and by its length. */
 const READ_MS = 900;
 const LETTER_MS = 28;
@@ -68,7 +74,9 @@ export class Beats {
     app.run.acted = true;
     const { now } = app.run.frame;
     if (!beat) {
-      this.#told = { text: NOTHING_TO_COME, at: now };
+      const status = app.run.snap?.health?.health.status ?? 'healthy';
+      const rest = status === 'recovering' ? PRESS_PLAY : NOTHING_TO_COME;
+      this.#told = { text: `${STATUS_WORDS[status]} ${rest}`, at: now };
       app.ui.changed();
       return false;
     }
@@ -127,7 +135,7 @@ export class Beats {
 
   /** Whether the last call of `next` found that nothing more will happen. */
   get isExhausted(): boolean {
-    return this.text === NOTHING_TO_COME;
+    return this.text.endsWith(NOTHING_TO_COME) || this.text.endsWith(PRESS_PLAY);
   }
 
   /** The beat under way ends here. */
@@ -155,6 +163,13 @@ export class Beats {
     if (this.#beat !== beat) return true;
     // A guide may let time go no further.
     const end = Math.min(beat.to_ms, app.playback.limit);
+    // Advancing, unlike seeking, notices a goal on the way. The engine counts whole nanoseconds.
+    while (app.playback.goal && app.run.frame.now < end - 1e-5 && this.#beat === beat) {
+      const { goal } = app.playback;
+      if (await app.playback.advance(end)) app.playback.emit('goal');
+      else continue;
+      if (goal === app.playback.goal) break;
+    }
     if (app.run.frame.now < end) await app.playback.goTo(end);
     if (beat.about.node !== undefined) this.#select(beat);
     await app.session.pull();

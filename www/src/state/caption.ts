@@ -3,6 +3,15 @@
 import type { LogEvent } from '../engine/types';
 import type { App } from './app';
 
+/** These events concern one key, although those of a workload's requests do not name it. */
+const REQUEST_STEPS: readonly LogEvent['kind'][] = [
+  'forward',
+  'durable',
+  'acknowledged',
+  'stand-in',
+  'view',
+];
+
 /**
  * In a lesson, these are the events of the current step, about the key that it shows. Below the
  * History view, they are about its key.
@@ -15,9 +24,9 @@ export function captionEvents({
   const { isLesson, step, trace } = guide;
   // The requests of a workload are not among these.
   const ops = run.snap?.ops ?? [];
-  const isAbout = ({ key, op }: LogEvent, keys: unknown[]): boolean => {
+  const isAbout = ({ kind, key, op }: LogEvent, keys: unknown[]): boolean => {
     const about = key ?? (op && (ops.find(({ id }) => id === op)?.key ?? op));
-    return about === undefined || keys.includes(about);
+    return about === undefined ? !REQUEST_STEPS.includes(kind) : keys.includes(about);
   };
   const isOneKey = ui.view === 'history';
   const events = isOneKey ? run.marks.filter((one) => isAbout(one, [ui.selection.key])) : run.marks;

@@ -10,6 +10,7 @@ import type { ScenarioJson } from './content/scenarios';
 import { keepReading } from './guide/kept';
 import type { Reading } from './guide/reading';
 import { type KeptRun, Runs, sourceOf } from './runs';
+import { changedSettings, isShop } from './shop';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 
@@ -179,6 +180,8 @@ export class Past {
 
   #title(): string {
     const { ring } = this.#app.run.snap ?? {};
-    return [ring?.title || 'A ring', ring?.seed].filter(Boolean).join(', ');
+    const settings = isShop(this.#app.run) ? changedSettings(this.#app.run.source) : [];
+    const details = settings.length > 0 ? settings : [ring?.seed];
+    return [ring?.title || 'A ring', ...details].filter(Boolean).join(', ');
   }
 }

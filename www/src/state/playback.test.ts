@@ -31,3 +31,19 @@ test('the previous marker is the latest notable event', async () => {
   await playback.marker(-1);
   expect(run.frame.now).toBe(2000);
 });
+
+test('a step that is hurried still reports a goal on its way', async () => {
+  const { run, playback } = await openApp();
+  await playback.seek(999);
+  const reached: number[] = [];
+  playback.goal = { until: { counter: { name: 'puts_acknowledged', at_least: 1 } } };
+  playback.on('goal', () => {
+    reached.push(run.frame.now);
+    playback.goal = null;
+  });
+  // The second press comes before the step's first frame.
+  playback.player.follow = () => void playback.beats.next();
+  while (run.frame.now < 2000) await playback.beats.next();
+  expect(reached).toHaveLength(1);
+  expect(reached[0]).toBeLessThan(2000);
+});

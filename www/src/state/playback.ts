@@ -8,13 +8,14 @@ import { Player } from './player';
 import { CALM_MS, restMs } from './rest';
 import type { RunStore } from './run-store';
 import type { Session } from './session';
+import { isShop } from './shop';
 import { telling } from './telling';
 import type { UiState } from './ui-state';
 
 /** Events within this many seconds on screen compete for one caption. */
 const CAPTION_S = 0.6;
 
-export class Playback extends Emitter<'pause' | 'goal'> {
+export class Playback extends Emitter<'play' | 'pause' | 'goal'> {
   readonly player: Player;
   readonly beats: Beats;
   /** Called on every animation frame, in no particular order. */
@@ -71,6 +72,7 @@ export class Playback extends Emitter<'pause' | 'goal'> {
     if (this.run.fatal) return;
     this.beats.stop();
     this.player.play();
+    this.emit('play');
     this.ui.changed();
   }
 
@@ -127,7 +129,10 @@ export class Playback extends Emitter<'pause' | 'goal'> {
 
   /** Seeks without cancelling the step that Next is animating. */
   goTo(ms: number): Promise<void> {
-    return this.whilePaused(() => this.session.move('seek', { ms: Math.max(0, ms) }));
+    return this.whilePaused(async () => {
+      this.session.take(await this.session.seek(Math.max(0, ms)));
+      await this.session.pull();
+    });
   }
 
   /** Runs one time slice towards `to`. Returns whether it reached the goal. */
@@ -163,6 +168,8 @@ export class Playback extends Emitter<'pause' | 'goal'> {
   }
 
   #restMs(): number {
+    // Frames are capped in length, so resting between them would fall behind real time.
+    if (this.player.playing && isShop(this.run)) return 0;
     return restMs({
       playing: this.player.playing,
       waiting: this.session.isBehind,

@@ -1,5 +1,6 @@
 /** The connection to an engine. It sends calls and keeps the run store up to date. */
 
+import { FrameHead } from '../../pkg/frame.js';
 import type { Engine } from '../engine/client';
 import type { CallName, Calls, Fatal, Moved } from '../engine/protocol';
 import { type Deed, reportOf } from '../engine/report';
@@ -28,6 +29,8 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   #pullAgain = false;
   #pulledAt = 0;
   #pullTook = 0;
+  /** Set during a long seek. Other calls wait for it, so that none sees a time on the way. */
+  #seeking: Promise<unknown> | null = null;
 
   constructor(
     private readonly run: RunStore,
@@ -56,7 +59,30 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   }
 
   ask<K extends CallName>(call: K, args: Calls[K]['in']): Promise<Calls[K]['out']> {
+    if (this.#seeking) return this.#seeking.then(() => this.ask(call, args));
     return this.#engine.call(call, args);
+  }
+
+  /** Goes to a time, and shows the progress if that takes long. The caller stores the frame. */
+  async seek(ms: number): Promise<Moved> {
+    while (this.#seeking) await this.#seeking;
+    const work = this.#seekInSlices(ms);
+    this.#seeking = work
+      .catch(() => {})
+      .then(() => {
+        this.#seeking = null;
+        if (this.ui.replay) this.ui.showReplay(null);
+      });
+    await this.#seeking;
+    return work;
+  }
+
+  async #seekInSlices(ms: number): Promise<Moved> {
+    for (;;) {
+      const moved = await this.#engine.call('seek', { ms, isSliced: true });
+      if (!moved.isPartial) return moved;
+      this.ui.showReplay({ at_ms: moved.frame[FrameHead.Now] ?? 0, to_ms: ms });
+    }
   }
 
   /** Makes a call that changes the run, and stores the resulting frame and snapshot. */
@@ -142,7 +168,8 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
     const spots = [...keys].filter((one) => !run.spots.has(one));
     const began = performance.now();
     const questions = ui.questions();
-    const snap = await this.ask('snapshot', { key, node, spots, marksFrom, questions });
+    const { series } = ui;
+    const snap = await this.ask('snapshot', { key, node, spots, marksFrom, questions, series });
     if (epoch !== run.epoch) return false;
     run.takeSnapshot(snap);
     this.emit('pulled');

@@ -1,6 +1,6 @@
 /** What the user is looking at: the selection, the view and the error notice. */
 
-import type { Question } from '../engine/protocol';
+import type { Ask, Question } from '../engine/protocol';
 import type { About, Why } from '../engine/types';
 import type { Classroom } from './classroom';
 import { Emitter } from './emitter';
@@ -40,6 +40,14 @@ export interface Cover {
   close(): void;
 }
 
+/** The path of the one write or hint that the ring shows while the user follows it. */
+export interface Spotlight {
+  /** The number of the operation whose messages are drawn; -1 for none. */
+  op: number;
+  edges: { from: number; to: number; look: string }[];
+  quorum?: { need: number; nodes: number[] };
+}
+
 export class UiState extends Emitter<UiEvent> {
   selection: Selection = { ...NOTHING };
   /** False while the selected key is only the default of the run. */
@@ -59,6 +67,13 @@ export class UiState extends Emitter<UiEvent> {
   asked: Record<string, unknown> = {};
   /** The current view's engine queries, sent with every snapshot request. */
   questions: () => Record<string, Question> = () => ({});
+  /** The time for which the timeline needs the ring's health. */
+  series: Ask['series'];
+  spotlight: Spotlight | null = null;
+  /** Whether the spotlight moves on by itself. */
+  isSpotlightMoving = false;
+  /** How far a long seek has come. */
+  replay: { at_ms: number; to_ms: number } | null = null;
   /** Extra keys whose ring positions a view needs. */
   wanted: string[] = [];
   /** Message kinds switched off in the legend. */
@@ -114,6 +129,11 @@ export class UiState extends Emitter<UiEvent> {
 
   showView(id: string): void {
     this.view = id;
+    this.changed();
+  }
+
+  showReplay(progress: UiState['replay']): void {
+    this.replay = progress;
     this.changed();
   }
 

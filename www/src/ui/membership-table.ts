@@ -4,17 +4,27 @@ import { html, type TemplateResult } from 'lit';
 import { MEMBERS_MAX } from '../engine/protocol';
 import type { WorldNode } from '../engine/types';
 import type { App } from '../state/app';
+import { hasLeft } from '../state/members';
 import { headsOf, listOf, ROWS_MAX, table } from './table';
 
 type Deps = Pick<App, 'run'>;
 
 /** Of a wider matrix, which nobody reads, only those who are wrong are listed. */
 export function membershipTable(app: Deps): TemplateResult {
-  const nodes = Object.entries(app.run.snap?.state.nodes ?? {});
+  const nodes = namedNodes(app);
   return nodes.length > MEMBERS_MAX ? wrongOnes(app) : matrix(nodes);
 }
 
-export type Named = [string, WorldNode];
+export type Named = [string, WorldNode & { hasLeft?: boolean }];
+
+/** Returns the nodes by name. One that has left the ring may still be running, or have crashed. */
+export function namedNodes({ run: { snap } }: Deps): Named[] {
+  if (!snap) return [];
+  return Object.entries(snap.state.nodes).map(([name, node]) => [
+    name,
+    { ...node, hasLeft: hasLeft(snap.ring, name) },
+  ]);
+}
 
 /** The words, and whether they differ from the truth. */
 export function belief(row: Named, about: Named): { text: string; wrong: boolean } {
@@ -22,7 +32,8 @@ export function belief(row: Named, about: Named): { text: string; wrong: boolean
   const [other, truth] = about;
   if (name === other) return { text: 'itself', wrong: false };
   if (node.state === 'crashed') return { text: '–', wrong: false };
-  if (!node.members?.includes(other)) return { text: 'unknown', wrong: truth.state !== 'left' };
+  const isGone = truth.hasLeft || truth.state === 'left';
+  if (!node.members?.includes(other)) return { text: 'unknown', wrong: !isGone };
   const suspects = node.suspects?.includes(other) ?? false;
   const answers = truth.state === 'up';
   return { text: suspects ? 'suspect' : 'up', wrong: suspects === answers };

@@ -1,6 +1,7 @@
 /** Accessible names: a test finds a thing as a person does. */
 
 import type { App } from '../state/app';
+import { hasLeft } from '../state/members';
 import { count } from '../state/text';
 
 type Deps = Pick<App, 'run'>;
@@ -32,6 +33,8 @@ export function nodeLabel(app: Deps, index: number): string {
 
 export function lookOf(app: Deps, index: number): NodeLook {
   const state = stateWord(app.run.frame.nodeState(index));
+  const ring = app.run.snap?.ring;
+  if (state === 'crashed' && ring && hasLeft(ring, app.run.nodeName(index))) return 'left';
   return state === 'up' && app.run.frame.nodeSlow(index) > 1 ? 'slow' : state;
 }
 

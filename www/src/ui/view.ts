@@ -45,11 +45,13 @@ export interface ControllingView extends View {
 /** What a view's file exports as `view`. The host is the element, whose colours a canvas reads. */
 export type MakeView = (app: App, host: HTMLElement) => ControllingView;
 
-/** An entry of the menu that Learn shows beside a clicked node. */
+/** An entry of the menu beside a clicked node. */
 export interface NodeAction {
   label: string;
   title?: string;
   act(): unknown;
+  /** If present, the menu shows these entries instead of acting, so that the user confirms. */
+  submenu?(): NodeAction[];
 }
 
 /** A row of the list. */

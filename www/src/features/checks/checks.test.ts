@@ -19,3 +19,12 @@ test('a write that is lost from a buffer is never shown as surviving', async () 
   expect(before.excused).toBe(0);
   expect(tallyOf(app)).toMatchObject({ excused: 1, ok: before.ok - 1, bad: 0 });
 });
+
+test('no check keeps waiting after a restart has ended the last fault', async () => {
+  const app = await openApp();
+  await app.playback.seek(3000);
+  expect(tallyOf(app).wait).toBeGreaterThan(0);
+  await app.actions.command({ restart: { node: 'C' } });
+  await app.playback.seek(10_000);
+  expect(tallyOf(app)).toMatchObject({ wait: 0, bad: 0 });
+});

@@ -52,9 +52,18 @@ const COUNTED: readonly [string, string][] = [
 /** An unarmed check of the second class waits for a heal, once there is something to heal. */
 function rowOf(app: Deps, one: Invariant, wounded: boolean): Row {
   const { broken } = one;
-  const row = plainRow(one, wounded);
+  const row = plainRow(armedByRecovery(app, one), wounded);
   if (!broken) return row;
   return { ...row, name: `${row.name}: ${broken.what}`, show: () => goTo(app, broken.at_ms) };
+}
+
+/** The engine arms such a check only on `heal`, but a restart can end the last fault too. */
+function armedByRecovery({ run }: Deps, one: Invariant): Invariant {
+  const { health, incident } = run.snap?.health ?? {};
+  const since = health?.status === 'degraded' ? undefined : incident?.recovery_ms;
+  if (one.class !== 'eventually' || typeof since !== 'number') return one;
+  // Under load, replicas always differ in the writes that are in flight.
+  return { ...one, armed_since_ms: since, ok: one.ok || health?.status === 'healthy' };
 }
 
 /** To a moment, with what happened then chosen: the stale read, the version that is gone. */
@@ -78,7 +87,7 @@ function plainRow(one: Invariant, wounded: boolean): Row {
   }
   if (one.class === 'not promised') return { sign: 'off', name, detail: 'not promised' };
   if (since === undefined && wounded && one.class === 'eventually') {
-    return { sign: 'wait', name, detail: 'after heal' };
+    return { sign: 'wait', name, detail: 'after the fault' };
   }
   if (since === undefined) return { sign: 'off', name, detail: 'not yet' };
   const detail = `${(since / 1000).toFixed(1)} s`;

@@ -17,24 +17,25 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const KEYS_SHOWN = 12;
 const PHIS_SHOWN = 12;
-const SLOWER = 20;
 
 export const row = (name: string, what: unknown) =>
   html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
 
+/** On the ring, the node's menu has the common actions. Other views have no such menu. */
 function actions(app: Deps, view: NodeView, leaver: Leaver): TemplateResult {
   const { name, state } = view;
   const button = (text: string, command: object) =>
     html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
   if (state === 'left') return html``;
+  const hasMenu = ['', 'ring'].includes(app.ui.view);
   if (state === 'crashed') {
-    const heal = button('Repair disk', { disk: { node: name, is: 'well' } });
-    return html`<div class="acts2">${button(`Restart ${name}`, { restart: { node: name } })}
-      ${view.disk === 'failing' ? heal : nothing}</div>`;
+    const repair = button('Repair disk', { disk: { node: name, is: 'well' } });
+    return html`<div class="acts2">
+      ${hasMenu ? nothing : button(`Restart ${name}`, { restart: { node: name } })}
+      ${view.disk === 'failing' ? repair : nothing}</div>`;
   }
   return html`<div class="acts2">
-    ${button(`Kill ${name}`, { crash: { node: name, disk: 'keep' } })}
-    ${button('Kill and lose disk', { crash: { node: name, disk: 'lose' } })}
+    ${hasMenu ? nothing : button(`Kill ${name}`, { crash: { node: name, disk: 'keep' } })}
     ${
       state === 'paused'
         ? button('Resume', { resume: { node: name } })
@@ -42,11 +43,10 @@ function actions(app: Deps, view: NodeView, leaver: Leaver): TemplateResult {
     } ${leaver.button(name)}</div>${leaver.plan(name)} ${rarer(app, view)}`;
 }
 
-/** What befalls a node less often: its disk, its pace. */
-function rarer(app: Deps, { name, index, disk }: NodeView): TemplateResult {
+/** What befalls a node less often. */
+function rarer(app: Deps, { name, disk }: NodeView): TemplateResult {
   const button = (text: string, command: object) =>
     html`<button class="btn" @click=${() => app.actions.act(command)}>${text}</button>`;
-  const isSlow = app.run.frame.nodeSlow(index) > 1;
   return html`<details class="rarer"><summary>More faults</summary><div class="acts2">
     ${button('Kill during a flush', { crash: { node: name, disk: 'torn' } })}
     ${
@@ -56,12 +56,7 @@ function rarer(app: Deps, { name, index, disk }: NodeView): TemplateResult {
         : button('Repair disk', { disk: { node: name, is: 'well' } })
     }
     ${button('Back up disk', { backup: { node: name } })}
-    ${button('Kill and restore backup', { crash: { node: name, disk: 'old' } })}
-    ${
-      isSlow
-        ? button('Normal speed', { slow: { node: name, factor: 1 } })
-        : button('20 times slower', { slow: { node: name, factor: SLOWER } })
-    }</div></details>`;
+    ${button('Kill and restore backup', { crash: { node: name, disk: 'old' } })}</div></details>`;
 }
 
 function stateWords(view: NodeView): unknown {

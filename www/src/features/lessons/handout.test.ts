@@ -39,7 +39,7 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
 test('lessons are numbered like their files, each with a question for a title', () => {
   const files = Object.keys(import.meta.glob('../../../content/lessons/*.json')).sort();
   const numbers = files.map((file) => Number(/\/(\d+)-/.exec(file)?.[1]));
-  expect([0, ...LESSONS.map(({ number }) => number)]).toEqual(numbers);
+  expect(LESSONS.map(({ number }) => number)).toEqual(numbers);
   for (const { title, note, minutes } of LESSONS) {
     expect(title).toContain('?');
     expect(note).toContain('The paper, section');

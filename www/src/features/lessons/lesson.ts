@@ -8,8 +8,8 @@ import { codeOf, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/le
 import { splitTitle } from '../../state/content/scenarios';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
+import { placeAddress } from '../../ui/header';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
-import { placeAddress } from '../../ui/places';
 import { clockTable } from './clock-table';
 import styles from './lesson.css?inline';
 import { type Deps, taskButtons } from './panel';

@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { plain } from '../../state/content/format';
-import { opening } from '../../state/content/scenarios';
 import { END, taskOf } from '../../state/guide/todo';
 import { notLoaded } from '../../state/text';
 import { sign } from '../../ui/sign';
@@ -46,8 +45,7 @@ export function guidePanel(app: Deps, controls: unknown = nothing): TemplateResu
 function list(app: Deps): TemplateResult {
   const { guide } = app;
   const done = guide.phase === 'over' ? guide.steps.length : guide.at;
-  const isStory = guide.scenario.title === opening().title;
-  return html`<div><h2>${isStory ? 'Six nodes, no master' : 'Tasks'}</h2>
+  return html`<div><h2>Tasks</h2>
       <p>${plain(guide.steps[0]?.say ?? '')}</p></div>
     <ol class="tasks" aria-label="Tasks">${guide.steps.map((step, i) => {
       const state = i < done ? 'done' : i === done ? 'cur' : '';

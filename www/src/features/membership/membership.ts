@@ -7,7 +7,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import { MEMBERS_MAX, type Question } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import { count } from '../../state/text';
-import { belief, membershipTable, type Named } from '../../ui/membership-table';
+import { belief, membershipTable, type Named, namedNodes } from '../../ui/membership-table';
 import { nodeTag } from '../../ui/node-tag';
 import { beliefSign } from '../../ui/ring/beliefs';
 import { sign } from '../../ui/sign';
@@ -83,7 +83,7 @@ class Membership implements View {
   }
 
   template(): TemplateResult {
-    const nodes = Object.entries(this.#app.run.snap?.state.nodes ?? {});
+    const nodes = namedNodes(this.#app);
     return html`<section class="members whole" aria-label="Membership" tabindex="0">${
       nodes.length > MEMBERS_MAX
         ? html`${heard(this.#app)} <div class="foot">${this.#spread(nodes)}</div>

@@ -2,7 +2,7 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
-import { isBackground } from '../../engine/frame';
+import { isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
 import type { Question, Snapshot } from '../../engine/protocol';
 import type { Belief } from '../../engine/types';
 import type { App } from '../../state/app';
@@ -10,7 +10,6 @@ import { hasControls, isLearn } from '../../state/layout';
 import { isFirst, toTry } from '../../state/prompt';
 import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
-import { stateWord } from '../../ui/names';
 import { layBeliefs } from '../../ui/ring/beliefs';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
 import { sides } from '../../ui/ring/cuts';
@@ -24,6 +23,7 @@ import { SMALL_RING } from '../../ui/tint';
 import type { NodeAction, View } from '../../ui/view';
 import { partition } from './cutter';
 import { Hand } from './hand';
+import { nodeFaults } from './node-faults';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'> & {
   /** Replaces the usual actions, where a puzzle limits them. */
@@ -36,18 +36,10 @@ const FLOWS_NOTE = { width: 130, height: 44 };
 /** Learn hides these while it follows a key, or shows news in a large ring. */
 const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
 
-function usualActions(app: Deps, node: string): NodeAction[] {
-  const state = stateWord(app.run.frame.nodeState(app.run.nodeIndex(node)));
-  const action = (label: string, command: object) => [
-    { label, act: () => app.actions.act(command) },
-  ];
-  if (state === 'crashed') return action(`Restart ${node}`, { restart: { node } });
-  const canLeave = state === 'up' && hasControls(app);
-  return [
-    ...action(`Kill ${node}`, { crash: { node, disk: 'keep' } }),
-    ...(canLeave ? action('Leave the ring', { leave: { node } }) : []),
-  ];
-}
+/** At real time the overview draws only the messages that restore a replica. */
+const ROUTINE = [LOST_KIND, ...GLYPHS.keys()].filter((kind) => !isRestoring(kind));
+/** At a lower speed than this, single messages can be followed. */
+const SLOW_RATE = 200;
 
 export class Stage extends RingFigure implements View {
   #hand: Hand;
@@ -58,7 +50,7 @@ export class Stage extends RingFigure implements View {
 
   /** A bare stage shows no words of its own, as in Compare. */
   constructor(app: Deps, host: HTMLElement, isBare = false) {
-    super(app, host, (node) => app.nodeActions?.(node) ?? usualActions(app, node));
+    super(app, host, (node) => app.nodeActions?.(node) ?? nodeFaults(app, node));
     this.#app = app;
     this.#isBare = isBare;
     this.#hand = new Hand(app);
@@ -80,7 +72,7 @@ export class Stage extends RingFigure implements View {
   }
 
   protected override get isPlain(): boolean {
-    return !this.#isBare && isLearn(this.#app);
+    return this.isOverview || (!this.#isBare && isLearn(this.#app));
   }
 
   protected override get hasLabels(): boolean {
@@ -107,6 +99,11 @@ export class Stage extends RingFigure implements View {
     // Words about a message that is still in flight would distract from a step's result.
     const isStepOver = geometry.plain && guide.isLesson && guide.phase === 'over';
     const plainlyHidden = snap.key || showsSpread ? BACKGROUND : [];
+    if (this.isOverview) {
+      const { spotlight } = ui;
+      const hidden = spotlight || rate < SLOW_RATE ? [LOST_KIND, ...BACKGROUND] : ROUTINE;
+      return { rate, playing, acted: false, hidden, onlyOp: spotlight?.op };
+    }
     return {
       rate,
       playing,
@@ -204,8 +201,8 @@ export class Stage extends RingFigure implements View {
     const g = this.geometry();
     const message = this.#messageAt(g, at);
     if (message >= 0) this.#hand.choose(message);
-    const isChosen = message >= 0 || super.chooseAt(at);
-    if (!isChosen && !g.plain) this.#app.ui.unselect();
+    const isChosen = message >= 0 || super.chooseAt(at) || this.chooseMark(at);
+    if (!isChosen && this.hasMarks) this.#app.ui.unselect();
     return isChosen;
   }
 
@@ -222,10 +219,12 @@ export class Stage extends RingFigure implements View {
       this.#hand.choose(Number(message));
       return;
     }
-    // The editor hides the inspector, which has a node's actions.
-    const hasMenu =
-      this.isPlain || this.host.shadowRoot?.querySelector('.app > .insp')?.clientWidth === 0;
-    if (node !== undefined && hasMenu) this.menu.open(Number(node), thing);
+    if (node !== undefined && !this.#isBare) this.menu.open(Number(node), thing);
+    // The overview keeps its panel in sight until the user asks for details.
+    if (node !== undefined && this.isOverview) {
+      this.#app.ui.changed();
+      return;
+    }
     if (key !== undefined) this.#app.ui.select({ tab: 'key', key });
     else this.#app.ui.select({ tab: 'node', node: Number(node) });
     this.#app.ui.emit('inspect');

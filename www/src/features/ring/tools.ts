@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { entriesSoFar } from '../../state/shop';
 import { Cutter } from './cutter';
 import { Joiner } from './joiner';
 import { legend } from './legend';
@@ -10,7 +11,7 @@ import { Loader } from './loader';
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
 
 const LABELS = { add: 'Add a node…', cut: 'Partition…', load: 'Load…' };
-export type Tool = keyof typeof LABELS | 'heal' | 'legend';
+export type Tool = keyof typeof LABELS | 'heal' | 'legend' | 'shoppers' | 'request';
 type Form = keyof typeof LABELS;
 
 export const RING_TOOLS: readonly Tool[] = ['add', 'cut', 'load', 'heal'];
@@ -18,6 +19,8 @@ export const RING_TOOLS: readonly Tool[] = ['add', 'cut', 'load', 'heal'];
 export class Tools {
   readonly #forms: Record<Form, Joiner | Cutter | Loader>;
   #hasLegend = false;
+  /** Whether the request form is unfolded, where it has a button. */
+  hasRequestForm = false;
 
   constructor(private readonly app: Deps) {
     this.#forms = { add: new Joiner(app), cut: new Cutter(app), load: new Loader(app) };
@@ -37,6 +40,11 @@ export class Tools {
       if (!this.#hasFaults) return nothing;
       return html`<button class="btn heal" @click=${this.#heal}>Heal all</button>`;
     }
+    if (tool === 'shoppers') return this.#shoppers();
+    if (tool === 'request') {
+      return html`<button class="btn" aria-expanded=${this.hasRequestForm}
+        @click=${this.#toggleRequestForm}>Send a request…</button>`;
+    }
     if (tool === 'legend') {
       return html`<button class="quiet legend-switch" aria-expanded=${this.#hasLegend}
         @click=${this.#toggleLegend}>Legend<i class="caret"></i></button>`;
@@ -45,6 +53,23 @@ export class Tools {
     return html`<button class="btn ${tool}" aria-expanded=${isOpen}
       @click=${() => this.#show(isOpen ? null : tool)}>${LABELS[tool]}</button>`;
   }
+
+  #shoppers(): TemplateResult {
+    const shops = entriesSoFar(this.app.run).flatMap(({ shop }) => shop ?? []);
+    const isOpen = Boolean(shops.at(-1)?.requests_per_second);
+    const last = shops.findLast((shop) => shop.requests_per_second > 0);
+    const shop = {
+      ...shops.at(-1),
+      requests_per_second: isOpen ? 0 : (last?.requests_per_second ?? 1),
+    };
+    return html`<button class="btn" @click=${() => this.app.actions.act({ shop })}
+      >${isOpen ? 'Stop' : 'Start'} the shoppers</button>`;
+  }
+
+  #toggleRequestForm = (): void => {
+    this.hasRequestForm = !this.hasRequestForm;
+    this.app.ui.changed();
+  };
 
   #show(wanted: Form | null): void {
     for (const [name, form] of Object.entries(this.#forms)) form.isOpen = name === wanted;
@@ -58,7 +83,8 @@ export class Tools {
 
   /** The button disappears with the faults, so its neighbour takes the focus. */
   #heal = ({ currentTarget }: Event): void => {
-    ((currentTarget as Element).previousElementSibling as HTMLElement | null)?.focus();
+    const { previousElementSibling, nextElementSibling } = currentTarget as Element;
+    ((previousElementSibling ?? nextElementSibling) as HTMLElement | null)?.focus();
     void this.app.actions.act({ heal: {} });
   };
 

@@ -6,12 +6,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { reseeded, type ScenarioJson } from '../../state/content/scenarios';
+import { replay } from '../../state/shop';
 import { count } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { type Draft, type Field, GROUPS, type Path } from './fields';
 import { type Config, draftOf, type Refusal, refusalOf, scenarioOf } from './settings';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'playback'>;
 
 type OnCompare = (current: Config, changed: Config) => void;
 
@@ -46,6 +47,8 @@ export class SettingsForm {
     const entries = this.#app.run.source.script?.length ?? 0;
     const applies = ({ when }: Field) => when(this.#draft);
     const groups = Object.entries(GROUPS).filter(([, fields]) => fields.some(applies));
+    const replayButton = html`<button type="button" class="btn" @click=${this.#replay}
+      >Replay my actions</button>`;
     return html`<form novalidate @submit=${this.#submit}>
       <p class="seed"><span class="k">seed</span> <code>${this.#app.run.snap?.ring.seed}</code>
         <button type="button" class="btn" @click=${() => this.#app.ui.guard(this.#reseed())}
@@ -55,11 +58,11 @@ export class SettingsForm {
           <legend>${legend}</legend>${fields.map((field) => this.#field(field))}</fieldset>`,
       )}
       ${entries ? this.#script(entries) : nothing}
-      <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Your actions
-        are not repeated.</p>
+      <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Only a replay
+        repeats your actions.</p>
       ${this.#why('')}
       <div class="acts2"><button class="go" aria-describedby="set-note">Apply and
-        restart</button><button type="button" class="btn" @click=${this.#compare}>Compare with
+        restart</button>${this.#hasActed ? replayButton : nothing}<button type="button" class="btn" @click=${this.#compare}>Compare with
         current</button><button type="button" class="btn" @click=${this.#close}>Close</button></div>
       </form>`;
   }
@@ -149,12 +152,24 @@ export class SettingsForm {
   #submit = (event: Event): void => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
-    void this.#start(scenarioOf(this.#app.run.source, this.#draft, this.#keepsScript), form);
+    const scenario = scenarioOf(this.#app.run.source, this.#draft, this.#keepsScript);
+    void this.#start(this.#app.actions.load(scenario), form);
   };
 
-  async #start(scenario: ScenarioJson, form: HTMLFormElement): Promise<void> {
+  get #hasActed(): boolean {
+    const { kept, given } = this.#app.run;
+    return ((JSON.parse(kept || '{}') as ScenarioJson).script?.length ?? 0) > given;
+  }
+
+  #replay = ({ currentTarget }: Event): void => {
+    const { config = {} } = scenarioOf(this.#app.run.source, this.#draft, true);
+    const { form } = currentTarget as HTMLButtonElement;
+    if (form) void this.#start(replay(this.#app, config), form);
+  };
+
+  async #start(opening: Promise<void>, form: HTMLFormElement): Promise<void> {
     try {
-      await this.#app.actions.load(scenario);
+      await opening;
       this.#close();
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);

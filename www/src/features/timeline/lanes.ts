@@ -19,6 +19,29 @@ export function spanOf(now: number): number {
   return span;
 }
 
+/** The part of a run that the timeline shows. */
+export interface TimeWindow {
+  from: number;
+  span: number;
+}
+
+const RECENT_MS = 64_000;
+
+/** Returns a window of about a minute that contains `now`. It moves only when `now` leaves it. */
+export function recentWindow(now: number, before: TimeWindow): TimeWindow {
+  const isInside = now >= before.from && now <= before.from + RECENT_MS * 0.97;
+  if (isInside && before.span === RECENT_MS) return before;
+  const step = RECENT_MS / 8;
+  return { from: Math.max(0, (Math.floor(now / step) - 5) * step), span: RECENT_MS };
+}
+
+/** Returns an axis label: seconds, or minutes and seconds. */
+export function axisText(ms: number, { from, span }: TimeWindow): string {
+  const whole = Math.round(ms / 1000);
+  if (from + span <= 300_000) return String(ms / 1000);
+  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
+}
+
 /** What still lasts goes on until now. */
 export const faultBars = (faults: readonly Fault[], now: number): Bar[] =>
   faults.map(({ from_ms, to_ms = now, text }) => ({

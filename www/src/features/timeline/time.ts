@@ -2,10 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
-import type { OpView, StepKind } from '../../engine/types';
+import type { HealthSeries, OpView, StepKind } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Later } from '../../state/past';
 import { rateToSlider, sliderToRate } from '../../state/player';
+import { isShop, nounOf } from '../../state/shop';
 import { duration, seconds } from '../../state/text';
 import { pressNext } from '../../state/ways';
 import { inlineGlyph } from '../../ui/glyph-svg';
@@ -13,11 +14,25 @@ import { GLYPHS } from '../../ui/glyphs';
 import { icon, sign } from '../../ui/sign';
 import { ticksOf } from '../../ui/ticks';
 import { branches } from './branches';
-import { clientMarks, faultBars, gossipTicks, loadBars, named, spanOf } from './lanes';
+import {
+  axisText,
+  type Bar,
+  clientMarks,
+  faultBars,
+  gossipTicks,
+  loadBars,
+  named,
+  recentWindow,
+  spanOf,
+  type TimeWindow,
+} from './lanes';
+import { Scrubber } from './scrubber';
+import { seriesLanes } from './series';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'past' | 'guide' | 'going'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'past' | 'guide' | 'going'>;
 
-const LANES = ['clients', 'faults', 'checks', 'gossip'];
+/** The keys move the playhead by this much in the shop, where single events are too small. */
+const KEY_STEP_MS = 1000;
 /** Before there is a lane to measure. */
 const LANE_PX = 900;
 const LETTER_PX = 7;
@@ -45,7 +60,10 @@ export class TimeBar {
   #clock: Ref<HTMLElement> = createRef();
   #head: Ref<HTMLElement> = createRef();
   #tracks: Ref<HTMLElement> = createRef();
-  #span = 0;
+  #window: TimeWindow = { from: 0, span: 0 };
+  /** Whether the shop's timeline shows the whole run instead of about a minute. */
+  #isWhole = false;
+  #scrubber: Scrubber;
   /** How far this run and its other futures have been played, beyond the present. */
   #reach = 0;
   #drawnAt = 0;
@@ -63,7 +81,20 @@ export class TimeBar {
 
   constructor(app: Deps) {
     this.#app = app;
+    this.#scrubber = new Scrubber(app);
     app.playback.drawers.add((real) => this.#draw(real));
+  }
+
+  get #span(): number {
+    return this.#window.span;
+  }
+
+  #fittingWindow(): TimeWindow {
+    const { run } = this.#app;
+    if (this.#scrubber.window) return this.#scrubber.window;
+    if (isShop(run) && !this.#isWhole) return recentWindow(run.frame.now, this.#window);
+    const span = spanOf(Math.max(run.frame.now, this.#reach));
+    return span === this.#span && this.#window.from === 0 ? this.#window : { from: 0, span };
   }
 
   /** Clock and playhead move outside of the page's own renders. */
@@ -72,7 +103,7 @@ export class TimeBar {
     if (!this.#clock.value && !this.#head.value) return;
     const { now } = this.#app.run.frame;
     if (Math.abs(now - this.#told) < this.#span * HARDLY && this.#app.playback.isCalm) return;
-    this.#place(this.#span ? Math.min(1, now / this.#span) : 0);
+    this.#place(this.#span ? Math.max(0, Math.min(1, (now - this.#window.from) / this.#span)) : 0);
     this.#tell(now, real);
     this.#grow(now);
   }
@@ -91,22 +122,28 @@ export class TimeBar {
     const clock = this.#clock.value;
     const isSoon = this.#app.playback.player.playing && real - this.#toldAt < CLOCK_MS;
     if (!clock || now === this.#told || isSoon) return;
-    clock.textContent = seconds(now);
+    clock.textContent = this.#isFine ? seconds(now) : (Math.floor(now / 100) / 10).toFixed(1);
     this.#told = now;
     this.#toldAt = real;
+  }
+
+  /** Whether the clock shows milliseconds. At real time nobody could read them. */
+  get #isFine(): boolean {
+    return !isShop(this.#app.run) || this.#hasDetails || this.#app.ui.spotlight !== null;
   }
 
   /** Open bars grow with the playhead: drawn anew when a person would see the gap. */
   #grow(now: number): void {
     const gap = Math.abs(now - this.#drawnAt) > this.#span / 250;
     const real = performance.now();
-    const fits = spanOf(Math.max(now, this.#reach)) === this.#span;
+    const fits = this.#fittingWindow() === this.#window;
     if (!this.#app.run.snap || (!gap && fits) || real - this.#grownAt < 80) return;
     this.#grownAt = real;
     this.#app.ui.changed();
   }
 
-  template(): TemplateResult {
+  /** `tools` stand at the end of the row of buttons. */
+  template(tools: unknown = nothing): TemplateResult {
     const toggle = () => {
       this.#hasDetails = !this.#hasDetails;
       this.#app.ui.changed();
@@ -118,9 +155,9 @@ export class TimeBar {
           ><span ${ref(this.#clock)}>0.000</span><small> s</small></span>
         <button class="quiet time-switch" aria-expanded=${this.#hasDetails} @click=${toggle}
           >Speed<span class="long"> and steps</span><i class="caret"></i></button>
-        ${this.#hasDetails ? this.#details() : nothing}
+        ${this.#hasDetails ? this.#details() : nothing} ${this.#zoom()} ${tools}
       </div>
-      ${this.#lanes()} ${branches(this.#app, this.#span)}
+      ${this.#lanes()} ${branches(this.#app, this.#window)}
     </section>`;
   }
 
@@ -155,7 +192,10 @@ export class TimeBar {
   /** By itself: one beat that somebody asked for ends by itself, and is no playing. */
   get isPlaying(): boolean {
     const { player, beats } = this.#app.playback;
-    return this.#app.going.isOn || beats.isGoing || (player.playing && !beats.isPlaying);
+    const { going, ui } = this.#app;
+    return (
+      ui.isSpotlightMoving || going.isOn || beats.isGoing || (player.playing && !beats.isPlaying)
+    );
   }
 
   /** To where the newest beat began, or else to the event before. */
@@ -172,10 +212,25 @@ export class TimeBar {
     const app = this.#app;
     const { guard } = app.ui;
     const toggle = () => this.toggle();
+    if (isShop(app.run)) {
+      return html`<button class="nextb" @click=${toggle}>${this.isPlaying ? 'Pause' : 'Play'}</button>`;
+    }
     return html`${iconButton('Step back', 'back', () => guard(this.#back()))}
       <button class="nextb" aria-busy=${app.playback.beats.isPlaying}
         title="Next step (Page Down)" @click=${() => guard(pressNext(app))}>Next</button>
       ${iconButton(this.isPlaying ? 'Pause' : 'Play', this.isPlaying ? 'pause' : 'play', toggle)}`;
+  }
+
+  #zoom(): TemplateResult | typeof nothing {
+    const { run, ui } = this.#app;
+    const isLong = this.#isWhole || this.#window.from > 0 || this.#reach > this.#span;
+    const toggle = () => {
+      this.#isWhole = !this.#isWhole;
+      ui.changed();
+    };
+    if (!isShop(run) || !isLong) return nothing;
+    return html`<button class="quiet time-switch" title="Change what the timeline shows"
+      @click=${toggle}>${this.#isWhole ? 'One minute' : 'Whole run'}</button>`;
   }
 
   #details(): TemplateResult {
@@ -215,7 +270,7 @@ export class TimeBar {
     const scale = duration(rate);
     const set = (e: Event) =>
       this.#app.playback.setRate(sliderToRate(Number((e.target as HTMLInputElement).value) / 1000));
-    return html`${this.#pace()}<label class="speed"><span>1 s on screen = <b>${scale}</b></span>
+    return html`${isShop(this.#app.run) ? nothing : this.#pace()}<label class="speed"><span>1 s on screen = <b>${scale}</b></span>
       <input type="range" min="0" max="1000" step="1" aria-label="Speed"
         aria-valuetext="1 second on screen is ${scale}"
         .value=${String(Math.round(rateToSlider(rate) * 1000))} @input=${set} /></label>`;
@@ -230,48 +285,74 @@ export class TimeBar {
     // Each future is on the axis as far as it was played.
     const ends = futures.map(({ to_ms }) => to_ms);
     this.#reach = Math.max(later?.end_ms ?? 0, ...ends);
-    this.#span = spanOf(Math.max(frame.now, this.#reach));
+    this.#window = this.#fittingWindow();
     this.#drawnAt = frame.now;
-    const span = this.#span;
-    const at = (ms: number) => `left:${((ms / span) * 100).toFixed(3)}%`;
+    const window = this.#window;
+    const { from: start, span } = window;
+    const percent = (ms: number) => `${((ms / span) * 100).toFixed(3)}%`;
+    const at = (ms: number) => `left:${percent(ms - start)}`;
+    const clamp = (ms: number) => Math.max(start, Math.min(start + span, ms));
     const bar = (from: number, to: number) =>
-      `${at(from)};width:${(((to - from) / span) * 100).toFixed(3)}%`;
-    const past = snap?.ops.filter((op) => op.started_ms <= frame.now) ?? [];
+      `${at(clamp(from))};width:${percent(clamp(to) - clamp(from))}`;
+    const isInSight = ({ from, to }: Bar) => to >= start && from <= start + span;
+    const series = this.#series();
+    const past =
+      snap?.ops.filter((op) => op.started_ms <= frame.now && op.started_ms >= start) ?? [];
+    const faults = faultBars(snap?.faults ?? [], frame.now).filter(isInSight);
+    const names = ['clients', 'faults', 'checks', 'gossip'];
+    const seriesNames = ['requests', `${nounOf(this.#app.run)}s to repair`];
     const clients = clientMarks(past, span, this.#wide / LETTER_PX);
     // What has only just begun is named on the left, or the playhead would stand in its name.
     const flips = (ms: number, i: number) =>
       !this.#app.ui.isPhone &&
       ms > frame.now - span * 0.035 &&
       ms - (clients[i - 1]?.at ?? -span) > span / 12;
-    return html`<div class="lanes">
+    return html`<div class="lanes ${series ? 'has-series' : ''} ${past.length ? '' : 'no-requests'}">
       <div class="names" aria-hidden="true"><span></span>
-        ${LANES.map((name) => html`<span>${name}</span>`)}</div>
+        ${names.map((name) => html`<span class="name-${name}">${name}</span>`)}
+        ${series ? seriesNames.map((name) => html`<span class="series">${name}</span>`) : nothing}</div>
       <div class="tracks" role="slider" tabindex="0" aria-label="Moment" aria-valuemin="0"
-        aria-valuemax=${span} aria-valuenow=${Math.round(frame.now)}
+        aria-valuemax=${start + span} aria-valuenow=${Math.round(frame.now)}
         aria-valuetext="${seconds(frame.now)} s" ${ref(this.#tracks)}
-        @pointerdown=${this.#seek} @keydown=${this.#keys}>
+        @pointerdown=${(event: PointerEvent) => this.#scrubber.down(event, window)}
+        @pointermove=${this.#scrubber.move} @lostpointercapture=${this.#scrubber.up}
+        @keydown=${this.#keys}>
         <div class="lane"></div>
-        <div class="lane">${loadBars(snap?.loads ?? [], frame.now).map(
+        <div class="lane name-clients">${loadBars(snap?.loads ?? [], frame.now).map(
           (load) => html`<span class="bar-t asking" .style=${bar(load.from, load.to)}
             ><span>${load.text}</span></span>`,
         )}${clients.map(
           (mark, i) => html`<span class="mk one ${flips(mark.at, i) ? 'end' : ''}"
             .style=${at(mark.at)}>${pointer(mark.kind)}<small>${mark.text}</small></span>`,
         )}</div>
-        <div class="lane">${named(faultBars(snap?.faults ?? [], frame.now), this.#letter).map(
+        <div class="lane">${named(faults, this.#letter).map(
           (fault) => html`<span class="bar-t fault" .style=${bar(fault.from, fault.to)}
             >${fault.text ? html`<span>${fault.text}</span>` : nothing}</span>`,
         )}</div>
         ${later ? this.#later(later, at, bar) : nothing}
         <div class="lane checks-l">${this.#checks(bar, at)}</div>
-        <div class="lane gossip">${gossipTicks(marks, span).map(
-          (ms) => html`<span class="gt" .style=${at(ms)}></span>`,
-        )}</div>
+        <div class="lane gossip">${gossipTicks(marks, span)
+          .filter((ms) => ms >= start)
+          .map((ms) => html`<span class="gt" .style=${at(ms)}></span>`)}</div>
+        ${series ? seriesLanes(series, window) : nothing}
         <div class="axis">${ticksOf(span).map(
-          (ms) => html`<i .style=${at(ms)}><small>${ms / 1000}</small></i>`,
+          (ms) =>
+            html`<i .style=${at(start + ms)}><small>${axisText(start + ms, window)}</small></i>`,
         )}</div>
         <div class="head" ${ref(this.#head)}></div>
       </div></div>`;
+  }
+
+  /** Returns the series of a run with a workload, and has later snapshots cover the window. */
+  #series(): HealthSeries | undefined {
+    const { run, ui, session } = this.#app;
+    const { from: from_ms, span } = this.#window;
+    const wanted = run.snap?.state.load ? { from_ms, to_ms: from_ms + span } : undefined;
+    if (wanted?.from_ms !== ui.series?.from_ms || wanted?.to_ms !== ui.series?.to_ms) {
+      ui.series = wanted;
+      void session.pull();
+    }
+    return wanted && (run.snap?.series ?? { from_ms, width_ms: 0, samples: [] });
   }
 
   /** How much time a letter is wide. */
@@ -287,11 +368,14 @@ export class TimeBar {
   ): TemplateResult {
     const { now } = this.#app.run.frame;
     const asked = clientMarks(
-      ops.filter((op) => op.started_ms > now),
+      ops.filter((op) => op.started_ms > now && op.started_ms < this.#window.from + this.#span),
       this.#span,
       this.#wide / LETTER_PX,
     );
-    const broken = named(faultBars(faults, end_ms), this.#letter).filter(({ to }) => to > now);
+    const end = this.#window.from + this.#span;
+    const broken = named(faultBars(faults, end_ms), this.#letter).filter(
+      ({ from, to }) => to > now && from < end,
+    );
     return html`<div class="later asked">${asked.map(
       (mark) => html`<span class="mk one" .style=${at(mark.at)}>${pointer(mark.kind)}<small
           >${mark.text}</small></span>`,
@@ -322,20 +406,13 @@ export class TimeBar {
       }`;
   }
 
-  #seek = (event: PointerEvent): void => {
-    const box = this.#tracks.value?.getBoundingClientRect();
-    if (!box) return;
-    const ms = ((event.clientX - box.left) / box.width) * this.#span;
-    // A first run has no future to go to; one that was played has.
-    if (ms > Math.max(this.#app.run.frame.now, this.#app.past.later?.end_ms ?? 0)) return;
-    this.#app.playback.seek(ms).catch(this.#app.ui.say);
-  };
-
   #keys = (event: KeyboardEvent): void => {
     const move = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0;
     if (!move) return;
     event.preventDefault();
-    const work = move < 0 ? this.#app.playback.back() : this.#app.playback.step();
-    Promise.resolve(work).catch(this.#app.ui.say);
+    const { run, playback, past, ui } = this.#app;
+    const end = Math.max(run.frame.now, past.later?.end_ms ?? 0);
+    if (isShop(run)) ui.guard(playback.seek(Math.min(run.frame.now + move * KEY_STEP_MS, end)));
+    else ui.guard(move < 0 ? playback.back() : playback.step());
   };
 }

@@ -1,7 +1,7 @@
 /** What a scenario is to the page, and the ring that it opens on. */
 
 import firstMinute from '../../../content/first-minute.json';
-import story from '../../../content/lessons/00-a-cart-in-six-places.json';
+import sixNodes from '../../../content/six-nodes.json';
 import type { Step } from './format';
 
 export interface ScenarioJson {
@@ -18,10 +18,10 @@ export interface ScenarioJson {
 export const CART = 'cart:ann';
 
 /**
- * The ring that Explore opens on. Its links are long (20 to 70 ms, across a continent), so that a
+ * The ring that `layout=explore` opens on. Its links are long (20 to 70 ms, across a continent), so that a
  * message is seen to travel at 100 ms a second; the timeouts have grown with them.
  */
-const OPENING: ScenarioJson = story;
+const OPENING: ScenarioJson = sixNodes;
 
 /** The ring that Learn opens on. */
 export const FIRST_MINUTE: ScenarioJson = firstMinute;

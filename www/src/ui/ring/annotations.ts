@@ -5,6 +5,7 @@ import type { KeyView, OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
+import { isShop } from '../../state/shop';
 import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum } from './activity';
 import { type Focus, focusOf, quorumOf } from './focus';
@@ -225,7 +226,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   });
 
   if (view) {
-    const text = `${keyText(view, run.snap?.ring, run.labels)} ↻`;
+    const text = `${isShop(run) ? view.key : keyText(view, run.snap?.ring, run.labels)} ↻`;
     const label = set({ of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] }, 1.1);
     const place = (placer: Placer) => placer.beside(keyAt(g, view.angle), 14 * g.k + 4, label);
     pending.push({ label, place });

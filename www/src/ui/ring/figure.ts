@@ -11,6 +11,7 @@ import type { Snapshot } from '../../engine/protocol';
 import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { reused } from '../../state/same';
+import { isShop } from '../../state/shop';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
@@ -30,19 +31,23 @@ import {
   reach,
 } from './geometry';
 import { drawKey, drawWalk } from './key';
+import { Marks } from './marks';
 import { NodeMenu } from './node-menu';
 import { drawDot, drawNode, type NodeDrawing } from './nodes';
 import { drawNumbers, tokenNumbers } from './numbers';
+import { drawOverview, drawSpotlight } from './overview';
 import { Painter } from './painter';
 import { readPalette } from './palette';
 import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
-import { turnsOf } from './turns';
+import { givenTurns, turnsOf } from './turns';
 import type { Box } from './words';
 import { drawZones, zoneBoxes } from './zones';
 
 type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 
+/** The overview has no cards to place, so more nodes keep their colours. */
+const OVERVIEW_RING = 24;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';
@@ -54,6 +59,7 @@ export class RingFigure {
   protected readonly menu: NodeMenu;
   protected readonly reduced = matchMedia('(prefers-reduced-motion: reduce)');
   protected readonly coarse = matchMedia('(pointer: coarse)');
+  protected readonly marks = new Marks();
   protected box = { width: 0, height: 0 };
   /** Where labels stand: words keep clear of them. */
   protected taken: readonly Box[] = [];
@@ -76,7 +82,7 @@ export class RingFigure {
   /** After the first render, when there is something to measure and to draw on. */
   rendered(): void {
     const [view, canvas] = [this.view.value, this.#canvas.value];
-    if (view) this.menu.rendered(view);
+    if (view) this.menu.rendered(view, this.geometry());
     if (!canvas || !view || this.#painter) return;
     this.#painter = new Painter(canvas, readPalette(this.host), this.#app.ui.say);
     this.#watch.observe(view);
@@ -122,6 +128,16 @@ export class RingFigure {
   /** Whether it has Learn's style. */
   protected get isPlain(): boolean {
     return true;
+  }
+
+  /** Whether it shows the recovery of all keys, rather than single requests. */
+  protected get isOverview(): boolean {
+    return isShop(this.#app.run);
+  }
+
+  /** Whether every key has a mark. */
+  protected get hasMarks(): boolean {
+    return this.isOverview || !this.isPlain;
   }
 
   /** Whether cards stand beside the nodes. */
@@ -178,20 +194,23 @@ export class RingFigure {
   protected layers(): TemplateResult {
     const { snap } = this.#app.run;
     return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
-      ${snap ? this.#ring(snap) : nothing} ${this.menu.template(this.geometry())}`;
+      ${snap ? this.#ring(snap) : nothing} ${this.menu.template()}`;
   }
 
   protected geometry(): Geometry {
     const { ring, live } = this.#app.run.snap ?? {};
     // A live ring has no other view, so it shows its values at any size.
-    const smallMax = live ? Infinity : SMALL_RING;
+    const { isOverview } = this;
+    const smallMax = live ? Infinity : isOverview ? OVERVIEW_RING : SMALL_RING;
     const style = { phone: this.#app.ui.isPhone, plain: this.isPlain, smallMax };
     const box = { ...this.box, ...style, textScale: textScale() };
-    const turns = ring ? turnsOf(ring, smallMax) : null;
+    const given = ring && isOverview && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
+    const turns = given ?? (ring ? turnsOf(ring, smallMax) : null);
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
     const banded = measure(box, nodes, partitions, ring?.ends, turns);
-    const hasOneTokenEach = turns && partitions === nodes && !ring?.owners.includes(null);
-    this.#measured = reused(this.#measured, hasOneTokenEach ? ontoCircle(banded, turns) : banded);
+    const hasOneTokenEach = given || (partitions === nodes && !ring?.owners.includes(null));
+    const placed = turns && hasOneTokenEach ? ontoCircle(banded, turns, isOverview) : banded;
+    this.#measured = reused(this.#measured, placed);
     return this.#measured;
   }
 
@@ -217,11 +236,14 @@ export class RingFigure {
     const partitions = snap.live ? '' : `, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.coarse.matches);
     const beliefs = g.plain ? [] : snap.beliefs;
-    const stacks = this.#stacks();
-    const numbers = tokenNumbers(g, ring, view, stacks, this.#app.run.labels);
+    const { isOverview } = this;
+    const { run, ui } = this.#app;
+    const overview = isOverview && !view && snap.health;
+    const stacks = isOverview ? [] : this.#stacks();
+    const numbers = isOverview ? [] : tokenNumbers(g, ring, view, stacks, run.labels);
     const taken = [...zoneBoxes(g, ring), ...numbers, ...this.obstacles(g, beliefs)];
     this.taken = taken;
-    this.#centre = centreBox(this.#app, g, view);
+    this.#centre = isOverview ? null : centreBox(this.#app, g, view);
     const keys = this.#keyNames();
     return html`<svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
@@ -236,12 +258,14 @@ export class RingFigure {
       ${guard([g, ring.nodes], () => drawZones(g, ring))}
       ${drawCuts(g, ring.cuts ?? [])}
       ${drawCuts(g, ring.clogs ?? [], 'clog')}
+      ${snap.health && this.hasMarks ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
       ${view && !g.onCircle ? drawWalk(g, view, ring.n) : nothing}
       ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
-      ${annotations(this.#app, g, view, taken, this.hasLabels)}
+      ${ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing}
+      ${overview ? drawOverview(g, run, overview) : annotations(this.#app, g, view, taken, this.hasLabels)}
       ${keys.map((key, i) =>
         drawKey(g, {
           name: this.#app.run.keyName(key),
@@ -332,7 +356,15 @@ export class RingFigure {
     const isPointer = event.detail > 0 && thing?.dataset.node !== undefined;
     if (isPointer && this.geometry().dots) this.chooseAt(this.point(event));
     else if (thing) this.choose(thing);
+    else this.chooseMark(this.point(event));
   };
+
+  /** Selects the key whose mark is near a point. Returns false if there is none. */
+  protected chooseMark(at: Point): boolean {
+    const key = this.hasMarks && this.marks.keyAt(at, reach(this.geometry(), this.coarse.matches));
+    if (key) this.#app.ui.select({ tab: 'key', key });
+    return Boolean(key);
+  }
 
   #keys = (event: KeyboardEvent): void => this.onKey(event);
 

@@ -120,14 +120,19 @@ export function measure(
 }
 
 /** Moves the nodes onto the circle, unless they would overlap at their true positions. */
-export function ontoCircle(g: Geometry, tokens: readonly number[]): Geometry {
-  // Labels need room either beside the ring, or above and below it.
+export function ontoCircle(g: Geometry, tokens: readonly number[], isOverview = false): Geometry {
+  // Labels need room either beside the ring, or above and below it. Marks need it all around.
   const beside = Math.min(g.height * 0.375, g.width * 0.24);
-  const orbit = Math.max(beside, Math.min(g.height * 0.3, g.width * 0.37));
+  const orbit = isOverview
+    ? Math.min(g.height, g.width) * 0.36
+    : Math.max(beside, Math.min(g.height * 0.3, g.width * 0.37));
   const sorted = [...tokens].sort((a, b) => a - b);
   const gap = Math.min(...sorted.map((turn, i) => (turn - (sorted.at(i - 1) ?? 0) + 1) % 1));
-  const disc = Math.min(Math.max(18, orbit * 0.145), orbit * Math.sin(gap * Math.PI) - 3);
-  if (g.dots || disc < 13) return g;
+  const disc = Math.min(
+    Math.max(isOverview ? 14 : 18, orbit * (isOverview ? 0.125 : 0.145)),
+    orbit * Math.sin(gap * Math.PI) - 3,
+  );
+  if (g.dots || disc < (isOverview ? DISC_MIN : 13)) return g;
   const band = Math.max(7, orbit * 0.055);
   const out = orbit + band / 2;
   const k = Math.max(0.8, Math.min(1.5, orbit / 200));

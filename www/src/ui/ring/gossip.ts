@@ -70,6 +70,21 @@ function curve(news: News, size: number): SVGTemplateResult {
     <path class="growth" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
 }
 
+/** Draws who knows the news and who told whom. With `hasVeils`, the other nodes are dimmed. */
+export function drawInformed(g: Geometry, news: News, hasVeils: boolean): SVGTemplateResult {
+  return svg`<g class="news ${news.kind} ${g.dots ? 'dots' : ''} ${g.isSmall ? '' : 'large'}">
+    ${news.informed.map((one) => edge(g, one, news.updated_ms))}
+    ${(hasVeils ? news.uninformed : []).map((node) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
+    })}
+    ${news.informed.map(({ node }) => {
+      const { x, y } = nodeAt(g, node);
+      return svg`<circle class="halo" data-informed=${node} cx=${x} cy=${y}
+        r=${g.disc + (g.dots ? 0.5 : 4)} />`;
+    })}</g>`;
+}
+
 export function drawNews(g: Geometry, news: News, name: string, size: number): SVGTemplateResult {
   const count = `${news.informed.length} of ${news.informed.length + news.uninformed.length}`;
   const phrase = PHRASES[news.kind](name);
@@ -79,21 +94,11 @@ export function drawNews(g: Geometry, news: News, name: string, size: number): S
   const elapsed = news.spread_ms ? `after ${(news.spread_ms / 1000).toFixed(1)} s` : '';
   const note = hasTimeouts ? 'by own timeout' : elapsed;
   const hasCurve = !g.isSmall && news.informed.length > 0 && g.orbit > size * 8;
-  return svg`<g class="news ${news.kind} ${g.dots ? 'dots' : ''} ${g.isSmall ? '' : 'large'}">
-    ${news.informed.map((one) => edge(g, one, news.updated_ms))}
-    ${(g.plain || !g.isSmall ? news.uninformed : []).map((node) => {
-      const { x, y } = nodeAt(g, node);
-      return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
-    })}
-    ${news.informed.map(({ node }) => {
-      const { x, y } = nodeAt(g, node);
-      return svg`<circle class="halo" data-informed=${node} cx=${x} cy=${y}
-        r=${g.disc + (g.dots ? 0.5 : 4)} />`;
-    })}
+  return svg`${drawInformed(g, news, g.plain || !g.isSmall)}
     <g class="centre" role="img" aria-label="${count} ${phrase}">
       ${hasCurve ? curve(news, size) : nothing}
       <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>
       <text y=${small * 1.3} .style=${style}>${phrase}</text>
       ${note ? svg`<text y=${small * 2.6} .style=${style}>${note}</text>` : nothing}
-    </g></g>`;
+    </g>`;
 }

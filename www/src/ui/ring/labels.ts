@@ -27,7 +27,7 @@ const MANY_KEYS = 10;
 const readable = (value: Version['value']): string =>
   typeof value === 'object' || /(?!\s)\p{Cc}|\ufffd/u.test(value ?? '')
     ? '(binary)'
-    : valueText(value);
+    : valueText(value) || '(empty)';
 
 /** `detail` returns the line below a value, if it has one. */
 function valueLines<V extends Pick<Version, 'value'>>(

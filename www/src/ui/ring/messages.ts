@@ -143,7 +143,7 @@ export class Messages {
     const onScreen = (virtual: number) => (virtual / rate) * 1000;
     for (let i = 0; i < frame.messages; i++) {
       // Of so many nobody follows one: only their sum is drawn.
-      if (rankOf(frame, i) >= flowsFrom) continue;
+      if (rankOf(frame, i) >= flowsFrom || (g.plain && this.#isHidden(i))) continue;
       const id = frame.id(i);
       const known = this.#flown.get(id);
       if (known) {
@@ -201,13 +201,19 @@ export class Messages {
   /** Where there is room for a few only, requests come before the gossip around them. */
   #choose(most: number): void {
     const frame = this.#frame;
-    const { hidden, flowsFrom } = this.#scene;
+    const { flowsFrom } = this.#scene;
     this.#shown.length = 0;
     for (let rank = 0; rank < flowsFrom; rank++) {
       for (let i = 0; i < frame.messages && this.#shown.length < most; i++) {
-        if (!hidden.includes(frame.kind(i)) && rankOf(frame, i) === rank) this.#shown.push(i);
+        if (!this.#isHidden(i) && rankOf(frame, i) === rank) this.#shown.push(i);
       }
     }
+  }
+
+  #isHidden(i: number): boolean {
+    const { hidden, onlyOp } = this.#scene;
+    const isOther = onlyOp !== undefined && this.#frame.op(i) !== onlyOp;
+    return isOther || hidden.includes(this.#frame.kind(i));
   }
 
   #part(i: number, reduced: boolean): number {

@@ -1,4 +1,4 @@
-/** The actions that Learn and a live ring offer beside a clicked node. */
+/** The menu of actions beside a clicked node. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
@@ -6,12 +6,13 @@ import { stateWord } from '../names';
 import type { NodeAction } from '../view';
 import { type Geometry, nodeAt } from './geometry';
 
-/** Keeps the menu inside the stage. */
-const HALF_WIDTH = 72;
+const MARGIN_PX = 4;
 
 export class NodeMenu {
   #node = -1;
   #opener: SVGElement | null = null;
+  /** The entries that replace the usual ones, once an entry has asked for confirmation. */
+  #submenu: NodeAction[] | null = null;
   #needsFocus = false;
 
   constructor(
@@ -22,33 +23,47 @@ export class NodeMenu {
   open(node: number, opener: SVGElement): void {
     this.#node = node;
     this.#opener = opener;
+    this.#submenu = null;
     this.#needsFocus = true;
   }
 
-  rendered(view: Element): void {
-    if (this.#needsFocus) view.querySelector<HTMLElement>('.node-menu button')?.focus();
+  /** Places the menu beside its node, towards the centre, and inside the view. */
+  rendered(view: HTMLElement, g: Geometry): void {
+    const menu = view.querySelector<HTMLElement>('.node-menu');
+    if (!menu || !this.#needsFocus) return;
     this.#needsFocus = false;
+    const { x, y } = nodeAt(g, this.#node);
+    const { offsetWidth: width, offsetHeight: height } = menu;
+    const within = (at: number, size: number, room: number) =>
+      `${Math.max(MARGIN_PX, Math.min(room - size - MARGIN_PX, room / 2 + at))}px`;
+    const gap = g.disc + 10;
+    menu.style.left = within(x > 1 ? x - gap - width : x + gap, width, g.width);
+    menu.style.top = within(y - 24, height, g.height);
+    menu.querySelector<HTMLElement>('button')?.focus();
   }
 
-  template(g: Geometry): TemplateResult | typeof nothing {
+  template(): TemplateResult | typeof nothing {
     const { run } = this.app;
     const node = run.nodeName(this.#node);
     const state = node && stateWord(run.frame.nodeState(this.#node));
     if (!state || state === 'left') return nothing;
-    const actions = this.actions(node);
+    const actions = this.#submenu ?? this.actions(node);
     if (actions.length === 0) return nothing;
-    const { x, y } = nodeAt(g, this.#node);
-    const left = Math.max(HALF_WIDTH, Math.min(g.width - HALF_WIDTH, g.width / 2 + x));
-    const inset = g.height / 2 - Math.abs(y) + g.disc + 10;
     return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
-        .style=${`left:${left}px;${y > 0 ? 'bottom' : 'top'}:${inset}px`}
         @keydown=${this.#keys} @focusout=${this.#blurred}>
       ${actions.map((action) => this.#button(action))}
     </div>`;
   }
 
-  #button({ label, title, act }: NodeAction): TemplateResult {
-    const click = () => {
+  #button({ label, title, act, submenu }: NodeAction): TemplateResult {
+    const click = ({ currentTarget }: Event) => {
+      if (submenu) {
+        (currentTarget as Element).parentElement?.focus();
+        this.#submenu = [{ label: 'Cancel', act: () => {} }, ...submenu()];
+        this.#needsFocus = true;
+        this.app.ui.changed();
+        return;
+      }
       this.#opener?.focus();
       this.#close();
       act();
@@ -61,10 +76,16 @@ export class NodeMenu {
     this.app.ui.changed();
   }
 
+  /** The up and down arrows move through the entries, and Escape returns to the node. */
   #keys = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape') return;
+    const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (move) {
+      const buttons = [...(event.currentTarget as Element).querySelectorAll('button')];
+      const here = buttons.indexOf(event.target as HTMLButtonElement);
+      buttons.at((here + move) % buttons.length)?.focus();
+    } else if (event.key === 'Escape') this.#opener?.focus();
+    else return;
     event.preventDefault();
-    this.#opener?.focus();
   };
 
   #blurred = ({ currentTarget, relatedTarget }: FocusEvent): void => {

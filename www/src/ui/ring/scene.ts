@@ -22,6 +22,8 @@ export interface Scene {
   chosen: number;
   /** Kinds that people chose not to see. */
   hidden: readonly number[];
+  /** If set, only the messages of this operation are drawn. */
+  onlyOp?: number;
   /** From this rank on messages are drawn as flows. */
   flowsFrom: number;
   /** What words must not stand under: the stage's chips. */

@@ -51,3 +51,12 @@ export function apart(turns: readonly number[], least: number): number[] {
   }
   return moved;
 }
+
+/** Returns each node's given token, if all have exactly one. A node that has left keeps its place. */
+export function givenTurns({ nodes, hash_space }: Ring): number[] | null {
+  if (!hash_space || nodes.some(({ tokens }) => tokens?.length !== 1)) return null;
+  const { low, high, start } = hash_space;
+  return nodes.map(
+    ({ tokens = [] }) => (start + ((tokens[0] ?? low) - low) / (high - low + 1)) % 1,
+  );
+}

@@ -1,0 +1,156 @@
+/** Explore's shop, as a visitor uses it. The panel's words are tested in features/health. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { face, Playground } from '../support/page';
+
+const status = (page: Page) => page.getByTestId('status');
+const now = (page: Page) => face(page, async (it) => (await it.state()).now_ms);
+const marks = (page: Page, state: string) => page.locator(`.marks .${state}`);
+
+/** Opens the shop paused, with E down for some seconds. */
+async function degraded(page: Page): Promise<Playground> {
+  await page.goto('/?explore');
+  const ring = new Playground(page);
+  await ring.button('Pause').click();
+  await ring.advance(4000);
+  await ring.act('E', 'Kill E');
+  await ring.advance(12_000);
+  await expect(status(page)).toHaveText('Degraded');
+  return ring;
+}
+
+const SCREENS = {
+  'on a projector': { viewport: { width: 1280, height: 720 } },
+  'on a phone @emulated': { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true },
+};
+
+for (const [where, screen] of Object.entries(SCREENS)) {
+  test.describe(where, () => {
+    test.use(screen);
+    test('from the first screen, a killed node recovers in real time', async ({ page }) => {
+      await page.goto('/');
+      const ring = new Playground(page);
+      await face(page, (it) => it.ready);
+      await ring.button('Explore').click();
+      await expect(status(page)).toHaveText('Healthy');
+      await expect(page).toHaveURL(/\?explore$/);
+      await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+      await ring.act('E', 'Kill E');
+      await expect(status(page)).toHaveText('Degraded');
+      await expect(status(page)).toBeInViewport();
+      await expect(page.locator('.ring .hints').first()).toBeInViewport();
+      await expect(marks(page, 'hinted')).not.toHaveAttribute('data-count', '0');
+      await ring.act('E', 'Restart E');
+      await expect(status(page)).toHaveText('Recovered');
+      await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+      await page.goBack();
+      await expect(ring.button('Add milk')).toBeVisible();
+    });
+  });
+}
+
+test('by keyboard, a screen reader hears each status and no count', async ({ page }) => {
+  await page.goto('/?explore');
+  const ring = new Playground(page);
+  const live = page.getByTestId('live');
+  await expect(status(page)).toHaveText('Healthy');
+  await ring.node('A').focus();
+  for (const key of [...Array(4).fill('ArrowRight'), 'Enter', 'Enter']) {
+    await page.keyboard.press(key);
+  }
+  await expect(live).toHaveText('Degraded. E is down.');
+  await expect(page.getByText(/^\d+ hints waiting/)).toBeVisible();
+  await expect(live).toHaveText('Degraded. E is down.');
+  for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
+  await expect(live).toHaveText('Recovered. E restarted with its disk.');
+  await expect(page.getByRole('button', { name: /^Kill a node ?, done/ })).toBeVisible();
+});
+
+test('a key shows its replicas, by its mark or by its state', async ({ page }) => {
+  const ring = await degraded(page);
+  await page.getByRole('button', { name: /with a copy in a hint$/ }).click();
+  await expect(page.locator('.label.is-hint')).toContainText('hint for E');
+  await expect(page.locator('.label[data-of="E"]')).toContainText('down');
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.label')).toHaveCount(0);
+  const spot = await marks(page, 'under_replicated').evaluate((path: SVGPathElement) => {
+    const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM() ?? undefined);
+    return { x, y: y + 4 };
+  });
+  await page.mouse.click(spot.x, spot.y);
+  await expect(page.locator('.label.stored')).toHaveCount(3);
+  await expect(ring.node('E')).toBeVisible();
+});
+
+test('one write is followed to its hint, and the hint to its replica', async ({ page }) => {
+  const ring = await degraded(page);
+  await ring.button('Follow one write').click();
+  await expect(ring.sentence).toContainText('A client writes');
+  await ring.button('Pause').click();
+  const told: string[] = [];
+  while (await ring.button('Next step').isVisible()) {
+    const before = await ring.sentence.innerText();
+    await ring.button('Next step').click();
+    await expect(ring.sentence).not.toHaveText(before);
+    told.push(await ring.sentence.innerText());
+  }
+  expect(told.join(' ')).toMatch(/preference list.*skips it.*hinted replica/s);
+  await expect(page.getByRole('img', { name: 'W = 2: 2 of 2 replies' })).toBeVisible();
+  await expect(page.locator('.label.is-hint')).toBeVisible();
+  await ring.button('Back to real time').click();
+  await ring.button('Follow its hint as E restarts').click();
+  await expect(ring.sentence).toContainText('deletes its hint');
+  await expect(page.locator('.label.is-hint')).toHaveCount(0);
+  await expect(status(page)).toHaveText('Recovered');
+});
+
+test('a drag rewinds, an action branches, and a link reproduces the run', async ({ page }) => {
+  const ring = await degraded(page);
+  const track = await page.getByRole('slider', { name: 'Moment' }).boundingBox();
+  if (!track) throw new Error('there is no timeline');
+  const at = (second: number) => [track.x + (track.width * second) / 64, track.y + 30] as const;
+  await page.mouse.move(...at(14));
+  await page.mouse.down();
+  await page.mouse.move(...at(2), { steps: 5 });
+  await expect(status(page)).toHaveText('Healthy');
+  await page.mouse.up();
+  await expect.poll(() => now(page)).toBeCloseTo(2000, -3);
+  await ring.act('H', 'Isolate');
+  await ring.advance(20_000);
+  await expect(page.locator('.reason')).toHaveText('H is cut off from the other nodes.');
+  await expect(page.getByRole('button', { name: 'with “E crashed”' })).toBeVisible();
+
+  const panel = await page.getByRole('region', { name: 'Health' }).innerText();
+  await ring.button('Share').click();
+  const link = await page.getByRole('textbox', { name: /link/i }).first().inputValue();
+  const other = await page.context().newPage();
+  await other.goto(link);
+  await expect(other.getByRole('region', { name: 'Health' })).toHaveText(panel, {
+    useInnerText: true,
+  });
+});
+
+test('the same fault is replayed under another setting', async ({ page }) => {
+  const ring = await degraded(page);
+  const end = await now(page);
+  await page.getByRole('button', { name: /^Settings: / }).click();
+  await page.getByLabel('quorum type').selectOption('primaries');
+  await ring.button('Replay my actions').click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await ring.advance(end - (await now(page)));
+  await expect(page.getByRole('region', { name: 'Health' })).toContainText(/E is down.*no hints/s);
+  await ring.button('A busy shop, eider-7').click();
+  await expect(page.getByText(/^\d+ hints waiting/)).toBeVisible();
+});
+
+test('a sleep of an hour adds no burst of time', async ({ page }) => {
+  await page.clock.install();
+  await page.goto('/?explore');
+  await expect(status(page)).toHaveText('Healthy');
+  const before = await now(page);
+  await page.clock.fastForward('01:00:00');
+  await expect.poll(() => now(page)).toBeGreaterThan(before + 300);
+  expect(await now(page)).toBeLessThan(60_000);
+});

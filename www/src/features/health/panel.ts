@@ -1,0 +1,108 @@
+/** The panel that shows a ring's status, the progress of its recovery, and its losses. */
+
+import { html, nothing, svg, type TemplateResult } from 'lit';
+import type { KeyState, LostWrite } from '../../engine/types';
+import { count, figure, shortened, valueText } from '../../state/text';
+import { KEY_STATES, shapeOf } from '../../ui/key-states';
+import { sign } from '../../ui/sign';
+import type { Progress } from './progress';
+import { headline, reason, type Situation } from './words';
+
+export interface Offer {
+  label: string;
+  act(): unknown;
+}
+
+export interface PanelContent {
+  situation: Situation;
+  progress: readonly Progress[];
+  /** What would end the fault, or finish the recovery. */
+  offers: readonly Offer[];
+  /** Selects a key, or the next key in a state. */
+  showKey(key: string): void;
+  showState(state: KeyState): void;
+  /** Whether all but the status is folded away, to leave room for the inspector. */
+  isCompact: boolean;
+}
+
+const ADVICE = 'Dynamo does not replace a dead node by itself.';
+
+function stateWords(state: KeyState, n: number): string {
+  const words: Record<KeyState, string> = {
+    replicated: n === 1 ? 'on their replica' : `on all ${n} replicas`,
+    hinted: 'with a copy in a hint',
+    under_replicated: n === 1 ? 'not on their replica' : `with fewer than ${n} copies`,
+    offline: 'only on nodes that are down',
+    lost: 'lost',
+  };
+  return words[state];
+}
+
+function legend({ situation: { report, n, noun }, showState }: PanelContent): TemplateResult {
+  const { keys } = report.health;
+  const row = (state: KeyState) => {
+    const content = html`<svg viewBox="-8 -8 16 16" aria-hidden="true"
+        >${svg`<path class="state ${state}" d=${shapeOf(state, 0, 0, 6.5)} />`}</svg>
+      <b>${figure(keys[state])}</b> <span>${stateWords(state, n)}</span>`;
+    const isEmpty = keys[state] === 0 || report.keys.length === 0;
+    return html`<li><button aria-disabled=${isEmpty} title=${isEmpty ? nothing : `Show such a ${noun}`}
+      @click=${() => showState(state)}>${content}</button></li>`;
+  };
+  const shown = KEY_STATES.filter((state) => state !== 'offline' || keys.offline > 0);
+  const ranges = html`<p class="detail">Each mark shows the worst state in a range of ${noun}s.</p>`;
+  return html`<ul class="states" aria-label="The ${noun}s by state">${shown.map(row)}</ul>
+    ${report.ranges.length ? ranges : nothing}`;
+}
+
+const bar = ({ name, text, done, detail }: Progress, i: number): TemplateResult =>
+  html`<li class="mechanism-${i}"><b>${name}</b> <span>${text}</span>
+    <i aria-hidden="true"><i .style=${`width:${(done * 100).toFixed(1)}%`}></i></i>
+    ${detail ? html`<span class="detail">${detail}</span>` : nothing}</li>`;
+
+function requests({ report: { incident }, entries }: Situation): TemplateResult | typeof nothing {
+  if (!incident || incident.served + incident.failed === 0) return nothing;
+  const { served, failed, began_ms, ended_ms } = incident;
+  const isChange = entries.some(({ at_ms, join, leave }) => at_ms === began_ms && (join || leave));
+  const when = `${ended_ms === null ? 'Since' : 'During'} the ${isChange ? 'change' : 'fault'}`;
+  const text = `${when}: ${figure(served)} request${served === 1 ? '' : 's'} served, ${figure(failed)} failed`;
+  return html`<p class="requests ${failed ? 'bad' : 'ok'}">${sign(failed ? 'bad' : 'ok')} ${text}</p>`;
+}
+
+function losses(title: string, writes: readonly LostWrite[], total: number, content: PanelContent) {
+  if (total === 0) return nothing;
+  const item = ({ key, value }: LostWrite) =>
+    html`<li><button class="link" @click=${() => content.showKey(key)}>${shortened(key)}</button>
+      ${value === null ? '(a delete)' : shortened(valueText(value) || '(empty)', 30)}</li>`;
+  const newest = [...writes].sort((one, other) => other.at_ms - one.at_ms);
+  const more = total - writes.length;
+  return html`<section class="losses"><h3>${sign('bad')} ${title}</h3>
+    <ul aria-label=${title}>${newest.map(item)}
+      ${more > 0 ? html`<li>and ${figure(more)} more</li>` : nothing}</ul></section>`;
+}
+
+export function panel(content: PanelContent): TemplateResult {
+  const { situation, progress, offers, isCompact } = content;
+  const { report, noun } = situation;
+  const { word, loss, time } = headline(situation);
+  const lost = Math.max(report.health.keys.lost, report.lost.length);
+  const { discarded } = report.health;
+  const button = ({ label, act }: Offer) =>
+    html`<button class="btn" @click=${act}>${label}</button>`;
+  const body = html`${
+    report.incident
+      ? html`<ul class="progress" aria-label="Progress">${progress.map(bar)}</ul>`
+      : nothing
+  } ${legend(content)} ${requests(situation)}
+    ${losses(`Lost writes of ${count(lost, noun)}`, report.lost, lost, content)}
+    ${losses(`${count(discarded, 'write')} discarded by the versioning`, report.discarded, discarded, content)}`;
+  return html`<section class="health ${word.toLowerCase()} ${isCompact ? 'compact' : ''}"
+      aria-label="Health" tabindex="-1">
+    <div class="headline"><h2 data-testid="status">${word}${
+      loss ? html`<span class="loss">, ${loss}</span>` : nothing
+    }</h2> <span>${time}</span></div>
+    <p class="reason">${reason(situation)}</p>
+    ${report.health.outstanding.down.length > 0 && !isCompact ? html`<p class="detail advice">${ADVICE}</p>` : nothing}
+    ${offers.length ? html`<div class="offers">${offers.map(button)}</div>` : nothing}
+    ${isCompact ? html`<details><summary>Keys and repair</summary>${body}</details>` : body}
+  </section>`;
+}

@@ -1,0 +1,113 @@
+/** Describes how far gossip, hinted handoff and repair have come. */
+
+import type { News } from '../../engine/news';
+import type { Restored, Suspecting } from '../../engine/types';
+import { count } from '../../state/text';
+import { elapsed, listOf, type Situation } from './words';
+
+export interface Progress {
+  name: string;
+  text: string;
+  /** From 0 to 1. */
+  done: number;
+  detail?: string;
+}
+
+const share = (part: number, whole: number): number => (whole > 0 ? part / whole : 0);
+
+function reasons(suspecting: readonly Suspecting[]): string {
+  const timeouts = suspecting.filter(({ is_timeout }) => is_timeout).length;
+  const stale = suspecting.length - timeouts;
+  const parts = [
+    timeouts > 0 && `${timeouts} after a request timed out`,
+    stale > 0 && `${stale} after missing its heartbeat`,
+  ];
+  return parts.filter(Boolean).join(', ') || 'Nobody announces a kill';
+}
+
+export function gossip(situation: Situation, news: News | null): Progress {
+  const running = situation.running.length;
+  // A node that is leaving still has suspicions, but is not counted as a member.
+  const suspicions = situation.report.suspicions.filter(({ node }) =>
+    situation.running.includes(node),
+  );
+  const { health, incident } = situation.report;
+  const row = (text: string, done: number, detail?: string) => ({
+    name: 'Gossip',
+    text,
+    done,
+    detail,
+  });
+  if (health.status === 'healthy') {
+    const { agreed_ms, recovery_ms } = incident ?? {};
+    if (!agreed_ms || typeof recovery_ms !== 'number') return row('no view was out of date', 1);
+    return row(`all views agreed after ${elapsed(agreed_ms - recovery_ms)}`, 1);
+  }
+  const { down, is_partitioned, suspicious, stale_views } = health.outstanding;
+  const [dead] = down.length === 1 ? down : [];
+  const suspecting = suspicions.filter(({ whom }) => situation.name(whom) === dead);
+  if (dead !== undefined) {
+    const text = `${suspecting.length} of ${running} suspect ${dead}`;
+    return row(text, share(suspecting.length, running), reasons(suspecting));
+  }
+  if (down.length > 1) {
+    const aware = new Map<number, number>();
+    for (const { node, whom } of suspicions) {
+      if (down.includes(situation.name(whom))) aware.set(node, (aware.get(node) ?? 0) + 1);
+    }
+    const all = [...aware.values()].filter((known) => known === down.length).length;
+    return row(`${all} of ${running} suspect ${listOf(down)}`, share(all, running));
+  }
+  if (is_partitioned) {
+    const wary = Math.min(running, suspicious);
+    return row(`${wary} of ${running} suspect a live node`, share(wary, running));
+  }
+  if (news && news.kind !== 'failure' && news.uninformed.length > 0) {
+    const [known, all] = [news.informed.length, news.informed.length + news.uninformed.length];
+    const what = { join: 'joined', leave: 'left', recovery: 'is up' }[news.kind];
+    return row(`${known} of ${all} know ${situation.name(news.about)} ${what}`, share(known, all));
+  }
+  const current = Math.max(0, running - Math.max(suspicious, stale_views));
+  return row(`${current} of ${running} views are current`, share(current, running));
+}
+
+export function handoff({ report, hasHandoff }: Situation): Progress {
+  const { hints, status } = report.health;
+  const delivered = report.incident?.hints_delivered ?? 0;
+  const row = (text: string, done: number) => ({ name: 'Hinted handoff', text, done });
+  if (!hasHandoff) return row(hints ? `off: ${count(hints, 'hint')} undelivered` : 'off', 0);
+  if (status === 'degraded') return row(hints ? `${count(hints, 'hint')} waiting` : 'no hints', 0);
+  if (hints + delivered === 0) return row('no hints', 0);
+  if (hints === 0) return row(`${count(delivered, 'hint')} delivered`, 1);
+  const all = hints + delivered;
+  return row(`${delivered} of ${count(all, 'hint')} delivered`, share(delivered, all));
+}
+
+const SOURCES: readonly [keyof Restored, string][] = [
+  ['read_repair', 'read repair'],
+  ['anti_entropy', 'anti-entropy'],
+  ['transfer', 'transfer'],
+  ['write', 'a new write'],
+];
+
+export function repair({ report, noun, hasHandoff }: Situation): Progress {
+  const { keys, status, outstanding } = report.health;
+  const { restored, transferred = 0 } = report.incident ?? {};
+  const sources = SOURCES.flatMap(([field, words]) =>
+    restored?.[field] ? { keys: restored[field], words } : [],
+  );
+  const copied = sources.reduce((sum, source) => sum + source.keys, 0);
+  const left = keys.under_replicated + keys.offline + (hasHandoff ? 0 : keys.hinted);
+  const intact = restored?.restart ? [`${restored.restart} intact on disk`] : [];
+  const detail = [...sources.map(({ keys, words }) => `${keys} by ${words}`), ...intact].join(', ');
+  const row = (text: string, done: number) => ({ name: 'Repair', text, done, detail });
+  if (status === 'degraded')
+    return row(left ? `${count(left, noun)} waiting` : 'nothing waiting', 0);
+  if (copied + left === 0 && transferred + outstanding.moving > 0) {
+    const text = `${count(transferred, 'replica')} moved`;
+    return { name: 'Transfer', text, done: outstanding.moving ? 0 : 1 };
+  }
+  if (copied + left === 0) return row('nothing to copy', 0);
+  if (left === 0) return row(`${count(copied, noun)} copied`, 1);
+  return row(`${copied} of ${count(copied + left, noun)} copied`, share(copied, copied + left));
+}

@@ -1,0 +1,229 @@
+/** Puts a ring's health into words: its status, the reason, and what is happening now. */
+
+import type { HealthReport, HintGroup, LostWrite } from '../../engine/types';
+import { deliverable } from '../../state/handoffs';
+import type { Entry } from '../../state/shop';
+import { count } from '../../state/text';
+
+/** All that the panel's words depend on. */
+export interface Situation {
+  report: HealthReport;
+  now: number;
+  n: number;
+  /** What people call a key. */
+  noun: string;
+  /** The commands so far. */
+  entries: readonly Entry[];
+  hasHandoff: boolean;
+  /** The members that are up. */
+  running: readonly number[];
+  /** The nodes that a partition separates from all others. */
+  isolated: readonly string[];
+  /** The nodes that are slowed down. */
+  slow: readonly string[];
+  name(node: number): string;
+}
+
+const NAMES_MAX = 5;
+
+/** Returns "A, B and C", or the number of nodes if there are many. */
+export const listOf = (names: readonly string[]): string =>
+  names.length > NAMES_MAX ? `${names.length} nodes` : new Intl.ListFormat('en-GB').format(names);
+
+const verb = (subjects: number, one: string, many: string): string => (subjects === 1 ? one : many);
+
+export function elapsed(ms: number): string {
+  const whole = Math.floor(ms / 1000);
+  if (whole < 60) return `${(Math.floor(ms / 100 + 1e-6) / 10).toFixed(1)} s`;
+  const minutes = Math.floor(whole / 60);
+  return minutes < 60
+    ? `${minutes} min ${whole % 60} s`
+    : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
+/** Returns the writes that were lost or discarded during the latest incident. */
+export function duringIncident({ incident }: HealthReport, writes: LostWrite[]): LostWrite[] {
+  return writes.filter(({ at_ms }) => incident && at_ms >= incident.began_ms);
+}
+
+export interface Headline {
+  word: 'Healthy' | 'Degraded' | 'Recovering' | 'Recovered';
+  /** What was lost, if anything was. */
+  loss: string;
+  time: string;
+}
+
+export function headline({ report, now, noun, slow }: Situation): Headline {
+  const { health, incident } = report;
+  const lost = Math.max(health.keys.lost, report.lost.length);
+  const isEarlier = incident !== null && duringIncident(report, report.lost).length === 0;
+  const loss = [
+    lost > 0 && `${count(lost, noun)} lost${isEarlier ? ' earlier' : ''}`,
+    health.discarded > 0 && `${count(health.discarded, 'write')} discarded`,
+  ];
+  const line = (word: Headline['word'], time = '') => ({
+    word,
+    loss: loss.filter(Boolean).join(', '),
+    time,
+  });
+  const { began_ms = now, recovery_ms, ended_ms } = incident ?? {};
+  const since = recovery_ms ?? began_ms;
+  if (health.status === 'degraded') return line('Degraded', `for ${elapsed(now - began_ms)}`);
+  if (health.status === 'recovering') return line('Recovering', `for ${elapsed(now - since)}`);
+  if (!incident || slow.length > 0) return line('Healthy');
+  return line('Recovered', `in ${elapsed((ended_ms ?? now) - since)}`);
+}
+
+/** Returns whether the node's disk was erased during the latest incident. */
+export const hasLostDisk = ({ report, entries }: Situation, node?: string): boolean =>
+  entries.some(
+    ({ at_ms, crash }) =>
+      at_ms >= (report.incident?.began_ms ?? Number.POSITIVE_INFINITY) &&
+      crash?.disk === 'lose' &&
+      (node === undefined || crash.node === node),
+  );
+
+/** Returns why the ring is degraded, as one sentence for each cause. */
+function obstacles(situation: Situation): string[] {
+  const { report, noun, n, isolated } = situation;
+  const { outstanding, keys } = report.health;
+  const { down, full, refused, need_handoff, need_anti_entropy } = outstanding;
+  const erased = down.filter((node) => hasLostDisk(situation, node));
+  const disks =
+    erased.length === down.length
+      ? verb(down.length, ', and its disk is lost', ', and their disks are lost')
+      : `, and ${listOf(erased)} ${verb(erased.length, 'has lost its disk', 'have lost their disks')}`;
+  const stuck = (mechanism: string, keys: number) =>
+    `${mechanism} is off, so ${count(keys, noun)} ${verb(keys, 'stays', 'stay')} short of a replica.`;
+  const isWhole = down.length === 0 && !outstanding.is_partitioned;
+  const sentences = [
+    down.length > 0 &&
+      `${listOf(down)} ${verb(down.length, 'is', 'are')} down${erased.length ? disks : ''}.`,
+    outstanding.is_partitioned &&
+      (isolated.length > 0
+        ? `${listOf(isolated)} ${verb(isolated.length, 'is', 'are')} cut off from the other nodes.`
+        : 'The network is partitioned.'),
+    outstanding.missing_members > 0 &&
+      `The ring has ${count(n - outstanding.missing_members, 'member')}, fewer than N = ${n}.`,
+    full.length > 0 && `${listOf(full)} ${verb(full.length, 'has', 'have')} no room for records.`,
+    refused.length > 0 && `A replica refuses ${refused.join(', ')}: too many siblings.`,
+    isWhole && need_handoff > 0 && stuck('Hinted handoff', need_handoff),
+    isWhole && need_anti_entropy > 0 && stuck('Anti-entropy', need_anti_entropy),
+  ].filter((sentence) => sentence !== false);
+  if (sentences.length > 0) return sentences;
+  return [`Only a removed node stores writes of ${count(Math.max(1, keys.offline), noun)}.`];
+}
+
+/** Returns the command that has started the recovery, in words. */
+function turningPoint(situation: Situation): string {
+  const { report, entries } = situation;
+  const { began_ms = 0, ended_ms } = report.incident ?? {};
+  const sentenceOf = (entry: Entry): string => {
+    const [[command, form] = []] = Object.entries(entry).filter(([name]) => name !== 'at_ms');
+    const { node = '', name = '' } = (form ?? {}) as { node?: string; name?: string };
+    const disk = hasLostDisk(situation, node) ? 'an empty disk' : 'its disk';
+    const sentences: Record<string, string> = {
+      restart: `${node} restarted with ${disk}.`,
+      resume: `${node} resumed.`,
+      heal: 'All faults were healed.',
+      join: `${name} joined the ring.`,
+      leave: `${node} was removed from the ring.`,
+      disk: `The disk of ${node} was repaired.`,
+    };
+    const isRepair = command !== 'disk' || (form as { is?: string }).is === 'well';
+    return (isRepair && sentences[command ?? '']) || '';
+  };
+  const isDuring = ({ at_ms }: Entry) => at_ms >= began_ms && (!ended_ms || at_ms <= ended_ms);
+  return entries.filter(isDuring).map(sentenceOf).findLast(Boolean) ?? '';
+}
+
+export function reason(situation: Situation): string {
+  const { report, noun, n, slow } = situation;
+  const { status, keys } = report.health;
+  if (status === 'degraded') return obstacles(situation).join(' ');
+  if (slow.length > 0) return `${listOf(slow)} ${verb(slow.length, 'is', 'are')} slow.`;
+  const cause = report.incident && turningPoint(situation);
+  if (cause) return cause;
+  if (status === 'recovering') return 'Some messages were late or lost.';
+  if (keys.replicated + keys.lost === 0) return 'All nodes are up. Nothing is stored yet.';
+  return `All nodes are up, and every ${keys.lost ? 'other ' : ''}${noun} has ${count(n, 'replica')}.`;
+}
+
+function hintHolders({ name }: Situation, groups: readonly HintGroup[]) {
+  const names = (nodes: number[]) => [...new Set(nodes)].sort((a, b) => a - b).map(name);
+  return {
+    holders: names(groups.map(({ holder }) => holder)),
+    targets: names(groups.map(({ target }) => target)),
+  };
+}
+
+function handoffSentence(situation: Situation): string {
+  const { report, hasHandoff } = situation;
+  if (!hasHandoff || report.hints.length === 0) return '';
+  const ready = deliverable(report);
+  const { holders, targets } = hintHolders(situation, ready.length ? ready : report.hints);
+  const [from, to] = [listOf(holders), listOf(targets)];
+  return ready.length
+    ? `${from} ${verb(holders.length, 'hands', 'hand')} hints off to ${to}.`
+    : `${from} ${verb(holders.length, 'holds', 'hold')} hints, and still ${verb(holders.length, 'suspects', 'suspect')} ${to}.`;
+}
+
+function whileDegraded(situation: Situation): string[] {
+  const { report, noun } = situation;
+  const { keys, outstanding } = report.health;
+  const running = report.hints.filter(
+    ({ holder }) => !outstanding.down.includes(situation.name(holder)),
+  );
+  const { holders, targets } = hintHolders(situation, running);
+  const lost = duringIncident(report, report.lost).length;
+  const { down, is_partitioned, need_handoff, need_anti_entropy } = outstanding;
+  if (down.length === 0 && !is_partitioned) {
+    const isStuck = need_handoff + need_anti_entropy > 0;
+    return [isStuck ? 'Nothing that is enabled will finish this recovery.' : reason(situation)];
+  }
+  const store = verb(holders.length, 'stores', 'store');
+  const state =
+    (lost > 0 && `${count(lost, noun)} lost acknowledged writes: no disk has them any more.`) ||
+    (keys.offline > 0 &&
+      `${count(keys.offline, noun)} ${verb(keys.offline, 'has', 'have')} writes only on nodes that are down.`) ||
+    (is_partitioned && 'Some nodes cannot reach each other, so replicas drift apart.') ||
+    (holders.length > 0 && `${listOf(holders)} ${store} hinted replicas for ${listOf(targets)}.`) ||
+    `${count(keys.under_replicated, noun)} ${verb(keys.under_replicated, 'lacks', 'lack')} a replica.`;
+  return [state];
+}
+
+function whileRecovering(situation: Situation): string[] {
+  const { report, noun } = situation;
+  const { keys, outstanding } = report.health;
+  const { moving } = outstanding;
+  const work = [
+    moving > 0 && `${count(moving, 'range')} ${verb(moving, 'moves', 'move')} to new replicas.`,
+    (!moving && handoffSentence(situation)) || false,
+    keys.under_replicated > 0 &&
+      !moving &&
+      `Repair has ${count(keys.under_replicated, noun)} left to copy from other replicas.`,
+  ].filter((sentence) => sentence !== false);
+  if (work.length > 0) return work;
+  const isGossip = outstanding.suspicious + outstanding.stale_views > 0;
+  return [isGossip ? 'Gossip is bringing the nodes’ views up to date.' : 'Repair is under way.'];
+}
+
+/** Returns the caption below the ring, or '' if the ring is healthy and has had no incident. */
+export function caption(situation: Situation): string {
+  const { report, noun, n } = situation;
+  const { status, discarded } = report.health;
+  if (status !== 'healthy') {
+    const sentences = status === 'degraded' ? whileDegraded : whileRecovering;
+    return sentences(situation).filter(Boolean).join(' ');
+  }
+  if (!report.incident) return '';
+  const lost = duringIncident(report, report.lost).length;
+  const whole = `Every ${noun} has its ${count(n, 'replica')} again`;
+  if (lost > 0)
+    return `The ring is whole again, but ${count(lost, noun)} lost acknowledged writes for good.`;
+  if (duringIncident(report, report.discarded).length > 0) {
+    return `${whole}, but the versioning has discarded ${count(discarded, 'acknowledged write')}.`;
+  }
+  const further = report.lost.length + discarded > 0 ? 'further' : 'acknowledged';
+  return `${whole}, and no ${further} write was lost.`;
+}

@@ -1,0 +1,62 @@
+/** Loads Explore's health panel on first use, and lets time run where the user expects it to. */
+
+import type { LitElement } from 'lit';
+import type { Explorer } from '../features/health/explorer';
+import type { App } from '../state/app';
+import { isFirstMinute, isLearn } from '../state/layout';
+import { isShop, REAL_TIME } from '../state/shop';
+import { adopt } from '../ui/adopt';
+
+export class LazyExplorer {
+  #explorer: Explorer | null = null;
+  #isRequested = false;
+  /** After an explicit pause, a command no longer starts the clock. */
+  #isPaused = false;
+  /** The speed to return to when the user leaves the shop. */
+  #rateBefore: number | null = null;
+
+  constructor(
+    private readonly app: App,
+    private readonly host: LitElement,
+    private readonly announce: (sentence: string) => void,
+  ) {
+    const { ui, playback, guide } = app;
+    playback.on('pause', () => {
+      this.#isPaused = true;
+    });
+    playback.on('play', () => {
+      this.#isPaused = false;
+    });
+    ui.on('reset', () => this.#setSpeed());
+    ui.on('command', () => {
+      const isFreePlay = !isLearn(app) && !isFirstMinute(app) && !guide.isOpen && !ui.room;
+      if (isFreePlay && !this.#isPaused && !playback.player.playing) playback.play();
+    });
+  }
+
+  /** Returns null until its code has loaded. */
+  get(): Explorer | null {
+    if (!this.#isRequested) this.app.ui.guard(this.#load());
+    this.#isRequested = true;
+    return this.#explorer;
+  }
+
+  async #load(): Promise<void> {
+    const { Explorer, styles } = await import('../features/health/explorer');
+    adopt(this.host.shadowRoot, styles);
+    this.#explorer = new Explorer(this.app, this.host.renderRoot, this.announce);
+    await this.app.session.pull();
+  }
+
+  #setSpeed(): void {
+    const { run, playback } = this.app;
+    const { player } = playback;
+    if (isShop(run)) {
+      this.#rateBefore ??= player.rate;
+      player.rate = REAL_TIME;
+    } else {
+      player.rate = this.#rateBefore ?? player.rate;
+      this.#rateBefore = null;
+    }
+  }
+}

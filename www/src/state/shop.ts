@@ -1,0 +1,106 @@
+/** The busy shop that Explore opens on, and reruns of a run under other settings. */
+
+import shop from '../../content/shop.json';
+import type { App } from './app';
+import type { ScenarioJson } from './content/scenarios';
+import type { RunView } from './run-store';
+
+export type Config = NonNullable<ScenarioJson['config']>;
+
+/** The fields of a script entry that the page reads. */
+export interface Entry {
+  at_ms: number;
+  shop?: { carts: number; requests_per_second: number };
+  crash?: { node: string; disk?: string };
+  join?: { name: string; tokens?: number[] };
+  [command: string]: unknown;
+}
+
+export const SHOP: ScenarioJson = shop;
+/** Virtual milliseconds per second on screen. */
+export const REAL_TIME = 1000;
+/** By this time every cart has an item. */
+const FILLED_MS = 500;
+/** A replay starts this long before the fault. */
+const LEAD_MS = 2000;
+
+export const isShop = ({ source }: Pick<RunView, 'source'>): boolean =>
+  source.script?.some((entry) => 'shop' in entry) ?? false;
+
+/** Returns what people call the run's keys. */
+export const nounOf = (run: RunView): string => (isShop(run) ? 'cart' : 'key');
+
+let parsed = { text: '', entries: [] as Entry[] };
+
+/** Returns the script entries that have run so far, in the order of time. */
+export function entriesSoFar({ kept, frame }: RunView): Entry[] {
+  if (kept !== parsed.text) {
+    const { script = [] } = JSON.parse(kept || '{}') as { script?: Entry[] };
+    parsed = { text: kept, entries: script.sort((one, other) => one.at_ms - other.at_ms) };
+  }
+  return parsed.entries.filter(({ at_ms }) => at_ms <= frame.now);
+}
+
+/** Opens a new shop in Explore, and runs it. */
+export async function openShop(
+  { ui, actions, playback }: Pick<App, 'ui' | 'actions' | 'playback'>,
+  settings: Config = {},
+): Promise<void> {
+  await playback.pause();
+  ui.layout = 'explore';
+  await actions.load({ ...SHOP, config: { ...SHOP.config, ...settings } });
+  await playback.seek(FILLED_MS);
+  playback.play();
+}
+
+/** Runs the same commands under other settings, starting just before the latest fault. */
+export async function replay(
+  { run, ui, actions, playback }: Pick<App, 'run' | 'ui' | 'actions' | 'playback'>,
+  config: Config,
+): Promise<void> {
+  const { now } = run.frame;
+  const began_ms = run.snap?.health?.incident?.began_ms;
+  const at_ms = began_ms === undefined ? now : Math.max(0, began_ms - LEAD_MS);
+  const { script = [], ...rest } = JSON.parse(run.kept) as ScenarioJson & { script?: Entry[] };
+  const scenario = JSON.stringify({ ...rest, config, script: withTokensFor(config, script) });
+  const { view } = ui;
+  await playback.pause();
+  await actions.restore({ name: '', scenario, given: run.given, at_ms, end_ms: now }, true);
+  ui.showView(view);
+  playback.play();
+}
+
+/** A node that joins has a given token on a ring with given numbers, and on no other. */
+function withTokensFor({ hash_space }: Config, script: readonly Entry[]): Entry[] {
+  let joins = 0;
+  return script.map((entry) => {
+    if (!entry.join) return entry;
+    const { tokens = [15 + 30 * joins++], ...join } = entry.join;
+    return { ...entry, join: hash_space ? { ...join, tokens } : join };
+  });
+}
+
+/** Returns the shop's settings with virtual nodes, or with one token for each node. */
+export function withPlacement(config: Config, isVirtual: boolean): Config {
+  const { nodes, hash_space, partitioning, ...others } = config;
+  const given = { nodes: shop.config.nodes, hash_space: shop.config.hash_space };
+  return { ...others, ...(isVirtual ? { nodes: given.nodes.length } : given) };
+}
+
+/** Returns how the settings differ from those of a new shop, such as "quorum strict". */
+export function changedSettings({ config = {} }: ScenarioJson): string[] {
+  const usual: Config = {
+    ...SHOP.config,
+    quorum: 'sloppy',
+    coordination: 'server',
+    read_repair: true,
+    hinted_handoff: true,
+    anti_entropy: true,
+    admission_control: true,
+  };
+  const changed = Object.entries(config).flatMap(([name, value]) => {
+    if (value === usual[name] || typeof value === 'object' || name === 'nodes') return [];
+    return `${name.replaceAll('_', ' ')} ${value === false ? 'off' : value}`;
+  });
+  return [...(config.hash_space ? [] : ['virtual nodes']), ...changed];
+}

@@ -1,0 +1,35 @@
+/** The header that the course, Explore and the live ring share. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+
+export interface Header {
+  title?: string;
+  /** What stands between the title and the links. */
+  middle: unknown;
+  /** The links to the three places, and to whatever else the place offers. */
+  links: unknown;
+  toggleKeys(): void;
+  /** Further classes. */
+  look?: string;
+}
+
+export function header({ title, middle, links, toggleKeys, look = '' }: Header): TemplateResult {
+  return html`<header class="masthead ${look}"><h1>${title ?? 'Dynamo Playground'}</h1>
+    ${middle}
+    <nav class="links" aria-label="Places">${links}
+      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
+        @click=${toggleKeys}>?</button></nav></header>`;
+}
+
+/** Returns a link to a place, in the theme that the element has now. */
+export const placeLink = (host: HTMLElement, query: string, name: string): TemplateResult =>
+  html`<a class="quiet" href=${placeAddress(query, host)}>${name}</a>`;
+
+/** Returns the address with this query, in the theme that the element has now. */
+export function placeAddress(query: string, host: HTMLElement): string {
+  const { theme = 'dark' } = host.dataset;
+  return `?${query}${theme === 'dark' ? '' : `&theme=${theme}`}`;
+}
+
+export const current = (isCurrent: boolean): 'page' | typeof nothing =>
+  isCurrent ? 'page' : nothing;

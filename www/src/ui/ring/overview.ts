@@ -1,0 +1,63 @@
+/** Draws the whole ring's recovery: hints at their holders, gossip, and the count of whole keys. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { HealthReport, HintGroup } from '../../engine/types';
+import { deliverable } from '../../state/handoffs';
+import type { RunView } from '../../state/run-store';
+import { nounOf } from '../../state/shop';
+import { figure } from '../../state/text';
+import type { Spotlight } from '../../state/ui-state';
+import { KEY_STATES } from '../key-states';
+import { drawCount, drawEdge, drawQuorum } from './activity';
+import { type Geometry, nodeTurn, polar, pt } from './geometry';
+import { drawInformed } from './gossip';
+
+/** News stays on the ring this long after the last node has learned it. */
+const NEWS_MS = 4000;
+/** With more handoffs at once, their arrows would hide the ring. */
+const ARROWS_MAX = 16;
+
+const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
+
+export function drawOverview(g: Geometry, run: RunView, report: HealthReport): SVGTemplateResult {
+  const { keys, status } = report.health;
+  const { news, now = 0 } = run.snap ?? {};
+  const isFresh =
+    news && (news.kind === 'failure' || news.uninformed.length || now < news.updated_ms + NEWS_MS);
+  const isFlowing = status === 'recovering' && run.source.config?.hinted_handoff !== false;
+  const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
+  const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
+  const noun = `${nounOf(run)}s`;
+  const words = g.orbit < 130 ? 'replicated' : `${noun} fully replicated`;
+  return svg`<g class="overview">${isFresh ? drawInformed(g, news, false) : nothing}
+    ${handoffs.map(({ holder, target }) => drawEdge(g, holder, target, 'hinted flowing'))}
+    ${g.dots ? nothing : drawHints(g, report.hints)}
+    ${drawCount(`${figure(keys.replicated)} of ${figure(total)}`, words, textSize(g))}</g>`;
+}
+
+/** Draws an envelope with a count on the inner side of each node that stores hints. */
+function drawHints(g: Geometry, groups: readonly HintGroup[]): SVGTemplateResult[] {
+  const counts = new Map<number, number>();
+  for (const { holder, count } of groups) counts.set(holder, (counts.get(holder) ?? 0) + count);
+  const size = Math.max(11, Math.min(24, g.disc * 0.58));
+  return [...counts].map(([holder, count]) => {
+    const [width, height] = [size * (1.9 + 0.66 * String(count).length), size * 1.5];
+    const way = polar(nodeTurn(g, holder), 1);
+    const inset = g.disc + 5 + (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
+    const [left, w, h] = [size * 0.35 - width / 2, size, size * 0.7];
+    const envelope = `M${left} ${-h / 2}h${w}v${h}h${-w}zl${w / 2} ${h * 0.6}l${w / 2} ${-h * 0.6}`;
+    return svg`<g class="hints" aria-hidden="true" data-holder=${holder}
+        transform="translate(${pt(polar(nodeTurn(g, holder), g.orbit - inset))})">
+      <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.3} />
+      <path d=${envelope} />
+      <text x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text></g>`;
+  });
+}
+
+/** Draws the path of the one write or hint that the user follows. */
+export function drawSpotlight(g: Geometry, run: RunView, { edges, quorum }: Spotlight) {
+  const replies = quorum?.nodes.map((node) => ({ node, name: run.nodeName(node) })) ?? [];
+  const boxes = quorum && { title: `W = ${quorum.need}`, need: quorum.need, replies };
+  return svg`<g class="overview">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
+    ${boxes ? drawQuorum(boxes, textSize(g) * 0.85) : nothing}</g>`;
+}
