@@ -13,6 +13,8 @@ api! {
         Degraded,
         /// All members reach each other, but views differ, or hints, transfers or repairs remain.
         Recovering,
+        /// Only on real rings: the nodes' reports do not suffice.
+        Unknown,
     }
 
     /// A node has a key if it stores every acknowledged write of it, or versions that supersede
@@ -214,14 +216,18 @@ api! {
 }
 
 impl KeyCounts {
-    pub fn add(&mut self, state: KeyState) {
-        *match state {
+    pub fn of(&mut self, state: KeyState) -> &mut u32 {
+        match state {
             KeyState::Replicated => &mut self.replicated,
             KeyState::Hinted => &mut self.hinted,
             KeyState::UnderReplicated => &mut self.under_replicated,
             KeyState::Offline => &mut self.offline,
             KeyState::Lost => &mut self.lost,
-        } += 1;
+        }
+    }
+
+    pub fn add(&mut self, state: KeyState) {
+        *self.of(state) += 1;
     }
 }
 

@@ -10,6 +10,8 @@ mod membership;
 mod observer;
 mod operator;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(super) mod probe;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod refusals;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod removal;
@@ -37,6 +39,7 @@ use crate::protocol::message::{
     Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Outbox, Recovered,
     Reply, Write,
 };
+use crate::wire::probe::Repairs;
 use crate::wire::refusal::RefusalMessage;
 use crate::wire::removal::RemovalMessage;
 use crate::wire::scan::ScanMessage;
@@ -73,6 +76,9 @@ pub struct Host {
     membership: membership::OwnMembership,
     arrival: arrival::Arrival,
     reports: refusals::Reports,
+    /// Differs from start to start.
+    incarnation: u64,
+    repairs: Repairs,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
 }
@@ -199,6 +205,8 @@ impl Host {
             membership: membership::OwnMembership::default(),
             arrival: arrival::Arrival::default(),
             reports: refusals::Reports::default(),
+            incarnation: seed,
+            repairs: Repairs::default(),
             trace: None,
             start,
         };
@@ -439,6 +447,7 @@ impl Host {
             }
         }
         for notice in out.notices.drain(..) {
+            probe::count_repair(&mut self.repairs, &notice);
             if self.notices.len() == NOTICES_MAX {
                 self.notices.pop_front();
             }

@@ -15,6 +15,8 @@
 
 mod actors;
 mod changes;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod check;
 mod commit;
 mod founders;
 mod keeping;

@@ -11,7 +11,7 @@
 //!      │◀──────────── Mended ─│
 //! ```
 
-use crate::base::id::{NodeId, RequestId};
+use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::merkle::Trees;
@@ -72,6 +72,11 @@ impl Node {
             }
         };
         out.send(with, message);
+    }
+
+    /// Returns the hash of a branch of a partition's Merkle tree. Branch 0 is the root.
+    pub(crate) fn merkle_hash(&mut self, partition: PartitionId, branch: usize) -> u64 {
+        self.anti_entropy.trees.hash(partition, self.store.partition(partition), branch)
     }
 
     fn entropy_bounds(&self) -> Bounds {

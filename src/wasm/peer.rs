@@ -3,6 +3,7 @@
 //! JavaScript feeds it and pulls: after a call, or several, it fetches what is to be made durable,
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
+mod check;
 mod observer;
 mod operator;
 

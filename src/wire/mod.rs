@@ -20,6 +20,8 @@ mod frame;
 mod hello;
 pub mod journal;
 mod names;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod probe;
 pub(crate) mod refusal;
 pub(crate) mod removal;
 pub mod scan;

@@ -5,6 +5,8 @@ import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
+import { observe } from './support/observer.mjs';
+import { ring as command, storedKeys, tryRing } from './support/operator.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 import { underStress } from './support/stress.mjs';
@@ -159,4 +161,18 @@ test('a Node process joins a ring of objects, and each serves what the other got
     15_000,
     'a put',
   );
+});
+
+test('`ring health` waits until an erased object has all its replicas again', async (t) => {
+  const { clients } = await ring(t, { more: { NODES: 'A,B,C,D,E', ALLOW_FAULTS: 'true' } });
+  const [a, , c] = clients;
+  await Promise.all(Array.from({ length: 60 }, (_, i) => a.put(`key ${i}`, 'v')));
+  const wait = ['health', '--wait', '120', '--json'];
+  const { keys } = JSON.parse((await command(a, wait)).stdout);
+  const { observer, node } = await observe(t, `${c.url.replace('http', 'ws')}/socket`, SECRET);
+  await observer.call(node, 'fault', { kind: 'lose-disk' });
+  assert.equal((await tryRing(a, ['health'])).code, 1);
+  await observer.call(node, 'fault', { kind: 'restart' });
+  await command(a, wait);
+  assert.equal(await storedKeys(clients), 3 * keys.replicated);
 });

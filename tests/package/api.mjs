@@ -107,6 +107,19 @@ export function apiTests(folder, run) {
     const { nodes } = await startRing(t, 3);
     const code = CLIENT.code.replace(/127\.0\.0\.1:700(\d)/g, (_, digit) => nodes[digit - 1]);
     assert.equal(script(code), CLIENT.output);
+    const { Client } = await load('client');
+    // The first address has no node.
+    const client = new Client({
+      nodes: [`127.0.0.1:${await freePort()}`, ...nodes],
+      ring: 'shop',
+      secret: SECRET,
+    });
+    await until(
+      async () => (await client.health()).status === 'healthy',
+      60_000,
+      () => 'a healthy ring',
+    );
+    assert.equal((await client.health()).members, 3);
   });
 
   test('eight clients lose no acknowledged item of a cart when a node is killed', async (t) => {

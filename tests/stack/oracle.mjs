@@ -32,6 +32,7 @@ export class Oracle {
   #trace = createHash('md5');
   /** What `#copiesOn` has found, by the journal's bytes. */
   #copies = new WeakMap();
+  #diskLostAt = -1;
 
   constructor(world) {
     this.world = world;
@@ -153,6 +154,32 @@ export class Oracle {
     }
   }
 
+  /**
+   * A node has just answered that the ring is healthy. Each write that was acknowledged before the
+   * question, and that a running node still stores, must be in the journals of N replicas.
+   */
+  checkHealthy(askedAt) {
+    const { machines, config } = this.world;
+    const disks = machines.map((machine) => ({ ...this.#copiesOn(machine), machine }));
+    if (
+      this.#diskLostAt >= askedAt ||
+      disks.some(
+        ({ isMoving, machine }) =>
+          isMoving && machine.isRunning && machine.status().membership === 'member',
+      )
+    )
+      return;
+    for (const [item, { outcome, endedAt }] of this.writes) {
+      const isStored = disks.some(({ all, machine }) => machine.isRunning && all.has(item));
+      if (outcome !== 'ok' || endedAt >= askedAt || !isStored) continue;
+      if (this.writes.mayBeDiscarded(item)) continue;
+      this.count('write of a healthy ring');
+      const holders = disks.filter(({ kept }) => kept.has(item)).map(({ machine }) => machine.name);
+      if (holders.length >= config.n) continue;
+      this.scheduler.fail(`asked at ${askedAt} ms, the ring is healthy with ${item} on ${holders}`);
+    }
+  }
+
   /** Returns the items on the disks of the nodes that a status lists as replicas of something. */
   itemsOnMembers({ members }) {
     const isListed = ({ id }) => members.some((one) => one.id === id && one.partitions > 0);
@@ -201,6 +228,7 @@ export class Oracle {
    * over does not count if the lost disk had the write too: it may have confirmed the handover.
    */
   #onDiskLost(machine, restored = new Set()) {
+    this.#diskLostAt = this.scheduler.now;
     this.world.mayBeForgotten = new Set(this.world.discarded);
     const { all: lost, replicasOf } = this.#copiesOn(machine);
     const disks = this.#copiesBeside(machine);
@@ -236,6 +264,7 @@ export class Oracle {
       all: items([keys, hints]),
       kept: items(Object.entries(keys).filter(isKept)),
       view,
+      isMoving: moving_partitions > 0,
       replicasOf: (key) => members.filter((one) => replicas.get(key).includes(one.id)),
     };
     this.#copies.set(bytes, copies);

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { addItem, direct } from './clients.mjs';
+import { checkRecovery, keepAsking } from './health.mjs';
 import { checkReplicas, heldForOthers, limits, mergeNamedKeys, namedKeys } from './limits.mjs';
 import { Oracle } from './oracle.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
@@ -23,6 +24,8 @@ export const cases = fc.record(
     deployment,
     limits,
     steps,
+    // The other runs show that a ring needs no checks to recover.
+    asksHealth: fc.constantFrom(true, true, false),
   },
   { noNullPrototype: true },
 );
@@ -69,12 +72,15 @@ export async function runCase(given, script = async () => {}) {
     })) {
       oracle.count(setting.map((part) => JSON.stringify(part).replaceAll('"', '')).join(' = '));
     }
+    const stopAsking = given.asksHealth ? keepAsking({ world, oracle }) : undefined;
     for (const one of given.steps) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
     const members = await convergeWithQuorum(world);
+    stopAsking?.();
     await checkReplicas(world, members);
     await mergeNamedKeys(world, oracle, members);
+    if (stopAsking) await checkRecovery({ world, oracle }, members);
     await checkService(world, oracle, members);
     // Random tokens are not balanced.
     if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());

@@ -25,6 +25,7 @@ const BENCHMARKS = {
   history: { needs: [releaseModules] },
   shop: { needs: [releaseModules], key: 'shop' },
   ring: { needs: [releaseModules], key: 'ring' },
+  health: { needs: [releaseModules], key: 'health' },
   against: { needs: [releaseModules], flags: ['baseline'] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
   frames: { needs: [ensureWasm], key: 'frames' },

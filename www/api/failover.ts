@@ -22,6 +22,8 @@ export interface NodeRequest {
   headers: Headers;
   body?: Uint8Array;
   signal?: AbortSignal;
+  /** Whether a response is the result. By default, that of a request for a key. */
+  isResult?(response: NodeResponse): boolean;
 }
 
 export interface NodeResponse {
@@ -113,7 +115,9 @@ export class Failover {
       const response = await fetch(node + path, { method, headers, body, signal });
       const bytes = new Uint8Array(await response.arrayBuffer());
       const received = { status: response.status, headers: response.headers, body: bytes };
-      return isResult(method, received) ? received : failureOf(received);
+      return (request.isResult?.(received) ?? isResult(method, received))
+        ? received
+        : failureOf(received);
     } catch (thrown) {
       const { message, cause } = thrown as Error & { cause?: { code?: string; message?: string } };
       const reason = cause?.code ?? cause?.message ?? message;

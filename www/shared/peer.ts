@@ -2,12 +2,14 @@
 
 import type {
   Abandoned,
+  CheckRound,
   FrameCounts,
   NodeReport,
   NodeView,
   PeerRing,
   Pumped,
   Receipt,
+  RingCheck,
   RingRefusals,
   RingSettings,
   RingStatus,
@@ -45,6 +47,17 @@ export interface RequestOptions {
   r: number;
   w: number;
   timeoutMs: number;
+}
+
+/** One health check of a ring. `runCheck` drives it. */
+export interface HealthCheck {
+  nextRound(): CheckRound | null;
+  onResponse(node: number, response: string, isPartitioned: boolean): void;
+  onAbsence(node: number, kind: 'silent' | 'down' | 'erased', problem: string): void;
+  /** Whether a node has restarted, or has changed its view, during the check. */
+  hasChanged(): boolean;
+  result(): RingCheck;
+  free(): void;
 }
 
 export interface Peer {
@@ -93,6 +106,11 @@ export interface Peer {
   /** Returns the id under which `nextPage` delivers the result. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
   nextPage(): ScanPage | null;
+  newCheck(): HealthCheck;
+  /** Responds to a probe. The response may leave once the present `commitMark` is durable. */
+  probe(probe: string): string;
+  commitMark(): number;
+  isDurable(mark: number): boolean;
   wake(): void;
   /** Whether the disk is full: puts are refused then, and deletes are taken. */
   disk(isFull: boolean): void;

@@ -87,7 +87,7 @@ fn status(world: &World, wanted: Option<u64>) -> (bool, String) {
     let found = match status {
         HealthStatus::Healthy => StatusWord::Healthy,
         HealthStatus::Degraded => StatusWord::Degraded,
-        HealthStatus::Recovering => StatusWord::Recovering,
+        HealthStatus::Recovering | HealthStatus::Unknown => StatusWord::Recovering,
     };
     let wanted = wanted.and_then(|number| StatusWord::WORDS.get(number as usize)).unwrap_or(&"");
     let short = prose::count(keys.hinted + keys.under_replicated + keys.offline, "key");

@@ -77,8 +77,8 @@ function assertSchema(api, schema, value, what) {
     return assertSchema(api, api.components.schemas[name], value, what);
   }
   const { type, items, properties = {}, required = [], additionalProperties = true } = schema;
-  const found = Array.isArray(value) ? 'array' : typeof value;
-  const isRight = type === 'integer' ? Number.isInteger(value) : found === type;
+  const found = Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;
+  const isRight = type === 'integer' ? Number.isInteger(value) : [type].flat().includes(found);
   assert.ok(!type || isRight, `${what}: found ${found}, described is ${type}`);
   if (schema.enum) assert.ok(schema.enum.includes(value), `${what}: found ${value}`);
   if (items) for (const item of value) assertSchema(api, items, item, what);

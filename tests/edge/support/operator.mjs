@@ -53,3 +53,9 @@ export async function settled(clients) {
     moving_partitions === 0 && members.filter(({ is_up }) => is_up).length === clients.length;
   for (const client of clients) await statusWhen(client, isSettled);
 }
+
+/** Returns how many keys these nodes store together, as replicas. */
+export async function storedKeys(clients) {
+  const views = await Promise.all(clients.map((client) => client.view()));
+  return views.reduce((sum, { keys }) => sum + keys, 0);
+}

@@ -8,8 +8,8 @@ import type { RingNode } from './service.ts';
 const GRACE_MS = REDIAL_MS_MAX + 2_000;
 
 /**
- * Wraps a founder that may belong to an existing ring. During its first seconds it delays scans
- * and "not found" until a member has had time to contact it. `isUncontacted`
+ * Wraps a founder that may belong to an existing ring. During its first seconds it delays scans,
+ * health checks and "not found" until a member has had time to contact it. `isUncontacted`
  * says whether none has yet.
  */
 export function withGracePeriod(
@@ -44,6 +44,7 @@ export function withGracePeriod(
     },
     operator: {
       status: operator.status.bind(operator),
+      health: () => over.then(() => operator.health()),
       remove: operator.remove.bind(operator),
       scan: (...query) => over.then(() => operator.scan(...query)),
     },

@@ -1,6 +1,6 @@
 /** What the routes of a ring need from the node and from the runtime. */
 
-import type { ScanPage } from '../../shared/generated/api.ts';
+import type { RingCheck, ScanPage } from '../../shared/generated/api.ts';
 import type { Removal, Status } from '../../shared/host/operator.ts';
 import type { Reply, RequestOptions } from '../../shared/peer.ts';
 import type { RouterOptions } from './router.ts';
@@ -26,6 +26,8 @@ export interface RingNode {
 /** The calls behind the operator's routes. */
 export interface RingOperator {
   status(): Status;
+  /** Checks whether every key of the ring has its replicas. */
+  health(): Promise<RingCheck>;
   /** Begins to remove the member with this id, unless that is refused. */
   remove(node: number, isForced: boolean): Promise<Removal>;
   /** Lists the keys after `after`. The result has an `error` if it could be incomplete. */

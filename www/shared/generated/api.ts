@@ -103,6 +103,35 @@ export interface Change {
 export type ChangeKind = "joined" | "left";
 
 /**
+ * What the page draws of a check. Nodes are given by their ids.
+ */
+export interface CheckPicture {
+    hints: HintGroup[];
+    suspicions: Suspecting[];
+    /**
+     * Every key. Empty if there are too many, in which case `ranges` counts them.
+     */
+    keys: KeyMark[];
+    ranges: KeyCounts[];
+    /**
+     * What has become of each write that the check was told of.
+     */
+    fates: WriteFate[];
+    repairs: NodeRepairs[];
+    has_handoff: boolean;
+}
+
+/**
+ * The probes that a check sends next, after a pause.
+ */
+export interface CheckRound {
+    pause_ms: number;
+    probes: NodeProbe[];
+}
+
+export type CheckedState = "up" | "down" | "unknown";
+
+/**
  * Two runs, compared up to the same time.
  */
 export interface Comparison {
@@ -313,7 +342,7 @@ export interface HealthSeries {
     samples: HealthSample[];
 }
 
-export type HealthStatus = "healthy" | "degraded" | "recovering";
+export type HealthStatus = "healthy" | "degraded" | "recovering" | "unknown";
 
 /**
  * The hints that one node stores for another.
@@ -779,6 +808,32 @@ export interface Move {
     bytes: number;
 }
 
+export interface NodeCheck {
+    name: string;
+    membership: Membership;
+    state: CheckedState;
+    /**
+     * Why the node is not `up`.
+     */
+    problem: string | null;
+    keys: number;
+    /**
+     * The keys of which it is a replica, and lacks a version.
+     */
+    lacks: number;
+    /**
+     * The hinted replicas that it stores for others.
+     */
+    hints: number;
+    /**
+     * The members that it suspects, or has not heard from since it started.
+     */
+    suspects: string[];
+    has_other_view: boolean;
+    is_refilling: boolean;
+    is_full: boolean;
+}
+
 export interface NodeMoves {
     node: number;
     /**
@@ -790,6 +845,29 @@ export interface NodeMoves {
      */
     to_new: number;
     to_old: number;
+}
+
+export interface NodeProbe {
+    node: number;
+    probe: string;
+    /**
+     * False for a removed node, which is worth asking only if there is a link to it.
+     */
+    is_required: boolean;
+}
+
+/**
+ * The records that each mechanism has moved at a node since it started.
+ */
+export interface NodeRepairs {
+    /**
+     * Differs for each node, and for each of its starts.
+     */
+    incarnation: string;
+    handoff: number;
+    read_repair: number;
+    anti_entropy: number;
+    transfer: number;
 }
 
 /**
@@ -1223,6 +1301,37 @@ export interface Ring {
      * The time of the script's last entry.
      */
     scenario_end_ms: number;
+}
+
+export interface RingCheck {
+    status: HealthStatus;
+    /**
+     * Why no check was possible, or why the reports do not suffice.
+     */
+    problem: string | null;
+    n: number;
+    members: number;
+    /**
+     * Deleted keys count until their tombstones are garbage-collected.
+     */
+    keys: KeyCounts;
+    /**
+     * The hinted replicas that were there when the check began, and when it ended.
+     */
+    hints: number;
+    /**
+     * The partitions without a replica that responded. Their keys are not counted.
+     */
+    offline_partitions: number;
+    /**
+     * False if too much differed, or the ring changed. The counts are then estimates.
+     */
+    is_exact: boolean;
+    outstanding: Outstanding;
+    /**
+     * The members, and the removed nodes that still store data.
+     */
+    nodes: NodeCheck[];
 }
 
 export interface RingHealth {
@@ -1771,6 +1880,8 @@ export interface WorldState {
     invariants: Invariant[];
     expects: Expectation[];
 }
+
+export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unknown";
 
 /**
  * The course of one write that a fault affects. Nodes are given by their index.

@@ -1,9 +1,16 @@
 /** An operator's calls to a running node. Turns its scans and removals into promises. */
 
-import type { Abandoned, RingStatus, ScanPage, StatusDetails } from '../generated/api.ts';
+import type {
+  Abandoned,
+  RingCheck,
+  RingStatus,
+  ScanPage,
+  StatusDetails,
+} from '../generated/api.ts';
 import type { Peer } from '../peer.ts';
 import { abandonedText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
+import { Checks, type ChecksHost } from './checks.ts';
 import { amongMembers, type Conflict, cutOff, describe } from './conflicts.ts';
 import type { RefusalStatus, Refusals } from './refusals.ts';
 
@@ -21,17 +28,12 @@ export interface Removal {
 }
 
 /** What the operator needs of the node's host. */
-export interface OperatorHost {
-  /** Calls the node and schedules its next turn. */
-  call<T>(work: (peer: Peer) => T): T;
-  unavailable(reason: string): Error;
+export interface OperatorHost extends ChecksHost {
   log(line: string): void;
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
   conflicts(): Conflict[];
   refusals: Refusals;
-  /** Says for how long the disk has not responded, if that is too long. */
-  stall(): string | null;
   /** The reason that a seed has recently given for refusing this node. */
   joinError(): string | null;
 }
@@ -39,6 +41,7 @@ export interface OperatorHost {
 type Pending<T> = { resolve(result: T): void; reject(error: Error): void };
 
 export class Operator {
+  readonly checks: Checks;
   readonly #host: OperatorHost;
   /** The node limits the number of scans. */
   readonly #scans = new Map<number, Pending<ScanPage>>();
@@ -49,10 +52,15 @@ export class Operator {
 
   constructor(host: OperatorHost) {
     this.#host = host;
+    this.checks = new Checks(host);
   }
 
   get isBusy(): boolean {
-    return this.#scans.size + this.#removals.length + this.#forced.size > 0;
+    return this.#scans.size + this.#removals.length + this.#forced.size > 0 || this.checks.isBusy;
+  }
+
+  health(): Promise<RingCheck> {
+    return this.checks.run();
   }
 
   status(): Status {
@@ -130,6 +138,7 @@ export class Operator {
 
   /** Settles the calls that have finished. Call it after each turn of the node. */
   collect(peer: Peer): void {
+    this.checks.release(peer);
     while (this.#removals.length > 0) {
       const refusal = peer.nextRemoval();
       if (refusal === undefined) break;
@@ -161,6 +170,7 @@ export class Operator {
   abort(reason: string): void {
     const calls = [...this.#scans.values(), ...this.#removals.splice(0), ...this.#forced.values()];
     for (const call of calls) call.reject(this.#host.unavailable(reason));
+    this.checks.abort(reason);
     this.#scans.clear();
     this.#forced.clear();
   }

@@ -108,6 +108,7 @@ export class PeerHost {
       conflicts: () => this.#conflicts.all,
       refusals: this.#refusals,
       stall: () => this.#stall(),
+      sendProbe: (...probe) => this.#agent.sendProbe(...probe),
       joinError: () => (Date.now() < this.#lastRejection.until ? this.#lastRejection.reason : null),
     });
     this.links = new Links(this.#linkOwner(), options.connect);
@@ -195,6 +196,7 @@ export class PeerHost {
       conflicts: () => this.#conflicts.all,
       request: async (submit, key, isWrite) =>
         isWrite ? this.#write(key, submit, 0) : this.#checked(key, await this.#request(submit, 0)),
+      probe: (probe) => this.operator.checks.respond(probe),
       remove: async (node, isForced) => {
         if (this.#options.classRole === 'participant' && node !== this.id) {
           throw new Error('a participant of a class can remove only its own node');
@@ -368,6 +370,7 @@ export class PeerHost {
       onStall: () => {
         const stall = this.#stall();
         if (stall) this.#requests.failAll(stall);
+        if (stall) this.operator.checks.abort(stall);
         log(stall ? `${stall}, so the node refuses requests` : 'the disk responds again');
       },
       onOutOfSpace: (error) => log(`the node serves only reads until there is room: ${error}`),

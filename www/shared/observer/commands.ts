@@ -60,6 +60,7 @@ const ARGUMENTS = {
     withReceipt: flag,
   }),
   remove: z.object({ node: nodeId, isForced: flag }),
+  probe: z.object({ probe: text }),
 };
 
 export type Arguments = { [K in keyof typeof ARGUMENTS]: z.infer<(typeof ARGUMENTS)[K]> };

@@ -7,7 +7,8 @@ import { type HostOptions, PeerHost } from '../host/peerhost';
 import type { Link, Wire } from '../links/link';
 import type { Links } from '../links/links';
 import type { PeerClass } from '../peer';
-import { NoResponse, Observer } from './observer';
+import { NoResponse } from './calls';
+import { Observer } from './observer';
 import { FAULT_MS } from './protocol';
 
 const Peer = Untyped as unknown as PeerClass;

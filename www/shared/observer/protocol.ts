@@ -58,12 +58,18 @@ export interface ClientResponse {
   receipt?: Receipt;
 }
 
+/** A node's response to a probe of a health check, or why it has none. */
+export type ProbeResult =
+  | { response: string; isPartitioned: boolean }
+  | { problem: string; isDiskLost: boolean };
+
 export interface Commands {
   report: { in: ReportQuery; out: Report };
   fault: { in: Fault; out: FaultStatus };
   request: { in: ClientRequest; out: ClientResponse };
   /** Removes a member (§4.8.1). See `Operator.remove` for when it is refused. */
   remove: { in: Arguments['remove']; out: Abandoned | null };
+  probe: { in: Arguments['probe']; out: ProbeResult };
 }
 
 export type Command = {

@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { NoResponse, Observer } from '../observer/observer';
+import { NoResponse } from '../observer/calls';
+import { Observer } from '../observer/observer';
 import { type Member, StressRing } from './ring';
 
 afterEach(() => {

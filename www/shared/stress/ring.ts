@@ -2,7 +2,8 @@
 
 import type { ReportedView } from '../generated/api.ts';
 import type { Connect, Links } from '../links/links.ts';
-import { addressesBeside, NoResponse, Observer } from '../observer/observer.ts';
+import { NoResponse } from '../observer/calls.ts';
+import { addressesBeside, Observer } from '../observer/observer.ts';
 import type { ClientRequest, ClientResponse, Report } from '../observer/protocol.ts';
 import { RingFaults } from '../observer/ring-faults.ts';
 import { sleep } from './sleep.ts';

@@ -73,6 +73,12 @@ const COMMANDS: Command[] = [
     load: () => import('./ring-status.ts'),
   },
   {
+    name: 'ring health',
+    synopsis: '[OPTIONS]',
+    summary: 'check that every key has its replicas, or wait for that',
+    load: () => import('./ring-health.ts'),
+  },
+  {
     name: 'ring remove',
     synopsis: 'NODE',
     summary: 'remove a running or dead node from a ring',

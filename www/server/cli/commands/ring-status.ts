@@ -7,6 +7,7 @@ import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count } from '../ring/progress.ts';
 import { refusedKeyLines } from '../ring/refused-keys.ts';
+import { table } from '../ring/table.ts';
 import { waitingForDown } from '../ring/waiting.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
@@ -74,14 +75,4 @@ function stateOf({ id, name, is_up, membership }: MemberStatus, status: Status):
   const liveness = unheard.includes(name) ? 'unknown' : is_up ? 'up' : 'down';
   const state = conflicts.some((one) => one.id === id) ? 'incompatible' : liveness;
   return membership === 'member' ? state : `${state}, ${membership}`;
-}
-
-function table(rows: string[][]): string[] {
-  const width = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((cell, i) => cell.padEnd(width(i)))
-      .join('  ')
-      .trimEnd(),
-  );
 }

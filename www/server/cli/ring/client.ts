@@ -34,7 +34,7 @@ const TIMEOUT_MS = 60_000;
 // The commands hold one page at a time, but V8 would let its heap grow with their garbage.
 setFlagsFromString('--optimize-for-size --semi-space-growth-factor=1');
 
-type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
+export type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
 
 /** A request whose body may have been too large for a proxy in front of the node. */
 export class BodyRefused extends Mistake {}
@@ -54,14 +54,19 @@ export class ErrorResponse extends Mistake {
 export class RingClient {
   readonly #url: string;
   readonly #secret: string;
+  readonly #signal?: AbortSignal;
 
-  private constructor(url: string, secret: string) {
+  private constructor(url: string, secret: string, signal?: AbortSignal) {
+    this.#signal = signal;
     this.#url = url;
     this.#secret = secret;
   }
 
-  /** Asks the node for the name of its ring, unless the flags or the URL give it. */
-  static async connect(flags: ConnectionFlags): Promise<RingClient> {
+  /**
+   * Asks the node for the name of its ring, unless the flags or the URL give it. `signal` ends this
+   * and all later requests.
+   */
+  static async connect(flags: ConnectionFlags, signal?: AbortSignal): Promise<RingClient> {
     const address = flags.url ?? process.env.DYNAMO_URL;
     if (!address) throw new BadFlag('give the address of a node with --url HOST:PORT');
     const secret = readSecret(flags['secret-file']);
@@ -69,10 +74,10 @@ export class RingClient {
     const named = flags.ring ?? /\/rings\/([^/]+)/.exec(address)?.[1];
     const socket = socketUrl('url', address, named ?? 'any');
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
-    if (named) return new RingClient(`${base}/rings/${named}`, secret);
-    const { json } = await send('GET', `${base}/health`, {});
+    if (named) return new RingClient(`${base}/rings/${named}`, secret, signal);
+    const { json } = await send('GET', `${base}/health`, { signal });
     if (!json?.ring) throw new Mistake(`${base} is not a node of a ring, or runs an older release`);
-    return new RingClient(`${base}/rings/${json.ring}`, secret);
+    return new RingClient(`${base}/rings/${json.ring}`, secret, signal);
   }
 
   /** What an observer needs to connect to the same node. */
@@ -81,17 +86,17 @@ export class RingClient {
   }
 
   /** Sends an idempotent request to a path below the ring's URL, and retries transient failures. */
-  async request<T>(method: string, path: string, body?: string): Promise<T> {
-    const headers = { Authorization: `Bearer ${this.#secret}` };
+  async request<T>(method: string, path: string, body?: string, pauses = RETRY_MS): Promise<T> {
+    const [headers, signal] = [{ Authorization: `Bearer ${this.#secret}` }, this.#signal];
     for (let attempt = 0; ; attempt++) {
-      const { status, json } = await send(method, this.#url + path, headers, body);
+      const { status, json } = await send(method, this.#url + path, { headers, body, signal });
       if (status < 300 && json) return json as T;
       if (status === 413) {
         const size = `${Buffer.byteLength(body ?? '')} bytes`;
         const advice = 'raise the proxy’s limit (nginx: client_max_body_size 4m)';
         throw new BodyRefused(json?.error ?? `a proxy refused a request of ${size}; ${advice}`);
       }
-      const pause = RETRY_MS[attempt];
+      const pause = pauses[attempt];
       if (!TRANSIENT.includes(status) || pause === undefined) {
         const message = json?.error ?? `${this.#url} returned status ${status} without JSON`;
         throw new ErrorResponse(message, status, json);
@@ -123,14 +128,17 @@ export class RingClient {
 async function send(
   method: string,
   url: string,
-  headers: Record<string, string>,
-  body?: string,
+  {
+    headers,
+    body,
+    signal,
+  }: { headers?: Record<string, string>; body?: string; signal?: AbortSignal },
 ): Promise<{ status: number; json?: { error?: string; ring?: string } }> {
   let status = 0;
   try {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const start = url.startsWith('https:') ? httpsRequest : httpRequest;
-      const request = start(url, { method, headers, timeout: TIMEOUT_MS }, resolve);
+      const request = start(url, { method, headers, signal, timeout: TIMEOUT_MS }, resolve);
       request.on('timeout', () => request.destroy(new Error('the request timed out')));
       request.on('error', reject).end(body);
     });

@@ -10,6 +10,7 @@ import { health } from './health.ts';
 import { importBatch } from './import.ts';
 import { keyInPath, keyInQuery } from './keys.ts';
 import { member, members } from './members.ts';
+import { ringHealth } from './ring-health.ts';
 import { run, type WorldOptions } from './run.ts';
 import { status } from './status.ts';
 
@@ -19,6 +20,7 @@ export const RING_ROUTES: Route<RingService>[] = [
   keyInQuery,
   keyInPath,
   health,
+  ringHealth,
   members,
   member,
   exportPage,

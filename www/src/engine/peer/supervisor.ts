@@ -120,6 +120,7 @@ export class Supervisor {
           return { request: 0, outcome: 'failed', error: 'the node was killed', definite: true };
         },
         remove: () => Promise.reject(new Error('the node was killed')),
+        probe: () => Promise.reject(new Error('the node was killed')),
       },
     );
     const channels = new Channels(link, 'supervisor', links);

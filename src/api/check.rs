@@ -1,0 +1,103 @@
+//! The result of a health check of a real ring.
+
+use super::Membership;
+use super::health::{HealthStatus, HintGroup, KeyCounts, KeyMark, Outstanding, Suspecting};
+
+api! {
+    #[derive(Default)]
+    pub struct RingCheck {
+        pub status: HealthStatus,
+        /// Why no check was possible, or why the reports do not suffice.
+        pub problem: Option<String>,
+        pub n: u32,
+        pub members: u32,
+        /// Deleted keys count until their tombstones are garbage-collected.
+        pub keys: KeyCounts,
+        /// The hinted replicas that were there when the check began, and when it ended.
+        pub hints: u32,
+        /// The partitions without a replica that responded. Their keys are not counted.
+        pub offline_partitions: u32,
+        /// False if too much differed, or the ring changed. The counts are then estimates.
+        pub is_exact: bool,
+        pub outstanding: Outstanding,
+        /// The members, and the removed nodes that still store data.
+        pub nodes: Vec<NodeCheck>,
+    }
+
+    pub struct NodeCheck {
+        pub name: String,
+        pub membership: Membership,
+        pub state: CheckedState,
+        /// Why the node is not `up`.
+        pub problem: Option<String>,
+        pub keys: u32,
+        /// The keys of which it is a replica, and lacks a version.
+        pub lacks: u32,
+        /// The hinted replicas that it stores for others.
+        pub hints: u32,
+        /// The members that it suspects, or has not heard from since it started.
+        pub suspects: Vec<String>,
+        pub has_other_view: bool,
+        pub is_refilling: bool,
+        pub is_full: bool,
+    }
+
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum CheckedState {
+        Up,
+        /// Its host says so, or it did not respond and a member suspects it.
+        Down,
+        /// It did not respond, and no member suspects it.
+        Unknown,
+    }
+
+    /// What the page draws of a check. Nodes are given by their ids.
+    #[derive(Default)]
+    pub struct CheckPicture {
+        pub hints: Vec<HintGroup>,
+        pub suspicions: Vec<Suspecting>,
+        /// Every key. Empty if there are too many, in which case `ranges` counts them.
+        pub keys: Vec<KeyMark>,
+        pub ranges: Vec<KeyCounts>,
+        /// What has become of each write that the check was told of.
+        pub fates: Vec<WriteFate>,
+        pub repairs: Vec<NodeRepairs>,
+        pub has_handoff: bool,
+    }
+
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum WriteFate {
+        Stored,
+        Superseded,
+        /// No node that responded has it, but another may.
+        Offline,
+        /// No node has it, or a version that supersedes it.
+        Missing,
+        Unknown,
+    }
+
+    /// The records that each mechanism has moved at a node since it started.
+    pub struct NodeRepairs {
+        /// Differs for each node, and for each of its starts.
+        pub incarnation: String,
+        pub handoff: u32,
+        pub read_repair: u32,
+        pub anti_entropy: u32,
+        pub transfer: u32,
+    }
+
+    /// The probes that a check sends next, after a pause.
+    pub struct CheckRound {
+        pub pause_ms: u32,
+        pub probes: Vec<NodeProbe>,
+    }
+
+    pub struct NodeProbe {
+        pub node: u32,
+        pub probe: String,
+        /// False for a removed node, which is worth asking only if there is a link to it.
+        pub is_required: bool,
+    }
+}

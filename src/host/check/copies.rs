@@ -1,0 +1,82 @@
+//! What the nodes store of one key, and which versions its replicas must come to have.
+
+use crate::api::check::WriteFate;
+use crate::base::id::NodeId;
+use crate::data::version::{Record, Version};
+use crate::wire::probe::{Role, StoredCopy};
+
+#[derive(Debug, Default)]
+pub(super) struct Copies {
+    /// The records that the check saw first. Later writes are not waited for.
+    required: Vec<Record>,
+    is_closed: bool,
+    /// What each node reported last.
+    stored: Vec<(NodeId, Role, Record)>,
+}
+
+impl Copies {
+    pub fn add(&mut self, node: NodeId, StoredCopy { role, record, .. }: &StoredCopy) {
+        if !self.is_closed && *role != Role::Collected && !self.required.contains(record) {
+            self.required.push(record.clone());
+        }
+        self.stored.push((node, *role, record.clone()));
+    }
+
+    /// Drops a node's report, because a newer one follows.
+    pub fn forget(&mut self, node: NodeId) {
+        self.stored.retain(|copy| copy.0 != node);
+    }
+
+    /// Says that every replica has reported, so that no further version is required.
+    pub fn close(&mut self) {
+        self.is_closed = true;
+    }
+
+    pub fn is_closed(&self) -> bool {
+        self.is_closed
+    }
+
+    pub fn exists(&self) -> bool {
+        !self.required.is_empty()
+    }
+
+    pub fn is_on(&self, node: NodeId) -> bool {
+        self.stored.iter().any(|copy| copy.0 == node)
+    }
+
+    pub fn has_role(&self, role: Role) -> bool {
+        self.stored.iter().any(|copy| copy.1 == role)
+    }
+
+    /// Returns whether the node stores every required version, or versions that supersede them.
+    pub fn has(&self, node: NodeId, with_hints: bool) -> bool {
+        self.are_in(|holder, role| {
+            holder == node && (with_hints || !matches!(role, Role::HintFor(_)))
+        })
+    }
+
+    /// Returns whether the replicas together have every required version.
+    pub fn is_on_replicas(&self) -> bool {
+        self.are_in(|_, role| !matches!(role, Role::HintFor(_)))
+    }
+
+    /// A tombstone that was garbage-collected counts like one that is stored.
+    fn are_in(&self, is_counted: impl Fn(NodeId, Role) -> bool) -> bool {
+        let counted = self.stored.iter().filter(|copy| is_counted(copy.0, copy.1));
+        let merged = counted.map(|copy| copy.2.clone()).reduce(|mut all, record| {
+            all.join(&record);
+            all
+        });
+        self.required.iter().all(|record| merged.as_ref().is_some_and(|all| all.includes(record)))
+    }
+
+    /// Returns what has become of a write, unless no node knows of it.
+    pub fn fate_of(&self, write: &Version) -> Option<WriteFate> {
+        let knows = |record: &&Record| record.versioning().has_seen(&record.clock(), write);
+        let has_value =
+            |record: &Record| record.versions().iter().any(|it| it.content == write.content);
+        let mut knowing = self.required.iter().filter(knows).peekable();
+        knowing.peek()?;
+        Some(if knowing.any(has_value) { WriteFate::Stored } else { WriteFate::Superseded })
+    }
+}

@@ -1,0 +1,129 @@
+//! The health check of a real ring, and the methods of [`Peer`] that respond to it.
+
+use wasm_bindgen::prelude::*;
+
+use super::Peer;
+use crate::api::check::{CheckRound, NodeProbe};
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::data::version::{Content, Version};
+use crate::host::check::{Absence, Check, Knowledge};
+use crate::wasm::{said, to_js};
+use crate::wire::{self, probe};
+
+#[wasm_bindgen]
+impl Peer {
+    /// Responds to a probe of a health check. Send the response only when `isDurable` is true of
+    /// the present `commitMark`.
+    pub fn probe(&mut self, text: &str) -> Result<String, JsError> {
+        let question = probe::from_text(text).ok_or_else(|| said("the probe is invalid"))?;
+        Ok(probe::to_text(&self.host.probe(&question)))
+    }
+
+    /// Returns a number that stands for all writes so far.
+    #[wasm_bindgen(js_name = commitMark)]
+    pub fn commit_mark(&self) -> u32 {
+        self.host.commit_mark()
+    }
+
+    #[wasm_bindgen(js_name = isDurable)]
+    pub fn is_durable(&self, mark: u32) -> bool {
+        self.host.is_durable(mark)
+    }
+
+    /// Returns a new check of the ring as this node knows it.
+    #[wasm_bindgen(js_name = newCheck)]
+    pub fn new_check(&self) -> HealthCheck {
+        HealthCheck::new(self.node(), false)
+    }
+}
+
+/// One health check. Call `nextRound` and pass on the responses, until there is no next round.
+#[wasm_bindgen]
+pub struct HealthCheck(Check);
+
+#[wasm_bindgen]
+impl HealthCheck {
+    /// Checks the ring as the node `entry` knows it. With `lists_keys`, the picture of a small
+    /// ring has every key.
+    #[wasm_bindgen(constructor)]
+    pub fn new(entry: u32, lists_keys: bool) -> HealthCheck {
+        HealthCheck(Check::new(NodeId(entry), lists_keys))
+    }
+
+    /// Asks what has become of an acknowledged put, given the context that it returned.
+    #[wasm_bindgen(js_name = addWrite)]
+    pub fn add_write(
+        &mut self,
+        key: &str,
+        value: &str,
+        context: &str,
+        may_be_lost: bool,
+    ) -> Result<(), JsError> {
+        let key = Key::new(key.as_bytes());
+        let clock = wire::context_from_text(context, &key).map_err(said)?.clock;
+        let content = Content { value: value.as_bytes().into(), ..Content::default() };
+        let outline = Version::new(clock, content.outline().into());
+        self.0.know(key, Knowledge::Write { outline, may_be_lost });
+        Ok(())
+    }
+
+    /// Names a key that existed earlier, so that it is counted while its replicas are down.
+    #[wasm_bindgen(js_name = addKey)]
+    pub fn add_key(&mut self, key: &str, is_lost: bool) {
+        let knowledge = if is_lost { Knowledge::Lost } else { Knowledge::Existed };
+        self.0.know(Key::new(key.as_bytes()), knowledge);
+    }
+
+    #[wasm_bindgen(js_name = nextRound, unchecked_return_type = "CheckRound | null")]
+    pub fn next_round(&mut self) -> Result<JsValue, JsError> {
+        let round = self.0.next_round().map(|round| {
+            let probes = round.probes.iter().map(|(node, question)| NodeProbe {
+                node: node.0,
+                probe: probe::to_text(question),
+                is_required: self.0.is_required(*node),
+            });
+            CheckRound { pause_ms: round.pause_ms, probes: probes.collect() }
+        });
+        to_js(&round)
+    }
+
+    #[wasm_bindgen(js_name = onResponse)]
+    pub fn on_response(&mut self, node: u32, text: &str, is_partitioned: bool) {
+        match probe::from_text(text) {
+            Some(response) => self.0.on_response(NodeId(node), response, is_partitioned),
+            None => self.on_absence(node, "silent", "its response is invalid".into()),
+        }
+    }
+
+    #[wasm_bindgen(js_name = onAbsence)]
+    pub fn on_absence(
+        &mut self,
+        node: u32,
+        #[wasm_bindgen(unchecked_param_type = "'silent' | 'down' | 'erased'")] kind: &str,
+        problem: String,
+    ) {
+        let absence = match kind {
+            "down" => Absence::Down,
+            "erased" => Absence::Erased,
+            _ => Absence::Silent,
+        };
+        self.0.on_absence(NodeId(node), absence, problem);
+    }
+
+    /// Whether a node has restarted, or has changed its view, during the check.
+    #[wasm_bindgen(js_name = hasChanged)]
+    pub fn has_changed(&self) -> bool {
+        self.0.has_changed()
+    }
+
+    #[wasm_bindgen(unchecked_return_type = "RingCheck")]
+    pub fn result(&self) -> Result<JsValue, JsError> {
+        to_js(&self.0.result())
+    }
+
+    #[wasm_bindgen(unchecked_return_type = "CheckPicture")]
+    pub fn picture(&self) -> Result<JsValue, JsError> {
+        to_js(&self.0.picture())
+    }
+}

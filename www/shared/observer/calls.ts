@@ -1,0 +1,56 @@
+/** The commands that an observer or a node has sent, until their results arrive. */
+
+import { decodeEnvelope, type Envelope, encodeEnvelope } from '../links/envelope.ts';
+import { PACKET_BYTES_MAX } from '../links/link.ts';
+import { type Commands, decodeBody, encodeBody, type Result } from './protocol.ts';
+
+/** A command got no result in time. It may still have taken effect. */
+export class NoResponse extends Error {}
+
+/** How a command travels. */
+export interface Route extends Pick<Envelope, 'to' | 'from' | 'observer'> {
+  send(bytes: Uint8Array): void;
+  timeoutMs: number;
+}
+
+const PENDING_MAX = 1_024;
+
+export class Calls {
+  readonly #pending = new Map<number, (result: Result | null) => void>();
+  #nextId = 0;
+
+  /** Sends a command. Rejects with the node's error, or with `NoResponse`. */
+  call<K extends keyof Commands>(
+    type: K,
+    args: Commands[K]['in'],
+    { send, timeoutMs, ...header }: Route,
+  ): Promise<Commands[K]['out']> {
+    return new Promise((resolve, reject) => {
+      const id = this.#nextId++;
+      const body = encodeBody({ id, type, args });
+      const bytes = encodeEnvelope({ kind: 'command', ...header, body });
+      if (bytes.length > PACKET_BYTES_MAX) throw new Error('the request is too large');
+      if (this.#pending.size >= PENDING_MAX) throw new Error('too many requests are pending');
+      const settle = (result: Result | null) => {
+        clearTimeout(timer);
+        this.#pending.delete(id);
+        if (!result) reject(new NoResponse('the node did not respond'));
+        else if ('error' in result) reject(new Error(result.error));
+        else resolve(result.value as Commands[K]['out']);
+      };
+      const timer = setTimeout(settle, timeoutMs, null);
+      this.#pending.set(id, settle);
+      send(bytes);
+    });
+  }
+
+  onResult(envelope: Uint8Array): void {
+    const result = decodeBody(decodeEnvelope(envelope).body);
+    if (result) this.#pending.get(result.id)?.(result as Result);
+  }
+
+  /** Rejects all pending calls. */
+  abort(): void {
+    for (const settle of this.#pending.values()) settle(null);
+  }
+}
