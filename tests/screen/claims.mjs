@@ -56,9 +56,27 @@ const CLAIMS = {
       nodes,
       truth.replicas.filter((name) => !isCurrent(truth, name)),
     ),
-  siblings: (truth, { count, areRead }) =>
-    count > 1 && count === newestOf(truth).length && (!areRead || hasAnnSeen(truth)),
-  unseen: (truth) => newestOf(truth).length > 0 && !hasAnnSeen(truth),
+  siblings: (truth, { count, read }) =>
+    count > 1 &&
+    count === newestOf(truth).length &&
+    (read === 'nothing' ||
+      (seenByAnn(truth)?.kind === 'get' && hasAnnSeen(truth) === (read === 'all'))),
+  unseen(truth, { isOwn }) {
+    const own = forCart(truth).find(({ client, kind }) => client === 'Ann' && kind === 'put');
+    const isHers = own?.outcome === 'timeout' && same(valuesOf([own]), valuesOf(newestOf(truth)));
+    return newestOf(truth).length > 0 && !hasAnnSeen(truth) && isOwn === isHers;
+  },
+  discarded(truth, { client, value }) {
+    const requests = forCart(truth);
+    const hasRead = ({ kind, context, outcome }) =>
+      kind !== 'get' &&
+      outcome !== 'refused' &&
+      requests.find(({ id }) => id === context)?.versions.some((one) => one.value === value);
+    const isAcknowledged = (op) =>
+      op.client === client && op.value === value && op.outcome === 'ok';
+    const at = requests.findIndex(isAcknowledged);
+    return truth.versioning !== 'dotted' && at >= 0 && !requests.slice(0, at).some(hasRead);
+  },
   deleted(truth) {
     const newest = newestOf(only(truth, ([, { state }]) => state !== 'down'));
     return newest.length > 0 && valuesOf(newest).length === 0;
@@ -79,6 +97,12 @@ const CLAIMS = {
   'replicas-down': (truth, { nodes, hasFallback }) =>
     same(nodes, truth.replicas.filter(isDown(truth))) &&
     hasFallback === named(truth, 'up').some((name) => mayBeFallback(truth, name)),
+  unhinted: (truth, { nodes }) =>
+    same(nodes, truth.replicas.filter(isDown(truth))) &&
+    forCart(truth).find(({ client }) => client === 'Ann').outcome === 'ok' &&
+    named(truth, 'up').every((holder) =>
+      nodes.every((owner) => !hasHint(truth, { holder, owner })),
+    ),
   killed: (truth, { node, runtime, hasLostDisk }) =>
     isDown(truth)(node) &&
     truth.nodes[node].runtime === runtime &&
@@ -136,6 +160,59 @@ const CLAIMS = {
 export function falsehoodOf(truth, statement) {
   const isTrue = CLAIMS[statement.is]?.(truth, statement);
   return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
+}
+
+/** A sentence may claim more than its statement, or promise what the main button does not do. */
+export function falseWords(sentence, action, { restarted }) {
+  const [, node] = /(\w+) (is back|restarted|has restarted)/.exec(sentence) ?? [];
+  const promised = { 'She reads': 'read', 'her next write merges': 'add' };
+  const [, next] = Object.entries(promised).find(([words]) => sentence.includes(words)) ?? [];
+  const isBroken = next && ['read', 'add'].includes(action?.do) && action.do !== next;
+  if (isBroken) return `“${sentence}”, but the main button does ${action.do}`;
+  return node && !restarted.has(node) ? `“${sentence}”, but ${node} was never down` : undefined;
+}
+
+/** A client's card shows what it is writing, or else what it last wrote or read. */
+export function falseValue({ requests, key }, { client, op, sees }) {
+  const own = requests.filter((one) => one.key === key && (one.client ?? 'Client') === client);
+  const [latest] = own;
+  if (!sees || latest?.kind !== op.kind || latest.outcome !== op.outcome) return undefined;
+  const seen =
+    latest.kind === 'put' ? [latest] : own.find(({ outcome }) => outcome === 'ok')?.versions;
+  const isTrue = !seen || same(valuesOf(sees), valuesOf(seen));
+  return isTrue ? undefined : `the card of ${client} shows ${JSON.stringify(sees)}`;
+}
+
+/**
+ * Judges the health panel. `truth.keys` gives each key its `replicas`, and the nodes that `have`
+ * all its newest versions as a replica.
+ */
+export function falsePanel(truth, { word, counts, down, lost }) {
+  const all = truth.members;
+  const dead = all.filter(isDown(truth));
+  const isWhole = ({ replicas, have }) =>
+    replicas.length >= truth.n &&
+    replicas.every((name) => have.includes(name) && isUp(truth)(name));
+  const whole = Object.entries(truth.keys).filter(
+    ([key, it]) => isWhole(it) && !lost.some((one) => one.key === key),
+  );
+  const isCut = all.some((a) => all.some((b) => truth.sides?.separates(a, b)));
+  const isStranded = truth.isMoving && named(truth, 'down').length > 0;
+  const isFaulty = dead.length > 0 || isCut || all.length < truth.n;
+  const isTrue = {
+    Healthy: () =>
+      !isFaulty && Object.values(truth.keys).every(isWhole) && counts.replicated === whole.length,
+    Degraded: () => (isFaulty || isStranded) && down.every(isDown(truth)),
+    Recovering: () => !isFaulty,
+    Unknown: () =>
+      truth.isServerUp === false || all.every((name) => truth.nodes[name].membership === 'joining'),
+  }[word === 'Recovered' ? 'Healthy' : word];
+  const wasAcknowledged = ({ key, value }) => truth.acknowledged.has(`${key} ${value}`);
+  const isLossTrue =
+    lost.every(wasAcknowledged) &&
+    (lost.length === 0 || truth.erasedAt > 0 || truth.removed.size > 0);
+  const text = JSON.stringify({ word, counts, down, lost }).slice(0, 300);
+  return isTrue() && isLossTrue ? undefined : `the panel says ${text}`;
 }
 
 /** `copies` are the cards' statements, by node name. */

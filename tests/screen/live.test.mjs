@@ -3,28 +3,43 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
+import { Rng } from '../../www/shared/rng';
 import { writeLink } from '../../www/src/engine/link';
 import { Commands } from '../../www/src/features/live/commands';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
+import { overviewOf } from '../../www/src/features/live/overview';
 import { RequestForm } from '../../www/src/features/live/request-form';
 import { LiveRing } from '../../www/src/features/live/ring';
+import { headline } from '../../www/src/ui/health-words';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
+import { CHOICES } from '../stack/settings.mjs';
 import { loadModule, replace, World } from '../stack/world.mjs';
+import { falsePanel, flawOf } from './claims.mjs';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
 const CART = 'cart:ann';
+const KEYS = [CART, 'other', 'k'.repeat(1000)];
 /** The longest time for which the screen may be behind the nodes. */
 const LAG_MS = 12_000;
+/** These describe the page's own action, which it knows of at once. */
+const PROMPT = { joining: 3_000 };
+/** The main button ends all faults, and saves a write of Ann's, within this many presses. */
+const PRESSES_MAX = 16;
 
 beforeAll(loadModule);
 
 /** Storage that knows the swarm's ring as this browser's own, and locks that nobody else wants. */
-function browserGlobals() {
-  const stored = { link: writeLink({ ...RING, via: '' }), isFounded: false, obsolete: [] };
+function browserGlobals(settings) {
+  const stored = {
+    link: writeLink({ ...RING, via: '' }),
+    isFounded: false,
+    obsolete: [],
+    settings,
+  };
   const items = new Map([['dynamo.live', JSON.stringify(stored)]]);
   const storage = {
     getItem: (key) => items.get(key) ?? null,
@@ -45,6 +60,9 @@ class Visit {
   faultAt = 0;
   hasHadHint = false;
   removed = new Set();
+  restarted = new Set();
+  /** The key and value of every put that the page has seen succeed. */
+  acknowledged = new Set();
   /** The names on the first side of the partition. */
   side = null;
   isServerUp = true;
@@ -84,8 +102,9 @@ class Visit {
     const disks = machines.map((machine) => {
       const peer = new Peer(JSON.stringify({ ...RING, name: machine.name }), machine.disk.bytes);
       const [report, status] = [peer.report(key || CART, 0, ''), peer.status()];
+      const keys = KEYS.map((one) => peer.report(one, 0, '').key);
       peer.free();
-      return { machine, report, status };
+      return { machine, report, status, keys };
     });
     const [latest] = [...disks].sort((a, b) => b.report.view.revision - a.report.view.revision);
     const isMember = (name) =>
@@ -119,15 +138,36 @@ class Visit {
       },
     ]);
     const { side } = this;
+    const keys = KEYS.flatMap((name, i) => {
+      const stampsOf = (copies) =>
+        copies.flatMap(({ versions }) => versions.map(({ stamp }) => stamp));
+      const running = disks.filter(({ machine }) => machine.isRunning);
+      const wanted = newestVersions(running.flatMap((disk) => stampsOf(disk.keys[i].copies)));
+      const own = (disk) =>
+        stampsOf(disk.keys[i].copies.filter(({ hint_for }) => hint_for === null));
+      const have = disks.filter((disk) => wanted.every((stamp) => own(disk).includes(stamp)));
+      const found = {
+        replicas: latest.keys[i].replicas.map(nameOf),
+        have: have.map(({ machine }) => machine.name),
+      };
+      return wanted.length > 0 ? [[name, found]] : [];
+    });
+    for (const { key, value, kind, outcome } of this.ring.client.requests) {
+      if (kind === 'put' && outcome === 'ok') this.acknowledged.add(`${key} ${value}`);
+    }
+    for (const { name, isRunning } of machines) if (!isRunning) this.restarted.add(name);
 
     return {
       ...this,
       ...config,
       key,
+      keys: Object.fromEntries(keys),
       age: scheduler.now,
       nodes: Object.fromEntries(nodes),
       // The picture draws only members. Without any view on a disk, it keeps the last ring.
       replicas: latest.report.key.replicas.map(nameOf).filter((name) => isMember(name)),
+      members: machines.map(({ name }) => name).filter(isMember),
+      isMoving: latest.status.moving_partitions > 0,
       hasRing: latest.status.members.length > 0,
       sides: side && { separates: (a, b) => side.includes(a) !== side.includes(b) },
       requests: this.ring.client.requests,
@@ -147,17 +187,61 @@ class Visit {
     );
   }
 
+  /** Returns what is false on the health panel, or nothing. */
+  falsePanel(truth) {
+    const situation = this.ring.health.situation();
+    if (!situation) return 'there is no health panel';
+    const flaw = flawOf(overviewOf(this.ring, this.commands).caption, 260);
+    if (flaw) throw new Error(flaw);
+    const { health, lost } = situation.report;
+    const { word } = headline(situation);
+    return falsePanel(truth, { word, counts: health.keys, down: health.outstanding.down, lost });
+  }
+
   /** Lets time pass until all that the screen says is true. */
   async check() {
+    const { scheduler } = this.world;
+    const falseSince = {};
     let problem;
     const isTrue = () => {
-      const narration = this.narration();
-      const flaw = flawOn(this.ring.run, narration);
+      const [narration, truth] = [this.narration(), this.truth()];
+      const flaw = flawOn(this.ring.run, narration, truth.versioning);
       if (flaw) throw new Error(flaw);
-      problem = falsehoodOn(this.ring.run, narration, this.truth());
+      problem = falsehoodOn(this.ring.run, narration, truth);
+      const { is } = narration.statement;
+      falseSince[is] = problem && (falseSince[is] ?? scheduler.now);
+      if (scheduler.now > falseSince[is] + PROMPT[is]) throw new Error(problem);
+      problem ??= this.falsePanel(truth);
       return !problem;
     };
-    if (!(await this.world.scheduler.until(isTrue, LAG_MS, 400))) throw new Error(problem);
+    if (!(await scheduler.until(isTrue, LAG_MS, 400))) throw new Error(problem);
+  }
+
+  /** Whatever has happened, the main button alone leads to a saved write and a restart. */
+  async followMainButton() {
+    const { ring, world } = this;
+    const before = ring.client.requests[0];
+    const isSaved = () => {
+      const since = ring.client.requests.slice(
+        0,
+        before ? ring.client.requests.indexOf(before) : undefined,
+      );
+      return since.some(
+        ({ client, kind, outcome }) => client === 'Ann' && kind === 'put' && outcome === 'ok',
+      );
+    };
+    const waiting = new Set(this.truth().replicas.filter((name) => !world.machine(name).isRunning));
+    for (let presses = 0; !isSaved() || waiting.size > 0 || this.side; presses++) {
+      if (presses === PRESSES_MAX) throw new Error('the main button leads nowhere');
+      await world.scheduler.until(() => this.narration().action, 60_000, 200);
+      await this.press();
+      await world.scheduler.pass(3_000);
+      await this.check();
+      const { replicas } = this.truth();
+      for (const name of waiting) {
+        if (world.machine(name)?.isRunning || !replicas.includes(name)) waiting.delete(name);
+      }
+    }
   }
 
   async run(what, work) {
@@ -198,7 +282,7 @@ class Visit {
     const [name, ...others] = rng.shuffled(ring.members.map((one) => one.name));
     const killed = ring.members.filter(({ state }) => state === 'killed').map((one) => one.name);
     const side = [name, ...others.splice(0, rng.below(3))];
-    const key = rng.pick([CART, CART, CART, 'other', 'k'.repeat(1000)]);
+    const key = rng.pick([CART, CART, ...KEYS]);
     const act = (what, work) => () => this.run(what, work);
     const fault =
       (what, work, after = () => {}) =>
@@ -252,6 +336,8 @@ class Visit {
       [3, act(`get ${key.slice(0, 8)}`, () => form.send('get', key, ''))],
       [1, act(`delete ${key.slice(0, 8)}`, () => form.send('delete', key, ''))],
       [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
+      [2, () => this.slowDown(rng.pick(this.truth().replicas))],
+      [1, act('follow all keys', () => ring.follow({ kind: 'all' }))],
       [1, act('follow gossip', () => ring.follow({ kind: 'gossip' }))],
       [2, act('add a worker', () => commands.addNode())],
       [
@@ -263,6 +349,16 @@ class Visit {
       ],
       [world.hosts === 'worker' ? 0 : 1, () => this.interruptServer()],
     ]);
+  }
+
+  /** A busy computer keeps a replica from responding to the main button's request in time. */
+  async slowDown(name) {
+    const { thread, isRunning } = this.world.machine(name) ?? {};
+    if (!isRunning || this.narration().action?.do !== 'add') return;
+    this.log.push(`${name} is slow`);
+    thread.pause();
+    this.world.scheduler.clock.setTimeout(() => thread.resume(), 800);
+    await this.press();
   }
 
   async interruptServer() {
@@ -280,11 +376,29 @@ class Visit {
   }
 }
 
+/** Every fourth ring has the defaults. The others have any settings that Start over offers. */
+function settingsOf(seed) {
+  const rng = new Rng(`settings ${seed}`);
+  const pick = (name) => (seed % 4 === 0 ? CHOICES[name][0] : rng.pick(CHOICES[name]));
+  const n = pick('n');
+  const [r, w] = ['r', 'w'].map((name) => 1 + ((pick(name) - 1) % n));
+  return {
+    n,
+    r,
+    w,
+    versioning: pick('versioning'),
+    quorum: pick('quorum'),
+    read_repair: pick('read_repair'),
+  };
+}
+
 async function visit(seed, told) {
   const hosts = seed % 3 === 2 ? 'durable-object' : 'worker';
-  const world = new World({ seed, hosts, size: 6, quorum: [3, 2, 2] });
-  const restore = replace([...world.globals(), ...browserGlobals()]);
+  const { n, r, w, ...modes } = settingsOf(seed);
+  const world = new World({ seed, hosts, size: 6, quorum: [n, r, w], modes });
+  const restore = replace([...world.globals(), ...browserGlobals(world.config)]);
   const one = new Visit(world);
+  one.log.push(JSON.stringify(world.config));
   try {
     await one.open();
     for (let number = 0; number < ACTIONS; number++) {
@@ -295,6 +409,7 @@ async function visit(seed, told) {
       const { is } = one.narration().statement;
       told[is] = (told[is] ?? 0) + 1;
     }
+    await one.followMainButton();
   } catch (error) {
     const reason = error instanceof TypeError ? error.stack : error.message;
     throw new Error([`Seed ${seed}: ${reason}`, ...one.log, ...one.describeNodes()].join('\n'));

@@ -3,12 +3,20 @@
 import { labelOf, sentenceOf } from '../../www/src/state/sentences';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
-import { falseCard, falseClient, falseClocks, falsehoodOf, flawOf } from './claims.mjs';
+import {
+  falseCard,
+  falseClient,
+  falseClocks,
+  falsehoodOf,
+  falseValue,
+  falseWords,
+  flawOf,
+} from './claims.mjs';
 
 const DETAIL = { hasClocks: true, isNumbered: true, hasPlaces: true };
 
 /** The form of the text must be right at every moment. */
-export function flawOn(run, { statement, action }) {
+export function flawOn(run, { statement, action }, versioning) {
   const view = run.snap?.key;
   const labels = view ? replicaLabels(run, view, DETAIL) : [];
   const roles = labels.map(({ lines }) => lines[0].text);
@@ -17,14 +25,15 @@ export function flawOn(run, { statement, action }) {
     flawOf(sentenceOf(statement), 260) ??
     (action && flawOf(labelOf(action), 40)) ??
     (gap && `a card says “${gap}”`) ??
-    falseClocks(labels)
+    // Under a record clock, siblings share one clock.
+    (versioning === 'record-clock' ? undefined : falseClocks(labels))
   );
 }
 
 /** Returns the first statement on the screen that is false, or nothing. */
-export function falsehoodOn(run, { statement }, truth) {
+export function falsehoodOn(run, { statement, action }, truth) {
   const { key: view, ops, live } = run.snap ?? {};
-  const told = falsehoodOf(truth, statement);
+  const told = falsehoodOf(truth, statement) ?? falseWords(sentenceOf(statement), action, truth);
   if (told || !view || truth.isServerUp === false || truth.hasRing === false) return told;
   const copies = copyStatements(run, view).map((copy) => [run.nodeName(copy.node), copy]);
   const requests = ops.filter(({ key }) => key === view.key);
@@ -34,7 +43,10 @@ export function falsehoodOn(run, { statement }, truth) {
   const clients = clientStatements(requests, true).filter(({ client }) =>
     missed.some(({ of }) => of === client),
   );
-  return falseCard(truth, Object.fromEntries(copies)) ?? falseClient(truth, clients);
+  const value = clientStatements(requests, !live)
+    .map((one) => falseValue(truth, one))
+    .find(Boolean);
+  return falseCard(truth, Object.fromEntries(copies)) ?? falseClient(truth, clients) ?? value;
 }
 
 /** Picks one of the entries `[weight, value]`. */

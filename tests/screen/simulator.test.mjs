@@ -134,13 +134,14 @@ async function visit(seed, told) {
   await simulation.move('load', { scenario: JSON.stringify(run.source) });
   const log = [versioning];
   let erasedAt = 0;
+  const restarted = new Set();
   const fail = (problem) => {
     throw new Error(`Seed ${seed}: ${problem}\n${log.join('\n')}`);
   };
   // The page stops waiting for a request or a handoff once the engine has nothing more to come.
   const check = (mayWait) => {
     const narration = narrate(run, run.snap, mayWait);
-    const truth = truthOf(run.snap, erasedAt, versioning === 'dotted');
+    const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
     const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
     if (problem) fail(problem);
     told[narration.statement.is] = (told[narration.statement.is] ?? 0) + 1;
@@ -153,6 +154,7 @@ async function visit(seed, told) {
     log.push(`${run.snap.now} ms${isMain ? ', main button' : ''}: ${json.slice(0, 200)}`);
     // The engine refuses a visitor's impossible command, but must accept the main button's.
     await simulation.move('command', { json }).catch((error) => isMain && fail(error.message));
+    restarted.add(JSON.parse(json).restart?.node);
     if (json.includes('"lose"')) erasedAt = run.snap.now + 1;
     action = check(true);
     const ms = rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);

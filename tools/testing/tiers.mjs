@@ -25,7 +25,6 @@ export const TIERS = {
     e2e: [
       spec('accessibility/keyboard'),
       spec('explore/inspect'),
-      spec('explore/shop', 'from the first screen'),
       spec('explore/story'),
       spec('released/released-links'),
     ],
@@ -77,6 +76,7 @@ export const TIERS = {
       spec('real-rings/live', 'the first minute runs on six workers'),
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
+      spec('real-rings/live-health', 'a worker is killed under load'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
       spec('real-rings/tabs-kept'),
       spec('real-rings/tabs-recovery', 'deletes nothing'),

@@ -75,6 +75,9 @@ test('three runs lose writes, lose writes and lose none, beside the visitor’s 
   await expect
     .poll(() => page.workers().filter((worker) => !worker.url().includes('painter')).length)
     .toBe(5);
+  await page.goForward();
+  await expect(live.main).toHaveText('Run it again');
+  expect(await figures(page, /merge the siblings/)).toEqual([acknowledged, '0%']);
 });
 
 test('leaving in the middle of a run ends its workers', async ({ page, browserName }) => {
@@ -88,4 +91,16 @@ test('leaving in the middle of a run ends its workers', async ({ page, browserNa
   await expect
     .poll(() => page.workers().filter((worker) => !worker.url().includes('painter')).length)
     .toBe(6);
+});
+
+test('a run during which the page was suspended gets no verdict', async ({ page }) => {
+  const live = await Live.open(page, '/?live&stress');
+  await live.press('Run with last write wins');
+  await expect(marks(page, 'acknowledged').first()).toBeVisible(SLOW);
+  await page.evaluate(() => {
+    for (const end = Date.now() + 3_000; Date.now() < end; );
+  });
+  await expect(live.caption).toContainText('The run was interrupted');
+  await expect(page.getByRole('row', { name: /^the last write wins/ })).toContainText('not run');
+  await expect(live.main).toHaveText('Run it again');
 });

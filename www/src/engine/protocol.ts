@@ -132,6 +132,8 @@ export interface LiveFacts {
   unreported: number[];
   /** The dot of each version of that key, by the version's name, if the ring uses dots. */
   dots: Record<string, string>;
+  /** The number of each node's colour. A simulated node has that of its index. */
+  tints: number[];
 }
 
 /** What a worker with a simulated world answers. */

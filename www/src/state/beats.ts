@@ -13,6 +13,7 @@ const PRESS_PLAY = 'Press Play to let time pass.';
 const STATUS_WORDS = {
   healthy: 'The ring is healthy.',
   degraded: 'The ring stays degraded.',
+  unknown: '',
   recovering: 'The ring is still recovering in the background.',
 };
 /** While beats follow each other by themselves, a sentence stays so long, and by its length. */

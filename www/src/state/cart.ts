@@ -97,6 +97,12 @@ export class Cart {
     return valuesOf(this.newest).join('\n') === valuesOf(this.seen?.versions ?? []).join('\n');
   }
 
+  /** Whether the newest value is that of Ann's last write, which timed out. */
+  get hasUnconfirmedWrite(): boolean {
+    const { outcome, value } = this.own.find(({ kind }) => kind === 'put') ?? {};
+    return outcome === 'timeout' && valuesOf(this.newest)[0] === value?.slice(0, COMPARED_CHARS);
+  }
+
   /** Ann's last acknowledged write, if the nodes store nothing but writes that she made before. */
   get missingWrite(): OpView | undefined {
     const writes = this.own.filter(({ kind, outcome }) => kind === 'put' && outcome === 'ok');

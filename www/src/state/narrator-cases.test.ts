@@ -70,9 +70,9 @@ test.each<[string, object]>([
   ['button pause:B', { is: 'paused', nodes: ['B'], button: 'Add eggs' }],
   ['button delete:A', { is: 'deleted', button: 'Read the cart' }],
   ['button bob:A', { is: 'unseen', button: 'Read the cart' }],
-  ['button bob:B', { is: 'siblings', count: 2, areRead: false, button: 'Read the cart' }],
-  ['button bob:B button', { is: 'siblings', count: 2, areRead: true, button: 'Add eggs' }],
-  ['button bob:B peek:A', { is: 'siblings', count: 2, areRead: false, button: 'Read the cart' }],
+  ['button bob:B', { is: 'siblings', count: 2, read: 'nothing', button: 'Read the cart' }],
+  ['button bob:B button', { is: 'siblings', count: 2, read: 'all', button: 'Add eggs' }],
+  ['button bob:B peek:A', { is: 'siblings', count: 2, read: 'nothing', button: 'Read the cart' }],
   ['button other:A', { is: 'stored', bystanders: [], next: 'kill', button: 'Kill C' }],
   ['button kill:C', { is: 'replicas-down', nodes: ['C'], hasFallback: true, button: 'Add eggs' }],
   [
@@ -204,9 +204,9 @@ test.each([
   ['button kill:C button kill:A ann:A', 'request refused → restart'],
   ['button kill:C button kill:A bob:A', 'hinted false → restart'],
   ['button kill:C button kill:A peek:A', 'hinted true → restart'],
-  ['button bob:B button bob:C', 'siblings false → add A milk, jam, eggs ann-3'],
+  ['button bob:B button bob:C', 'siblings some → add A milk, jam, eggs ann-3'],
   ['button bob:B kill:C button button restart:C', 'handed-off → start-lessons'],
-  ['button kill:C bob:B restart:C wipe:AB restart:AB', 'siblings false → read A'],
+  ['button kill:C bob:B restart:C wipe:AB restart:AB', 'siblings nothing → read A'],
   ['button bob:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
   ['button peek:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
   ['bob:B button button wipe:ABC restart:ABC', 'empty → add A jam, milk ann-2'],
@@ -228,11 +228,11 @@ test.each([
     string,
     { via: string; value?: string; context?: string }
   >;
-  const { is, isSaved, areRead, outcome } = statement as Record<string, unknown>;
+  const { is, isSaved, read, outcome } = statement as Record<string, unknown>;
   const words = [
     is,
     isSaved,
-    areRead,
+    read,
     outcome,
     '→',
     action?.do,

@@ -3,12 +3,13 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import type { News } from '../engine/news';
 import type { Snapshot } from '../engine/protocol';
-import type { Membership, OpView } from '../engine/types';
+import type { Membership, OpView, Value } from '../engine/types';
 import { Cart } from './cart';
 import { CART } from './content/scenarios';
 import { narrateCart, requestOf, type Setting, workOf } from './narrator';
 import type { RunView } from './run-store';
 import type { Action, Narration, Statement } from './statements';
+import { valueText } from './text';
 
 /** A member, as it last reported. A field is false or absent if the page does not know it. */
 export interface LiveNode {
@@ -45,6 +46,10 @@ export interface LiveFacts {
   /** The node that this tab has joined as, while it runs here. */
   ownNode?: { name: string; isLeaving: boolean };
   isAdding: boolean;
+  /** A member whose join some node has only now learned of. */
+  newcomer?: string;
+  /** The page's latest write of the cart that the versioning has discarded, and when that was seen. */
+  discarded?: { client?: string; value: Value | null; at_ms: number };
   /** Former members that may still hold data. The picture no longer draws them. */
   leavers: { name: string; isTransferring: boolean }[];
   departure?: { node: string; at: number };
@@ -173,7 +178,20 @@ function restOf(facts: LiveFacts, cart: Cart): Narration {
   const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
   // A node that is leaving is not drawn, but may have the only copy or complete a quorum.
   const leaving = ['empty', 'too-few-running'].includes(usual.is) ? leavingOf(facts) : undefined;
-  return { statement: activityOf(facts, cart, false) ?? leaving ?? usual, action };
+  const told = discardOf(facts, cart) ?? activityOf(facts, cart, false);
+  return { statement: told ?? leaving ?? usual, action };
+}
+
+/** A discarded write is told until the next write or fault. */
+function discardOf({ discarded, requests }: LiveFacts, cart: Cart): Statement | undefined {
+  const write = requests.find(({ kind }) => kind !== 'get');
+  if (!discarded || discarded.at_ms < Math.max(cart.faultAt, write?.started_ms ?? 0))
+    return undefined;
+  return {
+    is: 'discarded',
+    client: discarded.client ?? '',
+    value: valueText(discarded.value ?? ''),
+  };
 }
 
 function leavingOf({ leavers }: LiveFacts): Statement | undefined {
@@ -185,6 +203,7 @@ function leavingOf({ leavers }: LiveFacts): Statement | undefined {
 function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Statement | undefined {
   const { op, news } = facts.focus;
   if (facts.isAdding) return { is: 'joining' };
+  if (facts.newcomer) return { is: 'joined', node: facts.newcomer, isKnownToAll: false };
   const { departure, nodes } = facts;
   const lastRequestAt = Math.max(0, ...cart.snap.ops.slice(0, 1).map((one) => one.started_ms));
   if (departure && departure.at >= Math.max(cart.faultAt, lastRequestAt, news?.updated_ms ?? 0)) {

@@ -91,7 +91,11 @@ export function narrateCart(cart: Cart, setting: Setting): Narration {
   const narration = story.partition() ?? story.loss() ?? story.outage() ?? story.versions();
   const [own] = cart.own;
   const hasFailed = own && own.outcome !== 'ok' && own.started_ms >= cart.faultAt;
-  return hasFailed ? { ...narration, statement: requestOf(own) } : narration;
+  if (!hasFailed) return narration;
+  // The same request would fail again.
+  const isEnded =
+    own.outcome !== 'pending' && cart.isUp(own.via ?? '') && !cart.snap.ring.cuts?.length;
+  return { statement: requestOf(own), action: (isEnded && story.revival()) || narration.action };
 }
 
 class Story {
@@ -163,14 +167,28 @@ class Story {
     const nodes = cart.replicas.filter((name) => down.includes(name));
     const [node, other] = nodes;
     if (!node) return undefined;
+    const [own] = cart.own;
+    const isSaved = own?.kind === 'put' && own.outcome === 'ok' && own.started_ms >= cart.faultAt;
+    const usesNoFallback = cart.snap.ring.quorum === 'primaries';
+    if (isSaved && usesNoFallback && cart.hints.length === 0) {
+      return { statement: { is: 'unhinted', nodes }, action: this.revival() ?? this.#next() };
+    }
     const hasFallback = up.some((name) => !cart.replicas.includes(name));
+    // In a ring of just N nodes, Ann also tries a write before the restart.
+    const mayTry = (hasFallback || down.length === 1) && !isSaved;
     const kill = hasFallback && !other && this.#setting.killOf(node);
     return {
       statement: kill
         ? { is: 'killed', node, ...kill }
         : { is: 'replicas-down', nodes, hasFallback },
-      action: (hasFallback ? undefined : this.#restart([...down].reverse())) ?? this.#next(),
+      action: (mayTry ? undefined : this.#restart([...down].reverse())) ?? this.#next(),
     };
+  }
+
+  /** Restarts a node that is down, a replica if possible. */
+  revival(): Action | undefined {
+    const replicas = this.#cart.replicas.filter((name) => this.#down.includes(name));
+    return this.#restart([...replicas, ...this.#down]);
   }
 
   /** No replica is down. */
@@ -181,6 +199,14 @@ class Story {
     const { mayKill, isHandedOff, ending } = this.#setting;
     if (isHandedOff) return { statement: { is: 'handed-off' }, action: ending ?? this.#next() };
     const [nodes, bystanders] = [cart.replicas, this.#down];
+    const own = cart.own.find(({ kind }) => kind === 'put');
+    // If her last write has failed, Ann first sees one succeed.
+    if (own && own.outcome !== 'ok') {
+      return {
+        statement: { is: 'stored', nodes, bystanders, next: 'nothing' },
+        action: this.#next(),
+      };
+    }
     const node = nodes.findLast(mayKill);
     const next = ending ? 'nothing' : node ? 'kill' : 'refused';
     const kill =
@@ -211,10 +237,10 @@ class Story {
     const hasSource = replicas.some((name) => !stale.includes(name));
     if (refilling.length > 0 && hasSource) return { is: 'refilling', nodes: refilling };
     if (newest.length > 1) {
-      const areRead = cart.isSeen && cart.seen?.kind === 'get';
-      return { is: 'siblings', count: newest.length, areRead };
+      const read = this.#mustRead() ? 'nothing' : cart.isSeen ? 'all' : 'some';
+      return { is: 'siblings', count: newest.length, read };
     }
-    if (this.#mustRead()) return { is: 'unseen' };
+    if (this.#mustRead()) return { is: 'unseen', isOwn: cart.hasUnconfirmedWrite };
     return stale.length > 0 ? { is: 'stale', nodes: stale } : undefined;
   }
 
@@ -232,7 +258,7 @@ class Story {
   #mustRead(): boolean {
     const { own, newest, isSeen } = this.#cart;
     const hasJustRead = own[0]?.kind === 'get' && own[0].outcome === 'ok';
-    return newest.length > 0 && !isSeen && !hasJustRead;
+    return (newest.length > 1 || (newest.length > 0 && !isSeen)) && !hasJustRead;
   }
 
   /** Returns the coordinator for a request among these nodes, if enough of them run. */

@@ -5,16 +5,16 @@
  */
 
 import { classCodeOf, type RingLink, readLink } from '../engine/link';
-import { knownRings, rememberTabLink, tabLink } from './rings';
+import { knownRings, rememberTabLink, tabLink, watchedRings } from './rings';
 
 /** Nothing may follow the name: an address must not choose where a stored secret is sent. */
 const NAME_ONLY = /^#ring=([a-z0-9-]{1,32})$/;
 
 const noSecret = (ring: string): string =>
-  `This address names the ring “${ring}”, but does not include its secret. ` +
+  `This address names the ring “${ring}”, but does not include its secret, so the simulator has opened instead. ` +
   (ring.startsWith('class-')
     ? 'To join a class, use the address on the presenter screen.'
-    : 'In a tab that shows the ring, choose More… and copy “Link to this ring”.');
+    : 'Open the link that the ring’s server printed, or “Link to this ring” from a tab that shows it.');
 
 /** Returns the fragment that the address stands for, with a ring's secret if the tab has it. */
 export function fullFragment(): string {
@@ -33,7 +33,10 @@ export function takeLink(): RingLink | null {
   const ring = NAME_ONLY.exec(fragment)?.[1];
   if (ring) {
     // The stored link of a class lacks the pass, without which no node can join.
-    const known = knownRings().find((one) => one.ring === ring && !classCodeOf(one));
+    const watched = new URLSearchParams(location.search).has('live') ? watchedRings() : [];
+    const known = [...watched, ...knownRings()].find(
+      (one) => one.ring === ring && !classCodeOf(one),
+    );
     if (!known) throw new Error(noSecret(ring));
     return known;
   }

@@ -3,31 +3,43 @@
 import { type RingLink, readLink, writeLink } from '../engine/link';
 
 const RINGS = 'dynamo.rings';
+const WATCHED = 'dynamo.watched';
 const RINGS_MAX = 8;
 const me = (ring: string) => `dynamo.me.${ring}`;
 const linkKey = (ring: string): string => `dynamo.link.${ring}`;
 
 /** Newest first. A browser that keeps nothing for this page has none. */
-export function knownRings(): RingLink[] {
+function linksIn(list: string): RingLink[] {
   try {
-    const links = JSON.parse(localStorage.getItem(RINGS) ?? '[]') as string[];
+    const links = JSON.parse(localStorage.getItem(list) ?? '[]') as string[];
     return links.map(readLink).filter((link) => link !== null);
   } catch {
     return [];
   }
 }
 
+function addLink(list: string, link: RingLink): void {
+  const others = linksIn(list).filter((one) => one.ring !== link.ring);
+  const links = [link, ...others].slice(0, RINGS_MAX).map(writeLink);
+  try {
+    localStorage.setItem(list, JSON.stringify(links));
+  } catch {
+    // Then the link alone leads back.
+  }
+}
+
+export const knownRings = (): RingLink[] => linksIn(RINGS);
+
+/** Returns the rings that this browser has watched without joining them. */
+export const watchedRings = (): RingLink[] => linksIn(WATCHED);
+
+export const rememberWatched = (link: RingLink): void => addLink(WATCHED, link);
+
 /** So that the way back leads somewhere, the browser is asked to keep what the node stores too. */
 export function remember(link: RingLink): void {
   // The browser may ask the user, and may refuse. The journals then stay evictable.
   void navigator.storage?.persist?.().catch(() => false);
-  const others = knownRings().filter((one) => one.ring !== link.ring);
-  const links = [link, ...others].slice(0, RINGS_MAX).map(writeLink);
-  try {
-    localStorage.setItem(RINGS, JSON.stringify(links));
-  } catch {
-    // Then the link alone leads back.
-  }
+  addLink(RINGS, link);
 }
 
 export function forget(ring: string): void {

@@ -79,12 +79,17 @@ const SENTENCES: Sentences = {
   stale: ({ nodes }) =>
     `${subject(nodes, 'lacks', 'lack')} the newest version of the cart, ` +
     'until a repair or a write arrives.',
-  siblings: ({ count: versions, areRead }) =>
+  siblings: ({ count: versions, read }) =>
     `Ann’s cart has ${versions} concurrent versions. ` +
-    (areRead
-      ? 'She has read them, so her next write merges them.'
-      : 'She reads them, then merges them.'),
-  unseen: () => 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
+    {
+      nothing: 'She reads them, then merges them.',
+      some: 'Her last read did not return them all, so a sibling will remain.',
+      all: 'She has read them, so her next write merges them.',
+    }[read],
+  unseen: ({ isOwn }) =>
+    isOwn
+      ? 'Ann’s write timed out, but it took effect. She cannot know that until she reads the cart.'
+      : 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
   deleted: () => 'Ann’s cart was deleted. Its newest version is a tombstone.',
   empty: () => 'No running node stores Ann’s cart.',
   lost: () => 'Ann’s last write was acknowledged, but it is lost: no disk has a copy any more.',
@@ -94,6 +99,8 @@ const SENTENCES: Sentences = {
   'replicas-down': ({ nodes, hasFallback }) =>
     `${subject(nodes, 'is', 'are')} down` +
     (hasFallback ? '. Can Ann still add to her cart?' : ', and no fallback node is left.'),
+  unhinted: ({ nodes }) =>
+    `The write succeeded without ${listOf(nodes)}, and no fallback node stores a hinted replica.`,
   killed: ({ node, runtime, hasLostDisk }) =>
     `${hasLostDisk ? `${node} has lost its disk` : `${node}’s ${KILLED[runtime]}`}. ` +
     'Can Ann still add to her cart?',
@@ -102,7 +109,7 @@ const SENTENCES: Sentences = {
   'holder-down': ({ holder, owner }) =>
     `${holder} is down, so its hinted replica for ${owner} waits on its disk.`,
   handoff: ({ holder, owner }) =>
-    `${owner} is back, so ${holder} delivers the write that it missed.`,
+    `${owner} responds again, so ${holder} delivers its hinted replica.`,
   'handed-off': () =>
     'That was hinted handoff: the replica caught up, and Ann never had to wait for it.',
   coordinating: ({ node, kind, need }) =>
@@ -149,6 +156,9 @@ const SENTENCES: Sentences = {
     `${subject(nodes, 'is', 'are')} leaving the ring, ` +
     `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
   left: ({ node }) => `${node} has left the ring.`,
+  discarded: ({ client, value }) =>
+    `${client}’s write of “${shortened(value)}” was acknowledged, but it is gone: ` +
+    'the versioning discarded it for a concurrent write.',
   sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
   'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
   gossip: () => 'Every second, each node gossips with one other node, chosen at random.',

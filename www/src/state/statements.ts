@@ -33,9 +33,10 @@ export type CartStatement =
   /** These replicas all store the newest version. `bystanders` are down, and are no replicas. */
   | { is: 'stored'; nodes: string[]; bystanders: string[]; next: 'kill' | 'refused' | 'nothing' }
   | { is: 'stale'; nodes: string[] }
-  | { is: 'siblings'; count: number; areRead: boolean }
-  /** The newest version is not the one that Ann last wrote or read. */
-  | { is: 'unseen' }
+  /** `read` says how much of them Ann's last request has read. */
+  | { is: 'siblings'; count: number; read: 'nothing' | 'some' | 'all' }
+  /** The newest version is not the one of Ann's last success. `isOwn`: it is of her failed write. */
+  | { is: 'unseen'; isOwn: boolean }
   | { is: 'deleted' }
   /** No running node stores a version. */
   | { is: 'empty' }
@@ -44,6 +45,8 @@ export type CartStatement =
   | { is: 'refilling'; nodes: string[] }
   | { is: 'too-few-running'; w: number }
   | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean }
+  /** These replicas are down. Ann's write has succeeded, and no node stores a hint for them. */
+  | { is: 'unhinted'; nodes: string[] }
   | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
   | { is: 'paused'; nodes: string[] }
   /** The holders run, and the owners are down. `isSaved`: the last write succeeded without them. */
@@ -75,6 +78,8 @@ export type RingStatement =
   | { is: 'joined'; node: string; isKnownToAll: boolean }
   | { is: 'leaving'; nodes: string[] }
   | { is: 'left'; node: string }
+  /** The write was acknowledged, and a concurrent one has replaced it. */
+  | { is: 'discarded'; client: string; value: string }
   | { is: 'sending'; client: string; via: string }
   | { is: 'other-key'; key: string }
   | { is: 'gossip' }

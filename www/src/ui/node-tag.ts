@@ -9,5 +9,5 @@ export function nodeTag(run: RunView, node: number | string): TemplateResult | s
   const index = typeof node === 'number' ? node : run.nodeIndex(node);
   const name = typeof node === 'number' ? run.nodeName(node) : node;
   if (index < 0 || run.frame.nodes > SMALL_RING) return name;
-  return html`<span class="node-tag ${tintOf(index)}">${name}</span>`;
+  return html`<span class="node-tag ${tintOf(index, run.snap?.live?.tints)}">${name}</span>`;
 }

@@ -105,6 +105,11 @@ export class Reports {
     return Math.max(POLL_MS, (1000 * this.nodes.size) / POLLS_PER_SECOND);
   }
 
+  /** Whether nothing has happened for some seconds. */
+  get isQuiet(): boolean {
+    return this.#isQuiet;
+  }
+
   /** Whether the node is reached without a gateway. */
   isLinked(node: number): boolean {
     return this.#observer.links.nodes().includes(node);
@@ -116,7 +121,7 @@ export class Reports {
     args: Commands[K]['in'],
     timeoutMs?: number,
   ): Promise<Commands[K]['out']> {
-    if (type !== 'report') this.#wake();
+    if (type !== 'report' && type !== 'probe') this.#wake();
     return this.#observer.call(node, type, args, { gateway: this.#gateway(node), timeoutMs });
   }
 

@@ -4,14 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { KeyState } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isShop, openShop } from '../../state/shop';
+import { type Offer, panel } from '../../ui/health-panel';
+import { gossip, handoff, repair } from '../../ui/health-progress';
+import { caption, headline, reason } from '../../ui/health-words';
 import { Follower } from './follow';
 import type { Hint } from './follow-steps';
 import { offersFor } from './offers';
-import { type Offer, panel } from './panel';
-import { gossip, handoff, repair } from './progress';
 import { situationOf } from './situation';
 import { ThingsToTry } from './things-to-try';
-import { caption, headline, reason } from './words';
 
 export { default as styles } from './health.css?inline';
 
@@ -84,7 +84,7 @@ export class Explorer {
     const button = ({ label, act }: Offer) =>
       html`<button class="btn" @click=${act}>${label}</button>`;
     return html`<div class="shop-caption" tabindex="-1"><p data-testid="sentence">${text}</p>
-      <div class="offers">${offers.map(button)}</div></div>`;
+      <div class="button-row">${offers.map(button)}</div></div>`;
   }
 
   #narration(): [string, Offer[]] {

@@ -3,7 +3,7 @@
 import type { HintTrace, TracedCopy, WriteTrace } from '../../engine/types';
 import { count, duration, shortened, valueText } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
-import { listOf } from './words';
+import { listOf } from '../../ui/health-words';
 
 export interface Step {
   /** The virtual time at which the sentence is true. */

@@ -5,12 +5,12 @@ import { Rng } from '../../../shared/rng.ts';
 import type { Snapshot } from '../../engine/protocol';
 import { type Config, openShop, replay, SHOP, withPlacement } from '../../state/shop';
 import { openApp } from '../../state/test-engine';
+import { gossip, handoff, repair } from '../../ui/health-progress';
+import { caption, headline, reason, type Situation } from '../../ui/health-words';
 import { hintOf, writeSteps } from './follow-steps';
 import { offersFor } from './offers';
-import { gossip, handoff, repair } from './progress';
 import { situationOf } from './situation';
 import { TASKS } from './tasks';
-import { caption, headline, reason, type Situation } from './words';
 
 async function shop(settings: Config = {}) {
   const app = await openApp();

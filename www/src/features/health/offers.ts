@@ -4,7 +4,7 @@ import type { RingHealth } from '../../engine/types';
 import type { App } from '../../state/app';
 import { hasLeft } from '../../state/members';
 import { replay } from '../../state/shop';
-import type { Offer } from './panel';
+import type { Offer } from '../../ui/health-panel';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback' | 'guide'>;
 

@@ -3,7 +3,7 @@
 import { hasLeft, isolatedNodes } from '../../state/members';
 import type { RunView } from '../../state/run-store';
 import { entriesSoFar, nounOf } from '../../state/shop';
-import type { Situation } from './words';
+import type { Situation } from '../../ui/health-words';
 
 export function situationOf(run: RunView): Situation | null {
   if (!run.snap?.health) return null;

@@ -2,7 +2,7 @@
 
 import type { Config, Entry } from '../../state/shop';
 import { count } from '../../state/text';
-import { duringIncident, elapsed, hasLostDisk, type Situation } from './words';
+import { duringIncident, elapsed, hasLostDisk, type Situation } from '../../ui/health-words';
 
 export interface Task {
   title: string;

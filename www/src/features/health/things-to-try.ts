@@ -3,9 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { openShop, replay, withPlacement } from '../../state/shop';
+import type { Situation } from '../../ui/health-words';
 import { sign } from '../../ui/sign';
 import { TASKS, type Task } from './tasks';
-import type { Situation } from './words';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
 
@@ -43,7 +43,7 @@ export class ThingsToTry {
     const toggle = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
     return html`<h2>Five things to try</h2>
       <ol class="things" aria-label="Things to try">${TASKS.map((task) => this.#item(task))}</ol>
-      <div class="offers">
+      <div class="button-row">
         <button class="btn" title="Replay this run with the other placement (§4.2)" @click=${toggle}
           >${isVirtual ? 'Use one token per node' : 'Use virtual nodes'}</button>
         <button class="btn" @click=${() => app.ui.guard(openShop(app))}>Start over</button></div>`;

@@ -1,8 +1,9 @@
 /** The page's own requests to a live ring, named p1, g1 and so on, with their contexts. */
 
-import { NoResponse } from '../../../shared/observer/observer';
+import { NoResponse } from '../../../shared/observer/calls';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
 import type { OpKind, OpView } from '../../engine/types';
+import type { Ledger } from './ledger';
 
 export interface Request {
   kind: OpKind;
@@ -24,6 +25,11 @@ export class Client {
   requests: OpView[] = [];
   readonly #contexts = new WeakMap<OpView, string>();
   readonly #counts = { put: 0, get: 0, delete: 0 };
+  readonly #ledger?: Ledger;
+
+  constructor(ledger?: Ledger) {
+    this.#ledger = ledger;
+  }
 
   /** Returns the newest request of a client that has returned a context for this key. */
   latest(key: string, client: string): OpView | undefined {
@@ -36,6 +42,15 @@ export class Client {
   send(request: Request, send: Send): { op: OpView; done: Promise<void> } {
     const { kind, key, value, client } = request;
     const context = this.#contextOf(request.context);
+    const seen = this.requests.find(({ id }) => id === request.context)?.versions ?? [];
+    const put = { key, value: value ?? '', client };
+    const acknowledge =
+      kind === 'put' &&
+      this.#ledger?.onPut(
+        put,
+        seen.map((one) => one.value),
+      );
+    if (kind === 'delete') this.#ledger?.onDelete(key);
     const op: OpView = {
       ...request,
       id: `${kind[0]}${++this.#counts[kind]}`,
@@ -56,6 +71,7 @@ export class Client {
       .then(({ context: returned = '', ...response }) => {
         Object.assign(op, response, { latency_ms: performance.now() - op.started_ms });
         this.#contexts.set(op, returned);
+        if (acknowledge && returned) acknowledge(returned);
       });
     return { op, done };
   }

@@ -2,7 +2,7 @@
 
 import { checkKey } from '../../../shared/key';
 import type { Sides } from '../../../shared/links/partition';
-import { NoResponse } from '../../../shared/observer/observer';
+import { NoResponse } from '../../../shared/observer/calls';
 import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/protocol';
 import type { TimedPartition } from '../../../shared/observer/ring-faults';
 import { abandonedText } from '../../../shared/removal-text';

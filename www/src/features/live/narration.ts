@@ -21,7 +21,7 @@ export async function perform(ring: LiveRing, commands: Commands, action: Action
     await commands.run(action.command, 'client' in action ? action.client : ANN);
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
-    if (ring.subject.kind === 'gossip') ring.subject = { kind: 'latest' };
+    if (ring.subject.kind !== 'key' || ring.key !== CART) ring.subject = { kind: 'latest' };
     ring.replay.choose(CART);
     await ring.show(CART);
   }
@@ -43,7 +43,9 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     ownNode: local?.names.includes(ownName)
       ? { name: ownName, isLeaving: own?.membership === 'leaving' }
       : undefined,
-    isAdding: ring.members.length > 0 && (commands.isAdding || replay.awaitsJoin),
+    isAdding: ring.members.length > 0 && commands.isAdding,
+    newcomer: ring.members.find(({ id }) => replay.awaitsJoinOf(id))?.name,
+    discarded: ring.ledger.discarded.findLast(({ key }) => key === CART),
     leavers: leaversOf(ring),
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,

@@ -9,6 +9,7 @@ import { count, shortened } from '../../state/text';
 import { tintOf } from '../../ui/tint';
 import type { Commands } from './commands';
 import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } from './members';
+import { healthPanel, shoppersButton } from './overview';
 import { problems } from './problems';
 import { RequestForm } from './request-form';
 import type { LiveRing } from './ring';
@@ -35,11 +36,13 @@ export class Panel {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
-    return html`${problems(ring, commands)}<section class="hosts"><h2>Where the nodes run</h2>
+    return html`${problems(ring, commands)} ${healthPanel(ring)} ${shoppersButton(ring)}
+      ${this.#faults()}
+      <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#settings()}
         <button class="btn" ?disabled=${commands.isFull} @click=${add}
           >${commands.isFull ? 'The ring is full' : 'Add a worker'}</button></section>
-      ${this.#faults()} ${this.#partitionForm()}
+      ${this.#partitionForm()}
       <details><summary>Send a request…</summary>${this.form.template()}</details>
       ${this.stressLink()}
       <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
@@ -63,7 +66,7 @@ export class Panel {
   }
 
   #tag(member: Member): TemplateResult {
-    const tint = tintOf(this.ring.members.indexOf(member));
+    const tint = tintOf(this.ring.members.indexOf(member), this.ring.run.snap?.live?.tints);
     return html`<span class="node-tag ${tint}">${member.name}</span> `;
   }
 
@@ -141,7 +144,7 @@ export class Panel {
     const chosen = subject.kind === 'key' ? `key:${subject.key}` : subject.kind;
     const choose = ({ target }: Event) => {
       const { value } = target as HTMLSelectElement;
-      const kind = value as 'latest' | 'gossip';
+      const kind = value as 'latest' | 'all' | 'gossip';
       ring.ui.guard(
         ring.follow(value.startsWith('key:') ? { kind: 'key', key: value.slice(4) } : { kind }),
       );
@@ -149,7 +152,8 @@ export class Panel {
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
     return html`<label class="field"><span>The picture follows</span><select @change=${choose}>
-      ${option('latest', 'the latest request')} ${option('gossip', 'gossip')}
+      ${option('latest', 'the latest request')} ${option('all', 'all keys')}
+      ${option('gossip', 'gossip')}
       ${keys.map((key) => option(`key:${key}`, shortened(key)))}</select></label>`;
   }
 

@@ -32,6 +32,7 @@ function snapshotOf(members: Member[], more: Partial<Sources> = {}) {
     names: new Map(),
     key: 'cart',
     faultAt: 0,
+    tints: [],
   };
   const snap = new Picture({ ...sources, mask: (text) => text, ...more }).snapshot();
   const drawn = snap.key?.holders.map(({ node, kind, versions }) => [

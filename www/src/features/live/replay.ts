@@ -131,10 +131,10 @@ export class Replay {
     return [...this.#queue.values()].some(({ steps }) => steps.some((s) => s.client === client));
   }
 
-  /** Whether a join has been reported, and waits for its turn. */
-  get awaitsJoin(): boolean {
-    const shown = this.news && newsId(this.news);
-    return [...this.#queue.values()].some(({ id, news }) => news?.kind === 'join' && id !== shown);
+  /** Whether news of this node's join has been reported, and waits for its turn. */
+  awaitsJoinOf(about: number): boolean {
+    const id = newsId({ kind: 'join', about });
+    return this.#queue.has(id) && id !== (this.news && newsId(this.news));
   }
 
   /** Returns the flights that have not ended. Those of gossip may not have begun either. */

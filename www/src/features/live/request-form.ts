@@ -79,7 +79,10 @@ export class RequestForm {
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       const kind = ((event.submitter as HTMLButtonElement | null)?.value ?? 'put') as OpKind;
-      this.ring.ui.guard(this.send(kind, this.#key, this.#value));
+      const result = (event.currentTarget as Element).querySelector('.result');
+      const reveal = () =>
+        requestAnimationFrame(() => result?.scrollIntoView({ block: 'nearest' }));
+      this.ring.ui.guard(this.send(kind, this.#key, this.#value).then(reveal));
     };
     const text = (event: Event) => (event.target as HTMLInputElement).value;
     return html`<form aria-label="Request form" @submit=${submit}>

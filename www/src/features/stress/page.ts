@@ -38,12 +38,15 @@ function exampleOf({ history, found }: StressTest): Write | undefined {
   );
 }
 
+/** The runs with a verdict. They outlast the screen, until the page is closed. */
+const finished = new Map<Experiment, Run>();
+
 export class StressPage {
   readonly #host: LitElement;
   readonly #guard: (work: Promise<unknown>) => void;
   readonly #removeStyles: () => void;
   /** The latest run of each experiment. */
-  readonly #runs = new Map<Experiment, Run>();
+  readonly #runs = new Map(finished);
   #shown: Run;
   #selected: Write | undefined;
   /** Present from a press of the main button until the end of that run. */
@@ -54,12 +57,16 @@ export class StressPage {
     this.#host = host;
     this.#guard = guard;
     this.#removeStyles = adopt(host.shadowRoot, styles);
-    this.#shown = this.#prepare(EXPERIMENTS[0] as Experiment);
+    this.#shown = [...finished.values()].at(-1) ?? this.#prepare(EXPERIMENTS[0] as Experiment);
+    this.#show(this.#shown);
   }
 
   stop(): void {
     clearInterval(this.#timer);
-    for (const run of this.#runs.values()) run.stop();
+    for (const run of this.#runs.values()) {
+      if (run.test?.found) finished.set(run.experiment, run);
+      run.stop();
+    }
     this.#removeStyles();
   }
 

@@ -12,6 +12,10 @@ import type { Ring } from '../../engine/types';
 import { type Experiment, KEY, NODES, PLAN } from './experiments';
 
 const CONNECT_MS = 10_000;
+/** A timer ticks during the writes. A longer gap between two ticks is time that the clients lose. */
+const [TICK_MS, GAP_MS] = [100, 500];
+/** With more lost time, the writes and the partition are no longer those of the plan. */
+const LOST_MS_MAX = 2_000;
 
 export class Run {
   readonly experiment: Experiment;
@@ -21,6 +25,7 @@ export class Run {
   test: StressTest | null = null;
   /** Why the run could not go on. */
   failure = '';
+  isInterrupted = false;
   readonly #changed: () => void;
   readonly #ring: Promise<StressRing | null>;
   #cleanups: (() => void)[] | null = [];
@@ -34,7 +39,7 @@ export class Run {
   }
 
   get isOver(): boolean {
-    return this.failure !== '' || this.test?.phase === 'done';
+    return this.failure !== '' || this.isInterrupted || this.test?.phase === 'done';
   }
 
   /** Runs the test, and then stops the nodes. */
@@ -43,6 +48,8 @@ export class Run {
     if (!ring || !this.#cleanups) return;
     const test = new StressTest(ring, { ...PLAN, seed: newSecret() });
     this.test = test;
+    const timer = this.#watchClock(test);
+    this.#cleanups.push(() => clearInterval(timer));
     await test.run().catch(this.#fail);
     this.stop();
     this.#changed();
@@ -52,6 +59,19 @@ export class Run {
     this.test?.abort();
     for (const cleanup of this.#cleanups ?? []) cleanup();
     this.#cleanups = null;
+  }
+
+  /** A browser slows the timers of a hidden page, and stops those of a suspended one. */
+  #watchClock(test: StressTest): ReturnType<typeof setInterval> {
+    let [tickedAt, lostMs] = [Date.now(), 0];
+    return setInterval(() => {
+      lostMs += Math.max(0, Date.now() - tickedAt - GAP_MS);
+      tickedAt = Date.now();
+      if (lostMs <= LOST_MS_MAX || test.phase !== 'writing') return;
+      this.stop();
+      [this.test, this.isInterrupted] = [null, true];
+      this.#changed();
+    }, TICK_MS);
   }
 
   async #startNodes(): Promise<StressRing | null> {

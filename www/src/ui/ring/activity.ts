@@ -82,17 +82,23 @@ export interface Quorum {
   title: string;
   need: number;
   /** The nodes whose replies counted, in order. */
+  /** `node` is -1 for one that has left a live ring. */
   replies: { node: number; name: string }[];
+  tints?: readonly number[];
 }
 
 /** One box for each reply that R or W requires. */
-export function drawQuorum({ title, need, replies }: Quorum, size: number): SVGTemplateResult {
+export function drawQuorum(
+  { title, need, replies, tints }: Quorum,
+  size: number,
+): SVGTemplateResult {
   const pitch = size * Math.min(1.9, 7 / need);
   const side = pitch * 0.84;
   const boxes = Array.from({ length: need }, (_, i) => {
     const reply = replies[i];
     const text = reply && (reply.name.length > 2 ? '✓' : reply.name);
-    return svg`<g class="slot ${reply ? `filled ${tintOf(reply.node)}` : ''}"
+    const tint = reply && reply.node >= 0 ? tintOf(reply.node, tints) : 'departed';
+    return svg`<g class="slot ${reply ? `filled ${tint}` : ''}"
         transform="translate(${(i - (need - 1) / 2) * pitch} ${side / 2 + 2})">
       <rect x=${-side / 2} y=${-side / 2} width=${side} height=${side} rx=${side / 4} />
       <text y=${side * 0.2} .style=${`font-size:${side * 0.56}px`}>${text}</text></g>`;

@@ -270,6 +270,6 @@ function leader(g: Geometry, index: number, { box, isDetached }: Placed): SVGTem
   const [node, radius] = [nodeAt(g, index), g.disc + 2];
   const { x, y } = (isDetached && leaderEnd(g, box, index)) || nearestIn(box, node);
   const part = radius / Math.max(radius, Math.hypot(x - node.x, y - node.y));
-  return svg`<line class="leader ${isDetached ? `detached ${tintOf(index)}` : ''}"
+  return svg`<line class="leader ${isDetached ? `detached ${tintOf(index, g.tints)}` : ''}"
     x1=${node.x + (x - node.x) * part} y1=${node.y + (y - node.y) * part} x2=${x} y2=${y} />`;
 }

@@ -210,7 +210,7 @@ export class RingFigure {
     const banded = measure(box, nodes, partitions, ring?.ends, turns);
     const hasOneTokenEach = given || (partitions === nodes && !ring?.owners.includes(null));
     const placed = turns && hasOneTokenEach ? ontoCircle(banded, turns, isOverview) : banded;
-    this.#measured = reused(this.#measured, placed);
+    this.#measured = reused(this.#measured, { ...placed, tints: live?.tints });
     return this.#measured;
   }
 

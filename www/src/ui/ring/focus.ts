@@ -52,5 +52,6 @@ export function quorumOf(run: RunView, op: OpView): Quorum {
     .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
     .slice(0, op.need)
     .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
-  return { title: `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`, need: op.need, replies };
+  const title = `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;
+  return { title, need: op.need, replies, tints: run.snap?.live?.tints };
 }

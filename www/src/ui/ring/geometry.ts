@@ -42,6 +42,8 @@ export interface Geometry {
   ends: readonly number[] | null;
   /** Where each node stands, in turns; null where they stand evenly apart. */
   turns: readonly number[] | null;
+  /** The nodes' colours, in a live ring. */
+  tints?: readonly number[];
 }
 
 const TAU = Math.PI * 2;

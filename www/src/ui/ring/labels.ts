@@ -107,7 +107,10 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     const notes = [
       isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
       copy.isDown && (live ? 'killed' : 'down'),
-      (state === 'stale' || (state === 'concurrent' && !isHint)) && state,
+      (state === 'stale' || (state === 'concurrent' && !isHint)) &&
+        (live && state === 'concurrent' && versions.length < view.alive.length
+          ? `${versions.length} of ${view.alive.length} siblings`
+          : state),
     ];
     const note = notes.filter(Boolean).join(', ');
     const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
@@ -119,7 +122,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     return {
       node,
       of: run.nodeName(node),
-      look: `stored is-${state} ${tintOf(node)} ${isHint ? 'is-hint' : ''}
+      look: `stored is-${state} ${tintOf(node, live?.tints)} ${isHint ? 'is-hint' : ''}
         ${medium === 'memory' ? 'is-buffered' : ''}`,
       lines: [
         { kind: 'role', text },

@@ -135,7 +135,9 @@ const marks = (d: number): SVGTemplateResult => svg`
     <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
 
 const classes = (g: Geometry, node: NodeDrawing): string =>
-  ['node', node.look, g.dots ? '' : tintOf(node.index), node.selected ? 'sel' : ''].join(' ');
+  ['node', node.look, g.dots ? '' : tintOf(node.index, g.tints), node.selected ? 'sel' : ''].join(
+    ' ',
+  );
 
 const moved = (g: Geometry, node: NodeDrawing): string => {
   const at = nodeAt(g, node.index);

@@ -28,7 +28,7 @@ function cell(g: Geometry, ring: Ring, i: number, isLifted: boolean): SVGTemplat
   const { x, y } = polar(middleOf(whole), radius);
   const letter = svg`<text class="own" x=${x.toFixed(1)} y=${(y + 3.9).toFixed(1)}>${name}</text>`;
   const hasTint = owner >= 0 && (g.isSmall || isLifted);
-  return svg`<g class="cell ${hasTint ? tintOf(owner) : ''} ${isLifted ? 'lift' : ''}">
+  return svg`<g class="cell ${hasTint ? tintOf(owner, g.tints) : ''} ${isLifted ? 'lift' : ''}">
     <path class="base" d=${arc(whole.from + gap, whole.to - gap, radius)}
       stroke-width=${isLifted ? g.band * LIFT : g.band} />
     ${isLifted && name.length === 1 && hasLetter(g, whole) ? letter : nothing}</g>`;
@@ -38,7 +38,7 @@ function cell(g: Geometry, ring: Ring, i: number, isLifted: boolean): SVGTemplat
 function ranges(g: Geometry, ring: Ring): SVGTemplateResult {
   return svg`${ring.owners.map((owner, i) => {
     const { from, to } = cellOf(g, i);
-    return svg`<path class="range ${tintOf(owner ?? 0)}" d=${arc(from, to, g.orbit)}
+    return svg`<path class="range ${tintOf(owner ?? 0, g.tints)}" d=${arc(from, to, g.orbit)}
       stroke-width=${g.band} />`;
   })}`;
 }

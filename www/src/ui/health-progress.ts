@@ -1,9 +1,9 @@
 /** Describes how far gossip, hinted handoff and repair have come. */
 
-import type { News } from '../../engine/news';
-import type { Restored, Suspecting } from '../../engine/types';
-import { count } from '../../state/text';
-import { elapsed, listOf, type Situation } from './words';
+import type { News } from '../engine/news';
+import type { Restored, Suspecting } from '../engine/types';
+import { count } from '../state/text';
+import { elapsed, listOf, type Situation } from './health-words';
 
 export interface Progress {
   name: string;
@@ -19,10 +19,11 @@ function reasons(suspecting: readonly Suspecting[]): string {
   const timeouts = suspecting.filter(({ is_timeout }) => is_timeout).length;
   const stale = suspecting.length - timeouts;
   const parts = [
-    timeouts > 0 && `${timeouts} after a request timed out`,
-    stale > 0 && `${stale} after missing its heartbeat`,
+    timeouts > 0 && `${timeouts} because it did not reply`,
+    stale > 0 && `${stale} because its heartbeat is old`,
   ];
-  return parts.filter(Boolean).join(', ') || 'Nobody announces a kill';
+  const text = parts.filter(Boolean).join(', ');
+  return text ? `Dashed outlines: ${text}` : 'Nobody announces a kill';
 }
 
 export function gossip(situation: Situation, news: News | null): Progress {
@@ -40,7 +41,7 @@ export function gossip(situation: Situation, news: News | null): Progress {
   });
   if (health.status === 'healthy') {
     const { agreed_ms, recovery_ms } = incident ?? {};
-    if (!agreed_ms || typeof recovery_ms !== 'number') return row('no view was out of date', 1);
+    if (!agreed_ms || typeof recovery_ms !== 'number') return row('all views agree', 1);
     return row(`all views agreed after ${elapsed(agreed_ms - recovery_ms)}`, 1);
   }
   const { down, is_partitioned, suspicious, stale_views } = health.outstanding;
@@ -76,7 +77,8 @@ export function handoff({ report, hasHandoff }: Situation): Progress {
   const delivered = report.incident?.hints_delivered ?? 0;
   const row = (text: string, done: number) => ({ name: 'Hinted handoff', text, done });
   if (!hasHandoff) return row(hints ? `off: ${count(hints, 'hint')} undelivered` : 'off', 0);
-  if (status === 'degraded') return row(hints ? `${count(hints, 'hint')} waiting` : 'no hints', 0);
+  if (status === 'degraded' || status === 'unknown')
+    return row(hints ? `${count(hints, 'hint')} waiting` : 'no hints', 0);
   if (hints + delivered === 0) return row('no hints', 0);
   if (hints === 0) return row(`${count(delivered, 'hint')} delivered`, 1);
   const all = hints + delivered;
@@ -90,7 +92,7 @@ const SOURCES: readonly [keyof Restored, string][] = [
   ['write', 'a new write'],
 ];
 
-export function repair({ report, noun, hasHandoff }: Situation): Progress {
+export function repair({ report, noun, hasHandoff, live }: Situation): Progress {
   const { keys, status, outstanding } = report.health;
   const { restored, transferred = 0 } = report.incident ?? {};
   const sources = SOURCES.flatMap(([field, words]) =>
@@ -98,16 +100,20 @@ export function repair({ report, noun, hasHandoff }: Situation): Progress {
   );
   const copied = sources.reduce((sum, source) => sum + source.keys, 0);
   const left = keys.under_replicated + keys.offline + (hasHandoff ? 0 : keys.hinted);
-  const intact = restored?.restart ? [`${restored.restart} intact on disk`] : [];
+  const intact = restored?.restart
+    ? [`${count(restored.restart, noun)} came back with the disk`]
+    : [];
   const detail = [...sources.map(({ keys, words }) => `${keys} by ${words}`), ...intact].join(', ');
   const row = (text: string, done: number) => ({ name: 'Repair', text, done, detail });
-  if (status === 'degraded')
+  if (status === 'degraded' || status === 'unknown')
     return row(left ? `${count(left, noun)} waiting` : 'nothing waiting', 0);
   if (copied + left === 0 && transferred + outstanding.moving > 0) {
     const text = `${count(transferred, 'replica')} moved`;
     return { name: 'Transfer', text, done: outstanding.moving ? 0 : 1 };
   }
-  if (copied + left === 0) return row('nothing to copy', 0);
-  if (left === 0) return row(`${count(copied, noun)} copied`, 1);
+  if (copied + left === 0) return row(keys.hinted ? 'hints cover the rest' : 'nothing to copy', 0);
+  // Real nodes count the records that they copy, and a key may take several.
+  if (left === 0) return row(`${count(copied, live ? 'record' : noun)} copied`, 1);
+  if (live) return row(`${count(left, noun)} left`, share(copied, copied + left));
   return row(`${copied} of ${count(copied + left, noun)} copied`, share(copied, copied + left));
 }

@@ -1,12 +1,12 @@
 /** The panel that shows a ring's status, the progress of its recovery, and its losses. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { KeyState, LostWrite } from '../../engine/types';
-import { count, figure, shortened, valueText } from '../../state/text';
-import { KEY_STATES, shapeOf } from '../../ui/key-states';
-import { sign } from '../../ui/sign';
-import type { Progress } from './progress';
-import { headline, reason, type Situation } from './words';
+import type { KeyState, LostWrite } from '../engine/types';
+import { count, figure, shortened, valueText } from '../state/text';
+import type { Progress } from './health-progress';
+import { headline, reason, type Situation } from './health-words';
+import { KEY_STATES, shapeOf } from './key-states';
+import { sign } from './sign';
 
 export interface Offer {
   label: string;
@@ -38,7 +38,10 @@ function stateWords(state: KeyState, n: number): string {
   return words[state];
 }
 
-function legend({ situation: { report, n, noun }, showState }: PanelContent): TemplateResult {
+const uncounted = (partitions: number): string =>
+  `No replica of ${count(partitions, 'partition')} responds. Their keys may be missing here.`;
+
+function legend({ situation: { report, n, noun, live }, showState }: PanelContent): TemplateResult {
   const { keys } = report.health;
   const row = (state: KeyState) => {
     const content = html`<svg viewBox="-8 -8 16 16" aria-hidden="true"
@@ -51,7 +54,9 @@ function legend({ situation: { report, n, noun }, showState }: PanelContent): Te
   const shown = KEY_STATES.filter((state) => state !== 'offline' || keys.offline > 0);
   const ranges = html`<p class="detail">Each mark shows the worst state in a range of ${noun}s.</p>`;
   return html`<ul class="states" aria-label="The ${noun}s by state">${shown.map(row)}</ul>
-    ${report.ranges.length ? ranges : nothing}`;
+    ${report.ranges.length ? ranges : nothing}
+    ${live?.isEstimate ? html`<p class="detail">These counts are estimates.</p>` : nothing}
+    ${live?.uncounted ? html`<p class="detail">${uncounted(live.uncounted)}</p>` : nothing}`;
 }
 
 const bar = ({ name, text, done, detail }: Progress, i: number): TemplateResult =>
@@ -90,7 +95,7 @@ export function panel(content: PanelContent): TemplateResult {
     html`<button class="btn" @click=${act}>${label}</button>`;
   const body = html`${
     report.incident
-      ? html`<ul class="progress" aria-label="Progress">${progress.map(bar)}</ul>`
+      ? html`<ul class="mechanisms" aria-label="Progress">${progress.map(bar)}</ul>`
       : nothing
   } ${legend(content)} ${requests(situation)}
     ${losses(`Lost writes of ${count(lost, noun)}`, report.lost, lost, content)}
@@ -102,7 +107,7 @@ export function panel(content: PanelContent): TemplateResult {
     }</h2> <span>${time}</span></div>
     <p class="reason">${reason(situation)}</p>
     ${report.health.outstanding.down.length > 0 && !isCompact ? html`<p class="detail advice">${ADVICE}</p>` : nothing}
-    ${offers.length ? html`<div class="offers">${offers.map(button)}</div>` : nothing}
+    ${offers.length ? html`<div class="button-row">${offers.map(button)}</div>` : nothing}
     ${isCompact ? html`<details><summary>Keys and repair</summary>${body}</details>` : body}
   </section>`;
 }

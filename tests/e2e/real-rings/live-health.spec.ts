@@ -1,0 +1,74 @@
+/** The live ring's picture of all keys. Its words are tested in tests/screen. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { Live, SLOW } from '../support/live';
+import { Machine } from '../support/nodes';
+
+const status = (page: Page) => page.getByTestId('status');
+const marks = (page: Page, state: string) => page.locator(`.marks .${state}`);
+
+async function killUnderLoad(page: Page, live: Live): Promise<void> {
+  await page.getByRole('button', { name: 'Start the shoppers' }).click();
+  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
+  await live.choose('C', 'Lose the disk');
+  await expect(status(page)).toHaveText('Degraded');
+  await expect(marks(page, 'under_replicated')).not.toHaveAttribute('data-count', '0', SLOW);
+  await expect(page.locator('.ring .hints').first()).toBeVisible(SLOW);
+  await page.getByRole('button', { name: 'Stop the shoppers' }).click();
+  await live.press('Restart C');
+  await expect(status(page)).toHaveText('Recovered', SLOW);
+  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+}
+
+test('a worker is killed under load, and every key recovers', async ({ page }) => {
+  const live = await Live.open(page);
+  await killUnderLoad(page, live);
+  const { nodes } = await live.state();
+  expect(Object.values(nodes).flatMap(({ keys }) => Object.keys(keys))).toHaveLength(3 * 120);
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('button', { name: /on all 3 replicas$/ }).click();
+  await expect(page.locator('.label.stored')).toHaveCount(3, SLOW);
+  await page.getByRole('button', { name: 'Show all keys' }).click();
+  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
+});
+
+test('the same works on Durable Objects that the page watches', async ({ page }) => {
+  const machine = new Machine();
+  try {
+    await killUnderLoad(page, await Live.open(page, (await machine.edge()).link));
+    // A bookmark has only the ring's name.
+    const bookmark = await Live.open(await page.context().newPage(), page.url());
+    await expect(bookmark.page.locator('.hosts')).toContainText('Durable Objects');
+  } finally {
+    await machine.end();
+  }
+});
+
+test('the other nodes keep their colours when one is removed', async ({ page }) => {
+  const live = await Live.open(page);
+  const tints = async () => {
+    const classes = await Promise.all(
+      [...'BCDEF'].map((it) => live.node(it).getAttribute('class')),
+    );
+    return classes.map((one) => /tint-\d+/.exec(one ?? '')?.[0]);
+  };
+  const before = await tints();
+  await live.choose('A', 'Remove from the ring');
+  await live.press('Remove A');
+  await expect(live.nodes).toHaveCount(5, SLOW);
+  expect(await tints()).toEqual(before);
+  expect(new Set(before).size).toBe(5);
+});
+
+test('a write that last write wins discards is named', async ({ page }) => {
+  const live = await Live.open(page);
+  await live.startOver({ Versioning: 'last write wins' });
+  await expect(page.locator('.hosts').getByText(/last write wins/i)).toBeVisible(SLOW);
+  await live.partition(['A', 'B']);
+  await live.press('Add milk');
+  await live.press('Bob adds eggs on the other side');
+  await live.press('Heal the network');
+  await expect(live.caption).toContainText('Ann’s write of “milk” was acknowledged, but', SLOW);
+  await expect(status(page)).toHaveText('Recovered, 1 write discarded', SLOW);
+});

@@ -1,0 +1,225 @@
+/** Checks a live ring's health again and again, and describes it as the simulator does. */
+
+import { HealthCheck } from '../../../pkg/dynamo_peer.js';
+import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/observer/health-check';
+import type { Reports } from '../../engine/peer/reports';
+import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
+import type { Situation } from '../../ui/health-words';
+import { Incidents } from './incidents';
+import type { Ledger } from './ledger';
+import { type Member, partitionOf } from './members';
+
+export interface HealthOptions {
+  reports: Reports;
+  ledger: Ledger;
+  /** Whether the picture shows every key. */
+  isOverview(): boolean;
+  /** When data could last have been lost: by an erased disk, or a removal. */
+  lossAt(): number;
+  changed(): void;
+}
+
+/** The pause between two checks while they are watched, otherwise, and while nothing happens. */
+const [WATCHED_MS, USUAL_MS, QUIET_MS] = [250, 1_500, 5_000];
+/** A slow check is followed by a longer pause, so that a busy ring spends little on checks. */
+const PAUSE_FACTOR = 3;
+/** An older result says nothing about the present. */
+const VALID_MS = 15_000;
+
+export class LiveHealth {
+  readonly incidents = new Incidents();
+  readonly #options: HealthOptions;
+  #members: readonly Member[] = [];
+  #last: { result: RingCheck; picture: CheckPicture; startedAt: number } | null = null;
+  /** Why the latest check had no result. */
+  #failure = '';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #state: 'new' | 'waiting' | 'checking' | 'stopped' = 'new';
+  #isHurried = false;
+
+  constructor(options: HealthOptions) {
+    this.#options = options;
+  }
+
+  stop(): void {
+    this.#state = 'stopped';
+    clearTimeout(this.#timer);
+  }
+
+  /** The first call starts the checks. */
+  onMembers(members: readonly Member[]): void {
+    this.#members = members;
+    const hasChanged = this.incidents.onMembers(members);
+    const health = hasChanged && this.#health();
+    if (health) this.incidents.onHealth(health, this.incidents.changedAt);
+    if (hasChanged || this.#state === 'new') this.hurry();
+  }
+
+  /** Checks now, or as soon as the check in progress has ended. */
+  hurry(): void {
+    this.#isHurried = true;
+    if (this.#state === 'waiting' || this.#state === 'new') this.#schedule(0);
+  }
+
+  /** Returns null until the first check has a result. */
+  report(): HealthReport | null {
+    const [health, picture] = [this.#health(), this.#last?.picture];
+    if (!health || !picture) return null;
+    const { ledger, isOverview } = this.#options;
+    const index = (id: number) => this.#members.findIndex((member) => member.id === id);
+    const isUp = (node: number) => this.#members[node]?.state === 'up';
+    const hints = picture.hints.map((it) => ({
+      ...it,
+      holder: index(it.holder),
+      target: index(it.target),
+    }));
+    const suspicions = picture.suspicions.map((it) => ({
+      ...it,
+      node: index(it.node),
+      whom: index(it.whom),
+    }));
+    return {
+      health,
+      incident: structuredClone(this.incidents.incident),
+      hints: hints.filter(({ holder, target }) => holder >= 0 && target >= 0),
+      suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
+      lost: [...ledger.lost.values()],
+      discarded: ledger.discarded,
+      keys: isOverview() ? picture.keys : [],
+      ranges: isOverview() ? picture.ranges : [],
+    };
+  }
+
+  situation(): Situation | null {
+    const [report, members, last] = [this.report(), this.#members, this.#last];
+    if (!report || !last) return null;
+    const sides = partitionOf(members)?.sides ?? [];
+    const alone = sides.map((side) => members.filter(({ id }) => side.includes(id)));
+    const { n, problem, is_exact, offline_partitions } = last.result;
+    const silent = members.flatMap(({ name, state }) => (state === 'unknown' ? name : []));
+    return {
+      report,
+      now: performance.now(),
+      n,
+      noun: 'key',
+      entries: this.incidents.entries,
+      hasHandoff: last.picture.has_handoff,
+      running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
+      isolated: alone.find((side) => side.length === 1)?.map(({ name }) => name) ?? [],
+      slow: [],
+      name: (node) => members[node]?.name ?? '',
+      live: {
+        silent,
+        problem: this.#failure || problem || 'the nodes have not been asked yet',
+        isEstimate: !is_exact,
+        uncounted: last.picture.keys.length > 0 ? 0 : offline_partitions,
+      },
+    };
+  }
+
+  /** What the members report now overrules an older check, so a fault never shows as healthy. */
+  #health(): RingHealth | null {
+    if (!this.#last) return null;
+    const { result, startedAt } = this.#last;
+    const members = this.#members;
+    const isCurrent = startedAt >= this.incidents.changedAt;
+    const isDown = ({ name, state }: Member) =>
+      state === 'killed' ||
+      (result.outstanding.down.includes(name) && (isCurrent || state !== 'up'));
+    const down = members.filter(isDown).map(({ name }) => name);
+    const sides = partitionOf(members)?.sides ?? [];
+    const is_partitioned =
+      sides.filter((side) => members.some(({ id }) => side.includes(id))).length > 1;
+    const isKnown = members.every(({ state }) => state === 'up') && !this.#failure;
+    let status = isCurrent ? result.status : 'recovering';
+    if (!isKnown || performance.now() > startedAt + VALID_MS) status = 'unknown';
+    if (down.length > 0 || is_partitioned) status = 'degraded';
+    const isUp = (node: number) => members.some(({ id, state }) => id === node && state === 'up');
+    const wary = members.filter(({ observed }) => observed?.report?.node?.suspects.some(isUp));
+    const suspicious = isCurrent ? result.outstanding.suspicious : wary.length;
+    const outstanding = { ...result.outstanding, down, is_partitioned, suspicious };
+    const { keys, hints } = result;
+    return { status, keys, hints, discarded: this.#options.ledger.discards, outstanding };
+  }
+
+  #schedule(ms: number): void {
+    clearTimeout(this.#timer);
+    this.#state = 'waiting';
+    this.#timer = setTimeout(() => void this.#run(), ms);
+  }
+
+  /** A hidden page asks nothing. */
+  async #run(): Promise<void> {
+    const { reports, isOverview, changed } = this.#options;
+    if (document.hidden) return this.#schedule(USUAL_MS);
+    const startedAt = performance.now();
+    [this.#state, this.#isHurried] = ['checking', false];
+    await this.#check(startedAt);
+    if (this.#state !== 'checking') return;
+    const health = this.#health();
+    if (health) this.incidents.onHealth(health, performance.now());
+    const isWatched = isOverview() || health?.status === 'recovering';
+    const usual = isWatched ? WATCHED_MS : reports.isQuiet ? QUIET_MS : USUAL_MS;
+    const fair = Math.min(QUIET_MS, PAUSE_FACTOR * (performance.now() - startedAt));
+    this.#schedule(this.#isHurried ? 0 : Math.max(usual, fair));
+    changed();
+  }
+
+  async #check(startedAt: number): Promise<void> {
+    const { reports, ledger, isOverview, lossAt } = this.#options;
+    const running = this.#members.filter(
+      (it) => it.observed?.report?.node?.membership === 'member',
+    );
+    const revision = ({ observed }: Member) => observed?.view?.revision ?? 0;
+    const [entry] = running.sort((one, other) => revision(other) - revision(one));
+    if (!entry) return this.#onNoMember();
+    const check = new HealthCheck(entry.id, isOverview());
+    const writes = ledger.writes.map((write) => ({
+      write,
+      mayBeLost: lossAt() > write.acknowledgedAt,
+    }));
+    try {
+      for (const { write, mayBeLost } of writes) {
+        check.addWrite(write.key, write.value, write.context, mayBeLost);
+      }
+      for (const key of ledger.lost.keys()) check.addKey(key, true);
+      for (const { key } of this.#last?.picture.keys ?? []) check.addKey(key, false);
+      await runCheck(check, this.#sendProbe);
+      const [result, picture] = [check.result(), check.picture()];
+      this.#failure = result.members === 0 ? (result.problem ?? '') : '';
+      if (this.#failure) return;
+      const mayDiscard = reports.view?.settings?.versioning !== 'dotted';
+      for (const [i, { write, mayBeLost }] of writes.entries()) {
+        ledger.onFate(write, picture.fates[i] ?? 'unknown', { mayBeLost, mayDiscard });
+      }
+      this.incidents.onRepairs(picture.repairs);
+      this.#last = { result, picture, startedAt };
+    } finally {
+      check.free();
+    }
+  }
+
+  /** Without a running member, no key can be reached. */
+  #onNoMember(): void {
+    this.#failure = 'no member reports';
+    if (!this.#last) return;
+    const { result, picture } = this.#last;
+    const offline = ({ lost, ...others }: RingCheck['keys']) => {
+      const all = Object.values(others).reduce((sum, keys) => sum + keys);
+      return { replicated: 0, hinted: 0, under_replicated: 0, offline: all, lost };
+    };
+    result.keys = offline(result.keys);
+    picture.ranges = picture.ranges.map(offline);
+    picture.keys = picture.keys.map((it) =>
+      it.state === 'lost' ? it : { ...it, state: 'offline' },
+    );
+  }
+
+  /** A node that has failed to report is not waited for. */
+  #sendProbe: SendProbe = (node, probe) => {
+    const { reports } = this.#options;
+    const observed = reports.nodes.get(node);
+    if (!observed || observed.isSilent || this.#state === 'stopped') return null;
+    return reports.call(node, 'probe', { probe }, PROBE_TIMEOUT_MS);
+  };
+}

@@ -1,0 +1,91 @@
+/** The live ring's health panel, and the sentence and main button of its picture of all keys. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { KeyState } from '../../engine/types';
+import { type Offer, panel } from '../../ui/health-panel';
+import { gossip, handoff, repair } from '../../ui/health-progress';
+import { caption, headline, reason, type Situation } from '../../ui/health-words';
+import type { Commands } from './commands';
+import type { LiveRing } from './ring';
+import { REQUESTS_PER_SECOND } from './shoppers';
+
+export interface Step {
+  label: string;
+  run(): Promise<unknown>;
+}
+
+/** Returns what would end the ring's fault, if this page may do it. */
+function remedyOf(
+  { members }: LiveRing,
+  commands: Commands,
+  { report }: Situation,
+): Step | undefined {
+  const down = members.filter(
+    (one) =>
+      (one.state === 'killed' && one.observed?.report?.acceptsFaults) || commands.canAdopt(one),
+  );
+  if (down.length > 0) {
+    const all = down.length === 2 ? 'both' : `all ${down.length}`;
+    const run = () => Promise.all(down.map(({ name }) => commands.restart(name)));
+    return { label: `Restart ${down.length === 1 ? down[0]?.name : all}`, run };
+  }
+  const { is_partitioned, missing_members } = report.health.outstanding;
+  if (is_partitioned) return { label: 'Heal the network', run: () => commands.heal() };
+  const mayAdd = missing_members > 0 && !commands.isAdding;
+  return mayAdd ? { label: 'Add a node', run: () => commands.addNode() } : undefined;
+}
+
+export function overviewOf(ring: LiveRing, commands: Commands) {
+  const situation = ring.health?.situation();
+  if (!situation) return { caption: 'Asking the nodes what they store…', isWaiting: true };
+  const { status } = situation.report.health;
+  const { areRunning } = ring.shoppers;
+  const victim = ring.members.findLast(({ observed }) => observed?.report?.acceptsFaults)?.name;
+  const shoppers = `Shoppers send ${REQUESTS_PER_SECOND} requests a second.`;
+  const idle = areRunning
+    ? `${shoppers}${victim ? ' Click a node and kill it.' : ''}`
+    : reason(situation);
+  let action = remedyOf(ring, commands, situation);
+  if (status === 'healthy' && !areRunning) {
+    action = { label: 'Start the shoppers', run: () => ring.startShoppers() };
+  } else if (status === 'healthy' && victim) {
+    action = { label: `Kill ${victim}`, run: () => commands.fault(victim, 'kill') };
+  }
+  return { caption: caption(situation) || idle, action, isWaiting: status === 'recovering' };
+}
+
+export function healthPanel(ring: LiveRing): TemplateResult | typeof nothing {
+  const situation = ring.health?.situation();
+  if (!situation) return nothing;
+  const { ui, run, isOverview } = ring;
+  const showKey = (key: string) => ui.guard(ring.follow({ kind: 'key', key }));
+  const showState = (wanted: KeyState) => {
+    const mark = situation.report.keys.find(({ state }) => state === wanted);
+    if (mark) showKey(mark.key);
+  };
+  const showAll: Offer = {
+    label: 'Show all keys',
+    act: () => ui.guard(ring.follow({ kind: 'all' })),
+  };
+  const news = run.snap?.news ?? null;
+  const { word, loss } = headline(situation);
+  return html`${panel({
+    situation,
+    progress: [gossip(situation, news), handoff(situation), repair(situation)],
+    offers: isOverview ? [] : [showAll],
+    showKey,
+    showState,
+    isCompact: !isOverview,
+  })}<p class="unseen" role="status">${word}${loss && ', with a loss'}. ${reason(situation)}</p>`;
+}
+
+export function shoppersButton(ring: LiveRing): TemplateResult {
+  const { shoppers, ui } = ring;
+  const toggle = () => {
+    if (shoppers.areRunning) shoppers.stop();
+    else ui.guard(ring.startShoppers());
+    ui.changed();
+  };
+  return html`<button class="btn" @click=${toggle}
+    >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>`;
+}
