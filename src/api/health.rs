@@ -67,7 +67,7 @@ api! {
         pub full: Vec<String>,
         /// Some keys whose records a replica refuses, because they have too many siblings.
         pub refused: Vec<String>,
-        /// The keys that lack a replica until hinted handoff is enabled.
+        /// The keys that lack a replica, or block a transfer, until hinted handoff is enabled.
         pub need_handoff: u32,
         /// The keys that lack a replica until anti-entropy is enabled.
         pub need_anti_entropy: u32,
