@@ -32,8 +32,10 @@ export function keyAt(g: Geometry, angle: number): Point {
     const isCovering = nearestNode(g, at, g.disc + 10 * g.k) >= 0;
     return isCovering ? polar(angle, g.orbit - g.disc - 16 * g.k) : at;
   }
-  // On a small ring it moves out onto the bezel, clear of the discs.
-  return polar(angle, Math.max(g.out - g.band - 15 * g.k, g.dots ? 0 : g.orbit + g.disc + 8));
+  // On a small ring it moves out onto the bezel, clear of the discs, but stays within the view.
+  const clear = g.dots ? 0 : g.orbit + g.disc + 8;
+  const limit = Math.min(g.width, g.height) / 2 - 13 * g.k;
+  return polar(angle, Math.max(g.out - g.band - 15 * g.k, Math.min(clear, limit)));
 }
 
 export function drawKey(g: Geometry, key: KeyDrawing): SVGTemplateResult {
