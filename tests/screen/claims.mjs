@@ -183,6 +183,14 @@ export function falseValue({ requests, key }, { client, op, sees }) {
   return isTrue ? undefined : `the card of ${client} shows ${JSON.stringify(sees)}`;
 }
 
+/** However late the picture is, a client that has only seen values has no empty card. */
+export function falseEmpty({ requests, key }, { client, sees }) {
+  const own = requests.filter((one) => one.key === key && (one.client ?? 'Client') === client);
+  const done = own.filter(({ outcome }) => outcome === 'ok');
+  const hasOnlyValues = done.length > 0 && done.every((op) => valuesOf(op.versions).length > 0);
+  return hasOnlyValues && sees?.length === 0 ? `the card of ${client} is empty` : undefined;
+}
+
 /**
  * Judges the health panel. `truth.keys` gives each key its `replicas`, and the nodes that `have`
  * all its newest versions as a replica.

@@ -16,7 +16,7 @@ import { Thread } from '../stack/scheduler.mjs';
 import { CHOICES } from '../stack/settings.mjs';
 import { loadModule, replace, World } from '../stack/world.mjs';
 import { falsePanel, flawOf } from './claims.mjs';
-import { falsehoodOn, flawOn, weighted } from './screen.mjs';
+import { falsehoodOn, flawOn, promptFalsehoodOn, weighted } from './screen.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
 const [FROM, TO] = SEEDS.split('..').map(Number);
@@ -205,7 +205,9 @@ class Visit {
     let problem;
     const isTrue = () => {
       const [narration, truth] = [this.narration(), this.truth()];
-      const flaw = flawOn(this.ring.run, narration, truth.versioning);
+      const flaw =
+        flawOn(this.ring.run, narration, truth.versioning) ??
+        promptFalsehoodOn(this.ring.run, narration, truth);
       if (flaw) throw new Error(flaw);
       problem = falsehoodOn(this.ring.run, narration, truth);
       const { is } = narration.statement;

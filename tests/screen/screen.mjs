@@ -7,6 +7,7 @@ import {
   falseCard,
   falseClient,
   falseClocks,
+  falseEmpty,
   falsehoodOf,
   falseValue,
   falseWords,
@@ -28,6 +29,13 @@ export function flawOn(run, { statement, action }, versioning) {
     // Under a record clock, siblings share one clock.
     (versioning === 'record-clock' ? undefined : falseClocks(labels))
   );
+}
+
+/** Returns what the live ring may not show even for a moment, or nothing. */
+export function promptFalsehoodOn(run, { statement, action }, truth) {
+  const requests = (run.snap?.ops ?? []).filter(({ key }) => key === truth.key);
+  const cards = clientStatements(requests, false).map((one) => falseEmpty(truth, one));
+  return falseWords(sentenceOf(statement), action, truth) ?? cards.find(Boolean);
 }
 
 /** Returns the first statement on the screen that is false, or nothing. */

@@ -1026,7 +1026,7 @@ export interface Outstanding {
      */
     refused: string[];
     /**
-     * The keys that lack a replica until hinted handoff is enabled.
+     * The keys that lack a replica, or block a transfer, until hinted handoff is enabled.
      */
     need_handoff: number;
     /**
