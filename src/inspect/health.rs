@@ -25,7 +25,7 @@ pub fn report(world: &World) -> HealthReport {
         ranges.resize(RANGES, KeyCounts::default());
     }
     for (key, state) in assessment.keys() {
-        let angle = key.position().turn();
+        let angle = key.turn();
         match ranges.get_mut((angle * RANGES as f64) as usize) {
             Some(range) => range.add(state),
             None => keys.push(KeyMark { key: text(key), angle, state }),

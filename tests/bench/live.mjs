@@ -15,10 +15,11 @@ const SETTLE_MS = 8_000;
 const IDLE_MS = 10_000;
 const IDLE_ROUNDS = 3;
 const WARM_UP_SECONDS = 16;
-const ROUNDS = 24;
+const ROUNDS = 10;
 /** As often as the page polls. */
 const POLL_MS = 250;
-const ROUND_SECONDS = 1;
+/** Long enough for a health check and the pause after it. */
+const ROUND_SECONDS = 5;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 /** Prints a line of JSON for each result. The flags name another release's program and site. */

@@ -1,382 +1,16 @@
-// Random visitors of the live ring, on the swarm's virtual clock. The page learns of the nodes by
-// polling and replays their events slowly, so a statement may be out of date, but not for long.
+// Random visitors of the live ring, and sequences that they seldom take.
 
 import { beforeAll, expect, test } from 'vitest';
-import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
-import { writeLink } from '../../www/src/engine/link';
-import { Commands } from '../../www/src/features/live/commands';
-import { narrationOf, perform } from '../../www/src/features/live/narration';
-import { overviewOf } from '../../www/src/features/live/overview';
-import { RequestForm } from '../../www/src/features/live/request-form';
-import { LiveRing } from '../../www/src/features/live/ring';
-import { headline } from '../../www/src/ui/health-words';
-import { RING } from '../stack/machines.mjs';
-import { Thread } from '../stack/scheduler.mjs';
 import { CHOICES } from '../stack/settings.mjs';
-import { loadModule, replace, World } from '../stack/world.mjs';
-import { falsePanel, flawOf } from './claims.mjs';
-import { falsehoodOn, flawOn, promptFalsehoodOn, weighted } from './screen.mjs';
+import { loadModule } from '../stack/world.mjs';
+import { CART, withVisit } from './visit.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
-const CART = 'cart:ann';
-const KEYS = [CART, 'other', 'k'.repeat(1000)];
-/** The longest time for which the screen may be behind the nodes. */
-const LAG_MS = 12_000;
-/** These describe the page's own action, which it knows of at once. */
-const PROMPT = { joining: 3_000 };
-/** The main button ends all faults, and saves a write of Ann's, within this many presses. */
-const PRESSES_MAX = 16;
 
 beforeAll(loadModule);
-
-/** Storage that knows the swarm's ring as this browser's own, and locks that nobody else wants. */
-function browserGlobals(settings) {
-  const stored = {
-    link: writeLink({ ...RING, via: '' }),
-    isFounded: false,
-    obsolete: [],
-    settings,
-  };
-  const items = new Map([['dynamo.live', JSON.stringify(stored)]]);
-  const storage = {
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => items.set(key, value),
-    removeItem: (key) => items.delete(key),
-  };
-  const locks = { request: async (_name, _options, hold) => hold({}), query: async () => ({}) };
-  return [
-    [globalThis, 'localStorage', storage],
-    [globalThis, 'sessionStorage', storage],
-    [globalThis, 'navigator', { locks }],
-  ];
-}
-
-class Visit {
-  log = [];
-  erasedAt = 0;
-  faultAt = 0;
-  hasHadHint = false;
-  removed = new Set();
-  restarted = new Set();
-  /** The key and value of every put that the page has seen succeed. */
-  acknowledged = new Set();
-  /** The names on the first side of the partition. */
-  side = null;
-  isServerUp = true;
-
-  constructor(world) {
-    this.world = world;
-    this.thread = new Thread(world.scheduler, 'page');
-  }
-
-  async open() {
-    const { world, thread } = this;
-    const isOwn = world.hosts === 'worker';
-    if (!isOwn) world.found();
-    const visit = isOwn ? { kind: 'own' } : { kind: 'watch', link: world.link, isClass: false };
-    await world.scheduler.settle(
-      thread.run(() => {
-        this.ring = new LiveRing(visit, () => {});
-        this.commands = new Commands(this.ring);
-        this.form = new RequestForm(this.ring, this.commands);
-        thread.cleanups.add(() => this.ring.stop());
-        return this.ring.ready;
-      }),
-    );
-    await world.scheduler.until(() => this.ring.isSettled, 6_000);
-  }
-
-  narration() {
-    return narrationOf(this.ring, this.commands);
-  }
-
-  /** Opens every journal as a node would, so it needs nothing that the page has been told. */
-  truth() {
-    const { machines, config, scheduler } = this.world;
-    const key = this.ring.key;
-    const nameOf = (id) =>
-      machines.find((one) => one.id === id)?.name ?? this.ring.reports.names.get(id);
-    const disks = machines.map((machine) => {
-      const peer = new Peer(JSON.stringify({ ...RING, name: machine.name }), machine.disk.bytes);
-      const [report, status] = [peer.report(key || CART, 0, ''), peer.status()];
-      const keys = KEYS.map((one) => peer.report(one, 0, '').key);
-      peer.free();
-      return { machine, report, status, keys };
-    });
-    const [latest] = [...disks].sort((a, b) => b.report.view.revision - a.report.view.revision);
-    const isMember = (name) =>
-      latest.status.members.some((one) => one.name === name && one.membership === 'member');
-    const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');
-    const copies = disks.flatMap(({ report }) => report.key.copies);
-    const newest = newestVersions(
-      copies.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)),
-    );
-    this.hasHadHint ||= copies.some(({ hint_for }) => hint_for !== null);
-    const nodes = disks.map(({ machine, report, status }) => [
-      machine.name,
-      {
-        state: machine.isRunning ? 'up' : 'down',
-        runtime: machine.runtime,
-        hasHost: machine.runtime === 'worker' || machine.host !== null,
-        isErased: machine.disk.bytes.length === 0,
-        // Only its memory tells a node that the others know of its departure.
-        membership: (machine.status() ?? status).membership,
-        isRefilling: status.is_refilling,
-        isMoving: status.moving_partitions > 0,
-        knows: status.members.map(({ name }) => name),
-        copies: report.key.copies.map(({ hint_for, versions }) => ({
-          hintFor: hint_for === null ? undefined : ownerOf(hint_for),
-          versions: versions.map(({ stamp, version }) => ({
-            id: stamp,
-            value: version.value,
-            isNewest: newest.includes(stamp),
-          })),
-        })),
-      },
-    ]);
-    const { side } = this;
-    const keys = KEYS.flatMap((name, i) => {
-      const stampsOf = (copies) =>
-        copies.flatMap(({ versions }) => versions.map(({ stamp }) => stamp));
-      const running = disks.filter(({ machine }) => machine.isRunning);
-      const wanted = newestVersions(running.flatMap((disk) => stampsOf(disk.keys[i].copies)));
-      const own = (disk) =>
-        stampsOf(disk.keys[i].copies.filter(({ hint_for }) => hint_for === null));
-      const have = disks.filter((disk) => wanted.every((stamp) => own(disk).includes(stamp)));
-      const found = {
-        replicas: latest.keys[i].replicas.map(nameOf),
-        have: have.map(({ machine }) => machine.name),
-      };
-      return wanted.length > 0 ? [[name, found]] : [];
-    });
-    for (const { key, value, kind, outcome } of this.ring.client.requests) {
-      if (kind === 'put' && outcome === 'ok') this.acknowledged.add(`${key} ${value}`);
-    }
-    for (const { name, isRunning } of machines) if (!isRunning) this.restarted.add(name);
-
-    return {
-      ...this,
-      ...config,
-      key,
-      keys: Object.fromEntries(keys),
-      age: scheduler.now,
-      nodes: Object.fromEntries(nodes),
-      // The picture draws only members. Without any view on a disk, it keeps the last ring.
-      replicas: latest.report.key.replicas.map(nameOf).filter((name) => isMember(name)),
-      members: machines.map(({ name }) => name).filter(isMember),
-      isMoving: latest.status.moving_partitions > 0,
-      hasRing: latest.status.members.length > 0,
-      sides: side && { separates: (a, b) => side.includes(a) !== side.includes(b) },
-      requests: this.ring.client.requests,
-      hasHadHint: this.hasHadHint || this.faultAt > 0,
-    };
-  }
-
-  describeNodes() {
-    return Object.entries(this.truth().nodes).map(
-      ([name, { state, membership, knows, copies }]) => {
-        const stored = copies.map(({ hintFor, versions }) => [
-          hintFor,
-          versions.map((v) => v.value),
-        ]);
-        return `${name}: ${state}, ${membership}, knows ${knows}, stores ${JSON.stringify(stored)}`;
-      },
-    );
-  }
-
-  /** Returns what is false on the health panel, or nothing. */
-  falsePanel(truth) {
-    const situation = this.ring.health.situation();
-    if (!situation) return 'there is no health panel';
-    const flaw = flawOf(overviewOf(this.ring, this.commands).caption, 260);
-    if (flaw) throw new Error(flaw);
-    const { health, lost } = situation.report;
-    const { word } = headline(situation);
-    return falsePanel(truth, { word, counts: health.keys, down: health.outstanding.down, lost });
-  }
-
-  /** Lets time pass until all that the screen says is true. */
-  async check() {
-    const { scheduler } = this.world;
-    const falseSince = {};
-    let problem;
-    const isTrue = () => {
-      const [narration, truth] = [this.narration(), this.truth()];
-      const flaw =
-        flawOn(this.ring.run, narration, truth.versioning) ??
-        promptFalsehoodOn(this.ring.run, narration, truth);
-      if (flaw) throw new Error(flaw);
-      problem = falsehoodOn(this.ring.run, narration, truth);
-      const { is } = narration.statement;
-      falseSince[is] = problem && (falseSince[is] ?? scheduler.now);
-      if (scheduler.now > falseSince[is] + PROMPT[is]) throw new Error(problem);
-      problem ??= this.falsePanel(truth);
-      return !problem;
-    };
-    if (!(await scheduler.until(isTrue, LAG_MS, 400))) throw new Error(problem);
-  }
-
-  /** Whatever has happened, the main button alone leads to a saved write and a restart. */
-  async followMainButton() {
-    const { ring, world } = this;
-    const before = ring.client.requests[0];
-    const isSaved = () => {
-      const since = ring.client.requests.slice(
-        0,
-        before ? ring.client.requests.indexOf(before) : undefined,
-      );
-      return since.some(
-        ({ client, kind, outcome }) => client === 'Ann' && kind === 'put' && outcome === 'ok',
-      );
-    };
-    const waiting = new Set(this.truth().replicas.filter((name) => !world.machine(name).isRunning));
-    for (let presses = 0; !isSaved() || waiting.size > 0 || this.side; presses++) {
-      if (presses === PRESSES_MAX) throw new Error('the main button leads nowhere');
-      await world.scheduler.until(() => this.narration().action, 60_000, 200);
-      await this.press();
-      await world.scheduler.pass(3_000);
-      await this.check();
-      const { replicas } = this.truth();
-      for (const name of waiting) {
-        if (world.machine(name)?.isRunning || !replicas.includes(name)) waiting.delete(name);
-      }
-    }
-  }
-
-  async run(what, work) {
-    const { scheduler } = this.world;
-    const { error } = await scheduler.settle(this.thread.run(work));
-    this.log.push(`${scheduler.now} ms: ${what}${error ? `: ${error.message.slice(0, 200)}` : ''}`);
-    if (error instanceof TypeError) throw error;
-    return error;
-  }
-
-  async press() {
-    const { ring, commands, world } = this;
-    const { action } = this.narration();
-    if (!action) return;
-    const before = world.machines.length;
-    const error = await this.run(`main button ${JSON.stringify(action)}`, () =>
-      perform(ring, commands, action),
-    );
-    if (action.do === 'heal') this.side = null;
-    if (['kill', 'restart', 'heal'].includes(action.do)) this.faultAt = world.scheduler.now;
-    const [request] = ring.client.requests;
-    const isDone = {
-      add: () => request.value?.endsWith(action.item) && request.outcome !== 'pending',
-      read: () => request.kind === 'get' && request.outcome !== 'pending',
-      kill: () => !world.machine(action.node).isRunning,
-      restart: () => world.machine(action.node).isRunning,
-      heal: () => !ring.run.snap.ring.cuts.length,
-      'add-node': () => world.machines.length > before,
-      'show-cart': () => ring.key === CART,
-    }[action.do];
-    if (error || !(await world.scheduler.until(isDone, 3_000)))
-      throw new Error('the main button failed');
-  }
-
-  /** Returns something that a visitor might do next. */
-  deed(rng, number) {
-    const { ring, commands, form, world } = this;
-    const [name, ...others] = rng.shuffled(ring.members.map((one) => one.name));
-    const killed = ring.members.filter(({ state }) => state === 'killed').map((one) => one.name);
-    const side = [name, ...others.splice(0, rng.below(3))];
-    const key = rng.pick([CART, CART, ...KEYS]);
-    const act = (what, work) => () => this.run(what, work);
-    const fault =
-      (what, work, after = () => {}) =>
-      async () => {
-        if (!(await this.run(what, work))) after();
-        this.faultAt = world.scheduler.now;
-      };
-    const erase = (node) =>
-      fault(
-        `${node} loses its disk`,
-        () => commands.fault(node, 'lose-disk'),
-        () => {
-          this.erasedAt = world.scheduler.now;
-        },
-      );
-    const eraseAll = (nodes) => async () => {
-      for (const node of nodes) await erase(node)();
-    };
-    const restartAll = async () => {
-      for (const node of killed) await fault(`restart ${node}`, () => commands.restart(node))();
-    };
-    const bob = { kind: 'put', key: CART, value: `thing ${number}`, via: name, client: 'Bob' };
-    return weighted(rng, [
-      [30, () => this.press()],
-      [6, fault(`kill ${name}`, () => commands.fault(name, 'kill'))],
-      [3, erase(name)],
-      [2, eraseAll(this.truth().replicas)],
-      [1, eraseAll([...side, ...others])],
-      [8, restartAll],
-      [
-        3,
-        fault(
-          `partition ${side}`,
-          () => commands.partition(side, others),
-          () => {
-            this.side = side;
-          },
-        ),
-      ],
-      [
-        3,
-        fault(
-          'heal',
-          () => commands.heal(),
-          () => {
-            this.side = null;
-          },
-        ),
-      ],
-      [4, act(`put ${key.slice(0, 8)}`, () => form.send('put', key, `thing ${number}`))],
-      [3, act(`get ${key.slice(0, 8)}`, () => form.send('get', key, ''))],
-      [1, act(`delete ${key.slice(0, 8)}`, () => form.send('delete', key, ''))],
-      [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
-      [2, () => this.slowDown(rng.pick(this.truth().replicas))],
-      [1, act('follow all keys', () => ring.follow({ kind: 'all' }))],
-      [1, act('follow gossip', () => ring.follow({ kind: 'gossip' }))],
-      [2, act('add a worker', () => commands.addNode())],
-      [
-        2,
-        act(`remove ${name}`, () => {
-          this.removed.add(name);
-          return commands.remove(name);
-        }),
-      ],
-      [world.hosts === 'worker' ? 0 : 1, () => this.interruptServer()],
-    ]);
-  }
-
-  /** A busy computer keeps a replica from responding to the main button's request in time. */
-  async slowDown(name) {
-    const { thread, isRunning } = this.world.machine(name) ?? {};
-    if (!isRunning || this.narration().action?.do !== 'add') return;
-    this.log.push(`${name} is slow`);
-    thread.pause();
-    this.world.scheduler.clock.setTimeout(() => thread.resume(), 800);
-    await this.press();
-  }
-
-  async interruptServer() {
-    const { machines, scheduler } = this.world;
-    if (machines.some(({ runtime }) => runtime === 'worker')) return;
-    this.log.push(`${scheduler.now} ms: the server stops for a while`);
-    for (const { thread } of machines) thread.end();
-    this.isServerUp = false;
-    await scheduler.pass(4_000);
-    expect(this.narration()).toMatchObject({ statement: { is: 'disconnected' } });
-    expect(this.narration().action).toBeUndefined();
-    for (const machine of machines) machine.start();
-    this.isServerUp = true;
-    await scheduler.pass(4_000);
-  }
-}
 
 /** Every fourth ring has the defaults. The others have any settings that Start over offers. */
 function settingsOf(seed) {
@@ -394,32 +28,19 @@ function settingsOf(seed) {
   };
 }
 
-async function visit(seed, told) {
+function visit(seed, told) {
   const hosts = seed % 3 === 2 ? 'durable-object' : 'worker';
-  const { n, r, w, ...modes } = settingsOf(seed);
-  const world = new World({ seed, hosts, size: 6, quorum: [n, r, w], modes });
-  const restore = replace([...world.globals(), ...browserGlobals(world.config)]);
-  const one = new Visit(world);
-  one.log.push(JSON.stringify(world.config));
-  try {
-    await one.open();
+  return withVisit({ seed, hosts, settings: settingsOf(seed) }, async (one) => {
+    const { scheduler } = one.world;
     for (let number = 0; number < ACTIONS; number++) {
-      const { rng } = world.scheduler;
-      await one.deed(rng, number)();
-      await world.scheduler.pass(rng.pick([100, 1_000, 3_000]));
+      await one.deed(scheduler.rng, number)();
+      await scheduler.pass(scheduler.rng.pick([100, 1_000, 3_000]));
       await one.check();
       const { is } = one.narration().statement;
       told[is] = (told[is] ?? 0) + 1;
     }
     await one.followMainButton();
-  } catch (error) {
-    const reason = error instanceof TypeError ? error.stack : error.message;
-    throw new Error([`Seed ${seed}: ${reason}`, ...one.log, ...one.describeNodes()].join('\n'));
-  } finally {
-    world.end();
-    await world.scheduler.clock.tickAsync(0);
-    restore();
-  }
+  });
 }
 
 test('the live ring says nothing false to random visitors', async () => {
@@ -431,3 +52,38 @@ test('the live ring says nothing false to random visitors', async () => {
   if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
   expect(failures.map((message) => message.split('\n')[0])).toEqual([]);
 });
+
+/** Takes the steps with default settings, and checks the screen for `seconds` after each. */
+function follow(seconds, stepsOf) {
+  return withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0) }, async (one) => {
+    for (const step of stepsOf(one)) {
+      await step();
+      for (let i = 0; i < seconds * 2; i++) {
+        await one.world.scheduler.pass(500);
+        await one.check();
+      }
+    }
+  });
+}
+
+test('the main button merges a cart with a tombstone beside it', () =>
+  follow(4, (one) => {
+    const press = () => one.press();
+    const send = (kind, value) => () => one.run(kind, () => one.form.send(kind, CART, value));
+    return [press, send('put', 'tea'), send('delete', ''), press, press, press, press];
+  }));
+
+test('a node that joined during a partition is not said to be joining afterwards', () =>
+  follow(10, (one) => {
+    const { commands } = one;
+    const change = (what, side, work) => async () => {
+      await one.run(what, work);
+      [one.side, one.faultAt] = [side, one.world.scheduler.now];
+    };
+    return [
+      change('isolate A', ['A'], () => commands.partition(['A'], [...'BCDEF'])),
+      () => one.press(),
+      () => one.run('add a worker', () => commands.addNode()),
+      change('heal', null, () => commands.heal()),
+    ];
+  }));

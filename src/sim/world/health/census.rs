@@ -1,7 +1,7 @@
 //! Keeps the state of every key current, by reassessing only the keys that have changed.
 
 use super::key::{Assessor, KeyHealth};
-use crate::api::health::{KeyCounts, KeyState};
+use crate::api::health::KeyCounts;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -118,10 +118,6 @@ impl Census {
             }
         }
         restored
-    }
-
-    pub fn state_of(&self, key: &Key) -> KeyState {
-        self.impaired.get(key).map_or(KeyState::Replicated, |health| health.state)
     }
 
     /// Counts the keys that are not replicated.

@@ -171,7 +171,12 @@ impl World {
 
 impl Assessment<'_> {
     pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {
-        self.world.tracked_keys().map(|key| (key, self.monitor.census.state_of(key)))
+        // Both are in key order, and every impaired key is tracked.
+        let mut impaired = self.monitor.census.impaired.iter().peekable();
+        self.world.tracked_keys().map(move |key| {
+            let found = impaired.next_if(|&(other, _)| other == key);
+            (key, found.map_or(KeyState::Replicated, |(_, health)| health.state))
+        })
     }
 
     pub fn incident(&self) -> Option<&Incident> {

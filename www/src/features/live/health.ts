@@ -22,7 +22,7 @@ export interface HealthOptions {
 /** The pause between two checks while they are watched, otherwise, and while nothing happens. */
 const [WATCHED_MS, USUAL_MS, QUIET_MS] = [250, 1_500, 5_000];
 /** A slow check is followed by a longer pause, so that a busy ring spends little on checks. */
-const PAUSE_FACTOR = 3;
+const PAUSE_FACTOR = { watched: 3, usual: 10 };
 /** An older result says nothing about the present. */
 const VALID_MS = 15_000;
 
@@ -160,7 +160,8 @@ export class LiveHealth {
     if (health) this.incidents.onHealth(health, performance.now());
     const isWatched = isOverview() || health?.status === 'recovering';
     const usual = isWatched ? WATCHED_MS : reports.isQuiet ? QUIET_MS : USUAL_MS;
-    const fair = Math.min(QUIET_MS, PAUSE_FACTOR * (performance.now() - startedAt));
+    const factor = PAUSE_FACTOR[isWatched ? 'watched' : 'usual'];
+    const fair = Math.min(QUIET_MS, factor * (performance.now() - startedAt));
     this.#schedule(this.#isHurried ? 0 : Math.max(usual, fair));
     changed();
   }
