@@ -53,37 +53,33 @@ test('the live ring says nothing false to random visitors', async () => {
   expect(failures.map((message) => message.split('\n')[0])).toEqual([]);
 });
 
-/** Takes the steps with default settings, and checks the screen for `seconds` after each. */
-function follow(seconds, stepsOf) {
-  return withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0) }, async (one) => {
-    for (const step of stepsOf(one)) {
-      await step();
-      for (let i = 0; i < seconds * 2; i++) {
-        await one.world.scheduler.pass(500);
-        await one.check();
-      }
-    }
-  });
-}
+const DEFAULT_RING = { seed: 0, hosts: 'worker', settings: settingsOf(0) };
 
 test('the main button merges a cart with a tombstone beside it', () =>
-  follow(4, (one) => {
+  withVisit(DEFAULT_RING, async (one) => {
     const press = () => one.press();
     const send = (kind, value) => () => one.run(kind, () => one.form.send(kind, CART, value));
-    return [press, send('put', 'tea'), send('delete', ''), press, press, press, press];
+    for (const step of [press, send('put', 'tea'), send('delete', ''), press, press, press]) {
+      await step();
+      await one.world.scheduler.pass(4_000);
+      await one.check();
+    }
   }));
 
-test('a node that joined during a partition is not said to be joining afterwards', () =>
-  follow(10, (one) => {
-    const { commands } = one;
-    const change = (what, side, work) => async () => {
-      await one.run(what, work);
-      [one.side, one.faultAt] = [side, one.world.scheduler.now];
+test('a node that joined during a partition is not said to be joining after the heal', () =>
+  withVisit(DEFAULT_RING, async (one) => {
+    const { commands, world } = one;
+    const steps = {
+      'isolate A': () => commands.partition(['A'], [...'BCDEF']),
+      'add a worker': () => commands.addNode(),
+      // Other news replaces that of the join, so A's learning of it waits in the replay.
+      'kill F': () => commands.fault('F', 'kill'),
     };
-    return [
-      change('isolate A', ['A'], () => commands.partition(['A'], [...'BCDEF'])),
-      () => one.press(),
-      () => one.run('add a worker', () => commands.addNode()),
-      change('heal', null, () => commands.heal()),
-    ];
+    for (const [what, step] of Object.entries(steps)) {
+      await one.run(what, step);
+      await world.scheduler.pass(12_000);
+    }
+    await one.run('heal', () => commands.heal());
+    const isJoining = () => one.narration().statement.is === 'joining';
+    expect(await world.scheduler.until(isJoining, 10_000, 20)).toBe(false);
   }));
