@@ -67,6 +67,7 @@ export const TIERS = {
       spec('explore/shop'),
       spec('explore/trouble', 'a module that cannot be fetched'),
       spec('explore/why', 'a hint is traced to the crash'),
+      spec('learn/first-frame', 'chosen while'),
       spec('learn/learn', 'five clicks lead to lesson 1'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/course', 'Continue resumes the step'),

@@ -1,7 +1,7 @@
 /** The first screen is drawn from the build's data while the engine is still downloading. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { face, Playground } from '../support/page';
+import { face, Playground, preferExplore } from '../support/page';
 
 /** Opens the page without its engine, and returns the function that lets the engine load. */
 async function openWithoutEngine(page: Page): Promise<() => void> {
@@ -45,3 +45,37 @@ test('a lesson that is chosen early opens in place of the first minute', async (
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
   await expect(page).toHaveURL('/?lesson=1');
 });
+
+/** Lets the engine open the first run, and holds back all calls from its first snapshot on. */
+async function openHalfway(page: Page): Promise<() => Promise<void>> {
+  await page.addInitScript(() => {
+    const post = Worker.prototype.postMessage;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (this: Worker, message: unknown) {
+      const send = () => post.call(this, message);
+      if (!held.length && !JSON.stringify(message).includes('"snapshot"')) return send();
+      held.push(send);
+      Reflect.set(globalThis, 'release', () => {
+        Worker.prototype.postMessage = post;
+        for (const send of held) send();
+      });
+    };
+  });
+  await page.goto('/');
+  await page.waitForFunction('globalThis.release');
+  return () => page.evaluate('globalThis.release()');
+}
+
+for (const first of ['the first minute', 'the shop']) {
+  test(`a lesson that is chosen while ${first} opens stays open`, async ({ page }) => {
+    if (first === 'the shop') await preferExplore(page);
+    const release = await openHalfway(page);
+    await page.getByRole('button', { name: /^Course/ }).click();
+    await page.getByRole('button', { name: /^Start/ }).click();
+    await release();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await face(page, (playground) => playground.ready);
+    await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
+    await expect(page).toHaveURL('/?lesson=1');
+  });
+}

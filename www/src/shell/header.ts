@@ -40,7 +40,8 @@ function links(parts: Parts): TemplateResult {
   const isExploring = !isLearn(app);
   const explore = () => {
     app.ui.showView('');
-    if (!isExploring || !isShop(app.run)) app.ui.guard(openShop(app));
+    if (isExploring && isShop(app.run)) return;
+    app.ui.guard(app.session.settled().then(() => openShop(app)));
   };
   const inspect = html`<button class="quiet switch" @click=${() => parts.switchLayout('explore')}
     title="Show this run with the inspector, every view and the timeline">Inspect</button>`;

@@ -95,6 +95,7 @@ export class Menu {
     this.#isBusy = true;
     this.changed();
     try {
+      await this.parts.app.session.settled();
       await work();
     } catch (error) {
       this.parts.app.ui.say(error);

@@ -48,6 +48,11 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
     work.catch(this.#report);
   }
 
+  /** Resolves once the page's own opening is over, so that it cannot replace what is opened next. */
+  settled(): Promise<void> {
+    return this.ready.catch(() => {});
+  }
+
   stop(): void {
     this.#engine.stop();
   }

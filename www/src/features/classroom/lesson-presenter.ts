@@ -26,7 +26,7 @@ const CONFIRM_END = 'End the class? Vote counts that you have not downloaded wil
 
 export async function openClass(app: Deps, root: ShadowRoot | null): Promise<void> {
   // After a reload the lesson must be back at its step, or its open vote would be closed.
-  const [ticket] = await Promise.all([openRoom(), app.session.ready.catch(() => {})]);
+  const [ticket] = await Promise.all([openRoom(), app.session.settled()]);
   if (app.ui.room) return;
   dress(root);
   app.ui.room = new LessonPresenter(app, ticket);
