@@ -71,6 +71,7 @@ export const TIERS = {
       spec('learn/learn', 'five clicks lead to lesson 1'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/course', 'Continue resumes the step'),
+      spec('lessons/figures'),
       spec('lessons/lessons', 'lesson 2 by keyboard'),
       spec('lessons/lessons-legible'),
       spec('lessons/present', 'window follows the wall'),

@@ -40,6 +40,10 @@ words!(ViewWord {
     Placement = "placement",
     Growth = "growth",
     History = "history",
+    Hashing = "hashing",
+    Overlap = "overlap",
+    Clocks = "clocks",
+    Tail = "tail",
 });
 
 words!(ActionWord {
@@ -84,7 +88,7 @@ object! {
         op: Option<Name> = default,
         /// The playback speed, in virtual milliseconds per second.
         speed_ms: Option<Speed> = default,
-        /// How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys.
+        /// The stage of a figure, or how far the Merkle view descends: 0 root to 3 keys.
         depth: Option<Whole<0, 3>> = default,
         /// Compares the vector clocks of the key's latest writes, column by column.
         clocks: Option<bool> = default,

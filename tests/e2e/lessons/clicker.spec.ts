@@ -10,7 +10,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /** Presses Page Down in `from`, and waits until the lesson has moved. */
 async function click(page: Page, from = page): Promise<void> {
-  const text = async () => (await page.locator('.lesson').allTextContents()).join();
+  const text = async () => (await page.locator('.lesson, .finding').allTextContents()).join();
   const before = await text();
   await from.keyboard.press('PageDown');
   const isMoved = async () => (await text()) !== before || page.getByRole('dialog').isVisible();

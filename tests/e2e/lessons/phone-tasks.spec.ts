@@ -22,7 +22,7 @@ test.describe('on a phone', () => {
         if (step.ask ?? step.quiz) await notSure.tap();
         await reader.nextButton.and(page.locator('[aria-disabled=false]')).tap();
       }
-      await expect(reader.ring.button('Skip')).toBeAttached();
+      await expect(reader.ring.button('Skip')).toBeInViewport({ ratio: 1 });
       await ACTS[file.slice(0, 2)]?.(reader);
       await reader.told(`Done. ${plain(guide[at]?.do?.done ?? '')}`);
     });

@@ -60,11 +60,11 @@ export const ACTS: Record<string, Act> = {
   '01': async (reader) => {
     await send(reader, 'writes jam', { Node: 'A' });
     await isTold(reader, 'was forwarded, and does not count');
-    await says(reader, '0 of 3 done');
+    await says(reader, '0 of 4 done');
     await send(reader, 'writes jam', { Node: 'C' });
-    await says(reader, '1 of 3 done');
+    await says(reader, '1 of 4 done');
     await send(reader, 'writes jam', { Key: 'cart:cid', Node: 'E' });
-    await says(reader, '2 of 3 done');
+    await says(reader, '2 of 4 done');
     await send(reader, 'writes jam', { Key: 'cart:dot', Node: 'A' });
   },
   '02': async (reader) => {
@@ -164,10 +164,10 @@ export const ACTS: Record<string, Act> = {
     await send(reader, 'Ann writes', { Context: 'the read’s context' });
   },
   '14': async (reader) => {
-    await send(reader, 'referee writes');
+    await send(reader, 'Referee');
     await isTold(reader, 'no read can miss it');
     await separate(reader, 'A');
-    await send(reader, 'referee writes', { Value: '2:0' });
+    await send(reader, 'Referee', { Value: '2:0' });
     await says(reader, '2 of 3 done');
     await send(reader, 'Ann reads', { Node: 'B' });
     await isTold(reader, 'Nothing is wrong yet');

@@ -39,6 +39,13 @@ impl Lesson {
         serde_json::from_str(&Report::new(timeline.world()).to_json()).expect("a JSON report")
     }
 
+    /// The state at the end of a step, had the step not changed the settings.
+    fn before_change(&self, number: usize) -> Value {
+        let mut unchanged = self.0.clone();
+        unchanged["guide"][number - 1]["with"] = json!({});
+        Lesson(unchanged).after(number)
+    }
+
     #[track_caller]
     fn says(&self, step: usize, phrase: String) {
         let text = self.steps()[step - 1].to_string();
@@ -94,8 +101,6 @@ fn clock(state: &Value, op: &str) -> String {
 
 #[test]
 fn quoted_key_counts_are_those_of_the_run() {
-    let hashing = Lesson::number(1);
-    hashing.says(9, format!("with {} carts", stored_keys(&hashing.after(9))));
     let merkle = Lesson::number(8);
     merkle.says(1, format!("store {} carts", stored_keys(&merkle.after(1))));
 
@@ -111,13 +116,12 @@ fn quoted_key_counts_are_those_of_the_run() {
 fn quoted_latencies_are_those_of_the_run() {
     let figure = |state: Value, of: &str, name: &str| number(&state["load"][of][name]).round();
     let quorums = Lesson::number(4);
-    quorums.says(3, format!("took {} ms", figure(quorums.after(2), "writes", "mean_ms")));
-    quorums.says(3, format!("{} ms on average", figure(quorums.after(3), "writes", "mean_ms")));
+    quorums.says(4, format!("took {} ms", figure(quorums.before_change(4), "writes", "mean_ms")));
+    quorums.says(4, format!("{} ms on average", figure(quorums.after(4), "writes", "mean_ms")));
 
     let tail = Lesson::number(12);
-    tail.says(1, format!("takes about {} ms", figure(tail.after(1), "reads", "mean_ms")));
-    tail.says(2, format!("at {} ms", figure(tail.after(1), "writes", "p999_ms")));
-    tail.says(2, format!("it is {} ms", figure(tail.after(2), "writes", "p999_ms")));
+    tail.says(3, format!("at {} ms", figure(tail.before_change(3), "writes", "p999_ms")));
+    tail.says(3, format!("it is {} ms", figure(tail.after(3), "writes", "p999_ms")));
 }
 
 #[test]
@@ -137,7 +141,7 @@ fn quoted_round_trips_are_those_of_the_run() {
 
 #[test]
 fn the_load_of_lesson_12_rarely_sees_siblings() {
-    let state = Lesson::number(12).after(1);
+    let state = Lesson::number(12).before_change(3);
     let reads: Vec<f64> =
         state["load"]["versions"].as_array().expect("counts").iter().map(number).collect();
     assert!(reads[0] / reads.iter().sum::<f64>() > 0.995, "{reads:?}");
@@ -156,20 +160,6 @@ fn quoted_gossip_times_are_those_of_the_run() {
 
 #[test]
 fn quoted_vector_clocks_are_those_of_the_run() {
-    let clocks = Lesson::number(6);
-    let state = clocks.after(2);
-    let (laptop, phone) = (clock(&state, "laptop"), clock(&state, "phone"));
-    clocks.says(3, format!("{laptop} leads on C and {phone} on A"));
-    let state = clocks.after(8);
-    let in_paper = |op| clock(&state, op).replace('A', "Sx").replace('B', "Sy").replace('C', "Sz");
-    for row in clocks.steps()[5]["table"]["rows"].as_array().expect("Figure 3") {
-        assert_eq!(row["cells"][2], in_paper(row["cells"][0].as_str().expect("a version")));
-    }
-    let mut choices = clocks.steps()[6]["quiz"]["choices"].as_array().expect("a quiz").iter();
-    let right = choices.find(|choice| choice["right"] == true).expect("a right answer");
-    assert_eq!(right["text"], in_paper("D5"));
-    clocks.says(8, format!("the clock {}", clock(&state, "D5")));
-
     let limits = Lesson::number(13);
     let state = limits.after(1);
     limits.says(1, format!("Her clock {}", clock(&state, "ann-50")));
@@ -180,11 +170,14 @@ fn quoted_vector_clocks_are_those_of_the_run() {
 #[test]
 fn the_durable_replica_is_the_one_that_lesson_12_names() {
     let tail = Lesson::number(12);
-    let state = tail.after(4);
+    let mut timeline = tail.run_of(5, &[]);
+    timeline.advance(at(number(&tail.steps()[4]["from_ms"])), u64::MAX);
+    let state: Value =
+        serde_json::from_str(&Report::new(timeline.world()).to_json()).expect("a JSON report");
     let nodes = state["nodes"].as_object().expect("nodes").iter();
     let holders = nodes.filter(|(_, node)| node["keys"]["cart:ann"].is_array());
     let names: Vec<&str> = holders.map(|(name, _)| name.as_str()).collect();
-    tail.says(4, format!("only {} still has the milk", names.join(" and ")));
+    tail.says(5, format!("only {} still has the milk", names.join(" and ")));
 }
 
 #[test]

@@ -1041,6 +1041,10 @@ export interface LookForm {
     | 'placement'
     | 'growth'
     | 'history'
+    | 'hashing'
+    | 'overlap'
+    | 'clocks'
+    | 'tail'
     | null;
   node?: string | null;
   key?: string | null;
@@ -1050,7 +1054,7 @@ export interface LookForm {
    */
   speed_ms?: number | null;
   /**
-   * How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys.
+   * The stage of a figure, or how far the Merkle view descends: 0 root to 3 keys.
    */
   depth?: number | null;
   /**

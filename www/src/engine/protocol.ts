@@ -177,6 +177,8 @@ export interface SimCalls {
   holds: { in: { questions: string[] }; out: boolean[] };
   /** When the predicate will hold if nobody acts; undefined if not by `to_ms`. */
   foresee: { in: { goal: string; to_ms: number }; out: number | undefined };
+  /** Runs another scenario to its end, and answers the questions about it. */
+  trial: { in: { scenario: string; questions: readonly Question[] }; out: unknown[] };
   why: { in: { about: About }; out: Why };
   digest: { in: Record<never, never>; out: string };
   scenario: { in: Record<never, never>; out: string };

@@ -11,6 +11,7 @@ import {
   type Ask,
   MEMBERS_MAX,
   type Moved,
+  type Question,
   type Reply,
   type SimCalls,
   type SimRequest,
@@ -203,13 +204,23 @@ function endedByRemoval(fault: Fault, { changes = [] }: Ring): Fault {
   return { ...fault, to_ms: Math.max(fault.from_ms, change.at_ms) };
 }
 
+function read(sim: Sim, [reader, ...args]: Question): unknown {
+  return (sim[reader] as (...args: unknown[]) => unknown).apply(sim, args);
+}
+
 function answersOf(questions: Ask['questions']): Snapshot['answers'] {
-  const w = world();
-  const told = Object.entries(questions).map(([name, [reader, ...args]]) => {
-    const read = w[reader] as (...args: unknown[]) => unknown;
-    return [name, read.apply(w, args)];
-  });
-  return Object.fromEntries(told);
+  const answers = Object.entries(questions).map(([name, one]) => [name, read(world(), one)]);
+  return Object.fromEntries(answers);
+}
+
+function trial({ scenario, questions }: SimCalls['trial']['in']): unknown[] {
+  const sim = new Sim(scenario);
+  try {
+    sim.seek(sim.frame()[FrameHead.Until] ?? 0);
+    return questions.map((question) => read(sim, question));
+  } finally {
+    sim.free();
+  }
 }
 
 function why(about: About): Why {
@@ -246,6 +257,7 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   beat: () => world().beat(),
   command: (a) => command(a.json),
   plan: (a) => world().plan(a.json),
+  trial,
   why: (a) => why(a.about),
   snapshot,
   event: (a) =>
@@ -273,7 +285,7 @@ export function answer(request: SimRequest, whose: Own): Promise<Reply> {
   return replyTo(request.id, start, () => {
     own = whose;
     const reply = handle(request.args);
-    own.keyNames?.apply(world(), reply);
+    if (request.call !== 'trial') own.keyNames?.apply(world(), reply);
     return reply;
   });
 }

@@ -88,6 +88,7 @@ const TOLD: Record<string, (asked: never) => string> = {
   },
   replicas: ({ key, on }: { key: string; on: string[] }) => `${key} is on ${listed(on)}`,
   converged: () => 'all replicas agree',
+  status: (status: string) => `the ring is ${status}`,
   kept: () => 'every acknowledged write is still stored',
   linearizable: ({ key, is = true }: { key: string; is?: boolean }) =>
     `the requests for ${key} are ${is ? '' : 'not '}linearizable`,

@@ -19,6 +19,10 @@ test('styles ask how large the element is, and not the window', () => {
 test('no font size is in px or rem, which ignore the browser’s default or follow a host', () => {
   const fixed = /(font|font-size|--t-\d|--text):[^;]*\d(px|rem)\b/;
   const found = Object.entries(sheets).filter(([, text]) => fixed.test(text));
-  // The letter inside a message's symbol has the size of the symbol.
-  expect(found.map(([name]) => name)).toEqual(['../ui/glyphs.css']);
+  // Letters inside a symbol or a scaled drawing have the size of that drawing.
+  expect(found.map(([name]) => name)).toEqual([
+    '../features/figures/clocks.css',
+    '../features/figures/hashing.css',
+    '../ui/glyphs.css',
+  ]);
 });

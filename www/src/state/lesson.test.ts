@@ -69,6 +69,17 @@ test('an attempt ticks the checklist and gets feedback', async () => {
   expect(app.guide.trace?.ticked).toEqual([false, true]);
 });
 
+test('feedback on a mistake goes when a later command makes progress', async () => {
+  const feedback = [{ when: crashes(1), say: 'No node had to die.' }];
+  await open([{ ...BARE, do: { task: 'Thrice.', hint: 'Send.', feedback }, from_ms: 1000 }, LAST]);
+  await act({ crash: { node: 'F' } });
+  await vi.waitFor(() => expect(app.guide.attempt?.feedback).toBe('No node had to die.'));
+  await act(put('k'));
+  await vi.waitFor(() => expect(app.guide.trace?.ticked).toEqual([true, false, false]));
+  await app.guide.attempt?.check();
+  expect(app.guide.attempt?.feedback).toBe('');
+});
+
 test('a task without a checklist or feedback still reports progress', async () => {
   await open([{ ...BARE, from_ms: 1000 }, LAST]);
   await act(put('k'));

@@ -67,6 +67,8 @@ export class UiState extends Emitter<UiEvent> {
   asked: Record<string, unknown> = {};
   /** The current view's engine queries, sent with every snapshot request. */
   questions: () => Record<string, Question> = () => ({});
+  /** Set by a figure: shows its next example, or returns false if none is left. */
+  demonstrate: (() => boolean) | null = null;
   /** The time for which the timeline needs the ring's health. */
   series: Ask['series'];
   spotlight: Spotlight | null = null;

@@ -11,13 +11,14 @@ export async function pressNext(app: Deps): Promise<void> {
   else await app.playback.beats.next();
 }
 
-/** A clicker never waits: it reveals a question's answer, and shows a task's solution. */
+/** A clicker never waits: it reveals a question's answer, a task's solution and a figure's examples. */
 export async function clickOn(app: Deps): Promise<void> {
   const { guide, ui } = app;
   if (guide.phase === 'asked') {
     if (!ui.room?.next?.()) await guide.choose(-1);
-  } else if (guide.phase !== 'task') await onward(app);
-  else if (!guide.canShow) await guide.skip();
+  } else if (guide.phase !== 'task') {
+    if (guide.step?.ask || !ui.demonstrate?.()) await onward(app);
+  } else if (!guide.canShow) await guide.skip();
   else {
     await guide.showSolution().catch(async (error: unknown) => {
       await guide.skip();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
 import { TERM } from '../../state/content/format';
 import { entryOf } from '../../state/content/glossary';
-import { LESSONS, type Lesson, lessonAfter } from '../../state/content/lessons';
+import { LECTURE, LESSONS, type Lesson, lessonAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';
 import { search } from './entry';
@@ -57,6 +57,11 @@ test('progress that an earlier release saved under the old title still counts', 
 test('no lesson has more steps than in 0.4.0, so a finished one stays finished', () => {
   const released = [12, 9, 8, 8, 11, 12, 8, 13, 10, 9, 9, 10, 11, 12, 10, 10];
   expect(LESSONS.filter(({ steps }, i) => steps > (released[i] ?? 13))).toEqual([]);
+});
+
+test('the core course takes no longer than that of 0.5.0', () => {
+  const minutes = LESSONS.slice(0, LECTURE).reduce((sum, lesson) => sum + lesson.minutes, 0);
+  expect(minutes).toBeLessThanOrEqual(66);
 });
 
 test('every term that a lesson marks is in the glossary', () => {

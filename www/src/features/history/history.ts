@@ -109,6 +109,8 @@ class HistoryView implements View {
   /** In a lesson on another subject, the verdict would be the largest words on the stage. */
   get #hasVerdict(): boolean {
     const { guide } = this.app;
+    // It would answer the question.
+    if (guide.phase === 'asked') return false;
     return !(guide.isLesson && isLearn(this.app)) || /lineariz/i.test(JSON.stringify(guide.steps));
   }
 

@@ -6,6 +6,7 @@ import { sourcePage } from '../../../shared/source-page.ts';
 import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
+import { openShop } from '../../state/shop';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
@@ -56,6 +57,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   ];
   return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
       ${ref(style)} ${ref((element) => keepFocus(element))}>
+    ${isWall && !app.ui.room && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
     <div class="bars" aria-hidden="true">${steps.map(
       (_, i) => html`<i class=${i < at ? 'done' : i === at ? 'cur' : ''}></i>`,
     )}</div>
@@ -76,9 +78,12 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
 const LESSON_WITH_LAB = 6;
 /** The lesson on last write wins loses one write. The stress test counts how many real nodes do. */
 const LESSON_WITH_STRESS_TEST = 7;
+/** These follow a failure or a removal with one key. The shop shows it with all keys. */
+const LESSONS_WITH_SHOP = [2, 3, 8, 9, 11];
 
 /** A lesson's last step leads to the puzzles on its topic. */
-function offers({ guide, ui }: Deps): TemplateResult | typeof nothing {
+function offers(app: Deps): TemplateResult | typeof nothing {
+  const { guide, ui } = app;
   const number = lessonOf(guide.scenario)?.number;
   if (!number || !guide.isLast || guide.phase !== 'over' || guide.isPresented || ui.room) {
     return nothing;
@@ -94,7 +99,10 @@ function offers({ guide, ui }: Deps): TemplateResult | typeof nothing {
   };
   const stressTest = html`<button class="btn" @click=${leave}
     >Stress test: watch real nodes lose writes</button>`;
-  return html`<div class="offers">${number === LESSON_WITH_LAB ? lab : nothing}
+  const shop = html`<button class="btn" @click=${() => ui.guard(openShop(app))}
+    >Explore: kill a node in a busy shop</button>`;
+  return html`<div class="offers">${LESSONS_WITH_SHOP.includes(number) ? shop : nothing}
+    ${number === LESSON_WITH_LAB ? lab : nothing}
     ${number === LESSON_WITH_STRESS_TEST && ui.isWhole ? stressTest : nothing}
     ${puzzlesOf(number).map(
       ({ id, title }) =>

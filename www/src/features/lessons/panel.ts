@@ -8,7 +8,8 @@ import { notLoaded } from '../../state/text';
 import { sign } from '../../ui/sign';
 import type { WithSpeaker } from './speaker';
 
-export type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
+export type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'going'> &
+  WithSpeaker;
 
 /** One line leads into a guide that has not begun, and back to one that was left. */
 export function wayIn(app: Deps): TemplateResult | typeof nothing {

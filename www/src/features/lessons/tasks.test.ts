@@ -45,8 +45,10 @@ function goesBack(reader: TaskReader): boolean {
 const TASKS: Record<number, [clicks: string, solution: string, isRight: Judge]> = {
   1: [
     '',
-    'put Kim C cart:ben;put Kim C cart:ben;put Kim C cart:ben',
-    (it) => oks(it, 'put').filter((op) => op.via === op.coordinator).length >= 3,
+    'put Kim C cart:ben;put Kim E cart:cid;put Kim A cart:dot',
+    (it) =>
+      oks(it, 'put').filter((op) => op.via === op.coordinator).length >= 3 &&
+      new Set(oks(it, 'put').map(({ key }) => key)).size === 3,
   ],
   2: [
     'ABE',

@@ -12,8 +12,8 @@ import { isLearn } from '../../state/layout';
 import { clockText, count, seconds } from '../../state/text';
 import { clockColumns, content } from '../../ui/cards';
 import { textScale } from '../../ui/text-scale';
+import { type Arrangement, arrange, CARD_WIDTH, pathOf } from '../../ui/version-graph';
 import type { MakeView, View } from '../../ui/view';
-import { type Arrangement, arrange, CARD_WIDTH, pathOf } from './graph';
 import styles from './versions.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;

@@ -10,7 +10,7 @@ export interface Look {
   op?: string;
   /** Virtual milliseconds in a second on screen. */
   speed_ms?: number;
-  /** How far the Merkle view descends: 0 root, 1 branches, 2 leaves, 3 keys. */
+  /** The stage of a figure, or how far the Merkle view descends: 0 root to 3 keys. */
   depth?: number;
   /** Whether the panel compares the vector clocks of the key's latest writes. */
   clocks?: boolean;
@@ -128,6 +128,9 @@ export const paperLink = (): string => PAPER;
 const WORDS_A_MINUTE = 100;
 const ASK_MIN = 0.25;
 const TASK_MIN = 2;
+const FIGURE_MIN = 0.75;
+/** The views that the reader works by hand. */
+export const FIGURES: readonly unknown[] = ['hashing', 'overlap', 'clocks', 'tail'];
 export const wordsOf = (text: string): number => plain(text).split(/\s+/).length;
 
 /** About how long a person takes for it. */
@@ -143,6 +146,7 @@ export function minutesOf(steps: readonly Step[]): number {
       wordsOf([say, ...asked, ...recap].join(' ')) / WORDS_A_MINUTE +
       (end - now) / (look?.speed_ms ?? 100) / 60;
     minutes += (ask ? ASK_MIN : 0) + (task ? TASK_MIN : 0);
+    if (!ask && FIGURES.includes(look?.view)) minutes += FIGURE_MIN;
     now = end;
   }
   return Math.max(1, Math.round(minutes));
@@ -163,6 +167,8 @@ export function verdictOf(
 export const keyIn = (when: Predicate): string =>
   /"key":"([^"]+)"/.exec(JSON.stringify(when))?.[1] ?? '';
 
-/** A letter and its number stay in one line: “N = 3”. */
+/** Keeps “N = 3” and a vector clock such as “[A:2, B:1]” on one line. */
 export const tied = (text: string): string =>
-  text.replace(/\b([NRW]) ([=+>]) /g, '$1\u00a0$2\u00a0');
+  text
+    .replace(/\b([NRW]) ([=+>]) /g, '$1\u00a0$2\u00a0')
+    .replace(/(:\d+,) (?=\w+:\d)/g, '$1\u00a0');

@@ -24,7 +24,9 @@ export class Attempt {
   #isDueKnown = false;
   #isChecking = false;
   #isStopped = false;
-  #lastCommand = { at_ms: Number.NEGATIVE_INFINITY, ticks: 0 };
+  /** The author's feedback that applies now, whether or not it is shown. */
+  #remark: string | undefined;
+  #lastCommand: { at_ms: number; ticks: number; remark?: string } = { at_ms: -Infinity, ticks: 0 };
 
   /** `isQuiet`: the reader may just be exploring, so only the author's feedback is shown. */
   constructor(
@@ -58,7 +60,7 @@ export class Attempt {
     this.feedback = '';
     this.dueAt = null;
     this.#isDueKnown = false;
-    this.#lastCommand = { at_ms: this.run.now(), ticks: this.#ticks };
+    this.#lastCommand = { at_ms: this.run.now(), ticks: this.#ticks, remark: this.#remark };
     this.#awaitHint();
   }
 
@@ -104,9 +106,13 @@ export class Attempt {
       this.#isDueKnown = true;
     }
     const isSettled = this.dueAt === null && !run.isWaiting() && run.now() > command.at_ms;
-    const isStuck = !this.isQuiet && !this.missed && this.#ticks <= command.ticks;
-    const remark = remarks[holds.indexOf(true)]?.say ?? (isStuck ? NOT_YET : '');
-    this.feedback = isSettled ? remark : '';
+    const hasProgressed = this.#ticks > command.ticks;
+    const isStuck = !this.isQuiet && !this.missed && !hasProgressed;
+    this.#remark = remarks[holds.indexOf(true)]?.say;
+    // Feedback on an earlier mistake does not apply to a command that has made progress.
+    const isOutdated = hasProgressed && this.#remark === command.remark;
+    const remark = this.#remark ?? (isStuck ? NOT_YET : '');
+    this.feedback = isSettled && !isOutdated ? remark : '';
   }
 
   get #ticks(): number {

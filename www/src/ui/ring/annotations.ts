@@ -8,8 +8,9 @@ import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop';
 import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum } from './activity';
+import { clientSpots, isCutOff, seated, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
-import { type Geometry, hasWords, nodeAt, type Point } from './geometry';
+import { type Geometry, hasWords, nodeAt } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
@@ -134,19 +135,6 @@ function requestEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[
   ];
 }
 
-/** Left of the ring if there is room, otherwise in a corner. `row` runs from -0.5 to 0.5. */
-function clientSpots(g: Geometry, size: number, row: number, isLow: boolean): Point[] {
-  const [x, y] = [g.width / 2, g.height / 2];
-  const end = isLow ? y : -y;
-  const corners = [end, -end].flatMap((y) => [
-    { x: -x, y },
-    { x, y },
-  ]);
-  const room = x - g.out;
-  if (room < size * 10) return corners;
-  return [{ x: -g.out - room * 0.56, y: row * g.orbit * 1.3 }, ...corners];
-}
-
 /** A label with its rule of placement. */
 interface Pending extends Request {
   label: Typeset;
@@ -210,20 +198,21 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   if (clients.length === 0 && isFirstMinute(app)) {
     clients.push(clientLabel({ client: 'Ann', sees: [], isLost: false, remarks: [] }));
   }
-  // During a network partition, each client stands on the side of the node that it uses.
-  const heightOf = (op?: OpView) => (op?.via ? nodeAt(g, run.nodeIndex(op.via)).y : 0);
-  if (run.snap?.ring.cuts?.length) clients.sort((a, b) => heightOf(a.op) - heightOf(b.op));
-  clients.forEach(({ op, ...client }, i) => {
-    const label = set(client, g.phone ? 1.05 : 1.2, g.phone);
-    const row = i - (clients.length - 1) / 2;
+  const isAlone = clients.length === 1 && !app.guide?.isLesson;
+  for (const { op, home, isLow, ...client } of seated(run, g, clients)) {
     const via = op && op === focus.op ? run.nodeIndex(op.via ?? '') : -1;
+    const isNamed = via >= 0 && run.snap?.ring.cuts?.length;
+    const label = set(isNamed ? withNode(client, op?.via) : client, g.phone ? 1.05 : 1.2, g.phone);
+    const row = isAlone ? 0 : isLow ? 0.5 : -0.5;
     const isReply = op?.outcome === 'ok' || op?.outcome === 'refused';
+    const spots = [...zoneSpots(run, g, home), ...clientSpots(g, size, row, isLow)];
     pending.push({
       label,
-      place: (placer) => placer.among(clientSpots(g, size, row, (row || heightOf(op)) > 0), label),
-      line: ({ box }) => (via < 0 ? undefined : drawClientEdge(g, box, via, isReply)),
+      place: (placer) => placer.among(spots, label),
+      line: ({ box }) =>
+        via < 0 || isCutOff(run, g, box, via) ? undefined : drawClientEdge(g, box, via, isReply),
     });
-  });
+  }
 
   if (view) {
     const text = `${isShop(run) ? view.key : keyText(view, run.snap?.ring, run.labels)} ↻`;

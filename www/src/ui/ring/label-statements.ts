@@ -23,6 +23,8 @@ export interface CopyStatement {
   medium?: 'memory' | 'disk';
   hasLostDisk: boolean;
   isRestored: boolean;
+  /** Whether it stores a current version that an acknowledged delete had superseded. */
+  isResurrected: boolean;
   /** The write that this node acknowledged and has lost, or that its write buffer held. */
   loss?: { is: 'buffer' } | { is: 'write'; write: OpView };
 }
@@ -37,6 +39,8 @@ export interface ClientStatement {
   client: string;
   /** Its latest request. */
   op?: OpView;
+  /** Its oldest request that is still listed. */
+  first?: OpView;
   /** What it last wrote or read. Absent while it has had no response. */
   sees?: Pick<Version, 'value'>[];
   isLost: boolean;
@@ -50,6 +54,15 @@ function freshness(versions: readonly Version[], { alive }: KeyView): CopyStatem
   const newest = new Set(alive.map(nameOf));
   if (!versions.every((version) => newest.has(nameOf(version)))) return 'stale';
   return alive.length > 1 ? 'concurrent' : 'current';
+}
+
+/** Counters alone cannot order dotted versions, so this asks what the delete's client had seen. */
+function wasDeleted(run: RunView, { key }: KeyView, [version]: readonly Version[]): boolean {
+  const ops = run.snap?.ops.filter((op) => op.key === key && op.outcome === 'ok') ?? [];
+  const deletes = ops.filter(({ kind }) => kind === 'delete');
+  const seen = ops.filter(({ id }) => deletes.some(({ context }) => context === id));
+  if (!version || version.deleted) return false;
+  return seen.some(({ versions }) => versions.some((one) => nameOf(one) === nameOf(version)));
 }
 
 /** Returns a statement for each node that stores the key, or should. */
@@ -88,6 +101,7 @@ export function copyStatements(run: RunView, view: KeyView): CopyStatement[] {
         (losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters.disks_lost)) ||
         (isDown && disk === 'lose'),
       isRestored: disk === 'old',
+      isResurrected: freshness(versions, view) === 'current' && wasDeleted(run, view, versions),
       loss: versions.length === 0 && hasLostBuffer(run, view, node) ? { is: 'buffer' } : lost,
     };
   });
@@ -140,6 +154,7 @@ export function clientStatements(
     return {
       client,
       op,
+      first: own.at(-1),
       sees: op?.value === undefined ? seen : [{ value: op.value }],
       isLost: lost !== undefined && (op === lost || Boolean(op?.stale)),
       remarks: remarks.flatMap((remark) => remark || []),

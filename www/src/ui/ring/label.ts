@@ -19,10 +19,12 @@ export interface Label {
   lines: Line[];
   /** The length of a bar below the text, from 0 to 1. */
   bar?: number;
+  /** Whether a person is drawn before the first line. */
+  hasFigure?: boolean;
 }
 
 export interface Typeset extends Label, Size {
-  lines: (Line & { font: string; y: number })[];
+  lines: (Line & { font: string; px: number; indent: number; y: number })[];
   padding: number;
   /** The text for screen readers, without the line breaks. */
   spoken: string;
@@ -71,19 +73,33 @@ export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style)
       const text = whole.length > CHARACTERS_MAX ? `${whole.slice(0, CHARACTERS_MAX - 1)}…` : whole;
       return { kind, text };
     });
-  const lines = shown.flatMap((line) => {
+  const hasSiblings = shown.filter(({ kind }) => kind === 'datum').length > 1;
+  const lines = shown.flatMap((line, row) => {
     const { kind } = line;
     const px = Math.round(kind === 'datum' ? size : Math.max(11 * scale, size * 0.72));
     const font = `${kind === 'datum' ? 600 : 400} ${px}px system-ui, sans-serif`;
-    return (isNarrow ? wrapped(line, shown) : [line.text]).map((text) => {
-      width = Math.max(width, widthOf(text, font));
+    return (isNarrow ? wrapped(line, shown) : [line.text]).map((text, part) => {
+      const isFirst = row === 0 && part === 0;
+      const indent = (label.hasFigure && isFirst) || (kind === 'datum' && hasSiblings) ? px : 0;
+      width = Math.max(width, indent + widthOf(text, font));
       y += px * 1.3;
-      return { kind, text, font, y: y - px * 0.3 };
+      return { kind, text, font, px, indent, y: y - px * 0.3 };
     });
   });
   const spoken = shown.map(({ text }) => text).join('; ');
   const height = y + padding * 0.7 + (label.bar === undefined ? 0 : BAR_PX + 4);
   return { ...label, lines, spoken, padding, width: width + 2 * padding, height };
+}
+
+/** A person and a bullet, each one unit high, and standing on the baseline. */
+const PERSON = 'M0 .05a.38 .38 0 0 1 .76 0zM.38 -.38a.21 .21 0 1 0 -.001 0z';
+const BULLET = 'M.3 -.15a.2 .2 0 1 0 -.001 0z';
+
+/** A bullet sets each sibling apart, so that two do not read as one value. */
+function drawMark({ kind, px, indent, y }: Typeset['lines'][number], x: number) {
+  if (indent === 0) return nothing;
+  return svg`<path class="mark" d=${kind === 'datum' ? BULLET : PERSON}
+    transform="translate(${x} ${y}) scale(${px})" />`;
 }
 
 export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult {
@@ -93,8 +109,10 @@ export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult
       transform="translate(${Math.round(left)} ${Math.round(top)})">
     <rect class="plate" width=${width} height=${height} rx=${padding * 0.9} />
     ${label.lines.map(
-      ({ kind, text, font, y }) =>
-        svg`<text class="l ${kind}" x=${padding} y=${y} .style=${`font:${font}`}>${text}</text>`,
+      (
+        line,
+      ) => svg`${drawMark(line, padding)}<text class="l ${line.kind}" x=${padding + line.indent}
+        y=${line.y} .style=${`font:${line.font}`}>${line.text}</text>`,
     )}
     ${
       bar === undefined

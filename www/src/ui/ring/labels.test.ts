@@ -28,7 +28,8 @@ test('the node that lost the only copy says what it lost', async () => {
 });
 
 test('a buffered copy is told from a durable one, before and after a power failure', async () => {
-  const app = await endOf(12, 4);
+  const app = await endOf(12, 5);
+  await app.playback.seek(32_500);
   expect(cards(app)).toEqual({ C: '● on disk', A: '✕ lost from memory', B: '✕ lost from memory' });
   await app.playback.seek(30_150);
   expect(cards(app)).toEqual({ C: '● on disk', A: '◌ only in memory', B: '◌ only in memory' });
@@ -61,4 +62,13 @@ test('the keys that a joining node receives add up to its total', async () => {
   expect(routes.map(({ from }) => run.nodeName(from))).toEqual(['A', 'B', 'C']);
   const moved = routes.reduce((sum, { cargo }) => sum + Number(cargo[0]), 0);
   expect(moved).toBe(run.frame.nodeKeys(run.nodeIndex('F')));
+});
+
+test('a deleted value that returns is marked, but not while its tombstone supersedes it', async () => {
+  const marked = (app: Awaited<ReturnType<typeof endOf>>) =>
+    Object.values(cards(app)).filter((remark) => remark?.includes('deleted, but back'));
+  const app = await endOf(15, 5);
+  expect(marked(app)).toHaveLength(3);
+  await app.playback.seek(2500);
+  expect(marked(app)).toEqual([]);
 });

@@ -16,7 +16,7 @@ import {
 } from './label-statements';
 
 export type NodeLabel = Label & { node: number };
-export type ClientLabel = Label & { op?: OpView };
+export type ClientLabel = Label & Pick<ClientStatement, 'op' | 'first'>;
 
 const UNKNOWN: Line = { kind: 'datum', text: 'unknown' };
 const VERSIONS_MAX = 2;
@@ -50,6 +50,7 @@ const SHORTER: readonly [RegExp, string][] = [
   [/^✕ lost from memory/, '✕ lost'],
   [/^✕ its disk failed/, ''],
   [/^was restored from a backup/, 'was restored'],
+  [/^✕ deleted, but back/, '✕ is back'],
   [/^◌ only in/, '◌ in'],
   [/^previous read/, 'was'],
   [/^missed the other write/, 'missed a write'],
@@ -123,13 +124,14 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       node,
       of: run.nodeName(node),
       look: `stored is-${state} ${tintOf(node, live?.tints)} ${isHint ? 'is-hint' : ''}
-        ${medium === 'memory' ? 'is-buffered' : ''}`,
+        ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
         { kind: 'role', text },
         ...(state === 'unknown' ? [UNKNOWN] : valueLines(versions, clocks)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
         ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),
         ...remark(copy.isRestored ? 'was restored from a backup' : ''),
+        ...remark(copy.isResurrected ? '✕ deleted, but back' : ''),
         ...remark(lossText(copy)),
         ...remark(suspicionOf(run, node)),
       ],
@@ -176,10 +178,12 @@ function remarkText(one: ClientRemark): string {
 }
 
 export function clientLabel(statement: ClientStatement, hasLatency = false): ClientLabel {
-  const { client, op, sees, isLost, remarks } = statement;
+  const { client, op, first, sees, isLost, remarks } = statement;
   return {
     op,
+    first,
     of: client,
+    hasFigure: true,
     look: `client is-${op?.stale || isLost ? 'stale' : (op?.outcome ?? 'idle')}`,
     lines: [
       { kind: 'role', text: client },

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrange, type Card } from './graph';
+import { arrange, type Card } from './version-graph';
 
 const cardsOf = (...parents: number[][]): Card[] =>
   parents.map((supersedes) => ({ supersedes, height: 100 }));

@@ -1,0 +1,119 @@
+/** The four figures with real input: by mouse, touch and keyboard, embedded and in a lecture. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { animations } from '../support/page';
+
+const finding = (page: Page) => page.locator('.finding');
+const button = (page: Page, name: string | RegExp) =>
+  page.locator('.step-figure').getByRole('button', { name });
+
+/** Returns the point of the figure's ring at these degrees. */
+async function onRing(page: Page, degrees: number): Promise<[number, number]> {
+  const {
+    x = 0,
+    y = 0,
+    width = 0,
+    height = 0,
+  } = (await page.locator('.target').boundingBox()) ?? {};
+  const [radius, angle] = [Math.min(width, height) * 0.36, (degrees * Math.PI) / 180];
+  return [x + width / 2 + radius * Math.sin(angle), y + height / 2 - radius * Math.cos(angle)];
+}
+
+test('a key is typed, a node is dragged onto the ring, and tokens even it out', async ({
+  page,
+}) => {
+  await page.goto('/?view=hashing');
+  await page.getByRole('textbox', { name: 'Key' }).fill('<b>a</b>');
+  await expect(page.locator('.hash h2')).toHaveText('MD5 of “<b>a</b>”');
+  await page.getByRole('textbox', { name: 'Key' }).fill('abc');
+  await expect(page.locator('.hash code')).toHaveText('900150983cd24fb0d6963f7d28e17f72');
+  await expect(finding(page)).toContainText('The first node clockwise, D, owns the key');
+
+  await button(page, 'Add a node').click();
+  await page.locator('.token.new').hover();
+  await page.mouse.down();
+  await page.mouse.move(...(await onRing(page, 100)), { steps: 4 });
+  await expect(finding(page)).toContainText('G takes keys only from C');
+  await page.mouse.move(...(await onRing(page, 340)), { steps: 4 });
+  await page.mouse.up();
+  await expect(finding(page)).toContainText('G takes keys only from A');
+  const moved = await page.locator('.dot.moved').count();
+  await expect(page.locator('.scheme').first()).toContainText(`${moved} of 120 keys move`);
+  expect(await violations(page)).toEqual([]);
+
+  await button(page, 'Add tokens').click();
+  await expect(finding(page)).toContainText('13.8 times');
+  await page.getByRole('slider').press('End');
+  await expect(finding(page)).toContainText('1.1 times');
+});
+
+test('in a lecture, the keyboard works the quorums, and the clicker goes on', async ({ page }) => {
+  await animations(page, 'skip');
+  await page.goto('/?lesson=4');
+  await page.getByRole('button', { name: 'Present' }).click();
+  await page.keyboard.press('PageDown');
+  await button(page, /^Read from C/).press('Enter');
+  await expect(finding(page)).toContainText('Stale read');
+  for (const name of ['W', 'R']) await page.getByRole('slider', { name }).press('ArrowRight');
+  await expect(finding(page)).toContainText(/Ann sees milk, eggs.*tried 1 of\s+9 picks/s);
+  await expect(page.locator('.column', { hasText: 'in both' })).toContainText('Write to A');
+  expect(await violations(page)).toEqual([]);
+
+  // The lecturer has done this step by hand. The clicker demonstrates the next one.
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.lesson')).toContainText('Step 3 of');
+  await page.keyboard.press('PageDown');
+  await expect(finding(page)).toContainText(/Stale read.*D is not one of the N replicas/s);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.lesson')).toContainText('Step 4 of');
+});
+
+test('a slow replica moves the tail, and W = 3 moves it further', async ({ page }) => {
+  await page.goto('/?view=tail');
+  await expect(finding(page)).toContainText(/at most\s+12\sms.*more than 18\sms/s);
+  await page.getByRole('slider').press('End');
+  await expect(finding(page)).toContainText(/stays at 12\sms.*from 18 to 31\sms/s);
+  await button(page, 'Change W').click();
+  await page.getByRole('slider', { name: 'W', exact: true }).press('End');
+  await expect(page.locator('.marker')).toHaveText([/15\sms/, /124\sms/]);
+  expect(await violations(page)).toEqual([]);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true });
+
+  test('Figure 3 is made by touch, after a wrong move', { tag: '@emulated' }, async ({ page }) => {
+    const write = async (via: string, read?: string) => {
+      await page.getByRole('combobox', { name: 'Coordinator' }).selectOption(via);
+      if (read) await page.getByRole('combobox', { name: 'Versions read' }).selectOption(read);
+      await button(page, 'Write').tap();
+    };
+    const next = page.getByRole('button', { name: 'Next', exact: true });
+    await page.goto('/?lesson=6');
+    await write('A');
+    await expect(finding(page)).toContainText('[A:2]');
+    await next.tap();
+    await expect(page.locator('.lesson')).toContainText('Step 2 of');
+    await write('B', 'D2');
+    await expect(finding(page)).toContainText('only D3');
+    await write('B', 'D2');
+    await expect(finding(page)).toContainText('D3 is lost');
+    await button(page, 'Undo').tap();
+    await expect(finding(page)).toContainText('only D3');
+    await write('C', 'D2');
+    await expect(finding(page)).toContainText('the siblings D3 and D4');
+    await next.tap();
+    await expect(page.locator('.lesson')).toContainText('Step 3 of');
+    await write('A', 'D3 and D4');
+    await expect(finding(page)).toContainText(/\[A:3,\sB:1,\sC:1\].*only D5/s);
+    expect(await violations(page)).toEqual([]);
+  });
+
+  test('a tap places the new node', { tag: '@emulated' }, async ({ page }) => {
+    await page.goto('/?view=hashing');
+    await button(page, 'Add a node').tap();
+    await page.touchscreen.tap(...(await onRing(page, 180)));
+    await expect(finding(page)).toContainText('G takes keys only from D');
+  });
+});

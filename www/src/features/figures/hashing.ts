@@ -1,0 +1,162 @@
+/** The figure of lesson 1: hash a key, let a node join, and give each node more tokens (§4.2). */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { CART } from '../../state/content/scenarios';
+import { count, figure } from '../../state/text';
+import { tintOf } from '../../ui/tint';
+import { type Scene, viewOf } from './figure';
+import styles from './hashing.css?inline';
+import { hashingRing } from './hashing-ring';
+import {
+  DEGREES,
+  type Hashing,
+  type HashingSetup,
+  NEWCOMER,
+  NODES,
+  type Owners,
+  runHashing,
+} from './hashing-trial';
+import { nameOf, slider, tag } from './parts';
+
+type Shown = Scene<HashingSetup, Hashing>;
+
+interface Part {
+  /** What stands beside the ring. */
+  panel(result: Hashing): unknown;
+  caption(result: Hashing): unknown;
+  control(scene: Shown): TemplateResult;
+}
+
+const KEY_LENGTH_MAX = 40;
+/** Tokens per node double from one position of their slider to the next. */
+const DOUBLINGS = 8;
+
+const percent = (fraction: number): string => `${Math.round(fraction * 100)}%`;
+const hasMoved = ([before, after]: Owners): boolean => before !== after;
+
+const KEY: Part = {
+  panel: ({ typed, setup }) =>
+    typed
+      ? html`<div class="hash"><h2>MD5 of “${setup.key}”</h2>
+        <code><b>${typed.hash.slice(0, 2)}</b>${typed.hash.slice(2)}</code></div>`
+      : nothing,
+  caption: ({ typed }) =>
+    typed
+      ? html`The hash lies ${Math.floor(typed.angle * 100)}% of the way round the ring.
+        <b>The first node clockwise, ${nameOf(typed.node)}, owns the key.</b>`
+      : 'Type any key.',
+  control({ setup, change }) {
+    const typed = ({ target }: Event) => change({ key: (target as HTMLInputElement).value });
+    return html`<label>Key <input type="text" maxlength=${KEY_LENGTH_MAX} autocomplete="off"
+      autocapitalize="off" spellcheck="false" .value=${live(setup.key)} @input=${typed} /></label>`;
+  },
+};
+
+/** One square for each key. A key that moves is filled with the colour of its new owner. */
+function scheme(name: string, keys: readonly Owners[]): TemplateResult {
+  const square = (owners: Owners) =>
+    html`<i class=${hasMoved(owners) ? `moved ${tintOf(owners[1])}` : ''}></i>`;
+  return html`<div class="scheme"><h2>${name}</h2>
+    <p><b>${keys.filter(hasMoved).length}</b> of ${keys.length} keys move</p>
+    <div class="squares" aria-hidden="true">${keys.map(square)}</div></div>`;
+}
+
+const JOIN: Part = {
+  panel: ({ keys }) => [
+    scheme(
+      'On the ring',
+      keys.map(({ ring }) => ring),
+    ),
+    scheme(
+      'Under hash mod n',
+      keys.map(({ modulo }) => modulo),
+    ),
+  ],
+  caption({ keys, setup }) {
+    if (setup.joinsAt === null)
+      return `Each dot is one of ${keys.length} keys, in its owner’s colour.`;
+    const [from] = keys.map(({ ring }) => ring).find(hasMoved) ?? [];
+    const onRing =
+      from === undefined
+        ? `No key lies in ${NEWCOMER}’s short range, so none moves.`
+        : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
+    const needless = keys.filter(({ modulo }) => hasMoved(modulo) && modulo[1] < NODES).length;
+    return html`<b>${onRing}</b> Under hash mod n, ${needless} keys also move between old nodes.`;
+  },
+  control: ({ setup: { joinsAt }, change }) =>
+    slider({
+      name: `Position of ${NEWCOMER}`,
+      text: joinsAt === null ? `Place ${NEWCOMER}` : `${NEWCOMER} at ${joinsAt}°`,
+      value: joinsAt ?? 0,
+      range: [0, DEGREES - 1],
+      set: (degrees) => change({ joinsAt: degrees }),
+    }),
+};
+
+/** A full bar is this fraction of the ring. */
+const BAR_MAX = 0.4;
+
+const TOKENS: Part = {
+  panel: ({ shares }) => html`<div class="shares"><h2>Share of the ring</h2>
+    <ul .style=${`--fair:${100 / NODES / BAR_MAX}%`}>${shares.map(
+      (share, node) => html`<li>${tag(nameOf(node))}<span><i class=${tintOf(node)}
+        .style=${`width:${Math.min(1, share / BAR_MAX) * 100}%`}></i></span>${percent(share)}</li>`,
+    )}</ul><small>Dashed: an equal share</small></div>`,
+  caption({ shares, ranges }) {
+    const ratio = (Math.max(...shares) / Math.min(...shares)).toFixed(1);
+    return html`<b>The largest share is ${ratio} times the smallest.</b>
+      Every node must know all ${figure(ranges.length)} tokens.`;
+  },
+  control: ({ setup: { tokens }, change }) =>
+    slider({
+      name: 'Tokens per node',
+      text: `${count(tokens ?? 1, 'token')} per node`,
+      value: Math.log2(tokens ?? 1),
+      range: [0, DOUBLINGS],
+      set: (doublings) => change({ tokens: 2 ** doublings }),
+    }),
+};
+
+const partOf = ({ stage }: Shown): Part => [KEY, JOIN, TOKENS][stage] ?? KEY;
+
+function picture(scene: Shown): TemplateResult {
+  const part = partOf(scene);
+  const drop = (joinsAt: number) => scene.change({ joinsAt });
+  return html`<div class="beside">
+    ${hashingRing(scene.result, part === KEY, part === JOIN ? drop : undefined)}
+    <div class="readings">${part.panel(scene.result)}</div></div>`;
+}
+
+const sixNodes = (setup: HashingSetup): HashingSetup => ({ ...setup, joinsAt: null, tokens: null });
+
+export const view = viewOf<HashingSetup, Hashing>({
+  id: 'hashing',
+  name: 'Consistent hashing',
+  styles,
+  initial: { key: CART, joinsAt: null, tokens: null },
+  stages: [
+    {
+      name: 'Hash a key',
+      prompt: 'Type a key. Its hash is a position on the ring.',
+      enter: sixNodes,
+      examples: [{ key: 'cart:anna' }, { key: 'cart:bob' }, { key: CART }],
+    },
+    {
+      name: 'Add a node',
+      prompt: `Drop ${NEWCOMER} onto the ring, and see which keys change owner.`,
+      enter: sixNodes,
+      examples: [{ joinsAt: 100 }, { joinsAt: 335 }],
+    },
+    {
+      name: 'Add tokens',
+      prompt: 'Give each node more random positions, called tokens.',
+      enter: (setup) => ({ ...sixNodes(setup), tokens: 1 }),
+      examples: [{ tokens: 16 }, { tokens: 256 }],
+    },
+  ],
+  run: runHashing,
+  picture,
+  caption: (scene) => partOf(scene).caption(scene.result),
+  controls: (scene) => partOf(scene).control(scene),
+});
