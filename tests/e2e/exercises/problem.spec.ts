@@ -87,3 +87,18 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   await expect(friend.locator('svg.ring .position').getByText('5/16')).toBeVisible();
   await friend.close();
 });
+
+test('the text shows what was read, and its numbers can be pinned', async ({ page }) => {
+  await page.goto('/?practice=problem');
+  await field(page, 'Nodes and tokens').fill(
+    'At t=1 we see 15, 45 and 75 of 128. Walk back from key 110.',
+  );
+  await page.getByRole('button', { name: 'These are the nodes' }).click();
+  await expect(answer(page)).toContainText('The key at 110: N15');
+  await expect(answer(page)).toContainText('does not take “Walk back” into account');
+  await expect(answer(page)).toContainText('Not read: “1”, “128”');
+  await page.getByRole('combobox', { name: 'The ring’s size' }).selectOption({ label: '128' });
+  await expect(page.locator('mark')).toHaveText(['15, 45 and 75', '128', '110']);
+  await expect(field(page, 'Ring to')).toHaveAttribute('placeholder', '127');
+  expect(await violations(page)).toEqual([]);
+});

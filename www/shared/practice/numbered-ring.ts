@@ -50,8 +50,8 @@ export function configOf({ low, high, nodes, tokens }: NumberedRing): ConfigForm
 }
 
 /** Returns the engine's walk from a key until it has met `count` nodes. */
-export function walkOf(sim: Sim, key: string, count: number): Stop[] {
-  const { hash_space, ends, nodes } = sim.ring();
+export function walkOf(sim: Sim, key: string, count: number, ring = sim.ring()): Stop[] {
+  const { hash_space, ends, nodes } = ring;
   if (!hash_space || !ends) throw new Error('The ring has no given numbers.');
   const { walk } = sim.key(key);
   const last = walk.findIndex(({ place }) => place === count);

@@ -1,6 +1,7 @@
 /** The worked answer to a problem, and the scenario that shows it. */
 
-import type { EntryForm, Scenario } from '../generated/scenario.ts';
+import type { ConfigForm, EntryForm, Scenario } from '../generated/scenario.ts';
+import type { Simulator } from '../lab/ring.ts';
 import type { Token } from '../positions.ts';
 import {
   configOf,
@@ -10,14 +11,17 @@ import {
   type Stop,
   startText,
   textOf,
+  walkOf,
 } from './numbered-ring.ts';
 import type { Key, Problem } from './problem.ts';
 import type { Line } from './question.ts';
+import { runTo } from './run.ts';
 import { listed, plural } from './words.ts';
 
 export interface KeyAnswer {
   /** For example "The key at 80". */
   subject: string;
+  /** If N is not given, only the owner. */
   replicas: string[];
   /** Present if nodes join. */
   afterJoin?: string[];
@@ -34,19 +38,37 @@ export interface Answer {
 export const WRITE = { name: 'write', at_ms: 1000, done_ms: 1200 };
 const JOIN_MS = 1500;
 
-/** Returns the tokens that a walk from a position meets until it has `count` nodes. */
-function walkFrom(tokens: readonly Token[], from: number, count: number): Stop[] {
-  const first = Math.max(
-    0,
-    tokens.findIndex(({ position }) => position >= from),
-  );
-  const nodes = new Set<string>();
-  const walk: Stop[] = [];
-  for (const token of [...tokens.slice(first), ...tokens.slice(0, first)]) {
-    if (nodes.size === count) break;
-    walk.push(nodes.has(token.node) ? token : { ...token, place: nodes.add(token.node).size });
-  }
-  return walk;
+/** The engine gives a node at most this many tokens. */
+const TOKENS_PER_NODE = 64;
+
+/** Returns the engine's walk from each position, until it has `n` nodes. */
+function walksFrom(
+  simulator: Simulator,
+  { ring, n }: Problem,
+  tokens: readonly Token[],
+  positions: readonly number[],
+): Stop[][] {
+  // A node with more tokens becomes several in one zone, which a preference list counts once.
+  const nodes = [...new Set(tokens.map(({ node }) => node))].flatMap((node, zone) => {
+    const own = tokens.flatMap((token) => (token.node === node ? token.position : []));
+    return Array.from({ length: Math.ceil(own.length / TOKENS_PER_NODE) }, (_, part) => ({
+      name: `${zone}.${part}`,
+      zone: `${zone}`,
+      tokens: own.slice(part * TOKENS_PER_NODE, (part + 1) * TOKENS_PER_NODE),
+    }));
+  });
+  const config = { hash_space: [ring.low, ring.high], nodes, n, r: 1, w: 1 } as ConfigForm;
+  const script = positions.map((key_at, i) => ({ at_ms: 0, get: { as: `${i}`, key_at } }));
+  const byPosition = new Map(tokens.map((token) => [token.position, token]));
+  return runTo(simulator, { version: 1, config, script, until_ms: 1 }, 1, (sim) => {
+    const space = sim.ring();
+    return positions.map((_, i) =>
+      walkOf(sim, sim.op(`${i}`).key, n, space).map(({ position, place }) => ({
+        ...(byPosition.get(position) as Token),
+        place,
+      })),
+    );
+  });
 }
 
 const allTokens = ({ ring, joining }: Problem): Token[] =>
@@ -59,45 +81,61 @@ const without = (all: readonly string[], some: readonly string[]): string[] =>
 
 const keyText = ({ name, label }: Key): string => `${name || 'the key'} at ${label}`;
 
-function answerFor(problem: Problem, key: Key): KeyAnswer {
-  const walk = walkFrom(problem.ring.tokens, key.position, problem.n);
+/** The number of replicas that the answer is about. Without a given N, that is the owner alone. */
+const askedOf = ({ n, isNGiven }: Problem): number => (isNGiven ? n : 1);
+
+const upTo = (walk: readonly Stop[], count: number): Stop[] =>
+  walk.slice(0, walk.findIndex(({ place }) => place === count) + 1);
+
+function answerFor(problem: Problem, key: Key, whole: Stop[], later?: Stop[]): KeyAnswer {
+  const walk = upTo(whole, askedOf(problem));
   const replicas = replicasOf(walk);
   const subject = `${key.name || 'The key'} at ${key.label}`;
   const explanation = [startText(key, walk[0] as Stop), ...(walk[1] ? [onwardText(walk)] : [])];
-  const result = `${listed(replicas)} ${plural(replicas.length, 'stores', 'store')} the key`;
-  if (problem.joining.length === 0) {
-    return { subject, replicas, explanation: [...explanation, `So ${result}.`] };
-  }
-  const afterJoin = replicasOf(walkFrom(allTokens(problem), key.position, problem.n));
-  const losers = without(replicas, afterJoin);
-  const change = losers[0]
-    ? `Afterwards it is on ${listed(afterJoin)}, so ${listed(losers)} \
+  const verb = problem.isNGiven ? plural(replicas.length, 'stores', 'store') : 'owns';
+  const result = `${listed(replicas)} ${verb} the key`;
+  const afterJoin = later && replicasOf(upTo(later, askedOf(problem)));
+  if (afterJoin) {
+    const losers = without(replicas, afterJoin);
+    const change = losers[0]
+      ? `Afterwards it is on ${listed(afterJoin)}, so ${listed(losers)} \
 ${plural(losers.length, 'gives', 'give')} it up.`
-    : 'The join does not move it.';
-  explanation.push(`So ${result} before the join. ${change}`);
-  return { subject, replicas, afterJoin, explanation };
+      : 'The join does not move it.';
+    explanation.push(`So ${result} before the join. ${change}`);
+  } else explanation.push(`So ${result}.`);
+  if (whole.length > walk.length) {
+    const when = later ? ' before the join' : '';
+    explanation.push(
+      `With N = ${problem.n}, its replicas${when} would be ${listed(replicasOf(whole))}.`,
+    );
+  }
+  return { subject, replicas, ...(afterJoin && { afterJoin }), explanation };
 }
 
-/** Says which ranges a new node stores. Adjacent ranges are named as one. */
-function shareOf(problem: Problem, node: string): string {
+/** Says which ranges a new node stores. `walks` begin at each token. Adjacent ranges count as one. */
+function shareOf(problem: Problem, node: string, walks: readonly Stop[][]): string {
   const tokens = allTokens(problem);
-  const stores = tokens.map(({ position }) =>
-    replicasOf(walkFrom(tokens, position, problem.n)).includes(node),
-  );
-  if (stores.every(Boolean)) return `With N = ${problem.n}, ${node} stores every position.`;
+  const stores = walks.map((walk) => replicasOf(upTo(walk, askedOf(problem))).includes(node));
+  const subject = problem.isNGiven ? `With N = ${problem.n}, ${node} stores` : `${node} owns`;
+  if (stores.every(Boolean)) return `${subject} every position.`;
   const ranges = tokens.flatMap((end, i) => {
     if (!stores[i] || stores[(i + 1) % tokens.length]) return [];
     let before = i;
     while (stores.at(before)) before -= 1;
     return `after ${textOf(tokens.at(before) as Token)}, up to and including ${textOf(end)}`;
   });
-  return `With N = ${problem.n}, ${node} stores the positions ${ranges.join('; and ')}.`;
+  return `${subject} the positions ${ranges.join('; and ')}.`;
 }
 
-export function answerOf(problem: Problem): Answer {
-  const { ring, n } = problem;
-  const keys = problem.keys.map((key) => answerFor(problem, key));
-  const join = newcomers(problem).map((node) => shareOf(problem, node));
+export function answerOf(simulator: Simulator, problem: Problem): Answer {
+  const { ring, joining } = problem;
+  const tokens = allTokens(problem);
+  const positions = problem.keys.map(({ position }) => position);
+  const before = walksFrom(simulator, problem, ring.tokens, positions);
+  const starts = [...positions, ...tokens.map(({ position }) => position)];
+  const after = joining[0] ? walksFrom(simulator, problem, tokens, starts) : [];
+  const keys = problem.keys.map((key, i) => answerFor(problem, key, before[i] ?? [], after[i]));
+  const join = newcomers(problem).map((node) => shareOf(problem, node, after.slice(keys.length)));
   const moved = problem.keys.filter((_, i) => {
     const { replicas = [], afterJoin = replicas } = keys[i] ?? {};
     return without(afterJoin, replicas).length > 0;
@@ -106,17 +144,12 @@ export function answerOf(problem: Problem): Answer {
     const others = moved.length < keys.length ? ' No other key moves.' : '';
     join.push(moved[0] ? `That moves ${listed(moved.map(keyText))}.${others}` : 'No key moves.');
   }
-  const [only] = keys.length === 1 && join.length === 0 ? problem.keys : [];
+  const [only] = keys.length === 1 && join.length === 0 ? before : [];
   const notes = only
-    ? notesOf(walkFrom(ring.tokens, only.position, n))
-    : Object.fromEntries(problem.joining.map(({ position }) => [position, 'joins']));
+    ? notesOf(upTo(only, askedOf(problem)))
+    : Object.fromEntries(joining.map(({ position }) => [position, 'joins']));
   const nodes = [...ring.nodes, ...newcomers(problem)];
-  const positions = problem.keys.map(({ position }) => position);
-  return {
-    keys,
-    join,
-    line: { ...ring, nodes, tokens: allTokens(problem), keys: positions, notes },
-  };
+  return { keys, join, line: { ...ring, nodes, tokens, keys: positions, notes } };
 }
 
 /** Writes each key. The joins come just after the moment at which the ring opens. */

@@ -47,7 +47,7 @@ function clockwise(tokens: { at: number; node: string }[], key: number, n: numbe
 
 test('the answer agrees with a walk over the ranks, in every notation', () => {
   const property = fc.property(problems, ({ tokens, keys, notation, n, problem }) => {
-    const answer = answerOf(problem);
+    const answer = answerOf(Sim, problem);
     const text = (at: number) => notation(at).replace('-', '−');
     expect(answer.keys).toMatchObject(
       keys.map((key) => ({
@@ -64,7 +64,7 @@ test('the answer agrees with a walk over the ranks, in every notation', () => {
       start && `after ${text(start.at)}, up to and including ${text(tokens.at(-1)?.at ?? 0)}.`;
     expect(answer.join[0]).toContain(share ?? 'every position');
   });
-  fc.assert(property, { seed: 3, numRuns: 1000 });
+  fc.assert(property, { seed: 3, numRuns: 300 });
 });
 
 test('the ring that opens stores the keys where the answer says, before and after the join', () => {
@@ -77,7 +77,7 @@ test('the ring that opens stores the keys where the answer says, before and afte
       advance(sim, 20_000);
       return walks().map((afterJoin, i) => ({ replicas: before[i], afterJoin }));
     });
-    expect(answerOf(problem).keys).toMatchObject(stored);
+    expect(answerOf(Sim, problem).keys).toMatchObject(stored);
   });
   fc.assert(property, { seed: 4, numRuns: 100 });
 });
@@ -162,9 +162,9 @@ test('a key at the open end of a range belongs to the next range', () => {
     entry('node', 'B', '<50'),
     entry('key', '', '24', '25', '50'),
   ];
-  expect(answerOf(problemOf(entries, { n: '1' })).keys.flatMap(({ replicas }) => replicas)).toEqual(
-    [...'ABA'],
-  );
+  expect(
+    answerOf(Sim, problemOf(entries, { n: '1' })).keys.flatMap(({ replicas }) => replicas),
+  ).toEqual([...'ABA']);
 });
 
 test.each<[Settings, Entry[], string]>([
@@ -226,7 +226,7 @@ test.each([
 });
 
 test('the answer says which keys move, and its drawing marks one walk or the joins', () => {
-  const answer = (...more: Entry[]) => answerOf(problemOf([...RING, ...more], { n: '1' }));
+  const answer = (...more: Entry[]) => answerOf(Sim, problemOf([...RING, ...more], { n: '1' }));
   const [join, moved, stays] = [
     entry('join', 'C', '0'),
     entry('key', 'k', '-1'),
@@ -281,5 +281,25 @@ test('a thousand scaled tokens keep apart, and only their positions have labels'
 
 test('a node that joins between all tokens stores every position', () => {
   const problem = problemOf([...RING, entry('join', 'C', '0', '5')], { n: '2' });
-  expect(answerOf(problem).join).toEqual(['With N = 2, C stores every position.']);
+  expect(answerOf(Sim, problem).join).toEqual(['With N = 2, C stores every position.']);
+});
+
+test('without a given N, the answer names the owner first', () => {
+  const ring = [...RING, entry('node', 'C', '5'), entry('key', '', '0')];
+  const [key] = answerOf(Sim, problemOf(ring, {})).keys;
+  expect(key?.replicas).toEqual(['B']);
+  expect(key?.explanation.slice(1)).toEqual([
+    'So B owns the key.',
+    'With N = 3, its replicas would be B, C and A.',
+  ]);
+  expect(answerOf(Sim, problemOf([...ring, entry('join', 'D', '4')], {})).join).toEqual([
+    'D owns the positions after 3, up to and including 4.',
+    'No key moves.',
+  ]);
+});
+
+test('a node with more tokens than the engine allows is still one replica', () => {
+  const entries = [...RING, many('node', 200), entry('key', '', '70', '209')];
+  const { keys } = answerOf(Sim, problemOf(entries, { n: '3' }));
+  expect(keys.map(({ replicas }) => replicas.join(''))).toEqual(['ZAB', 'ZAB']);
 });

@@ -19,6 +19,8 @@ export interface Problem {
   keys: Key[];
   /** The tokens of the nodes that join. */
   joining: Token[];
+  /** If not, `n` is the usual one, and only the ring that opens uses it. */
+  isNGiven: boolean;
   n: number;
   r: number;
   w: number;
@@ -80,10 +82,14 @@ function usualEnds(points: readonly Point[]): [Exact, Exact] {
 function scaled(points: readonly Point[], low?: Point, high?: Point): Scale {
   const ends = usualEnds(points);
   const all = [low?.value ?? ends[0], ...points.map(({ value }) => value), high?.value ?? ends[1]];
-  const values = all.filter((value, i) => i === 0 || compare(value, all[i - 1] as Exact) !== 0);
+  const values: Exact[] = [];
+  const indexes = new Map<Exact, number>();
+  for (const value of all) {
+    if (!values[0] || compare(value, values.at(-1) as Exact) !== 0) values.push(value);
+    indexes.set(value, values.length - 1);
+  }
   const positions = spread(values);
-  const positionOf = ({ value }: Point) =>
-    positions[values.findIndex((other) => compare(other, value) === 0)] as number;
+  const positionOf = ({ value }: Point) => positions[indexes.get(value) ?? 0] as number;
   const labels: Labels = {};
   for (const point of points) labels[positionOf(point)] ??= point.label;
   return { low: 0, high: POSITIONS_MAX - 1, positionOf, labels };
@@ -185,6 +191,7 @@ export function problemOf(entries: readonly Entry[], settings: Settings): Proble
     ring: { ...scale, nodes, tokens: tokensOf('node') },
     keys: withRole('key', given),
     joining: tokensOf('join'),
+    isNGiven: Boolean(settings.n?.trim()),
     ...quorumsOf(settings, nodes.length),
   };
 }

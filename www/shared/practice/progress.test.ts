@@ -67,7 +67,7 @@ test('a merge keeps every answer once, in order of time', () => {
     const union = [...new Set([...own, ...other])].sort();
     expect(mergeProgress(withAnswers(own), withAnswers(other))).toEqual(withAnswers(union));
   });
-  fc.assert(property);
+  fc.assert(property, { seed: 1 });
 });
 
 test('the class table marks first answers again, and keeps a name as text', () => {

@@ -58,9 +58,6 @@ export interface Reader<R> {
   isDegenerate(result: R): boolean;
 }
 
-/** Bounds the search. An option that was not tried is offered. */
-const RUNS_MAX = 40;
-
 class Unanswered extends Error {
   constructor(readonly choice: Choice) {
     super(choice.text);
@@ -69,7 +66,8 @@ class Unanswered extends Error {
 
 const isFailure = <R>({ question }: Outcome<R>): boolean => question?.id === '';
 
-export function explore<R>(reader: Reader<R>, given: Answers): Outcome<R> {
+/** `runsMax` bounds the search. An option that was not tried is offered. */
+export function explore<R>(reader: Reader<R>, given: Answers, runsMax: number): Outcome<R> {
   let runs = 0;
 
   function attempt(answers: Answers): Outcome<R> {
@@ -95,7 +93,7 @@ export function explore<R>(reader: Reader<R>, given: Answers): Outcome<R> {
       return {
         id,
         label,
-        outcome: runs < RUNS_MAX ? attempt({ ...answers, [choice.id]: id }) : open,
+        outcome: runs < runsMax ? attempt({ ...answers, [choice.id]: id }) : open,
       };
     });
     const isPoor = ({ result }: Outcome<R>) => result !== undefined && reader.isDegenerate(result);

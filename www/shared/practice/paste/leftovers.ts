@@ -1,8 +1,8 @@
-/** Asks about the characters and words of a sentence that have no known meaning. */
+/** Asks about the characters and words of a sentence that could change the ring. */
 
 import { quoted } from './asking.ts';
 import type { Context } from './found.ts';
-import { has, type Item, isName, isOnly, isPosition, nounBefore, visible } from './items.ts';
+import { has, type Item, isName, isPosition, visible } from './items.ts';
 import type { Piece } from './piece.ts';
 
 /** A dash between a name and a position links them, unless it may be a minus sign. */
@@ -28,29 +28,9 @@ export function settleDashes({ choose }: Context, items: readonly Item[]): void 
   }
 }
 
-/** Whether a name cannot be an ordinary word: `A`, `db1`, `"cart"`, or "node Alpha". */
-function isLabel(item: Item): boolean {
-  const { text } = item.piece;
-  const isQuoted = item.gap.at(-1)?.kind === 'decoration';
-  const isArgument = /\($/.test(visible(item.gap).at(-1)?.text ?? '') && has(item.gap, 'filler');
-  const isIntroduced = nounBefore(item) !== undefined && /^\p{Lu}/u.test(text);
-  return /^.$|[\d_.#]|[-\p{Ll}]\p{Lu}$|-.$/u.test(text) || isQuoted || isArgument || isIntroduced;
-}
-
 /** A name such as `5#0` is more likely a damaged number, unless a sign follows it. */
 const isDamaged = (item: Item, next: Item | undefined): boolean =>
   /^\d+[#_]/.test(item.piece.text) && !has(next?.gap ?? [], 'sign');
-
-/** Whether a word begins an entry: it follows a separator or a noun, and no other word. */
-function standsLikeName({ gap }: Item, before: Item | undefined): boolean {
-  const last = visible(gap).at(-1);
-  if (!last) return true;
-  const isAfterPosition = isPosition(before) && isOnly(gap, 'sign', 'link', 'close');
-  return (
-    isAfterPosition ||
-    has([last], 'line', 'stop', 'comma', 'and', 'node', 'key', 'open', 'sign', 'join')
-  );
-}
 
 /** Asks whether a word before a number is a node, although the other nodes are named otherwise. */
 function settleOddName(context: Context, { piece }: Item, number: Piece): void {
@@ -71,7 +51,23 @@ function settleOddName(context: Context, { piece }: Item, number: Piece): void {
   if (meaning === 'both') number.kind = 'filler';
 }
 
-/** Afterwards each piece is an item or has a known meaning. */
+/** Returns the symbols that may have broken a name or a number. A sentence without numbers has none. */
+function doubtfulSymbols(pieces: readonly Piece[]): Piece[] {
+  const sentences: Piece[][] = [[]];
+  for (const piece of pieces) {
+    if (piece.kind !== 'space') sentences.at(-1)?.push(piece);
+    if (has([piece], 'line', 'stop')) sentences.push([]);
+  }
+  return sentences.flatMap((sentence) => {
+    if (has(sentence, 'stop') && !has(sentence, 'number', 'range', 'setting')) return [];
+    const isWord = (i: number) => has(sentence.slice(i, i + 1), 'filler', 'node', 'key', 'join');
+    return sentence.filter(
+      ({ kind }, i) => kind === 'unknown' || (kind === 'dash' && !(isWord(i - 1) && isWord(i + 1))),
+    );
+  });
+}
+
+/** Afterwards each piece is an item, has a known meaning, or is not read. */
 export function askAboutLeftovers(
   context: Context,
   pieces: readonly Piece[],
@@ -82,30 +78,28 @@ export function askAboutLeftovers(
     items.some(
       (item) =>
         item.role !== 'key' &&
-        (isName(item) ? isLabel(item) : has(visible(item.gap).slice(-1), 'node')),
+        (isName(item) ? !item.piece.isOrdinary : has(visible(item.gap).slice(-1), 'node')),
     );
-  const leftovers = pieces.filter((piece) => has([piece], 'unknown', 'dash'));
-  const odd: [Item, Piece][] = [];
-  for (const [i, item] of items.entries()) {
-    const [before, next] = [items[i - 1], items[i + 1]];
-    if (!isName(item) || (isLabel(item) && !isDamaged(item, next))) continue;
-    const hasNumber =
-      isPosition(next) && !has(next?.gap ?? [], 'line', 'stop', 'comma', 'key', 'node');
-    if (isDamaged(item, next) || !standsLikeName(item, before)) leftovers.push(item.piece);
-    else if (item.role === 'key' || !hasLabels) continue;
-    else if (hasNumber && next) odd.push([item, next.piece]);
-    else leftovers.push(item.piece);
-  }
-  if (leftovers.length > 0) {
-    leftovers.sort((a, b) => a.start - b.start);
+  const damaged = items.filter((item, i) => isName(item) && isDamaged(item, items[i + 1]));
+  const doubtful = [...doubtfulSymbols(pieces), ...damaged.map(({ piece }) => piece)];
+  if (doubtful.length > 0) {
     context.choose({
       id: 'unknown',
-      text: `Not understood: ${quoted(leftovers)}. Correct the text if this changes the ring.`,
-      marks: leftovers,
+      text: `Not understood: ${quoted(doubtful)}. Correct the text if this changes the ring.`,
+      marks: doubtful,
       options: { ignore: 'Ignore what is marked' },
       needsConsent: true,
     });
   }
-  for (const piece of leftovers) piece.kind = 'filler';
-  for (const [item, number] of odd) settleOddName(context, item, number);
+  for (const piece of [...doubtful, ...pieces.filter((one) => has([one], 'unknown', 'dash'))]) {
+    piece.kind = 'filler';
+  }
+  for (const [i, item] of items.entries()) {
+    const next = items[i + 1];
+    if (!item.piece.isOrdinary || item.role === 'key' || !hasLabels) continue;
+    const isLinked = next && isPosition(next) && has(next.gap, 'sign', 'link', 'token', 'open');
+    if (isLinked && !has(next.gap, 'line', 'stop', 'comma', 'key', 'node')) {
+      settleOddName(context, item, next.piece);
+    } else item.piece.kind = 'filler';
+  }
 }

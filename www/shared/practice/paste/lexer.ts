@@ -42,13 +42,18 @@ function compiled(hex: string): [RegExp, Rule[1]][] {
   return rules;
 }
 
+/** The pieces of each part of the latest text. It is read several times, and so are a table's cells. */
+let latest = { text: '', isHexRing: false, known: new Map<string, Piece[]>() };
+
 export type Lexer = (span: Span) => Piece[];
 
 /** `isHexRing`: the text holds only keys or joins, for a ring with hexadecimal numbers. */
 export function lexerOf(text: string, isHexRing = false): Lexer {
   const rules = compiled(hexPattern(text, isHexRing));
-  // A table's cells are read several times. The callers change pieces, so each gets copies.
-  const known = new Map<string, Piece[]>();
+  if (text !== latest.text || isHexRing !== latest.isHexRing)
+    latest = { text, isHexRing, known: new Map() };
+  const { known } = latest;
+  // The callers change pieces, so each gets copies.
   return ({ start, end }) => {
     const part = text.slice(start, end);
     const pieces = known.get(part) ?? split(part, rules);
@@ -70,7 +75,7 @@ function split(part: string, rules: [RegExp, Rule[1]][]): Piece[] {
       if (!match?.[0]) continue;
       const [found, ...groups] = match;
       const fields = typeof make === 'string' ? { kind: make } : make(...groups);
-      pieces.push({ ...fields, text: found, start: at, end: at + found.length });
+      pieces.push({ text: found, start: at, end: at + found.length, ...fields });
       at += found.length;
       break;
     }

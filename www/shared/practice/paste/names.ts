@@ -14,7 +14,7 @@ export function withOddNames({ choose, text }: Context, mentions: readonly Menti
   const names = mentions.flatMap(({ role, name }) => (role === 'node' && name) || []);
   const hasName = (pattern: RegExp) => names.filter((name) => pattern.test(name.text)).length > 1;
   const odd = names.filter(({ text: name, start }) => {
-    const isQuotedWord = /^\p{L}{3,}$/u.test(name) && /["'(]/.test(text.charAt(start - 1));
+    const isQuotedWord = /^\p{L}{3,}(?::\w+)?$/u.test(name) && /["'(]/.test(text.charAt(start - 1));
     if (isQuotedWord) return hasName(/^.$|\d|-/);
     return CONTRASTS.some(([node, key]) => key.test(name) && hasName(node));
   });

@@ -1,8 +1,17 @@
 /** Gives each name its positions. Asks about a name or a position that is left over. */
 
 import { quoted, Unreadable } from './asking.ts';
-import { type Context, type Mention, machineOf, type Role } from './found.ts';
-import { has, type Item, isName, isOnly, isPosition, lastClause, visible } from './items.ts';
+import { type Context, type Mention, machineOf, numberedName, type Role } from './found.ts';
+import {
+  has,
+  type Item,
+  isName,
+  isOnly,
+  isPosition,
+  lastClause,
+  nounBefore,
+  visible,
+} from './items.ts';
 import type { Piece } from './piece.ts';
 
 /** Names or positions that are listed together. */
@@ -90,13 +99,14 @@ function takeNumberedNames(context: Context, names: Run, areNodesNamed: boolean)
   const split = ({ piece }: Item) =>
     /^(\D+?)[-_]?\{?(\d+)\}?$|^(.+)-(\d+)$/.exec(piece.text)?.filter(Boolean);
   const groups = [names.filter((one) => !isKey(one)), names.filter(isKey)];
-  return groups.flatMap((group) => {
+  return groups.flatMap((all) => {
+    const group = all.filter(split);
     const parts = group.map(split);
-    if (areNodesNamed || group.length === 0 || parts.includes(undefined)) return group;
+    if (areNodesNamed || group.length === 0) return all;
     const numbers = [...new Set(parts.map((part) => Number(part?.[2])))].sort((a, b) => a - b);
     const isCounting =
       numbers.length > 1 && numbers.every((n, i) => n === i + Math.min(1, numbers[0] ?? 0));
-    if (isCounting) return group;
+    if (isCounting) return all;
     const areAlike = new Set(parts.map((part) => part?.[1])).size === 1;
     const isDashed = group.every(({ piece }) => /-\d+$/.test(piece.text));
     const sign =
@@ -116,8 +126,34 @@ function takeNumberedNames(context: Context, names: Run, areNodesNamed: boolean)
       if (!seen.has(piece.text)) seen.set(piece.text, { role, name, positions: [position] });
     }
     context.found.mentions.push(...seen.values());
-    return [];
+    return all.filter((one) => !split(one));
   });
+}
+
+/** "7001, 20" and "7002, 50" may be two numbered nodes. Returns false if they are four positions. */
+function takeNumberedPairs(context: Context, runs: readonly Run[]): boolean {
+  const items = runs.flat();
+  const jointOf = ({ gap }: Item) =>
+    visible(gap)
+      .map(({ text }) => text)
+      .join('');
+  const [within, between] = [1, 2].map((i) => items[i] && jointOf(items[i]));
+  const alternates = items
+    .slice(1)
+    .every((item, i) => jointOf(item) === (i % 2 ? between : within));
+  if (!/^[,;\n]*$/.test(`${within}${between}`)) return false;
+  if (items.length < 4 || items.length % 2 || within === between || !alternates) return false;
+  const reading = context.choose({
+    id: 'pairs',
+    text: 'Which of these numbers are names?',
+    marks: piecesOf(items.slice(0, 2)),
+    options: { first: 'The first of each pair', none: 'None of them' },
+  });
+  for (let i = 0; reading === 'first' && i < items.length; i += 2) {
+    const [name, position] = piecesOf(items.slice(i, i + 2)) as [Piece, Piece];
+    context.found.mentions.push({ role: 'node', name: numberedName(name), positions: [position] });
+  }
+  return reading === 'first';
 }
 
 /** A list of positions without names is the ring if nothing else is. Otherwise this asks. */
@@ -132,8 +168,10 @@ function takeBarePositions(
     first?.gap.some(({ kind, settings }) => kind === 'node' || settings?.[0]?.[0] === 'nodes');
   const ofNodes = runs.filter((run) => roleOf(...run) === 'node' || run[0]?.role === 'node');
   const main = ofNodes.find(isIntroduced) ?? ofNodes[0];
+  const arePairs = !areNodesNamed && takeNumberedPairs(context, ofNodes);
   let wasClear = false;
   for (const run of runs) {
+    if (arePairs && ofNodes.includes(run)) continue;
     const [{ gap }] = run as [Item];
     const goesOn: boolean = wasClear && has(gap, 'line') && isOnly(gap, 'line', 'comma');
     const isClear: boolean = ofNodes.includes(run)
@@ -167,6 +205,19 @@ function takeBarePositions(
   }
 }
 
+/** Is equal for A and B, and for db1 and db12. */
+const shapeOf = ({ text }: Piece): string =>
+  text
+    .replace(/\d+/g, '9')
+    .replace(/^\p{Lu}$/u, 'A')
+    .replace(/^\p{Ll}$/u, 'a');
+
+/** Whether a number is an aside, as in "Flashcard 31", "(2007)" and "in 2 sentences". */
+function isAside([first, ...others]: Run): boolean {
+  const before = visible(first?.gap ?? []).filter(({ kind }) => kind !== 'open');
+  return others.length === 0 && has(before.slice(-1), 'filler') && first?.role === 'node';
+}
+
 export function pairItems(context: Context, items: readonly Item[]): void {
   const { mentions } = context.found;
   const runs = runsOf(items);
@@ -189,12 +240,26 @@ export function pairItems(context: Context, items: readonly Item[]): void {
   // A may be placed through its virtual nodes A1 and A2.
   const machines = new Set([...placed].map((name) => machineOf(name ?? '')));
   const others = names.filter(({ piece: { text } }) => !placed.has(text) && !machines.has(text));
-  const unplaced = takeNumberedNames(context, others, areNodesNamed);
-  if (unplaced.length > 0) {
+  const unplaced = takeNumberedNames(
+    context,
+    others.filter(({ piece }) => !piece.isOrdinary),
+    areNodesNamed,
+  );
+  const shapes = new Set(
+    mentions.flatMap(({ role, name }) => (role !== 'key' && name && shapeOf(name)) || []),
+  );
+  // A name that looks like no node's, such as "get_node", is only not read.
+  const lost = unplaced.filter(
+    (item) =>
+      shapes.has(shapeOf(item.piece)) ||
+      nounBefore(item)?.kind === 'node' ||
+      (shapes.size === 0 && bare.length === 0),
+  );
+  if (lost.length > 0) {
     context.choose({
       id: 'unplaced',
-      text: `No position is given for ${quoted(piecesOf(unplaced))}.`,
-      marks: piecesOf(unplaced),
+      text: `No position is given for ${quoted(piecesOf(lost))}.`,
+      marks: piecesOf(lost),
       options: { ignore: 'Ignore what is marked' },
       needsConsent: true,
     });
@@ -208,5 +273,6 @@ export function pairItems(context: Context, items: readonly Item[]): void {
   if (numbered.length > 0 && numbered.length < named.length) {
     throw new Unreadable('Some nodes have names and others numbers. Name them alike.', numbered);
   }
-  takeBarePositions(context, bare, owners);
+  const hasOthers = mentions.length > 0 || !bare.every(isAside);
+  takeBarePositions(context, hasOthers ? bare.filter((run) => !isAside(run)) : bare, owners);
 }

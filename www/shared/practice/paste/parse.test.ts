@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parsePaste } from './parse.ts';
+import { pinsIn } from './pins.ts';
 import type { Sheet } from './sheet.ts';
 
 const show = ({ entries, settings, notes }: Sheet): string =>
@@ -63,11 +64,38 @@ test('a field of keys or joins takes positions without names', () => {
 });
 
 test('a text with many ambiguities is asked about one at a time, with all options', () => {
-  const text = `A: 10, B: 20. ${'Then 30. '.repeat(12)}`;
+  const text = `A: 10, B: 20. ${'It is at 30. '.repeat(12)}`;
   const { question } = parsePaste(text);
   expect(question?.offers.map(({ id }) => id)).toEqual(['key', 'token', 'node', 'ignore']);
 });
 
 test('a text that is too long is refused', () => {
   expect(parsePaste('A: 1 '.repeat(5000)).question?.text).toContain('longer than 20,000');
+});
+
+const markedIn = (text: string, answers = {}) =>
+  parsePaste(text, { answers })
+    .result?.marks.toSorted((a, b) => a.start - b.start)
+    .map(({ start, end, as }) => `${as} ${text.slice(start, end)}`);
+
+test('the marks say what each part of the original text became', () => {
+  const text =
+    'Walk back on a 0–127 ring, with 2x replication: Ａ=15, Ｂ=45. Key 110. C joins at ５.';
+  expect(markedIn(text)).toEqual([
+    ...['size 0–127', 'n 2x replication', 'node Ａ', 'node 15', 'node Ｂ', 'node 45'],
+    ...['key 110', 'join C', 'join ５'],
+  ]);
+  expect(parsePaste(text).result?.notes).toEqual([
+    'The answer does not take “Walk back” into account.',
+  ]);
+});
+
+test('pinned numbers replace the nodes and the size that the text seems to give', () => {
+  const text = 'A ring of size 9. t=1: proxies at 15, 45 and 75 of 128. Key 110.';
+  const { nodes, size } = pinsIn(text);
+  const shown = (spans: typeof nodes) => spans.map(({ start, end }) => text.slice(start, end));
+  expect([shown(nodes), shown(size)]).toEqual([['15, 45 and 75'], ['1', '128', '110']]);
+  expect(dialogue(text, { nodes: `${nodes[0]?.start}`, size: `${size[1]?.start}` })).toEqual([
+    'N15=15 N45=45 N75=75 key:=110 [low 0] [high 127] (Not read: “1”.)',
+  ]);
 });

@@ -9,7 +9,7 @@ export type Kind =
   | WordKind
   | ('name' | 'number' | 'range' | 'setting')
   | ('space' | 'line' | 'comma' | 'stop' | 'sign' | 'dash' | 'open' | 'close' | 'decoration')
-  | 'unknown';
+  | ('filler' | 'unknown');
 
 export interface Piece extends Span {
   kind: Kind;
@@ -22,5 +22,7 @@ export interface Piece extends Span {
   isPair?: boolean;
   /** Whether the student has said that this name is a key's. */
   isKey?: boolean;
+  /** Whether this name could also be an ordinary word. */
+  isOrdinary?: boolean;
   settings?: [SettingName, string][];
 }

@@ -88,7 +88,9 @@ class Scope {
     const isEmpty = !this.#name && !this.#hasPosition;
     const after = previous ? [previous] : [];
     // "Keys:" and the like hold for the lines below them, up to a blank line.
-    const isHeading = has(after, 'sign', 'key', 'node', 'token', 'close', 'line');
+    const isHeading =
+      has(after, 'sign', 'key', 'node', 'token', 'close', 'line') &&
+      !/^succ/i.test(`${previous?.text}`);
     const endsList = word.kind === 'line' && (isEmpty ? !isHeading : has(after, 'line'));
     const isNewNode = this.role === 'join' && isEmpty;
     if (word.kind === 'key') this.begin('key', !isPlural(word));
@@ -136,7 +138,8 @@ export function assignRoles(
     for (const [j, word] of words.entries()) {
       const follows = before && !has(words.slice(0, j), 'line', 'stop', 'comma', 'and');
       const endsClause = !item || has(words.slice(j), 'close', 'line', 'stop', 'comma');
-      const isVerb = endsClause || /^(?:joins?|joined|added)$/i.test(word.text);
+      const isVerb =
+        endsClause || /^(?:joins?|joined|added|inserted|enters|bootstrapped)$/i.test(word.text);
       if (follows && word.kind === 'join' && isVerb) {
         for (const one of subjectOf(word, items, i - 1)) if (one.role === 'node') one.role = 'join';
         continue;

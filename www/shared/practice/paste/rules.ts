@@ -23,21 +23,23 @@ const LINE = String.raw`(?<=^|\n)`;
 
 /** Bullets, numbered items, borders, spaces, LaTeX's table commands, and the sign in "Node #1". */
 const LAYOUT = [
-  String.raw`${LINE}[ \t]*(?:[-*•◦▪+>]|#+|\([a-z]\)|(?:\d\.?)?[a-z]\)|\(\d\))[ \t]+`,
+  String.raw`${LINE}[ \t]*(?:[-*•◦▪+>]|#+|\([a-z]\)|(?:\d\.?)?[a-z]\)|\(?\d\)|[a-h]\.(?= \p{L}{3,} \w+ \p{L}))[ \t]+`,
   String.raw`(?<=^|(?<![,\p{L}] *)\n)[ \t]*\d\d?[.)][ \t]+`,
   String.raw`${LINE}[-+=|_:~ \t]{3,}(?=\n|$)|[ \t|]+`,
   String.raw`\\\\|\\(?:hline|item|(?:begin|end)(?:\{[^}]*\})+)`,
   String.raw`(?<=\p{L} ?)#(?=\d)`,
+  String.raw`(?:${LINE}\d\.\d(?! (?:is|at|maps|hashes|belongs)\b)|(?<=[.?:] )\((?:[a-z]|[ivx]+)\))(?= \p{L}+ \p{L})`,
 ];
 
 const HEADINGS =
-  'question|problem|exercise|example|homework|task|step|part|section|figure|table|slide|page|lab';
+  'question|problem|exercise|example|homework|task|step|part|section|figure|table|slide|page|lab\
+|quiz|lecture|week|chapter|assignment|exam|tutorial|worksheet';
 
 /** Phrases that say nothing about the ring, although most have a number. */
 const REMARKS = [
   String.raw`(?:${HEADINGS}|fig\.) \d+(?:\.\d+)*[a-z]?(?: of \d+)?${END}(?!,? ?\d)`,
-  String.raw`${LINE}[pq]\d+[.)](?= \p{L})|[[(]\d+ (?:points?|pts?|marks?|rows)[\])]`,
-  String.raw`write down|half-open|\w+ (?:hex )?digits|e\.g\.|i\.e\.|datacenter:[ \t]*\S+`,
+  String.raw`(?<!\w)[pq]\d+[.):](?= \p{L}+ \p{L})|${LINE}[pq]\d+[.)](?= \p{L})|[[(]\d+ (?:points?|pts?|marks?|rows)[\])]`,
+  String.raw`\w+ (?:hex )?digits|e\.g\.|i\.e\.|(?:sha-?\d+|md5|crc32|murmur3?)${END}|datacenter:[ \t]*\S+`,
   String.raw`clockwise from 0${END}|wrap\w*(?: around| back)* (?:to|past|after) \d+${END}`,
   String.raw`(?:h|hash|md5|sha-?\d+|id|pos|token)(?=\()`,
   String.raw`${LINE}(?:\S*[$#>] ?)?(?:\S*/)?nodetool\b.*|${LINE}(?:\$|>>>) [a-z][^=\n]*(?=\n|$)`,
@@ -79,10 +81,18 @@ function settingRules(number: string): Rule[] {
     [`${POWER} ?= ?(${number}) ${PLACES}`, setting('size')],
     [String.raw`\(?N, ?R, ?W\)?${IS}\(?(\d+), ?(\d+), ?(\d+)\)?`, setting('n', 'r', 'w')],
     [`(?:replication[ _]factor|n_val|rf)["']?${symbol('n|rf|r|k')}["']?${COUNT}`, setting('n')],
-    [`(?:number of replicas${IS}|replica(?:s|tion) *[=:] *)${COUNT}(?!,? ?\\d)`, setting('n')],
-    [`${unclaimed}${COUNT}[ -](?:replicas?|copies|way)${END}`, setting('n')],
     [
-      `(?:replicated|stored|kept) (?:on |to |at |across )?${COUNT} (?:times|${NODES}s)`,
+      `(?:number of replicas${symbol('n')}|replica(?:s|tion) *[=:] *)${COUNT}(?!,? ?\\d)`,
+      setting('n'),
+    ],
+    [`${unclaimed}${COUNT}[ -](?:replicas?|copies|way|fold)${END}`, setting('n')],
+    [
+      String.raw`(?<=\b(?:stores?|stored|keeps?|kept)(?: \w+){0,2} )twice\b`,
+      () => setting('n')('2'),
+    ],
+    [String.raw`(\d+) ?[x×][ -]replica\w*`, setting('n')],
+    [
+      `(?:replicated|stored|kept) (?:on |to |at |across )?${COUNT} (?:times|(?:[a-z]+ )?${NODES}s)`,
       setting('n'),
     ],
     [`read quorum(?: size)?${symbol('r')}${COUNT}`, setting('r')],
@@ -90,10 +100,13 @@ function settingRules(number: string): Rule[] {
     [String.raw`(?:m ?= ?)?(\d+)[ -]bits?${END}`, setting('bits')],
     [String.raw`bits *[=:] *(\d+)${END}`, setting('bits')],
     [
-      `(?:ring[ _])?(?:(?:size|circumference|length)${symbol('m|n')}|mod(?:ulo|ulus)?${IS})${size}`,
+      `(?:ring[ _]?)?(?:(?:size|circumference|length)${symbol('m|n')}|mod(?:ulo|ulus)?${IS})${size}`,
       setting('size'),
     ],
-    [`(?:ring|circle|space) (?:of|has|with) ${size}(?: (?:${PLACES}))?`, setting('size')],
+    [
+      `(?:ring|circle|space) (?:of|has|with|wraps(?: around)? at) ${size}(?: (?:${PLACES}))?`,
+      setting('size'),
+    ],
     [`(${number})[ -](?:slot |position )?(?:ring|circle)${END}(?! *:)`, setting('size')],
     [`${unclaimed}${COUNT} (?:tokens?|positions?)(?=:| each| per| at)`, setting('tokens')],
     [`${unclaimed}${COUNT} (?:tokens|vnodes|virtual nodes)${END}`, setting('tokens')],
@@ -141,12 +154,12 @@ export function rulesOf(hex: string): Rule[] {
     ...rangeRules(number),
     [`(${number})`, asNumber],
     [
-      String.raw`((?:[\p{L}\d][\p{L}\p{M}\d]*)(?:[-_.#][\p{L}\p{M}\d]+|_\{\d+\})*(?:'s\b)?)`,
+      String.raw`((?:[\p{L}\d][\p{L}\p{M}\d]*)(?:[-_.#][\p{L}\p{M}\d]+|_\{\d+\})*(?:'(?:s|m|t|re|ll|ve)\b)?)`,
       (word = '') => ({ kind: kindOfWord(word) ?? 'name' }),
     ],
     ['(?<![:=] *)(?:-+>|=+>)|[:=@]', 'sign'],
     ['[,;]|(?<= )&(?= )|-{2,}(?!\\d)', 'comma'],
-    [String.raw`[.?](?=["')]*(?:\s|$))`, 'stop'],
+    [String.raw`(?:(?<!\.)\.|\?|(?<=\p{L}{2})!)(?=["')]*(?:[ \n]|$))`, 'stop'],
     ['-', 'dash'],
     [String.raw`[([]|\\?\{`, 'open'],
     [String.raw`[)\]]|\\?\}`, 'close'],

@@ -5,9 +5,7 @@ import type { Context, Role } from './found.ts';
 import {
   has,
   isName,
-  isNoun,
   isOnly,
-  isPlural,
   isPosition,
   itemsOf,
   lastClause,
@@ -19,30 +17,19 @@ import { addSetting, isSettingLetter, meaningOfLetter } from './letters.ts';
 import { pairItems } from './pairing.ts';
 import type { Kind, Piece } from './piece.ts';
 import { assignRoles, nameNumbers } from './roles.ts';
+import { classifyWords } from './words.ts';
 
-/** Marks unmatched brackets as unknown, the article "a" as a filler, and "Server Big" as a name. */
+/** Marks unmatched brackets and a lone quote as unknown, and the words that are no names as fillers. */
 function withGrammar(pieces: readonly Piece[]): Piece[] {
   const all = pieces.map((piece) => ({ ...piece }));
-  const words = visible(all);
   const open: Piece[] = [];
-  for (const [i, piece] of words.entries()) {
+  for (const piece of all) {
     if (piece.kind === 'open') open.push(piece);
     if (piece.kind === 'close' && !open.pop()) piece.kind = 'unknown';
-    const [before, after] = [words[i - 1], words[i + 1]];
-    const isSubject = before?.kind === 'node' && !isPlural(before) && after?.kind === 'link';
-    if (isSubject && piece.kind === 'filler' && /^\p{Lu}/u.test(piece.text)) piece.kind = 'name';
-    if (!/^[aAI]$/.test(piece.text) || !after || isNoun(before)) continue;
-    const isPhrase =
-      has([after], 'filler', 'ring', 'node', 'key', 'setting', 'join') && after.text !== 'joins';
-    const isWord = has([after], 'name', 'token') && /^[a-z-]{4,}$/.test(after.text);
-    const startsSentence = !before || has([before], 'line', 'stop', 'sign', 'filler');
-    const isArticle =
-      piece.text === 'a'
-        ? isPhrase || isWord
-        : startsSentence && (isPhrase || (isWord && has(words.slice(i + 2, i + 3), 'ring')));
-    if (isArticle) piece.kind = 'filler';
   }
-  for (const piece of open) piece.kind = 'unknown';
+  const quotes = all.filter(({ kind }) => kind === 'decoration');
+  for (const piece of [...open, ...(quotes.length === 1 ? quotes : [])]) piece.kind = 'unknown';
+  classifyWords(all);
   return all;
 }
 
@@ -52,9 +39,15 @@ function withPairsSettled(context: Context, pieces: readonly Piece[]): Piece[] {
   const isBounds = (i: number) => {
     const clause = clauseBefore(i);
     const since = clause.slice(
-      clause.findLastIndex(({ kind }) => kind === 'name' || kind === 'node') + 1,
+      clause.findLastIndex(
+        ({ kind, text }) => (kind === 'name' && !/^\p{L}{2,}$/u.test(text)) || kind === 'node',
+      ) + 1,
     );
-    return has(since, 'ring') || since.some(({ text }) => /^ranges?$/i.test(text));
+    return (
+      has(since, 'ring') ||
+      since.some(({ text }) => /^ranges?$/i.test(text)) ||
+      (clause.at(-2)?.text === 'in' && pieces[i]?.from === '0')
+    );
   };
   const pairs = pieces.filter((piece, i) => piece.isPair && !isBounds(i));
   if (pairs.length === 0) return [...pieces];
@@ -62,13 +55,18 @@ function withPairsSettled(context: Context, pieces: readonly Piece[]): Piece[] {
   const areKeys = pieces.every(
     (piece, i) => !isPair.has(piece) || has(clauseBefore(i).slice(-4), 'key'),
   );
+  const isListOfPairs = pairs.length > 1 && !has(pieces, 'sign');
   const reading = areKeys
     ? 'list'
     : context.choose({
         id: 'pair',
         text: `What is ${quoted(pairs.slice(0, 1))}?`,
         marks: pairs,
-        options: { list: 'Two positions', range: 'A range' },
+        options: {
+          list: 'Two positions',
+          range: 'A range',
+          named: isListOfPairs ? 'A node and its position' : undefined,
+        },
       });
   if (reading === 'range') return [...pieces];
   return pieces.flatMap((piece) => {
@@ -76,6 +74,7 @@ function withPairsSettled(context: Context, pieces: readonly Piece[]): Piece[] {
     const { start, end } = piece;
     const bracket = (kind: Kind, at: number): Piece => ({ kind, text: '', start: at, end: at + 1 });
     const inside = context.lex({ start: start + 1, end: end - 1 });
+    for (const one of inside) if (reading === 'named' && one.kind === 'comma') one.kind = 'sign';
     return [bracket('open', start), ...inside, bracket('close', end - 1)];
   });
 }
@@ -93,7 +92,8 @@ function takeSettings(context: Context, pieces: readonly Piece[]): void {
       const isAlone = startsClause && (!next || has(next.gap, 'line', 'stop'));
       const isOnlyRange = items.every((other) => other === item || other.piece.kind !== 'range');
       const isOfRing = has(lastClause(gap), 'ring') && !(isName(before) && !startsClause);
-      if (!isOfRing && !(isOnlyRange && (isAlone || !isName(before)))) continue;
+      const isCalledRange = gap.some(({ text }) => text === 'range');
+      if (!isOfRing && !(isOnlyRange && (isAlone || isCalledRange || !isName(before)))) continue;
       context.found.settings.push({ ...piece });
       piece.kind = 'setting';
     }

@@ -10,7 +10,7 @@ import {
   whole,
 } from '../../exact-number.ts';
 import { asLabel } from '../../position-labels.ts';
-import { quoted, Unreadable } from './asking.ts';
+import { quoted, type Span, Unreadable } from './asking.ts';
 import type { Context, Role } from './found.ts';
 import { withOddNames, withVirtualNodes } from './names.ts';
 import type { Piece, SettingName } from './piece.ts';
@@ -24,9 +24,16 @@ export interface Entry {
 
 export type Settings = Partial<Record<'n' | 'r' | 'w' | 'low' | 'high', string>>;
 
+/** A part of the text, and what it became. */
+export interface Mark extends Span {
+  as: Role | 'size' | 'n' | 'quorum';
+}
+
 export interface Sheet {
   entries: Entry[];
   settings: Settings;
+  /** All other text was not read. */
+  marks: Mark[];
   notes: string[];
 }
 
@@ -171,6 +178,23 @@ function settingsOf(
   return { ...(n && { n }), ...(r && { r }), ...(w && { w }), ...ends };
 }
 
+const MARKED: Partial<Record<SettingName, Mark['as']>> = {
+  n: 'n',
+  r: 'quorum',
+  w: 'quorum',
+  bits: 'size',
+  size: 'size',
+};
+
+/** A count of nodes or tokens is only checked, so it gets no mark. A range gives the size. */
+function settingMarks({ found }: Context, settings: Settings): Mark[] {
+  return found.settings.flatMap(({ start, end, settings: given }): Mark[] => {
+    const as = MARKED[given?.[0]?.[0] ?? 'size'];
+    const isUnused = (as === 'size' && !settings.high) || (as === 'n' && !settings.n);
+    return as && !isUnused ? [{ start, end, as }] : [];
+  });
+}
+
 /** `typed` returns a number as the student wrote it. */
 export function sheetOf(context: Context, usual: Role, typed: (piece: Piece) => string): Sheet {
   const found = context.found.mentions.sort(
@@ -183,8 +207,11 @@ export function sheetOf(context: Context, usual: Role, typed: (piece: Piece) => 
   const radix = radixOf(texts);
   const entries: Entry[] = [];
   const tokens = new Map<string, Piece>();
+  const marks: Mark[] = [];
   for (const { role: said, name: given, positions } of mentions) {
     const role = said === 'join' && buildsRing ? 'node' : said;
+    for (const { start, end } of [given ?? [], positions].flat())
+      marks.push({ start, end, as: role });
     for (const piece of positions) {
       numberAt(piece, piece.value, radix);
       const name = given?.text ?? (role === 'key' ? '' : `N${asLabel(typed(piece))}`);
@@ -202,5 +229,7 @@ export function sheetOf(context: Context, usual: Role, typed: (piece: Piece) => 
   );
   const initial = [...tokens.values()].filter((piece) => !joining.has(piece));
   checkRanges(initial, radix);
-  return { entries, settings: settingsOf(context, entries, texts), notes: context.found.notes };
+  const settings = settingsOf(context, entries, texts);
+  marks.push(...settingMarks(context, settings));
+  return { entries, settings, marks, notes: context.found.notes };
 }

@@ -13,7 +13,7 @@ const isNumeric = (context: Context, cell: Cell | undefined): boolean =>
   (positionsIn(context, cell)?.length ?? 0) > 0;
 
 const isLabel = ({ text }: Cell): boolean =>
-  text.split(' ').every((word) => kindOfWord(word.replace(/:$/, '')));
+  text.split(' ').some((word) => kindOfWord(word.replace(/:$/, ''))) && !/\d|\b\p{Lu}$/u.test(text);
 
 /** Whether some cells say where something is, as in "A: 10" or "A at 10". */
 const isStatement = (cells: readonly { text: string }[]): boolean =>
@@ -55,7 +55,8 @@ function columnsOf(header: readonly Cell[]): Column[] | undefined {
   }
   const isStated = ({ title }: Column) => !/^(?:id|value)s?$/i.test(title);
   if (all('position').some(isStated)) {
-    for (const column of all('position')) if (/^value/i.test(column.title)) column.kind = 'other';
+    const isUnused = all('node')[0] ? /^(?:value|id)s?$/i : /^value/i;
+    for (const column of all('position')) if (isUnused.test(column.title)) column.kind = 'other';
   }
   return all('position').length > 0 ? columns : undefined;
 }
@@ -97,6 +98,7 @@ const byRows: Table = (context, [first, ...lines], split) => {
     split(next).length >= columns.length - 1 &&
     !/[:=]/.test(next.text) &&
     /\d/.test(next.text) &&
+    !/[.?]$/.test(next.text.trim()) &&
     !kindOfWord(next.text.trim().split(/\s/)[0] ?? '');
   if (rows.length === 0) return 0;
   if (isBrokenRow) throw new Unreadable('The marked row does not fit the table’s columns.', [next]);
@@ -148,7 +150,8 @@ const byColumns: Table = (context, [first, ...lines], split) => {
     if (!title && hasLabels && cells.length === header.length && !cells[0]?.text) cells.shift();
     const isRagged = /[\t|;,]/.test(line.text) && titles.length > 0;
     const isRow =
-      (cells.length === names.length || (cells.length < names.length && isRagged)) &&
+      (cells.length === names.length ||
+        (cells.length > 0 && cells.length < names.length && isRagged)) &&
       (title || !hasLabels || titles.length > 0) &&
       (column.kind === 'position'
         ? cells.every((cell) => positionsIn(context, cell)) && isAligned(line, cells)
@@ -273,7 +276,8 @@ export function readTables(context: Context): Cell[] {
   const others: Cell[] = [];
   for (let i = 0; i < lines.length; ) {
     const line = lines[i] as Cell;
-    const mayBegin = !isRule(line) && line.text.length <= LINE_LENGTH_MAX;
+    const isSentence = /^[^\t|,;]*\w[.?]$/.test(line.text) && !line.text.includes('  ');
+    const mayBegin = !isRule(line) && !isSentence && line.text.length <= LINE_LENGTH_MAX;
     const count = mayBegin ? readTable(context, lines.slice(i)) : 0;
     const last = others.at(-1);
     if (count === 0 && last?.end === line.start - 1) last.end = line.end;

@@ -1,9 +1,6 @@
-/** The words that a handout may contain besides names. */
+/** The words that say what a name or a number is. */
 
-import { NUMBER_WORDS } from '../words.ts';
-import { isFiller } from './fillers.ts';
-
-export type WordKind = 'node' | 'key' | 'token' | 'ring' | 'link' | 'and' | 'join' | 'filler';
+export type WordKind = 'node' | 'key' | 'token' | 'ring' | 'link' | 'and' | 'join';
 
 export const NODE_NOUNS = 'node|server|machine|host|peer|cache|shard|member|instance|vnode';
 export const KEY_NOUNS = 'key|object|item|file|record|document|request|lookup|user|row';
@@ -21,25 +18,25 @@ const PATTERNS: [WordKind, string][] = [
   ['ring', 'ring|circle|space|keyspace'],
   [
     'link',
-    'at|is|are|has|have|having|owns?|lies?|sits?|holds?|maps?|mapped|placed|located|assigned\
+    'at|to|is|are|has|have|having|owns?|lies?|sits?|holds?|maps?|mapped|placed|located|assigned\
 |positioned|occup(?:y|ies)|covers?|claims?',
   ],
   ['and', 'and'],
-  ['join', 'joins?|joining|joined|new|add|adds|added|adding|newcomer'],
+  ['join', 'joins?|joining|joined|new|add|adds|added|adding|newcomer|inserted|enters|bootstrapped'],
 ];
 
 const KINDS = PATTERNS.map(([kind, words]) => [kind, new RegExp(`^(?:${words})$`, 'i')] as const);
 
 const simpleKind = (word: string): WordKind | undefined =>
-  KINDS.find(([, pattern]) => pattern.test(word))?.[0] ??
-  (isFiller(word.toLowerCase()) || NUMBER_WORDS.includes(word.toLowerCase())
-    ? 'filler'
-    : undefined);
+  KINDS.find(([, pattern]) => pattern.test(word))?.[0];
 
-/** Returns nothing for a name or an unknown word. "node_ids" has the kind of its first noun. */
+/** Returns nothing for any other word. "node_ids" has the kind of its first part. */
 export function kindOfWord(word: string): WordKind | undefined {
-  if (/^sha-(?:1|256)$/i.test(word)) return 'filler';
   const parts = word.replace(/'s$/, '').split(/[-_.]/).map(simpleKind);
-  if (parts.includes(undefined)) return simpleKind(word);
-  return parts.find((kind) => kind !== 'filler') ?? 'filler';
+  if (!parts.includes(undefined)) return parts[0];
+  return /^\p{L}{3,}[-_]key$/u.test(word) ? 'key' : simpleKind(word);
 }
+
+/** Words that would change the answer, which always walks clockwise on a ring without failures. */
+export const CAVEATS =
+  /\b(?:(?:counter|anti)-? ?clockwise|backwards?|(?:walk|go)\w* back|predecessors?|nearest|closest|fail\w*|crash\w*|dies|(?:is|are|goes) down|offline|leaves?|remov\w+)\b/gi;

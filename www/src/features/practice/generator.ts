@@ -1,10 +1,12 @@
-/** Asks a worker for questions, one at a time. */
+/** Asks a worker for questions and answers, one at a time. */
 
 import type { Draw } from '../../../shared/practice/kinds.ts';
+import type { Problem } from '../../../shared/practice/problem.ts';
+import type { Answer } from '../../../shared/practice/problem-answer.ts';
 import type { Question } from '../../../shared/practice/question.ts';
 import { Inline } from '../../engine/inline';
 import { launch, NO_WORKER, type Port } from '../../engine/launch';
-import type { Reply } from './make';
+import type { Reply, Request } from './make';
 
 export class Generator {
   #port: Port | null = null;
@@ -12,10 +14,18 @@ export class Generator {
   #isStopped = false;
 
   make(draw: Draw): Promise<Question> {
-    const question = this.#last.then(() => this.#request(draw));
+    return this.#enqueue({ draw }) as Promise<Question>;
+  }
+
+  answer(problem: Problem): Promise<Answer> {
+    return this.#enqueue({ problem }) as Promise<Answer>;
+  }
+
+  #enqueue(request: Request): Promise<unknown> {
+    const result = this.#last.then(() => this.#request(request));
     // After a failure, the next request gets a new worker.
-    this.#last = question.catch(() => this.#terminate());
-    return question;
+    this.#last = result.catch(() => this.#terminate());
+    return result;
   }
 
   stop(): void {
@@ -28,7 +38,7 @@ export class Generator {
     this.#port = null;
   }
 
-  #request(draw: Draw): Promise<Question> {
+  #request(request: Request): Promise<unknown> {
     if (this.#isStopped) return Promise.reject(new Error('Practice was closed.'));
     this.#port ??= launch({
       worker: () =>
@@ -39,9 +49,9 @@ export class Generator {
     const port = this.#port;
     return new Promise((resolve, reject) => {
       port.onmessage = ({ data }: MessageEvent<Reply>) =>
-        'error' in data ? reject(new Error(data.error)) : resolve(data.question);
+        'error' in data ? reject(new Error(data.error)) : resolve(data.result);
       port.onerror = ({ message }) => reject(new Error(message || NO_WORKER));
-      port.postMessage(draw);
+      port.postMessage(request);
     });
   }
 }

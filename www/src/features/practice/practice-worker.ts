@@ -1,6 +1,5 @@
-/** Generates questions, off the page's thread. */
+/** Runs the simulator for practice, off the page's thread. */
 
-import type { Draw } from '../../../shared/practice/kinds.ts';
-import { make } from './make';
+import { make, type Request } from './make';
 
-self.onmessage = async ({ data }: MessageEvent<Draw>) => self.postMessage(await make(data));
+self.onmessage = async ({ data }: MessageEvent<Request>) => self.postMessage(await make(data));

@@ -5,6 +5,7 @@ import { radixOf } from '../../../shared/exact-number.ts';
 import type { Question } from '../../../shared/practice/paste/asking.ts';
 import type { Role } from '../../../shared/practice/paste/found.ts';
 import { parsePaste } from '../../../shared/practice/paste/parse.ts';
+import type { Pin } from '../../../shared/practice/paste/pins.ts';
 import type { Entry, Settings, Sheet } from '../../../shared/practice/paste/sheet.ts';
 import { type Problem, ProblemError, problemOf } from '../../../shared/practice/problem.ts';
 import { loadDraft, storeDraft } from './storage';
@@ -86,6 +87,17 @@ export class ProblemDraft {
   answer(field: PasteField, question: string, option: string): void {
     this.#draft.answers[field] = { ...this.#draft.answers[field], [question]: option };
     this.#update();
+  }
+
+  /** Returns where the numbers begin that the student has pinned, or nothing. */
+  pinned(pin: Pin): string {
+    return this.#draft.answers.tokens?.[pin] ?? '';
+  }
+
+  /** A pin changes the whole reading, so the table starts over. */
+  pin(pin: Pin, start: string): void {
+    this.#draft.rows = null;
+    this.answer('tokens', pin, start);
   }
 
   correct(rows: Row[]): void {

@@ -3,16 +3,19 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { labelOf } from '../../../shared/position-labels.ts';
 import type { Problem } from '../../../shared/practice/problem.ts';
-import { scenarioOfProblem, WRITE } from '../../../shared/practice/problem-answer.ts';
+import { type Answer, scenarioOfProblem, WRITE } from '../../../shared/practice/problem-answer.ts';
 import { BUILD } from '../../engine/report';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { DIGEST_VERSION, openRun, writeRun } from '../../state/share';
 import { addressWith, type Context, errorLine, linkRow, messageOf, type Page, typed } from './page';
 import { type Field, ProblemDraft } from './problem-draft';
-import { answerPart, questionPart, tablePart } from './problem-parts';
+import { answerPart, tablePart } from './problem-parts';
+import { type Pins, questionPart, readingPart } from './problem-text';
 
 /** Half-typed text is usually invalid, so a complaint waits for a pause. */
 const PAUSE_MS = 700;
+
+const NEXT_FOCUS = '.practice :is(.offer, .worked, [aria-invalid="true"]):not(textarea)';
 
 const button = (label: string, press: () => void): TemplateResult =>
   html`<button type="button" class="btn" @click=${press}>${label}</button>`;
@@ -25,6 +28,9 @@ export class ProblemForm implements Page {
   #link = '';
   #refusal = '';
   #note = '';
+  /** The engine's answer to the latest problem that it has finished, or why it has none. */
+  #solved: { problem: Problem; answer?: Answer; error?: string } | null = null;
+  #solving: Promise<void> | null = null;
 
   constructor(private readonly context: Context) {
     this.#changed();
@@ -34,7 +40,29 @@ export class ProblemForm implements Page {
     const { problem } = this.#draft.reading;
     [this.#link, this.#refusal, this.#note] = ['', '', ''];
     if (problem) this.#ring = this.#prepareRing(problem);
-    this.context.changed(focus);
+    this.context.changed();
+    void this.#solve().then(() => this.context.changed(focus));
+  }
+
+  /** Changes that arrive while the engine works share one further request. */
+  #solve(): Promise<void> {
+    const work = async () => {
+      for (;;) {
+        const { problem } = this.#draft.reading;
+        if (!problem || problem === this.#solved?.problem) return;
+        this.#solved = await this.context.generator.answer(problem).then(
+          (answer) => ({ problem, answer }),
+          (error) => ({
+            problem,
+            error: `The simulator cannot run this ring. ${messageOf(error)}`,
+          }),
+        );
+      }
+    };
+    this.#solving ??= work().finally(() => {
+      this.#solving = null;
+    });
+    return this.#solving;
   }
 
   async #prepareRing(problem: Problem): Promise<void> {
@@ -96,7 +124,7 @@ export class ProblemForm implements Page {
   #submit = (event: Event): void => {
     event.preventDefault();
     this.#endTyping();
-    this.context.changed('.practice :is(.worked, .offer)');
+    void this.#solve().then(() => this.context.changed('.practice :is(.worked, .offer)'));
   };
 
   template(): TemplateResult {
@@ -108,7 +136,11 @@ export class ProblemForm implements Page {
           spellcheck="false" placeholder=${usual ?? ''} aria-invalid=${invalid === name}
           aria-describedby="problem-error" @input=${this.#input(name)} /></label>`;
     const setting = (name: 'n' | 'r' | 'w') =>
-      field(name, name.toUpperCase(), sheet?.settings[name] ?? problem?.[name]);
+      field(
+        name,
+        name.toUpperCase(),
+        sheet?.settings[name] ?? (name === 'n' ? '' : problem?.[name]),
+      );
     const bound = (name: 'low' | 'high', label: string) =>
       field(
         name,
@@ -133,13 +165,26 @@ export class ProblemForm implements Page {
       </form>`;
   }
 
+  #pins(): Pins {
+    return {
+      pinned: (pin) => this.#draft.pinned(pin),
+      pin: (pin, start) => {
+        this.#draft.pin(pin, start);
+        this.#changed(NEXT_FOCUS);
+      },
+    };
+  }
+
   #question(): TemplateResult | typeof nothing {
     const { question } = this.#draft.reading;
     if (!question) return nothing;
-    return questionPart(this.#draft.text(question.field), question, (option) => {
-      this.#draft.answer(question.field, question.id, option);
-      this.#changed('.practice :is(.offer, .worked, [aria-invalid="true"]):not(textarea)');
-    });
+    const { field, id } = question;
+    const choose = (option: string) => {
+      this.#draft.answer(field, id, option);
+      this.#changed(NEXT_FOCUS);
+    };
+    const pins = field === 'tokens' ? this.#pins() : undefined;
+    return questionPart(this.#draft.text(field), question, choose, pins);
   }
 
   #table(invalid: unknown): TemplateResult {
@@ -158,18 +203,9 @@ export class ProblemForm implements Page {
       draft.undoAdjustments();
       this.#changed('#problem-tokens');
     };
-    const { n, r, w, low, high } = sheet?.settings ?? {};
-    const settings = [
-      n && `N = ${n}`,
-      r && `R = ${r}`,
-      w && `W = ${w}`,
-      high && `a ring from ${low} to ${high}`,
-    ];
-    const given = settings.filter(Boolean).join(', ');
-    return html`${rows.length ? tablePart(rows, invalid, correct) : nothing}
-      ${[given && `The text also gives ${given}.`, ...(sheet?.notes ?? [])].map((note) =>
-        note ? html`<p class="aside">${note}</p>` : nothing,
-      )}
+    const text = draft.text('tokens');
+    return html`${sheet && text.trim() ? readingPart(text, sheet, this.#pins()) : nothing}
+      ${rows.length ? tablePart(rows, invalid, correct) : nothing}
       <div class="row">
         ${sheet ? button('Add a row', add) : nothing}
         ${draft.isAdjusted ? button('Read the text again', undo) : nothing}
@@ -179,6 +215,8 @@ export class ProblemForm implements Page {
   #answer(): TemplateResult | typeof nothing {
     const { problem, sheet } = this.#draft.reading;
     if (!problem) return nothing;
+    const { answer, error } = this.#solved?.problem === problem ? this.#solved : {};
+    if (!answer) return error ? errorLine(error) : html`<p class="aside">Working…</p>`;
     const copied = (note: string) => {
       this.#note = note;
       this.context.changed();
@@ -186,7 +224,7 @@ export class ProblemForm implements Page {
     const ring = html`<div class="row link-row">
         <button type="button" class="go" @click=${this.#open}>Open the ring</button></div>
       ${linkRow(this.#link, copied)} <p class="aside" role="status">${this.#note}</p>`;
-    return html`${answerPart(problem, Boolean(this.#draft.text('n').trim() || sheet?.settings.n))}
+    return html`${answerPart(problem, answer, sheet?.notes ?? [])}
       ${this.#refusal ? errorLine(this.#refusal) : ring}`;
   }
 }
