@@ -97,7 +97,7 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
     ${versions.map((one, i) =>
       card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.names.includes(one.name)),
     )}</svg>
-    <p class="legend">An arrow leads to a newer version. Dashed versions are discarded.</p>`;
+    <p class="legend">Filled: the counter that the write increased. Dashed: superseded.</p>`;
 }
 
 function origin(version: MadeVersion): string {
@@ -161,7 +161,7 @@ export const view = viewOf<Setup, Clocks>({
   stages: [
     {
       name: 'One counter',
-      prompt: 'Each write raises the counter of its coordinator. Write through A, and then B.',
+      prompt: 'Each write adds 1 to the counter of its coordinator. Write through A, and then B.',
       enter: () => figure3(1),
       examples: [figure3(2), figure3(3)],
     },

@@ -82,7 +82,8 @@ const JOIN: Part = {
         ? `No key lies in ${NEWCOMER}’s short range, so none moves.`
         : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
     const needless = keys.filter(({ modulo }) => hasMoved(modulo) && modulo[1] < NODES).length;
-    return html`<b>${onRing}</b> Under hash mod n, ${needless} keys also move between old nodes.`;
+    return html`<b>${onRing}</b> Hash mod n ignores positions, and also moves ${needless} keys
+      between old nodes.`;
   },
   control: ({ setup: { joinsAt }, change }) =>
     slider({
