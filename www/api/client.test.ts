@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { Client, type ClientOptions, text } from './client';
+import { Client, type ClientOptions, text, type WriteOptions } from './client';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -85,4 +85,52 @@ test('a value that the codec cannot represent is an error', async () => {
   expect(sent).toEqual([]);
   await expect(client.get('k')).rejects.toThrow('Use another codec');
   expect((await scripted(['milk'], { codec: text }).client.get('k')).values).toEqual(['milk']);
+});
+
+const METHODS: [string, (client: Client, options: WriteOptions) => Promise<unknown>][] = [
+  ['get', (client, options) => client.get('k', options)],
+  ['put', (client, options) => client.put('k', 1, options)],
+  ['delete', (client, options) => client.delete('k', options)],
+  ['update', (client, options) => client.update('k', () => 1, options)],
+];
+
+test.each(METHODS)('every option of %s reaches every node that is tried', async (name, call) => {
+  const choices = [undefined, 1, 3];
+  const all = choices.flatMap((r) =>
+    choices.flatMap((w) => [undefined, 'given'].map((context) => ({ r, w, context }))),
+  );
+  for (const { r, w, context } of all) {
+    const requests: Request[] = [];
+    const { client } = scripted([]);
+    vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
+      requests.push(new Request(url, init));
+      if (requests.length % 2 === 1) return REPLIES.refused();
+      return init.method === 'GET' ? REPLIES.siblings() : REPLIES.written();
+    });
+    await call(client, { r, w, context });
+    const reads = name === 'get' || name === 'update' || (name === 'delete' && !context);
+    const read = { method: 'GET', r: r?.toString() };
+    const method = name === 'delete' ? 'DELETE' : 'PUT';
+    const write = { method, w: w?.toString(), context: reads ? 'ctx' : context };
+    const seen = requests.map(({ method, url, headers }) => {
+      const { r, w } = Object.fromEntries(new URL(url).searchParams);
+      return { method, r, w, context: headers.get('X-Dynamo-Context') ?? undefined };
+    });
+    const expected = [reads ? [read, read] : [], name === 'get' ? [] : [write, write]];
+    expect(seen).toEqual(expected.flat());
+  }
+});
+
+test.each(METHODS)('a signal ends %s at whichever request is in progress', async (name, call) => {
+  for (const last of name === 'get' || name === 'put' ? [1] : [1, 2]) {
+    const [{ client }, stop] = [scripted([]), new AbortController()];
+    let requests = 0;
+    vi.stubGlobal('fetch', async (_: string, { signal }: RequestInit) => {
+      if (++requests === last) stop.abort();
+      signal?.throwIfAborted();
+      return REPLIES.siblings();
+    });
+    await expect(call(client, { signal: stop.signal })).rejects.toThrow('aborted');
+    expect(requests).toBe(last);
+  }
 });

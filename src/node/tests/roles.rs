@@ -258,16 +258,22 @@ fn a_member_without_tokens_takes_its_share_when_it_receives_a_view() {
 fn a_refusal_is_definite_only_if_no_other_node_may_still_coordinate_the_put() {
     let refusal = Failure { reason: FailureReason::TooFewHealthy, needed: 2, reached: 1 };
     for (ms, expected) in [(0, refusal.reason), (100, FailureReason::Timeout)] {
-        let mut bench = Bench::of(E);
-        bench.put(1, &key_at(A));
-        let sent = [bench.out.sends.clone(), bench.pass(ms)].concat();
-        let latest = sent.iter().rev().find_map(|(to, message)| match message {
-            Message::Forward { request, .. } => Some((*to, *request)),
-            _ => None,
-        });
-        let (from, request) = latest.expect("the put is forwarded");
-        bench.receive(from, Message::Forwarded { request, reply: Reply::Failed(refusal).into() });
-        assert_eq!(failure(&bench.out.replies), Some(expected), "after {ms} ms");
+        // The reply of every node that was tried counts, however late it is.
+        for from in [A, B, C, D] {
+            let mut bench = Bench::of(E);
+            bench.put(1, &key_at(A));
+            let sent = [bench.out.sends.clone(), bench.pass(ms)].concat();
+            let forwards = sent.iter().filter_map(|(to, message)| match message {
+                Message::Forward { request, .. } => Some((*to, *request)),
+                _ => None,
+            });
+            let (tried, requests): (Vec<_>, Vec<_>) = forwards.unzip();
+            assert_eq!(tried.len() > 1, ms > 0);
+            let reply = Reply::Failed(refusal).into();
+            bench.receive(from, Message::Forwarded { request: requests[0], reply });
+            let expected = tried.contains(&from).then_some(expected);
+            assert_eq!(failure(&bench.out.replies), expected, "from {from:?} after {ms} ms");
+        }
     }
 }
 

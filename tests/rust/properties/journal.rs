@@ -1,6 +1,7 @@
 //! Whatever a power failure leaves of a journal covers everything that was flushed.
 
 use dynamo_playground::base::id::NodeId;
+use dynamo_playground::data::store::HintStore;
 use dynamo_playground::protocol::message::{Stored, Write};
 use dynamo_playground::wire::{RingId, journal};
 use proptest::prelude::*;
@@ -16,12 +17,33 @@ fn stored_of(writes: &[Write]) -> Stored {
     stored
 }
 
+/// Compares every field directly. `Stored::writes` is under test, because compaction uses it.
 fn is_same(one: &Stored, other: &Stored) -> bool {
-    one.writes().eq(other.writes())
+    let Stored { identity, records, hints, graves, floors, view, is_refilling, replication } = one;
+    let hints_in = |hints: &HintStore| -> Vec<_> {
+        let all = hints.targets().flat_map(|(to, held)| held.iter().map(move |hint| (to, hint)));
+        all.map(|(to, (key, record))| (to, key.clone(), record.clone())).collect()
+    };
+    (identity, view, is_refilling) == (&other.identity, &other.view, &other.is_refilling)
+        && *replication == other.replication
+        && records.iter().eq(other.records.iter())
+        && graves.iter().eq(other.graves.iter())
+        && floors.iter().eq(other.floors.iter())
+        && hints_in(hints) == hints_in(&other.hints)
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
+
+    #[test]
+    fn a_compacted_journal_has_all_that_was_stored(writes in prop::collection::vec(write(), 0..40)) {
+        let stored = stored_of(&writes);
+        let mut bytes = Vec::new();
+        journal::begin(RING, ME, &mut bytes);
+        stored.writes().for_each(|write| journal::append(&write, &mut bytes));
+        let read = journal::read(&bytes, RING, ME).expect("the journal is whole");
+        prop_assert!(is_same(&stored, &read.stored));
+    }
 
     /// At every cut: what is read is a beginning of the writes, and at least all whose flush, and
     /// with it whatever was acknowledged on the strength of it, had ended by there.

@@ -78,20 +78,24 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
   return { host, peer, status, idle, journal, log, onTrap, make, link, asked, command };
 }
 
-test('a node asks its seed once a second, and after three seconds each linked node', async () => {
-  const { link, asked, status } = await started({ membership: 'joining' }, { seed: 3 });
+test('a joining node asks its seed first, then every linked node, until it is a member', async () => {
+  const { peer, link, asked, status } = await started({ membership: 'joining' }, { seed: 3 });
+  const askedWithin = async (ms: number) => {
+    peer.join.mockClear();
+    await pass(ms);
+    return [...new Set(asked())].sort();
+  };
   link(2);
   await pass(0);
   expect(asked()).toBe('');
   link(3);
-  await pass(3_000);
-  expect(asked()).toBe('3333');
-  await pass(3_000);
-  expect(asked()).toBe('3333232');
+  expect(await askedWithin(1_500)).toEqual(['3']);
+  expect(await askedWithin(1_500)).toEqual(['3']);
+  expect(await askedWithin(3_000)).toEqual(['2', '3']);
   status.membership = 'member';
-  await pass(3_000);
+  expect(await askedWithin(3_000)).toEqual([]);
   link(4);
-  expect(asked()).toBe('3333232');
+  expect(asked()).toBe('');
 });
 
 test.each([
@@ -124,33 +128,30 @@ test.each([
   expect([asked(), host.hasLeft()]).toEqual([joins ? '2' : '', !joins]);
 });
 
-test('requests before a turn share it, and only 1,024 wait', async () => {
-  const { host, peer } = await started();
+test('1,024 requests can wait, and the next is refused definitely', async () => {
+  const { host, peer, idle } = await started();
   expect(host.isBusy()).toBe(false);
-  for (let i = 0; i < 1_024; i++) void host.get(KEY, HOW);
-  expect(await host.get(KEY, HOW)).toMatchObject({
-    definite: true,
-    error: expect.stringMatching('busy'),
-  });
-  expect([peer.get, peer.pump, peer.wake].map(({ mock }) => mock.calls.length)).toEqual([
-    1024, 2, 1,
-  ]);
+  const waiting = Array.from({ length: 1_024 }, () => host.get(KEY, HOW));
+  const replies = waiting.map((_, i) => ({ request: i + 1, outcome: 'get' }));
+  const refused = host.get(KEY, HOW);
   expect(host.isBusy()).toBe(true);
+  peer.pump.mockReturnValueOnce({ ...idle, replies });
+  expect(await refused).toMatchObject({ definite: true, error: expect.stringMatching('busy') });
+  expect(await Promise.all(waiting)).toMatchObject(replies.map(({ outcome }) => ({ outcome })));
+  expect(host.isBusy()).toBe(false);
 });
 
-test('the node is woken once, at the time that it asked for last', async () => {
+test('the node is woken at the time that it asked for last, and at no other', async () => {
   const { host, peer, idle } = await started();
   for (const wakeInMs of [50, 99.5]) {
     peer.pump.mockReturnValueOnce({ ...idle, wakeInMs });
     host.operator.status();
     await pass(0);
   }
-  await pass(99);
-  expect(peer.wake).toHaveBeenCalledTimes(1);
-  await pass(1);
-  expect(peer.wake).toHaveBeenCalledTimes(2);
-  await pass(1_000);
-  expect(peer.wake).toHaveBeenCalledTimes(2);
+  const [start, wakeups] = [Date.now(), [] as number[]];
+  peer.wake.mockImplementation(() => wakeups.push(Date.now() - start));
+  await pass(2_000);
+  expect(wakeups).toEqual([100]);
 });
 
 test('a synchronous append releases its reply in the same turn', async () => {

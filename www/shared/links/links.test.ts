@@ -3,7 +3,7 @@ import { backoff, type Target } from './dialler';
 import { checkObserverHello, encodeEnvelope, observerHello, welcome } from './envelope';
 import { answerOf, type Life, lifeIn, QUESTION } from './life';
 import { CLOSE, type Link, PACKET_BYTES_MAX, type Wire } from './link';
-import { type LinkOwner, Links, OBSERVERS_MAX } from './links';
+import { LINKS_MAX, type LinkOwner, Links, OBSERVERS_MAX } from './links';
 
 const ME = 1;
 const SECRET = 'ab'.repeat(16);
@@ -358,6 +358,19 @@ test('a vanished observer is disconnected, and the number of observers is limite
   links.message(all[1]?.link as Link, result(10));
   vi.advanceTimersByTime(2_000);
   expect([all[1]?.wire.closed, links.view().observers]).toEqual([null, 1]);
+});
+
+test.each([1, OBSERVERS_MAX - 1, OBSERVERS_MAX])('each of %i observers can reconnect', (count) => {
+  const old = Array.from({ length: count }, (_, id) => observing(id).wire);
+  const renewed = old.map((_, id) => observing(id).wire);
+  expect(old.map(({ closed }) => closed)).toEqual(Array(count).fill(CLOSE.superseded));
+  expect(renewed.map(({ closed }) => closed)).toEqual(Array(count).fill(null));
+  expect(links.view().observers).toBe(count);
+});
+
+test('a node can reconnect any number of times', () => {
+  for (let i = 0; i < 2 * LINKS_MAX; i++) expect(linked(2).wire.closed).toBe(null);
+  expect(links.nodes()).toEqual([2]);
 });
 
 const channel = () => Object.assign(new FakeWire(), { isChannel: true });

@@ -138,3 +138,23 @@ test('an observer’s next partition outranks one from a clock that is ahead', (
   }
   expect(sent.map((one) => 'serial' in one && Math.floor(one.serial ?? 0))).toEqual([1_000, 9_001]);
 });
+
+test.each([0, 1, 3])(
+  'a node gets the latest partition after %i failed updates',
+  async (failures) => {
+    for (const partition of [{ sides, isTotal: false, endsAt: Infinity }, null]) {
+      const node = nodeWith().faults;
+      await node.apply({ kind: 'partition', sides: [[3], [4]], serial: 1 });
+      let attempts = 0;
+      const send = (_: number, fault: Fault) =>
+        attempts++ < failures ? Promise.reject(new Error('no response')) : node.apply(fault);
+      const faults = new RingFaults({ send, isLocal: () => true });
+      faults.setPartition(partition);
+      for (let i = 0; i <= failures; i++) {
+        faults.onReport(1, { ...node.status(), acceptsFaults: true } as Report);
+        await vi.advanceTimersByTimeAsync(0);
+      }
+      expect(node.status().partition?.sides).toEqual(partition?.sides);
+    }
+  },
+);

@@ -49,14 +49,19 @@ fn appended(host: &mut Host) -> Vec<u8> {
 fn every_combination_of_modes_survives_a_restart_and_a_compaction() {
     assert_eq!(Modes::all().count(), 4 * 3 * 3);
     for modes in Modes::all() {
-        let first = appended(&mut founder("A", USUAL, modes));
-        assert_eq!(journal::modes(&first), modes);
-        let mut restarted = Host::open(start("A", USUAL, modes), &first, NOW, 2).unwrap();
+        let mut founded = founder("A", USUAL, modes);
+        let first = founded.next_append().expect("the host has written");
+        founded.durable(first.batch);
+        assert_eq!(journal::modes(&first.bytes), modes);
+        let restarted = Host::open(start("A", USUAL, modes), &first.bytes, NOW, 2).unwrap();
         assert_eq!(restarted.modes(), modes);
-        restarted.keeping.forget_floors();
-        let compacted = restarted.next_append().expect("the journal is stale");
-        assert!(compacted.replace);
-        assert_eq!(journal::modes(&compacted.bytes), modes);
+        for mut host in [founded, restarted] {
+            host.keeping.forget_floors();
+            let compacted = host.next_append().expect("the journal is stale");
+            assert!(compacted.replace);
+            assert_eq!(journal::modes(&compacted.bytes), modes);
+            assert_eq!(journal::replication(&compacted.bytes), Some(USUAL));
+        }
     }
 }
 

@@ -57,6 +57,12 @@ export function reportOf(test: StressTest, ring: StressRing): StressReport {
   };
 }
 
+/** A violation counts even in a run that was interrupted. */
+export function exitStatusOf(report: StressReport, isInterrupted: boolean): number {
+  const hasViolation = Boolean(report.lost || report.failed_but_present);
+  return hasViolation ? 1 : isInterrupted ? 130 : report.unjudged ? 3 : 0;
+}
+
 const faultText = ({ kind, nodes }: Pick<FaultPeriod, 'kind' | 'nodes'>): string =>
   kind === 'kill' ? `${nodes.join(', ')} killed` : `${nodes.join(', ')} partitioned from the rest`;
 

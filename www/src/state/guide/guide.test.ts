@@ -378,20 +378,27 @@ test('Back shows a finished step’s own run, and restarts a step that was left 
   expect(guide.phase).toBe('task');
 });
 
-test('a repeat on a new ring is offered once, and ends with the step', async () => {
-  await guide.open({ ...lessonOf({ ...TASK, try_again: 1 }), seed: 's' });
-  expect(guide.isAgain).toBe(false);
-  await run.reach();
-  await guide.tryFresh();
-  await reload();
-  await run.reach();
-  const { loads } = run;
-  await guide.tryFresh();
-  expect([run.loads, run.scenario.seed]).toEqual([loads, 'teal-1']);
-  await guide.next();
-  await guide.back();
-  expect([run.scenario.seed, guide.isFresh, guide.isAgain]).toEqual(['s', false, false]);
-});
+test.each([1, 2, 3])(
+  '%i repeats on new rings are offered, and end with the step',
+  async (count) => {
+    await guide.open({ ...lessonOf({ ...TASK, try_again: count }), seed: 's' });
+    expect(guide.isAgain).toBe(false);
+    await run.reach();
+    for (let i = 0; i < count; i++) {
+      expect(guide.isAgain).toBe(true);
+      await guide.tryFresh();
+      await reload();
+      await run.reach();
+    }
+    const { seed } = run.scenario;
+    await guide.tryFresh();
+    expect([guide.isAgain, run.scenario.seed]).toEqual([false, seed]);
+    expect(seed).toMatch(/^teal-/);
+    await guide.next();
+    await guide.back();
+    expect([run.scenario.seed, guide.isFresh, guide.isAgain]).toEqual(['s', false, false]);
+  },
+);
 
 test('a checklist is complete exactly when its task is solved', async () => {
   const progress = [1, 2].map((after) => ({ text: `${after}`, when: { after } }));
