@@ -1,5 +1,14 @@
 //! Amazon's Dynamo (SOSP 2007): a node without I/O, and a deterministic simulator to run it in.
 //!
+//! | to | use |
+//! |---|---|
+//! | [run a scenario](#run-a-scenario) | [`Scenario`], [`World`], [`Report`], [`verdict`], and [`Timeline`] to rewind |
+//! | [drive a node](#drive-a-node) with your own network, disk and clock | [`Node`], [`Input`], [`Outbox`] |
+//! | [place a key](#place-a-key) | [`Key`], [`Ring`] |
+//! | run a real node with the wire format and a journal | [`Host`] |
+//!
+//! # Run a scenario
+//!
 //! ```
 //! use dynamo_playground::{Outcome, Scenario, World};
 //!
@@ -21,55 +30,90 @@
 //! # Ok::<(), dynamo_playground::BadInput>(())
 //! ```
 //!
-//! # Where to start
-//!
-//! | to | use |
-//! |---|---|
-//! | simulate a ring with faults | [`Scenario`], [`World`] |
-//! | read the result | [`Report`], [`verdict`], the queries in [`inspect`] |
-//! | seek backwards and forwards in a run | [`Timeline`] |
-//! | drive nodes with your own network, disk and clock | [`Node`], [`Input`], [`Outbox`] |
-//! | run a real node with the wire format and a journal | [`Host`] |
-//!
-//! # Driving a node
+//! # Drive a node
 //!
 //! A [`Node`] is a state machine. [`Node::handle`] takes the time and one [`Input`], and adds the
 //! effects to an [`Outbox`]. The caller makes the writes durable, then sends the messages and
 //! replies, and passes [`Input::Wakeup`] at [`Node::next_wakeup`]. Messages may be lost, delayed,
 //! duplicated or reordered. Nodes and worlds use `Rc`, so each stays on one thread.
 //!
-//! `cargo run --example three_nodes` shows this, and `cargo run --example run_scenario` the
-//! simulator. Both are in `docs/examples`.
+//! ```
+//! use std::rc::Rc;
+//! use dynamo_playground::*;
+//!
+//! let ids = [0, 1, 2].map(NodeId);
+//! let config = Rc::new(Config::default()); // N = 3, R = 2, W = 2
+//! let view = Rc::new(View::of_owners(&Ring::new(ids.to_vec(), config.n), config.n));
+//! let mut node = Node::new(ids[0], config, Recovered::empty(view), 7);
+//!
+//! let now = Now { monotonic: Instant::ZERO, wall: WallTime(0) };
+//! let op = Op::Get { key: Key::new(b"cart"), r: None };
+//! let mut out = Outbox::default();
+//! node.handle(now, Input::Request { client: ClientId(0), request: 1, op }, &mut out);
+//!
+//! // The coordinator asks the other two replicas, and has no reply for the client yet.
+//! let reads = out.sends.iter().filter(|(_, message)| matches!(message, Message::Fetch { .. }));
+//! assert_eq!((reads.count(), out.replies.len()), (2, 0));
+//! ```
+//!
+//! `cargo run --example three_nodes` also delivers the messages. It is in `docs/examples`.
+//!
+//! # Place a key
+//!
+//! ```
+//! use dynamo_playground::{Key, NodeId, Ring};
+//!
+//! // Four nodes own a quarter of the ring each, and N = 3.
+//! let ring = Ring::new([0, 1, 2, 3].map(NodeId).to_vec(), 3);
+//! let position = Key::new(b"cart:ann").position(); // The MD5 hash begins with e3.
+//! let replicas = ring.homes(ring.partition_of(position));
+//! assert_eq!(replicas, [3, 0, 1].map(NodeId));
+//! ```
 //!
 //! # Features
 //!
-//! `world`, `peer` and `swarm` select the JavaScript bindings in [`wasm`], and have no effect on
+//! `world`, `peer` and `swarm` select the JavaScript bindings, and have no effect on
 //! native builds. On `wasm32`, each also installs a global allocator and a panic hook: disable the
 //! default features to use your own.
 
+// Released programs use these paths, but a new program needs only the items below.
+#[doc(hidden)]
 pub mod api;
+#[doc(hidden)]
 pub mod base;
+#[doc(hidden)]
 pub mod data;
+mod describe;
+#[doc(hidden)]
 pub mod host;
+#[doc(hidden)]
 pub mod inspect;
+#[doc(hidden)]
 pub mod node;
+#[doc(hidden)]
 pub mod protocol;
+#[doc(hidden)]
 pub mod sim;
+#[doc(hidden)]
 pub mod wasm;
+#[doc(hidden)]
 pub mod wire;
 
-pub use base::blob::Key;
-pub use base::id::{ClientId, NodeId};
-pub use base::time::{Instant, Now, Span, WallTime};
-pub use data::ring::Ring;
-pub use data::version::{Clock, Content, Version};
-pub use data::view::View;
-pub use host::Host;
-pub use node::Node;
-pub use protocol::config::Config;
-pub use protocol::message::{Input, Message, Op, Outbox, Put, Recovered, Reply};
-pub use sim::op::Outcome;
-pub use sim::report::{Report, verdict};
-pub use sim::scenario::{BadInput, Scenario};
-pub use sim::timeline::Timeline;
-pub use sim::world::World;
+#[doc(inline)]
+pub use self::{
+    base::blob::Key,
+    base::id::{ClientId, NodeId},
+    base::time::{Instant, Now, Span, WallTime},
+    data::ring::Ring,
+    data::version::{Clock, Content, Version},
+    data::view::View,
+    host::Host,
+    node::Node,
+    protocol::config::Config,
+    protocol::message::{Input, Message, Op, Outbox, Put, Recovered, Reply},
+    sim::op::Outcome,
+    sim::report::{Report, verdict},
+    sim::scenario::{BadInput, Scenario},
+    sim::timeline::Timeline,
+    sim::world::World,
+};

@@ -10,15 +10,15 @@ use crate::api::{Membership, OpKind, Outcome};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Clock, Content, Dot, Version, Versioning};
+use crate::describe::failure::of_failure;
+use crate::describe::kind::MessageKind;
+use crate::describe::notice::{Names, of_notice};
+use crate::describe::versions::version;
 use crate::host::Host;
 use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::Notice;
 use crate::protocol::modes::ReadRepair;
-use crate::sim::kind::MessageKind;
-use crate::sim::op::of_failure;
-use crate::sim::report::describe::version;
-use crate::sim::words::{Names, of_notice};
 use crate::wire::FORMAT_VERSION;
 
 /// What an observer wants to know.

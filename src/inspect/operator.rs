@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::api::{self, Bytes, Membership};
 use crate::base::id::NodeId;
 use crate::data::view::{Member, Status};
+use crate::describe::notice::Names;
 use crate::host::{Page, RemovalError, ScanError};
 use crate::inspect::peer::PeerView;
-use crate::sim::words::Names;
 
 impl PeerView<'_> {
     /// Returns the ring's settings and members, and whether this node can serve.

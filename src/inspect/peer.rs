@@ -9,13 +9,13 @@ use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::{Actor, Causality, Clock, Record, Version};
 use crate::data::view::Member;
+use crate::describe::failure::of_failure;
+use crate::describe::notice::{Names, of_notice};
+use crate::describe::versions::{clock, ends, versions};
 use crate::host::Host;
 use crate::inspect::views::{generations, merged, quorum, suspicion};
 use crate::protocol::config::Config;
 use crate::protocol::message::{ClientReply, FailureReason, Notice, Reply};
-use crate::sim::op::of_failure;
-use crate::sim::report::describe::{clock, ends, versions};
-use crate::sim::words::{Names, of_notice};
 use crate::wire;
 
 impl Names for PeerView<'_> {

@@ -9,8 +9,8 @@ use crate::api::observer::{
 };
 use crate::base::id::NodeId;
 use crate::data::partitioning::Partitioning;
+use crate::describe::notice::Names;
 use crate::inspect::peer::PeerView;
-use crate::sim::words::Names;
 use crate::wire::{self, FORMAT_VERSION};
 
 impl PeerView<'_> {

@@ -2,8 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::sim::grammar::word::Word;
-use crate::sim::kind::MessageKind;
+use crate::describe::kind::{MessageKind, WORDS};
 use crate::wire;
 
 /// `from, to, kind` of each frame, one after another, of at most so many; what cannot be read ends
@@ -23,8 +22,7 @@ pub fn traffic_of(packet: &[u8], most: u32) -> Vec<u32> {
 /// The word for a kind, as scenarios write it; empty where there is no such kind.
 #[wasm_bindgen(js_name = kindName)]
 pub fn kind_name(kind: u32) -> String {
-    let of_number = MessageKind::MEANINGS.iter().find(|&&one| one as u32 == kind);
-    of_number.map_or("", |one| one.word()).into()
+    WORDS.get(kind as usize).copied().unwrap_or_default().into()
 }
 
 #[cfg(test)]

@@ -113,7 +113,6 @@ export const TIERS = {
       'tests/rust/host/',
       'tests/rust/lessons/',
       'tests/rust/properties/',
-      'tests/rust/released.rs',
       'tests/rust/scenarios.rs',
       'tests/rust/simulation/',
       'tests/rust/vectors/',

@@ -36,29 +36,40 @@ fn either(words: &[&str]) -> String {
 }
 
 /// An enum whose variants are words of the format, and may have numbers: `Put(3) = "put"`.
+///
+/// A released enum cannot gain a variant. `+ { "word" => Variant }` adds words to the JSON alone.
 macro_rules! words {
     (
         $(#[$doc:meta])*
         $name:ident {
             $($(#[$variant_doc:meta])* $variant:ident $(($number:literal))? = $word:literal),+ $(,)?
         }
+        $(+ { $($extra:literal => $meaning:ident),+ $(,)? })?
     ) => {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum $name { $($(#[$variant_doc])* $variant $(= $number)?),+ }
 
-        impl Default for $name {
-            fn default() -> Self {
-                <Self as $crate::sim::grammar::word::Word>::MEANINGS[0]
-            }
-        }
-
         impl $crate::sim::grammar::word::Word for $name {
-            const WORDS: &'static [&'static str] = &[$($word),+];
-            const MEANINGS: &'static [Self] = &[$($name::$variant),+];
+            const WORDS: &'static [&'static str] = &[$($word,)+ $($($extra,)+)?];
+            const MEANINGS: &'static [Self] = &[$($name::$variant,)+ $($($name::$meaning,)+)?];
 
             fn word(self) -> &'static str {
                 match self { $($name::$variant => $word),+ }
+            }
+        }
+
+        $crate::sim::grammar::word::word_form!($name);
+    };
+}
+pub(crate) use words;
+
+/// Lets a scenario have a field of a type that is a [`Word`].
+macro_rules! word_form {
+    ($name:ident) => {
+        impl Default for $name {
+            fn default() -> Self {
+                <Self as $crate::sim::grammar::word::Word>::MEANINGS[0]
             }
         }
 
@@ -90,7 +101,7 @@ macro_rules! words {
         }
     };
 }
-pub(crate) use words;
+pub(crate) use word_form;
 
 /// A field that takes one number only.
 pub trait Fixed: Default {

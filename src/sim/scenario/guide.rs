@@ -40,10 +40,12 @@ words!(ViewWord {
     Placement = "placement",
     Growth = "growth",
     History = "history",
-    Hashing = "hashing",
-    Overlap = "overlap",
-    Clocks = "clocks",
-    Tail = "tail",
+} + {
+    // Only the page, which reads the JSON itself, can tell these from the default view.
+    "hashing" => Ring,
+    "overlap" => Ring,
+    "clocks" => Ring,
+    "tail" => Ring,
 });
 
 words!(ActionWord {

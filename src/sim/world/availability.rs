@@ -16,8 +16,8 @@ use crate::sim::world::World;
 /// Bounds the cost of a request in a large ring. Fallback nodes beyond these are not considered.
 const FALLBACKS_MAX: usize = 64;
 
-/// The check would add several kilobytes to each wasm module, whose size is capped.
-const IS_ENABLED: bool = cfg!(not(target_arch = "wasm32"));
+/// Only the swarm reads the verdict.
+const IS_ENABLED: bool = cfg!(any(not(target_arch = "wasm32"), feature = "swarm"));
 
 /// A request that is still being followed.
 #[derive(Clone, Debug)]

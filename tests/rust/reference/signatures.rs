@@ -12,6 +12,10 @@ use serde_json::Value;
 
 const RELEASED_COMMIT: &str = "5231e891";
 
+/// Items that are defined elsewhere now. Rustdoc names an item by its definition, not by its export.
+const MOVED: [(&str, &str); 2] =
+    [("describe::kind::", "sim::kind::"), ("describe::notice::", "sim::words::")];
+
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
 }
@@ -40,7 +44,7 @@ fn listing(sources: &Path) -> BTreeSet<String> {
     rustdoc.args(["rustdoc", "--quiet", "--lib", "-Zunstable-options", "--output-format=json"]);
     // The JSON format is unstable, but `rust-toolchain.toml` pins the compiler.
     rustdoc.arg("--target-dir").arg(target).env("RUSTC_BOOTSTRAP", "1").current_dir(sources);
-    run(&mut rustdoc, "");
+    run(rustdoc.args(["--", "--document-hidden-items"]), "");
 
     let api = public_api::Builder::from_rustdoc_json(&path).omit_blanket_impls(true).build();
     let api = api.expect("public-api reads this compiler's JSON");
@@ -49,7 +53,8 @@ fn listing(sources: &Path) -> BTreeSet<String> {
     let items = json["index"].as_object().expect("rustdoc lists its items").values();
     // A type may gain an auto trait, so lines such as `impl !Send for T` are not promised.
     let promised = signatures.filter(|line| !line.contains(" !core::"));
-    promised.chain(items.filter_map(|item| closed_list(&json, item))).collect()
+    let lines = promised.chain(items.filter_map(|item| closed_list(&json, item)));
+    lines.map(|line| MOVED.iter().fold(line, |line, (new, old)| line.replace(new, old))).collect()
 }
 
 /// Describes what a program may list completely: the fields or variants of an exhaustive type, or

@@ -33,10 +33,10 @@ fn uses(module: &str, sources: &[Source]) -> Uses {
         if top != module || path.last() == Some(&"tests") {
             continue;
         }
-        let text = source.text.split("\nmod tests {").next().unwrap_or_default();
-        let shipped = Source { path: source.path.clone(), text: text.to_owned() };
+        let shipped = source.text.split("\nmod tests {").next().unwrap_or_default().lines().count();
         let used = uses.entry(part.to_owned()).or_default();
-        let inside = found_in(&shipped).into_iter().filter(|found| found.path[0] == module);
+        let inside =
+            found_in(source).into_iter().filter(|it| it.line <= shipped && it.path[0] == module);
         used.extend(inside.filter_map(|found| found.path.get(1).cloned()).filter(|it| it != part));
     }
     uses

@@ -1,7 +1,6 @@
 //! Checks the layers of the crate, which the compiler does not enforce within one crate.
 //!
-//! Each check maps sources to complaints, and has a test with a planted fault. No Rust is parsed:
-//! comments and strings are blanked out, and the rest is read as words and paths.
+//! Each check maps sources to complaints, and has a test with a planted fault.
 
 use std::path::Path;
 
@@ -39,6 +38,31 @@ fn every_use_line_points_downwards_as_the_architecture_page_says() {
 #[test]
 fn no_two_parts_of_the_simulation_import_each_other() {
     assert_none(circles::within("sim", &rust_sources()));
+}
+
+/// The queries and bindings of real nodes. `host` is kept from `sim` by its layer.
+const OF_REAL_NODES: [&str; 9] = [
+    "src/inspect/observer",
+    "src/inspect/operator",
+    "src/inspect/peer",
+    "src/inspect/stranded",
+    "src/wasm/channel",
+    "src/wasm/inbox",
+    "src/wasm/peer",
+    "src/wasm/socket",
+    "src/wasm/traffic",
+];
+
+#[test]
+fn real_nodes_use_nothing_of_the_simulator_but_the_format_of_its_settings() {
+    let sources = rust_sources();
+    for start in OF_REAL_NODES {
+        let mut own = sources.iter().filter(|source| source.path.starts_with(start)).peekable();
+        assert!(own.peek().is_some(), "{start} has moved");
+        let paths = own.flat_map(paths::found_in).map(|found| found.path.join("::"));
+        let is_barred = |path: &String| path.starts_with("sim::") && !path.contains("::peer::");
+        assert_none(paths.filter(is_barred).map(|path| format!("{start}: {path}")).collect());
+    }
 }
 
 #[test]

@@ -1,6 +1,10 @@
 //! Every path in a source that begins at the crate's root or climbs with `super`.
 
-use crate::source::{Source, is_word};
+use proc_macro2::{Ident, TokenStream, TokenTree};
+use syn::visit::{self, Visit};
+use syn::{ItemMod, ItemUse, Macro, Path, UseTree};
+
+use crate::source::Source;
 
 /// A path from the root of the crate, as far as names go: `["data", "ring", "Ring"]`.
 #[derive(Debug, PartialEq)]
@@ -13,136 +17,88 @@ pub struct Found {
 const ROOTS: [&str; 2] = ["crate", "dynamo_playground"];
 
 pub fn found_in(source: &Source) -> Vec<Found> {
-    let code: Vec<char> = source.code().chars().collect();
-    let module: Vec<String> = source.module().into_iter().map(str::to_owned).collect();
-    let mut found = Vec::new();
-    let mut line = 1;
-    // For each open brace: was it opened by `mod name {`?
-    let mut braces = Vec::new();
-    let mut at = 0;
-    while at < code.len() {
-        match code[at] {
-            '\n' => line += 1,
-            '{' => braces.push(opens_module(&code[..at])),
-            '}' => drop(braces.pop()),
-            c if is_word(c) => {
-                let name = word(&code, at);
-                let inner = braces.iter().filter(|&&is_module| is_module).count();
-                for path in paths_at(&code, at, &name, &module, inner) {
-                    found.push(Found { line, path });
-                }
-                // A climb is read as one: its later `super`s are not climbs of their own.
-                at = if name == "super" { climb(&code, at).1 } else { at + name.chars().count() };
+    let file = syn::parse_file(&source.text).unwrap_or_else(|why| panic!("{}: {why}", source.path));
+    let module = source.module().into_iter().map(str::to_owned).collect();
+    let mut finder = Finder { module, inline_modules: 0, found: Vec::new() };
+    finder.visit_file(&file);
+    finder.found
+}
+
+struct Finder {
+    module: Vec<String>,
+    /// How many `mod name { … }` surround the item that is being visited.
+    inline_modules: usize,
+    found: Vec<Found>,
+}
+
+impl Finder {
+    /// Records a path if it leads out of the file.
+    fn record(&mut self, idents: &[Ident]) {
+        let names: Vec<String> = idents.iter().map(Ident::to_string).collect();
+        let supers = names.iter().take_while(|name| *name == "super").count();
+        let (base, rest) = match supers.saturating_sub(self.inline_modules) {
+            0 if names.first().is_some_and(|root| ROOTS.contains(&&**root)) => (0, &names[1..]),
+            0 => return,
+            up => (self.module.len().saturating_sub(up), &names[supers..]),
+        };
+        let path = [&self.module[..base], rest].concat();
+        if !path.is_empty() && idents.len() > 1 {
+            self.found.push(Found { line: idents[0].span().start().line, path });
+        }
+    }
+
+    fn record_tree(&mut self, prefix: &[Ident], tree: &UseTree) {
+        let with = |ident: &Ident| [prefix, std::slice::from_ref(ident)].concat();
+        match tree {
+            UseTree::Path(path) => self.record_tree(&with(&path.ident), &path.tree),
+            UseTree::Name(name) => self.record(&with(&name.ident)),
+            UseTree::Rename(rename) => self.record(&with(&rename.ident)),
+            UseTree::Glob(_) => self.record(prefix),
+            UseTree::Group(group) => group.items.iter().for_each(|it| self.record_tree(prefix, it)),
+        }
+    }
+
+    /// The body of a macro is not parsed, so a path there is any names with `::` between them.
+    fn record_tokens(&mut self, tokens: TokenStream) {
+        let (mut path, mut colons) = (Vec::new(), 0);
+        for token in tokens {
+            if matches!(&token, TokenTree::Punct(sign) if sign.as_char() == ':') {
+                colons += 1;
                 continue;
             }
-            _ => {}
-        }
-        at += 1;
-    }
-    found
-}
-
-fn paths_at(
-    code: &[char],
-    at: usize,
-    name: &str,
-    module: &[String],
-    inner: usize,
-) -> Vec<Vec<String>> {
-    let (base, end) = if ROOTS.contains(&name) {
-        (Vec::new(), at + name.chars().count())
-    } else if name == "super" {
-        let (steps, end) = climb(code, at);
-        let Some(up) = steps.checked_sub(inner).filter(|&up| up > 0) else { return Vec::new() };
-        (module[..module.len().saturating_sub(up)].to_vec(), end)
-    } else {
-        return Vec::new();
-    };
-    match after_colons(code, end) {
-        Some(rest) => {
-            tree(code, rest).0.into_iter().map(|tail| [&base[..], &tail].concat()).collect()
-        }
-        None => Vec::new(),
-    }
-}
-
-/// `super::super::x`: how many steps, and where the last `super` ends.
-fn climb(code: &[char], at: usize) -> (usize, usize) {
-    let (mut steps, mut end) = (1, at + "super".len());
-    while let Some(next) = after_colons(code, end) {
-        if word(code, next) != "super" {
-            break;
-        }
-        steps += 1;
-        end = next + "super".len();
-    }
-    (steps, end)
-}
-
-/// A use tree: its paths, and where it ends. `a::{b, c::D}` is `a::b` and `a::c::D`.
-fn tree(code: &[char], at: usize) -> (Vec<Vec<String>>, usize) {
-    let at = skip_space(code, at);
-    if code.get(at) == Some(&'{') {
-        let mut all = Vec::new();
-        let mut here = at + 1;
-        loop {
-            here = skip_space(code, here);
-            match code.get(here) {
-                None => return (all, here),
-                Some('}') => return (all, here + 1),
-                Some(c) if is_word(*c) || *c == '{' => {
-                    let (paths, end) = tree(code, here);
-                    all.extend(paths);
-                    here = end.max(here + 1);
-                }
-                Some(_) => here += 1,
+            if std::mem::take(&mut colons) != 2 || !matches!(token, TokenTree::Ident(_)) {
+                self.record(&std::mem::take(&mut path));
+            }
+            match token {
+                TokenTree::Ident(ident) => path.push(ident),
+                TokenTree::Group(group) => self.record_tokens(group.stream()),
+                _ => {}
             }
         }
-    }
-    let name = word(code, at);
-    if name.is_empty() {
-        return (vec![Vec::new()], at);
-    }
-    let end = at + name.chars().count();
-    match after_colons(code, end) {
-        Some(rest) => {
-            let (tails, end) = tree(code, rest);
-            let paths = tails.into_iter().map(|tail| [vec![name.clone()], tail].concat());
-            (paths.collect(), end)
-        }
-        // `as other` names nothing of the crate.
-        None => (vec![vec![name]], skip_alias(code, end)),
+        self.record(&path);
     }
 }
 
-fn skip_alias(code: &[char], at: usize) -> usize {
-    let next = skip_space(code, at);
-    if word(code, next) != "as" {
-        return at;
+impl Visit<'_> for Finder {
+    fn visit_item_mod(&mut self, module: &ItemMod) {
+        self.inline_modules += 1;
+        visit::visit_item_mod(self, module);
+        self.inline_modules -= 1;
     }
-    let alias = skip_space(code, next + 2);
-    alias + word(code, alias).chars().count()
-}
 
-fn after_colons(code: &[char], at: usize) -> Option<usize> {
-    let at = skip_space(code, at);
-    (code.get(at) == Some(&':') && code.get(at + 1) == Some(&':')).then(|| skip_space(code, at + 2))
-}
+    fn visit_item_use(&mut self, item: &ItemUse) {
+        self.record_tree(&[], &item.tree);
+    }
 
-fn skip_space(code: &[char], at: usize) -> usize {
-    at + code[at.min(code.len())..].iter().take_while(|c| c.is_whitespace()).count()
-}
+    fn visit_path(&mut self, path: &Path) {
+        self.record(&path.segments.iter().map(|it| it.ident.clone()).collect::<Vec<_>>());
+        visit::visit_path(self, path);
+    }
 
-fn word(code: &[char], at: usize) -> String {
-    code[at.min(code.len())..].iter().take_while(|&&c| is_word(c)).collect()
-}
-
-/// Is what stands before this brace `mod name`?
-fn opens_module(before: &[char]) -> bool {
-    let start = before.len().saturating_sub(80);
-    let tail: String = before[start..].iter().collect();
-    let words: Vec<&str> = tail.split_whitespace().collect();
-    words.len() >= 2 && words[words.len() - 2] == "mod"
+    fn visit_macro(&mut self, call: &Macro) {
+        visit::visit_macro(self, call);
+        self.record_tokens(call.tokens.clone());
+    }
 }
 
 #[cfg(test)]
@@ -160,8 +116,8 @@ fn groups_over_several_lines_are_read_whole() {
 
 #[test]
 fn paths_in_expressions_count_as_well_as_use_lines() {
-    let text = "fn f() { let x = crate::sim::World::<u8>::new(); $crate::host::go() }";
-    assert_eq!(read("src/data/ring.rs", text), ["sim::World", "host::go"]);
+    let text = "fn f() { let x = crate::sim::World::<u8>::new(); m!(&[$crate::host::go()]) }";
+    assert_eq!(read("src/data/ring.rs", text), ["sim::World::new", "host::go"]);
 }
 
 #[test]

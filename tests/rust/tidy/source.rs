@@ -1,4 +1,4 @@
-//! A file of the project, and its code with comments and texts blanked out.
+//! A file of the project.
 
 use std::fs;
 use std::path::Path;
@@ -24,11 +24,6 @@ impl Source {
             parts.pop();
         }
         parts
-    }
-
-    /// The text with comments, strings and characters blanked out; lines stay where they are.
-    pub fn code(&self) -> String {
-        blank(&self.text)
     }
 }
 
@@ -60,109 +55,6 @@ fn walk(root: &Path, folder: &str, endings: &[&str], found: &mut Vec<Source>) {
             found.push(Source { path, text });
         }
     }
-}
-
-/// Blanks what is not code. Everything stays in its line; widths may change.
-fn blank(text: &str) -> String {
-    let chars: Vec<char> = text.chars().collect();
-    let mut code = String::with_capacity(text.len());
-    let mut at = 0;
-    while at < chars.len() {
-        let end = skip(&chars, at);
-        if end == at {
-            code.push(chars[at]);
-            at += 1;
-        } else {
-            code.extend(chars[at..end].iter().map(|&c| if c == '\n' { '\n' } else { ' ' }));
-            at = end;
-        }
-    }
-    code
-}
-
-/// The end of the comment, string or character that begins at `at`; `at` itself when none does.
-fn skip(chars: &[char], at: usize) -> usize {
-    let next = chars.get(at + 1).copied();
-    let inside_word = at > 0 && is_word(chars[at - 1]);
-    match (chars[at], next) {
-        ('/', Some('/')) => line_end(chars, at),
-        ('/', Some('*')) => block_end(chars, at),
-        ('"', _) => string_end(chars, at),
-        ('r', Some('"' | '#')) if !inside_word || chars[at - 1] == 'b' => raw_end(chars, at),
-        ('\'', Some('\\')) => {
-            chars[at + 3..].iter().position(|&c| c == '\'').map_or(chars.len(), |n| at + 4 + n)
-        }
-        ('\'', Some(_)) if chars.get(at + 2) == Some(&'\'') => at + 3,
-        _ => at,
-    }
-}
-
-fn line_end(chars: &[char], at: usize) -> usize {
-    chars[at..].iter().position(|&c| c == '\n').map_or(chars.len(), |n| at + n)
-}
-
-fn block_end(chars: &[char], at: usize) -> usize {
-    let mut depth = 0;
-    let mut here = at;
-    while here + 1 < chars.len() {
-        match (chars[here], chars[here + 1]) {
-            ('/', '*') => depth += 1,
-            ('*', '/') => depth -= 1,
-            _ => {
-                here += 1;
-                continue;
-            }
-        }
-        here += 2;
-        if depth == 0 {
-            return here;
-        }
-    }
-    chars.len()
-}
-
-fn string_end(chars: &[char], at: usize) -> usize {
-    let mut here = at + 1;
-    while here < chars.len() {
-        match chars[here] {
-            '\\' => here += 2,
-            '"' => return here + 1,
-            _ => here += 1,
-        }
-    }
-    chars.len()
-}
-
-/// A raw string, or `at` where the `r` begins something else (`r#type`).
-fn raw_end(chars: &[char], at: usize) -> usize {
-    let hashes = chars[at + 1..].iter().take_while(|&&c| c == '#').count();
-    if chars.get(at + 1 + hashes) != Some(&'"') {
-        return at;
-    }
-    let close: Vec<char> = std::iter::once('"').chain(std::iter::repeat_n('#', hashes)).collect();
-    let body = at + 2 + hashes;
-    chars[body..]
-        .windows(close.len())
-        .position(|window| window == close)
-        .map_or(chars.len(), |n| body + n + close.len())
-}
-
-pub fn is_word(c: char) -> bool {
-    c.is_alphanumeric() || c == '_'
-}
-
-#[test]
-fn comments_and_texts_are_not_code() {
-    let text = "a /* b /* c */ d */ e // f\ng \"h \\\" i\" j r#\"k \" l\"# m";
-    let words: Vec<String> = blank(text).split_whitespace().map(str::to_owned).collect();
-    assert_eq!(words, ["a", "e", "g", "j", "m"]);
-}
-
-#[test]
-fn characters_are_texts_and_lifetimes_are_not() {
-    let text = "fn f<'a>(x: &'a str) { g('\"', '\\'', '{', '\\u{1F}'); h }";
-    let code: String = blank(text).split_whitespace().collect();
-    assert_eq!(code, "fnf<'a>(x:&'astr){g(,,,);h}");
 }
 
 #[test]

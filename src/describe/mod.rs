@@ -1,0 +1,7 @@
+//! L4: descriptions of what a node stores, sends and reports. The simulator and real nodes share them.
+
+pub mod captions;
+pub mod failure;
+pub mod kind;
+pub mod notice;
+pub mod versions;

@@ -1,0 +1,32 @@
+//! Converts versions and partitions to [`api`] types.
+
+use super::notice::Names;
+use crate::api::{self, Entries};
+use crate::base::blob::Position;
+use crate::data::partitioning::Ends;
+use crate::data::ring::Ring;
+use crate::data::version::{Clock, Content, Version};
+
+pub fn versions(names: &dyn Names, versions: &[Version]) -> Vec<api::Version> {
+    versions.iter().map(|one| version(names, one)).collect()
+}
+
+pub fn version(names: &dyn Names, version: &Version) -> api::Version {
+    let Content { value, metadata, is_tombstone } = &*version.content;
+    api::Version {
+        value: (!is_tombstone).then(|| value[..].into()),
+        deleted: is_tombstone.then_some(true),
+        clock: clock(names, &version.clock),
+        metadata: (!metadata.is_empty()).then(|| Entries(metadata.clone())),
+    }
+}
+
+pub fn clock(names: &dyn Names, clock: &Clock) -> Entries<u64> {
+    Entries(clock.counters().map(|(actor, counter)| (names.actor_name(actor), counter)).collect())
+}
+
+/// Returns where each partition ends, as a fraction of the circle, unless all are the same size.
+pub fn ends(ring: &Ring) -> Option<Vec<f64>> {
+    let Ends::At(ends) = ring.ends() else { return None };
+    Some(ends.iter().map(|&end| Position(u128::from(end) << 64).turn()).collect())
+}
