@@ -57,9 +57,9 @@ class Keyboard {
   }
 
   async via(name: string): Promise<void> {
-    await this.to(this.page.getByLabel('via'));
+    await this.to(this.page.getByRole('combobox', { name: 'via' }));
     await this.page.keyboard.type(name);
-    await expect(this.page.getByLabel('via')).toHaveValue(name);
+    await expect(this.page.getByRole('combobox', { name: 'via' })).toHaveValue(name);
   }
 
   async put(value: string, name: string): Promise<void> {

@@ -19,7 +19,7 @@ async function setDefaultFontSize(page: Page, standard: number): Promise<void> {
   await page.evaluate(() => window.dispatchEvent(new Event('focus')));
 }
 
-for (const query of ['layout=learn', 'lesson=6', 'scenario=story&layout=explore']) {
+for (const query of ['layout=learn', 'lesson=7', 'scenario=story&layout=explore']) {
   test(`at 24 px, ?${query} has larger text and stays usable @emulated`, async ({ page }) => {
     await page.setViewportSize(LAPTOP);
     await animations(page, 'skip');

@@ -186,13 +186,13 @@ export class Playground {
   async put(value: string, via: string): Promise<void> {
     await this.page.getByRole('combobox', { name: 'operation' }).selectOption('put');
     await this.page.getByLabel('value').fill(value);
-    await this.page.getByLabel('via').selectOption(via);
+    await this.page.getByRole('combobox', { name: 'via' }).selectOption(via);
     await this.button('Send').click();
   }
 
   async get(via: string): Promise<void> {
     await this.page.getByRole('combobox', { name: 'operation' }).selectOption('get');
-    await this.page.getByLabel('via').selectOption(via);
+    await this.page.getByRole('combobox', { name: 'via' }).selectOption(via);
     await this.button('Send').click();
   }
 

@@ -43,6 +43,10 @@ export function questionOf({ file, guide }: Lesson, step: number) {
 export const answersOf = (file: string): Record<string, number> =>
   json(`../../fixtures/solutions/${file}.json`).answers;
 
+/** In such a step Page Down first goes through the figure's examples, as `clicker.spec.ts` tests. */
+const hasFigure = (step?: Step): boolean =>
+  ['hashing', 'overlap', 'clocks', 'tail'].includes(step?.look?.view ?? '');
+
 export class Reader {
   readonly page: Page;
   readonly ring: Playground;
@@ -104,7 +108,8 @@ export class Reader {
         await this.page.keyboard.press('PageDown');
       }
       await expect(this.nextButton).toHaveAttribute('aria-disabled', 'false');
-      await this.page.keyboard.press('PageDown');
+      if (hasFigure(guide[number - 1])) await this.nextButton.press('Enter');
+      else await this.page.keyboard.press('PageDown');
     }
     await this.step(to);
   }
@@ -152,7 +157,8 @@ export class Reader {
       else if (task) await this.#work(task.task, act);
       else if (ends.at_ms || ends.until) await this.finish();
       await this.look(`${i + 1}`);
-      if (i + 1 < guide.length) await this.#on();
+      if (hasFigure(guide[i])) await this.nextButton.press('Enter');
+      else if (i + 1 < guide.length) await this.#on();
     }
   }
 
