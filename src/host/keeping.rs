@@ -149,3 +149,22 @@ fn bytes_of(write: &Write) -> usize {
         Write::RecordGone { .. } | Write::HintGone { .. } | Write::GraveGone { .. } => 0,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_compaction_is_due_only_until_it_is_done() {
+        for (bytes, is_damaged) in [(2 * GROWTH_BYTES, false), (10, true)] {
+            let mut keeping = Keeping::new(Stored::default(), bytes, is_damaged);
+            keeping.apply(Write::Floor { key: Key::new(b"k"), counter: 1 });
+            assert!(keeping.is_due_anew());
+            let mut compacted = Vec::new();
+            keeping.write_anew(&mut compacted);
+            assert_eq!((keeping.is_due_anew(), keeping.journal_bytes()), (false, compacted.len()));
+        }
+    }
+}

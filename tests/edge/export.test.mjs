@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
@@ -126,7 +126,10 @@ async function copy(t, source, target) {
   await source.put('zoë', 'café 🛒');
   await source.put('unwanted', 'v');
   writeFileSync(file, 'an earlier backup', { mode: 0o644 });
-  await ring(source, ['export', file]);
+  // Windows needs a privilege for symbolic links.
+  const path = process.platform === 'win32' ? file : `${file}.link`;
+  if (path !== file) symlinkSync(file, path);
+  await ring(source, ['export', path]);
   if (process.platform !== 'win32') assert.equal(statSync(file).mode & 0o777, 0o600);
   assert.ok(readFileSync(file).every((byte) => byte < 0x80));
   const records = readFileSync(file, 'utf8').trim().split('\n').slice(1, -1);

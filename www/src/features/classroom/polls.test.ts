@@ -41,7 +41,7 @@ test('after a reload the same vote is open, and earlier counts are kept', () => 
   ]);
 });
 
-test('the answer is sent once it is revealed, and again after a reconnect', () => {
+test.each([0, 1, 2])('answer %i is sent once it is revealed, and after a reconnect', (right) => {
   const { polls, sent, history } = open();
   polls.follow(QUESTION);
   polls.close();
@@ -49,9 +49,10 @@ test('the answer is sent once it is revealed, and again after a reconnect', () =
   polls.setCounts(id, [0, 1, 0]);
   polls.follow(null);
   sent.length = 0;
-  expect([-1, 1, 1].map((truth) => polls.reveal(QUESTION, truth))).toEqual([false, true, false]);
+  const changes = [-1, right, right].map((truth) => polls.reveal(QUESTION, truth));
+  expect(changes).toEqual([false, true, false]);
   const { question, choices } = QUESTION;
-  expect(sent).toEqual([{ reveal: { id, question, choices, correct: 2 } }]);
+  expect(sent).toEqual([{ reveal: { id, question, choices, correct: right + 1 } }]);
   const reloaded = open(JSON.parse(JSON.stringify(history)));
   reloaded.polls.resend();
   expect(reloaded.sent).toEqual(sent);
