@@ -21,7 +21,7 @@ import { listed, plural } from './words.ts';
 export interface KeyAnswer {
   /** For example "The key at 80". */
   subject: string;
-  /** If N is not given, only the owner. */
+  /** Contains only the owner if N is not given. */
   replicas: string[];
   /** Present if nodes join. */
   afterJoin?: string[];

@@ -19,7 +19,7 @@ export interface Problem {
   keys: Key[];
   /** The tokens of the nodes that join. */
   joining: Token[];
-  /** If not, `n` is the usual one, and only the ring that opens uses it. */
+  /** If false, `n` is the default, and only the ring that opens uses it. */
   isNGiven: boolean;
   n: number;
   r: number;

@@ -67,7 +67,7 @@ function doubtfulSymbols(pieces: readonly Piece[]): Piece[] {
   });
 }
 
-/** Afterwards each piece is an item, has a known meaning, or is not read. */
+/** Classifies each piece as an item, a word with a known meaning, or text that is not read. */
 export function askAboutLeftovers(
   context: Context,
   pieces: readonly Piece[],

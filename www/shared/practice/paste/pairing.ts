@@ -205,7 +205,7 @@ function takeBarePositions(
   }
 }
 
-/** Is equal for A and B, and for db1 and db12. */
+/** Returns the form of a name, which is the same for A and B, and for db1 and db12. */
 const shapeOf = ({ text }: Piece): string =>
   text
     .replace(/\d+/g, '9')
@@ -248,7 +248,7 @@ export function pairItems(context: Context, items: readonly Item[]): void {
   const shapes = new Set(
     mentions.flatMap(({ role, name }) => (role !== 'key' && name && shapeOf(name)) || []),
   );
-  // A name that looks like no node's, such as "get_node", is only not read.
+  // A name unlike any node's, such as "get_node", is left unread without a question.
   const lost = unplaced.filter(
     (item) =>
       shapes.has(shapeOf(item.piece)) ||
