@@ -28,7 +28,7 @@ const BENCHMARKS = {
   health: { needs: [releaseModules], key: 'health' },
   against: { needs: [releaseModules], flags: ['baseline'] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
-  paste: { needs: [ensureWasm], key: 'paste' },
+  paste: { needs: [releaseModules], key: 'paste' },
   frames: { needs: [ensureWasm], key: 'frames' },
   page: { needs: [ensureWasm], key: 'page' },
   load: { needs: [ensurePage], key: 'load' },

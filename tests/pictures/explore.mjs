@@ -1,0 +1,75 @@
+// Explore: an animation of a recovery, and a labelled screenshot.
+
+import { label, saveGif, savePng } from './save.mjs';
+
+const FRAME_MS = 250;
+const FRAMES_MAX = 200;
+const START_MS = 3000;
+
+export async function record(browser, url) {
+  await recovery(await openShop(browser, url, 640));
+  await labelled(await openShop(browser, url, 720));
+}
+
+async function openShop(browser, url, height) {
+  const page = await browser.newPage({ viewport: { width: 1200, height } });
+  await page.goto(`${url}?explore`);
+  await page.getByTestId('status').waitFor();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await seek(page, START_MS);
+  return page;
+}
+
+const seek = (page, ms) =>
+  page.evaluate((to) => document.querySelector('dynamo-playground').playground.seek(to), ms);
+
+/** Opens the menu of node E, and returns its entry for `action`. */
+async function menuEntry(page, action) {
+  await page.getByRole('button', { name: /^Node E,/ }).click();
+  return page.locator('.node-menu').getByRole('button', { name: action });
+}
+
+async function recovery(page) {
+  const frames = [];
+  let now = START_MS;
+  // The script advances the run, so a slow machine drops no frames.
+  const capture = async (ms = FRAME_MS) => {
+    if (frames.length === FRAMES_MAX) throw new Error('The ring did not recover.');
+    await seek(page, now);
+    frames.push({ shot: await page.screenshot({ animations: 'disabled' }), ms });
+  };
+  const pass = async (ms) => {
+    for (const end = now + ms; now < end; ) {
+      now += FRAME_MS;
+      await capture();
+    }
+  };
+  const choose = async (action) => {
+    const entry = await menuEntry(page, action);
+    await entry.hover();
+    await capture(1300);
+    await entry.click();
+  };
+  await pass(1000);
+  await choose('Lose the disk');
+  await pass(6000);
+  await choose('Restart E');
+  while ((await page.getByTestId('status').innerText()) !== 'Recovered') await pass(FRAME_MS);
+  await capture(4000);
+  await saveGif(frames, 'recovery');
+  await page.close();
+}
+
+async function labelled(page) {
+  await (await menuEntry(page, 'Kill E')).click();
+  await seek(page, START_MS + 9000);
+  await page.locator('.ring .hints').first().waitFor();
+  await label(page, '.nrw', 'Settings', [180, 0]);
+  await label(page, '.node.crashed', 'A node that\nis down', [90, 85]);
+  await label(page, '.ring .hints', 'Hints for E', [-25, -55]);
+  await label(page, '.node.tint-8', 'A node. The dots\nare carts', [-150, 100]);
+  await label(page, '.health', 'Health, and the progress of the recovery', [0, 245]);
+  await label(page, '.lanes .tracks', 'Timeline: drag to rewind', [60, 0]);
+  await savePng(page, 'explore');
+  await page.close();
+}

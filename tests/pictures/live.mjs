@@ -1,0 +1,65 @@
+// The live ring: its first minute, a recovery under load, and the stress test.
+
+import { saveGif, savePng } from './save.mjs';
+
+const BUTTONS = ['Add milk', 'Kill C', 'Add eggs', 'Restart C', 'Add a node'];
+const FRAME_MS = 100;
+const READING_MS = 2800;
+const FRAMES_MAX = 170;
+
+export async function record(browser, url) {
+  for (const [viewport, draw] of [
+    [{ width: 1040, height: 600 }, firstMinute],
+    [{ width: 1200, height: 680 }, recovery],
+    [{ width: 1280, height: 720 }, stressTest],
+  ]) {
+    const page = await browser.newPage({ viewport });
+    page.setDefaultTimeout(60_000);
+    await page.goto(`${url}?live`);
+    await narrated(page, BUTTONS[0]).waitFor();
+    await draw(page);
+    await page.close();
+  }
+}
+
+const narrated = (page, name) => page.locator('.narration').getByRole('button', { name });
+
+async function firstMinute(page) {
+  const frames = [];
+  // Real nodes keep real time, so each frame lasts as long as it took to record.
+  const capture = async (restMs = 0) => {
+    if (frames.length === FRAMES_MAX) {
+      const caption = await page.locator('.narration').innerText();
+      throw new Error(`The first minute stopped at: ${caption}`);
+    }
+    const began = Date.now();
+    const [shot] = await Promise.all([page.screenshot(), page.waitForTimeout(FRAME_MS)]);
+    frames.push({ shot, ms: Date.now() - began + restMs });
+  };
+  for (const name of BUTTONS) {
+    while (!(await narrated(page, name).isVisible())) await capture();
+    await page.waitForTimeout(800);
+    await capture(READING_MS);
+    await narrated(page, name).dispatchEvent('click');
+  }
+  await saveGif(frames, 'live-ring');
+}
+
+async function recovery(page) {
+  await page.getByRole('button', { name: 'Start the shoppers' }).click();
+  await page.locator('.marks .replicated[data-count="120"]').waitFor();
+  await page.getByRole('button', { name: /^Node C,/ }).click();
+  await page.locator('.node-menu').getByRole('button', { name: 'Lose the disk' }).click();
+  await page.locator('.ring .hints').first().waitFor();
+  await page.waitForTimeout(4000);
+  await savePng(page, 'live-recovery');
+}
+
+async function stressTest(page) {
+  await page.getByRole('button', { name: 'Stress test' }).click();
+  for (const name of ['Run with last write wins', 'Try a strict quorum', 'Merge the siblings']) {
+    await narrated(page, name).click();
+  }
+  await page.getByRole('button', { name: 'the last write wins' }).click();
+  await savePng(page, 'stress-test');
+}
