@@ -2,17 +2,9 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { addItem, bytesOf, DEFAULTS, direct } from './clients.mjs';
-import { runCase } from './run.mjs';
+import { ring, runCase } from './run.mjs';
 import { loadModule } from './world.mjs';
 
-const ring = (size, more) => ({
-  seed: 1,
-  hosts: 'process',
-  size,
-  quorum: [3, 2, 2],
-  steps: [],
-  ...more,
-});
 const problemOf = (machine) => machine.status()?.problem;
 const settled = async ({ scheduler }, promise, ms) => (await scheduler.settle(promise, ms)).value;
 const logOf = ({ lines }, { name }) => lines.filter((line) => line.includes(` ${name}: `)).join();

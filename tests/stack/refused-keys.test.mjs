@@ -4,18 +4,11 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { bytesOf, direct } from './clients.mjs';
 import { NO_LIMITS } from './limits.mjs';
 import { exportThrough } from './procedures.mjs';
-import { converge, runCase } from './run.mjs';
+import { converge, ring as processes, runCase } from './run.mjs';
 import { loadModule } from './world.mjs';
 
 const keys = (count, name = 'other') => Array.from({ length: count }, (_, i) => `${name}-${i}`);
-const ring = (size, quorum, more) => ({
-  seed: 1,
-  hosts: 'durable-object',
-  size,
-  quorum,
-  steps: [],
-  ...more,
-});
+const ring = (size, quorum, more) => processes(size, { hosts: 'durable-object', quorum, ...more });
 const TWO_SIBLINGS = { limits: { ...NO_LIMITS, siblings: 2 } };
 
 beforeAll(loadModule);

@@ -14,6 +14,16 @@ const RECOVERY_MS = 180_000;
 /** The mean load divided by the maximum load, in replicas of partitions. */
 const EFFICIENCY_MIN = 0.75;
 
+/** Returns a case without steps, for a test that takes its own. */
+export const ring = (size, more) => ({
+  seed: 1,
+  hosts: 'process',
+  size,
+  quorum: [3, 2, 2],
+  steps: [],
+  ...more,
+});
+
 export const cases = fc.record(
   {
     seed: fc.noShrink(fc.nat()),

@@ -7,19 +7,11 @@ import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { conflictText } from '../../www/src/features/live/problems';
 import { direct } from './clients.mjs';
 import { RING } from './machines.mjs';
-import { converge, runCase } from './run.mjs';
+import { converge, ring, runCase } from './run.mjs';
 import { CHOICES } from './settings.mjs';
 import { loadModule, replace } from './world.mjs';
 
 const KEYS = Array.from({ length: 24 }, (_, i) => `stored-${i}`);
-const ring = (size, more) => ({
-  seed: 1,
-  hosts: 'process',
-  size,
-  quorum: [3, 2, 2],
-  steps: [],
-  ...more,
-});
 
 beforeAll(loadModule);
 

@@ -20,6 +20,21 @@ async function degraded(page: Page): Promise<Playground> {
   return ring;
 }
 
+test('the entries of an open menu keep their places when the node changes', async ({ page }) => {
+  const ring = await degraded(page);
+  await page.getByRole('button', { name: /^Node A,/ }).click();
+  const entries = page.locator('.node-menu button');
+  await expect(entries.first()).toHaveText('Kill A');
+  const before = await entries.allInnerTexts();
+  await face(page, (it) => it.command({ crash: { node: 'A' } }));
+  await expect(entries).toHaveText([...before, 'Restart A']);
+  await expect(entries.first()).toBeDisabled();
+  await page.keyboard.press('Enter');
+  await entries.last().click();
+  await ring.advance(100);
+  await expect(page.getByRole('button', { name: /^Node A, up/ })).toBeVisible();
+});
+
 const SCREENS = {
   'on a projector': { viewport: { width: 1280, height: 720 } },
   'on a phone @emulated': { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true },

@@ -37,10 +37,6 @@ export class Desk {
     this.#app = app;
   }
 
-  reset(): void {
-    this.#chosen = null;
-  }
-
   /** Fills in the put that merges a get's siblings; people may change it before they send. */
   merge(op: OpView): void {
     this.#op = 'put';

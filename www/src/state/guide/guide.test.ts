@@ -287,13 +287,17 @@ test('closing gives the run back, and remembers the step even if it is done twic
   await guide.open(LESSON, 99);
   guide.present(true);
   expect(guide.reading?.isPresented).toBe(true);
-  const [changed, showTable] = [vi.spyOn(run, 'changed'), vi.spyOn(run, 'showTable')];
+  const showTable = vi.spyOn(run, 'showTable');
+  let isDrawn = true;
+  run.changed = () => {
+    isDrawn = guide.isOpen;
+  };
   guide.close();
   expect(guide.isOpen).toBe(false);
   await guide.opened({});
+  expect(isDrawn).toBe(false);
   expect([guide.isLesson, guide.isPresented, guide.reading]).toEqual([false, false, null]);
   expect([guide.left?.at, showTable.mock.lastCall]).toEqual([4, [false]]);
-  expect(changed).toHaveBeenCalledTimes(2);
 });
 
 test('a scenario that does not load leaves the guide closed, and nothing to return to', async () => {
@@ -330,11 +334,13 @@ test.each([
   guide.moved();
   await guide.next();
   expect([guide.trace?.start_ms, guide.shownRun]).toEqual([start, guide.trace]);
-  const changed = vi.spyOn(run, 'changed');
+  let drawnStep = 1;
+  run.changed = () => {
+    drawnStep = guide.at;
+  };
   await guide.toEnd();
   await guide.next();
-  expect([guide.at, guide.shownRun]).toEqual([2, guide.traces[1]]);
-  expect(changed).toHaveBeenCalledTimes(2);
+  expect([guide.at, drawnStep, guide.shownRun]).toEqual([2, 2, guide.traces[1]]);
   await guide.back();
   await guide.back();
   expect(guide.shownRun).toBe(guide.traces[0]);

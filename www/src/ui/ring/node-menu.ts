@@ -13,6 +13,11 @@ export class NodeMenu {
   #opener: SVGElement | null = null;
   /** The entries that replace the usual ones, once an entry has asked for confirmation. */
   #submenu: NodeAction[] | null = null;
+  /**
+   * The labels that the open menu has shown. If the node's state changes, they keep their places,
+   * so that a click cannot land on another action.
+   */
+  #labels = new Set<string>();
   #needsFocus = false;
 
   constructor(
@@ -24,6 +29,7 @@ export class NodeMenu {
     this.#node = node;
     this.#opener = opener;
     this.#submenu = null;
+    this.#labels.clear();
     this.#needsFocus = true;
   }
 
@@ -49,17 +55,22 @@ export class NodeMenu {
     if (!state || state === 'left') return nothing;
     const actions = this.#submenu ?? this.actions(node);
     if (actions.length === 0) return nothing;
+    for (const { label } of actions) this.#labels.add(label);
+    const available = new Map(actions.map((action) => [action.label, action]));
     return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
         @keydown=${this.#keys} @focusout=${this.#blurred}>
-      ${actions.map((action) => this.#button(action))}
+      ${[...this.#labels].map((label) => this.#button(label, available.get(label)))}
     </div>`;
   }
 
-  #button({ label, title, act, submenu }: NodeAction): TemplateResult {
+  #button(label: string, action?: NodeAction): TemplateResult {
     const click = ({ currentTarget }: Event) => {
+      if (!action) return;
+      const { act, submenu } = action;
       if (submenu) {
         (currentTarget as Element).parentElement?.focus();
         this.#submenu = [{ label: 'Cancel', act: () => {} }, ...submenu()];
+        this.#labels.clear();
         this.#needsFocus = true;
         this.app.ui.changed();
         return;
@@ -68,7 +79,8 @@ export class NodeMenu {
       this.#close();
       act();
     };
-    return html`<button class="quiet" title=${title ?? nothing} @click=${click}>${label}</button>`;
+    return html`<button class="quiet" title=${action?.title ?? nothing}
+      aria-disabled=${action ? nothing : 'true'} @click=${click}>${label}</button>`;
   }
 
   #close(): void {
