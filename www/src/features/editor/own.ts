@@ -39,9 +39,11 @@ export function keepOwn(one: Own): void {
   const others = owned().filter(({ id }) => id !== one.id);
   own = [one, ...others].slice(0, OWN_MAX);
   let letters = 0;
+  // A text that does not fit is left out, and takes no room from older ones.
   const fitting = own.filter(({ text }) => {
+    if (letters + text.length > LETTERS_MAX) return false;
     letters += text.length;
-    return letters <= LETTERS_MAX;
+    return true;
   });
   try {
     localStorage.setItem(PLACE, JSON.stringify(fitting));
