@@ -1,5 +1,7 @@
 /** Lists the members of the ring, and removes one. */
 
+import type { MemberStatus } from '../../../shared/generated/api.ts';
+import type { Status } from '../../../shared/host/operator.ts';
 import { json, Refusal } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
 import { booleanIn, queryOf } from '../query.ts';
@@ -7,46 +9,64 @@ import type { Route } from '../route.ts';
 import type { RingService } from '../service.ts';
 
 const NAMES = { type: 'array', items: { type: 'string' } };
+const MEMBERSHIP = { enum: ['joining', 'member', 'leaving', 'removed'] };
+const TEXT_OR_NULL = { type: ['string', 'null'] };
 const MEMBER = object({
   name: 'string',
+  id: 'integer',
   address: 'string',
-  membership: { enum: ['joining', 'member', 'leaving', 'removed'] },
+  membership: MEMBERSHIP,
   is_up: 'boolean',
   partitions: 'integer',
+} satisfies Record<keyof MemberStatus, unknown>);
+
+/** Returns the schema of some nodes and a number of partitions, or of null. */
+const partitionsOf = (nodes: Record<string, unknown>) => ({
+  ...object({ nodes, partitions: 'integer' }),
+  type: ['object', 'null'],
 });
-const content = asJson(
-  object({
-    ring: 'string',
-    node: 'string',
-    n: 'integer',
-    r: 'integer',
-    w: 'integer',
-    versioning: 'string',
-    quorum: 'string',
-    read_repair: { enum: [true, false, 'blocking'] },
-    partitioning: object(
-      { strategy: 'integer' },
-      { tokens_per_node: 'integer', partitions: 'integer' },
-    ),
-    wire_version: 'integer',
-    conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
-    members: { type: 'array', items: MEMBER },
-    moving_partitions: 'integer',
-    waiting_for: NAMES,
-    is_refilling: 'boolean',
-    unheard: NAMES,
-    full_nodes: NAMES,
-    refused_keys: { type: 'array', items: object({ key: 'string', path: 'string', nodes: NAMES }) },
-    has_more_refused_keys: 'boolean',
-  }),
-);
+
+const STATUS = {
+  ring: 'string',
+  node: 'string',
+  membership: MEMBERSHIP,
+  problem: TEXT_OR_NULL,
+  join_error: TEXT_OR_NULL,
+  keys: 'integer',
+  hints: 'integer',
+  n: 'integer',
+  r: 'integer',
+  w: 'integer',
+  versioning: 'string',
+  quorum: 'string',
+  read_repair: { enum: [true, false, 'blocking'] },
+  partitioning: object(
+    { strategy: 'integer' },
+    { tokens_per_node: 'integer', partitions: 'integer' },
+  ),
+  wire_version: 'integer',
+  conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
+  members: { type: 'array', items: MEMBER },
+  reachable_replicas: 'integer',
+  moving_partitions: 'integer',
+  waiting_for: NAMES,
+  stranded: partitionsOf({ type: 'array', items: object({ id: 'integer', name: 'string' }) }),
+  is_refilling: 'boolean',
+  unheard: NAMES,
+  full_nodes: NAMES,
+  refused_keys: { type: 'array', items: object({ key: 'string', path: 'string', nodes: NAMES }) },
+  has_more_refused_keys: 'boolean',
+} satisfies Record<keyof Status, unknown>;
 
 export const members: Route<RingService> = {
   path: '/rings/{ring}/members',
   parameters: [RING],
   get: {
     summary: 'Get the settings and the members of the ring, as this node sees them',
-    responses: { 200: { description: 'The status', content }, ...NODE_ERRORS },
+    responses: {
+      200: { description: 'The status', content: asJson(object(STATUS)) },
+      ...NODE_ERRORS,
+    },
     handle: async (_, service) => json((await service.node()).operator.status()),
   },
 };
@@ -63,7 +83,10 @@ export const member: Route<RingService> = {
       parameter('query', 'force', 'Accept the loss of data or of quorums', { type: 'boolean' }),
     ],
     responses: {
-      202: { description: 'The node is leaving, or has been removed', content },
+      202: {
+        description: 'The node is leaving, or has been removed',
+        content: asJson(object({ ...STATUS, abandoned: partitionsOf(NAMES) })),
+      },
       409: failed('Removing the node would lose data or quorums'),
       ...NODE_ERRORS,
     },
