@@ -63,7 +63,8 @@ test('every flag is one that our commands parse, or one of another program', () 
       `'(--)?${flag}['=]|\\b${flag}: \\{ type|^ +(pub )?${flag.replaceAll('-', '_')}: .*,$`,
       'm',
     ).test(source);
-  check(/(?<![\w-])--([a-z][a-z\d-]*)/g, isKnown, (text) => text.replace(/\]\(.*?\)/g, ''));
+  const withoutLinksAndOutput = (text) => text.replace(/\]\(.*?\)|^```text.*?^```/gms, '');
+  check(/(?<![\w-])--([a-z][a-z\d-]*)/g, isKnown, withoutLinksAndOutput);
 });
 
 test('every script, part of the tests, benchmark and soak exists', () => {

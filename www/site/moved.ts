@@ -45,7 +45,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'change-n-r-or-w': 'operations.html#change-a-setting',
   },
   'package.html': { 'the-command': 'command-line.html#commands' },
-  'page.html': { 'the-lesson-runner': 'page.html#layers' },
+  'page.html': { 'the-lesson-runner': 'page.html#layers', views: 'contributing.html#add-a-part' },
   'performance.html': {
     instructions: 'performance.html#the-standard-workloads',
     'an-hour-of-faults': 'testing.html#soak-tests',
@@ -55,6 +55,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
   'real-rings.html': { 'stopping-and-leaving': 'operations.html#remove-a-node' },
   'rust.html': { 'the-native-command': 'command-line.html#the-rust-crate' },
   'search.html': { 'how-it-works': 'search.html#the-question' },
+  'servers.html': { 'add-a-route-or-a-command': 'contributing.html#add-a-part' },
   'storage.html': { storage: 'protocol.html#the-durability-rule' },
   'teaching.html': {
     'table-1-in-the-course': 'teaching.html#teaching',

@@ -150,7 +150,7 @@ test('a screen reader finds landmarks, names and states, and the ring as one gro
   ] as const) {
     await expect(page.getByRole(role, { name }), `${role} ${name}`).toHaveCount(1);
   }
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Dynamo playground');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Dynamo Playground');
   const standIn = page.getByRole('button', { name: /^Node [A-F], up, 0 keys, 1 hint$/ });
   await expect(standIn).toHaveCount(1);
   await expect(ring.node('B')).toHaveAccessibleName('Node B, crashed, 1 key, 0 hints');
