@@ -30,6 +30,7 @@ export default async function start(args) {
     console.log(`\n  The playground is at  ${address}\n  Stop it with Ctrl+C.\n`);
     if (!isWhole) console.log('  Experiments and real rings are still being built.\n');
     await others;
+    if (!isWhole) console.log('  Everything is built.\n');
   } catch (error) {
     await server.close();
     throw error;

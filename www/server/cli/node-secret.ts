@@ -45,7 +45,8 @@ function fromFile(source: string, file: string): string {
   try {
     text = textOf(readFileSync(file));
   } catch (error) {
-    throw new BadFlag(`--secret-file: ${(error as Error).message}`);
+    const advice = 'give a file with the ring’s secret, or set DYNAMO_SECRET instead';
+    throw new BadFlag(`--secret-file: ${(error as Error).message}; ${advice}`);
   }
   return parse(source, text);
 }
