@@ -102,3 +102,18 @@ test('the text shows what was read, and its numbers can be pinned', async ({ pag
   await expect(field(page, 'Ring to')).toHaveAttribute('placeholder', '127');
   expect(await violations(page)).toEqual([]);
 });
+
+test('the marks of a long table merge, and leave out what was not read', async ({ page }) => {
+  const rows = (from: number) =>
+    Array.from({ length: 250 }, (_, i) => `n${from + i}\t${(from + i) * 3}`).join('\n');
+  await page.goto('/?practice=problem');
+  // `fill` sends an event for each line, but a paste sends one.
+  await field(page, 'Nodes and tokens').evaluate(
+    (textarea: HTMLTextAreaElement, text) => {
+      textarea.value = text;
+      textarea.dispatchEvent(new Event('input'));
+    },
+    `${rows(1)}\nSome nodes are slow.\n${rows(251)}\n\nKey 5.`,
+  );
+  await expect(page.locator('mark.node')).toHaveText([rows(1), rows(251)]);
+});

@@ -25,6 +25,11 @@ const MEANINGS: Record<Mark['as'], string> = {
 const PIN_LABELS: Record<Pin, string> = { nodes: 'These are the nodes', size: 'The ring’s size' };
 /** A longer menu would be of no use. */
 const CHOICES_MAX = 50;
+/** What may stand between two marks that become one. */
+const GAP = /^[ ,:=]*(?:(?:at|and) )?$/;
+/** Laying out thousands of marks takes a second, so they also merge across lines and sentences. */
+const MANY_MARKS = 400;
+const WIDE_GAP = /^[\s,:=.;|]*(?:(?:is at|at|and) )?$/;
 
 let cached = { text: '', choices: pinsIn('') };
 
@@ -37,10 +42,11 @@ function choicesIn(text: string): Record<Pin, Span[]> {
 /** Neighbouring marks of one meaning become one, if only punctuation or a short word parts them. */
 function merged(text: string, marks: readonly (Span & Partial<Mark>)[]): (Span & Partial<Mark>)[] {
   const all: (Span & Partial<Mark>)[] = [];
+  const gap = marks.length > MANY_MARKS ? WIDE_GAP : GAP;
   for (const mark of marks.toSorted((a, b) => a.start - b.start)) {
     const last = all.at(-1);
     const between = text.slice(last?.end, mark.start);
-    const joins = mark.as && last?.as === mark.as && /^[ ,:=]*(?:(?:at|and) )?$/.test(between);
+    const joins = mark.as && last?.as === mark.as && gap.test(between);
     if (last && (joins || mark.start < last.end)) last.end = Math.max(last.end, mark.end);
     else all.push({ ...mark });
   }
