@@ -10,7 +10,8 @@
 //! ```
 //!
 //! The functions are in that order. `quorum` chooses the nodes and replaces one that fails,
-//! `recovery` handles a replica that has lost its disk, and `blocking_repair` delays the reply.
+//! `recovery` handles a replica that has lost its disk, `fallback_reads` one that is slow, and
+//! `blocking_repair` delays the reply.
 
 use smallvec::SmallVec;
 
@@ -113,6 +114,7 @@ impl Node {
             None if self.recovery.refilled_from.is_some() => {
                 self.on_refilling(now, self.id, self.request_id(sequence), out);
             }
+            None if self.postpone_not_found(sequence, self.id) => {}
             held => self.count_fetched(now, sequence, self.id, held, out),
         }
     }
@@ -125,7 +127,8 @@ impl Node {
         siblings: Option<Record>,
         out: &mut Outbox,
     ) {
-        if let Some(sequence) = self.own_sequence(request) {
+        let Some(sequence) = self.own_sequence(request) else { return };
+        if siblings.is_some() || !self.postpone_not_found(sequence, from) {
             self.count_fetched(now, sequence, from, siblings, out);
         }
     }
@@ -165,6 +168,7 @@ impl Node {
         if self.config.safe_recovery {
             self.count_refilling(now, sequence, out);
         }
+        self.count_postponed_if_settled(now, sequence, out);
         self.finish_get(sequence, out);
     }
 

@@ -347,6 +347,7 @@ impl Node {
 
     /// The time bound of a request has come: whoever still waits is answered, whatever has come.
     pub(super) fn on_request_over(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        self.count_postponed(now, sequence, out);
         let ended = self.requests.take(sequence);
         let Some(running) = ended.filter(|_| !is_planted(Fault::TimeoutForgotten)) else { return };
         let (needed, reached) = match &running.kind {

@@ -180,6 +180,7 @@ impl Node {
             && op.tally.on_refilling(from)
         {
             self.count_refilling(now, sequence, out);
+            self.count_postponed_if_settled(now, sequence, out);
         }
     }
 

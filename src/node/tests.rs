@@ -11,6 +11,7 @@ use crate::protocol::message::{Admin, Asks, ClientReply, FailureReason, Put, Rep
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
+mod fallback_reads;
 #[cfg(not(target_arch = "wasm32"))]
 mod limits;
 mod moving;

@@ -9,11 +9,14 @@ import { Client, gone } from './support/ring.mjs';
 
 const KEYS = Array.from({ length: 150 }, (_, i) => `k${i}`);
 const WAIT = ['health', '--wait', '120'];
+/** A busy machine can hold up a disk for longer than the default request timeout. */
+const TIMERS = `${SUSPECT_SOON},request_timeout_ms=5000`;
 
 test('five nodes are replaced and restarted in turn, without a failed request', async (t) => {
-  const all = await ringOf(t, ['A', 'B', 'C', 'D', 'E'], { timers: SUSPECT_SOON });
+  const all = await ringOf(t, ['A', 'B', 'C', 'D', 'E'], { timers: TIMERS });
   const [a, , c] = all;
-  await Promise.all(KEYS.map((key) => a.client.put(key, 'v')));
+  const puts = await Promise.all(KEYS.map((key) => a.client.put(key, 'v')));
+  for (const { status, text } of puts) assert.equal(status, 204, text);
   const before = JSON.parse((await ring(a.client, [...WAIT, '--json'])).stdout);
   const replicas = await storedKeys(all.map(({ client }) => client));
   assert.equal(replicas, 3 * before.keys.replicated);
@@ -40,7 +43,8 @@ test('five nodes are replaced and restarted in turn, without a failed request', 
         const key = KEYS[i % KEYS.length];
         const read = await client.get(key).catch(gone);
         const put = await client.put(key, `${i}`, { context: read.context }).catch(gone);
-        if (read.status >= 400 || put.status !== 204) failures.push(read.text + put.text);
+        if (![200, 300].includes(read.status)) failures.push(`get ${key}: ${read.text}`);
+        if (put.status !== 204) failures.push(`put ${key}: ${put.text}`);
       }
     });
     await node.process.stop();

@@ -20,13 +20,15 @@ pub struct GetOp {
     pub tally: Tally,
     merged: Held,
     answers: SmallVec<[(NodeId, Held); 4]>,
+    /// Fallback nodes whose "not found" does not count yet.
+    postponed: Vec<NodeId>,
     /// The reply, while blocking read repair holds it back.
     pub(crate) write_back: Option<Box<WriteBack>>,
 }
 
 impl GetOp {
     pub fn new(tally: Tally) -> GetOp {
-        GetOp { tally, merged: None, answers: SmallVec::new(), write_back: None }
+        GetOp { tally, merged: None, answers: SmallVec::new(), postponed: vec![], write_back: None }
     }
 
     pub fn on_answer(&mut self, node: NodeId, held: Held) -> Option<(Replica, Progress)> {
@@ -39,6 +41,30 @@ impl GetOp {
         }
         self.answers.push((node, held));
         Some(answered)
+    }
+
+    /// Returns whether no node has returned the key yet, but a primary replica still may.
+    pub(crate) fn may_find_key(&self) -> bool {
+        self.merged.is_none() && !self.tally.is_client_told() && self.tally.awaits_primary()
+    }
+
+    /// Postpones a fallback node's "not found" while the key may be found. Returns whether it did.
+    pub(crate) fn postpone(&mut self, node: NodeId) -> bool {
+        let is_fallback = |one: Replica| one.node == node && one.stands_in_for.is_some();
+        if !self.may_find_key() || !self.tally.asked().any(is_fallback) {
+            return false;
+        }
+        // It has responded, so its timeout must not call for another node.
+        self.tally.on_deadline(node);
+        if !self.postponed.contains(&node) {
+            self.postponed.push(node);
+        }
+        true
+    }
+
+    /// Removes and returns a node whose response was postponed.
+    pub(crate) fn next_postponed(&mut self) -> Option<NodeId> {
+        self.postponed.pop()
     }
 
     /// The node whose answer came first; the coordinator's own copy needs no way to it.

@@ -28,6 +28,12 @@ pub enum Standing {
     Refilling,
 }
 
+impl Standing {
+    fn is_open(self) -> bool {
+        matches!(self, Standing::Waiting | Standing::Silent)
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Tally {
     need: usize,
@@ -90,8 +96,12 @@ impl Tally {
 
     /// Returns whether a node that was asked has not responded yet.
     pub(crate) fn may_get_answer(&self) -> bool {
-        let is_open = |standing| matches!(standing, Standing::Waiting | Standing::Silent);
-        self.asked.iter().any(|&(_, standing)| is_open(standing))
+        self.asked.iter().any(|&(_, standing)| standing.is_open())
+    }
+
+    /// Returns whether a primary replica that was asked has not responded yet.
+    pub(crate) fn awaits_primary(&self) -> bool {
+        self.asked.iter().any(|&(one, standing)| one.stands_in_for.is_none() && standing.is_open())
     }
 
     /// Whether every node asked has refused: nothing was done, and nothing more can come.
@@ -122,8 +132,7 @@ impl Tally {
 
     /// Stops waiting for a replica whose answer does not count yet. Returns whether it was awaited.
     pub fn on_refilling(&mut self, node: NodeId) -> bool {
-        let is_awaited = |was| matches!(was, Standing::Waiting | Standing::Silent);
-        self.turn(node, Standing::Refilling, is_awaited).is_some()
+        self.turn(node, Standing::Refilling, Standing::is_open).is_some()
     }
 
     /// Returns a replica whose answer has not been counted because it is refilling.

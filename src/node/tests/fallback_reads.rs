@@ -1,0 +1,114 @@
+//! Reads whose primary replicas are slower than the fallback nodes.
+
+use super::*;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+const E: NodeId = NodeId(4);
+
+/// A read at A of a key of B, C and D, after all three have missed the replica timeout. The
+/// fallback nodes are E and A itself, which has no version.
+struct SlowRead {
+    bench: Bench,
+    request: RequestId,
+    /// Whether each reply to the client had a value. `None` is a failure.
+    replies: Vec<Option<bool>>,
+}
+
+impl SlowRead {
+    fn new(r: u32, is_patient: bool) -> SlowRead {
+        let config = Config { is_patient, safe_recovery: true, ..Config::default() };
+        let mut bench = Bench::with(A, config);
+        let op = Op::Get { key: key_at(B), r: Some(r) };
+        bench.input(Input::Request { client: ClientId(0), request: 1, op });
+        let (_, Message::Fetch { request, .. }) = bench.out.sends[0] else { panic!("it reads") };
+        let mut read = SlowRead { bench, request, replies: vec![] };
+        read.wake_at(100);
+        read
+    }
+
+    fn wake_at(&mut self, ms: u64) {
+        self.bench.now = Instant::ZERO + Span::from_ms(ms);
+        self.input(Input::Wakeup);
+    }
+
+    fn respond(&mut self, from: NodeId, has_key: bool) {
+        let version = Version::new(Clock::default(), Content::default().into());
+        let siblings = has_key.then(|| Siblings::record(version));
+        let message = Message::Fetched { request: self.request, siblings };
+        self.input(Input::Receive { from, message });
+    }
+
+    fn input(&mut self, input: Input) {
+        self.bench.input(input);
+        self.replies.extend(self.bench.out.replies.iter().map(|one| match &*one.reply {
+            Reply::Got { siblings, .. } => Some(siblings.is_some()),
+            _ => None,
+        }));
+    }
+}
+
+#[test]
+fn a_read_reports_a_missing_key_only_when_r_primary_replicas_lack_it() {
+    // Every order of the four other nodes, and every set of primary replicas that have the key.
+    let orders = (0..256u32).map(|n| [0, 2, 4, 6].map(|shift| NodeId(1 + (n >> shift) % 4)));
+    for order in orders.filter(|order| [B, C, D, E].iter().all(|node| order.contains(node))) {
+        for (r, holders) in (1..=3).flat_map(|r| (0..8u32).map(move |holders| (r, holders))) {
+            let mut read = SlowRead::new(r, true);
+            let (mut responses, mut lacking, mut is_found) = (1, 0, false);
+            let mut expected = None;
+            for node in order {
+                let has_key = node != E && (holders >> (node.0 - 1)) % 2 == 1;
+                read.respond(node, has_key);
+                responses += 1;
+                lacking += u32::from(node != E && !has_key);
+                is_found |= has_key;
+                if expected.is_none() && (is_found && responses >= r || lacking >= r) {
+                    expected = Some(Some(is_found));
+                }
+                let case = format!("R = {r}, holders {holders:03b}, {order:?} up to {node:?}");
+                assert_eq!(read.replies, expected.as_slice(), "{case}");
+            }
+            assert!(read.bench.node.requests.is_empty(), "the request has ended");
+        }
+    }
+}
+
+#[test]
+fn fallback_nodes_complete_the_quorum_at_the_request_timeout() {
+    for (r, expected) in [(2, Some(false)), (3, None)] {
+        let mut read = SlowRead::new(r, true);
+        read.respond(E, false);
+        read.respond(E, false);
+        read.wake_at(999);
+        assert_eq!(read.replies, []);
+        read.wake_at(1_000);
+        assert_eq!(read.replies, [expected], "R = {r}");
+    }
+}
+
+#[test]
+fn a_version_on_a_fallback_node_is_returned_at_once() {
+    let mut read = SlowRead::new(2, true);
+    read.respond(E, true);
+    assert_eq!(read.replies, [Some(true)]);
+}
+
+#[test]
+fn a_read_does_not_wait_for_a_replica_that_has_said_it_is_refilling() {
+    let mut read = SlowRead::new(3, true);
+    read.respond(B, false);
+    read.respond(E, false);
+    for from in [C, D] {
+        assert_eq!(read.replies, []);
+        read.input(Input::Receive { from, message: Message::Refilling { request: read.request } });
+    }
+    assert_eq!(read.replies, [Some(false)]);
+}
+
+#[test]
+fn a_simulated_node_counts_fallback_nodes_at_once_as_in_the_paper() {
+    let mut read = SlowRead::new(2, false);
+    read.respond(E, false);
+    assert_eq!(read.replies, [Some(false)]);
+}
