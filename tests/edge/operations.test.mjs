@@ -185,6 +185,8 @@ test('a node that its settings cut off says so, and the ring’s status names ev
   const { stdout } = await ring(a.client, ['status']);
   assert.match(stdout, /last-write-wins. Quorum: strict. Read repair: false.\n.*3, 128 partitions/);
   assert.match(stdout, /^C +incompatible .*^C cannot connect: the settings differ: w is/ms);
+  const checked = await tryRing(a.client, ['health']);
+  assert.match(checked.stdout, /^C .* it cannot connect: the settings differ: w is 2 on A/m);
   await c.process.stop();
   await assert.rejects(
     c.configure({ flags: ['--versioning', 'dotted'] }).start(),
