@@ -92,6 +92,7 @@ pub mod inspect;
 pub mod node;
 #[doc(hidden)]
 pub mod protocol;
+mod settings;
 #[doc(hidden)]
 pub mod sim;
 #[doc(hidden)]

@@ -25,7 +25,6 @@ pub mod goal;
 pub mod grammar;
 pub mod growth;
 pub(crate) mod history;
-pub mod json;
 pub mod kind;
 pub mod latency;
 pub mod load;
@@ -49,3 +48,5 @@ pub mod verbs;
 pub mod why;
 pub mod words;
 pub mod world;
+
+pub use crate::settings::json;

@@ -20,7 +20,7 @@ use crate::data::view::View;
 use crate::host::{Founding, Host, Refused, Start, packed};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::{Op, Put};
-use crate::sim::scenario::peer::PeerOptions;
+use crate::settings::peer::PeerOptions;
 use crate::wasm::clock;
 use crate::wasm::{said, to_js};
 use crate::wire::{self, Secret};

@@ -5,7 +5,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Now, WallTime};
 use crate::host::{Founding, Start};
 use crate::protocol::message::{Op, Put};
-use crate::sim::scenario::peer::PeerOptions;
+use crate::settings::peer::PeerOptions;
 use crate::wire::Secret;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

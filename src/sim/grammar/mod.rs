@@ -1,14 +1,10 @@
-//! What the commands of a script have in common with the rest of the scenario format: names,
-//! numbers, questions, refusals. The module `scenario` reads a whole file.
+//! What the commands of a script have in common with the rest of the scenario format: names and
+//! questions, and the forms and errors of `settings`. The module `scenario` reads a whole file.
 
-pub mod bad_input;
-pub mod form;
 pub mod names;
-pub(crate) mod positions;
 pub mod questions;
 pub mod resolver;
-pub mod scalar;
 pub mod search;
-mod suggest;
-pub mod terms;
-pub mod word;
+
+pub(crate) use crate::settings::positions;
+pub use crate::settings::{bad_input, form, scalar, terms, word};

@@ -6,10 +6,8 @@
 pub mod bytes;
 pub mod format;
 mod guide;
-mod hand;
 mod labels;
 mod newcomers;
-pub mod peer;
 pub mod place;
 mod placement;
 mod predicates;
@@ -17,13 +15,14 @@ mod predicates;
 mod schema;
 pub mod script;
 pub mod settings;
-mod text;
 mod tokens;
 
 use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::view::TOKENS_MAX;
+pub use crate::settings::peer;
+use crate::settings::text;
 use crate::sim::command::Entry;
 use crate::sim::expect::Predicate;
 use crate::sim::expect::Since;

@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use super::hand::strict;
-use super::text::push_name;
 use super::{BadInput, Scenario};
 use crate::api::{ScenarioCheck, ScenarioError, ValidScenario};
+use crate::settings::hand::strict;
+use crate::settings::text::push_name;
 use crate::sim::json::Json;
 
 /// [`check`] as untyped JSON.

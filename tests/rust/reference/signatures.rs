@@ -13,8 +13,19 @@ use serde_json::Value;
 const RELEASED_COMMIT: &str = "5231e891";
 
 /// Items that are defined elsewhere now. Rustdoc names an item by its definition, not by its export.
-const MOVED: [(&str, &str); 2] =
-    [("describe::kind::", "sim::kind::"), ("describe::notice::", "sim::words::")];
+const MOVED: [(&str, &str); 11] = [
+    ("describe::kind::", "sim::kind::"),
+    ("describe::notice::", "sim::words::"),
+    ("settings::bad_input::", "sim::grammar::bad_input::"),
+    ("settings::config_form::", "sim::scenario::format::"),
+    ("settings::form::", "sim::grammar::form::"),
+    ("settings::json::", "sim::json::"),
+    ("settings::peer::", "sim::scenario::peer::"),
+    ("settings::positions::", "sim::grammar::positions::"),
+    ("settings::scalar::", "sim::grammar::scalar::"),
+    ("settings::terms::", "sim::grammar::terms::"),
+    ("settings::word::", "sim::grammar::word::"),
+];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
@@ -54,7 +65,16 @@ fn listing(sources: &Path) -> BTreeSet<String> {
     // A type may gain an auto trait, so lines such as `impl !Send for T` are not promised.
     let promised = signatures.filter(|line| !line.contains(" !core::"));
     let lines = promised.chain(items.filter_map(|item| closed_list(&json, item)));
-    lines.map(|line| MOVED.iter().fold(line, |line, (new, old)| line.replace(new, old))).collect()
+    lines.map(with_stable_paths).collect()
+}
+
+fn with_stable_paths(line: String) -> String {
+    let line = MOVED.iter().fold(line, |line, (new, old)| line.replace(new, old));
+    // Signatures name this moved type by its shortest export. Its declarations keep their paths.
+    match line.starts_with("pub struct ") {
+        true => line,
+        false => line.replace("sim::grammar::bad_input::BadInput", "BadInput"),
+    }
 }
 
 /// Describes what a program may list completely: the fields or variants of an exhaustive type, or

@@ -54,13 +54,13 @@ const OF_REAL_NODES: [&str; 9] = [
 ];
 
 #[test]
-fn real_nodes_use_nothing_of_the_simulator_but_the_format_of_its_settings() {
+fn real_nodes_use_nothing_of_the_simulator() {
     let sources = rust_sources();
     for start in OF_REAL_NODES {
         let mut own = sources.iter().filter(|source| source.path.starts_with(start)).peekable();
         assert!(own.peek().is_some(), "{start} has moved");
         let paths = own.flat_map(paths::found_in).map(|found| found.path.join("::"));
-        let is_barred = |path: &String| path.starts_with("sim::") && !path.contains("::peer::");
+        let is_barred = |path: &String| path.starts_with("sim::");
         assert_none(paths.filter(is_barred).map(|path| format!("{start}: {path}")).collect());
     }
 }

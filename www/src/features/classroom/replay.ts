@@ -5,7 +5,7 @@ import type { Ring } from '../../engine/types';
 import { PRESENTER } from './link';
 import type { Recorder, Request } from './recorder';
 
-/** Where a real node's defaults differ from the simulator's (src/sim/scenario/peer.rs). */
+/** Where a real node's defaults differ from the simulator's (src/settings/peer.rs). */
 const REAL_DEFAULTS = { versioning: 'dotted', forward_puts: false, safe_recovery: true };
 /** The longest that a simulated request takes: with every node up, and with its timeout. */
 const REQUEST_MS = { healthy: 100, degraded: 1100 };

@@ -6,7 +6,7 @@
 //! and its schema in one place.
 
 use super::bad_input::{ANY_VALUE, BadInput, shown, unknown_field, wanted};
-use crate::sim::json::Json;
+use super::json::Json;
 
 /// A type of the format, that takes what stands in the JSON. Refusals have the path from here on
 /// inwards; callers add their own. After one, what was taken so far means nothing.
@@ -147,18 +147,18 @@ macro_rules! object {
             )?
         }
 
-        impl $crate::sim::grammar::form::Form for $name {
+        impl $crate::settings::form::Form for $name {
             fn read(
                 &mut self,
-                json: &$crate::sim::json::Json,
-            ) -> Result<(), $crate::sim::grammar::bad_input::BadInput> {
-                const KNOWN: &[$crate::sim::grammar::form::Known] =
+                json: &$crate::settings::json::Json,
+            ) -> Result<(), $crate::settings::bad_input::BadInput> {
+                const KNOWN: &[$crate::settings::form::Known] =
                     &[$((
-                        $crate::sim::grammar::form::name_of!($field $($json)?),
-                        $crate::sim::grammar::form::must_be!($($default)?),
+                        $crate::settings::form::name_of!($field $($json)?),
+                        $crate::settings::form::must_be!($($default)?),
                     ),)* $((stringify!($extra), false),)?];
                 $(let mut $extra: Option<$extra_type> = None;)?
-                $crate::sim::grammar::form::fields(
+                $crate::settings::form::fields(
                     json,
                     $allowed,
                     KNOWN,

@@ -2,8 +2,8 @@
 
 use super::bad_input::{BadInput, plain, quote};
 use super::form::refused;
+use super::json::Json;
 use super::suggest::did_you_mean;
-use crate::sim::json::Json;
 
 /// An enum written as a word.
 pub trait Word: Copy + 'static {
@@ -50,7 +50,7 @@ macro_rules! words {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum $name { $($(#[$variant_doc])* $variant $(= $number)?),+ }
 
-        impl $crate::sim::grammar::word::Word for $name {
+        impl $crate::settings::word::Word for $name {
             const WORDS: &'static [&'static str] = &[$($word,)+ $($($extra,)+)?];
             const MEANINGS: &'static [Self] = &[$($name::$variant,)+ $($($name::$meaning,)+)?];
 
@@ -59,7 +59,7 @@ macro_rules! words {
             }
         }
 
-        $crate::sim::grammar::word::word_form!($name);
+        $crate::settings::word::word_form!($name);
     };
 }
 pub(crate) use words;
@@ -69,7 +69,7 @@ macro_rules! word_form {
     ($name:ident) => {
         impl Default for $name {
             fn default() -> Self {
-                <Self as $crate::sim::grammar::word::Word>::MEANINGS[0]
+                <Self as $crate::settings::word::Word>::MEANINGS[0]
             }
         }
 
@@ -84,18 +84,18 @@ macro_rules! word_form {
             }
 
             fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-                use $crate::sim::grammar::word::Word as _;
+                use $crate::settings::word::Word as _;
                 schemars::json_schema!({ "enum": Self::WORDS })
             }
         }
 
-        impl $crate::sim::grammar::form::Form for $name {
+        impl $crate::settings::form::Form for $name {
             fn read(
                 &mut self,
-                json: &$crate::sim::json::Json,
-            ) -> Result<(), $crate::sim::grammar::bad_input::BadInput> {
-                use $crate::sim::grammar::word::Word as _;
-                *self = Self::MEANINGS[$crate::sim::grammar::word::index_in(json, Self::WORDS)?];
+                json: &$crate::settings::json::Json,
+            ) -> Result<(), $crate::settings::bad_input::BadInput> {
+                use $crate::settings::word::Word as _;
+                *self = Self::MEANINGS[$crate::settings::word::index_in(json, Self::WORDS)?];
                 Ok(())
             }
         }
@@ -122,14 +122,14 @@ macro_rules! fixed {
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
         pub struct $name;
 
-        impl $crate::sim::grammar::word::Fixed for $name {
+        impl $crate::settings::word::Fixed for $name {
             const VALUE: f64 = $value;
         }
 
-        impl $crate::sim::grammar::form::Form for $name {
-            fn read(&mut self, json: &$crate::sim::json::Json) -> Result<(), BadInput> {
-                use $crate::sim::grammar::word::Fixed as _;
-                $crate::sim::grammar::word::check(json, Self::VALUE)
+        impl $crate::settings::form::Form for $name {
+            fn read(&mut self, json: &$crate::settings::json::Json) -> Result<(), BadInput> {
+                use $crate::settings::word::Fixed as _;
+                $crate::settings::word::check(json, Self::VALUE)
             }
         }
     };

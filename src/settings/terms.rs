@@ -1,8 +1,8 @@
 //! What stands in a scenario again and again: names, keys, moments, numbers.
 
+use super::form::object;
+use super::scalar::{Between, Fraction, INTERVAL_MS_MAX, Millis, Shape, Text, Whole};
 use crate::data::limits;
-use crate::sim::grammar::form::object;
-use crate::sim::grammar::scalar::{Between, Fraction, INTERVAL_MS_MAX, Millis, Shape, Text, Whole};
 
 pub const UNTIL_MS_MAX: u64 = limits::UNTIL_MS_MAX;
 pub const KEY_BYTES_MAX: usize = limits::KEY_BYTES_MAX;

@@ -2,10 +2,10 @@
 
 use super::bad_input::BadInput;
 use super::form::{Form, list, refused};
+use super::json::Json;
 use super::scalar::number;
 use crate::data::hash_space::GIVEN_TOKENS_MAX;
 use crate::data::limits::POSITIONS_MAX;
-use crate::sim::json::Json;
 
 /// The largest magnitude of a position.
 pub(crate) const POSITION_MAX: f64 = 1e9;

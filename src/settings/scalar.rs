@@ -2,10 +2,10 @@
 
 use super::bad_input::{BadInput, plain};
 use super::form::{Form, fields, list, refused};
+use super::json::Json;
 use crate::base::time::Span;
 use crate::data::limits;
 use crate::data::view::WEIGHT_ONE;
-use crate::sim::json::Json;
 
 /// A whole number from `LO` to `HI`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use super::json::Json;
 use super::suggest::did_you_mean;
-use crate::sim::json::Json;
 
 /// Why a scenario, or a command, was refused. Nothing was built. Boxed, because it is the rare
 /// end of very many calls.

@@ -6,17 +6,17 @@
 //! is off: a put that is passed on and whose answer is late is passed on again, and becomes two
 //! versions. `safe_recovery` is on: real storage is sometimes restored from a backup.
 
-use super::format::{ConfigForm, QuorumWord, ReadRepairForm, VersioningWord};
-use super::{settings, text};
+use super::bad_input::BadInput;
+use super::config_form::{ConfigForm, QuorumWord, ReadRepairForm, VersioningWord};
+use super::form::{object, read};
+use super::scalar::Whole;
+use super::{config, text};
 use crate::base::rng::Rng;
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
 use crate::protocol::message::Replication;
 use crate::protocol::modes::{Modes, ReadRepair};
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::{object, read};
-use crate::sim::grammar::scalar::Whole;
 
 /// What a node of a real ring is given. Names and secret are checked by who uses them.
 #[derive(Clone, Debug)]
@@ -107,7 +107,7 @@ impl PeerOptions {
             form.config.w.get_or_insert(Whole(n.min(stored.w.into())));
         }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
-        let (mut config, partitioning) = settings::config(&form.config, N_MAX, salt)?;
+        let (mut config, partitioning) = config::config(&form.config, N_MAX, salt)?;
         config.is_patient = true;
         let kept_bytes_max = form.kept_mib_max.map_or(KEPT_MIB_MAX, |max| max.0 as usize) << 20;
         config.limits.due_max = DUE_MAX;

@@ -4,10 +4,10 @@ use std::fmt;
 
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
+use super::bad_input::{BadInput, is_plain, quoted};
 use super::hand::strict;
+use super::json::Json;
 use crate::base::map::Map;
-use crate::sim::grammar::bad_input::{BadInput, is_plain, quoted};
-use crate::sim::json::Json;
 
 /// The JSON that `text` is. A name that an object has twice is refused: readers of JSON differ in
 /// which of the two they take.
