@@ -15,10 +15,16 @@ struct SlowRead {
     replies: Vec<Option<bool>>,
 }
 
+fn coordinator(is_patient: bool) -> Bench {
+    Bench::with(A, Config { is_patient, safe_recovery: true, ..Config::default() })
+}
+
 impl SlowRead {
     fn new(r: u32, is_patient: bool) -> SlowRead {
-        let config = Config { is_patient, safe_recovery: true, ..Config::default() };
-        let mut bench = Bench::with(A, config);
+        SlowRead::at(coordinator(is_patient), r)
+    }
+
+    fn at(mut bench: Bench, r: u32) -> SlowRead {
         let op = Op::Get { key: key_at(B), r: Some(r) };
         bench.input(Input::Request { client: ClientId(0), request: 1, op });
         let (_, Message::Fetch { request, .. }) = bench.out.sends[0] else { panic!("it reads") };
@@ -95,14 +101,16 @@ fn a_version_on_a_fallback_node_is_returned_at_once() {
 }
 
 #[test]
-fn a_read_does_not_wait_for_a_replica_that_has_said_it_is_refilling() {
-    let mut read = SlowRead::new(3, true);
+fn a_read_waits_neither_for_a_suspected_replica_nor_for_one_that_is_refilling() {
+    let mut bench = coordinator(true);
+    while !bench.node.is_suspected(D) {
+        bench.node.detector.on_silence(D.0 as usize, Instant::ZERO);
+    }
+    let mut read = SlowRead::at(bench, 2);
     read.respond(B, false);
     read.respond(E, false);
-    for from in [C, D] {
-        assert_eq!(read.replies, []);
-        read.input(Input::Receive { from, message: Message::Refilling { request: read.request } });
-    }
+    assert_eq!(read.replies, []);
+    read.input(Input::Receive { from: C, message: Message::Refilling { request: read.request } });
     assert_eq!(read.replies, [Some(false)]);
 }
 

@@ -153,6 +153,14 @@ mod tests {
     }
 
     #[test]
+    fn a_fallback_node_whose_response_is_postponed_does_not_time_out() {
+        let mut get = get(2, 2);
+        get.tally.ask(Replica { node: NodeId(3), stands_in_for: Some(NodeId(2)) });
+        assert!(get.postpone(NodeId(3)));
+        assert_eq!((get.tally.on_deadline(NodeId(3)), get.tally.answered()), (None, 0));
+    }
+
+    #[test]
     fn the_reply_has_every_version_that_no_other_covers() {
         let mut get = get(3, 3);
         get.on_answer(NodeId(0), held(&[(0, 1)]));
