@@ -38,8 +38,9 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
   await page.mouse.move(...(await onRing(page, 340)), { steps: 4 });
   await page.mouse.up();
   await expect(finding(page)).toContainText('G takes keys only from A');
-  const moved = await page.locator('.dot.moved').count();
-  await expect(page.locator('.scheme').first()).toContainText(`${moved} of 120 keys move`);
+  // The drag passes other positions in A's range, whose results may still be shown.
+  await expect(page.locator('.scheme').first()).toContainText('13 of 120 keys move');
+  await expect(page.locator('.dot.moved')).toHaveCount(13);
   expect(await violations(page)).toEqual([]);
 
   await button(page, 'Add tokens').click();
