@@ -25,8 +25,15 @@ import { Trouble } from './trouble.mjs';
 /** The runner skips a test program for another engine with success, so the tests are counted. */
 const TESTS_MIN = 40;
 
-/** With its optimising tier, WebKitGTK sometimes traps or computes a wrong digest. */
-export const STRICT_WEBKIT = { JSC_useOMGJIT: 'false' };
+/**
+ * Keeps WebKitGTK on its baseline compiler. With the optimising one it sometimes traps or computes
+ * a wrong digest, and it has also trapped in safe Rust with the interpreter enabled.
+ */
+export const STRICT_WEBKIT = {
+  JSC_useOMGJIT: 'false',
+  JSC_useWasmIPInt: 'false',
+  JSC_useWasmLLInt: 'false',
+};
 
 /** The unit tests are short, so optimising them takes longer than it saves. */
 const UNOPTIMISED = '--config=profile.dev.opt-level=0';
