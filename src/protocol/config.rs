@@ -53,6 +53,8 @@ pub struct Config {
     /// Whether it is more than that for a node that takes longer, as measured, and whether a node
     /// that was heard of within `request_timeout` is taken for busy, not for failed. Real nodes
     /// are so; a simulated one takes two silences for a failure (§4.8.3).
+    ///
+    /// A read then also waits for slow replicas before it reports a missing key (D33).
     pub is_patient: bool,
     /// A heartbeat unchanged for longer is stale. Only in [`FailureDetection::Gossip`].
     pub suspect_after: Span,
