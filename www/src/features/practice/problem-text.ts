@@ -96,7 +96,7 @@ const preview = ({ entries }: Sheet): string =>
   );
 
 const offer = (label: string, choose: () => void, result?: Sheet): TemplateResult =>
-  html`<button type="button" class="btn offer" @click=${choose}
+  html`<button type="button" class="btn paste-reading" @click=${choose}
     ><b>${label}</b>${result ? html`<small>${preview(result)}</small>` : nothing}</button>`;
 
 /** A question about numbers also offers to pin them. */
