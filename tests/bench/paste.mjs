@@ -34,7 +34,7 @@ export const measure = () =>
         textarea.dispatchEvent(new Event('input'));
         do await new Promise(requestAnimationFrame);
         while (
-          !textarea.form.querySelector('.worked, .offer') &&
+          !textarea.form.querySelector('.worked, .paste-reading') &&
           performance.now() - start < 60_000
         );
         return performance.now() - start;
