@@ -148,7 +148,7 @@ class Charts implements View {
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${decades.map(
           (_, i) => svg`<path class="rule" d=${`M0 ${(i / (high - low)) * 100}H100`} />`,
         )}${lines(earlier, 'earlier')}${lines(now, 'now')}</svg></div>
-      <p class="ends" aria-hidden="true"><span>${duration(first)}</span>
+      <p class="time-range" aria-hidden="true"><span>${duration(first)}</span>
         <span>${duration(last)}</span></p>
       <ul><li class="scope">${earlier ? 'Before (grey) → now' : 'Whole run so far'}</li
         >${LINES.map(

@@ -26,7 +26,7 @@ async function problemWith(code: string): Promise<string> {
 export function openJoinForm(root: ShadowRoot, typed: string): void {
   const removeStyles = adopt(root, styles);
   const dialog = root.appendChild(document.createElement('dialog'));
-  dialog.className = 'join';
+  dialog.className = 'join-dialog';
   dialog.setAttribute('aria-labelledby', 'join-title');
   dialog.addEventListener('close', () => {
     dialog.remove();

@@ -85,7 +85,7 @@ type Scale = (value: number) => number;
 /** To the upper edge, where its words are. */
 function pace({ slope, text }: NonNullable<Chart['pace']>, end: number, x: Scale, y: Scale) {
   const last = end / slope;
-  return svg`<path class="pace" d="M${x(0)} ${y(0)}L${x(last)} ${y(end)}" />
+  return svg`<path class="reference-line" d="M${x(0)} ${y(0)}L${x(last)} ${y(end)}" />
     <text x=${x(last) + 8} y=${y(end) + 14}>${text}</text>`;
 }
 

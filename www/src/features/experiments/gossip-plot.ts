@@ -35,7 +35,7 @@ export function gossipPlot(rows: readonly Spread[]): SVGTemplateResult {
       (nodes) => svg`<text x=${x(nodes)} y=${y(0) + 17}>${figure(nodes)}</text>`,
     )}<text class="axis-name" x=${(LEFT + WIDTH - RIGHT) / 2} y=${HEIGHT - 5}>nodes</text></g>
     <text class="axis-name" x="2" y="11">rounds</text>
-    <path class="pace" d="M${at(10, theory(10))}L${at(3_000, theory(3_000))}" />
+    <path class="reference-line" d="M${at(10, theory(10))}L${at(3_000, theory(3_000))}" />
     <text x=${x(3_000) + 10} y=${y(theory(3_000)) + 14}>log₃ n</text>
     ${
       last && rows.length > 1

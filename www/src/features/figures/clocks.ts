@@ -97,7 +97,7 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
     ${versions.map((one, i) =>
       card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.names.includes(one.name)),
     )}</svg>
-    <p class="legend">Filled: the counter that the write increased. Dashed: superseded.</p>`;
+    <p class="figure-legend">Filled: the counter that the write increased. Dashed: superseded.</p>`;
 }
 
 function origin(version: MadeVersion): string {

@@ -80,7 +80,7 @@ function picture({ result }: Shown): TemplateResult {
       (ms) =>
         html`<span .style=${`left:${percentOf(ms)}%`}>${ms}${ms === AXIS_MS ? '+' : ''}</span>`,
     )}</div>
-    <p class="legend"><span><i></i>a write, by its latency in ms</span>
+    <p class="figure-legend"><span><i></i>a write, by its latency in ms</span>
       ${result.setup.factor > 1 ? slow : nothing}</p></div>`;
 }
 

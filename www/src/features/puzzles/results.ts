@@ -29,7 +29,7 @@ export function progressOf(task: SearchTask): TemplateResult | typeof nothing {
 
 /** A verdict with its sign, and the details that support it. */
 export function finding(mark: 'ok' | 'bad' | 'wait', verdict: string, details: unknown) {
-  return html`<p class="finding"><b>${sign(mark)} ${verdict}</b> ${details}</p>`;
+  return html`<p class="puzzle-finding"><b>${sign(mark)} ${verdict}</b> ${details}</p>`;
 }
 
 /** The counterexample, sentence by sentence. */

@@ -99,7 +99,7 @@ export class StressPage {
     const label = isRepeat ? 'Run it again' : next.action;
     const saving = html`<button class="quiet" @click=${this.#save}>Save picture</button>`;
     return html`<div class="stress">${ringFigure(run)}
-        <div class="findings">${marks(test, this.#selected, this.#select)} ${legend(test)}
+        <div class="stress-findings">${marks(test, this.#selected, this.#select)} ${legend(test)}
           <p class="explanation" role="status"><b>${response}</b>
             <span>${response ? consequence : hint}</span></p>
           ${results(this.#runs, run, isBusy ? undefined : this.#show)}</div></div>

@@ -67,7 +67,7 @@ function curve(news: News, size: number): SVGTemplateResult {
   return svg`<rect class="knock" x=${-size * 3.7} y=${-size * 4.2} width=${size * 7.4}
       height=${size * 6.8} rx=${size} />
     <path class="limit" d=${line(bottom - height) + line(bottom)} />
-    <path class="growth" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
+    <path class="gossip-curve" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
 }
 
 /** Draws who knows the news and who told whom. With `hasVeils`, the other nodes are dimmed. */
