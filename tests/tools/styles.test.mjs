@@ -10,7 +10,7 @@ import { inRoot } from '../../tools/lib/paths.mjs';
 
 /** The speaker's notes and the printed sheet are documents of their own. */
 const SEPARATE = ['features/lessons/speaker.css', 'features/practice/sheet.css'];
-/** A class shows its questions in the style of a lesson. */
+/** The classroom reuses the rules for a lesson's questions. */
 const SHARED = ['features/lessons → features/classroom'];
 
 const paths = readdirSync(inRoot('www/src'), { recursive: true }).map((path) =>
