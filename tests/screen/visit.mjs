@@ -362,7 +362,7 @@ class Visit {
     this.log.push(`${scheduler.now} ms: the server stops for a while`);
     for (const { thread } of machines) thread.end();
     this.isServerUp = false;
-    await scheduler.pass(4_000);
+    await scheduler.pass(5_000);
     expect(this.narration()).toMatchObject({ statement: { is: 'disconnected' } });
     expect(this.narration().action).toBeUndefined();
     for (const machine of machines) machine.start();
@@ -371,9 +371,9 @@ class Visit {
   }
 }
 
-/** Opens the page on a new ring of six, and calls `act` with the visitor. */
-export async function withVisit({ seed, hosts, settings: { n, r, w, ...modes } }, act) {
-  const world = new World({ seed, hosts, size: 6, quorum: [n, r, w], modes });
+/** Opens the page on a new ring, and calls `act` with the visitor. */
+export async function withVisit({ seed, hosts, size = 6, settings: { n, r, w, ...modes } }, act) {
+  const world = new World({ seed, hosts, size, quorum: [n, r, w], modes });
   const restore = replace([...world.globals(), ...browserGlobals(world.config)]);
   const one = new Visit(world);
   one.log.push(JSON.stringify(world.config));

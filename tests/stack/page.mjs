@@ -25,7 +25,7 @@ export class Page {
     };
     this.thread.run(() => {
       const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
-      this.reports = new Reports(world.link, options);
+      this.reports = new Reports(world.link, { ...options, showsGossip: () => true });
     });
   }
 

@@ -40,6 +40,8 @@ export class Scheduler {
         (work, ms, ...args) => this.current.after(ms, () => work(...args)),
       ],
       [globalThis, 'clearTimeout', (timer) => timer?.cancel()],
+      [globalThis, 'setInterval', (work, ms) => this.current.every(ms, work)],
+      [globalThis, 'clearInterval', (timer) => timer?.cancel()],
       [Date, 'now', () => clock.now],
       [performance, 'now', () => this.now + 1],
       [crypto, 'getRandomValues', getRandomValues],
@@ -116,6 +118,15 @@ export class Thread {
         clock.clearTimeout(id);
       },
     };
+  }
+
+  every(ms, work) {
+    const repeat = () => {
+      timer = this.after(ms, repeat);
+      work();
+    };
+    let timer = this.after(ms, repeat);
+    return { cancel: () => timer.cancel() };
   }
 
   /** Runs `work` in this thread. The promise never settles if the thread ends first. */

@@ -3,7 +3,7 @@
 
 import { pathToFileURL } from 'node:url';
 import { readFlags } from '../lib/flags.mjs';
-import { ensurePage } from '../lib/page.mjs';
+import { ensurePage, ensureQuickPage } from '../lib/page.mjs';
 import { inRoot } from '../lib/paths.mjs';
 import { buildProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
@@ -28,6 +28,7 @@ const BENCHMARKS = {
   health: { needs: [releaseModules], key: 'health' },
   against: { needs: [releaseModules], flags: ['baseline'] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
+  cloudflare: { needs: [ensureQuickPage] },
   paste: { needs: [releaseModules], key: 'paste' },
   frames: { needs: [ensureWasm], key: 'frames' },
   page: { needs: [ensureWasm], key: 'page' },

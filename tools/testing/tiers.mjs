@@ -78,6 +78,7 @@ export const TIERS = {
       spec('real-rings/live', 'the first minute runs on six workers'),
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
+      spec('real-rings/live-edge', 'a forgotten page'),
       spec('real-rings/live-health', 'a worker is killed under load'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
       spec('real-rings/tabs-kept'),

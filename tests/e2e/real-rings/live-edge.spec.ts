@@ -38,6 +38,30 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
   await expect(live.nodes).toHaveCount(0);
 });
 
+test('a forgotten page stops its shoppers and disconnects, and says so', async ({ page }) => {
+  const { link, member } = await machine.edge('--nodes', '3');
+  await page.clock.install();
+  const live = await Live.open(page, link);
+  const panel = page.getByRole('complementary');
+  await panel.getByRole('button', { name: 'Add a worker' }).click();
+  await member('A').knows(4);
+  await panel.getByRole('button', { name: 'Start the shoppers' }).click();
+  await expect(panel).toContainText('The shoppers stop after 5 minutes');
+  await page.clock.fastForward('05:00');
+  await expect(panel).toContainText('The shoppers stopped after 5 minutes');
+  for (const use of [() => page.keyboard.press('Shift'), () => live.state()]) {
+    await use();
+    await page.clock.fastForward('57:00');
+    await expect(panel).toContainText('Start the shoppers');
+  }
+  await page.clock.fastForward('03:00');
+  await expect(page.getByRole('alert')).toContainText('Nobody has used this page for 60 minutes');
+  const onlySiblings = { observers: 0, links: [expect.any(Number), expect.any(Number)] };
+  await expect.poll(() => member('A').json(''), SLOW).toMatchObject({ transport: onlySiblings });
+  await page.getByRole('button', { name: 'Reconnect' }).click();
+  for (const name of 'ABCD') await expect(live.node(name)).toHaveAccessibleName(/, up,/, SLOW);
+});
+
 test('the first minute runs on a mixed ring, where faults need an opt-in', async ({ page }) => {
   const { link, host } = await machine.edge('--nodes', '3');
   const [open, guarded] = [

@@ -44,13 +44,14 @@ function scripting(page: LivePage, ready: Promise<void>): Playground {
   const simulated = (call: string) => async (): Promise<never> => {
     throw new Error(`“${call}” is available only in the simulator, not in a real ring.`);
   };
+  const use = () => ready.then(page.ring.idleLimit.onUse);
   return {
     ready,
     command: async (command) => {
-      await ready;
+      await use();
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
-    state: () => ready.then(() => page.state()),
+    state: () => use().then(() => page.state()),
     // Real time neither starts nor stops.
     run: () => ready,
     pause: () => ready,

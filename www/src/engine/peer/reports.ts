@@ -37,6 +37,8 @@ export interface ReportsOptions {
   dialsVia: boolean;
   /** Whether to poll this node. */
   wants(node: number): boolean;
+  /** Whether the picture shows gossip, whose messages do not count as news. */
+  showsGossip(): boolean;
   onSteps(steps: Step[]): void;
   onChange(): void;
 }
@@ -46,7 +48,8 @@ const POLL_MS = 250;
 const POLLS_PER_SECOND = 48;
 /** After this long without a change, the observer polls only every `QUIET_POLL_MS`. */
 const QUIET_MS = 5_000;
-const QUIET_POLL_MS = 1_000;
+/** A node stops recording events five seconds after a poll, so both must be well below that. */
+const QUIET_POLL_MS = { local: 1_000, remote: 2_000 };
 const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
@@ -110,6 +113,11 @@ export class Reports {
     return this.#isQuiet;
   }
 
+  /** Whether the page connects to the ring's server, where messages may cost money. */
+  get isRemote(): boolean {
+    return this.#options.dialsVia && Boolean(this.#link.via);
+  }
+
   /** Whether the node is reached without a gateway. */
   isLinked(node: number): boolean {
     return this.#observer.links.nodes().includes(node);
@@ -145,9 +153,9 @@ export class Reports {
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
     if (!document.hidden) for (const node of this.#targets()) void this.#poll(node);
-    // Without a key the picture shows gossip, whose messages do not count as news.
-    this.#isQuiet = this.key !== '' && performance.now() > this.#activeAt + QUIET_MS;
-    const ms = Math.max(this.intervalMs, this.#isQuiet ? QUIET_POLL_MS : 0);
+    this.#isQuiet = !this.#options.showsGossip() && performance.now() > this.#activeAt + QUIET_MS;
+    const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
+    const ms = Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
     this.#timer = setTimeout(this.#tick, ms);
   };
 

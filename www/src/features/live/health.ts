@@ -21,6 +21,8 @@ export interface HealthOptions {
 
 /** The pause between two checks while they are watched, otherwise, and while nothing happens. */
 const [WATCHED_MS, USUAL_MS, QUIET_MS] = [250, 1_500, 5_000];
+/** The pause on a remote ring that is quiet and healthy. Any news in a report ends it. */
+const IDLE_MS = 30_000;
 /** A slow check is followed by a longer pause, so that a busy ring spends little on checks. */
 const PAUSE_FACTOR = { watched: 3, usual: 10 };
 /** An older result says nothing about the present. */
@@ -36,6 +38,8 @@ export class LiveHealth {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #state: 'new' | 'waiting' | 'checking' | 'stopped' = 'new';
   #isHurried = false;
+  /** Whether the latest check was followed by the long pause. */
+  #isIdle = false;
 
   constructor(options: HealthOptions) {
     this.#options = options;
@@ -52,7 +56,8 @@ export class LiveHealth {
     const hasChanged = this.incidents.onMembers(members);
     const health = hasChanged && this.#health();
     if (health) this.incidents.onHealth(health, this.incidents.changedAt);
-    if (hasChanged || this.#state === 'new') this.hurry();
+    const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
+    if (hasChanged || hasWoken || this.#state === 'new') this.hurry();
   }
 
   /** Checks now, or as soon as the check in progress has ended. */
@@ -132,7 +137,8 @@ export class LiveHealth {
       sides.filter((side) => members.some(({ id }) => side.includes(id))).length > 1;
     const isKnown = members.every(({ state }) => state === 'up') && !this.#failure;
     let status = isCurrent ? result.status : 'recovering';
-    if (!isKnown || performance.now() > startedAt + VALID_MS) status = 'unknown';
+    const validMs = VALID_MS + (this.#isIdle ? IDLE_MS : 0);
+    if (!isKnown || performance.now() > startedAt + validMs) status = 'unknown';
     if (down.length > 0 || is_partitioned) status = 'degraded';
     const isUp = (node: number) => members.some(({ id, state }) => id === node && state === 'up');
     const wary = members.filter(({ observed }) => observed?.report?.node?.suspects.some(isUp));
@@ -162,7 +168,8 @@ export class LiveHealth {
     const usual = isWatched ? WATCHED_MS : reports.isQuiet ? QUIET_MS : USUAL_MS;
     const factor = PAUSE_FACTOR[isWatched ? 'watched' : 'usual'];
     const fair = Math.min(QUIET_MS, factor * (performance.now() - startedAt));
-    this.#schedule(this.#isHurried ? 0 : Math.max(usual, fair));
+    this.#isIdle = reports.isRemote && reports.isQuiet && health?.status === 'healthy';
+    this.#schedule(this.#isHurried ? 0 : Math.max(this.#isIdle ? IDLE_MS : usual, fair));
     changed();
   }
 

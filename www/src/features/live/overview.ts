@@ -7,12 +7,14 @@ import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
 import type { Commands } from './commands';
 import type { LiveRing } from './ring';
-import { REQUESTS_PER_SECOND } from './shoppers';
+import { LIMIT_MINUTES, REQUESTS_PER_SECOND } from './shoppers';
 
 export interface Step {
   label: string;
   run(): Promise<unknown>;
 }
+
+const EXPIRED = `The shoppers stopped after ${LIMIT_MINUTES} minutes, to limit the server’s costs.`;
 
 /** Returns what would end the ring's fault, if this page may do it. */
 function remedyOf(
@@ -39,12 +41,12 @@ export function overviewOf(ring: LiveRing, commands: Commands) {
   const situation = ring.health?.situation();
   if (!situation) return { caption: 'Asking the nodes what they store…', isWaiting: true };
   const { status } = situation.report.health;
-  const { areRunning } = ring.shoppers;
+  const { areRunning, hasExpired } = ring.shoppers;
   const victim = ring.members.findLast(({ observed }) => observed?.report?.acceptsFaults)?.name;
   const shoppers = `Shoppers send ${REQUESTS_PER_SECOND} requests a second.`;
   const idle = areRunning
     ? `${shoppers}${victim ? ' Click a node and kill it.' : ''}`
-    : reason(situation);
+    : `${hasExpired ? `${EXPIRED} ` : ''}${reason(situation)}`;
   let action = remedyOf(ring, commands, situation);
   if (status === 'healthy' && !areRunning) {
     action = { label: 'Start the shoppers', run: () => ring.startShoppers() };
@@ -86,6 +88,8 @@ export function shoppersButton(ring: LiveRing): TemplateResult {
     else ui.guard(ring.startShoppers());
     ui.changed();
   };
+  const limit = shoppers.hasExpired ? EXPIRED : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
   return html`<button class="btn" @click=${toggle}
-    >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>`;
+    >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>
+    ${ring.reports?.isRemote ? html`<p class="note" role="status">${limit}</p>` : nothing}`;
 }

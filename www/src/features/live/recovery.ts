@@ -9,6 +9,8 @@ import type { LiveRing } from './ring';
 import { StartOver } from './start-over';
 import { isObsolete, isOwnRing, ownRing, replaceOwnRing, STORED_AS } from './stored';
 
+const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
+
 export class Recovery {
   readonly dialog: StartOver;
   readonly #ring: LiveRing;
@@ -28,17 +30,24 @@ export class Recovery {
     };
     this.dialog = new StartOver(() => ring.ui.changed(), start);
     window.addEventListener('storage', this.#stored);
+    for (const type of INPUT_EVENTS) addEventListener(type, ring.idleLimit.onUse, true);
   }
 
   stop(): void {
     this.#isStopped = true;
     clearInterval(this.#timer);
     window.removeEventListener('storage', this.#stored);
+    for (const type of INPUT_EVENTS) removeEventListener(type, this.#ring.idleLimit.onUse, true);
   }
 
   /** Shown in place of the ring. */
   failure(): TemplateResult {
-    const { link, failure } = this.#ring;
+    const { link, failure, idleLimit } = this.#ring;
+    if (idleLimit.isReached) {
+      return html`<div class="failure" role="alert"><h2>This page has disconnected</h2>
+        <p>${failure}</p>
+        <div class="acts2"><button class="go" @click=${this.#reopen}>Reconnect</button></div></div>`;
+    }
     const another = (): void => void (link && goToRing(writeLink(link)));
     const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
     const retry = (): void => (this.#isReplaced ? location.assign('?live') : this.#reopen());
