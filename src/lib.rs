@@ -90,6 +90,8 @@ pub mod host;
 pub mod inspect;
 #[doc(hidden)]
 pub mod node;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+mod outcomes;
 #[doc(hidden)]
 pub mod protocol;
 mod settings;

@@ -1,5 +1,6 @@
 //! The health of a ring: the state of its keys, what is outstanding, and the course of a recovery.
 
+use super::outcomes::{OutcomeCounts, Outcomes};
 use super::{Outcome, Value};
 
 api! {
@@ -83,13 +84,11 @@ api! {
     #[derive(Default, PartialEq)]
     pub struct Incident {
         pub began_ms: f64,
-        /// When the ring last became `recovering`. Null while it is degraded.
+        /// When the last fault ended. Null while one lasts.
         pub recovery_ms: Option<f64>,
         /// When the members' views last came to agree. Null if they have not differed.
         pub agreed_ms: Option<f64>,
         pub ended_ms: Option<f64>,
-        pub served: u64,
-        pub failed: u64,
         pub hints_delivered: u64,
         /// The records that have moved to a new replica after a join or a removal.
         pub transferred: u64,
@@ -154,6 +153,10 @@ api! {
         pub keys: Vec<KeyMark>,
         /// Equal ranges of the circle, clockwise from the top.
         pub ranges: Vec<KeyCounts>,
+        /// The positions of the keys that have siblings, as fractions of the circle.
+        pub siblings: Vec<f64>,
+        /// Since the latest fault, join or removal.
+        pub outcomes: Outcomes,
     }
 
     /// Requests and unrepaired keys over time, in consecutive intervals.
@@ -166,8 +169,7 @@ api! {
 
     #[derive(Copy, Default, PartialEq, Eq)]
     pub struct HealthSample {
-        pub served: u32,
-        pub failed: u32,
+        pub requests: OutcomeCounts,
         /// The most keys in the state `hinted` during the interval.
         pub hinted: u16,
         /// The keys that were under-replicated or offline at the same time.
@@ -232,13 +234,17 @@ impl KeyCounts {
 }
 
 impl Outstanding {
+    /// Returns whether a fault blocks the recovery, whichever mechanisms are enabled.
+    pub fn has_fault(&self) -> bool {
+        let Outstanding { down, full, refused, .. } = self;
+        self.is_partitioned
+            || !(down.is_empty() && full.is_empty() && refused.is_empty())
+            || self.missing_members > 0
+    }
+
     /// Returns the ring's status. `has_work` says whether hints, transfers or repairs remain.
     pub fn status(&self, has_work: bool) -> HealthStatus {
-        let Outstanding { down, full, refused, .. } = self;
-        let is_blocked = self.is_partitioned
-            || !(down.is_empty() && full.is_empty() && refused.is_empty())
-            || self.missing_members + self.need_handoff + self.need_anti_entropy > 0;
-        if is_blocked {
+        if self.has_fault() || self.need_handoff + self.need_anti_entropy > 0 {
             HealthStatus::Degraded
         } else if has_work || self.suspicious + self.stale_views > 0 {
             HealthStatus::Recovering

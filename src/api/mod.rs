@@ -25,6 +25,8 @@ mod keys;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod observer;
 mod operator;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod outcomes;
 mod peer;
 mod report;
 mod ring;

@@ -52,9 +52,14 @@ pub fn report(world: &World) -> HealthReport {
         hints: hints.take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
         lost: assessment.losses().map(|(key, (write, at))| lost_write(key, write, *at)).collect(),
-        discarded: world.discarded().map(|(key, write, at)| lost_write(key, write, *at)).collect(),
+        discarded: assessment
+            .discarded()
+            .map(|(key, write, at)| lost_write(key, write, *at))
+            .collect(),
         keys,
         ranges,
+        siblings: assessment.keys_with_siblings().iter().map(Key::turn).collect(),
+        outcomes: assessment.outcomes_since_fault(),
         health: assessment.health,
     }
 }

@@ -13,6 +13,8 @@ pub(crate) mod observer;
 mod operator;
 pub mod peer;
 pub mod placement;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod requests;
 pub mod sequence;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod stranded;

@@ -31,17 +31,11 @@ pub struct Wrongs {
 pub struct Causality {
     keys: Followed<Made>,
     wrongs: Wrongs,
-    /// Lost versions that a write has replaced, until the invariants take them.
-    overwritten: Vec<(Key, Version)>,
 }
 
 impl Default for Causality {
     fn default() -> Causality {
-        Causality {
-            keys: Followed::new(KEYS_MAX),
-            wrongs: Wrongs::default(),
-            overwritten: Vec::new(),
-        }
+        Causality { keys: Followed::new(KEYS_MAX), wrongs: Wrongs::default() }
     }
 }
 
@@ -91,15 +85,12 @@ impl Causality {
         self.keys.get(key).map_or(self.wrongs.false_dominance > 0, |made| made.has_lost)
     }
 
-    /// Returns whether a version has been replaced by one that does not truly descend from it.
-    pub(crate) fn is_lost(&self, key: &Key, dot: Dot) -> bool {
-        let is_lost =
-            |made: &Made| made.slot_of(dot).is_some_and(|slot| made.versions[slot].is_lost);
-        self.wrongs.false_dominance > 0 && self.keys.get(key).is_some_and(is_lost)
-    }
-
-    pub(crate) fn take_overwritten(&mut self) -> Option<(Key, Version)> {
-        self.overwritten.pop()
+    /// Returns whether `old` is in the true past of `new`, if that is known.
+    pub(crate) fn descends(&self, key: &Key, new: Dot, old: Dot) -> Option<bool> {
+        let made = self.keys.get(key)?;
+        let new = &made.versions[made.slot_of(new)?];
+        let descends = has(&new.past, made.slot_of(old)?);
+        (descends || !new.is_vague).then_some(descends)
     }
 
     /// Returns the bytes of each key's versions.
@@ -152,10 +143,7 @@ impl Causality {
         let Some(made) = self.keys.get_mut(key) else { return };
         let old = old.map_or(&[][..], |old| old.versions());
         for version in old {
-            if made.is_now_lost(version.dot, new) {
-                self.wrongs.false_dominance += 1;
-                self.overwritten.push((key.clone(), version.clone()));
-            }
+            self.wrongs.false_dominance += u64::from(made.is_now_lost(version.dot, new));
         }
         // What was there before was held against what else was. Each of the others is held against
         // all; that two of them meet twice does no harm.

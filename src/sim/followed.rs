@@ -31,6 +31,11 @@ impl<V: Clone + Default> Followed<V> {
         self.by_key.get(key).map(|value| &**value)
     }
 
+    /// Returns the key's value as it is now. Later changes do not affect it.
+    pub(crate) fn snapshot(&self, key: &Key) -> Option<Rc<V>> {
+        self.by_key.get(key).cloned()
+    }
+
     pub fn get_mut(&mut self, key: &Key) -> Option<&mut V> {
         self.by_key.get_mut(key).map(Rc::make_mut)
     }

@@ -6,6 +6,7 @@
 mod check;
 mod observer;
 mod operator;
+mod outcomes;
 
 use std::rc::Rc;
 

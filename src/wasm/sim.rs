@@ -318,11 +318,11 @@ impl Sim {
         to_js(&beliefs::ages(self.world()))
     }
 
-    /// What is broken or was up to now, in the order in which it began.
+    /// Returns the faults up to `until_ms`, by default up to now, in the order in which they began.
     #[wasm_bindgen(unchecked_return_type = "Fault[]")]
-    pub fn faults(&self) -> Result<JsValue, JsError> {
+    pub fn faults(&self, until_ms: Option<f64>) -> Result<JsValue, JsError> {
         let setup = self.timeline.scenario().setup();
-        let faults = faults(&setup, self.world().now());
+        let faults = faults(&setup, until_ms.map_or(self.world().now(), Instant::from_ms_f64));
         to_js(&faults.iter().map(|one| views::fault(&setup, one)).collect::<Vec<_>>())
     }
 

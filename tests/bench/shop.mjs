@@ -1,4 +1,4 @@
-// What Explore's shop costs: its frames, the query for its health, and a run of 90 minutes.
+// What Explore's shop costs: its frames, the query for its health, the table of designs, and a run of 90 minutes.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -78,14 +78,40 @@ const frames = () =>
     }, WATCHED_MS);
   });
 
+/** Returns the times from the click until the table is full, and until it has its sentence. */
+const designs = () =>
+  withSite(async (browser, url) => {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    await page.goto(`${url}?explore`);
+    await page.getByRole('button', { name: 'Pause' }).click();
+    return page.evaluate(async () => {
+      const { playground, shadowRoot } = document.querySelector('dynamo-playground');
+      await playground.seek(10_000);
+      await playground.command({ cut: { from: [...'ABCDEF'], to: [...'GHIJKL'] } });
+      await playground.seek(60_000);
+      const start = performance.now();
+      const until = async (selector, pattern) => {
+        while (!pattern.test(shadowRoot.querySelector(selector)?.textContent ?? '')) {
+          await new Promise((resolve) => setTimeout(resolve, 10));
+        }
+        return performance.now() - start;
+      };
+      shadowRoot.querySelector('.to-designs').click();
+      return [await until('.designs tbody', /^[^…]+$/), await until('.trade-off', /Compared/)];
+    });
+  });
+
 export async function measure() {
   const { early, late, rewind, replay } = longRun();
   const health = largeRing();
   const { fps, speed } = await frames();
+  const [table, sentence] = await designs();
   return [
     { what: 'frames a second', value: fps, least: 30 },
     { what: 'virtual time, relative to real time', value: speed, least: 0.98 },
     { what: 'health of 100 nodes and 10,000 keys, ms', value: health, most: FRAME_MS / 5 },
+    { what: 'table of five designs, s', value: table / 1000, most: 2 },
+    { what: 'with its sentence, s', value: sentence / 1000 },
     { what: 'memory after 10 minutes, MiB', value: early },
     { what: 'memory after 90 minutes, MiB', value: late, most: Math.min(160, 2 * early) },
     { what: 'slowest of five rewinds of 5 s, ms', value: rewind, most: 200 },

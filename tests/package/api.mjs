@@ -67,6 +67,22 @@ export function apiTests(folder, run) {
     assert.ok(hints >= keys.hinted && keys.hinted > 0);
   });
 
+  test('released runs of the shop keep their digests while their outcomes are counted', async () => {
+    const { simulate } = await load('sim');
+    const runs = readFileSync(inRoot('tests/fixtures/released/shop-runs-68ead2f.jsonl'), 'utf8');
+    for (const { scenario, digest } of runs.trim().split('\n').map(JSON.parse)) {
+      const sim = await simulate(scenario);
+      sim.seek(20_000);
+      sim.outcomes();
+      sim.seek(scenario.until_ms);
+      const [{ reads, writes }, state] = [sim.outcomes(), sim.state()];
+      assert.equal(state.digest, digest);
+      assert.equal(reads.stale + reads.missing, state.counters.stale_reads);
+      assert.equal(writes.acknowledged, state.counters.puts_acknowledged);
+      sim.dispose();
+    }
+  });
+
   test('running and stepping give the golden digest', async () => {
     const { run, simulate } = await load('sim');
     const story = readFileSync(inRoot('www/content/scenarios/story.json'), 'utf8');

@@ -3,11 +3,18 @@
 import initWorld, { Sim } from '../pkg/dynamo_playground.js';
 import initSwarm, { Run } from '../pkg/dynamo_swarm.js';
 import { FrameHead } from '../pkg/frame.js';
-import type { KeyView, LogEvent, OpView, RingHealth, WorldState } from '../shared/generated/api.js';
+import type {
+  KeyView,
+  LogEvent,
+  OpView,
+  Outcomes,
+  RingHealth,
+  WorldState,
+} from '../shared/generated/api.js';
 import type { EntryForm, PredicateForm, Scenario } from '../shared/generated/scenario.js';
 import { loader } from './wasm.js';
 
-export type { KeyView, LogEvent, OpView, RingHealth, Scenario, WorldState };
+export type { KeyView, LogEvent, OpView, Outcomes, RingHealth, Scenario, WorldState };
 /** A script entry without its time, such as `{ crash: { node: 'C' } }`. */
 export type Command = Omit<EntryForm, 'at_ms'>;
 /** A condition, written as in an `expect`. */
@@ -39,6 +46,8 @@ export interface Simulation {
   state(): WorldState;
   /** Returns the ring's status, the number of keys in each state, and what is outstanding. */
   health(): RingHealth;
+  /** Counts the outcomes of all requests so far. The first call replays the run up to now. */
+  outcomes(): Outcomes;
   /** Returns a key's preference list, and the versions on each node. */
   key(key: string): KeyView;
   /** Returns the events with an id of at least `fromId`. The log keeps the newest 20,000. */
@@ -120,6 +129,7 @@ export async function simulate(scenario: Scenario | string): Promise<Simulation>
     holds: (predicate) => sim().holds(textOf(predicate)),
     state: () => sim().state(),
     health: () => sim().health(),
+    outcomes: () => sim().outcomes(),
     key: (key) => sim().key(String(key)),
     events: (fromId = 0) => sim().events(fromId, UNLIMITED),
     scenario: () => JSON.parse(sim().scenario()) as Scenario,

@@ -62,10 +62,6 @@ impl Dots {
         self.known.insert(dot, content);
     }
 
-    pub(super) fn is_acknowledged(&self, key: &Key, dot: Dot) -> bool {
-        self.known.contains_key(&(key.clone(), dot))
-    }
-
     /// How many are remembered.
     pub fn held(&self) -> usize {
         self.order.len()

@@ -10,7 +10,6 @@ pub(crate) mod availability;
 pub mod conduct;
 pub mod contexts;
 pub mod deleted;
-mod discards;
 pub mod dots;
 pub mod owed;
 pub mod past;
@@ -29,7 +28,6 @@ use antichain::Antichain;
 use conduct::Conduct;
 use contexts::Contexts;
 use deleted::Deleted;
-use discards::Discards;
 use dots::Dots;
 use owed::{Acknowledged, Owed};
 use past::Past;
@@ -148,7 +146,6 @@ pub struct Oracle {
     /// Since when each of [`RULES`] was put to the test, though it may be promised no more.
     armed: [Option<Instant>; RULES.len()],
     conduct: Conduct,
-    discards: Discards,
     versions_made: u64,
 }
 
@@ -166,7 +163,6 @@ impl Oracle {
             contexts: Contexts::default(),
             armed: [None; RULES.len()],
             conduct: Conduct::new(config.request_timeout),
-            discards: Discards::default(),
             versions_made: 0,
         }
     }
@@ -214,13 +210,11 @@ impl Oracle {
         let new = Acknowledged { version: version.clone(), asked_at, at: moment.at, copies: w };
         self.owed.on_acknowledged(key, new);
         self.dots.on_dot(moment, &self.past, key, version);
-        if self.pasts.truth.is_lost(key, version.dot) {
-            self.discards.add(key.clone(), version.clone(), moment.at);
-        }
     }
 
-    pub(crate) fn discards(&self) -> &Discards {
-        &self.discards
+    /// Returns whether the client that wrote `new` knew `old`, unless that is forgotten.
+    pub(crate) fn descends(&self, key: &Key, new: Dot, old: Dot) -> Option<bool> {
+        self.pasts.truth.descends(key, new, old)
     }
 
     pub(crate) fn versions_made(&self) -> u64 {
@@ -260,11 +254,6 @@ impl Oracle {
 
     /// What clocks got wrong so far.
     pub fn wrongs(&mut self, moment: CheckedAt) -> Wrongs {
-        while let Some((key, write)) = self.pasts.truth.take_overwritten() {
-            if self.dots.is_acknowledged(&key, write.dot) {
-                self.discards.add(key, write, moment.at);
-            }
-        }
         self.pasts.wrongs(moment, &self.past)
     }
 

@@ -1,5 +1,7 @@
 //! What clients were promised: versions that were acknowledged, and deletes that were forgotten.
 
+use std::rc::Rc;
+
 use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Clock, Content, Siblings, Version, Versioning};
@@ -81,6 +83,16 @@ impl Owed {
 
     pub fn of_key(&self, key: &Key) -> &[Acknowledged] {
         self.acknowledged.get(key).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns whether the versioning would replace `old` with `new`.
+    pub(crate) fn supersedes(&self, new: &Version, old: &Version) -> bool {
+        matches!(self.versioning.compare(new, old), Causality::Equal | Causality::After)
+    }
+
+    /// Like [`Self::of_key`], but later acknowledgements do not change the result.
+    pub(crate) fn snapshot(&self, key: &Key) -> Option<Rc<Vec<Acknowledged>>> {
+        self.acknowledged.snapshot(key)
     }
 
     /// Returns the key that is forgotten when a write of `key` is acknowledged, if any is.

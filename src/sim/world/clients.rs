@@ -61,6 +61,7 @@ impl World {
         let record =
             OpRecord::begun(get.name.clone(), OpKind::Get, get.key.clone(), need, self.now);
         let op = self.begin_op(OpRecord { via, client: get.client.clone(), ..record });
+        self.observe_read(op as u64, &get.key);
         self.ask(op, via, is_chosen, Op::Get { key: get.key.clone(), r: get.r });
     }
 
@@ -168,7 +169,7 @@ impl World {
                 let given = record.context_of.clone().and_then(|name| self.context_of(&name).ok());
                 self.see_acknowledged(&key, asked_at, version, copies);
                 self.see_contexts(&key, given.map(|(clock, _)| clock).as_ref(), &context.clock);
-                self.finish(op, Outcome::Ok, cause);
+                self.finish_with(op, Outcome::Ok, Some(&reply.reply), cause);
             }
             Reply::Got { siblings, context } => {
                 record.versions =
@@ -176,9 +177,8 @@ impl World {
                 record.context = Some(context.clone());
                 let (key, started) = (record.key.clone(), record.started);
                 let r = record.need as usize;
-                let is_stale = self.see_got(&key, started, r, siblings.as_ref(), context);
-                self.seen.ops[op].is_stale = is_stale;
-                self.finish(op, Outcome::Ok, cause);
+                self.see_got(&key, started, r, siblings.as_ref(), context);
+                self.finish_with(op, Outcome::Ok, Some(&reply.reply), cause);
             }
             Reply::Failed(failure) => {
                 let is_silent = failure.reason == FailureReason::Timeout && failure.reached == 0;
@@ -217,7 +217,7 @@ impl World {
         w: usize,
     ) {
         let moment = self.moment();
-        self.monitor_acknowledged(key);
+        self.monitor_acknowledged(key, version);
         if let Some(oracle) = self.seen.oracle() {
             oracle.on_acknowledged(moment, asked_at, key, version, w);
         }
@@ -231,7 +231,7 @@ impl World {
         }
     }
 
-    /// A client hears what a get that began at `began` found. Answers whether that is stale.
+    /// A client hears what a get that began at `began` found.
     pub(super) fn see_got(
         &mut self,
         key: &Key,
@@ -239,25 +239,25 @@ impl World {
         r: usize,
         siblings: Option<&Record>,
         context: &Context,
-    ) -> bool {
+    ) {
         let moment = self.moment();
-        let Some(oracle) = self.seen.oracle() else { return false };
-        let is_stale = match siblings {
-            Some(found) => oracle.owed().is_stale(key, began, Some(found)),
-            // Not found: nothing was there, or nothing but tombstones, which the context covers.
-            None => oracle.owed().is_unseen(key, began, &context.clock),
-        };
+        let Some(oracle) = self.seen.oracle() else { return };
         let read = Read { began, r, clock: &context.clock };
         oracle.on_read(moment, key, read, siblings.map(|held| &**held));
-        self.seen.counters.stale_reads += u64::from(is_stale);
         let is_divided = siblings.is_some_and(|held| held.versions().len() > 1);
         self.seen.counters.siblings_seen += u64::from(is_divided);
-        is_stale
     }
 
     pub(super) fn finish(&mut self, op: usize, outcome: Outcome, cause: u64) {
+        self.finish_with(op, outcome, None, cause);
+    }
+
+    fn finish_with(&mut self, op: usize, outcome: Outcome, reply: Option<&Reply>, cause: u64) {
         let now = self.now;
+        let OpRecord { kind, started, .. } = self.seen.ops[op];
+        let is_stale = self.observe_end(op as u64, kind, started, reply);
         let record = &mut self.seen.ops[op];
+        record.is_stale = is_stale;
         record.finished = Some(now);
         self.seen.counters.on_outcome(&outcome, record.kind);
         record.outcome = outcome;

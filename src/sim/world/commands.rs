@@ -27,6 +27,7 @@ impl World {
             return command.act(self, 0);
         }
         let did = self.note(None, || What::Did(command.clone()));
+        self.monitor_command(command);
         command.act(self, did);
         if self.has_open_requests() {
             self.follow_command(command);

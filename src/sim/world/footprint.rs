@@ -9,13 +9,15 @@ use crate::sim::world::World;
 /// The bytes of an entry in a table that is copied whole, and of an entry that copies share.
 const ENTRY_BYTES: usize = 100;
 const SHARED_ENTRY_BYTES: usize = 300;
+/// The health monitor consists mostly of its latency histograms.
+const MONITOR_BYTES: usize = 24_000;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Footprint {
     /// What every copy duplicates.
     own: usize,
     log: Shared,
-    others: [Shared; 4],
+    others: [Shared; 5],
 }
 
 /// A collection whose items copies share until one of them changes the item.
@@ -66,6 +68,7 @@ impl World {
         let own = nodes * (8_000 + nodes * 16)
             + (entries + seen.served.len()) * ENTRY_BYTES
             + self.schedule.len() * 256
+            + usize::from(seen.monitor.is_some()) * MONITOR_BYTES
             + seen.ops.iter().map(op_bytes).sum::<usize>()
             + seen.load.carts.values().map(|watch| watch.bytes()).sum::<usize>();
 
@@ -79,6 +82,7 @@ impl World {
             stored,
             Shared::of(seen.load.newest().map(op_bytes), requests),
             Shared::of(contexts, requests),
+            Shared::of(seen.requests.cart_sizes().map(|it| it + SHARED_ENTRY_BYTES), requests),
             Shared::of(seen.oracle.past_sizes().map(|it| it + SHARED_ENTRY_BYTES), writes),
         ];
         let (items, changes) = (seen.log.len(), seen.log.next_id());

@@ -117,7 +117,10 @@ impl World {
         let via = via.or_else(|| self.entry_for(id, &name, wish));
         let number = self.loads.flights.next_number();
         let op = match kind {
-            OpKind::Get => Op::Get { key: name.clone(), r: None },
+            OpKind::Get => {
+                self.observe_read(number, &name);
+                Op::Get { key: name.clone(), r: None }
+            }
             OpKind::Put | OpKind::Delete => {
                 let content = match kind {
                     OpKind::Delete => Content::tombstone(),
@@ -265,8 +268,9 @@ impl World {
         load.client_mut(flight.client).in_flight -= 1;
         load.in_flight -= 1;
         let is_ok = outcome == Outcome::Ok;
+        let is_stale = self.observe_end(number, flight.kind, flight.started, reply);
         let items = match reply {
-            Some(reply) if is_ok => self.load_learns(number, &mut flight, reply),
+            Some(reply) if is_ok => self.load_learns(number, &mut flight, reply, is_stale),
             _ => Vec::new(),
         };
         let stats = &mut self.seen.load;
@@ -285,12 +289,15 @@ impl World {
         if let Some(record) = self.seen.load.record_mut(number as usize) {
             record.finished = Some(self.now);
             record.outcome = outcome;
+            record.is_stale = is_stale;
             record.versions = reply.map_or(&[][..], Reply::versions).to_vec();
         }
         self.note(Some(cause), || What::Answered { op: number as usize });
         self.seen.revision += 1;
         match (&flight.errand, reply) {
-            (Errand::ToChange, _) if is_ok => self.change_cart(&flight, items),
+            (Errand::ToChange, Some(reply)) if is_ok => {
+                self.change_cart(&flight, reply.versions(), items);
+            }
             (Errand::ToReadBack, Some(Reply::Put { version, .. })) => {
                 let errand = Errand::ReadBack(version.clone());
                 let Flight { load, client, key, .. } = flight;
@@ -301,7 +308,13 @@ impl World {
     }
 
     /// What an answer tells its client, and the onlooker. Answers with the items of a cart.
-    fn load_learns(&mut self, number: u64, flight: &mut Flight, reply: &Reply) -> Vec<String> {
+    fn load_learns(
+        &mut self,
+        number: u64,
+        flight: &mut Flight,
+        reply: &Reply,
+        is_stale: bool,
+    ) -> Vec<String> {
         let load = &mut self.loads.all[flight.load];
         let key = load.keys.key(flight.key).clone();
         let is_cart = load.plan.is_cart;
@@ -340,10 +353,7 @@ impl World {
                     stats.own_writes_missed += u64::from(!is_there);
                 }
                 let (r, siblings) = (self.setup.config.r, siblings.as_ref());
-                let is_stale = self.see_got(&key, flight.started, r, siblings, context);
-                if is_stale && let Some(record) = self.seen.load.record_mut(number as usize) {
-                    record.is_stale = true;
-                }
+                self.see_got(&key, flight.started, r, siblings, context);
                 if is_cart { self.see_cart(flight, versions, is_stale) } else { Vec::new() }
             }
             Reply::Failed(_) | Reply::View(_) => Vec::new(),
@@ -352,33 +362,39 @@ impl World {
 
     /// Counts what came back and what is gone of a cart. Of a stale read nothing is said.
     fn see_cart(&mut self, flight: &Flight, versions: &[Version], is_stale: bool) -> Vec<String> {
-        let key = self.loads.all[flight.load].keys.key(flight.key);
-        let items = cart::merged(versions);
-        let stats = &mut self.seen.load;
-        if !is_stale && let Some(watch) = stats.carts.get_mut(key) {
-            let (returned, lost) = watch.on_found(&items, flight.started);
-            stats.items_returned += returned;
-            stats.items_lost += lost;
-            self.seen.counters.items_returned += returned;
-            self.seen.counters.items_lost += lost;
+        let load = &self.loads.all[flight.load];
+        let (key, items) = (load.keys.key(flight.key).clone(), cart::merged(versions));
+        if is_stale {
+            return items;
         }
+        let (returned, lost) = if load.plan.is_shop() {
+            (self.count_returned(&key, versions, flight.started), 0)
+        } else {
+            let watch = self.seen.load.carts.get_mut(&key);
+            watch.map_or((0, 0), |watch| watch.on_found(&items, flight.started))
+        };
+        self.seen.load.items_returned += returned;
+        self.seen.load.items_lost += lost;
+        self.seen.counters.items_returned += returned;
+        self.seen.counters.items_lost += lost;
         items
     }
 
     /// The client has read a cart: it puts it back with one item more, or one less.
-    fn change_cart(&mut self, read: &Flight, mut items: Vec<String>) {
+    fn change_cart(&mut self, read: &Flight, versions: &[Version], mut items: Vec<String>) {
         let number = self.loads.flights.next_number() - crate::sim::load::FIRST_NUMBER as u64;
         let load = &mut self.loads.all[read.load];
         if load.plan.is_shop() {
             shop::change(&mut items, &mut load.rng);
-            let value = Some(cart::value(&items));
+            let (key, value) = (load.keys.key(read.key).clone(), cart::value(&items));
+            self.observe_cart_write(key, versions, &value);
             return self.load_asks(
                 read.load,
                 read.client,
                 read.key,
                 OpKind::Put,
                 Errand::Plain,
-                value,
+                Some(value),
             );
         }
         let change: Change = cart::change(&mut items, number, &mut load.rng);

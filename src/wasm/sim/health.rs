@@ -6,7 +6,8 @@ use super::Sim;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::inspect::{health, trace};
+use crate::data::version::Versioning;
+use crate::inspect::{health, requests, trace};
 use crate::wasm::to_js;
 
 #[wasm_bindgen]
@@ -20,8 +21,32 @@ impl Sim {
     /// Returns the ring's status, and the number of keys in each state.
     #[wasm_bindgen(unchecked_return_type = "RingHealth")]
     pub fn health(&mut self) -> Result<JsValue, JsError> {
-        self.monitor_health();
+        // Only the count of discarded writes depends on the past.
+        let may_have_discarded = self.world().counters().false_dominance > 0
+            || self.world().setup().config.versioning == Versioning::LastWriteWins;
+        match may_have_discarded {
+            true => self.timeline.monitor_from_start(),
+            false => self.timeline.monitor_health(),
+        }
         to_js(&self.world().health().health)
+    }
+
+    /// Returns the outcomes of all requests since the start of the run, or since `resetOutcomes`.
+    #[wasm_bindgen(unchecked_return_type = "Outcomes")]
+    pub fn outcomes(&mut self) -> Result<JsValue, JsError> {
+        self.timeline.monitor_from_start();
+        to_js(&self.world().health().outcomes())
+    }
+
+    #[wasm_bindgen(js_name = resetOutcomes)]
+    pub fn reset_outcomes(&mut self) {
+        self.timeline.reset_outcomes();
+    }
+
+    /// Returns a few of the requests that have just finished.
+    #[wasm_bindgen(js_name = requestSample, unchecked_return_type = "SampledRequest[]")]
+    pub fn request_sample(&self) -> Result<JsValue, JsError> {
+        to_js(&requests::sample(self.world()))
     }
 
     /// Like `health`, with each key, the hints, the losses and the latest incident.

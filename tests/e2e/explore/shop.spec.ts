@@ -79,7 +79,7 @@ test('by keyboard, a screen reader hears each status and no count', async ({ pag
   await expect(live).toHaveText('Degraded. E is down.');
   for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
   await expect(live).toHaveText('Recovered. E restarted with its disk.');
-  await expect(page.getByRole('button', { name: /^Kill a node ?, done/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^Kill a node ?, done/ })).toBeVisible();
 });
 
 test('a key shows its replicas, by its mark or by its state', async ({ page }) => {

@@ -15,6 +15,9 @@ async function killUnderLoad(page: Page, live: Live): Promise<void> {
   await expect(status(page)).toHaveText('Degraded');
   await expect(marks(page, 'under_replicated')).not.toHaveAttribute('data-count', '0', SLOW);
   await expect(page.locator('.ring .hints').first()).toBeVisible(SLOW);
+  const shoppers = page.getByRole('group', { name: 'What shoppers saw' });
+  await expect(shoppers).toContainText(/[1-9]\d* reads answered since the disk loss/, SLOW);
+  await expect(live.caption).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Stop the shoppers' }).click();
   await live.press('Restart C');
   await expect(status(page)).toHaveText('Recovered', SLOW);

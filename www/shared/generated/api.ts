@@ -318,11 +318,18 @@ export interface HealthReport {
      * Equal ranges of the circle, clockwise from the top.
      */
     ranges: KeyCounts[];
+    /**
+     * The positions of the keys that have siblings, as fractions of the circle.
+     */
+    siblings: number[];
+    /**
+     * Since the latest fault, join or removal.
+     */
+    outcomes: Outcomes;
 }
 
 export interface HealthSample {
-    served: number;
-    failed: number;
+    requests: OutcomeCounts;
     /**
      * The most keys in the state `hinted` during the interval.
      */
@@ -533,7 +540,7 @@ export interface IgnoredCommand {
 export interface Incident {
     began_ms: number;
     /**
-     * When the ring last became `recovering`. Null while it is degraded.
+     * When the last fault ended. Null while one lasts.
      */
     recovery_ms: number | null;
     /**
@@ -541,8 +548,6 @@ export interface Incident {
      */
     agreed_ms: number | null;
     ended_ms: number | null;
-    served: number;
-    failed: number;
     hints_delivered: number;
     /**
      * The records that have moved to a new replica after a join or a removal.
@@ -639,6 +644,14 @@ export interface Latencies {
     p99_ms: number | null;
     p999_ms: number | null;
     max_ms: number | null;
+}
+
+/**
+ * The latency of the requests that succeeded. Each figure is at most 1% too high.
+ */
+export interface LatencyPercentiles {
+    median_ms: number;
+    p99_ms: number;
 }
 
 /**
@@ -1001,6 +1014,40 @@ export type Opinion = "up" | "suspect";
 
 export type Outcome = "pending" | "ok" | "refused" | "timeout";
 
+export interface OutcomeCounts {
+    current: number;
+    siblings: number;
+    stale: number;
+    missing: number;
+    failed: number;
+}
+
+/**
+ * The outcomes of the requests that have finished since `from_ms`.
+ */
+export interface Outcomes {
+    from_ms: number;
+    reads: OutcomeCounts;
+    /**
+     * Puts and deletes.
+     */
+    writes: WriteCounts;
+    /**
+     * The stale and missing reads that lack only lost writes, so that no repair can help.
+     */
+    reads_after_loss: number;
+    /**
+     * The items that were in a cart again after their checkout or removal.
+     */
+    items_returned: number;
+    /**
+     * The acknowledged writes that were lost with disks, or discarded by the versioning.
+     */
+    writes_lost: number;
+    read_latency: LatencyPercentiles | null;
+    write_latency: LatencyPercentiles | null;
+}
+
 /**
  * The reasons for a ring's status.
  */
@@ -1238,6 +1285,12 @@ export interface ReportedView {
 }
 
 /**
+ * The outcome of a finished request. A write is *due* if it was acknowledged before the read
+ * began.
+ */
+export type RequestOutcome = "current" | "siblings" | "stale" | "missing" | "failed";
+
+/**
  * The keys that have regained all their replicas in a recovery, by what supplied the last.
  */
 export interface Restored {
@@ -1436,6 +1489,32 @@ export interface RingStatus {
 export interface RunEnd {
     ops: OpView[];
     keys: KeyView[];
+}
+
+/**
+ * The path of a request that has just finished. Nodes are given by their index.
+ */
+export interface SampledRequest {
+    id: string;
+    is_read: boolean;
+    outcome: RequestOutcome;
+    /**
+     * Rises from 0 to 1 while the request is in the sample.
+     */
+    age: number;
+    /**
+     * The coordinator or, if there was none, the node that the client contacted.
+     */
+    node: number;
+    /**
+     * The replicas and the fallback nodes that responded.
+     */
+    replicas: number[];
+    fallbacks: number[];
+    /**
+     * The replicas that a fallback node replaced, or that a failed request did not hear from.
+     */
+    unreached: number[];
 }
 
 /**
@@ -1879,6 +1958,11 @@ export interface WorldState {
     without_effect?: IgnoredCommand[];
     invariants: Invariant[];
     expects: Expectation[];
+}
+
+export interface WriteCounts {
+    acknowledged: number;
+    failed: number;
 }
 
 export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unknown";

@@ -27,6 +27,8 @@ export class Pool<Task> {
   /** Each run has its own number: one that was given up leaves the next alone. */
   #runs = 0;
 
+  constructor(private readonly makeEngine = experimentsEngine) {}
+
   /**
    * Gives each task to the next engine that is free, and a new engine to who comes after a trap.
    * Answers what failed first, in words; nothing when all is done or somebody gave up.
@@ -41,7 +43,7 @@ export class Pool<Task> {
     const size = Math.min(left.length, poolSize(navigator.hardwareConcurrency || 2));
     const engine = () => {
       // What an engine dies of is heard where its answer is awaited.
-      const one = experimentsEngine(() => {});
+      const one = this.makeEngine(() => {});
       this.#engines.add(one);
       return one;
     };

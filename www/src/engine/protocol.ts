@@ -53,7 +53,7 @@ export interface Moved {
 /** Readers of the engine that change nothing. */
 export type Reader = Exclude<
   Extract<keyof Sim, string>,
-  'advance' | 'command' | 'frame' | 'free' | 'seek' | 'step'
+  'advance' | 'command' | 'frame' | 'free' | 'resetOutcomes' | 'seek' | 'step'
 >;
 
 /** A question of a view: which reader, and its arguments. */
@@ -144,7 +144,11 @@ export interface SimCalls {
   snapshot: { in: Ask; out: Snapshot };
   event: { in: { id: number }; out: LogEvent | null };
   state: { in: Record<never, never>; out: WorldState };
-  load: { in: { scenario: string }; out: Moved };
+  /** A replay keeps no log and no checkpoints. */
+  load: { in: { scenario: string; isReplay?: boolean }; out: Moved };
+  read: { in: { question: Question }; out: unknown };
+  /** Makes the reader `outcomes` count from now on. */
+  resetOutcomes: { in: Record<never, never>; out: undefined };
   /** The text of a file, whatever people's programs saved it as. */
   decode: { in: { name: string; bytes: Uint8Array }; out: string };
   /** What is to be known of the text of a scenario without playing it. */

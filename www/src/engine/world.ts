@@ -67,8 +67,8 @@ function now(): number {
   return own.frame[FrameHead.Now] ?? 0;
 }
 
-function load(scenario: string): Moved {
-  const next = new Sim(scenario);
+function load({ scenario, isReplay }: SimCalls['load']['in']): Moved {
+  const next = isReplay ? Sim.withoutHistory(scenario) : new Sim(scenario);
   own.sim?.free();
   own.sim = next;
   next.monitorHealth();
@@ -233,7 +233,9 @@ function why(about: About): Why {
 }
 
 const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K]['out'] } = {
-  load: (a) => load(a.scenario),
+  load,
+  read: (a) => read(world(), a.question),
+  resetOutcomes: () => void world().resetOutcomes(),
   decode: (a) => Sim.decode(a.name, a.bytes),
   check: (a) => Sim.check(a.text),
   tick: (a) => tick(a.to, a.until),

@@ -74,7 +74,16 @@ export class Address {
   #summary(): string {
     const { app, menu } = this.parts;
     const { cover, view } = app.ui;
-    return menu.page ?? JSON.stringify(cover?.place ?? [app.run.source.title, view === 'puzzles']);
+    return (
+      menu.page ??
+      JSON.stringify(cover?.place ?? [app.run.source.title, view === 'puzzles', this.#isComparing])
+    );
+  }
+
+  /** The shop's comparison fills the page, so Back leaves it. */
+  get #isComparing(): boolean {
+    const { run, ui } = this.parts.app;
+    return ui.view === 'compare' && run.source.title === SHOP.title;
   }
 
   #entry(): Entry {
@@ -87,6 +96,7 @@ export class Address {
     if (menu.page) return { [menu.page]: '' };
     if (app.ui.cover) return app.ui.cover.place;
     const place = await placeOf(app.run.source).catch((): Wish => ({}));
+    if (this.#isComparing) return { ...place, view: 'compare' };
     return app.ui.view === 'puzzles' && !place.puzzle ? { view: 'puzzles' } : place;
   }
 
@@ -134,6 +144,7 @@ export class Address {
     const isCovered = Boolean(lab) || practice !== null;
     if (!isCovered) app.ui.cover?.close();
     if (menu.isOpen) menu.close();
+    if (this.#isComparing && place.view !== 'compare') app.ui.showView('');
     const isSameTitle = title === app.run.source.title;
     // The shop has a layout of its own, which must not stay when the user goes back.
     if (!isSameTitle) app.ui.layout = title === SHOP.title ? 'explore' : app.ui.chosenLayout;
@@ -142,7 +153,7 @@ export class Address {
       const isNamed = place.lesson || place.scenario || place.puzzle || place.explore !== null;
       await (isNamed ? grant(this.parts, place, step) : openDefault(app));
     }
-    if (place.view === 'puzzles') app.ui.showView('puzzles');
+    if (place.view === 'puzzles' || place.view === 'compare') app.ui.showView(place.view);
     else if (app.ui.view === 'puzzles' && !place.puzzle) app.ui.showView('');
     await grant(this.parts, {
       course,

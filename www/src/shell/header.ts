@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
+import type { RunView } from '../state/run-store';
 import { isShop, openShop } from '../state/shop';
 import { current, header, placeLink } from '../ui/header';
 import { ARTICLE, hasManual, MANUAL, manualLink } from '../ui/manual';
@@ -58,6 +59,20 @@ function links(parts: Parts): TemplateResult {
       title="A link to this moment" @click=${share.toggle}>Share</button>`;
 }
 
+const REPAIRS = {
+  read_repair: 'read repair',
+  hinted_handoff: 'handoff',
+  anti_entropy: 'anti-entropy',
+};
+
+/** Names the quorum type, and the settings that can cost data or prevent a recovery. */
+function modesOf({ snap, source, versioning }: RunView): string {
+  const off = Object.entries(REPAIRS).filter(([name]) => source.config?.[name] === false);
+  const repairs = off.length > 1 ? `${off.length} repairs` : off[0]?.[1];
+  const modes = [snap?.ring.quorum, versioning === 'last-write-wins' && 'last write wins'];
+  return [...modes, repairs && `${repairs} off`].filter(Boolean).join(', ');
+}
+
 /** Shows N, R and W, and opens all settings. */
 export function settingsButton({ app, settings }: Parts): TemplateResult {
   const ring = app.run.snap?.ring;
@@ -66,5 +81,5 @@ export function settingsButton({ app, settings }: Parts): TemplateResult {
   return html`<div class="setup"><button class="nrw" aria-haspopup="dialog"
     aria-expanded=${settings.isOpen} title="Ring settings" @click=${settings.toggle}
     ><span class="unseen">Settings: </span>${one('n')}${one('r')}${one('w')}<em
-    >${ring?.quorum ?? ''}</em><i class="caret"></i></button></div>`;
+    >${modesOf(app.run)}</em><i class="caret"></i></button></div>`;
 }

@@ -67,11 +67,17 @@ export class Layout {
     return isShop(run) && !guide.isLesson;
   }
 
+  /** `shop.css` has the same breakpoint. */
+  get #hasThreeColumns(): boolean {
+    const { ui } = this.#parts.app;
+    return this.#isShop ? ui.width >= 1000 : ui.isWide;
+  }
+
   #explore(preferences: Settings): Record<'before' | 'below' | 'after', unknown[]> {
     const { app, views, time, door, desk, tools, explorer } = this.#parts;
-    const { isPhone, width, room } = app.ui;
+    const { isPhone, room } = app.ui;
     const needsGuide = app.guide.isLesson || room?.title || door.writing;
-    const isWide = width >= 1200 || (needsGuide && !isPhone);
+    const isWide = this.#hasThreeColumns || (needsGuide && !isPhone);
     const hasOwnCaption = this.#isShop && !door.writing;
     const form = this.#isShop && tools.hasRequestForm ? desk.template() : nothing;
     const shopTools = this.#isShop && !isPhone ? tools.template(SHOP_TOOLS) : nothing;
@@ -110,7 +116,16 @@ export class Layout {
   }
 
   #wideGuide(): TemplateResult {
-    return html`<aside class="guide" aria-label="Guide" tabindex="0">${this.#guide(true)}</aside>`;
+    return html`<aside class="guide" aria-label="Guide" tabindex="0">${this.#outcomes('guide')}
+      ${this.#guide(true)}</aside>`;
+  }
+
+  /** Returns what shoppers saw, if it belongs in this place. */
+  #outcomes(place: 'guide' | 'aside' | 'sheet'): unknown {
+    const { app, door, explorer } = this.#parts;
+    const hasColumn = this.#hasThreeColumns && !door.writing && !app.ui.room;
+    const own = app.ui.isPhone ? 'sheet' : hasColumn ? 'guide' : 'aside';
+    return this.#isShop && place === own ? explorer.get()?.outcomes() : nothing;
   }
 
   #foldedGuide(): TemplateResult {
@@ -135,13 +150,14 @@ export class Layout {
     const isInspecting = !spotlight && (selection.tab !== 'ring' || why || selection.message >= 0);
     const hasOwnTab = this.#isShop && isPhone;
     return html`<aside class="insp" aria-label="Inspector">${hasOwnTab ? nothing : this.#health()}
-      ${views.aside()} ${!this.#isShop || isPhone || isInspecting ? inspector.template() : nothing}</aside>`;
+      ${this.#outcomes('aside')} ${views.aside()} ${!this.#isShop || isPhone || isInspecting ? inspector.template() : nothing}</aside>`;
   }
 
   #bottomSheet(preferences: Settings): TemplateResult {
     const { app } = this.#parts;
     return this.#sheet.template({
       health: this.#isShop ? () => html`${this.#health()}` : undefined,
+      shoppers: this.#isShop ? () => html`${this.#outcomes('sheet')}` : undefined,
       guide: () => html`<aside class="guide" aria-label="Guide">${this.#guide(this.#isShop)}
         ${section('This run', settingsButton(this.#parts))} ${section('Page', settingsRows(preferences))}</aside>`,
       desk: () => this.#actions(),

@@ -121,6 +121,7 @@ export class Parts {
       const show = () => reveal(host.renderRoot.querySelector('.shop > .insp .inspected'));
       void host.updateComplete.then(show);
     });
+    app.ui.on('settings', this.settings.toggle);
     app.ui.on('class', () => teach(app, host.shadowRoot));
     app.ui.on('lab', () => app.ui.guard(enterLab(app, host)));
     app.ui.on('puzzle', () => app.ui.guard(openPuzzle(app, app.ui.wantedPuzzle)));

@@ -2,10 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 
-export type Pane = 'health' | 'guide' | 'desk' | 'insp' | 'checks';
+export type Pane = 'health' | 'shoppers' | 'guide' | 'desk' | 'insp' | 'checks';
 
 const PANES: readonly [Pane, string][] = [
   ['health', 'Health'],
+  ['shoppers', 'Shoppers'],
   ['guide', 'Guide'],
   ['desk', 'Actions'],
   ['insp', 'Inspect'],

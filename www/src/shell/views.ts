@@ -66,11 +66,11 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
   {
     id: 'compare',
     name: 'Compare',
-    title: 'Two runs side by side, with different settings or different actions',
+    title: 'Your faults under other designs, and two runs side by side',
     isAskedFor: true,
     load: async () => {
       const { Compare } = await import('../features/compare/compare');
-      return { view: (app, host) => new Compare(app, (side) => new Stage(side, host, true)) };
+      return { view: (app, host) => new Compare(app, host, (side) => new Stage(side, host, true)) };
     },
   },
   {

@@ -12,11 +12,20 @@ export interface Entry {
   at_ms: number;
   shop?: { carts: number; requests_per_second: number };
   crash?: { node: string; disk?: string };
+  leave?: { node: string };
   join?: { name: string; tokens?: number[] };
   [command: string]: unknown;
 }
 
 export const SHOP: ScenarioJson = shop;
+/** What a scenario gets if it omits these settings. */
+export const DEFAULT_DESIGN: Config = {
+  n: 3,
+  r: 2,
+  w: 2,
+  quorum: 'sloppy',
+  versioning: 'vector-clock',
+};
 /** Virtual milliseconds per second on screen. */
 export const REAL_TIME = 1000;
 /** By this time every cart has an item. */
@@ -32,13 +41,47 @@ export const nounOf = (run: RunView): string => (isShop(run) ? 'cart' : 'key');
 
 let parsed = { text: '', entries: [] as Entry[] };
 
-/** Returns the script entries that have run so far, in the order of time. */
-export function entriesSoFar({ kept, frame }: RunView): Entry[] {
+/** Returns all script entries, in the order of time. */
+export function entriesOf({ kept }: RunView): Entry[] {
   if (kept !== parsed.text) {
     const { script = [] } = JSON.parse(kept || '{}') as { script?: Entry[] };
     parsed = { text: kept, entries: script.sort((one, other) => one.at_ms - other.at_ms) };
   }
-  return parsed.entries.filter(({ at_ms }) => at_ms <= frame.now);
+  return parsed.entries;
+}
+
+/** Returns the script entries that have run so far, in the order of time. */
+export const entriesSoFar = (run: RunView): Entry[] =>
+  entriesOf(run).filter(({ at_ms }) => at_ms <= run.frame.now);
+
+export const startsWorkload = (entry: Entry): boolean => 'shop' in entry || 'workload' in entry;
+
+export const hasWorkload = (run: RunView): boolean => entriesOf(run).some(startsWorkload);
+
+/** Returns the command that separates the first half of some nodes from the second. */
+export function splitInHalf(nodes: readonly { name: string }[]): object {
+  const names = nodes.map(({ name }) => name);
+  return { cut: { from: names.slice(0, names.length >> 1), to: names.slice(names.length >> 1) } };
+}
+
+/** Opens the table of designs for a new shop, whose ring has been split for 20 seconds. */
+export async function compareUnderPartition({
+  ui,
+  actions,
+  playback,
+}: Pick<App, 'ui' | 'actions' | 'playback'>): Promise<void> {
+  const script = [...shop.script, { at_ms: 10_000, ...splitInHalf(shop.config.nodes) }];
+  const scenario = JSON.stringify({ ...SHOP, script });
+  await playback.pause();
+  ui.layout = 'explore';
+  await actions.restore({ name: '', scenario, given: shop.script.length, at_ms: 30_000 }, true);
+  compareDesigns(ui);
+}
+
+/** Opens the table of designs, with those that the user has added earlier. */
+export function compareDesigns(ui: App['ui']): void {
+  ui.asked.compare = { added: (ui.asked.compare as { added?: unknown } | undefined)?.added };
+  ui.showView('compare');
 }
 
 /** Opens a new shop in Explore, and runs it. */

@@ -1,6 +1,6 @@
 /** How figures and values are written, everywhere the same. */
 
-import type { Clock, Value, Version } from '../engine/types';
+import type { Clock, ScenarioError, Value, Version } from '../engine/types';
 
 export const seconds = (ms: number): string => (ms / 1000).toFixed(3);
 
@@ -37,6 +37,9 @@ export const figure = (n: number): string => n.toLocaleString('en');
 /** Of what is fetched when asked for. Some browsers never ask again for a script that failed. */
 export const notLoaded = (what: string): string =>
   `${what} could not be loaded. Check your connection, then reload the page.`;
+
+export const errorText = ({ path, found, allowed }: ScenarioError): string =>
+  `${path || 'the input'}: found ${found}, allowed ${allowed}`;
 
 /** Bytes, as people weigh them. */
 export function bytes(n: number): string {

@@ -22,6 +22,7 @@ type UiEvent =
   | 'pasted' // A scenario was pasted.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
+  | 'settings' // Open the ring's settings.
   | 'lessons' // Show the course map.
   | 'puzzle' // Open `wantedPuzzle`.
   | 'lab' // Open the shopping-cart lab.
@@ -99,6 +100,11 @@ export class UiState extends Emitter<UiEvent> {
   /** `page.css` has the same breakpoint. */
   get isPhone(): boolean {
     return this.width < 720;
+  }
+
+  /** Whether there is room for a column on each side of the ring. */
+  get isWide(): boolean {
+    return this.width >= 1200;
   }
 
   /** Drops everything that refers to the previous run. */

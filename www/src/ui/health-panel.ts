@@ -1,11 +1,12 @@
 /** The panel that shows a ring's status, the progress of its recovery, and its losses. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { KeyState, LostWrite } from '../engine/types';
+import type { KeyMark, KeyState, LostWrite } from '../engine/types';
 import { count, figure, shortened, valueText } from '../state/text';
 import type { Progress } from './health-progress';
 import { headline, reason, type Situation } from './health-words';
 import { KEY_STATES, shapeOf } from './key-states';
+import { drawOutcome } from './outcome-marks';
 import { sign } from './sign';
 
 export interface Offer {
@@ -18,9 +19,10 @@ export interface PanelContent {
   progress: readonly Progress[];
   /** What would end the fault, or finish the recovery. */
   offers: readonly Offer[];
-  /** Selects a key, or the next key in a state. */
+  /** What clients saw, unless that has a panel of its own. */
+  outcomes?: TemplateResult;
+  selectedKey: string;
   showKey(key: string): void;
-  showState(state: KeyState): void;
   /** Whether all but the status is folded away, to leave room for the inspector. */
   isCompact: boolean;
 }
@@ -41,19 +43,32 @@ function stateWords(state: KeyState, n: number): string {
 const uncounted = (partitions: number): string =>
   `No replica of ${count(partitions, 'partition')} responds. Their keys may be missing here.`;
 
-function legend({ situation: { report, n, noun, live }, showState }: PanelContent): TemplateResult {
+function legend({ situation, selectedKey, showKey }: PanelContent): TemplateResult {
+  const { report, n, noun, live } = situation;
   const { keys } = report.health;
-  const row = (state: KeyState) => {
-    const content = html`<svg viewBox="-8 -8 16 16" aria-hidden="true"
-        >${svg`<path class="state ${state}" d=${shapeOf(state, 0, 0, 6.5)} />`}</svg>
-      <b>${figure(keys[state])}</b> <span>${stateWords(state, n)}</span>`;
-    const isEmpty = keys[state] === 0 || report.keys.length === 0;
-    return html`<li><button aria-disabled=${isEmpty} title=${isEmpty ? nothing : `Show such a ${noun}`}
-      @click=${() => showState(state)}>${content}</button></li>`;
+  const entry = (shape: unknown, total: number, text: string, marks: readonly KeyMark[]) => {
+    const next = marks[(marks.findIndex(({ key }) => key === selectedKey) + 1) % marks.length];
+    return html`<li><button aria-disabled=${!next} title=${next ? `Show such a ${noun}` : nothing}
+      @click=${() => next && showKey(next.key)}><svg viewBox="-8 -8 16 16" aria-hidden="true"
+      >${shape}</svg> <b>${figure(total)}</b> <span>${text}</span></button></li>`;
   };
+  const row = (state: KeyState) => {
+    const shape = svg`<path class="state ${state}" d=${shapeOf(state, 0, 0, 6.5)} />`;
+    const marks = report.keys.filter((mark) => mark.state === state);
+    return entry(shape, keys[state], stateWords(state, n), marks);
+  };
+  const divergent = report.keys.filter(({ angle }) => report.siblings.includes(angle));
+  const siblings = report.siblings.length
+    ? entry(
+        drawOutcome('siblings'),
+        report.siblings.length,
+        'with siblings, not yet merged',
+        divergent,
+      )
+    : nothing;
   const shown = KEY_STATES.filter((state) => state !== 'offline' || keys.offline > 0);
   const ranges = html`<p class="detail">Each mark shows the worst state in a range of ${noun}s.</p>`;
-  return html`<ul class="states" aria-label="The ${noun}s by state">${shown.map(row)}</ul>
+  return html`<ul class="states" aria-label="The ${noun}s by state">${shown.map(row)}${siblings}</ul>
     ${report.ranges.length ? ranges : nothing}
     ${live?.isEstimate ? html`<p class="detail">These counts are estimates.</p>` : nothing}
     ${live?.uncounted ? html`<p class="detail">${uncounted(live.uncounted)}</p>` : nothing}`;
@@ -63,15 +78,6 @@ const bar = ({ name, text, done, detail }: Progress, i: number): TemplateResult 
   html`<li class="mechanism-${i}"><b>${name}</b> <span>${text}</span>
     <i aria-hidden="true"><i .style=${`width:${(done * 100).toFixed(1)}%`}></i></i>
     ${detail ? html`<span class="detail">${detail}</span>` : nothing}</li>`;
-
-function requests({ report: { incident }, entries }: Situation): TemplateResult | typeof nothing {
-  if (!incident || incident.served + incident.failed === 0) return nothing;
-  const { served, failed, began_ms, ended_ms } = incident;
-  const isChange = entries.some(({ at_ms, join, leave }) => at_ms === began_ms && (join || leave));
-  const when = `${ended_ms === null ? 'Since' : 'During'} the ${isChange ? 'change' : 'fault'}`;
-  const text = `${when}: ${figure(served)} request${served === 1 ? '' : 's'} served, ${figure(failed)} failed`;
-  return html`<p class="requests ${failed ? 'bad' : 'ok'}">${sign(failed ? 'bad' : 'ok')} ${text}</p>`;
-}
 
 function losses(title: string, writes: readonly LostWrite[], total: number, content: PanelContent) {
   if (total === 0) return nothing;
@@ -97,7 +103,7 @@ export function panel(content: PanelContent): TemplateResult {
     report.incident
       ? html`<ul class="mechanisms" aria-label="Progress">${progress.map(bar)}</ul>`
       : nothing
-  } ${legend(content)} ${requests(situation)}
+  } ${legend(content)} ${content.outcomes}
     ${losses(`Lost writes of ${count(lost, noun)}`, report.lost, lost, content)}
     ${losses(`${count(discarded, 'write')} discarded by the versioning`, report.discarded, discarded, content)}`;
   return html`<section class="health ${word.toLowerCase()} ${isCompact ? 'compact' : ''}"

@@ -39,7 +39,7 @@ export function gossip(situation: Situation, news: News | null): Progress {
     done,
     detail,
   });
-  if (health.status === 'healthy') {
+  if (health.status === 'healthy' && situation.impairments.length === 0) {
     const { agreed_ms, recovery_ms } = incident ?? {};
     if (!agreed_ms || typeof recovery_ms !== 'number') return row('all views agree', 1);
     return row(`all views agreed after ${elapsed(agreed_ms - recovery_ms)}`, 1);

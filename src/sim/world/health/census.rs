@@ -1,6 +1,7 @@
 //! Keeps the state of every key current, by reassessing only the keys that have changed.
 
 use super::key::{Assessor, KeyHealth};
+use super::lost_writes::LostWrites;
 use crate::api::health::KeyCounts;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
@@ -27,6 +28,9 @@ pub(in crate::sim::world) enum Mechanism {
 pub(super) struct Census {
     /// The keys that are not replicated.
     pub impaired: Map<Key, KeyHealth>,
+    /// The keys that have siblings, in order.
+    pub siblings: Vec<Key>,
+    pub lost_writes: LostWrites,
     changed: Map<Key, Change>,
     /// Nothing if every key must be reassessed.
     conditions: Option<Conditions>,
@@ -108,6 +112,15 @@ impl Census {
                 let mut earlier = change.earlier.clone();
                 earlier.retain(|write| !assessor.is_on_all_replicas(key, write));
                 self.change(key).earlier = earlier;
+            }
+            for write in health.iter().flat_map(|health| &health.lost) {
+                self.lost_writes.watch(&world.seen.oracle, key, write);
+            }
+            self.lost_writes.refresh(world, &assessor, key, at);
+            match (self.siblings.binary_search(key), assessor.has_siblings(key)) {
+                (Err(index), true) => self.siblings.insert(index, key.clone()),
+                (Ok(index), false) => _ = self.siblings.remove(index),
+                _ => {}
             }
             match health {
                 Some(health) => _ = self.impaired.insert(key.clone(), health),

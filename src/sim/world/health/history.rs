@@ -7,6 +7,7 @@ use super::tick_after;
 use crate::api::health::{
     HealthSample, HealthSeries, HealthStatus, Incident, Restored, RingHealth,
 };
+use crate::api::outcomes::RequestOutcome;
 use crate::base::blob::Key;
 use crate::base::map::Map;
 use crate::base::time::{Instant, Span};
@@ -28,10 +29,8 @@ pub(super) struct History {
     /// For each key, the latest write that was lost, and when.
     pub losses: Rc<Map<Key, (Version, Instant)>>,
     pub series: Series,
-    status: HealthStatus,
-    /// The totals when the incident began, and when the current sample did.
+    /// The totals when the incident began.
     at_incident: Totals,
-    at_sample: Totals,
     sample: HealthSample,
     /// Until when the incident that has ended may continue.
     relapses_until: Option<Instant>,
@@ -39,8 +38,6 @@ pub(super) struct History {
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Totals {
-    served: u64,
-    failed: u64,
     hints_delivered: u64,
     transferred: u64,
 }
@@ -48,8 +45,6 @@ struct Totals {
 impl Totals {
     fn of(counters: &Counters) -> Totals {
         Totals {
-            served: counters.puts_acknowledged + counters.gets_answered,
-            failed: counters.requests_refused + counters.requests_timed_out + counters.load_dropped,
             hints_delivered: counters.hints_delivered,
             transferred: counters.records_transferred,
         }
@@ -59,7 +54,11 @@ impl Totals {
 impl History {
     pub fn starting(world: &World) -> History {
         let series = Series { first: world.now.0 / SAMPLE.0, chunks: Vec::new() };
-        History { series, at_sample: Totals::of(world.counters()), ..History::default() }
+        History { series, ..History::default() }
+    }
+
+    pub fn on_request(&mut self, outcome: RequestOutcome) {
+        self.sample.requests.add(outcome);
     }
 
     pub fn on_command(&mut self) {
@@ -80,9 +79,10 @@ impl History {
         if hinted + short > self.sample.hinted + self.sample.short {
             (self.sample.hinted, self.sample.short) = (hinted, short);
         }
-        let (before, status) = (std::mem::replace(&mut self.status, health.status), health.status);
-        if before == HealthStatus::Healthy {
-            if status == HealthStatus::Healthy {
+        let has_fault = health.outstanding.has_fault() || keys.offline > 0 || world.is_impaired();
+        let is_over = health.status == HealthStatus::Healthy && !has_fault;
+        if self.incident.as_ref().is_none_or(|incident| incident.ended_ms.is_some()) {
+            if is_over {
                 return;
             }
             if self.relapses_until.is_none_or(|until| at > until) {
@@ -91,13 +91,11 @@ impl History {
             }
         }
         let Some(incident) = &mut self.incident else { return };
-        incident.served = totals.served - self.at_incident.served;
-        incident.failed = totals.failed - self.at_incident.failed;
         incident.hints_delivered = totals.hints_delivered - self.at_incident.hints_delivered;
         incident.transferred = totals.transferred - self.at_incident.transferred;
-        incident.ended_ms = (status == HealthStatus::Healthy).then(|| tick.as_ms_f64());
-        self.relapses_until = (status == HealthStatus::Healthy).then(|| tick + RELAPSE);
-        if status == HealthStatus::Degraded {
+        incident.ended_ms = is_over.then(|| tick.as_ms_f64());
+        self.relapses_until = is_over.then(|| tick + RELAPSE);
+        if has_fault {
             (incident.recovery_ms, incident.agreed_ms) = (None, None);
             incident.restored = Restored::default();
             return;
@@ -122,7 +120,7 @@ impl History {
     /// Remembers lost writes: under last write wins the next write hides them from the census.
     pub fn record_losses(&mut self, census: &Census, at: Instant) {
         for (key, health) in census.impaired.iter() {
-            let Some(write) = &health.lost else { continue };
+            let Some(write) = health.lost.last() else { continue };
             let is_new = match self.losses.get(key) {
                 Some((known, _)) => known != write,
                 None => self.losses.len() < LOSSES_MAX,
@@ -145,21 +143,14 @@ impl History {
     }
 
     /// Ends the current sample if it ends at `tick`.
-    pub fn on_tick(&mut self, world: &World, tick: Instant) {
-        if !tick.0.is_multiple_of(SAMPLE.0) {
-            return;
+    pub fn on_tick(&mut self, tick: Instant) {
+        if tick.0.is_multiple_of(SAMPLE.0) {
+            self.series.push(std::mem::take(&mut self.sample));
         }
-        let totals = Totals::of(world.counters());
-        let before = std::mem::replace(&mut self.at_sample, totals);
-        self.series.push(HealthSample {
-            served: (totals.served - before.served) as u32,
-            failed: (totals.failed - before.failed) as u32,
-            ..std::mem::take(&mut self.sample)
-        });
     }
 }
 
-/// The samples of a run, in chunks that checkpoints share. Ten hours take under 1 MiB.
+/// The samples of a run, in chunks that checkpoints share. Ten hours take under 2 MiB.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Series {
     /// The number of the first sample, counted from time zero.
@@ -195,7 +186,7 @@ impl Series {
         let merged = |start: u64| {
             let mut sum = HealthSample::default();
             for one in (start..start + step).filter_map(|number| self.get(number)) {
-                (sum.served, sum.failed) = (sum.served + one.served, sum.failed + one.failed);
+                sum.requests.add_all(one.requests);
                 if one.hinted + one.short > sum.hinted + sum.short {
                     (sum.hinted, sum.short) = (one.hinted, one.short);
                 }

@@ -16,8 +16,8 @@ use crate::sim::world::World;
 #[derive(Clone, Debug)]
 pub(super) struct KeyHealth {
     pub state: KeyState,
-    /// An acknowledged write that no longer exists.
-    pub lost: Option<Version>,
+    /// The acknowledged writes that no longer exist, oldest first.
+    pub lost: Vec<Version>,
     /// Whether some write is only on nodes that are down. A lost key may have such writes too.
     pub is_offline: bool,
     /// The replicas that are down, or lack one of the other writes.
@@ -73,6 +73,20 @@ impl<'w> Assessor<'w> {
     /// Returns whether all replicas of the key store the write.
     pub fn is_on_all_replicas(&self, key: &Key, write: &Version) -> bool {
         self.replicas(key).iter().all(|&node| self.stores(node, key, write, false))
+    }
+
+    /// Returns whether a running replica of the key stores more than one version.
+    pub fn has_siblings(&self, key: &Key) -> bool {
+        let machines = self.replicas(key).iter().map(|&node| self.world.machine(node));
+        let running = machines.filter(|machine| machine.is_up());
+        let mut records = running.filter_map(|machine| machine.disk.replicas_of(key).last());
+        records.any(|record| record.versions().len() > 1 && !record.is_deleted())
+    }
+
+    /// Returns the key's records and hints on all nodes, durable or not.
+    pub fn copies(&self, key: &Key) -> impl Iterator<Item = &'w Record> {
+        let disks = self.world.machines.iter().map(|machine| &machine.disk);
+        disks.flat_map(move |disk| disk.copies_of(key).chain(disk.pending_of(key)))
     }
 
     fn replicas(&self, key: &Key) -> &'w [NodeId] {
@@ -133,18 +147,18 @@ impl Subject<'_, '_> {
             let mut nodes = world.nodes().filter(|&node| world.machine(node).is_up() == is_up);
             nodes.any(|node| self.stores(node, write, true) || self.receives(node, write, true))
         };
-        let (mut lost, mut is_offline) = (None, false);
+        let (mut lost, mut is_offline) = (Vec::new(), false);
         writes.retain(|write| {
             let is_online = is_on(write, true);
             let exists = is_online || is_on(write, false);
             is_offline |= exists && !is_online;
             if !exists {
-                lost = Some((*write).clone());
+                lost.push((*write).clone());
             }
             exists
         });
         let holders = world.nodes().filter(|&node| has(node, &writes, true));
-        let state = if lost.is_some() {
+        let state = if !lost.is_empty() {
             KeyState::Lost
         } else if is_offline {
             KeyState::Offline

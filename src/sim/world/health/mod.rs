@@ -1,4 +1,4 @@
-//! The health of a simulated ring: the state of each key, and the ring's status.
+//! The health of a simulated ring: the state of each key, the ring's status, and what clients got.
 //!
 //! ```text
 //!   disks, writes in flight ──▶ key ──▶ census ──▶ status ──▶ history
@@ -10,16 +10,23 @@
 mod census;
 mod history;
 mod key;
+mod lost_writes;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod outcome_tests;
 mod status;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 use crate::api::health::{Incident, KeyState, RingHealth};
+use crate::api::outcomes::Outcomes;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::Version;
+use crate::outcomes::tally::{Anomalies, Finished, Tally};
 use crate::protocol::message::{Input, Message, Write};
+use crate::sim::counters::Counters;
+use crate::sim::verbs::{Change, Command};
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
@@ -33,6 +40,10 @@ const TICK: Span = Span::from_ms(100);
 pub(super) struct Monitor {
     census: Census,
     history: History,
+    /// Whether it has seen the run from its start.
+    is_complete: bool,
+    total: Tally,
+    since_fault: Tally,
 }
 
 /// The health of a world at one instant.
@@ -58,7 +69,27 @@ impl Mechanism {
 
 impl Monitor {
     fn starting(world: &World) -> Monitor {
-        Monitor { census: Census::default(), history: History::starting(world) }
+        let items_returned = world.counters().items_returned;
+        let tally = Tally::starting(world.now, Anomalies { items_returned, writes_lost: 0 });
+        Monitor {
+            census: Census::default(),
+            history: History::starting(world),
+            is_complete: world.events == 0 && world.next_action == 0,
+            total: tally.clone(),
+            since_fault: tally,
+        }
+    }
+
+    pub(super) fn on_request(&mut self, request: Finished) {
+        self.total.add(request);
+        self.since_fault.add(request);
+        self.history.on_request(request.outcome);
+    }
+
+    fn anomalies(&self, counters: &Counters) -> Anomalies {
+        let lost = &self.census.lost_writes.totals;
+        let writes_lost = lost.destroyed + lost.discarded;
+        Anomalies { items_returned: counters.items_returned, writes_lost }
     }
 
     /// Call it when a node issues a write, and again when the write becomes durable.
@@ -90,7 +121,7 @@ impl Monitor {
     fn check_until(&mut self, world: &World, mut tick: Instant, to: Instant) -> Instant {
         while tick <= to {
             self.check(world, tick, tick);
-            self.history.on_tick(world, tick);
+            self.history.on_tick(tick);
             tick += TICK;
         }
         tick
@@ -107,6 +138,39 @@ impl World {
         if self.seen.monitor.is_none() {
             self.seen.monitor = Some(Box::new(Monitor::starting(self)));
             self.seen.next_check = tick_after(self.now);
+        }
+    }
+
+    /// Like [`Self::monitor_health`], but first replays any part of the run that was not monitored.
+    pub(crate) fn monitor_from_start(&mut self) {
+        if self.seen.monitor.as_ref().is_some_and(|monitor| monitor.is_complete) {
+            return;
+        }
+        let mut replay = World::without_log(self.setup.clone());
+        replay.monitor_health();
+        // This world may stand amid the events of one instant.
+        let progress = |world: &World| (world.events, world.next_action, world.log().next_id());
+        while progress(&replay) < progress(self) && replay.do_next(self.now) {}
+        (self.seen.monitor, self.seen.next_check) = (replay.seen.monitor, replay.seen.next_check);
+    }
+
+    /// Makes [`Assessment::outcomes`] count from now on.
+    pub(crate) fn reset_outcomes(&mut self) {
+        if let Some(monitor) = &mut self.seen.monitor {
+            monitor.total = Tally::starting(self.now, monitor.anomalies(&self.seen.counters));
+        }
+    }
+
+    /// Call it before a command takes effect.
+    pub(super) fn monitor_command(&mut self, command: &Command) {
+        let Some(monitor) = &mut self.seen.monitor else { return };
+        let mut changes = Vec::new();
+        command.change(&*self.setup, &mut changes);
+        let is_fault = matches!(command, Command::Join(_) | Command::Leave(_))
+            || changes.iter().any(|change| matches!(change, Change::Begins { .. }));
+        // Faults that are made during one pause count together.
+        if is_fault && self.now.as_ms_f64() >= monitor.since_fault.started_ms() + 1.0 {
+            monitor.since_fault = Tally::starting(self.now, monitor.anomalies(&self.seen.counters));
         }
     }
 
@@ -154,8 +218,9 @@ impl World {
     }
 
     /// Call it before the invariants record an acknowledged write of the key.
-    pub(super) fn monitor_acknowledged(&mut self, key: &Key) {
+    pub(super) fn monitor_acknowledged(&mut self, key: &Key, write: &Version) {
         let Some(monitor) = &mut self.seen.monitor else { return };
+        monitor.census.lost_writes.on_acknowledged(&self.seen.oracle, key, write);
         let owed = self.seen.oracle.owed();
         monitor.census.on_acknowledged(key, owed.of_key(key).iter().map(|write| &write.version));
         if let Some(evicted) = owed.evicted_by(key) {
@@ -163,13 +228,30 @@ impl World {
         }
     }
 
-    /// Returns the newest acknowledged writes that the versioning has discarded, oldest first.
-    pub(crate) fn discarded(&self) -> impl Iterator<Item = &(Key, Version, Instant)> {
-        self.seen.oracle.discards().newest.iter()
+    /// Returns whether the monitor has found that an acknowledged write no longer exists.
+    pub(super) fn is_lost(&self, key: &Key, write: &Version) -> bool {
+        self.seen.monitor.as_ref().is_some_and(|it| it.census.lost_writes.contains(key, write))
     }
 }
 
 impl Assessment<'_> {
+    pub fn outcomes(&self) -> Outcomes {
+        self.monitor.total.outcomes(self.monitor.anomalies(self.world.counters()))
+    }
+
+    pub fn outcomes_since_fault(&self) -> Outcomes {
+        self.monitor.since_fault.outcomes(self.monitor.anomalies(self.world.counters()))
+    }
+
+    pub fn keys_with_siblings(&self) -> &[Key] {
+        &self.monitor.census.siblings
+    }
+
+    /// Returns the newest acknowledged writes that the versioning has discarded, oldest first.
+    pub fn discarded(&self) -> impl Iterator<Item = &(Key, Version, Instant)> {
+        self.monitor.census.lost_writes.totals.listed.iter()
+    }
+
     pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {
         // Both are in key order, and every impaired key is tracked.
         let mut impaired = self.monitor.census.impaired.iter().peekable();

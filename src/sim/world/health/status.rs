@@ -57,8 +57,15 @@ impl World {
             outstanding.need_handoff = self.blocking_hints() as u32;
         }
         let status = if is_offline { HealthStatus::Degraded } else { outstanding.status(has_work) };
-        let (keys, discarded) = (census.impaired_counts(), self.seen.oracle.discards().count);
+        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.totals.discarded);
         RingHealth { status, keys, hints, discarded, outstanding }
+    }
+
+    /// Returns whether a fault lasts that slows or disturbs the ring without blocking it.
+    pub(super) fn is_impaired(&self) -> bool {
+        let mut members = self.truth().joined().map(|member| self.machine(member.node));
+        members.any(|machine| machine.slowness > 1.0 || machine.disk.health != Health::Well)
+            || *self.links.now() != self.setup.network
     }
 
     /// Counts the hints that hold up a transfer. A simulated node accepts no partition from a node

@@ -14,11 +14,11 @@ use crate::sim::swarm::draw;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::World;
 
-fn seeds() -> std::ops::Range<u64> {
+pub(super) fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HOSTILE_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(40)
 }
 
-fn at(ms: u64) -> Instant {
+pub(super) fn at(ms: u64) -> Instant {
     Instant::ZERO + Span::from_ms(ms)
 }
 
@@ -30,7 +30,7 @@ fn monitored(scenario: &Value) -> World {
 }
 
 /// Returns a seed's scenario with shoppers, and in every fourth without hinted handoff.
-fn drawn(seed: u64) -> Value {
+pub(super) fn drawn(seed: u64) -> Value {
     let mut scenario: Value = serde_json::from_str(&draw::text(seed)).expect("it is JSON");
     scenario["config"]["hinted_handoff"] = (seed % 4 != 3).into();
     let script = scenario["script"].as_array_mut().expect("it has a script");
@@ -221,14 +221,10 @@ fn a_key_is_not_replicated_before_the_write_that_restores_it_has_arrived() {
 }
 
 #[test]
-fn an_incident_counts_its_requests_and_credits_each_key_to_one_mechanism() {
+fn an_incident_counts_its_hints_and_credits_each_key_to_one_mechanism() {
     for disk in ["keep", "lose"] {
         let stop = json!({ "at_ms": 5_000, "shop": { "carts": 40, "requests_per_second": 0 } });
         let mut world = shop(json!({}), &[&outage(disk)[..], &[stop]].concat());
-        world.run_to(at(2_000), u64::MAX);
-        let served =
-            |world: &World| world.counters().puts_acknowledged + world.counters().gets_answered;
-        let before = served(&world);
         world.run_to(at(5_999), u64::MAX);
         let keys = world.health().health.keys;
         assert_eq!(keys.replicated + keys.hinted + keys.under_replicated, 40);
@@ -236,7 +232,6 @@ fn an_incident_counts_its_requests_and_credits_each_key_to_one_mechanism() {
         let incident = world.health().incident().cloned().expect("there was one");
         assert_eq!((incident.began_ms, incident.recovery_ms), (2_000.0, Some(6_000.0)));
         assert!(incident.ended_ms > Some(6_000.0));
-        assert_eq!(incident.served, served(&world) - before);
         assert_eq!(incident.hints_delivered, world.counters().hints_delivered);
         let restored = incident.restored;
         let unwritten = if disk == "keep" { restored.restart } else { restored.anti_entropy };
@@ -273,7 +268,8 @@ fn only_acknowledged_writes_that_nobody_had_read_count_as_discarded() {
     for (versioning, expected) in [("last-write-wins", &["milk"][..]), ("dotted", &[])] {
         let mut world = shop(json!({ "versioning": versioning }), &entries);
         world.run_to(at(60_000), u64::MAX);
-        let values = world.discarded().map(|(_, write, _)| &write.content.value[..]);
+        let assessment = world.health();
+        let values = assessment.discarded().map(|(_, write, _)| &write.content.value[..]);
         assert!(values.eq(expected.iter().map(|it| it.as_bytes())), "{versioning}");
         assert_eq!(world.health().health.discarded, expected.len() as u64);
     }

@@ -3,6 +3,8 @@
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { KeptRun } from '../../state/runs';
+import { hasWorkload } from '../../state/shop';
+import { ADDED_MAX, type Design, designsOf, isSameDesign } from './designs';
 
 type Deps = Pick<App, 'run' | 'ui' | 'past'>;
 
@@ -13,6 +15,8 @@ export interface Words {
   id: string;
   /** Settings from the form, which has more of them than the list. */
   config?: Config;
+  /** The designs that the user has added to the table, which is shown if `id` is empty. */
+  added?: Config[];
 }
 
 export interface Against {
@@ -40,6 +44,29 @@ const FLAGS: readonly [string, string][] = [
   ['read_repair', 'read repair'],
   ['anti_entropy', 'anti-entropy'],
 ];
+
+/** Returns the view's parameters. They may come from a link, so they are checked. */
+export function wordsOf({ ui }: Pick<Deps, 'ui'>): { id: string; added: Config[] } {
+  const { id, added } = (ui.asked.compare ?? {}) as Partial<Words>;
+  const configs = Array.isArray(added) ? added.filter((one) => one && typeof one === 'object') : [];
+  return { id: typeof id === 'string' ? id : '', added: configs.slice(0, ADDED_MAX) };
+}
+
+/** Shows this run beside the choice `id`, or the table if that is empty. */
+export function ask(app: Pick<Deps, 'ui'>, id: string, added = wordsOf(app).added): void {
+  app.ui.asked.compare = { id, ...(added.length > 0 && { added }) };
+  app.ui.showView('compare');
+}
+
+export const tableOf = (app: Deps): Design[] =>
+  designsOf(app.run.source.config ?? {}, wordsOf(app).added);
+
+function designChoices(app: Deps): Against[] {
+  const designs = hasWorkload(app.run) ? tableOf(app) : [];
+  const own = designs.find(({ isThisRun }) => isThisRun)?.name ?? '';
+  const others = designs.filter(({ isThisRun }) => !isThisRun);
+  return others.map(({ id, name, config }) => ({ id, names: [own, name], config }));
+}
 
 export function choicesOf(app: Deps): Against[] {
   const { config = {} } = app.run.source;
@@ -75,7 +102,7 @@ export function choicesOf(app: Deps): Against[] {
     names: ['current', name] as const,
     run,
   }));
-  return [...words, ...counts, ...flags, blocking, ...futures];
+  return [...words, ...counts, ...flags, blocking, ...futures, ...designChoices(app)];
 }
 
 type Pair = [string, string];
@@ -110,10 +137,23 @@ const wordOf = (value: unknown): string =>
       ? value
       : JSON.stringify(value);
 
-/** Opens the comparison of the current settings with others. */
+/** Opens the comparison of the current settings with others. Throws if the table cannot take them. */
 export function compareWith(app: Deps, now: Config, other: Config): void {
-  app.ui.asked.compare = ownWords(now, other);
-  app.ui.showView('compare');
+  const words = ownWords(now, other);
+  if (!hasWorkload(app.run)) {
+    app.ui.asked.compare = words;
+    app.ui.showView('compare');
+    return;
+  }
+  const [{ added }, { config = {} }] = [wordsOf(app), words];
+  const same = tableOf(app).find((one) => isSameDesign({ ...now, ...one.config }, other));
+  if (same && app.ui.view === 'compare') {
+    throw new Error(`The row “${same.name}” has these settings already. Change one of them.`);
+  }
+  if (!same && added.length >= ADDED_MAX) {
+    throw new Error(`The table takes ${ADDED_MAX} designs of your own. Remove one first.`);
+  }
+  ask(app, '', same ? added : [...added, config]);
 }
 
 /** The settings that differ; null stands for the default. */
@@ -134,7 +174,11 @@ export function alone(text: string): string {
  * The other run: what has been done to this one since they were laid beside each other is done to
  * both. `first` is this run's scenario as it was then.
  */
-export function otherOf(kept: string, first: string, against: Against): string {
+export function otherOf(
+  kept: string,
+  first: string,
+  against: Pick<Against, 'config' | 'run'>,
+): string {
   const { guide: _, ...scenario } = JSON.parse(kept) as ScenarioJson;
   const { config, run } = against;
   if (!run) return JSON.stringify({ ...scenario, config: { ...scenario.config, ...config } });

@@ -1,323 +1,96 @@
 /**
- * Two runs with one time: the same scenario under another setting, or another future of it. What
- * is done goes to both. The first thing that differs is found, and so is what it has led to.
+ * The view Compare. A run with a workload is compared by its outcomes, in a table or side by side.
+ * Any other run is compared request by request.
  */
 
-import { html, nothing, type TemplateResult } from 'lit';
-import { Pool } from '../../engine/pool';
-import type { Comparison, UniqueEvent } from '../../engine/types';
-import type { App } from '../../state/app';
-import { count, seconds, valueText } from '../../state/text';
+import { nothing, type TemplateResult } from 'lit';
+import type { Question } from '../../engine/protocol';
+import { hasWorkload } from '../../state/shop';
 import type { View } from '../../ui/view';
-import { type Against, againstOf, alone, choicesOf, otherOf } from './against';
-import { axis } from './axis';
-import styles from './compare.css?inline';
-import { alike, differs, ending, type Row, rowsOf, seenAt } from './ends';
-import { holdings } from './holdings';
-import { Twin } from './twin';
+import { wordsOf } from './against';
+import pairStyles from './compare.css?inline';
+import tableStyles from './designs.css?inline';
+import { DesignsView } from './designs-view';
+import { Divergence } from './divergence';
+import { type Deps, type Ring, Rings } from './rings';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
-
-const ID = 'compare';
-/** After the last act there is time for what it leads to. */
-const AFTER_MS = 3000;
-/** What is nearer to each other than this is one moment. */
-const SOON_MS = 1;
-/** A moment is in sight for about so long. */
-const SEEN_S = 1.2;
-/** While time runs, each comparison reaches this much further, so that few are needed. */
-const HEADROOM = 1.5;
-const ROWS_MAX = 5;
-
-type Ring = Required<Omit<View, 'aside' | 'styles'>>;
+type Mode = 'table' | 'outcomes' | 'requests';
 
 export class Compare implements View {
-  readonly styles = styles;
-  #app: Deps;
-  #twin: Twin;
-  #stages: readonly [Ring, Ring];
-  #pool = new Pool<number>();
-  /** This run's scenario when the two were laid beside each other, and against what. */
-  #first = { kept: '', id: '' };
-  #other = { of: '', text: '' };
-  /** The latest comparison that was started: both scenarios, and up to when. */
-  #request = { runs: '', to_ms: 0, isPending: false };
-  /** The latest result, and the request that it answers. */
-  #found: Comparison | null = null;
-  #answered = this.#request;
-  #trouble = '';
-  /** Where they lie on each other: which of them is on top. */
-  #top = 0;
+  readonly styles = pairStyles + tableStyles;
+  readonly #designs: DesignsView;
+  #mode: Mode | null = null;
+  #takesFocus = false;
+  #rings: Rings | null = null;
+  #divergence: Divergence | null = null;
 
-  constructor(app: Deps, ringOf: (side: Deps) => Ring) {
-    this.#app = app;
-    this.#twin = new Twin(app);
-    this.#stages = [ringOf(app), ringOf(this.#twin.app)];
-    this.#twin.app.ui.questions = () => this.#stages[1].questions();
-    // A phone shows what differs below, unless a guide leads there.
-    if (!app.guide.isOpen) app.ui.emit('inspect');
+  constructor(
+    private readonly app: Deps,
+    private readonly host: HTMLElement,
+    private readonly ringOf: (side: Deps) => Ring,
+  ) {
+    this.#designs = new DesignsView(app);
+    this.#followRun();
   }
 
-  questions = () => this.#stages[0].questions();
+  questions = (): Record<string, Question> => this.#rings?.stages[0].questions() ?? {};
 
   themed(): void {
-    for (const stage of this.#stages) stage.themed();
+    for (const stage of this.#rings?.stages ?? []) stage.themed();
   }
 
   stop(): void {
-    this.#pool.cancel();
-    for (const stage of this.#stages) stage.stop();
-    this.#twin.stop();
+    this.#divergence?.stop();
+    this.#rings?.stop();
+    this.#designs.stop();
+    // The page stops its views when it closes, too.
+    if (this.app.ui.view !== 'compare') this.#designs.releaseTime();
+    if (this.host.shadowRoot?.activeElement?.closest('.designs')) {
+      requestAnimationFrame(() => this.#focus('.to-designs'));
+    }
+  }
+
+  template(): TemplateResult {
+    this.#followRun();
+    return this.#divergence?.template() ?? this.#designs.template(this.#rings);
+  }
+
+  aside(): TemplateResult | typeof nothing {
+    return this.#divergence?.aside() ?? nothing;
   }
 
   rendered(): void {
-    for (const stage of this.#stages) stage.rendered();
-    this.#update();
+    for (const stage of this.#rings?.stages ?? []) stage.rendered();
+    this.#divergence?.update();
+    if (this.#takesFocus) this.#focus('.designs');
+    this.#takesFocus = false;
   }
 
   draw(realMs: number): void {
-    if (this.#app.run.kept) this.#twin.follow(this.#otherText(), this.#app.run.given, realMs);
-    for (const stage of this.#stages) stage.draw(realMs);
-    if (this.#app.run.frame.now > this.#request.to_ms) this.#update();
+    this.#rings?.draw(realMs);
+    this.#divergence?.onFrame();
   }
 
-  get #against(): Against {
-    return againstOf(this.#app, this.#app.ui.asked[ID]);
+  /** Starts what the current mode needs, and stops the rest. */
+  #followRun(): void {
+    const { app } = this;
+    // A guide's step is about the rings.
+    const isPair = wordsOf(app).id || app.guide.isLesson;
+    const mode = !hasWorkload(app.run) ? 'requests' : isPair ? 'outcomes' : 'table';
+    if (mode === this.#mode) return;
+    this.#divergence?.stop();
+    this.#rings?.stop();
+    this.#mode = mode;
+    this.#rings = mode === 'table' ? null : new Rings(app, this.ringOf);
+    this.#divergence = this.#rings && mode === 'requests' ? new Divergence(app, this.#rings) : null;
+    if (mode === 'requests') this.#designs.stop();
+    if (mode === 'table') this.#designs.holdTime();
+    // The button that has led here is about to disappear.
+    this.#takesFocus = Boolean(this.host.shadowRoot?.activeElement?.closest('.outcomes, .designs'));
+    void app.session.pull();
   }
 
-  /** The other run's scenario, made anew when this one or the question changes. */
-  #otherText(): string {
-    const { kept } = this.#app.run;
-    const against = this.#against;
-    const id = JSON.stringify([against.id, against.config]);
-    if (this.#first.id !== id) this.#first = { kept, id };
-    const of = id + kept;
-    if (this.#other.of !== of) this.#other = { of, text: otherOf(kept, this.#first.kept, against) };
-    return this.#other.text;
+  #focus(selector: string): void {
+    this.host.shadowRoot?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   }
-
-  /** Whether an action or another choice has made the result obsolete. */
-  get #isStale(): boolean {
-    return this.#answered.runs !== this.#otherText() + this.#app.run.kept;
-  }
-
-  /** Compares the runs again if either has changed, or time has passed the result's end. */
-  #update(): void {
-    const { run, past, playback } = this.#app;
-    const { kept, frame } = run;
-    if (!kept) return;
-    const other = this.#otherText();
-    const reached = Math.min(frame.until, Math.max(frame.now, past.later?.end_ms ?? 0));
-    const last = this.#request;
-    if (last.runs === other + kept && (last.isPending || reached <= last.to_ms)) return;
-    const { script = [] } = JSON.parse(kept) as { script?: { at_ms: number }[] };
-    const lastAction = script.reduce((latest, { at_ms }) => Math.max(latest, at_ms), 0);
-    const ahead = playback.player.playing ? Math.ceil((frame.now * HEADROOM) / 1000) * 1000 : 0;
-    const to_ms = Math.min(frame.until, Math.max(lastAction + AFTER_MS, reached, ahead));
-    const request = { runs: other + kept, to_ms, isPending: true };
-    const { id } = this.#first;
-    this.#request = request;
-    void this.#pool
-      .run([0], async (engine) => {
-        const found = await engine.call('compareRuns', { one: alone(kept), other, to_ms });
-        if (request !== this.#request) return;
-        const isNew = id !== this.#shown;
-        [this.#found, this.#answered, this.#shown] = [found, request, id];
-        // A new comparison opens at the first difference. A lesson chooses the time itself.
-        const at = this.#seenAt;
-        if (isNew && at !== undefined && !this.#app.guide.isLesson) await playback.seek(at);
-      })
-      .then((error) => {
-        if (request !== this.#request) return;
-        request.isPending = false;
-        this.#trouble = error;
-        if (error) this.#found = null;
-        this.#app.ui.changed();
-      });
-  }
-
-  /** What has been shown its first difference. */
-  #shown = '';
-
-  // ── drawing ─────────────────────────────────────────────────────────────────────────────────
-
-  template(): TemplateResult {
-    const against = this.#against;
-    const { names } = against;
-    return html`<section class="compare" aria-label="Compare" aria-busy=${this.#isStale}
-      @keydown=${this.#keys}>
-      <div class="line"><div class="seg turn" role="group" aria-label="Run to show"
-        >${names.map(
-          (name, i) => html`<button aria-pressed=${this.#top === i}
-            @click=${() => this.#turn(i)}>${name}</button>`,
-        )}</div>
-        <p class="question"><span class="long">This run, <b>${names[0]}</b>, </span>versus
-          ${this.#choice(against)}</p></div>
-      <div class="pair">${this.#stages.map(
-        (stage, i) => html`<section class="side ${this.#top === i ? 'shown' : ''}"
-          aria-label=${names[i] ?? ''}>
-          <div class="side-head"><h2>${names[i]}</h2>${this.#verdict(i)}</div>
-          ${stage.template()} ${holdings((i ? this.#twin.app : this.#app).run)}</section>`,
-      )}</div>
-      <p class="apart" role="status">${this.#sentence(names)}</p>
-      ${
-        this.#found
-          ? axis({
-              found: this.#found,
-              names,
-              to_ms: this.#answered.to_ms,
-              now_ms: this.#app.run.frame.now,
-              seek: (ms) => this.#seek(ms),
-            })
-          : nothing
-      }</section>`;
-  }
-
-  #choice(against: Against): TemplateResult {
-    const choices = choicesOf(this.#app);
-    const all = choices.some(({ id }) => id === against.id) ? choices : [against, ...choices];
-    const choose = (event: Event) => {
-      this.#app.ui.asked[ID] = { id: (event.target as HTMLSelectElement).value };
-      this.#app.ui.changed();
-    };
-    return html`<select aria-label="Compare with" @change=${choose}>${all.map(
-      ({ id, names }) =>
-        html`<option value=${id} .selected=${id === against.id}>${names[1]}</option>`,
-    )}</select>`;
-  }
-
-  #turn(side: number): void {
-    this.#top = side;
-    this.#app.ui.changed();
-  }
-
-  /** The event that one of them alone has, and which of them: the earlier, where each has one. */
-  get #only(): { side: 0 | 1; event: UniqueEvent } | null {
-    const [one, other] = this.#found?.parted?.only ?? [];
-    if (one && (!other || one.at_ms <= other.at_ms)) return { side: 0, event: one };
-    return other ? { side: 1, event: other } : null;
-  }
-
-  #sentence(names: readonly [string, string]): string {
-    if (this.#trouble) return this.#trouble;
-    if (!this.#found || this.#isStale) return 'Comparing the runs…';
-    const { parted } = this.#found;
-    const end = seconds(this.#answered.to_ms);
-    if (!parted) return `The runs are identical up to ${end} s. Your actions apply to both.`;
-    const at = seconds(parted.at_ms);
-    const only = this.#only;
-    if (!only) return `The runs diverge at ${at} s, but their logs do not differ yet.`;
-    const { side, event } = only;
-    const isLater = event.at_ms > parted.at_ms + SOON_MS;
-    const then = isLater ? `At ${seconds(event.at_ms)} s, only` : 'Only';
-    return `The runs diverge at ${at} s. ${then} in “${names[side]}”: ${event.text}`;
-  }
-
-  /** The moment at which the difference is there to be seen. */
-  get #seenAt(): number | undefined {
-    return this.#only?.event.at_ms ?? this.#found?.parted?.at_ms;
-  }
-
-  /** Beside the run's name, while the moment is in sight. */
-  #verdict(side: number): TemplateResult | typeof nothing {
-    const at = this.#seenAt;
-    const { now } = this.#app.run.frame;
-    const seen = Math.max(SOON_MS, this.#app.playback.player.rate * SEEN_S);
-    if (at === undefined || this.#isStale || now < at - 1e-6 || now > at + seen) return nothing;
-    const only = this.#found?.parted?.only[side];
-    const isHere = only && only.at_ms <= at + SOON_MS;
-    return html`<p class="verdict"><b aria-hidden="true">≠</b><span>${
-      isHere ? short(only.text) : 'not in this run'
-    }</span></p>`;
-  }
-
-  // ── what differs in the end ─────────────────────────────────────────────────────────────────
-
-  aside(): TemplateResult | typeof nothing {
-    if (!this.#found) return nothing;
-    const { names } = this.#against;
-    const rows = rowsOf(this.#found.ends);
-    const other = rows.filter(differs);
-    const same = alike(this.#found.ends);
-    const heads = names.map((name) => html`<th scope="col">${name}</th>`);
-    const answered = (side: 0 | 1) => {
-      const ops = rows.flatMap((row) => row.ops[side] ?? []);
-      return `${ops.filter((op) => op.outcome === 'ok').length} of ${ops.length}`;
-    };
-    return html`<section class="ends" aria-busy=${this.#isStale}><h2>Differences</h2>
-      <p class="isub">${this.#isStale ? 'Updating…' : `at ${seconds(this.#answered.to_ms)} s`}</p>
-      ${
-        other.length
-          ? html`<table><thead><tr><td></td>${heads}
-            </tr></thead><tbody>${other.slice(0, ROWS_MAX).map(
-              (row) => html`<tr><th scope="row">${row.id} <span>${row.kind}</span></th>
-                ${row.ops.map((op) => html`<td>${ending(op)}</td>`)}</tr>`,
-            )}<tr><th scope="row">succeeded</th><td>${answered(0)}</td><td>${answered(1)}</td></tr>
-            </tbody></table>`
-          : html`<p>Clients get the same responses in both runs.</p>`
-      }
-      ${other.length > ROWS_MAX ? html`<p>and ${other.length - ROWS_MAX} more</p>` : nothing}
-      <h3>The same in both</h3>
-      <ul>${same.map(
-        ({ key, alive = [] }) => html`<li>Both store
-          <code>${this.#app.run.keyName(key)}</code>:
-          ${alive.map((one) => valueText(one.value)).join(' | ') || 'nothing'}</li>`,
-      )}
-        <li>${rows.length - other.length} of ${count(rows.length, 'request')} got the same response
-        </li>
-      </ul>
-      <div class="acts2"><button class="btn" @click=${() => this.#next(false)}>First difference
-        </button><button class="btn" @click=${() => this.#next(true)}>Next difference</button>
-        <button class="btn" @click=${this.#goOn}>Switch to the other run</button></div></section>`;
-  }
-
-  // ── moving ──────────────────────────────────────────────────────────────────────────────────
-
-  #seek(ms: number): void {
-    void this.#app.playback.seek(ms).catch(this.#app.ui.say);
-  }
-
-  /** The moments at which something differs, the first first. */
-  #next(isOn: boolean): void {
-    const first = this.#seenAt;
-    if (first === undefined || !this.#found) return;
-    const rows = rowsOf(this.#found.ends).filter(differs);
-    const moments = [first, ...rows.map((row: Row) => seenAt(row))].sort((a, b) => a - b);
-    const { now } = this.#app.run.frame;
-    const next = isOn ? moments.find((ms) => ms > now + 1e-3) : undefined;
-    this.#seek(next ?? first);
-  }
-
-  /** The other run takes this one's place, and this one stays below the timeline. */
-  #goOn = async (): Promise<void> => {
-    const app = this.#app;
-    const { config, run, names } = this.#against;
-    const scenario = this.#otherText();
-    const { guide } = JSON.parse(app.run.kept) as { guide?: unknown };
-    const whole = run ? scenario : JSON.stringify({ ...JSON.parse(scenario), guide });
-    const given = run?.given ?? app.run.given;
-    const name = [app.run.snap?.ring.title || 'A ring', names[1]].join(', ');
-    const at_ms = app.run.frame.now;
-    try {
-      if (run) app.past.runs.drop(run);
-      await app.past.return({ name, scenario: config ? whole : scenario, given, at_ms });
-      app.ui.showView('');
-    } catch (error) {
-      app.ui.say(error);
-    }
-  };
-
-  #keys = (event: KeyboardEvent): void => {
-    const isTyping = (event.target as Element).matches('select');
-    if (isTyping || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
-      return;
-    const key = event.key.toLowerCase();
-    if (key === 'd') this.#next(event.shiftKey);
-    else if (key === 's') this.#turn(1 - this.#top);
-    else return;
-    event.preventDefault();
-  };
 }
-
-/** What an event is, without what explains it. */
-const short = (text: string): string => text.replace(/([.:;] |, having seen ).*$|\.$/, '');

@@ -1,12 +1,13 @@
 /** Connects the health panel, the things to try and the following of a write to a simulated run. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { KeyState } from '../../engine/types';
 import type { App } from '../../state/app';
-import { isShop, openShop } from '../../state/shop';
+import { compareDesigns, isShop, openShop } from '../../state/shop';
 import { type Offer, panel } from '../../ui/health-panel';
 import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason } from '../../ui/health-words';
+import { outcomesPanel } from '../../ui/outcomes-panel';
+import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { Follower } from './follow';
 import type { Hint } from './follow-steps';
 import { offersFor } from './offers';
@@ -52,11 +53,6 @@ export class Explorer {
     if (!situation || !run.snap) return nothing;
     const { report } = situation;
     const showKey = (key: string) => ui.select({ tab: 'key', key });
-    const showState = (wanted: KeyState) => {
-      const keys = report.keys.filter((mark) => mark.state === wanted).map(({ key }) => key);
-      const key = keys[(keys.indexOf(ui.selection.key) + 1) % keys.length];
-      if (key !== undefined) showKey(key);
-    };
     return panel({
       situation,
       progress: [gossip(situation, run.snap.news ?? null), handoff(situation), repair(situation)],
@@ -64,9 +60,20 @@ export class Explorer {
         this.#keepingFocus(offer, '.health'),
       ),
       showKey,
-      showState,
+      selectedKey: ui.selection.key,
+      outcomes: isShop(run) ? undefined : this.outcomes(),
       isCompact: !isShop(run),
     });
+  }
+
+  outcomes(): TemplateResult | undefined {
+    const { run, ui } = this.app;
+    const situation = situationOf(run);
+    if (!situation) return undefined;
+    const compare = html`<button class="go to-designs" @click=${() => compareDesigns(ui)}
+      >Compare designs</button>`;
+    const words = outcomeWords(situation.report.outcomes, periodOf(situation), isShop(run));
+    return outcomesPanel(words, isShop(run) ? compare : nothing);
   }
 
   /** An offer disappears once it is taken, so the focus moves to the element around it. */

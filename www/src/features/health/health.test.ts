@@ -4,9 +4,18 @@ import { expect, test } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
 import type { Snapshot } from '../../engine/protocol';
 import { type Config, openShop, replay, SHOP, withPlacement } from '../../state/shop';
+import {
+  HALVES,
+  kill,
+  randomCommand,
+  randomSettings,
+  restart,
+  STOP,
+} from '../../state/shop.test-support';
 import { openApp } from '../../state/test-engine';
 import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
+import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { hintOf, writeSteps } from './follow-steps';
 import { offersFor } from './offers';
 import { situationOf } from './situation';
@@ -28,11 +37,6 @@ async function shop(settings: Config = {}) {
   return { app, situation, pass, act, done, status, offers };
 }
 
-const kill = (node: string, disk = 'keep') => ({ crash: { node, disk } });
-const restart = (node: string) => ({ restart: { node } });
-const HALVES = { cut: { from: [...'ABCDEF'], to: [...'GHIJKL'] } };
-const STOP = { shop: { carts: 120, requests_per_second: 0 } };
-
 test('a kill degrades the ring, and its recovery stays on the panel', async () => {
   const { situation, pass, act, done, status, offers } = await shop();
   expect([status(), done()]).toEqual(['Healthy', []]);
@@ -53,12 +57,13 @@ test('a kill degrades the ring, and its recovery stays on the panel', async () =
 
 test('each thing to try is ticked by its own run and by no other', async () => {
   const runs: [Config, object[], object[], number[]][] = [
-    [{}, [kill('E', 'lose')], [restart('E')], [2]],
-    [{}, [...'BCD'].map((node) => kill(node, 'lose')), [{ heal: {} }], [3]],
-    [{}, [HALVES], [{ heal: {} }], []],
-    [{ versioning: 'last-write-wins' }, [HALVES], [{ heal: {} }], [4]],
-    [{ quorum: 'strict' }, [kill('E'), kill('F')], [], [5]],
-    [{ quorum: 'strict' }, [HALVES], [{ heal: {} }], []],
+    [{}, [HALVES], [], [2]],
+    [{ quorum: 'strict' }, [HALVES], [], [3]],
+    [{}, [kill('E', 'lose')], [restart('E')], [4]],
+    [{}, [...'BCD'].map((node) => kill(node, 'lose')), [{ heal: {} }], [5]],
+    [{ quorum: 'strict' }, [kill('E'), kill('F')], [], []],
+    [{ quorum: 'strict', r: 1, w: 1 }, [HALVES], [], []],
+    [{}, [HALVES], [kill('E')], []],
   ];
   for (const [settings, faults, ends, expected] of runs) {
     const { pass, act, done } = await shop(settings);
@@ -69,6 +74,66 @@ test('each thing to try is ticked by its own run and by no other', async () => {
     expect(done(), JSON.stringify([settings, faults])).toEqual(expected);
   }
 });
+
+test('the first three things to try state the bargain', async () => {
+  const results = [];
+  for (const [i, fault] of [kill('E'), HALVES, HALVES].entries()) {
+    const { app, situation, pass, act } = await shop(i === 2 ? { quorum: 'strict' } : {});
+    await pass(9500);
+    await act(fault);
+    await pass(20_000);
+    if (i === 0) await act(restart('E')).then(() => pass(5000));
+    results.push(TASKS[i]?.result(situation(), app.run.source.config ?? {}));
+  }
+  expect(results).toEqual([
+    'No request failed, and no read was stale.',
+    'No request failed, but 45% of reads were stale.',
+    '50% of requests failed, but no read was stale.',
+  ]);
+});
+
+test.each([{}, { anti_entropy: false, read_repair: false }])(
+  'a recovery is timed from the restart, and counts every cart, also the second time (%o)',
+  async (settings) => {
+    const { app, situation, pass, act, status } = await shop(settings);
+    for (const node of 'EJ') {
+      await act(kill(node, 'lose'));
+      await pass(4000);
+      expect(headline(situation()).time).toBe('for 4.0 s');
+      const { hinted, under_replicated } = situation().report.health.keys;
+      await act(restart(node));
+      const restarted = app.run.frame.now;
+      while (status() !== 'Recovered') await pass(1000);
+      const [, minutes = 0, seconds] =
+        /^in (?:(\d+) min )?([\d.]+) s$/.exec(headline(situation()).time) ?? [];
+      const late = (app.run.frame.now - restarted) / 1000 - Number(minutes) * 60 - Number(seconds);
+      expect(late > -0.11 && late < 1.01, `${late} s`).toBe(true);
+      const copied = Number(/^(\d+) carts copied$/.exec(repair(situation()).text)?.[1]);
+      const handedOff = situation().report.incident?.restored.handoff ?? 0;
+      // A node that still suspects the replica may leave another hint for a restored cart.
+      expect([0, 1, 2]).toContain(copied + handedOff - hinted - under_replicated);
+    }
+  },
+);
+
+test.each([{ slow: { node: 'E', factor: 20 } }, { network: { loss: 0.02 } }])(
+  'a steady fault has a steady status and caption (%o)',
+  async (fault) => {
+    const { situation, pass, act, status } = await shop();
+    await act(fault);
+    const [shown, underlying] = [new Set(), new Set()];
+    for (let second = 1; second <= 20; second++) {
+      shown.add(`${status()} ${reason(situation())} ${caption(situation())}`);
+      underlying.add(situation().report.health.status);
+      await pass(1000);
+      expect(headline(situation())).toMatchObject({ word: 'Impaired', time: `for ${second}.0 s` });
+    }
+    expect([shown.size, underlying.size]).toEqual([1, 2]);
+    await act({ heal: {} });
+    await pass(15_000);
+    expect(`${status()} ${headline(situation()).time}`).toMatch(/^Recovered in \d\.\d s$/);
+  },
+);
 
 test('a loss is named in the same line as the recovery', async () => {
   const { situation, pass, act, status } = await shop();
@@ -111,38 +176,11 @@ test('virtual nodes spread the hints of the same kill, and a join survives both 
   expect([holders[0], holders[2]]).toEqual([3, 3]);
 });
 
-function randomSettings(rng: Rng): Config {
-  const n = 1 + rng.below(4);
-  const isOn = () => rng.below(3) > 0;
-  return {
-    ...withPlacement(SHOP.config ?? {}, rng.below(3) === 0),
-    ...{ n, r: 1 + rng.below(n), w: 1 + rng.below(n) },
-    quorum: rng.pick(['sloppy', 'sloppy', 'strict', 'primaries']),
-    versioning: rng.pick(['dotted', 'vector-clock', 'record-clock', 'last-write-wins']),
-    coordination: rng.pick(['server', 'client']),
-    failure_detection: rng.pick(['gossip', 'local']),
-    read_repair: rng.pick([true, false, 'blocking']),
-    hinted_handoff: isOn(),
-    anti_entropy: isOn(),
-    write_buffer: rng.pick([0, 0, 50]),
-  };
-}
-
-function randomCommand(rng: Rng, { state }: Snapshot): object {
-  const names = Object.keys(state.nodes);
-  const [node = 'A', ...others] = rng.shuffled(names);
-  const down = names.find((name) => state.nodes[name]?.state === 'crashed') ?? node;
-  return rng.pick([
-    ...[kill(node), kill(node, 'lose'), restart(down), restart(down), { heal: {} }, { heal: {} }],
-    ...[{ cut: { from: [node], to: others } }, { leave: { node } }, { pause: { node } }],
-    ...[{ slow: { node, factor: 20 } }, { disk: { node, is: 'full' } }],
-  ]) as object;
-}
-
 test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', async (seed) => {
   const rng = new Rng(`health ${seed}`);
   const { app, situation, pass, act, offers } = await shop();
   await app.actions.load({ ...SHOP, config: randomSettings(rng) });
+  let atFault = app.run.snap as Snapshot;
   for (let round = 0; round < 12; round++) {
     await pass(rng.pick([100, 700, 3000, 20_000]) ?? 0);
     const snap = app.run.snap as Snapshot;
@@ -168,10 +206,56 @@ test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', asy
         expect(members.filter(([, { keys }]) => key in keys).length).toBeGreaterThanOrEqual(now.n);
       }
     }
+    checkOutcomes(now, atFault, snap);
     await checkTrace(app, now);
-    await act(randomCommand(rng, snap));
+    const command = randomCommand(rng, snap);
+    if (!('restart' in command || 'heal' in command)) atFault = app.run.snap as Snapshot;
+    await act(command);
   }
 });
+
+/** Recomputes the figures of “What shoppers saw” from the run's counters. */
+function checkOutcomes(situation: Situation, atFault: Snapshot, snap: Snapshot) {
+  const since = (name: string) =>
+    (snap.state.counters[name] ?? Number.NaN) - (atFault.state.counters[name] ?? Number.NaN);
+  const { outcomes } = situation.report;
+  const words = outcomeWords(outcomes, periodOf(situation), true);
+  const lines = [...words.reads, ...words.others].map(({ count, text }) => `${count} ${text}`);
+  const text = [words.summary, ...lines, words.afterLoss, ...words.latencies]
+    .join('\n')
+    .replaceAll(',', '');
+  const shown = (label: string) => Number(new RegExp(`(\\d+) ${label}`).exec(text)?.[1] ?? 0);
+  const failed = since('requests_refused') + since('requests_timed_out');
+  const stale = shown('stale: an old') + shown('stale: no cart');
+  const reads = since('gets_answered');
+  expect(text).toContain(`\n${failed} of ${failed + reads + since('puts_acknowledged')} request`);
+  expect(
+    [shown('reads? answered'), stale, shown('the current') + shown('siblings'), shown('bought')],
+    text,
+  ).toEqual([reads, since('stale_reads'), reads - stale, since('items_returned')]);
+  // Every cart has a write, so only a stale read finds none, once the carts are filled.
+  const found = ({ state }: Snapshot) => state.load?.versions.reduce((a, b) => a + b) ?? 0;
+  expect(shown('stale: no cart')).toBeLessThanOrEqual(reads - found(snap) + found(atFault));
+  expect(shown('siblings')).toBeLessThanOrEqual(since('siblings_seen'));
+  expect(shown('siblings') + shown('stale: an old')).toBeGreaterThanOrEqual(since('siblings_seen'));
+  expect([shown('acknowledged'), shown('lacked only')]).toEqual([
+    outcomes.writes_lost,
+    outcomes.reads_after_loss,
+  ]);
+  for (const [what, latency] of [
+    ['Reads', outcomes.read_latency],
+    ['Writes', outcomes.write_latency],
+  ] as const) {
+    const [, median, p99] =
+      new RegExp(`${what}: median <?(\\d+) ms 99% in <?(\\d+) ms`).exec(text) ?? [];
+    const exact =
+      latency && [latency.median_ms, latency.p99_ms].map((ms) => `${Math.max(1, Math.round(ms))}`);
+    expect([median, p99]).toEqual(exact ?? [undefined, undefined]);
+  }
+  const [, minutes = 0, seconds = 0] = / at (?:(\d+) min )?([\d.]+) s$/.exec(words.summary) ?? [];
+  const early = atFault.now / 1000 - Number(minutes) * 60 - Number(seconds);
+  expect(early > -0.001 && early < (minutes ? 1 : 0.1), words.summary).toBe(true);
+}
 
 /** Runs the traced write, and checks that the nodes do what its steps say. */
 async function checkTrace(app: Awaited<ReturnType<typeof openApp>>, { name }: Situation) {

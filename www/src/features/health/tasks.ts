@@ -1,6 +1,7 @@
 /** Five things to try in the shop. Each is ticked by what a run shows, and keeps its result. */
 
-import type { Config, Entry } from '../../state/shop';
+import { failedRequests, percent, staleReads } from '../../state/outcomes';
+import { type Config, DEFAULT_DESIGN, type Entry } from '../../state/shop';
 import { count } from '../../state/text';
 import { duringIncident, elapsed, hasLostDisk, type Situation } from '../../ui/health-words';
 
@@ -8,8 +9,8 @@ export interface Task {
   title: string;
   /** What to do. */
   steps: string;
-  /** The settings that it needs, and the label of the button that applies them. */
-  setup?: { label: string; settings: Config };
+  /** If it is about a network partition: the quorum that it needs, and what to call that. */
+  partition?: { name: string; settings: Config };
   /** Returns what the run has shown, or '' if the task is not done. */
   result(situation: Situation, config: Config): string;
 }
@@ -29,16 +30,52 @@ function cleanRecovery(situation: Situation) {
   return isClean && report.health.status === 'healthy' ? report.incident : null;
 }
 
+/** Fewer requests than these give no meaningful share. */
+const REQUESTS_MIN = 150;
+const SLOPPY = { quorum: 'sloppy' };
+const MAJORITY = { quorum: 'strict', n: 3, r: 2, w: 2 };
+
+export const hasSettings = (config: Config, settings: Config): boolean =>
+  Object.entries(settings).every(
+    ([name, value]) => (config[name] ?? DEFAULT_DESIGN[name]) === value,
+  );
+
+/** Returns what shoppers have seen during a network partition that is the latest fault. */
+function costOfPartition({ report: { outcomes, health }, entries }: Situation): string {
+  const [failed, stale] = [failedRequests(outcomes), staleReads(outcomes)];
+  const isLatest = entries.some(({ at_ms, cut }) => cut && at_ms > outcomes.from_ms - 1);
+  if (!isLatest || !health.outstanding.is_partitioned || failed.whole < REQUESTS_MIN) return '';
+  const requests = failed.part ? `${percent(failed)} of requests failed` : 'No request failed';
+  const reads = stale.part ? `${percent(stale)} of reads were stale` : 'no read was stale';
+  const isTrade = failed.part > 0 !== stale.part > 0;
+  return `${requests}, ${isTrade ? 'but' : 'and'} ${reads}.`;
+}
+
 export const TASKS: readonly Task[] = [
   {
     title: 'Kill a node',
-    steps: 'Click a node and kill it. Wait for some hints, then restart it.',
+    steps: 'Click a node and kill it. Do shoppers notice? Then restart it.',
     result(situation) {
-      const incident = cleanRecovery(situation);
-      if (!incident || hasLostDisk(situation)) return '';
-      const { hints_delivered, failed } = incident;
-      return `${count(hints_delivered, 'hint')} delivered, ${count(failed, 'request')} failed.`;
+      const { outcomes } = situation.report;
+      const [failed, stale] = [failedRequests(outcomes), staleReads(outcomes)];
+      if (!cleanRecovery(situation) || hasLostDisk(situation) || failed.whole === 0) return '';
+      return failed.part + stale.part === 0
+        ? 'No request failed, and no read was stale.'
+        : `Shoppers had ${count(failed.part, 'failed request')} and ${count(stale.part, 'stale read')}.`;
     },
+  },
+  {
+    title: 'Split the ring',
+    steps: 'Both halves go on serving shoppers. What does that cost?',
+    partition: { name: 'a sloppy quorum', settings: SLOPPY },
+    result: (situation, config) => (hasSettings(config, SLOPPY) ? costOfPartition(situation) : ''),
+  },
+  {
+    title: 'Split it under a majority',
+    steps: 'A request now needs 2 of the cart’s own 3 replicas. What does that cost?',
+    partition: { name: 'a majority', settings: MAJORITY },
+    result: (situation, config) =>
+      hasSettings(config, MAJORITY) ? costOfPartition(situation) : '',
   },
   {
     title: 'Lose a disk',
@@ -55,30 +92,5 @@ export const TASKS: readonly Task[] = [
     steps: 'Lose the disks of three neighbours before any of them restarts. Pausing helps.',
     result: ({ report: { lost } }) =>
       lost.length ? `${count(lost.length, 'cart')} lost acknowledged writes.` : '',
-  },
-  {
-    title: 'Partition under last write wins',
-    steps: 'Drag a line across the ring. Let both sides shop for 20 seconds, then heal it.',
-    setup: { label: 'Use last write wins', settings: { versioning: 'last-write-wins' } },
-    result(situation, { versioning }) {
-      const { report } = situation;
-      const isPartition = commandsOfIncident(situation).some((entry) => 'cut' in entry);
-      const isOver = report.health.status === 'healthy';
-      if (versioning !== 'last-write-wins' || !isPartition || !isOver) return '';
-      const discarded = duringIncident(report, report.discarded).length;
-      return discarded ? `${count(report.health.discarded, 'acknowledged write')} discarded.` : '';
-    },
-  },
-  {
-    title: 'Kill under a strict quorum',
-    steps: 'Kill a node, and then its neighbour. Fallback nodes no longer count toward W.',
-    setup: { label: 'Use a strict quorum', settings: { quorum: 'strict' } },
-    result(situation, { quorum }) {
-      const { incident, health } = situation.report;
-      if (quorum !== 'strict' || !incident || !hasKill(situation)) return '';
-      const { served, failed } = incident;
-      const isShown = failed > 0 || health.status === 'healthy';
-      return isShown ? `${failed} of ${count(served + failed, 'request')} failed.` : '';
-    },
   },
 ];

@@ -1,19 +1,28 @@
-/** The shop's list of things to try, and its switch between placements. */
+/** The shop's current thing to try. The others, and the switch between placements, are folded. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { openShop, replay, withPlacement } from '../../state/shop';
+import { hasLeft } from '../../state/members';
+import {
+  entriesOf,
+  entriesSoFar,
+  openShop,
+  replay,
+  splitInHalf,
+  withPlacement,
+} from '../../state/shop';
+import type { Offer } from '../../ui/health-panel';
 import type { Situation } from '../../ui/health-words';
 import { sign } from '../../ui/sign';
-import { TASKS, type Task } from './tasks';
+import { hasSettings, TASKS, type Task } from './tasks';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
 
 export class ThingsToTry {
   /** What each finished task has shown. It outlasts the run. */
   readonly #results = new Map<Task, string>();
-  /** The task that the user has unfolded. Otherwise the first unfinished one is. */
-  #chosen: Task | null = null;
+  /** The task that the user has chosen, or has finished last. */
+  #current = TASKS[0] as Task;
 
   constructor(private readonly app: Deps) {}
 
@@ -21,61 +30,87 @@ export class ThingsToTry {
     for (const task of TASKS) {
       const result = task.result(situation, this.app.run.source.config ?? {});
       if (!result) continue;
-      if (this.#chosen === task && !this.#results.has(task)) this.#chosen = null;
+      if (!this.#results.has(task)) this.#current = task;
       this.#results.set(task, result);
     }
   }
 
-  get #open(): Task | undefined {
-    return this.#chosen ?? TASKS.find((task) => !this.#results.has(task));
+  /** The first unfinished task, from the current one on. */
+  get #next(): Task | undefined {
+    const tasks = [...TASKS.slice(TASKS.indexOf(this.#current)), ...TASKS];
+    return tasks.find((task) => !this.#results.has(task));
   }
 
   /** The one line of a folded guide. */
   get line(): string {
-    const task = this.#open;
+    const task = this.#next;
     return task ? `Try this: ${task.title.toLowerCase()}` : 'You have tried all five things';
   }
 
   template(): TemplateResult {
-    const { app } = this;
+    const [{ app }, task] = [this, this.#current];
     const config = app.run.source.config ?? {};
     const isVirtual = !config.hash_space;
     const toggle = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
-    return html`<h2>Five things to try</h2>
-      <ol class="things" aria-label="Things to try">${TASKS.map((task) => this.#item(task))}</ol>
-      <div class="button-row">
-        <button class="btn" title="Replay this run with the other placement (§4.2)" @click=${toggle}
-          >${isVirtual ? 'Use one token per node' : 'Use virtual nodes'}</button>
-        <button class="btn" @click=${() => app.ui.guard(openShop(app))}>Start over</button></div>`;
+    const [result, offer] = [this.#results.get(task), this.#offer()];
+    return html`<section class="things" aria-label="Things to try" tabindex="-1">
+      <details><summary>Things to try, ${TASKS.indexOf(task) + 1} of ${TASKS.length}</summary>
+        <ol>${TASKS.map((one) => html`<li><button @click=${this.#handler(() => this.#show(one))}>${this.#title(one)}</button></li>`)}</ol>
+        <div class="button-row">
+          <button class="btn" title="Replay this run with the other placement (§4.2)" @click=${toggle}
+            >${isVirtual ? 'Use one token per node' : 'Use virtual nodes'}</button>
+          <button class="btn" @click=${() => app.ui.guard(openShop(app))}>Start over</button></div>
+      </details>
+      <h3>${this.#title(task)}</h3>
+      <p class=${result ? 'result' : ''}>${result ?? task.steps}</p>
+      ${offer ? html`<button class="btn" @click=${this.#handler(offer.act)}>${offer.label}</button>` : nothing}
+    </section>`;
   }
 
-  #item(task: Task): TemplateResult {
-    const result = this.#results.get(task);
-    const isOpen = task === this.#open;
-    const choose = () => {
-      this.#chosen = task;
-      this.app.ui.changed();
+  #title(task: Task): TemplateResult {
+    return this.#results.has(task)
+      ? html`${sign('ok')}<span>${task.title}<span class="unseen">, done</span></span>`
+      : html`<i class="box"></i><span>${task.title}</span>`;
+  }
+
+  #show(task: Task): void {
+    this.#current = task;
+    this.app.ui.changed();
+  }
+
+  /** The clicked button may disappear, so the section takes the focus. */
+  #handler(act: () => unknown): (event: Event) => void {
+    return ({ currentTarget }) => {
+      const section = (currentTarget as Element).closest('section');
+      section?.focus({ preventScroll: true });
+      section?.querySelector('details')?.removeAttribute('open');
+      act();
     };
-    return html`<li class=${isOpen ? 'open' : ''}>
-      <button aria-expanded=${isOpen} @click=${choose}
-        >${result ? sign('ok') : html`<i class="box"></i>`}<span
-        >${task.title}${result ? html`<span class="unseen">, done</span>` : nothing}</span></button>
-      ${result ? html`<p class="result">${result}</p>` : nothing}
-      ${isOpen ? html`${this.#setup(task)}<p>${task.steps}</p>` : nothing}</li>`;
   }
 
-  #setup({ setup }: Task): TemplateResult | typeof nothing {
-    const { app } = this;
+  /** Returns the button for the next step of the current task, if it has one. */
+  #offer(): Offer | undefined {
+    const [{ app }, next] = [this, this.#next];
+    if (next !== this.#current)
+      return next && { label: 'Next thing to try', act: () => this.#show(next) };
+    const { ring, health } = app.run.snap ?? {};
+    if (!next.partition || !ring) return undefined;
+    const { name, settings } = next.partition;
     const config = app.run.source.config ?? {};
-    if (!setup) return nothing;
-    if (Object.entries(setup.settings).every(([name, value]) => config[name] === value)) {
-      return nothing;
+    const began_ms = health?.incident?.began_ms ?? Number.POSITIVE_INFINITY;
+    if (!hasSettings(config, settings)) {
+      const hasPartition = entriesSoFar(app.run).some(({ at_ms, cut }) => cut && at_ms >= began_ms);
+      return hasPartition
+        ? {
+            label: `Replay with ${name}`,
+            act: () => app.ui.guard(replay(app, { ...config, ...settings })),
+          }
+        : { label: `Start over with ${name}`, act: () => app.ui.guard(openShop(app, settings)) };
     }
-    const apply = ({ currentTarget }: Event) => {
-      (currentTarget as Element).closest('li')?.querySelector('button')?.focus();
-      app.ui.guard(openShop(app, setup.settings));
-    };
-    return html`<p><button class="btn" title="Starts a new shop" @click=${apply}
-      >${setup.label}</button></p>`;
+    // A replay starts shortly before its partition.
+    const isComing = entriesOf(app.run).some(({ at_ms, cut }) => cut && at_ms > app.run.frame.now);
+    if (isComing || health?.health.outstanding.is_partitioned) return undefined;
+    const members = ring.nodes.filter((node) => !hasLeft(ring, node.name));
+    return { label: 'Split it in half', act: () => app.actions.act(splitInHalf(members)) };
   }
 }

@@ -6,7 +6,7 @@ import { sourcePage } from '../../../shared/source-page.ts';
 import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
-import { openShop } from '../../state/shop';
+import { compareUnderPartition, openShop } from '../../state/shop';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
@@ -80,6 +80,8 @@ const LESSON_WITH_LAB = 6;
 const LESSON_WITH_STRESS_TEST = 7;
 /** These follow a failure or a removal with one key. The shop shows it with all keys. */
 const LESSONS_WITH_SHOP = [2, 3, 8, 9, 11];
+/** These are about quorums or network partitions. The table shows what each choice costs. */
+const LESSONS_WITH_DESIGNS = [2, 4, 5, 6, 7];
 
 /** A lesson's last step leads to the puzzles on its topic. */
 function offers(app: Deps): TemplateResult | typeof nothing {
@@ -101,7 +103,10 @@ function offers(app: Deps): TemplateResult | typeof nothing {
     >Stress test: watch real nodes lose writes</button>`;
   const shop = html`<button class="btn" @click=${() => ui.guard(openShop(app))}
     >Explore: kill a node in a busy shop</button>`;
+  const designs = html`<button class="btn" @click=${() => ui.guard(compareUnderPartition(app))}
+    >Compare five designs in a partition</button>`;
   return html`<div class="offers">${LESSONS_WITH_SHOP.includes(number) ? shop : nothing}
+    ${LESSONS_WITH_DESIGNS.includes(number) ? designs : nothing}
     ${number === LESSON_WITH_LAB ? lab : nothing}
     ${number === LESSON_WITH_STRESS_TEST && ui.isWhole ? stressTest : nothing}
     ${puzzlesOf(number).map(

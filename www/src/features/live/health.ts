@@ -8,10 +8,12 @@ import type { Situation } from '../../ui/health-words';
 import { Incidents } from './incidents';
 import type { Ledger } from './ledger';
 import { type Member, partitionOf } from './members';
+import type { LiveOutcomes } from './outcomes';
 
 export interface HealthOptions {
   reports: Reports;
   ledger: Ledger;
+  outcomes: LiveOutcomes;
   /** Whether the picture shows every key. */
   isOverview(): boolean;
   /** When data could last have been lost: by an erased disk, or a removal. */
@@ -54,6 +56,7 @@ export class LiveHealth {
   onMembers(members: readonly Member[]): void {
     this.#members = members;
     const hasChanged = this.incidents.onMembers(members);
+    if (hasChanged) this.#options.outcomes.countFrom(this.incidents.faultAt);
     const health = hasChanged && this.#health();
     if (health) this.incidents.onHealth(health, this.incidents.changedAt);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
@@ -70,7 +73,7 @@ export class LiveHealth {
   report(): HealthReport | null {
     const [health, picture] = [this.#health(), this.#last?.picture];
     if (!health || !picture) return null;
-    const { ledger, isOverview } = this.#options;
+    const { ledger, outcomes, isOverview } = this.#options;
     const index = (id: number) => this.#members.findIndex((member) => member.id === id);
     const isUp = (node: number) => this.#members[node]?.state === 'up';
     const hints = picture.hints.map((it) => ({
@@ -92,6 +95,8 @@ export class LiveHealth {
       discarded: ledger.discarded,
       keys: isOverview() ? picture.keys : [],
       ranges: isOverview() ? picture.ranges : [],
+      siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
+      outcomes: outcomes.counts,
     };
   }
 
@@ -111,7 +116,7 @@ export class LiveHealth {
       hasHandoff: last.picture.has_handoff,
       running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
       isolated: alone.find((side) => side.length === 1)?.map(({ name }) => name) ?? [],
-      slow: [],
+      impairments: [],
       name: (node) => members[node]?.name ?? '',
       live: {
         silent,

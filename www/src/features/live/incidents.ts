@@ -60,8 +60,9 @@ export class Incidents {
     return true;
   }
 
-  onResponse(isServed: boolean): void {
-    if (this.#open) this.#open[isServed ? 'served' : 'failed'] += 1;
+  /** When the page last saw a fault, a join or a removal; 0 if never. */
+  get faultAt(): number {
+    return this.entries.findLast((it) => it.crash || it.cut || it.join || it.leave)?.at_ms ?? 0;
   }
 
   /** Call it with a check's counters, before the status that the check has found. */
@@ -110,8 +111,6 @@ export class Incidents {
     this.#previous = this.incident;
     this.incident = {
       ...times,
-      served: 0,
-      failed: 0,
       hints_delivered: 0,
       transferred: 0,
       restored,

@@ -16,6 +16,11 @@ export interface Write {
 
 export type Loss = LostWrite & Pick<Write, 'client'>;
 
+export interface LedgerListener {
+  onLoss(write: Write): void;
+  onDelete(key: string): void;
+}
+
 const KEYS_MAX = 300;
 const WRITES_PER_KEY_MAX = 8;
 const LOSSES_MAX = 200;
@@ -28,6 +33,8 @@ export class Ledger {
   discards = 0;
   /** In the order of their keys' latest writes. */
   readonly #writes = new Map<string, Write[]>();
+
+  constructor(private readonly listener?: LedgerListener) {}
 
   get writes(): Write[] {
     return [...this.#writes.values()].flat();
@@ -59,6 +66,7 @@ export class Ledger {
 
   onDelete(key: string): void {
     this.#writes.delete(key);
+    this.listener?.onDelete(key);
   }
 
   /**
@@ -83,9 +91,11 @@ export class Ledger {
       (this.lost.size < LOSSES_MAX || this.lost.has(key))
     ) {
       this.lost.set(key, loss);
+      this.listener?.onLoss(write);
     } else if (fate === 'superseded' && may.mayDiscard && write.hasRival && !write.isRead) {
       this.discarded = [...this.discarded.slice(1 - LOSSES_MAX), loss];
       this.discards += 1;
+      this.listener?.onLoss(write);
     }
   }
 }

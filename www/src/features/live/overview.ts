@@ -1,10 +1,11 @@
 /** The live ring's health panel, and the sentence and main button of its picture of all keys. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { KeyState } from '../../engine/types';
 import { type Offer, panel } from '../../ui/health-panel';
 import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
+import { outcomesPanel } from '../../ui/outcomes-panel';
+import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import type { Commands } from './commands';
 import type { LiveRing } from './ring';
 import { LIMIT_MINUTES, REQUESTS_PER_SECOND } from './shoppers';
@@ -61,10 +62,6 @@ export function healthPanel(ring: LiveRing): TemplateResult | typeof nothing {
   if (!situation) return nothing;
   const { ui, run, isOverview } = ring;
   const showKey = (key: string) => ui.guard(ring.follow({ kind: 'key', key }));
-  const showState = (wanted: KeyState) => {
-    const mark = situation.report.keys.find(({ state }) => state === wanted);
-    if (mark) showKey(mark.key);
-  };
   const showAll: Offer = {
     label: 'Show all keys',
     act: () => ui.guard(ring.follow({ kind: 'all' })),
@@ -76,9 +73,23 @@ export function healthPanel(ring: LiveRing): TemplateResult | typeof nothing {
     progress: [gossip(situation, news), handoff(situation), repair(situation)],
     offers: isOverview ? [] : [showAll],
     showKey,
-    showState,
+    selectedKey: '',
     isCompact: !isOverview,
   })}<p class="unseen" role="status">${word}${loss && ', with a loss'}. ${reason(situation)}</p>`;
+}
+
+/** Shows what shoppers saw: in a column of its own on a wide page, and otherwise in the panel. */
+export function shoppersPanel(
+  ring: LiveRing,
+  place: 'column' | 'panel',
+): TemplateResult | typeof nothing {
+  const isHere = place === (ring.ui.isWide ? 'column' : 'panel') && ring.isOverview;
+  const situation = isHere && ring.outcomes.hasRequests && ring.health?.situation();
+  if (!situation) return nothing;
+  const content = outcomesPanel(outcomeWords(situation.report.outcomes, periodOf(situation), true));
+  return place === 'panel'
+    ? content
+    : html`<aside class="shoppers" aria-label="Shoppers">${content}</aside>`;
 }
 
 export function shoppersButton(ring: LiveRing): TemplateResult {

@@ -9,7 +9,7 @@ import { count, shortened } from '../../state/text';
 import { tintOf } from '../../ui/tint';
 import type { Commands } from './commands';
 import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } from './members';
-import { healthPanel, shoppersButton } from './overview';
+import { healthPanel, shoppersButton, shoppersPanel } from './overview';
 import { problems } from './problems';
 import { RequestForm } from './request-form';
 import type { LiveRing } from './ring';
@@ -36,8 +36,8 @@ export class Panel {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
-    return html`${problems(ring, commands)} ${healthPanel(ring)} ${shoppersButton(ring)}
-      ${this.#faults()}
+    return html`${problems(ring, commands)} ${healthPanel(ring)} ${shoppersPanel(ring, 'panel')}
+      ${shoppersButton(ring)} ${this.#faults()}
       <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#settings()}
         <button class="btn" ?disabled=${commands.isFull} @click=${add}

@@ -63,7 +63,9 @@ export class Stage extends RingFigure implements View {
   }
 
   questions(): Record<string, Question> {
-    return this.#hand.questions();
+    // At a low speed the messages themselves are drawn.
+    const hasSample = this.isOverview && this.#app.playback.player.rate >= SLOW_RATE;
+    return { ...this.#hand.questions(), ...(hasSample && { requestSample: ['requestSample'] }) };
   }
 
   override themed(): void {
@@ -219,7 +221,8 @@ export class Stage extends RingFigure implements View {
       this.#hand.choose(Number(message));
       return;
     }
-    if (node !== undefined && !this.#isBare) this.menu.open(Number(node), thing);
+    if (node !== undefined && (this.isOverview || !this.#isBare))
+      this.menu.open(Number(node), thing);
     // The overview keeps its panel in sight until the user asks for details.
     if (node !== undefined && this.isOverview) {
       this.#app.ui.changed();

@@ -6,8 +6,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { reseeded, type ScenarioJson } from '../../state/content/scenarios';
-import { replay } from '../../state/shop';
-import { count } from '../../state/text';
+import { hasWorkload, replay } from '../../state/shop';
+import { count, errorText } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { type Draft, type Field, GROUPS, type Path } from './fields';
 import { type Config, draftOf, type Refusal, refusalOf, scenarioOf } from './settings';
@@ -47,24 +47,37 @@ export class SettingsForm {
     const entries = this.#app.run.source.script?.length ?? 0;
     const applies = ({ when }: Field) => when(this.#draft);
     const groups = Object.entries(GROUPS).filter(([, fields]) => fields.some(applies));
-    const replayButton = html`<button type="button" class="btn" @click=${this.#replay}
-      >Replay my actions</button>`;
+    const restartNotes = html`${entries ? this.#script(entries) : nothing}
+      <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Only a replay
+        repeats your actions.</p>`;
+    const seed = html`<p class="seed"><span class="k">seed</span>
+      <code>${this.#app.run.snap?.ring.seed}</code>
+      <button type="button" class="btn" @click=${() => this.#app.ui.guard(this.#reseed())}
+        >New seed</button></p>`;
     return html`<form novalidate @submit=${this.#submit}>
-      <p class="seed"><span class="k">seed</span> <code>${this.#app.run.snap?.ring.seed}</code>
-        <button type="button" class="btn" @click=${() => this.#app.ui.guard(this.#reseed())}
-          >New seed</button></p>
+      ${this.#addsDesign ? nothing : seed}
       ${groups.map(
         ([legend, fields], i) => html`<fieldset class=${i === 0 ? 'quads' : nothing}>
           <legend>${legend}</legend>${fields.map((field) => this.#field(field))}</fieldset>`,
       )}
-      ${entries ? this.#script(entries) : nothing}
-      <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Only a replay
-        repeats your actions.</p>
-      ${this.#why('')}
-      <div class="acts2"><button class="go" aria-describedby="set-note">Apply and
-        restart</button>${this.#hasActed ? replayButton : nothing}<button type="button" class="btn" @click=${this.#compare}>Compare with
-        current</button><button type="button" class="btn" @click=${this.#close}>Close</button></div>
+      ${this.#addsDesign ? nothing : restartNotes}
+      <div class="form-end">${this.#why('')}<div class="acts2">${this.#buttons()}
+        <button type="button" class="btn" @click=${this.#close}>Close</button></div></div>
       </form>`;
+  }
+
+  /** Over the table of designs, Enter must add a row and not restart the run. */
+  get #addsDesign(): boolean {
+    return this.#app.ui.view === 'compare' && hasWorkload(this.#app.run);
+  }
+
+  #buttons(): TemplateResult {
+    if (this.#addsDesign) return html`<button class="go">Add to the table</button>`;
+    const replayButton = html`<button type="button" class="btn" @click=${this.#replay}
+      >Replay my actions</button>`;
+    return html`<button class="go" aria-describedby="set-note">Apply and restart</button>
+      ${this.#hasActed ? replayButton : nothing}
+      <button type="button" class="btn" @click=${this.#compare}>Compare with current</button>`;
   }
 
   async #reseed(): Promise<void> {
@@ -140,20 +153,28 @@ export class SettingsForm {
   }
 
   /** This ring goes on, and one with the changed settings beside it. */
-  #compare = (): void => {
-    const { source } = this.#app.run;
-    const [now = {}, other = {}] = [this.#before, this.#draft].map(
-      (draft) => scenarioOf(source, draft, true).config,
-    );
-    this.#onCompare(now, other);
-    this.#close();
+  #compare = ({ currentTarget }: Event): void => {
+    const form = (currentTarget as Element).closest('form');
+    if (form) void this.#start(this.#checkAndCompare(), form);
   };
+
+  async #checkAndCompare(): Promise<void> {
+    const { run, session } = this.#app;
+    const [now = {}, other = {}] = [this.#before, this.#draft].map(
+      (draft) => scenarioOf(run.source, draft, true).config,
+    );
+    const text = JSON.stringify({ ...JSON.parse(run.kept), guide: undefined, config: other });
+    const result = await session.ask('check', { text });
+    if ('place' in result) throw new Error(errorText(result));
+    this.#onCompare(now, other);
+  }
 
   #submit = (event: Event): void => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
     const scenario = scenarioOf(this.#app.run.source, this.#draft, this.#keepsScript);
-    void this.#start(this.#app.actions.load(scenario), form);
+    const work = this.#addsDesign ? this.#checkAndCompare() : this.#app.actions.load(scenario);
+    void this.#start(work, form);
   };
 
   get #hasActed(): boolean {

@@ -1,57 +1,65 @@
-/** Draws the requests and the unrepaired keys of a run over time. */
+/** Draws the outcomes of requests and the unrepaired keys of a run over time. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, svg, type TemplateResult } from 'lit';
 import type { HealthSample, HealthSeries } from '../../engine/types';
+import { sumOf } from '../../state/outcomes';
+import { OUTCOMES } from '../../ui/outcome-marks';
 import type { TimeWindow } from './lanes';
 
 const WIDTH = 1000;
 /** A single failure or key stays visible beside hundreds. */
 const LEAST = 0.12;
 
-type Field = keyof HealthSample;
-
-/** Returns the path of one field's bars, each on top of the bar of the field `below`. */
-function bars(
-  { from_ms, width_ms, samples }: HealthSeries,
-  { from, span }: TimeWindow,
-  [field, below]: [Field, Field?],
-  scale: (sample: HealthSample, field?: Field) => number,
-  fill: number,
-): string {
-  const width = (width_ms / span) * WIDTH;
-  const left = ((from_ms - from) / span) * WIDTH;
-  const bar = (sample: HealthSample, i: number) => {
-    if (!sample[field]) return '';
-    const [x, bottom] = [left + i * width, 1 - scale(sample, below)];
-    const [across, up] = [(width * fill).toFixed(1), scale(sample, field).toFixed(3)];
-    return `M${x.toFixed(1)} ${bottom.toFixed(3)}h${across}v-${up}h-${across}z`;
-  };
-  return samples.map(bar).join('');
+interface Lane {
+  /** The class of each part of a bar, from the bottom up. */
+  looks: readonly string[];
+  partsOf(sample: HealthSample): number[];
+  /** The count that fills the lane. A taller bar is scaled down. */
+  most: number;
+  /** The width of a bar, relative to its interval. */
+  fill: number;
 }
 
-/** `lower` is drawn below `upper`. The tallest bar is `most` high, and a taller one is cut. */
-function lane(
-  series: HealthSeries,
-  window: TimeWindow,
-  [lower, upper]: [Field, Field],
-  most: number,
-  fill: number,
-): TemplateResult {
-  const scale = (sample: HealthSample, field?: Field) => {
-    const full = Math.max(most, sample[lower] + sample[upper]);
-    return field && sample[field] ? Math.max(LEAST, sample[field] / full) : 0;
-  };
-  return html`<div class="lane series"><svg viewBox="0 0 ${WIDTH} 1" preserveAspectRatio="none">
-    <path class=${upper} d=${bars(series, window, [upper, lower], scale, fill)} />
-    <path class=${lower} d=${bars(series, window, [lower], scale, fill)} /></svg></div>`;
+function draw(series: HealthSeries, { from, span }: TimeWindow, lane: Lane): TemplateResult {
+  const width = (series.width_ms / span) * WIDTH;
+  const left = ((series.from_ms - from) / span) * WIDTH;
+  const across = (width * lane.fill).toFixed(1);
+  const paths = lane.looks.map(() => '');
+  for (const [i, sample] of series.samples.entries()) {
+    const heights = lane.partsOf(sample).map((part) => part && Math.max(LEAST, part / lane.most));
+    const full = Math.max(
+      1,
+      heights.reduce((sum, height) => sum + height),
+    );
+    let bottom = 1;
+    for (const [part, height] of heights.entries()) {
+      const [x, up] = [(left + i * width).toFixed(1), (height / full).toFixed(3)];
+      if (height) paths[part] += `M${x} ${bottom.toFixed(3)}h${across}v-${up}h-${across}z`;
+      bottom -= height / full;
+    }
+  }
+  return html`<div class="lane series"><svg viewBox="0 0 ${WIDTH} 1" preserveAspectRatio="none"
+    >${lane.looks.map((look, i) => svg`<path class=${look} d=${paths[i]} />`)}</svg></div>`;
 }
+
+/** The worst outcomes are at the bottom, where their heights are easiest to compare. */
+const UPWARDS = OUTCOMES.toReversed();
 
 export function seriesLanes(series: HealthSeries, window: TimeWindow): TemplateResult {
   const { samples } = series;
-  const requests = samples.map(({ served, failed }) => served + failed).sort((a, b) => a - b);
-  // A burst, such as the one that fills the carts, would flatten all other bars.
-  const usual = Math.max(1, (requests[Math.floor((requests.length - 1) * 0.75)] ?? 0) * 1.25);
-  const keys = Math.max(1, ...samples.map(({ hinted, short }) => hinted + short));
-  return html`${lane(series, window, ['failed', 'served'], usual, 0.75)}
-    ${lane(series, window, ['hinted', 'short'], keys, 1.02)}`;
+  const totals = samples.map(({ requests }) => sumOf(requests)).sort((a, b) => a - b);
+  const outcomes: Lane = {
+    looks: UPWARDS.map((outcome) => `saw-${outcome}`),
+    partsOf: ({ requests }) => UPWARDS.map((outcome) => requests[outcome]),
+    // A burst, such as the one that fills the carts, would flatten all other bars.
+    most: Math.max(1, (totals[Math.floor((totals.length - 1) * 0.75)] ?? 0) * 1.25),
+    fill: 0.75,
+  };
+  const keys: Lane = {
+    looks: ['hinted', 'short'],
+    partsOf: ({ hinted, short }) => [hinted, short],
+    most: Math.max(1, ...samples.map(({ hinted, short }) => hinted + short)),
+    fill: 1.02,
+  };
+  return html`${draw(series, window, outcomes)} ${draw(series, window, keys)}`;
 }

@@ -3,7 +3,7 @@
 import { type SVGTemplateResult, svg } from 'lit';
 import type { HealthReport, KeyCounts, KeyMark } from '../../engine/types';
 import { KEY_STATES, shapeOf } from '../key-states';
-import { type Geometry, nodeAt, type Point, polar } from './geometry';
+import { type Geometry, nodeAt, type Point, polar, pt } from './geometry';
 
 /** Half the width of a mark. */
 const sizeOf = (g: Geometry): number => Math.max(3.2, Math.min(8, g.s / 48));
@@ -60,13 +60,24 @@ export class Marks {
       this.#places = layOut(g, angles);
     }
     this.#marks = marks;
-    return svg`<g class="marks ${isDimmed ? 'dimmed' : ''}" aria-hidden="true">${KEY_STATES.map(
-      (state) => {
+    return svg`<g class="marks ${isDimmed ? 'dimmed' : ''}" aria-hidden="true"
+      >${this.#siblings(g, report)}${KEY_STATES.map((state) => {
         const places = this.#places.filter((_, i) => marks[i]?.state === state);
         const path = places.map(({ x, y }) => shapeOf(state, x, y, sizeOf(g))).join('');
         return svg`<path class="state ${state}" data-count=${places.length} d=${path} />`;
-      },
-    )}</g>`;
+      })}</g>`;
+  }
+
+  /** Draws a diamond behind the mark of each key, or range, that has siblings. */
+  #siblings(g: Geometry, { siblings, ranges }: HealthReport): SVGTemplateResult {
+    const markAngle = (angle: number) =>
+      ranges.length ? (Math.floor(angle * ranges.length) + 0.5) / ranges.length : angle;
+    const angles = new Set(siblings.map(markAngle));
+    const places = this.#places.filter((_, i) => angles.has(this.#marks[i]?.angle ?? -1));
+    const r = Math.round(sizeOf(g) * 14) / 10;
+    const path = places.map((at) => `M${pt(at)}m0 ${-r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`);
+    return svg`<path class="sibling-marks saw-siblings" data-count=${places.length}
+      d=${path.join('')} />`;
   }
 
   /** Returns the key whose mark is nearest to a point, or '' if none is within reach. */

@@ -11,6 +11,7 @@ import { KEY_STATES } from '../key-states';
 import { drawCount, drawEdge, drawQuorum } from './activity';
 import { type Geometry, nodeTurn, polar, pt } from './geometry';
 import { drawInformed } from './gossip';
+import { drawRequests } from './requests';
 
 /** News stays on the ring this long after the last node has learned it. */
 const NEWS_MS = 4000;
@@ -30,6 +31,7 @@ export function drawOverview(g: Geometry, run: RunView, report: HealthReport): S
   const noun = `${nounOf(run)}s`;
   const words = g.orbit < 130 ? 'replicated' : `${noun} fully replicated`;
   return svg`<g class="overview">${isFresh ? drawInformed(g, news, false) : nothing}
+    ${drawRequests(g, run)}
     ${handoffs.map(({ holder, target }) => drawEdge(g, holder, target, 'hinted flowing'))}
     ${g.dots ? nothing : drawHints(g, report.hints)}
     ${drawCount(`${figure(keys.replicated)} of ${figure(total)}`, words, textSize(g))}</g>`;

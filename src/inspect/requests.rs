@@ -1,0 +1,79 @@
+//! Samples the requests of workloads, so that the page can draw a few of them.
+//!
+//! Time is divided into slots. The sample has the first request of each kind that finished in each
+//! of the latest slots, so it depends only on the run and the time.
+
+use crate::api::outcomes::{RequestOutcome, SampledRequest};
+use crate::base::time::{Instant, Span};
+use crate::sim::op::{OpKind, OpRecord, Outcome};
+use crate::sim::world::World;
+
+const SLOTS: usize = 2;
+/// The width of a slot for routine requests, writes with a hint, and all other outcomes.
+const WIDTHS: [Span; 3] = [Span::from_ms(400), Span::from_ms(1_100), Span::from_ms(900)];
+
+fn outcome_of(record: &OpRecord) -> RequestOutcome {
+    match (&record.outcome, record.kind) {
+        (Outcome::Ok, OpKind::Get) => {
+            RequestOutcome::of_read(record.is_stale, record.versions.len())
+        }
+        (Outcome::Ok, _) => RequestOutcome::Current,
+        _ => RequestOutcome::Failed,
+    }
+}
+
+/// Returns a finished request's index in [`WIDTHS`], and the time from which it is of that kind.
+fn kind_of(record: &OpRecord) -> Option<(usize, Instant)> {
+    let finished = record.finished?;
+    let hint = record.acknowledged.iter().find(|it| it.replica.stands_in_for.is_some());
+    Some(match (outcome_of(record), hint) {
+        (RequestOutcome::Current, Some(hint)) if record.kind != OpKind::Get => {
+            (1, finished.max(hint.at))
+        }
+        (RequestOutcome::Current, _) => (0, finished),
+        _ => (2, finished),
+    })
+}
+
+pub fn sample(world: &World) -> Vec<SampledRequest> {
+    let now = world.now();
+    let mut chosen = [[None::<(Instant, &OpRecord)>; SLOTS]; WIDTHS.len()];
+    for record in world.load().newest() {
+        let Some((kind, at)) = kind_of(record) else { continue };
+        let slots_ago = now.0 / WIDTHS[kind].0 - at.0 / WIDTHS[kind].0;
+        if let Some(slot) = chosen[kind].get_mut(slots_ago as usize)
+            && slot.is_none_or(|(first, _)| at <= first)
+        {
+            *slot = Some((at, record));
+        }
+    }
+    let mut sample = Vec::new();
+    for (slots, Span(width)) in chosen.into_iter().zip(WIDTHS) {
+        for (at, record) in slots.into_iter().rev().flatten() {
+            let end = (at.0 / width + SLOTS as u64) * width;
+            sample.extend(describe(world, record, (now.0 - at.0) as f64 / (end - at.0) as f64));
+        }
+    }
+    sample
+}
+
+fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest> {
+    let (node, outcome) = (record.coordinator.or(record.via)?, outcome_of(record));
+    let (mut replicas, mut fallbacks, mut unreached) = (Vec::new(), Vec::new(), Vec::new());
+    for response in record.acknowledged.iter().filter(|it| it.to == node).map(|it| it.replica) {
+        match response.stands_in_for {
+            None => replicas.push(response.node.0),
+            Some(replica) => {
+                fallbacks.push(response.node.0);
+                unreached.push(replica.0);
+            }
+        }
+    }
+    if outcome == RequestOutcome::Failed {
+        let all = world.ring().homes(world.ring().partition_of(record.key.position()));
+        unreached = all.iter().map(|replica| replica.0).collect();
+    }
+    unreached.retain(|replica| !replicas.contains(replica));
+    let (id, is_read, node) = (record.name.clone(), record.kind == OpKind::Get, node.0);
+    Some(SampledRequest { id, is_read, outcome, age, node, replicas, fallbacks, unreached })
+}

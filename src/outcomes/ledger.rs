@@ -1,0 +1,107 @@
+//! Judges the requests of a real ring's shoppers by what those shoppers were told.
+//!
+//! A cart has one shopper at a time, so all its acknowledged writes are due when a read begins.
+
+use super::cart_history::{CartHistory, Items};
+use super::tally::{Anomalies, Finished, Tally};
+use crate::api::outcomes::{Outcomes, RequestOutcome};
+use crate::base::time::{Instant, Span};
+use crate::data::version::{Clock, Content, Version, Versioning};
+
+/// The most concurrent writes that are remembered of one cart.
+const DUE_MAX: usize = 64;
+
+/// A successful response.
+pub struct Response {
+    pub began: Instant,
+    pub latency: Span,
+    pub versioning: Versioning,
+    pub context: Clock,
+    /// The name and the value of each version that a read has returned, or a write has made.
+    pub versions: Vec<(String, String)>,
+}
+
+#[derive(Clone, Default)]
+struct Cart {
+    /// The acknowledged writes that no other supersedes, and whether each is lost.
+    due: Vec<(Version, bool)>,
+    history: CartHistory<String>,
+    /// What the latest read has found.
+    read: Items,
+}
+
+pub struct Ledger {
+    carts: Vec<Cart>,
+    anomalies: Anomalies,
+    tally: Tally,
+}
+
+impl Ledger {
+    pub fn new(carts: usize) -> Ledger {
+        let carts = vec![Cart::default(); carts];
+        Ledger { carts, anomalies: Anomalies::default(), tally: Tally::default() }
+    }
+
+    pub fn outcomes(&self) -> Outcomes {
+        self.tally.outcomes(self.anomalies)
+    }
+
+    /// Returns whether a cart has concurrent writes that are not lost, and that nobody has merged.
+    pub fn has_siblings(&self, cart: usize) -> bool {
+        self.carts[cart].due.iter().filter(|(_, is_lost)| !is_lost).count() > 1
+    }
+
+    pub fn count_from(&mut self, at: Instant) {
+        self.tally = Tally::starting(at, self.anomalies);
+    }
+
+    pub fn on_failure(&mut self, is_read: bool) {
+        let (outcome, latency) = (RequestOutcome::Failed, Span::ZERO);
+        self.tally.add(Finished { is_read, outcome, latency, is_after_loss: false });
+    }
+
+    pub fn on_read(&mut self, cart: usize, response: Response) {
+        let Response { began, latency, versioning, context, versions } = response;
+        let Cart { due, history, read } = &mut self.carts[cart];
+        let mut lacking = due.iter().filter(|(write, _)| !versioning.has_seen(&context, write));
+        let is_stale = lacking.clone().next().is_some();
+        let is_after_loss = is_stale && lacking.all(|&(_, is_lost)| is_lost);
+        let outcome = RequestOutcome::of_read(is_stale, versions.len());
+        self.tally.add(Finished { is_read: true, outcome, latency, is_after_loss });
+        *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
+        if !is_stale {
+            self.anomalies.items_returned += history.count_returned(read, began);
+        }
+    }
+
+    pub fn on_write(&mut self, cart: usize, response: Response) {
+        let Response { began, latency, versioning, context, versions } = response;
+        let Cart { due, history, read } = &mut self.carts[cart];
+        for (name, value) in versions {
+            let edit = history.edit(read, value.as_bytes());
+            history.on_version(name, &edit);
+            history.on_acknowledged(&edit, began + latency);
+        }
+        let new = Version::new(context, Content::default().into());
+        due.retain(|(write, _)| !versioning.has_seen(&new.clock, write));
+        due.truncate(DUE_MAX - 1);
+        if !due.iter().any(|(write, _)| versioning.has_seen(&write.clock, &new)) {
+            due.push((new, false));
+        }
+        let outcome = RequestOutcome::Current;
+        self.tally.add(Finished { is_read: false, outcome, latency, is_after_loss: false });
+    }
+
+    /// Records that the write which returned this context no longer exists.
+    pub fn on_loss(&mut self, cart: usize, context: &Clock) {
+        self.anomalies.writes_lost += 1;
+        for (write, is_lost) in &mut self.carts[cart].due {
+            *is_lost |= write.clock == *context;
+        }
+    }
+
+    /// Forgets the writes of a deleted cart, because its tombstone will be garbage-collected.
+    pub fn on_delete(&mut self, cart: usize) {
+        self.carts[cart].due.clear();
+    }
+}

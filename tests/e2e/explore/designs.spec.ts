@@ -1,0 +1,136 @@
+/** From stale reads to the table of designs. Their figures are tested in features/compare. */
+
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { face, Playground } from '../support/page';
+
+const SLOW = { timeout: 60_000 };
+const TRADE = /Dynamo had fewer failed requests .* but more stale reads/;
+
+const view = (page: Page) => page.getByRole('region', { name: 'Compare' });
+const sentence = (page: Page) => view(page).getByRole('status');
+const cells = (page: Page, name: RegExp) =>
+  view(page).getByRole('row', { name }).locator('td:not(.row-actions)');
+const overflow = (box: Locator) => box.evaluate((it) => it.scrollHeight - it.clientHeight);
+
+/** Goes from the first screen to a shop that has been split for 15 seconds. */
+async function split(page: Page, tab = async (_name: string) => {}): Promise<Playground> {
+  await page.goto('/');
+  const ring = new Playground(page);
+  await face(page, (it) => it.ready);
+  await ring.button('Explore').click();
+  await ring.button('Pause').click();
+  await face(page, (it) => it.seek(5000));
+  await tab('Guide');
+  await page.getByText('Things to try, 1 of 5').click();
+  await ring.button('Split the ring').click();
+  await ring.button('Split it in half').click();
+  await ring.advance(15_000);
+  await tab('Shoppers');
+  const stale = page.locator('[data-outcome="stale"]');
+  await expect(stale).toHaveText(/[1-9]\d stale: an old cart/);
+  await expect(stale).toBeInViewport();
+  return ring;
+}
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('a partition leads to the table, to two rings, and back, without scrolling', async ({
+  page,
+}) => {
+  const ring = await split(page);
+  await expect(page.locator('.sampled.notable').first()).toBeVisible();
+  await expect(page.locator('.series .saw-stale')).toHaveAttribute('d', /^M/);
+  const legend = page.getByRole('button', { name: /with siblings/ }).locator('b');
+  await expect(page.locator('.sibling-marks')).toHaveAttribute(
+    'data-count',
+    await legend.innerText(),
+  );
+  expect(await overflow(page.getByRole('complementary', { name: 'Guide' }))).toBe(0);
+  const [digest, workers] = [await face(page, (it) => it.digest()), page.workers().length];
+
+  await ring.button('Compare designs').press('Enter');
+  await expect(sentence(page)).toHaveText(TRADE, SLOW);
+  await expect(view(page)).toBeFocused();
+  expect(await overflow(view(page))).toBe(0);
+  const figures = await cells(page, /^Majority/).allInnerTexts();
+  for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+  const other = view(page).getByRole('region', { name: 'Majority' });
+  await expect(other).toContainText(/[1-9]\d+ failed requests,\s+0 stale reads/, SLOW);
+  await expect(cells(page, /^Majority/)).toHaveText(figures, { useInnerText: true });
+  expect(await overflow(view(page))).toBe(0);
+
+  await page.goBack();
+  await expect(ring.button('Compare designs')).toBeFocused();
+  expect(await face(page, (it) => it.digest())).toBe(digest);
+  await expect.poll(() => page.workers().length).toBe(workers);
+});
+
+test('a design of one’s own is checked, and stays after a reload and in a link', async ({
+  page,
+}) => {
+  const ring = await split(page);
+  await ring.button('Compare designs').click();
+  await ring.button('Add your own design…').click();
+  await expect(ring.button('Add to the table')).toBeInViewport();
+  const r = page.getByRole('textbox', { name: 'R', exact: true });
+  for (const [value, error] of [
+    ['2', /“Dynamo” has these settings/],
+    ['9', /found 9/],
+  ] as const) {
+    await r.fill(value);
+    await r.press('Enter');
+    await expect(page.getByRole('alert')).toHaveText(error);
+  }
+  await r.fill('3');
+  await r.press('Enter');
+  await expect(sentence(page)).toContainText('Design 1', SLOW);
+  expect(await violations(page)).toEqual([]);
+  const text = await view(page).innerText();
+  await page.reload();
+  await expect(view(page)).toHaveText(text, { useInnerText: true, ...SLOW });
+  await ring.button('Share').click();
+  const other = await page.context().newPage();
+  await other.goto(await page.getByRole('textbox', { name: /link/i }).first().inputValue());
+  await expect(view(other)).toHaveText(text, { useInnerText: true, ...SLOW });
+  await other.getByRole('button', { name: 'Remove Design 1' }).click();
+  await expect(sentence(other)).toHaveText(TRADE, SLOW);
+  await other.getByRole('button', { name: 'Side by side with Fastest' }).click();
+  await expect(sentence(other)).toContainText('slower writes', SLOW);
+  expect(await violations(other)).toEqual([]);
+});
+
+test('a run that separates nothing offers a partition', async ({ page }) => {
+  await page.goto('/?explore&view=compare');
+  await expect(sentence(page)).toContainText('does not separate Dynamo from Majority', SLOW);
+  await page.getByRole('button', { name: /^Try a partition/ }).click();
+  await expect(sentence(page)).toHaveText(TRADE, SLOW);
+});
+
+test('the next thing to try replays the partition under a majority', async ({ page }) => {
+  const ring = await split(page);
+  const things = page.getByRole('region', { name: 'Things to try' });
+  await expect(things).toContainText(/No request failed, but \d+% of reads were stale/);
+  await ring.button('Next thing to try').click();
+  await ring.button('Replay with a majority').click();
+  await expect(things).toContainText(/\d+% of requests failed, but no read was stale/, SLOW);
+});
+
+test.describe('on a phone @emulated', () => {
+  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
+  test('each figure stands below its heading', async ({ page }) => {
+    const ring = await split(page, (name) => page.getByRole('tab', { name }).tap());
+    for (const button of ['Compare designs', 'Side by side with Majority']) {
+      await ring.button(button).tap();
+      await expect(sentence(page)).toHaveText(TRADE, SLOW);
+      const heading = await page.getByRole('columnheader', { name: /^Stale/ }).boundingBox();
+      expect(
+        (
+          await cells(page, /^Majority/)
+            .nth(1)
+            .boundingBox()
+        )?.x,
+      ).toBe(heading?.x);
+    }
+  });
+});

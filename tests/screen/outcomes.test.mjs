@@ -1,0 +1,108 @@
+// What the live ring says that its shoppers saw, against a ledger of their own. The ledger knows
+// nothing of vector clocks: a write's past is what its shopper had read.
+
+import { beforeAll, expect, test } from 'vitest';
+import { loadModule } from '../stack/world.mjs';
+import { withVisit } from './visit.mjs';
+
+beforeAll(loadModule);
+
+/** Returns a list that receives the outcome of each request of the page. */
+function record({ reports }, isLastWriteWins) {
+  const [outcomes, carts, call] = [[], {}, reports.call.bind(reports)];
+  const judge = ({ op, key, value }, response) => {
+    carts[key] ??= { writes: [], read: [] };
+    const cart = carts[key];
+    const isOk = response?.outcome === 'ok';
+    if (op === 'put') {
+      const write = { value, isOk, id: JSON.stringify(response?.versions[0]) };
+      write.past = new Set([write, ...(isLastWriteWins ? cart.writes : cart.read)]);
+      cart.writes.push(write);
+      return isOk ? 'writes.acknowledged' : 'writes.failed';
+    }
+    if (!isOk) return 'reads.failed';
+    const writeOf = (version) =>
+      cart.writes.find(({ id }) => id === JSON.stringify(version)) ??
+      cart.writes.findLast((write) => write.value === version.value);
+    cart.read = response.versions.flatMap((version) => [...writeOf(version).past]);
+    const { length } = response.versions;
+    if (cart.writes.some((write) => write.isOk && !cart.read.includes(write))) {
+      return length ? 'reads.stale' : 'reads.missing';
+    }
+    return length > 1 ? 'reads.siblings' : 'reads.current';
+  };
+  reports.call = (node, type, request, ...rest) => {
+    const result = call(node, type, request, ...rest);
+    const note = (response) =>
+      outcomes.push({ at: performance.now(), is: judge(request, response) });
+    if (type === 'request') result.then(note, () => note());
+    return result;
+  };
+  return outcomes;
+}
+
+const RINGS = [
+  ['worker', {}, ['reads.stale', 'reads.missing', 'reads.siblings']],
+  ['durable-object', { quorum: 'strict' }, ['reads.failed']],
+  ['worker', { r: 1, w: 1, versioning: 'last-write-wins' }, ['reads.stale']],
+];
+
+test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expected) => {
+  const settings = {
+    n: 3,
+    r: 2,
+    w: 2,
+    versioning: 'dotted',
+    quorum: 'sloppy',
+    read_repair: true,
+    ...changes,
+  };
+  return withVisit({ seed: 1, hosts, settings }, async (one) => {
+    const { ring, commands, world } = one;
+    const isLastWriteWins = settings.versioning === 'last-write-wins';
+    const ledger = record(ring, isLastWriteWins);
+    const step = async (what, act, ms) => {
+      await one.run(what, act);
+      await world.scheduler.pass(ms);
+    };
+    const check = (faultAt) => {
+      const { outcomes } = ring.health.report();
+      expect(outcomes.from_ms - faultAt).toSatisfy((ms) => ms >= 0 && ms < 2000);
+      const since = ledger.filter(({ at }) => at > outcomes.from_ms).map(({ is }) => is);
+      for (const kind of ['reads', 'writes']) {
+        for (const [name, shown] of Object.entries(outcomes[kind])) {
+          const path = `${kind}.${name}`;
+          expect(shown, path).toBe(since.filter((is) => is === path).length);
+        }
+      }
+      return { outcomes, since };
+    };
+    await step('shop', () => ring.startShoppers(), 4000);
+    let faultAt = performance.now();
+    await step('split', () => commands.partition([...'ABC'], [...'DEF']), 20_000);
+    await step('heal', () => commands.heal(), 8000);
+    const { outcomes, since } = check(faultAt);
+    expect(since).toEqual(expect.arrayContaining(expected));
+    expect([outcomes.writes_lost > 0, outcomes.reads_after_loss]).toEqual([isLastWriteWins, 0]);
+    expect(outcomes.writes_lost).toBe(ring.health.report().health.discarded);
+    if (Object.keys(changes).length > 0) return;
+    expect(outcomes.items_returned).toBeGreaterThan(0);
+    expect(ring.health.report().siblings.length).toBeGreaterThan(0);
+
+    faultAt = performance.now();
+    const each = (act) => () => Promise.all([...'ABCD'].map(act));
+    await step(
+      'erase',
+      each((node) => commands.fault(node, 'lose-disk')),
+      1000,
+    );
+    await step(
+      'restart',
+      each((node) => commands.restart(node)),
+      12_000,
+    );
+    const later = check(faultAt).outcomes;
+    expect(later.writes_lost).toBeGreaterThanOrEqual(ring.ledger.lost.size);
+    expect(later.reads_after_loss).toBeGreaterThan(0);
+  });
+});

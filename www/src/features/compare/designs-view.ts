@@ -1,0 +1,181 @@
+/** Compares the outcomes of a run's workload under several designs: all in a table, or two rings. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { failedRequests, staleReads } from '../../state/outcomes';
+import type { RunView } from '../../state/run-store';
+import { compareUnderPartition, isShop } from '../../state/shop';
+import { count } from '../../state/text';
+import { elapsed } from '../../ui/health-words';
+import { alone, ask, otherOf, tableOf, wordsOf } from './against';
+import { type Design, featuredOf } from './designs';
+import type { Trial } from './replay';
+import type { Deps, Rings } from './rings';
+import { type Contender, costsOf, planText, tradeOff } from './sentences';
+import { designTable, type TableRow } from './table';
+import { SEEDS, Trials } from './trials';
+
+type Row = Omit<TableRow, 'result'> & { scenario: string };
+
+/** The clock may run on a little while it is being stopped. */
+const GROWTH_MS = 500;
+
+/** What the clients of one ring have seen up to the playhead. */
+function runningCounts({ snap }: RunView): TemplateResult | typeof nothing {
+  const outcomes = snap?.health?.outcomes;
+  if (!outcomes) return nothing;
+  return html`<p class="so-far">${elapsed(outcomes.from_ms)} to now:
+    ${count(failedRequests(outcomes).part, 'failed request')},
+    ${count(staleReads(outcomes).part, 'stale read')}</p>`;
+}
+
+export class DesignsView {
+  #trials: Trials | null = null;
+  /** The run that was playing when the table opened. */
+  #held: RunView['source'] | null = null;
+
+  constructor(private readonly app: Deps) {}
+
+  /** Stops the clock while the user reads the table, so that a lasting fault does not grow. */
+  holdTime(): void {
+    const { run, ui, playback } = this.app;
+    if (!playback.player.playing) return;
+    this.#held = run.source;
+    ui.guard(playback.hold());
+  }
+
+  releaseTime(): void {
+    if (this.#held === this.app.run.source && !this.app.run.fatal) this.app.playback.play();
+    this.#held = null;
+  }
+
+  stop(): void {
+    this.#trials?.cancel('');
+    this.#trials = null;
+  }
+
+  template(rings: Rings | null): TemplateResult {
+    const content = rings ? keyed(rings, this.#sideBySide(rings)) : this.#table();
+    return html`<section class="designs ${rings ? 'compare' : ''}" aria-label="Compare" tabindex="-1"
+      aria-busy=${this.#trials?.progress !== null}>${content}</section>`;
+  }
+
+  #table(): TemplateResult {
+    const { app } = this;
+    const { kept } = app.run;
+    const rowOf = (design: Design): Row => ({
+      ...design,
+      scenario: design.isThisRun ? alone(kept) : otherOf(kept, kept, design),
+      actions: this.#actions(design),
+    });
+    const designs = tableOf(app);
+    const { plan, table, verdict } = this.#compare(
+      designs.map(rowOf),
+      featuredOf(designs).map(rowOf),
+    );
+    return html`<div class="designs-head"><h2>Your faults under ${designs.length} designs</h2>
+        <button class="btn" aria-haspopup="dialog" @click=${() => app.ui.emit('settings')}
+          >Add your own design…</button>
+        <button class="btn" @click=${() => app.ui.showView('')}>Back to the ring</button></div>
+      ${plan} ${table} ${verdict}`;
+  }
+
+  #actions({ id, name, isThisRun, added }: Design): TemplateResult | undefined {
+    const { app } = this;
+    if (isThisRun) return undefined;
+    const remove = (event: Event) => {
+      keepFocus(event);
+      ask(
+        app,
+        '',
+        wordsOf(app).added.filter((_, i) => i !== added),
+      );
+    };
+    return html`${added === undefined ? nothing : html`<button class="icon" aria-label="Remove ${name}" @click=${remove}>✕</button>`}
+      <button class="btn" aria-label="Side by side with ${name}" @click=${() => ask(app, id)}
+        >Side by side</button>`;
+  }
+
+  #sideBySide(rings: Rings): TemplateResult {
+    const { app } = this;
+    const { id, names, run } = rings.against;
+    const isDesign = tableOf(app).some((design) => design.id === id);
+    const rows = [alone(app.run.kept), rings.otherText()].map((scenario, i): Row => {
+      const name = isDesign ? `${names[i]}` : `“${names[i]}”`;
+      return { name, detail: '', isThisRun: i === 0, scenario };
+    });
+    const { plan, table, verdict } = this.#compare(rows, rows, run ? [rings.otherText()] : []);
+    const buttons = html`<button class="btn" @click=${rings.switchRuns}>Switch to the other run</button>
+      <button class="btn" @click=${() => ask(app, '')}>All designs</button>`;
+    return html`${rings.header(app.guide.isLesson ? nothing : buttons)}
+      ${rings.template((_, one) => ({ head: runningCounts(one), body: nothing }))}
+      <div>${plan} ${table}</div> ${verdict}`;
+  }
+
+  /** Starts the replays that some rows need, and returns what is known of them so far. */
+  #compare(rows: readonly Row[], featured: readonly Row[], otherScripts: string[] = []) {
+    const trials = this.#trialsOf([alone(this.app.run.kept), ...otherScripts]);
+    const jobsOf = (some: readonly Row[], seed: number) =>
+      some.map(({ scenario }) => ({ scenario, seed }));
+    void trials.request([...jobsOf(rows, 0), ...SEEDS.flatMap((seed) => jobsOf(featured, seed))]);
+    const resultOf = (scenario: string) => trials.resultOf({ scenario, seed: 0 });
+    const own = resultOf(trials.scripts[0]) as Trial;
+    return {
+      plan: html`<p class="replayed">${trials.plan && planText(trials.plan, own)}</p>`,
+      table: designTable(rows.map((row) => ({ ...row, result: resultOf(row.scenario) }))),
+      verdict: this.#verdict(trials, featured),
+    };
+  }
+
+  /** Keeps the results, unless the faults have changed or have lasted longer by a pause. */
+  #trialsOf(scripts: Trials['scripts']): Trials {
+    const { run, ui, past, playback } = this.app;
+    const reached_ms = Math.max(run.frame.now, past.later?.end_ms ?? 0);
+    const old = this.#trials;
+    const hasGrown =
+      old?.plan?.heals && reached_ms > Math.max(old.reached_ms, old.plan.end_ms) + GROWTH_MS;
+    if (old?.scripts.join() === scripts.join() && (!hasGrown || playback.player.playing))
+      return old;
+    this.stop();
+    this.#trials = new Trials(scripts, reached_ms, () => ui.changed());
+    return this.#trials;
+  }
+
+  #verdict(trials: Trials, featured: readonly Row[]): TemplateResult {
+    const [text, label, act] = this.#verdictWords(trials, featured);
+    const click = (event: Event) => {
+      keepFocus(event);
+      act?.();
+      this.app.ui.changed();
+    };
+    const { progress } = trials;
+    return html`<div class="trade-off"><h3 class="unseen">Differences</h3><p role="status">${text}</p>
+      ${progress === null ? nothing : html`<progress aria-label="Replays" value=${progress}></progress>`}
+      ${label ? html`<button class="btn" @click=${click}>${label}</button>` : nothing}</div>`;
+  }
+
+  #verdictWords(trials: Trials, featured: readonly Row[]): [string, string?, (() => void)?] {
+    const { app } = this;
+    if (trials.error) return [trials.error, 'Compare again', () => this.stop()];
+    if (trials.progress !== null) {
+      const cancel = () => trials.cancel('The comparison was cancelled.');
+      return ['Replaying, and checking with two other seeds…', 'Cancel', cancel];
+    }
+    const [one, other] = featured.flatMap(({ name, scenario }): Contender[] => {
+      const results = SEEDS.map((seed) => trials.resultOf({ scenario, seed }));
+      return results.every((it) => typeof it === 'object') ? [{ name, trials: results }] : [];
+    });
+    if (!one || !other)
+      return [`${featured.map(({ name }) => name).join(' and ')} cannot both run here.`];
+    const isTie = costsOf(one, other).length + costsOf(other, one).length === 0;
+    const hasPartition = trials.plan?.faults.some(({ kind }) => kind === 'cut');
+    if (!isTie || hasPartition || !isShop(app.run) || app.ui.room) return [tradeOff(one, other)];
+    const split = () => app.ui.guard(compareUnderPartition(app));
+    return [tradeOff(one, other), 'Try a partition in a new shop', split];
+  }
+}
+
+/** Moves the focus from a button that is about to disappear. */
+function keepFocus({ currentTarget }: Event): void {
+  (currentTarget as Element).closest<HTMLElement>('.designs')?.focus({ preventScroll: true });
+}

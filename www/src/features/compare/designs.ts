@@ -1,0 +1,83 @@
+/** The rows of the table: five well-known designs, this run's, and those that the user has added. */
+
+import { type Config, DEFAULT_DESIGN } from '../../state/shop';
+
+export interface Design {
+  id: string;
+  name: string;
+  /** Its settings in words. */
+  detail: string;
+  /** What it changes in this run's settings. Null stands for the default. */
+  config: Config;
+  isThisRun: boolean;
+  /** Its index among the user's designs. */
+  added?: number;
+}
+
+export const ADDED_MAX = 5;
+
+const LAST_WRITE_WINS = 'last-write-wins';
+const STANDARD: readonly [id: string, name: string, config: Config][] = [
+  ['dynamo', 'Dynamo', {}],
+  ['majority', 'Majority', { quorum: 'strict' }],
+  ['fastest', 'Fastest', { r: 1, w: 1 }],
+  ['write-to-all', 'Write to all', { r: 1, w: 3, quorum: 'strict' }],
+  [LAST_WRITE_WINS, 'Last write wins', { versioning: LAST_WRITE_WINS, clock_entries_max: null }],
+];
+
+const setting = (config: Config, name: string): unknown => config[name] ?? DEFAULT_DESIGN[name];
+
+export const isSameDesign = (one: Config, other: Config): boolean =>
+  Object.keys({ ...one, ...other }).every(
+    (name) => JSON.stringify(setting(one, name)) === JSON.stringify(setting(other, name)),
+  );
+
+function valueText(value: unknown): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  if (value === null) return 'default';
+  return typeof value === 'object' ? settingsText(Object.entries(value)) : String(value);
+}
+
+const settingsText = (settings: [string, unknown][]): string =>
+  settings.map(([name, value]) => `${name.replaceAll('_', ' ')} ${valueText(value)}`).join(', ');
+
+function detailOf(config: Config, changes: Config = {}): string {
+  const [n, r, w, quorum] = ['n', 'r', 'w', 'quorum'].map((name) => setting(config, name));
+  const others = Object.entries(changes).filter(([name]) => !(name in DEFAULT_DESIGN));
+  const parts = [`N ${n}, R ${r}, W ${w}`, quorum, changes.versioning, settingsText(others)];
+  return parts.filter(Boolean).join(', ');
+}
+
+/** Exactly one of the rows is this run. All rows keep the settings that they do not name. */
+export function designsOf(own: Config, added: readonly Config[]): Design[] {
+  const versioning = own.versioning === LAST_WRITE_WINS ? 'dotted' : setting(own, 'versioning');
+  const designs = STANDARD.map(([id, name, changes]): Design => {
+    const config = { ...DEFAULT_DESIGN, versioning, ...changes };
+    const isThisRun = isSameDesign(own, { ...own, ...config });
+    return { id, name, detail: detailOf(config), config: isThisRun ? {} : config, isThisRun };
+  });
+  if (!designs.some(({ isThisRun }) => isThisRun)) {
+    const detail = detailOf(
+      own,
+      own.versioning === LAST_WRITE_WINS ? { versioning: LAST_WRITE_WINS } : {},
+    );
+    designs.unshift({ id: 'this', name: 'Your design', detail, config: {}, isThisRun: true });
+  }
+  const users = added.map((config, i) => ({
+    id: `added=${i}`,
+    name: `Design ${i + 1}`,
+    detail: detailOf({ ...own, ...config }, config),
+    config,
+    isThisRun: false,
+    added: i,
+  }));
+  return [...designs, ...users];
+}
+
+/** Returns the two rows that the table's sentence is about. */
+export function featuredOf(designs: readonly Design[]): [Design, Design] {
+  const byId = (wanted: string) => designs.find(({ id }) => id === wanted) as Design;
+  const own = designs.find(({ isThisRun }) => isThisRun) as Design;
+  const newest = designs.findLast(({ added }) => added !== undefined);
+  return newest ? [newest, own] : [own, byId(own.id === 'dynamo' ? 'majority' : 'dynamo')];
+}

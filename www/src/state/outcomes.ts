@@ -1,0 +1,39 @@
+/** Sums and shares of the outcomes of requests. */
+
+import type { OutcomeCounts, Outcomes } from '../engine/types';
+
+export interface Share {
+  part: number;
+  whole: number;
+}
+
+export const sumOf = (counts: OutcomeCounts): number =>
+  counts.current + counts.siblings + counts.stale + counts.missing + counts.failed;
+
+export const answeredReads = ({ reads }: Outcomes): number => sumOf(reads) - reads.failed;
+
+export const failedRequests = ({ reads, writes }: Outcomes): Share => ({
+  part: reads.failed + writes.failed,
+  whole: sumOf(reads) + writes.acknowledged + writes.failed,
+});
+
+/** Includes the reads that found nothing although a write was due. */
+export const staleReads = (outcomes: Outcomes): Share => ({
+  part: outcomes.reads.stale + outcomes.reads.missing,
+  whole: answeredReads(outcomes),
+});
+
+export const readsWithSiblings = (outcomes: Outcomes): Share => ({
+  part: outcomes.reads.siblings,
+  whole: answeredReads(outcomes),
+});
+
+/** Only none is 0%, and only all is 100%. */
+export function percent({ part, whole }: Share): string {
+  if (whole === 0) return '–';
+  const exact = (100 * part) / whole;
+  if (part > 0 && exact < 1) return '<1%';
+  return part < whole && exact > 99 ? '>99%' : `${Math.round(exact)}%`;
+}
+
+export const latencyText = (ms: number): string => `${ms < 1 ? '<1' : Math.round(ms)} ms`;

@@ -1,0 +1,80 @@
+/** Puts the outcomes of requests into words, for simulated and live rings. */
+
+import type { LatencyPercentiles, Outcomes } from '../engine/types';
+import { answeredReads, failedRequests, latencyText } from '../state/outcomes';
+import type { Entry } from '../state/shop';
+import { figure } from '../state/text';
+import { elapsed, type Situation } from './health-words';
+import type { OutcomeMark } from './outcome-marks';
+
+export interface OutcomeRow {
+  mark: OutcomeMark;
+  count: number;
+  text: string;
+}
+
+export interface OutcomeWords {
+  title: string;
+  summary: string;
+  /** What the answered reads returned. */
+  reads: OutcomeRow[];
+  afterLoss: string;
+  others: OutcomeRow[];
+  latencies: string[];
+}
+
+const plural = (n: number, noun: string): string => (n === 1 ? noun : `${noun}s`);
+
+/** Returns what to call a command that restarts the counts. */
+function nameOf(entry: Entry): string {
+  if (entry.crash) return entry.crash.disk === 'lose' ? 'disk loss' : 'kill';
+  return entry.cut ? 'partition' : entry.join ? 'join' : entry.leave ? 'removal' : '';
+}
+
+/** Returns since when a report's outcomes are counted. */
+export function periodOf({ report, entries, now, live }: Situation): string {
+  const { from_ms } = report.outcomes;
+  if (from_ms === 0) return 'since the start';
+  const names = entries.filter(({ at_ms }) => Math.abs(at_ms - from_ms) < 1e-3).map(nameOf);
+  const time = live ? `${elapsed(Math.max(0, now - from_ms))} ago` : `at ${elapsed(from_ms)}`;
+  return `since the ${names.find(Boolean) ?? 'fault'} ${time}`;
+}
+
+const latency = (what: string, times: LatencyPercentiles | null): string[] =>
+  times
+    ? [`${what}: median ${latencyText(times.median_ms)}, 99% in ${latencyText(times.p99_ms)}`]
+    : [];
+
+export function outcomeWords(outcomes: Outcomes, period: string, isShop: boolean): OutcomeWords {
+  const { reads, reads_after_loss: afterLoss, items_returned: items, writes_lost: lost } = outcomes;
+  const [answered, failed] = [answeredReads(outcomes), failedRequests(outcomes)];
+  const noun = isShop ? 'cart' : 'value';
+  const row = (mark: OutcomeMark, count: number, text: string) => ({ mark, count, text });
+  const returned = `${isShop ? 'bought' : 'removed'} ${plural(items, 'item')} came back`;
+  return {
+    title: `What ${isShop ? 'shoppers' : 'clients'} saw`,
+    summary: `${figure(answered)} ${plural(answered, 'read')} answered ${period}`,
+    reads: [
+      row('current', reads.current, `the current ${noun}`),
+      row('siblings', reads.siblings, 'siblings to merge'),
+      row('stale', reads.stale, `stale: an old ${noun}`),
+      row('missing', reads.missing, `stale: no ${noun} at all`),
+    ],
+    afterLoss: afterLoss
+      ? `${figure(afterLoss)} lacked only lost writes, which no repair brings back.`
+      : '',
+    others: [
+      row(
+        'failed',
+        failed.part,
+        `of ${figure(failed.whole)} ${plural(failed.whole, 'request')} failed`,
+      ),
+      ...(items ? [row('returned', items, returned)] : []),
+      ...(lost ? [row('lost', lost, `acknowledged ${plural(lost, 'write')} lost`)] : []),
+    ],
+    latencies: [
+      ...latency('Reads', outcomes.read_latency),
+      ...latency('Writes', outcomes.write_latency),
+    ],
+  };
+}
