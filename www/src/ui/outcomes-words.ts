@@ -52,7 +52,7 @@ export function outcomeWords(outcomes: Outcomes, period: string, isShop: boolean
   const row = (mark: OutcomeMark, count: number, text: string) => ({ mark, count, text });
   const returned = `${isShop ? 'bought' : 'removed'} ${plural(items, 'item')} came back`;
   return {
-    title: `What ${isShop ? 'shoppers' : 'clients'} saw`,
+    title: isShop ? 'What shoppers saw' : 'What clients saw',
     summary: `${figure(answered)} ${plural(answered, 'read')} answered ${period}`,
     reads: [
       row('current', reads.current, `the current ${noun}`),
