@@ -10,22 +10,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "5231e891";
-
-/// Items that are defined elsewhere now. Rustdoc names an item by its definition, not by its export.
-const MOVED: [(&str, &str); 11] = [
-    ("describe::kind::", "sim::kind::"),
-    ("describe::notice::", "sim::words::"),
-    ("settings::bad_input::", "sim::grammar::bad_input::"),
-    ("settings::config_form::", "sim::scenario::format::"),
-    ("settings::form::", "sim::grammar::form::"),
-    ("settings::json::", "sim::json::"),
-    ("settings::peer::", "sim::scenario::peer::"),
-    ("settings::positions::", "sim::grammar::positions::"),
-    ("settings::scalar::", "sim::grammar::scalar::"),
-    ("settings::terms::", "sim::grammar::terms::"),
-    ("settings::word::", "sim::grammar::word::"),
-];
+const RELEASED_COMMIT: &str = "68ead2fd";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
@@ -64,17 +49,7 @@ fn listing(sources: &Path) -> BTreeSet<String> {
     let items = json["index"].as_object().expect("rustdoc lists its items").values();
     // A type may gain an auto trait, so lines such as `impl !Send for T` are not promised.
     let promised = signatures.filter(|line| !line.contains(" !core::"));
-    let lines = promised.chain(items.filter_map(|item| closed_list(&json, item)));
-    lines.map(with_stable_paths).collect()
-}
-
-fn with_stable_paths(line: String) -> String {
-    let line = MOVED.iter().fold(line, |line, (new, old)| line.replace(new, old));
-    // Signatures name this moved type by its shortest export. Its declarations keep their paths.
-    match line.starts_with("pub struct ") {
-        true => line,
-        false => line.replace("sim::grammar::bad_input::BadInput", "BadInput"),
-    }
+    promised.chain(items.filter_map(|item| closed_list(&json, item))).collect()
 }
 
 /// Describes what a program may list completely: the fields or variants of an exhaustive type, or
