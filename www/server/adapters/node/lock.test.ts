@@ -14,7 +14,8 @@ let path: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dynamo-lock-'));
   path = join(folder, 'lock');
-  return () => rmSync(folder, { recursive: true });
+  // This runs after the test's own clean-up: Windows cannot remove a folder with an open file.
+  onTestFinished(() => rmSync(folder, { recursive: true }));
 });
 
 const unsupported: TryLock = () => {
@@ -30,6 +31,24 @@ test('a folder has one owner, and is free when it lets go', () => {
   expect([lock.isExclusive, lock.isHeld()]).toEqual([true, true]);
   lock.release();
   lockFolder(folder).release();
+});
+
+test.each<[string, TryLock]>([
+  // fs-native-extensions 1.5.1, src/apple.c: any range is answered with EINVAL.
+  [
+    'darwin',
+    (_, offset, length) => (offset === 0 && length === 0) || unsupported(_, offset, length),
+  ],
+  // LockFileEx denies other processes access to the range, and they must read the holder.
+  ['win32', (_, offset, length) => offset >= 512 || unsupported(_, offset, length)],
+])('the locked range suits %s', (value, tryLock) => {
+  const { platform } = process;
+  onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
+  Object.defineProperty(process, 'platform', { value });
+  const lock = lockFolder(folder, tryLock);
+  Object.defineProperty(process, 'platform', { value: platform });
+  lock.release();
+  expect(lock.isExclusive).toBe(true);
 });
 
 test('a holder keeps the folder although its process id means nothing here', () => {
@@ -79,18 +98,22 @@ onLinux('without the system’s locks, a holder that can be seen keeps the folde
   lockFolder(folder, unsupported).release();
 });
 
-test.each([
+test.for([
   ['deleted', undefined, () => rmSync(path)],
   ['not supported', unsupported, moveHolder],
-])('a holder whose lock is %s finds out that it is taken over', (_, tryLock, free) => {
-  const first = lockFolder(folder, tryLock);
-  free();
-  const second = lockFolder(folder, tryLock);
-  expect(first.isHeld()).toBe(false);
-  first.release();
-  expect(second.isHeld()).toBe(true);
-  second.release();
-});
+] as const)(
+  'a holder whose lock is %s finds out that it is taken over',
+  ([how, tryLock, free], { skip }) => {
+    skip(how === 'deleted' && process.platform === 'win32', 'an open file may keep its name');
+    const first = lockFolder(folder, tryLock);
+    free();
+    const second = lockFolder(folder, tryLock);
+    expect(first.isHeld()).toBe(false);
+    first.release();
+    expect(second.isHeld()).toBe(true);
+    second.release();
+  },
+);
 
 test('a holder notices a process that ignores the system’s lock', async () => {
   const first = lockFolder(folder);

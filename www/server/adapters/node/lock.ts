@@ -60,7 +60,9 @@ export function lockFolder(folder: string, tryLock: TryLock = systemLock): Folde
   const file = openSync(path, constants.O_RDWR | constants.O_CREAT);
   let isExclusive: boolean | undefined;
   try {
-    isExclusive = tryLock(file, LOCKED_BYTE, 1);
+    // macOS locks only whole files, which a length of 0 requests.
+    isExclusive =
+      process.platform === 'darwin' ? tryLock(file, 0, 0) : tryLock(file, LOCKED_BYTE, 1);
   } catch {
     // The holder's process id, and `isHeld`, have to do instead.
   }
