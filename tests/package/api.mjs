@@ -113,7 +113,15 @@ export function apiTests(folder, run) {
       const client = new Client({ nodes: [], ring: '', secret: '', codec: text });
       await client.update('k', (values) => values.join());
       // @ts-expect-error
-      await client.put('k', 1);`;
+      await client.put('k', 1);
+      const element = document.createElement('dynamo-playground');
+      element.addEventListener('change', (event) => event.detail.at_ms.toFixed());
+      element.removeEventListener('error', (event) => event.detail.message.trim());
+      element.addEventListener('click', (event) => event.clientX);
+      element.addEventListener('other', { handleEvent() {} });
+      // @ts-expect-error
+      element.addEventListener('ready', (event) => event.detail.message);
+      document.body.append(element satisfies HTMLElement);`;
     writeFileSync(join(folder, 'typed.ts'), code);
     const flags = ['--ignoreConfig', '--strict', '--noEmit', '--module', 'nodenext', 'typed.ts'];
     run(process.execPath, [inRoot('node_modules/typescript/bin/tsc'), ...flags], folder);

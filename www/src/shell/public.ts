@@ -64,6 +64,28 @@ export interface DynamoPlaygroundElement extends HTMLElement {
   /** Learn by default. A link to a run opens in the layout that it was made in. */
   layout: 'learn' | 'explore' | null;
   readonly playground: Playground;
+  addEventListener<K extends keyof DynamoPlaygroundEvents>(
+    type: K,
+    listener: (this: DynamoPlaygroundElement, event: DynamoPlaygroundEvents[K]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener<K extends keyof HTMLElementEventMap>(
+    type: K,
+    listener: (this: HTMLElement, event: HTMLElementEventMap[K]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(...args: Parameters<HTMLElement['addEventListener']>): void;
+  removeEventListener<K extends keyof DynamoPlaygroundEvents>(
+    type: K,
+    listener: (this: DynamoPlaygroundElement, event: DynamoPlaygroundEvents[K]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener<K extends keyof HTMLElementEventMap>(
+    type: K,
+    listener: (this: HTMLElement, event: HTMLElementEventMap[K]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener(...args: Parameters<HTMLElement['removeEventListener']>): void;
 }
 
 export interface DynamoPlaygroundEvents {
