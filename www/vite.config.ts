@@ -1,11 +1,12 @@
 /// <reference types="vitest/config" />
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { elsewhere } from './elsewhere.ts';
 import { site } from './publish.ts';
 import { testProjects } from './test-projects.ts';
 
-const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+/** With forward slashes on Windows too, like Vite's module ids. */
+const here = (path: string): string => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
 
 /** What is loaded when somebody asks for it goes by this name, and is weighed apart. */
 const LATER = 'assets/later-[name]-[hash].js';

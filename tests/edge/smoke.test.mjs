@@ -30,6 +30,4 @@ test('three processes replicate a value, compact their journals and survive a ki
     const { status, values } = await read(client, 'cart');
     assert.ok(values.includes(value(WRITES)), `${client.url} answered ${status} without the value`);
   }
-  // Windows cannot remove a folder that is in use.
-  await killAll();
 });

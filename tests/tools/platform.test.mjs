@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { filesUnder } from '../../tools/lib/files.mjs';
+import { inRoot } from '../../tools/lib/paths.mjs';
 import { capture, invocation, tool } from '../../tools/lib/process.mjs';
 import { isSupported } from '../../tools/provision/node.mjs';
 
@@ -38,4 +41,13 @@ test('only versions of Node on which vite runs are accepted', () => {
   const good = ['20.19.0', '22.12.0', '24.0.0', '26.10.0'];
   const bad = ['18.20.8', '20.18.3', '21.7.3', '22.11.0'];
   assert.deepEqual([...good, ...bad].filter(isSupported), good);
+});
+
+test('no test reads the symbolic links in tests/, which Git for Windows writes as text', () => {
+  const throughLink = /(read\(['`]|tests\/)(golden\.json|scenarios\/|vectors\/)/;
+  const sources = filesUnder('tests').filter(
+    (path) => /\.(mjs|ts|rs)$/.test(path) && !/node_modules/.test(path),
+  );
+  const readers = sources.filter((path) => throughLink.test(readFileSync(inRoot(path), 'utf8')));
+  assert.deepEqual(readers, []);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { start } from './support/load.mjs';
 
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
-const golden = Object.entries(JSON.parse(read('golden.json')));
+const golden = Object.entries(JSON.parse(read('fixtures/golden.json')));
 
 /** Plays a scenario to its end, in slices as a page does. */
 function play(text, slice) {

@@ -6,10 +6,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../../tools/lib/paths.mjs';
 
+/** @type {WeakMap<object, Program[]>} */
+const programsOfTest = new WeakMap();
+
 /** A folder that is gone after the test. */
 export function folder(t) {
   const path = mkdtempSync(join(tmpdir(), 'dynamo-edge-'));
-  t.after(() => rmSync(path, { recursive: true, force: true, maxRetries: 5 }));
+  t.after(async () => {
+    // Windows cannot remove a folder that is in use, and after that error no later hook would run.
+    if (process.platform === 'win32') {
+      for (const program of programsOfTest.get(t) ?? []) await program.kill();
+    }
+    rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+  });
   return path;
 }
 
@@ -33,6 +42,7 @@ export class Program {
         resolve(this.ended);
       });
     });
+    programsOfTest.set(t, [...(programsOfTest.get(t) ?? []), this]);
     t.after(() => this.kill());
   }
 
