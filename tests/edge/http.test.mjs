@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { before, test } from 'node:test';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
-import { inRoot } from '../../tools/lib/paths.mjs';
+import { denoProgram } from './support/deno.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -28,7 +28,7 @@ async function spawned(t, command, runtime = []) {
 
 const HOSTS = {
   Node: (t) => spawned(t, process.execPath),
-  Deno: (t) => spawned(t, inRoot('node_modules/.bin/deno'), ['run', '--allow-all']),
+  Deno: (t) => spawned(t, denoProgram(), ['run', '--allow-all']),
   async workerd(t) {
     const more = { RING: 'edge', GRACE_MS: '0', NODES: 'A', CONFIG: JSON.stringify(ALONE) };
     const bindings = { DYNAMO_SECRET: SECRET, ...more };

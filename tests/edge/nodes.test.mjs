@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { before, test } from 'node:test';
-import { inRoot } from '../../tools/lib/paths.mjs';
+import { denoProgram } from './support/deno.mjs';
 import { Member, nodeProgram, RING, ringOf as ring } from './support/members.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
@@ -71,7 +71,7 @@ test('two that met before the founder was there join it all the same', async (t)
 });
 
 test('the same program under Deno is as good a member, and outlives a kill as well', async (t) => {
-  const deno = [inRoot('node_modules/.bin/deno'), 'run', '--allow-all'];
+  const deno = [denoProgram(), 'run', '--allow-all'];
   const [a, b, c] = await ring(t, ['A', 'B', 'C'], { runtimes: { B: deno } });
   await underStress(a.client, async (more) => {
     await more(40);
@@ -260,12 +260,12 @@ test('a node that npm started ends when npm is told to stop', async (t) => {
 });
 
 test('a founder makes a secret, keeps it for itself, and prints a line that works', async (t) => {
-  const data = folder(t);
+  const data = `${folder(t)}/Ann's data`;
   const member = new Member(t, 'A', { port: await freePort(), data });
   const node = new Program(t, process.execPath, [program, ...member.args], {
     DYNAMO_SECRET: undefined,
   });
-  const [, file] = await node.said(/Its secret is in (\S+)\. Try:/);
+  const [, file] = await node.said(/Its secret is in (.+)\. Try:/);
   assert.equal(statSync(file).mode & 0o777, 0o600);
   assert.match(readFileSync(file, 'utf8'), /^[0-9a-f]{32}\n$/);
   const [line] = await node.said(/curl .*-X PUT.*/);

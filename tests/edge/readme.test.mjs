@@ -19,6 +19,12 @@ test('the first command serves the page at the address that it prints', async (t
   assert.match(await (await fetch(url)).text(), /<dynamo-playground/);
 });
 
+test('the usage of `npm run ring` names a command that a clone has', async (t) => {
+  const help = new Program(t, 'sh', ['-c', 'npm run -s ring -- status --help']);
+  const [, command] = await help.said(/Usage: (.*) \[OPTIONS/, 120_000);
+  assert.equal(command, 'npm run ring -- status');
+});
+
 test('the commands for real nodes and the stress test work to the letter', async (t) => {
   const data = folder(t);
   const [edge, port] = [await freePort(), await freePort()];

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
+import { denoProgram } from './support/deno.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 
 const read = (path) => readFileSync(inRoot(`tests/${path}`), 'utf8');
@@ -49,6 +50,16 @@ async function underNode(t, env = {}) {
   return { program, url };
 }
 
+test('the printed example runs outside a clone, with or without a secret', async (t) => {
+  for (const DYNAMO_SECRET of [SECRET, undefined]) {
+    const { program } = await underNode(t, { DYNAMO_SECRET });
+    const [line] = await program.said(/.*curl .*/);
+    const curl = new Program(t, 'sh', ['-c', `cd / && ${line}`], { DYNAMO_SECRET });
+    await curl.over;
+    assert.match(curl.out, /"digest"/);
+  }
+});
+
 test('every scenario ends in its golden digest in a Durable Object on workerd', async (t) => {
   const url = await inWorkerd(t, { DYNAMO_SECRET: SECRET });
   await assertGolden(url, { Authorization: `Bearer ${SECRET}` });
@@ -56,7 +67,7 @@ test('every scenario ends in its golden digest in a Durable Object on workerd', 
 
 test('every scenario ends in its golden digest under Deno', async (t) => {
   const args = ['run', '--allow-net=127.0.0.1', '--allow-read', 'www/edge/deno.ts', '0'];
-  const program = new Program(t, inRoot('node_modules/.bin/deno'), args, { NO_COLOR: '1' });
+  const program = new Program(t, denoProgram(), args, { NO_COLOR: '1' });
   const [, url] = await program.said(/simulation server is at (\S+)/);
   await assertGolden(url);
 });

@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { curlLine, userShell } from '../../www/server/cli/shell.mjs';
 import { bundleWorker, startWorkerd } from '../lib/edge.mjs';
 import { portOf, readFlags } from '../lib/flags.mjs';
 import { ensureQuickPage } from '../lib/page.mjs';
@@ -53,6 +54,10 @@ export default async function edge(args) {
   const nodes = chooseNodes(`${data}/nodes`, hasJournals, flags.nodes);
   const CONFIG = chooseSettings(`${data}/settings`, hasJournals, flags);
   await provisionBuild();
+  await import('miniflare').catch((error) => {
+    const advice = 'Start Node processes instead; see docs/real-rings.md.';
+    throw new Trouble(`workerd cannot run here (${error.message.split('\n')[0]}). ${advice}`);
+  });
   await ensureQuickPage();
   const script = await bundleWorker();
   mkdirSync(data, { recursive: true });
@@ -206,13 +211,14 @@ async function asked(url, headers, name) {
 }
 
 function tell(address, data, secret, nodes) {
-  const header = `-H "Authorization: Bearer $(cat ${data}/secret)"`;
   const at = (name) => `${address}/nodes/${name}/rings/${RING}`;
+  const file = `${data}/secret`;
+  const curl = (name, ...args) => curlLine(`${at(name)}/keys/greeting`, { args, secret: { file } });
   const via = `${at(nodes[0]).replace('http', 'ws')}/socket`;
   console.log(`\nThe ring ${RING} has ${nodes.length} nodes on workerd. Watch and kill them at`);
   console.log(`\n  ${address}/?live#ring=${RING}.${secret}&via=${via}\n`);
-  console.log(`Its secret is ${secret}, stored in ${data}/secret. Try:`);
-  console.log(`  curl ${header} -X PUT -d hello ${at(nodes[0])}/keys/greeting`);
-  console.log(`  curl ${header} ${at(nodes[1])}/keys/greeting`);
+  console.log(`Its secret is ${secret}, stored in ${file}. ${userShell().invitation}`);
+  console.log(`  ${curl(nodes[0], '-X', 'PUT', '-d', 'hello')}`);
+  console.log(`  ${curl(nodes[1])}`);
   console.log('Stop it with Ctrl+C. It keeps its data for the next start.');
 }

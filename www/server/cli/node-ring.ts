@@ -19,6 +19,7 @@ import { checkJoin, isSoleFounder, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { nodeSecret } from './node-secret.ts';
+import { curlLine, userShell } from './shell.mjs';
 import { stopOnSignals } from './signals.ts';
 import { readTimers } from './timers.ts';
 
@@ -190,12 +191,13 @@ function tell(
   const how = through
     ? `joins ${ring} through ${through}`
     : `founds ${ring}, or resumes its membership`;
-  const header = `-H "Authorization: Bearer $(cat ${file})"`;
+  const { invitation, withSecret } = userShell();
   const key = `http://${at}/rings/${ring}/keys/greeting`;
-  console.log(`Node ${name} at http://${at} ${how}. Its secret is in ${file}. Try:`);
-  console.log(`  curl ${header} -X PUT -d hello ${key}`);
-  console.log(`  curl ${header} ${key}`);
+  const secret = { file };
+  console.log(`Node ${name} at http://${at} ${how}. Its secret is in ${file}. ${invitation}`);
+  console.log(`  ${curlLine(key, { secret, args: ['-X', 'PUT', '-d', 'hello'] })}`);
+  console.log(`  ${curlLine(key, { secret })}`);
   console.log(`To watch the ring, serve the page at ${PAGE} and open the link that this prints:`);
-  console.log(`  echo "${PAGE}/?live#ring=${ring}.$(cat ${file})&via=${address}"`);
+  console.log(`  echo ${withSecret(`${PAGE}/?live#ring=${ring}.`, file, `&via=${address}`)}`);
   console.log('Without ?live, the tab also joins the ring as a node.');
 }

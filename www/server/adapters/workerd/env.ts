@@ -42,7 +42,8 @@ export const SETTINGS_PATH = '/settings';
 /** The header that marks a sibling's socket, with the ring's deadline. The gateway removes it. */
 export const SIBLING = 'X-Dynamo-Sibling';
 
-const SET_SECRET = 'npx wrangler secret put DYNAMO_SECRET -c www/edge/wrangler.toml < FILE';
+/** With a pipe, because PowerShell has no `<`. */
+const SET_SECRET = 'cat FILE | npx wrangler secret put DYNAMO_SECRET -c www/edge/wrangler.toml';
 const AWAKE_MS = 60_000;
 const ALARM_MS = 20_000;
 const RUN_MS = 20_000;

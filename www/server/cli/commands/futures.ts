@@ -3,6 +3,7 @@
 import { Fork } from '../../../pkg/dynamo_swarm.js';
 import { UNTIL_MS_MAX } from '../../../shared/generated/limits.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
+import { userShell } from '../shell.mjs';
 import {
   integerFlag,
   oneFile,
@@ -32,7 +33,7 @@ Reruns a scenario with many random seeds, and counts the runs in which a predica
   FILE              the scenario, or - for standard input
   --from-ms T       the time at which each future is reseeded
   --at-ms U         the time at which the predicate is evaluated
-  --ask PREDICATE   as in an expect: '{ "value": { "op": "g1", "equals": "milk" } }'
+  --ask PREDICATE   as in an expect: ${userShell().json({ value: { op: 'g1', equals: 'milk' } })}
   --runs N          the number of futures (default: ${OPTIONS.runs.default})
 ${SIMULATOR_USAGE}`;
 

@@ -3,6 +3,7 @@
 
 import { endWith } from '../ending.ts';
 import { BadFlag } from '../flags.ts';
+import { userShell } from '../shell.mjs';
 
 interface Command {
   /** One or more words. */
@@ -110,11 +111,18 @@ const COMMANDS: Command[] = [
   },
 ];
 
-const PROGRAM = 'npx dynamo-playground';
+const { npm, npx } = userShell();
+/** A clone has no installed command. Its script `ring` runs the commands of that group. */
+const isRingScript =
+  process.env.npm_package_name === 'dynamo-playground' &&
+  process.env.npm_lifecycle_event === 'ring';
+const PROGRAM = isRingScript ? `${npm} run ring --` : `${npx} dynamo-playground`;
+const GROUP = isRingScript ? 'ring ' : '';
 
 function overview(): string {
-  const rows = COMMANDS.map(({ name, synopsis, summary }) => {
-    return `  ${`${name} ${synopsis}`.padEnd(24)} ${summary}`;
+  const available = COMMANDS.filter(({ name }) => name.startsWith(GROUP));
+  const rows = available.map(({ name, synopsis, summary }) => {
+    return `  ${`${name.slice(GROUP.length)} ${synopsis}`.padEnd(24)} ${summary}`;
   });
   return `Amazon's Dynamo (SOSP 2007) as a playground.
 
@@ -137,7 +145,7 @@ async function main(args: string[]): Promise<void> {
     throw new BadFlag(`command: found ${found}, allowed ${allowed}`);
   }
   const module = await command.load();
-  if (isHelp) console.log(module.usage(`${PROGRAM} ${command.name}`));
+  if (isHelp) console.log(module.usage(`${PROGRAM} ${command.name.slice(GROUP.length)}`));
   else await module.main(args.slice(named?.name.split(' ').length));
 }
 

@@ -11,9 +11,13 @@ import { readFlags, type WorldFlags } from '../flags.ts';
 import { listening } from '../node-listen.ts';
 import { serveNode } from '../node-ring.ts';
 import { readSecret } from '../node-secret.ts';
+import { curlLine, userShell } from '../shell.mjs';
 import { stopOnSignals } from '../signals.ts';
 
 export { usage } from '../flags.ts';
+
+/** The printed example needs no file, because the user may have no clone. */
+const EXAMPLE = { version: 1, until_ms: 1000 };
 
 export async function main(args: string[]): Promise<void> {
   const flags = readFlags(args);
@@ -39,7 +43,11 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
   const at = await listening(server, flags.listen);
   // Whoever reads that it is there may end it at once.
   stopOnSignals(() => server.close(() => process.exit(0)));
-  const header = secret ? ' -H "Authorization: Bearer $SECRET"' : '';
-  console.log(`The simulation server is at http://${at}. Try:`);
-  console.log(`  curl http://${at}/run${header} --data-binary @www/content/scenarios/story.json`);
+  const { invitation, quote } = userShell();
+  const curl = curlLine(`http://${at}/run`, {
+    args: ['--data-binary', '@-'],
+    secret: secret ? { file: flags.secretFile } : undefined,
+  });
+  console.log(`The simulation server is at http://${at}. ${invitation}`);
+  console.log(`  echo ${quote(JSON.stringify(EXAMPLE))} | ${curl}`);
 }

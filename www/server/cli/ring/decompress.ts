@@ -3,6 +3,7 @@
 import { type Duplex, pipeline } from 'node:stream';
 import * as zlib from 'node:zlib';
 import { BadFlag } from '../flags.ts';
+import { whereUnixToolsRun } from '../shell.mjs';
 
 interface Format {
   name: string;
@@ -45,7 +46,7 @@ export async function* decompress(
   const format = FORMATS.find(({ magic }) => start.startsWith(magic));
   if (!format) return yield* whole();
   if (!format.open) {
-    const advice = `pipe the output of "${format.command} FILE" into this command`;
+    const advice = `pipe the output of "${format.command} FILE" into this command${whereUnixToolsRun}`;
     throw new BadFlag(`${name} is compressed with ${format.name}; ${advice}`);
   }
   try {

@@ -6,6 +6,7 @@
 import { decodeRecord } from '../../http/record.ts';
 import { encodingOf } from '../../http/text.ts';
 import { BadFlag } from '../flags.ts';
+import { whereUnixToolsRun } from '../shell.mjs';
 import { garblingCodePage } from './code-pages.ts';
 import { decompress } from './decompress.ts';
 
@@ -79,7 +80,7 @@ function checkNotGarbled(line: string): void {
   if (!codePage) return;
   throw new Error(
     'the text was garbled by a redirect in Windows PowerShell. Export again, or repair the ' +
-      `file with "iconv -f UTF-16 -t ${codePage}", giving that console's code page`,
+      `file with "iconv -f UTF-16 -t ${codePage}"${whereUnixToolsRun}, giving that console's code page`,
   );
 }
 

@@ -15,8 +15,10 @@ export interface Ticket {
   secret?: string;
 }
 
+/** In PowerShell, plain `npm` loses the flag. */
+const NPM = /Windows/.test(globalThis.navigator?.userAgent) ? 'npm.cmd' : 'npm';
 const NO_ROOMS =
-  'This site does not host classes. To hold one, run “npm start -- --lan” in a clone of the ' +
+  `This site does not host classes. To hold one, run “${NPM} start -- --lan” in a clone of the ` +
   'project, or see “Holding a class” in the manual.';
 const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
 
