@@ -39,6 +39,15 @@ test('a run builds only what its parts need', async (t) => {
   }
 });
 
+test('a tool that must be installed by hand is named before any build', async (t) => {
+  const provision = () => Promise.reject(new Trouble('install a browser'));
+  const { status, built, printed } = await run(t, {
+    e2e: { needs: 'site', provision, run: () => 0 },
+  });
+  assert.deepEqual([status, [...built.keys()]], [1, ['cargo']]);
+  assert.match(printed, /install a browser/);
+});
+
 test('a run on the release modules asks for them', async (t) => {
   for (const isRelease of [false, true]) {
     const { built } = await run(t, { www: { needs: 'modules', run: () => 0 } }, { isRelease });

@@ -1,7 +1,7 @@
 // @ts-check
 // Static checks: formatting, lints and types. `npm run fix` applies what the tools can repair.
 
-import { provisionLints } from '../provision/rust.mjs';
+import { provisionComponent } from '../provision/rust.mjs';
 import { filesUnder } from './files.mjs';
 import { wasmTarget } from './paths.mjs';
 import { status, tool } from './process.mjs';
@@ -18,7 +18,6 @@ const HOST = ['-p', 'dynamo-playground', '-p', 'tidy', '--all-targets', '--featu
 
 /** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
 export async function lint() {
-  await provisionLints();
   const rustfmt = await status('cargo', ['fmt', '--all', '--check']);
   return (await tool('biome', ['check', '--error-on-warnings', '.'])) || rustfmt;
 }
@@ -28,7 +27,7 @@ export async function lint() {
  * @returns {Promise<number>} The exit status of clippy for this machine and for wasm.
  */
 export async function clippy(exec) {
-  await provisionLints();
+  await provisionComponent('clippy');
   const host = await exec('cargo', ['clippy', ...HOST, ...DENY]);
   return (await exec('cargo', ['clippy', ...WASM, ...DENY])).code || host.code;
 }
@@ -38,7 +37,7 @@ export async function clippy(exec) {
  * @returns {Promise<number>} The exit status of clippy for the crates under `tools/`.
  */
 export async function clippyTools(exec) {
-  await provisionLints();
+  await provisionComponent('clippy');
   return (await exec('cargo', ['clippy', ...TOOLS, ...DENY])).code;
 }
 

@@ -19,6 +19,7 @@ const INPUTS = ['www', 'src/sim/scenario/schema.json', 'package-lock.json', 'dis
 export async function buildPage(url) {
   await provisionBuild();
   await ensureWasm({ optimised: true });
+  console.log('Building the page …');
   await writePage(url);
 }
 

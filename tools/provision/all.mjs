@@ -5,9 +5,10 @@ import { provisionCrates } from './crates.mjs';
 import { provisionPackages } from './packages.mjs';
 import { provisionRust } from './rust.mjs';
 
-export async function provisionBuild() {
+/** @param {Parameters<typeof provisionPackages>[0]} [packages] */
+export async function provisionBuild(packages) {
   await provisionCargo();
-  await provisionPackages();
+  await provisionPackages(packages);
 }
 
 /** Enough for what is Rust alone. */

@@ -5,10 +5,13 @@
 
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inRoot } from '../lib/paths.mjs';
 import { capture, isProgram, tool, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
+import { provisionPackages } from './packages.mjs';
 
 const PACKAGE = '@sparticuz/chromium';
 const VERSION = '147.0.0';
@@ -16,23 +19,40 @@ const VERSION = '147.0.0';
 const FOLDER = inRoot('target/browser');
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
-const PLACES = [
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
-  'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe',
-];
-const FIREFOXES = [
-  '/Applications/Firefox.app/Contents/MacOS/firefox',
-  'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
-];
+const CHROMIUMS = {
+  darwin: [
+    'Google Chrome.app/Contents/MacOS/Google Chrome',
+    'Chromium.app/Contents/MacOS/Chromium',
+  ],
+  win32: ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'],
+};
+const FIREFOXES = {
+  darwin: ['Firefox.app/Contents/MacOS/firefox'],
+  win32: ['Mozilla Firefox/firefox.exe'],
+};
+
+/**
+ * Finds an application that is installed for this user or for all. The folders of Windows are those
+ * that Playwright searches for its channel `chrome`.
+ * @param {Record<string, string[]>} applications Relative paths for each system, the best first.
+ */
+function findApplication(applications) {
+  const { platform, env } = process;
+  const folders =
+    platform === 'win32'
+      ? [env.LOCALAPPDATA, env.PROGRAMFILES, env['PROGRAMFILES(X86)']].filter(Boolean)
+      : [join(homedir(), 'Applications'), '/Applications'];
+  return (applications[platform] ?? [])
+    .flatMap((path) => folders.map((folder) => join(folder, path)))
+    .find(isProgram);
+}
 
 /** The system's Firefox, or undefined: it is used where it is, and not fetched. */
 export function findFirefox() {
   const path = process.env.FIREFOX_PATH;
   if (path && !isProgram(path))
     throw new Trouble(`FIREFOX_PATH does not point to a program: ${path}`);
-  return path || which('firefox') || which('firefox-esr') || FIREFOXES.find(isProgram);
+  return path || which('firefox') || which('firefox-esr') || findApplication(FIREFOXES);
 }
 
 /** The same, unless it is too old: Playwright speaks to it with commands that are quite new. */
@@ -60,6 +80,7 @@ export function findChromium() {
 export async function provisionChromium() {
   const found = findChromium();
   if (found) return announce(found);
+  await provisionPackages();
   const own = await playwrightsOwn();
   if (own) return announce(own);
   const packaged = await fromPackage();
@@ -81,13 +102,18 @@ function chosen() {
 
 function system() {
   const named = NAMES.map((name) => which(name)).find(Boolean);
-  return named ?? PLACES.find((path) => isProgram(path));
+  return named ?? findApplication(CHROMIUMS);
 }
 
 async function playwrightsOwn() {
   const { chromium } = await import('@playwright/test');
   const path = chromium.executablePath();
-  return existsSync(path) ? path : undefined;
+  if (!existsSync(path)) return undefined;
+  if (process.platform !== 'linux' || capture(path, ['--version']).ok) return path;
+  throw new Trouble(
+    'Playwright’s Chromium does not start. Install your distribution’s Chromium or, on Debian and ' +
+      'Ubuntu, the missing libraries with:\n\n    npx playwright install-deps chromium\n',
+  );
 }
 
 /** Undefined where the package has no build for this machine, or does not run on it. */

@@ -1,5 +1,9 @@
-// A C linker: rustc calls `cc` to link what runs on this machine.
+// @ts-check
+// Checks for the linker with which rustc builds programs for this machine.
 
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { capture, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
 
@@ -12,17 +16,42 @@ const LINES = [
   ['apk', 'sudo apk add build-base'],
 ];
 
+/** On Windows the check needs Rust, so `demandWindowsLinker` follows later. */
 export function demandLinker() {
-  // Microsoft's linker is found by rustc itself, and it says what to install when it is not there.
-  if (process.platform === 'win32') return;
-  if (capture('cc', ['--version']).ok) return;
-  throw new Trouble(
-    `A C linker (cc) is needed and was not found. Install it with:\n\n    ${installLine()}\n`,
-  );
+  if (process.platform === 'win32' || capture('cc', ['--version']).ok) return;
+  const line = installLine();
+  const advice = line ? `Install it with:\n\n    ${line}\n` : 'Install gcc or clang.';
+  throw new Trouble(`A C linker (cc) is needed and was not found. ${advice}`);
 }
 
 function installLine() {
   if (process.platform === 'darwin') return 'xcode-select --install';
-  const known = LINES.find(([manager]) => which(manager));
-  return known ? known[1] : 'your system’s gcc or clang package';
+  const line = LINES.find(([manager]) => which(manager))?.[1];
+  // A container has only root, and no sudo.
+  return which('sudo') ? line : line?.replaceAll('sudo ', '');
+}
+
+/** Links an empty program, because Microsoft's linker is not on PATH: rustc searches for it. */
+export function demandWindowsLinker() {
+  const folder = mkdtempSync(join(tmpdir(), 'linker-'));
+  const source = join(folder, 'empty.rs');
+  writeFileSync(source, 'fn main() {}');
+  const { ok, err } = capture('rustc', [source, '--out-dir', folder]);
+  rmSync(folder, { recursive: true, maxRetries: 5 });
+  if (ok) return;
+  throw new Trouble(
+    `Rust cannot link a program (${err.split(/\r?\n/)[0]}). ` +
+      `Install Microsoft’s linker with:\n\n    ${buildToolsLine()}\n`,
+  );
+}
+
+/** Returns the command that installs Microsoft's linker and the Windows SDK. */
+export function buildToolsLine() {
+  const parts = [
+    'Workload.VCTools',
+    ...(process.arch === 'arm64' ? ['Component.VC.Tools.ARM64'] : []),
+  ];
+  const added = parts.map((part) => `--add Microsoft.VisualStudio.${part}`).join(' ');
+  const options = `--wait --passive ${added} --includeRecommended`;
+  return `winget install Microsoft.VisualStudio.2022.BuildTools --override "${options}"`;
 }

@@ -17,13 +17,18 @@ export function demandNode() {
   if (isSupported(process.versions.node)) return;
   console.error(
     `✕ Node ${process.versions.node} is not supported: use 22.12 or newer, or Node 20 from ` +
-      `20.19. Install a current version with:\n\n    ${installLine()}\n`,
+      `20.19. Install a current version with:\n\n${installSteps()}`,
   );
   process.exit(1);
 }
 
-function installLine() {
-  if (process.platform === 'darwin') return 'brew install node';
-  if (process.platform === 'win32') return 'winget install OpenJS.NodeJS.LTS';
-  return `npx --yes n ${RECOMMENDED}   # or your distribution’s package of Node ${RECOMMENDED}`;
+function installSteps() {
+  if (process.platform === 'win32') {
+    return '    winget install OpenJS.NodeJS.LTS\n\nThen open a new terminal.';
+  }
+  // Without N_PREFIX, n writes to /usr/local, which needs root.
+  return (
+    `    N_PREFIX="$HOME/.n" npx --yes n ${RECOMMENDED} && export PATH="$HOME/.n/bin:$PATH"\n\n` +
+    'To keep it, add the export to your shell’s profile.'
+  );
 }

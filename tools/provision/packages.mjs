@@ -6,36 +6,39 @@ import { inRoot } from '../lib/paths.mjs';
 import { must } from '../lib/process.mjs';
 
 /**
- * Installs the missing packages. The page needs only those of www/package.json, a twentieth of all.
- * @param {{ forPage?: boolean }} options
+ * Installs the missing packages. The page and a node need no development package.
+ * @param {{ omitDev?: boolean }} options
  */
-export function provisionPackages({ forPage = false } = {}) {
+export function provisionPackages({ omitDev = false } = {}) {
   return withLock('npm-packages', async () => {
-    if (isFresh(forPage)) return;
+    if (isFresh(omitDev)) return;
     const isBare = !existsSync(inRoot('node_modules'));
-    const isFew = forPage && isBare;
+    const isFew = omitDev && isBare;
     console.log(
-      `Installing the npm packages ${isFew ? 'that the page needs' : 'in package-lock.json'} …`,
+      `Installing the npm packages ${isFew ? 'that the page and the nodes need' : 'in package-lock.json'} …`,
     );
     // `npm ci` first empties node_modules, from which `npm start` may be serving the page.
     const command = isBare ? ['ci'] : ['install', '--no-save'];
+    // The install scripts of workerd, Deno and sharp fail on some systems. Where these packages have
+    // a build, they find it without their scripts.
+    const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
     await must(
       'npm',
-      [...command, ...(isFew ? ['--omit=dev'] : []), '--no-audit', '--no-fund', '--loglevel=error'],
+      [...command, ...(isFew ? ['--omit=dev'] : []), ...options],
       `The npm packages in package-lock.json could not be installed (npm ${command[0]}); see above.`,
     );
   });
 }
 
 /** Is every package of the lock file there in its version? Optional ones may be absent. */
-function isFresh(forPage) {
+function isFresh(omitDev) {
   const installed = inRoot('node_modules/.package-lock.json');
   if (!existsSync(installed)) return false;
   const there = packagesOf(installed);
   return Object.entries(packagesOf(inRoot('package-lock.json'))).every(
     ([path, { version, optional, dev }]) =>
       path === '' ||
-      (forPage && dev) ||
+      (omitDev && dev) ||
       (there[path] ? there[path].version === version : optional === true),
   );
 }

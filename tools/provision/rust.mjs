@@ -1,118 +1,115 @@
-// Rust: cargo, the pinned toolchain, the wasm target.
-//
-// rustup may be told never to install on its own (RUSTUP_AUTO_INSTALL=0), so what
-// rust-toolchain.toml names is installed by an explicit call.
+// @ts-check
+// Puts a Rust on this process's PATH that can build the wasm modules.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
 import { withLock } from '../lib/lock.mjs';
-import { inRoot, wasmTarget } from '../lib/paths.mjs';
-import { capture, must, which } from '../lib/process.mjs';
+import { exe, inRoot, wasmTarget } from '../lib/paths.mjs';
+import { capture, isProgram, must, which } from '../lib/process.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { consent } from './consent.mjs';
+import { demandWindowsLinker } from './compiler.mjs';
+import { installRustup } from './rustup.mjs';
 
-const RUSTUP_SCRIPT = 'https://sh.rustup.rs';
+const PINNED = /channel\s*=\s*"([^"]+)"/.exec(
+  readFileSync(inRoot('rust-toolchain.toml'), 'utf8'),
+)[1];
+/** Where rustup installs itself and its proxies. A shell that was opened earlier lacks it. */
+const PROXIES = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'bin');
 
 export async function provisionRust() {
-  lookInCargoHome();
-  if (!which('cargo')) await installRustup();
-  if (which('rustup')) await withLock('rust-toolchain', installToolchain);
-  else demandTargetWithoutRustup();
+  await withLock('rust-toolchain', async () => {
+    const isOwnChoice = !findRustup() || process.env.RUSTUP_TOOLCHAIN;
+    const problem = isOwnChoice ? whyUnusable() : undefined;
+    if (!isOwnChoice || problem) await usePinned(problem);
+  });
+  if (process.platform === 'win32') demandWindowsLinker();
 }
 
-/** The version that rust-toolchain.toml pins. */
-function pinned() {
-  const text = readFileSync(inRoot('rust-toolchain.toml'), 'utf8');
-  return /channel\s*=\s*"([^"]+)"/.exec(text)[1];
+/**
+ * Installs a component that a minimal toolchain lacks.
+ * @param {'rustfmt' | 'clippy'} component
+ */
+export async function provisionComponent(component) {
+  const isInstalled = () =>
+    probe(component === 'clippy' ? 'clippy-driver' : component, '--version');
+  if (isInstalled()) return;
+  await withLock('rust-toolchain', async () => {
+    if (!findRustup()) await usePinned(`${component} was not found`);
+    if (!isInstalled()) await download(component, ['component', 'add', component]);
+  });
 }
 
-/** rustup puts cargo where a shell that was opened before does not look. */
-function lookInCargoHome() {
-  const folder = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'bin');
-  if (which('cargo') || !existsSync(folder)) return;
+/**
+ * Returns a program's output, or '' if it fails. By default, rustup's proxies would first download a
+ * missing toolchain, and nobody would see that.
+ * @param {string} program
+ * @param {string[]} args
+ */
+function probe(program, ...args) {
+  const { ok, out } = capture(program, args, { env: { RUSTUP_AUTO_INSTALL: '0' } });
+  return ok ? out.trim() : '';
+}
+
+const activeSysroot = () => probe('rustc', '--print', 'sysroot');
+const pinnedSysroot = () => probe('rustup', 'run', PINNED, 'rustc', '--print', 'sysroot');
+
+/** @param {string} sysroot */
+const hasTarget = (sysroot) => existsSync(join(sysroot, 'lib/rustlib', wasmTarget, 'lib'));
+
+/** @param {string} folder */
+function prependToPath(folder) {
   process.env.PATH = `${folder}${delimiter}${process.env.PATH}`;
 }
 
-async function installRustup() {
-  if (process.platform === 'win32') {
-    throw new Trouble(
-      'cargo was not found. Install Rust, and the Visual Studio C++ Build Tools that it asks ' +
-        'for, with:\n\n    winget install Rustlang.Rustup\n',
-    );
-  }
-  const arguments_ = `-y --profile minimal --default-toolchain ${pinned()}`;
-  const line = `curl --proto '=https' --tlsv1.2 -sSf ${RUSTUP_SCRIPT} | sh -s -- ${arguments_}`;
-  console.log('Rust is needed and cargo was not found.');
-  const agreed = await consent(`Install Rust ${pinned()} through rustup now?`);
-  if (!agreed) throw new Trouble(`cargo was not found. Install it with:\n\n    ${line}\n`);
-
-  const script = await fetchRustupScript();
-  const folder = mkdtempSync(join(tmpdir(), 'rustup-'));
-  const file = join(folder, 'rustup-init.sh');
-  writeFileSync(file, script);
-  const sorry = `The Rust toolchain ${pinned()} could not be fetched. Check the network, then run:`;
-  await must('sh', [file, ...arguments_.split(' ')], `${sorry}\n\n    ${line}\n`);
-  rmSync(folder, { recursive: true });
-  lookInCargoHome();
-  if (!which('cargo')) throw new Trouble('rustup ran, but cargo is still not found.');
+/** Returns rustup's path, and adds its folder to PATH if necessary. */
+function findRustup() {
+  if (!which('rustup') && isProgram(join(PROXIES, `rustup${exe}`))) prependToPath(PROXIES);
+  return which('rustup');
 }
 
-async function fetchRustupScript() {
-  try {
-    const answer = await fetch(RUSTUP_SCRIPT);
-    if (!answer.ok) throw new Error(`the server returned status ${answer.status}`);
-    return await answer.text();
-  } catch (error) {
-    const why = error.cause?.message ?? error.message;
-    throw new Trouble(`The Rust installer could not be fetched from ${RUSTUP_SCRIPT}: ${why}.`);
-  }
+/** @returns {string | undefined} Why the Rust on PATH cannot build the modules, if it cannot. */
+function whyUnusable() {
+  const version = /\d+\.\d+\.\d+/.exec(probe('rustc', '--version'))?.[0];
+  if (!version || !which('cargo')) return 'Rust was not found';
+  const rust = `Rust ${version} in ${dirname(which('rustc'))}`;
+  if (version.localeCompare(PINNED, 'en', { numeric: true }) < 0) return `${rust} is too old`;
+  return hasTarget(activeSysroot()) ? undefined : `${rust} lacks the target ${wasmTarget}`;
 }
 
-async function installToolchain() {
-  const version = pinned();
-  const isActive = capture('rustc', ['--version']).ok;
-  if (!isActive) {
-    console.log(`Installing the Rust toolchain ${version} …`);
-    const args = ['toolchain', 'install', version, '--profile', 'minimal'];
-    await must(
-      'rustup',
-      [...args, '--component', 'rustfmt,clippy', '--target', wasmTarget],
-      `The Rust toolchain ${version} could not be fetched (rustup ${args.join(' ')}).`,
-    );
+/**
+ * Installs the toolchain of rust-toolchain.toml, and puts it before any other, such as Homebrew's.
+ * @param {string} [reason] Why rustup is needed, in case it is missing.
+ */
+async function usePinned(reason) {
+  process.env.RUSTUP_TOOLCHAIN = PINNED;
+  if (!findRustup()) await installRustup(PINNED, reason);
+  if (!findRustup()) throw new Trouble(`The Rust installer ran, but ${PROXIES} has no rustup.`);
+  if (!pinnedSysroot()) {
+    const parts = ['--profile', 'minimal', '-c', 'rustfmt', '-c', 'clippy', '-t', wasmTarget];
+    await download(`Rust ${PINNED}`, ['toolchain', 'install', PINNED, ...parts]);
   }
-  if (hasTarget()) return;
-  console.log(`Adding Rust’s target ${wasmTarget} …`);
-  await must(
+  const sysroot = pinnedSysroot();
+  if (!hasTarget(sysroot))
+    await download(`the target ${wasmTarget}`, ['target', 'add', wasmTarget]);
+  // The proxies are preferred, because they also set the path of the toolchain's libraries.
+  for (const folder of [PROXIES, join(sysroot, 'bin')]) {
+    if (activeSysroot() === sysroot) break;
+    prependToPath(folder);
+  }
+  const problem = whyUnusable();
+  if (problem) throw new Trouble(`${problem}. Reinstall the toolchain ${PINNED} with rustup.`);
+}
+
+/**
+ * @param {string} what
+ * @param {string[]} args rustup's arguments.
+ */
+function download(what, args) {
+  console.log(`Installing ${what} …`);
+  return must(
     'rustup',
-    ['target', 'add', wasmTarget],
-    `Rust’s target ${wasmTarget} could not be fetched (rustup target add ${wasmTarget}).`,
-  );
-}
-
-/** rustfmt and clippy, which a minimal toolchain lacks. */
-export async function provisionLints() {
-  if (!which('rustup')) return;
-  for (const component of ['rustfmt', 'clippy']) {
-    const program = component === 'clippy' ? 'clippy-driver' : component;
-    if (capture(program, ['--version']).ok) continue;
-    await must(
-      'rustup',
-      ['component', 'add', component],
-      `Rust’s component ${component} could not be fetched (rustup component add ${component}).`,
-    );
-  }
-}
-
-function hasTarget() {
-  const sysroot = capture('rustc', ['--print', 'sysroot']).out.trim();
-  return existsSync(join(sysroot, 'lib', 'rustlib', wasmTarget, 'lib'));
-}
-
-function demandTargetWithoutRustup() {
-  if (hasTarget()) return;
-  throw new Trouble(
-    `cargo is installed, but rustup and the target ${wasmTarget} are not. Install rustup, ` +
-      'or your distribution’s package for the target (Debian: libstd-rust-dev-wasm32).',
+    args,
+    `rustup could not install ${what}. Check the network, and try again.`,
   );
 }

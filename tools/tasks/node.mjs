@@ -7,7 +7,7 @@ import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 
 export default async function node(args) {
-  await provisionBuild();
+  await provisionBuild({ omitDev: true });
   await ensureWasm();
   const program = await bundleNode();
   // In this process, so that a signal to it reaches the node.

@@ -8,7 +8,7 @@ import { provisionBuild } from '../provision/all.mjs';
 
 /** @param {string[]} args */
 export default async function ring(args) {
-  await provisionBuild();
+  await provisionBuild({ omitDev: true });
   await ensureWasm();
   const program = await bundleCommand();
   process.argv = [process.execPath, program, 'ring', ...args.filter((arg) => arg !== '--yes')];

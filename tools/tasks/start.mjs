@@ -22,7 +22,7 @@ export default async function start(args) {
   // Whoever opens the page sooner waits for it; a build that fails is told below.
   const others = world.then((build) => build?.());
   others.catch(() => {});
-  await provisionPackages({ forPage: true });
+  await provisionPackages({ omitDev: true });
   const server = await serve(port, { world, others });
   try {
     const isWhole = (await world) === undefined;

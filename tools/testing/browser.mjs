@@ -53,7 +53,7 @@ async function playwright(files, args, settings) {
 }
 
 /** @returns {Promise<string>} Prefers the headless shell, which takes less processor time. */
-async function chromium() {
+export async function chromium() {
   const shell = !process.env.CHROME_PATH && which('chromium-headless-shell');
   if (shell) console.log(`Browser: ${shell}`);
   return shell || provisionChromium();

@@ -41,6 +41,7 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
 
   const provision = async () => {
     await builds.cargo();
+    for (const { suite } of parts) await suite.provision?.();
     // Cargo locks its folder, and the modules must not wait for that lock: bindgen goes first.
     if (firstOnModules >= 0) jobs = startJobs(parts, builds.bindgen(), ended.signal);
     if (first('packages', 'modules', 'site') >= 0) await builds.packages();

@@ -7,7 +7,8 @@ import { instructions } from '../lib/instructions.mjs';
 import { status, tool } from '../lib/process.mjs';
 import { reportSizes } from '../lib/sizes.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { inChromium, inFirefox } from './browser.mjs';
+import { provisionComponent } from '../provision/rust.mjs';
+import { chromium, inChromium, inFirefox } from './browser.mjs';
 import { doctests, reference, rust, saboteurs, swarm } from './rust.mjs';
 import { virtualTests } from './virtual.mjs';
 
@@ -17,6 +18,7 @@ import { virtualTests } from './virtual.mjs';
  * @property {'packages' | 'modules' | 'site'} [needs] Each includes those before it, and cargo.
  * @property {boolean} [isRelease] Whether it is meaningless without the release modules.
  * @property {boolean} [isBackground] Whether it may be starved, because it has no time limit.
+ * @property {() => Promise<unknown>} [provision] Installs its tools before any long build.
  * @property {(exec: Exec) => Promise<unknown>} [precompile] Fills cargo's cache for `run`.
  * @property {(files: string[], args: string[], exec?: Exec) => Promise<number> | number} run
  * Returns an exit status. A background part starts its programs with `exec`.
@@ -24,7 +26,7 @@ import { virtualTests } from './virtual.mjs';
 
 /** @type {Record<string, Suite>} */
 export const SUITES = {
-  lint: { needs: 'packages', run: lint },
+  lint: { needs: 'packages', provision: () => provisionComponent('rustfmt'), run: lint },
   tools: { needs: 'packages', run: nodeTests },
   wasm: { needs: 'modules', run: nodeTests },
   types: { needs: 'modules', run: typecheck },
@@ -35,7 +37,7 @@ export const SUITES = {
   sizes: { needs: 'site', isRelease: true, run: reportSizes },
   package: { needs: 'site', isRelease: true, run: nodeTests },
   edge: { needs: 'modules', run: nodeTests },
-  e2e: { needs: 'site', run: inChromium },
+  e2e: { needs: 'site', provision: chromium, run: inChromium },
   firefox: { needs: 'site', run: inFirefox },
   rust: { isBackground: true, run: rust },
   doctests: { isBackground: true, run: (_, args, exec) => doctests(args, exec) },
