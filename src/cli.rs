@@ -30,20 +30,16 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Verb {
     /// Run a scenario and print its result.
-    #[command(after_help = "Exit status:
+    #[command(after_help = format!("\
+Exit status:
   0  every expectation and invariant held
-  1  one failed; standard error \
-         says which, when and why
-  2  the input was invalid, or the run needs too much memory; \
-         see standard error
+  1  one failed; standard error says which, when and why
+  2  the input was invalid, or the run needs too much memory; see standard error
 
 Examples:
-  dynamo-playground run \
-         www/content/scenarios/story.json
-  dynamo-playground run \
-         www/content/scenarios/story.json --json | jq .ops
-  cat my.json | dynamo-playground run \
-         -")]
+  {0} run www/content/scenarios/story.json
+  {0} run www/content/scenarios/story.json --json | jq .ops
+  cat my.json | {0} run -", shell::program()))]
     Run {
         /// The scenario, a JSON file; - reads standard input.
         #[arg(value_name = "FILE.json")]
@@ -127,6 +123,7 @@ mod futures;
 mod memory;
 mod progress;
 mod search;
+mod shell;
 mod swarm;
 
 const FAILED: u8 = 1;

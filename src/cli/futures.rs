@@ -11,13 +11,16 @@ use clap::Args;
 use dynamo_playground::base::time::Instant;
 use dynamo_playground::sim::futures::Futures;
 
+use super::shell::{Shell, program};
 use super::{BAD_INPUT, Progress, read, say, write_all, written};
 
 #[derive(Args)]
-#[command(after_help = "\
+#[command(after_help = format!("\
 Example: how often does a quick read see the last write?
-  dynamo-playground futures www/content/scenarios/another-future.json --from-ms 2000 --at-ms 4000 \\
-    --ask '{ \"value\": { \"op\": \"quick\", \"equals\": \"milk, eggs\" } }'")]
+  {} futures www/content/scenarios/another-future.json --from-ms 2000 --at-ms 4000 --ask {}",
+    program(),
+    Shell::current().last_json(r#"{ "value": { "op": "quick", "equals": "milk, eggs" } }"#),
+))]
 pub struct FuturesArguments {
     /// The scenario, a JSON file; - reads standard input.
     #[arg(value_name = "FILE.json")]

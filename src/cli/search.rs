@@ -11,12 +11,13 @@ use dynamo_playground::api::{SearchResult, SearchVerdict};
 use dynamo_playground::sim::scenario::BadInput;
 use dynamo_playground::sim::search::{self, Ledger, Options, Search};
 
+use super::shell::program;
 use super::{BAD_INPUT, FAILED, Progress, read, say, write_all};
 
 const UNDECIDED: u8 = 3;
 
 #[derive(Args)]
-#[command(after_help = "\
+#[command(after_help = format!("\
 The flags override the scenario's \"search\" field. Bounds: 6 nodes, and after --from-ms 4 requests
 and 5 seconds, without workloads, joins or leaves.
 
@@ -27,7 +28,7 @@ Exit status:
   3  undecided: the search reached --runs-max, or no run tested the claim
 
 Example: can two crashes make a read miss an acknowledged write?
-  dynamo-playground search my.json --claim fresh --faults crash --at-most 2 --out found.json")]
+  {} search my.json --claim fresh --faults crash --at-most 2 --out found.json", program()))]
 pub struct SearchArguments {
     /// The scenario, a JSON file; - reads standard input.
     #[arg(value_name = "FILE.json")]

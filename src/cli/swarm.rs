@@ -18,6 +18,7 @@ use dynamo_playground::sim::swarm::{draw, judge, shrink};
 use dynamo_playground::sim::words;
 use dynamo_playground::sim::world::World;
 
+use super::shell::program;
 use super::{BAD_INPUT, FAILED, Progress, read, say, write_all, written};
 
 /// The most seeds in one call.
@@ -97,9 +98,8 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
                 progress.say(&format!("seed {seed} violates {}: {}", broken.check, broken.why));
                 progress.say(&format!("  settings: {}", draw::knobs(seed)));
                 progress.say(&format!("  faults: {}", verdict.classes.join(", ")));
-                progress.say(&format!(
-                    "  reproduce with: dynamo-playground replay {seed} --until-break"
-                ));
+                progress
+                    .say(&format!("  reproduce with: {} replay {seed} --until-break", program()));
             }
             let mut summary = summary.lock().expect("no run holds it when it panics");
             summary.add(verdict);

@@ -165,10 +165,7 @@ fn the_committed_schema_is_the_one_of_the_types() {
         std::fs::write(path, generated()).expect("the schema can be written");
     }
     let committed = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(
-        committed == generated(),
-        "stale: run UPDATE_SCHEMA=1 cargo test --lib schema, and look at what changed"
-    );
+    assert!(committed == generated(), "stale: run `npm run fix`, and look at what changed");
 }
 
 #[test]

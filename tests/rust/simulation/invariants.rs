@@ -36,5 +36,5 @@ fn the_table_of_invariants_says_what_the_checks_say() {
         let document = format!("{before}{BEGIN}{}{END}{after}", table());
         return fs::write(&path, document).expect("it can be written");
     }
-    assert_eq!(written, table(), "INVARIANTS=write writes it anew");
+    assert_eq!(written, table(), "to regenerate it, set the variable INVARIANTS to `write`");
 }
