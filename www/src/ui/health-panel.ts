@@ -62,7 +62,7 @@ function legend({ situation, selectedKey, showKey }: PanelContent): TemplateResu
     ? entry(
         drawOutcome('siblings'),
         report.siblings.length,
-        'with siblings, not yet merged',
+        'of the above with siblings',
         divergent,
       )
     : nothing;

@@ -77,7 +77,10 @@ export class DesignsView {
         <button class="btn" aria-haspopup="dialog" @click=${() => app.ui.emit('settings')}
           >Add your own design…</button>
         <button class="btn" @click=${() => app.ui.showView('')}>Back to the ring</button></div>
-      ${plan} ${table} ${verdict}`;
+      ${plan} ${table}
+      <p class="replayed footnote">Of N replicas, a read waits for R and a write for W. A sloppy
+        quorum lets other nodes answer for unreachable replicas; a strict one does not.</p>
+      ${verdict}`;
   }
 
   #actions({ id, name, isThisRun, added }: Design): TemplateResult | undefined {
@@ -101,7 +104,8 @@ export class DesignsView {
     const { id, names, run } = rings.against;
     const isDesign = tableOf(app).some((design) => design.id === id);
     const rows = [alone(app.run.kept), rings.otherText()].map((scenario, i): Row => {
-      const name = isDesign ? `${names[i]}` : `“${names[i]}”`;
+      const own = isDesign ? `${names[i]}` : `“${names[i]}”`;
+      const name = run ? `the ${i ? 'other' : 'current'} branch` : own;
       return { name, detail: '', isThisRun: i === 0, scenario };
     });
     const { plan, table, verdict } = this.#compare(rows, rows, run ? [rings.otherText()] : []);

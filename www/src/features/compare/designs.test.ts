@@ -129,21 +129,29 @@ test.each([0, 1, 2, 3, 4])('the cells and the sentence equal a recount (seed %i)
 test('a partition separates Dynamo from a majority, but not if another seed disagrees', async () => {
   const { pair, text } = await compare(shopWith(at(10, HALVES)), 30_000);
   expect(text).toBe(
-    'Replayed: a network partition for 20.0 s. The replays heal what still lasts at 30.0 s. ' +
-      'Counted from 10.0 s to 41.6 s, 10 s after this run’s recovery.',
+    'Replayed: a network partition for 20.0 s. Each replay heals the ring at 30.0 s, and runs on. ' +
+      'Counted from 10.0 s to 41.6 s: the faults, the recovery and 10 s more.',
   );
   expect(tradeOff(...pair)).toBe(
     'Compared with Majority, Dynamo had fewer failed requests (0% against 31%), but more stale ' +
       'reads (29% against 0%) and more reads with siblings (11% against <1%).',
   );
   const [dynamo, majority] = pair;
+  const { reads, writes } = (majority.trials[0] as Trial).outcomes;
+  const shares = [reads, writes].map((it) =>
+    Math.round((100 * it.failed) / Object.values(it).reduce((a, b) => a + b)),
+  );
+  expect(METRICS[0]?.cellOf(majority.trials[0] as Trial).parts).toEqual([
+    `${shares[0]}% of reads`,
+    `${shares[1]}% of writes`,
+  ]);
   const trials = majority.trials.with(2, dynamo.trials[2] as Trial);
   expect(tradeOff(dynamo, { ...majority, trials })).toContain('does not separate');
 });
 
 test('one kill does not separate them, and a fresh fault lasts ten seconds', async () => {
   const { pair, text } = await compare(shopWith(at(2, kill('E'))), 2500);
-  expect(text).toMatch(/^Replayed: E down for 10\.0 s\. .* at 12\.0 s\. Counted from 2\.0 s/);
+  expect(text).toMatch(/^Replayed: E down for 10\.0 s\. .* at 12\.0 s, .* Counted from 2\.0 s/);
   expect(tradeOff(...pair)).toMatch(/^This run does not separate Dynamo from Majority/);
   expect(columnsOf(pair.map(({ trials }) => trials[0] as Trial))).not.toContain(RECOVERY);
 });

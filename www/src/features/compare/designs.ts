@@ -54,7 +54,8 @@ export function designsOf(own: Config, added: readonly Config[]): Design[] {
   const designs = STANDARD.map(([id, name, changes]): Design => {
     const config = { ...DEFAULT_DESIGN, versioning, ...changes };
     const isThisRun = isSameDesign(own, { ...own, ...config });
-    return { id, name, detail: detailOf(config), config: isThisRun ? {} : config, isThisRun };
+    const detail = id === LAST_WRITE_WINS ? 'Dynamo with timestamps' : detailOf(config);
+    return { id, name, detail, config: isThisRun ? {} : config, isThisRun };
   });
   if (!designs.some(({ isThisRun }) => isThisRun)) {
     const detail = detailOf(

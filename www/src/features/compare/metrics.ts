@@ -8,6 +8,7 @@ import {
   readsWithSiblings,
   type Share,
   staleReads,
+  sumOf,
 } from '../../state/outcomes';
 import { figure } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
@@ -18,6 +19,8 @@ export interface Cell {
   value: number;
   text: string;
   detail: string;
+  /** A breakdown, which the table shows instead of `detail`. */
+  parts?: string[];
 }
 
 export interface Metric {
@@ -52,6 +55,18 @@ function share(noun: string, shareOf: (outcomes: Outcomes) => Share) {
   return { less: `fewer ${noun}`, more: `more ${noun}`, noise: 0, scale: 0.4, cellOf };
 }
 
+const FAILURES = share('failed requests', failedRequests);
+
+/** A design can favour reads over writes, which their sum would hide. */
+function failuresCell(trial: Trial): Cell {
+  const [cell, { reads, writes }] = [FAILURES.cellOf(trial), trial.outcomes];
+  const parts = [
+    `${percent({ part: reads.failed, whole: sumOf(reads) })} of reads`,
+    `${percent({ part: writes.failed, whole: writes.failed + writes.acknowledged })} of writes`,
+  ];
+  return cell.value > 0 ? { ...cell, parts } : cell;
+}
+
 export const RECOVERY: Metric = {
   title: 'Recovery',
   meaning: 'after the last fault',
@@ -72,7 +87,8 @@ export const METRICS: readonly Metric[] = [
     title: 'Failed requests',
     meaning: 'refused or timed out',
     look: 'saw-failed',
-    ...share('failed requests', failedRequests),
+    ...FAILURES,
+    cellOf: failuresCell,
   },
   {
     title: 'Stale reads',

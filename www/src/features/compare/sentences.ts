@@ -39,7 +39,7 @@ function faultTexts({ faults, end_ms }: Plan): string[] {
   });
 }
 
-export const periodText = ({ from_ms, to_ms }: Required<Plan>): string =>
+const periodText = ({ from_ms, to_ms }: Required<Plan>): string =>
   `from ${time(from_ms)} to ${time(to_ms)}`;
 
 /** `own` is the replay of this run. */
@@ -48,12 +48,12 @@ export function planText(plan: Required<Plan>, own: Trial): string {
   if (faults.length === 0) return `This run has no fault yet. Counted ${periodText(plan)}.`;
   const texts = faultTexts(plan);
   const named = texts.length > FAULTS_NAMED ? [...texts.slice(0, FAULTS_NAMED), 'and more'] : texts;
-  const healing = heals ? ` The replays heal what still lasts at ${time(end_ms)}.` : '';
+  const healing = heals ? ` Each replay heals the ring at ${time(end_ms)}, and runs on.` : '';
   const recovery = own.hasRecovered
-    ? `${AFTER_RECOVERY_MS / 1000} s after this run’s recovery`
-    : 'when this run had still not recovered';
-  const end = to_ms < until_ms ? recovery : 'the end of the scenario';
-  return `Replayed: ${named.join('; ')}.${healing} Counted ${periodText(plan)}, ${end}.`;
+    ? `the faults, the recovery and ${AFTER_RECOVERY_MS / 1000} s more`
+    : 'the faults, and a recovery that did not finish';
+  const span = to_ms < until_ms ? recovery : 'up to the end of the scenario';
+  return `Replayed: ${named.join('; ')}.${healing} Counted ${periodText(plan)}: ${span}.`;
 }
 
 /** Returns the metrics of which `one` has clearly more than `other` with every seed. */

@@ -14,19 +14,19 @@ export interface TableRow {
 }
 
 function cell(metric: Metric, trial: Trial | undefined, all: readonly Trial[]): TemplateResult {
-  const { value, text, detail } = trial
+  const { value, text, detail, parts } = trial
     ? metric.cellOf(trial)
     : { value: 0, text: '…', detail: '' };
   const most = Math.max(metric.scale, ...all.map((other) => metric.cellOf(other).value || 0));
   const width = value > 0 ? `max(3px, ${((100 * value) / most).toFixed(1)}%)` : '0';
   return html`<td class="${metric.look} ${value > 0 ? '' : 'is-zero'}"><b>${text}</b>
-    <small>${detail}</small><i .style=${`width:${width}`}></i></td>`;
+    <small title=${parts ? detail : nothing}>${parts?.join('\n') ?? detail}</small><i .style=${`width:${width}`}></i></td>`;
 }
 
 function afterLoss(trials: readonly Trial[]): TemplateResult | typeof nothing {
   const counts = trials.map(({ outcomes }) => outcomes.reads_after_loss);
   if (!counts.some(Boolean)) return nothing;
-  return html`<p class="replayed after-loss">Stale reads that lacked only lost writes, row by row:
+  return html`<p class="replayed footnote">Stale reads that lacked only lost writes, row by row:
     ${counts.join(', ')}.</p>`;
 }
 
