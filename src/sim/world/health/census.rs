@@ -116,7 +116,7 @@ impl Census {
             for write in health.iter().flat_map(|health| &health.lost) {
                 self.lost_writes.watch(&world.seen.oracle, key, write);
             }
-            self.lost_writes.refresh(world, &assessor, key, at);
+            self.lost_writes.refresh(world, key, at);
             match (self.siblings.binary_search(key), assessor.has_siblings(key)) {
                 (Err(index), true) => self.siblings.insert(index, key.clone()),
                 (Ok(index), false) => _ = self.siblings.remove(index),

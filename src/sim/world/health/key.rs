@@ -83,12 +83,6 @@ impl<'w> Assessor<'w> {
         records.any(|record| record.versions().len() > 1 && !record.is_deleted())
     }
 
-    /// Returns the key's records and hints on all nodes, durable or not.
-    pub fn copies(&self, key: &Key) -> impl Iterator<Item = &'w Record> {
-        let disks = self.world.machines.iter().map(|machine| &machine.disk);
-        disks.flat_map(move |disk| disk.copies_of(key).chain(disk.pending_of(key)))
-    }
-
     fn replicas(&self, key: &Key) -> &'w [NodeId] {
         let ring = self.world.ring();
         ring.homes(ring.partition_of(key.position()))

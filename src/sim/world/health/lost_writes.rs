@@ -7,11 +7,10 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::key::Assessor;
 use crate::base::blob::Key;
+use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::version::{Record, Version};
-use crate::sim::followed::Followed;
 use crate::sim::oracle::Oracle;
 use crate::sim::oracle::owed::{KEYS_MAX, VERSIONS_MAX};
 use crate::sim::world::World;
@@ -19,134 +18,108 @@ use crate::sim::world::World;
 /// The most discarded writes that are listed, and the most bytes of their values.
 const LISTED_MAX: usize = 200;
 const LISTED_BYTES_MAX: usize = 1 << 20;
-/// The most discarded writes of a key that are remembered, in case a client has read them in time.
-const DISCARDED_PER_KEY_MAX: usize = 4;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Fate {
-    Exists,
-    /// The versioning has replaced it with a write whose client did not know it.
-    Discarded,
-    /// It was lost with disks or write buffers.
-    Destroyed,
-}
 
 #[derive(Clone, Debug)]
-pub(super) struct LostWrites {
-    /// The writes that are lost, or that a concurrent write may replace. Oldest first.
-    watched: Followed<Vec<(Version, Fate)>>,
-    pub totals: Totals,
+struct Watched {
+    write: Version,
+    /// Whether it was lost with disks or write buffers. A restored backup can undo that.
+    is_destroyed: bool,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Totals {
+pub(super) struct LostWrites {
+    /// The writes that are destroyed, or that a concurrent write is about to replace.
+    watched: Map<Key, Vec<Watched>>,
     pub destroyed: u64,
+    /// The writes that the versioning has replaced with one whose client did not know them.
     pub discarded: u64,
-    /// The newest discarded writes, oldest first, each with the time at which it was discarded.
+    /// The newest of those, oldest first, each with the time at which it was discarded.
     pub listed: Rc<VecDeque<(Key, Version, Instant)>>,
 }
 
-impl Default for LostWrites {
-    fn default() -> LostWrites {
-        LostWrites { watched: Followed::new(KEYS_MAX), totals: Totals::default() }
-    }
+/// Returns whether `new` is `old`, or its client knew `old`. If that is forgotten, the versioning
+/// decides, but it cannot undo a loss.
+fn continues(oracle: &Oracle, key: &Key, new: &Version, old: &Version, is_lost: bool) -> bool {
+    let by_versioning = || !is_lost && oracle.owed().supersedes(new, old);
+    new.dot == old.dot || oracle.descends(key, new.dot, old.dot).unwrap_or_else(by_versioning)
 }
 
 impl LostWrites {
-    pub fn contains(&self, key: &Key, write: &Version) -> bool {
-        self.of_key(key).iter().any(|(other, fate)| other == write && *fate != Fate::Exists)
+    pub fn is_destroyed(&self, key: &Key, write: &Version) -> bool {
+        self.of_key(key).iter().any(|it| it.is_destroyed && it.write == *write)
     }
 
-    fn of_key(&self, key: &Key) -> &[(Version, Fate)] {
+    fn of_key(&self, key: &Key) -> &[Watched] {
         self.watched.get(key).map_or(&[], Vec::as_slice)
     }
 
     /// Starts to watch a write, unless an acknowledged write descends from it.
     pub fn watch(&mut self, oracle: &Oracle, key: &Key, write: &Version) {
         let newest = oracle.owed().of_key(key).iter().map(|it| &it.version);
-        let watched = self.of_key(key).iter().map(|(it, _)| it);
+        let watched = self.of_key(key).iter().map(|it| &it.write);
         let mut others = watched.chain(newest.filter(|it| *it != write));
-        if !others.any(|other| continues(oracle, key, other, write, Fate::Exists))
-            && self.of_key(key).len() < VERSIONS_MAX
-        {
-            self.watched.follow(key).push((write.clone(), Fate::Exists));
+        let has_room = self.watched.len() < KEYS_MAX && self.of_key(key).len() < VERSIONS_MAX;
+        if has_room && !others.any(|other| continues(oracle, key, other, write, false)) {
+            let new = Watched { write: write.clone(), is_destroyed: false };
+            self.watched.or_insert_with(key.clone(), Vec::new).push(new);
         }
     }
 
     /// Call it before the oracle records the acknowledgement.
     pub fn on_acknowledged(&mut self, oracle: &Oracle, key: &Key, new: &Version) {
+        // A write is not lost after all if this client had read it in time.
+        let was_read = |old: &Version, is_lost| continues(oracle, key, new, old, is_lost);
         if let Some(watched) = self.watched.get_mut(key) {
-            let is_read =
-                |(old, fate): &mut (Version, Fate)| continues(oracle, key, new, old, *fate);
-            for (old, fate) in watched.extract_if(.., is_read) {
-                self.totals.remove(key, &old, fate);
-            }
+            let read = watched.extract_if(.., |it| was_read(&it.write, it.is_destroyed));
+            self.destroyed -= read.filter(|it| it.is_destroyed).count() as u64;
+        }
+        while let Some(index) =
+            self.listed.iter().position(|(other, old, _)| other == key && was_read(old, true))
+        {
+            Rc::make_mut(&mut self.listed).remove(index);
+            self.discarded -= 1;
         }
         for old in oracle.owed().of_key(key).iter().map(|it| &it.version) {
             if oracle.owed().supersedes(old, new) {
                 self.watch(oracle, key, new);
-            } else if oracle.owed().supersedes(new, old)
-                && !continues(oracle, key, new, old, Fate::Exists)
-            {
+            } else if oracle.owed().supersedes(new, old) && !was_read(old, false) {
                 self.watch(oracle, key, old);
             }
         }
     }
 
-    /// Looks for the watched writes of a key.
-    pub fn refresh(&mut self, world: &World, assessor: &Assessor<'_>, key: &Key, at: Instant) {
-        let Some(watched) = self.watched.get_mut(key).filter(|it| !it.is_empty()) else { return };
-        let oracle = &world.seen.oracle;
-        let copies: Vec<&Record> = assessor.copies(key).collect();
+    /// Looks for the watched writes of a key on all nodes.
+    pub fn refresh(&mut self, world: &World, key: &Key, at: Instant) {
+        let Some(mut watched) = self.watched.remove(key) else { return };
+        let (oracle, disks) = (&world.seen.oracle, world.machines.iter().map(|it| &it.disk));
+        let copies: Vec<&Record> =
+            disks.flat_map(|disk| disk.copies_of(key).chain(disk.pending_of(key))).collect();
         // A key without due writes was deleted, and its tombstone garbage-collected.
         let is_deleted = oracle.owed().of_key(key).is_empty();
-        for (write, fate) in watched.iter_mut() {
+        watched.retain_mut(|Watched { write, is_destroyed }| {
             let mut versions = copies.iter().flat_map(|record| record.versions());
-            if versions.any(|version| continues(oracle, key, version, write, *fate)) {
-                self.totals.remove(key, write, std::mem::replace(fate, Fate::Exists));
-            } else if *fate == Fate::Exists {
-                let is_replaced = is_deleted || copies.iter().any(|it| it.survives(write));
-                *fate = if is_replaced { Fate::Discarded } else { Fate::Destroyed };
-                self.totals.add(key, write, *fate, at);
+            let is_gone = !versions.any(|it| continues(oracle, key, it, write, *is_destroyed));
+            let is_replaced = is_deleted || copies.iter().any(|it| it.survives(write));
+            if is_gone && is_replaced && !*is_destroyed {
+                self.discard(key, write, at);
+                return false;
             }
+            self.destroyed = self.destroyed + u64::from(is_gone) - u64::from(*is_destroyed);
+            *is_destroyed = is_gone;
+            true
+        });
+        if !watched.is_empty() {
+            self.watched.insert(key.clone(), watched);
         }
-        let is_discarded = |(_, fate): &(Version, Fate)| *fate == Fate::Discarded;
-        let discarded = watched.iter().filter(|it| is_discarded(it)).count();
-        let surplus = discarded.saturating_sub(DISCARDED_PER_KEY_MAX);
-        watched.extract_if(.., |it| is_discarded(it)).take(surplus).for_each(drop);
     }
-}
 
-/// Returns whether `new` is `old`, or its client knew `old`. If that is forgotten, the versioning
-/// decides, but it cannot undo a loss.
-fn continues(oracle: &Oracle, key: &Key, new: &Version, old: &Version, fate: Fate) -> bool {
-    let by_versioning = || fate == Fate::Exists && oracle.owed().supersedes(new, old);
-    new.dot == old.dot || oracle.descends(key, new.dot, old.dot).unwrap_or_else(by_versioning)
-}
-
-impl Totals {
-    fn add(&mut self, key: &Key, write: &Version, fate: Fate, at: Instant) {
-        if fate == Fate::Destroyed {
-            self.destroyed += 1;
-            return;
-        }
+    fn discard(&mut self, key: &Key, write: &Version, at: Instant) {
         self.discarded += 1;
         let listed = Rc::make_mut(&mut self.listed);
         listed.push_back((key.clone(), write.clone(), at));
         let mut bytes: usize = listed.iter().map(|(_, write, _)| write.content.bytes()).sum();
         while listed.len() > LISTED_MAX || listed.len() > 1 && bytes > LISTED_BYTES_MAX {
             bytes -= listed.pop_front().map_or(0, |(_, write, _)| write.content.bytes());
-        }
-    }
-
-    fn remove(&mut self, key: &Key, write: &Version, fate: Fate) {
-        match fate {
-            Fate::Exists => {}
-            Fate::Destroyed => self.destroyed -= 1,
-            Fate::Discarded => {
-                self.discarded -= 1;
-                Rc::make_mut(&mut self.listed).retain(|it| (&it.0, &it.1) != (key, write));
-            }
         }
     }
 }

@@ -87,7 +87,7 @@ impl Monitor {
     }
 
     fn anomalies(&self, counters: &Counters) -> Anomalies {
-        let lost = &self.census.lost_writes.totals;
+        let lost = &self.census.lost_writes;
         let writes_lost = lost.destroyed + lost.discarded;
         Anomalies { items_returned: counters.items_returned, writes_lost }
     }
@@ -230,7 +230,7 @@ impl World {
 
     /// Returns whether the monitor has found that an acknowledged write no longer exists.
     pub(super) fn is_lost(&self, key: &Key, write: &Version) -> bool {
-        self.seen.monitor.as_ref().is_some_and(|it| it.census.lost_writes.contains(key, write))
+        self.seen.monitor.as_ref().is_some_and(|it| it.census.lost_writes.is_destroyed(key, write))
     }
 }
 
@@ -249,7 +249,7 @@ impl Assessment<'_> {
 
     /// Returns the newest acknowledged writes that the versioning has discarded, oldest first.
     pub fn discarded(&self) -> impl Iterator<Item = &(Key, Version, Instant)> {
-        self.monitor.census.lost_writes.totals.listed.iter()
+        self.monitor.census.lost_writes.listed.iter()
     }
 
     pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {

@@ -246,6 +246,32 @@ fn lost_writes_and_returned_items_equal_a_recount_and_a_new_fault_restarts_the_c
 }
 
 #[test]
+fn a_write_is_not_lost_if_a_client_or_a_backup_brings_it_back() {
+    let put = |ms, context: Option<&str>| json!({ "at_ms": ms, "put": { "key": "k", "value": "v", "context": context } });
+    let crash = |ms, disk| json!({ "at_ms": ms, "crash": { "node": "A", "disk": disk } });
+    let heal = |ms| json!({ "at_ms": ms, "heal": {} });
+    let backup = json!({ "at_ms": 500, "backup": { "node": "A" } });
+    let runs = [
+        (vec![crash(1_000, "lose"), heal(1_001), put(3_000, Some("p1"))], 0),
+        (vec![backup, crash(1_000, "lose"), crash(3_000, "old")], 0),
+        // The third write saves the first, and discards the second.
+        (vec![put(1_000, None), put(3_000, Some("p1"))], 1),
+    ];
+    for (entries, finally) in runs {
+        let config = json!({ "nodes": 1, "n": 1, "r": 1, "w": 1, "versioning": "last-write-wins" });
+        let script = [vec![put(100, None)], entries].concat();
+        let mut world = recording(
+            &json!({ "version": 1, "config": config, "script": script, "until_ms": 4_000 }),
+        );
+        let lost = [900, 2_000, 4_000].map(|ms| {
+            world.run_to(at(ms), u64::MAX);
+            world.health().outcomes().writes_lost
+        });
+        assert_eq!(lost, [0, 1, finally], "{script:?}");
+    }
+}
+
+#[test]
 fn the_sample_is_small_and_shows_only_what_recent_requests_did() {
     let mut world = recording(&troubled_shop(0));
     let (mut stale, mut hinted) = (0, 0);

@@ -57,7 +57,7 @@ impl World {
             outstanding.need_handoff = self.blocking_hints() as u32;
         }
         let status = if is_offline { HealthStatus::Degraded } else { outstanding.status(has_work) };
-        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.totals.discarded);
+        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.discarded);
         RingHealth { status, keys, hints, discarded, outstanding }
     }
 
