@@ -2,7 +2,8 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
-import { face, Playground } from '../support/page';
+import { animations, face, Playground } from '../support/page';
+import { lessonNumber, Reader } from '../support/reader';
 
 const SLOW = { timeout: 60_000 };
 const TRADE = /Dynamo had fewer failed requests .* but more stale reads/;
@@ -114,6 +115,57 @@ test('the next thing to try replays the partition under a majority', async ({ pa
   await ring.button('Next thing to try').click();
   await ring.button('Replay with a majority').click();
   await expect(things).toContainText(/\d+% of requests failed, but no read was stale/, SLOW);
+});
+
+test('the lesson on quorums ends with the table, which another page can embed', async ({
+  page,
+}) => {
+  const lesson = lessonNumber(4);
+  const reader = await Reader.open(page, lesson.title);
+  await animations(page, 'skip');
+  const offer = reader.panel.getByRole('button', { name: /^Compare five designs/ });
+  const onward = reader.panel.getByRole('button', {
+    name: /^(Next|Skip.*|.*Not sure.*)$/,
+    disabled: false,
+  });
+  for (;;) {
+    await expect(offer.or(onward).first()).toBeVisible();
+    if (await offer.isVisible()) break;
+    const before = await reader.panel.innerText();
+    await onward.first().click();
+    await expect(reader.panel).not.toHaveText(before, { useInnerText: true });
+  }
+  await offer.click();
+  await expect(sentence(page)).toHaveText(TRADE, SLOW);
+  await page.getByRole('button', { name: 'Share' }).click();
+  const link = await page.getByRole('textbox', { name: /link/i }).first().inputValue();
+  await page.route('**/slides', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: `<!doctype html><script type="module" src="/dynamo-playground.js"></script>
+        <dynamo-playground scenario="${link}"></dynamo-playground>`,
+    }),
+  );
+  await page.goto('/slides');
+  await expect(page.getByText(TRADE)).toBeVisible(SLOW);
+});
+
+test('a long comparison can be cancelled, and started again', async ({ page }) => {
+  await page.goto('/?explore');
+  const ring = new Playground(page);
+  await ring.button('Pause').click();
+  await face(page, async (it) => {
+    const scenario = JSON.parse(await it.scenario());
+    scenario.script.push({ at_ms: 35_000_000, crash: { node: 'E' } });
+    await it.load(scenario);
+  });
+  await ring.button('Compare designs').click();
+  const progress = view(page).getByRole('progressbar');
+  await expect(progress).toHaveAttribute('value', /^0\.\d/);
+  await ring.button('Cancel').click();
+  await expect(sentence(page)).toHaveText('The comparison was cancelled.');
+  await ring.button('Compare again').click();
+  await expect(progress).toBeVisible();
 });
 
 test.describe('on a phone @emulated', () => {
