@@ -1,9 +1,8 @@
 // @ts-check
 // The Playwright tests, against the site in dist/.
 
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import { skip } from '../lib/parts.mjs';
+import { freePort } from '../lib/ports.mjs';
 import { tool, which } from '../lib/process.mjs';
 import { buildProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
@@ -67,13 +66,4 @@ async function firefox() {
   else if (process.env.CI) throw new Trouble(`CI requires Firefox, but ${missing}.`);
   else skip(missing);
   return path ?? '';
-}
-
-/** @returns {Promise<number>} */
-async function freePort() {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
-  await once(probe.close(), 'close');
-  return port;
 }

@@ -91,6 +91,7 @@ export const TIERS = {
       spec('scenarios/share', 'a link of an earlier release opens'),
       spec('site/embed', 'three elements and a frame'),
       spec('site/face'),
+      spec('site/webkit'),
       spec('views/compare', 'sloppy beside strict'),
       spec('views/experiments', 'can be cancelled'),
       spec('views/futures', '400 futures answer'),

@@ -22,13 +22,14 @@ export async function unreachableControls(): Promise<string[]> {
   /** Scrolls as people can: what is hidden beyond an edge that does not scroll stays there. */
   const reveal = (it: Element, outer: readonly Element[]) => {
     for (const one of outer) {
-      const { overflowX, overflowY } = getComputedStyle(one);
+      const { overflowX, overflowY, scrollPaddingLeft } = getComputedStyle(one);
       const [box, edge] = [it.getBoundingClientRect(), one.getBoundingClientRect()];
       const past = (low: number, high: number) => (low < 0 ? low : Math.max(0, high));
+      const left = edge.left + (Number.parseFloat(scrollPaddingLeft) || 0);
       if (/auto|scroll/.test(overflowY))
         one.scrollTop += past(box.top - edge.top, box.bottom - edge.bottom);
       if (/auto|scroll/.test(overflowX))
-        one.scrollLeft += past(box.left - edge.left, box.right - edge.right);
+        one.scrollLeft += past(box.left - left, box.right - edge.right);
     }
   };
   const cutOff = (box: DOMRect, outer: readonly Element[]): number => {
