@@ -25,7 +25,8 @@ export class Page {
     };
     this.thread.run(() => {
       const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
-      this.reports = new Reports(world.link, { ...options, showsGossip: () => true });
+      const showsGossip = () => !this.reports?.key;
+      this.reports = new Reports(world.link, { ...options, showsGossip });
     });
   }
 

@@ -42,7 +42,7 @@ test('a forgotten page stops its shoppers and disconnects, and says so', async (
   const { link, member } = await machine.edge('--nodes', '3');
   await page.clock.install();
   const live = await Live.open(page, link);
-  const panel = page.getByRole('complementary');
+  const panel = page.getByRole('complementary', { name: 'Panel' });
   await panel.getByRole('button', { name: 'Add a worker' }).click();
   await member('A').knows(4);
   await panel.getByRole('button', { name: 'Start the shoppers' }).click();

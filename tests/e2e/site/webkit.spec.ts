@@ -157,6 +157,13 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
     await pair.click('Show Ann’s cart');
     await pair.find('.live:not(.all-keys)');
   }
+  await pair.click('Start the shoppers');
+  await pair.find('.outcomes');
+  await pair.click('Stop the shoppers');
+  for (const size of [PHONE, LAPTOP]) {
+    await pair.resize(size);
+    await check('live-shoppers');
+  }
 });
 
 for (const size of SIZES) {
