@@ -19,11 +19,13 @@ type Row = Omit<TableRow, 'result'> & { scenario: string };
 
 /** The clock may run on a little while it is being stopped. */
 const GROWTH_MS = 500;
+const LAG_MAX_MS = 5000;
 
 /** What the clients of one ring have seen up to the playhead. */
-function runningCounts({ snap }: RunView): TemplateResult | typeof nothing {
+function runningCounts({ snap }: RunView, now: number): TemplateResult {
   const outcomes = snap?.health?.outcomes;
-  if (!outcomes) return nothing;
+  // After a long run, the other ring needs seconds to reach the present.
+  if (!outcomes || snap.now < now - LAG_MAX_MS) return html`<p class="so-far">Catching up…</p>`;
   return html`<p class="so-far">${elapsed(outcomes.from_ms)} to now:
     ${count(failedRequests(outcomes).part, 'failed request')},
     ${count(staleReads(outcomes).part, 'stale read')}</p>`;
@@ -112,7 +114,7 @@ export class DesignsView {
     const buttons = html`<button class="btn" @click=${rings.switchRuns}>Switch to the other run</button>
       <button class="btn" @click=${() => ask(app, '')}>All designs</button>`;
     return html`${rings.header(app.guide.isLesson ? nothing : buttons)}
-      ${rings.template((_, one) => ({ head: runningCounts(one), body: nothing }))}
+      ${rings.template((_, one) => ({ head: runningCounts(one, app.run.snap?.now ?? 0), body: nothing }))}
       <div>${plan} ${table}</div> ${verdict}`;
   }
 
