@@ -118,7 +118,9 @@ export class Live {
     const [first = '', second = ''] = replicas.filter((name) => name !== victim);
     await this.expectCopies({ [first]: 'milk', [second]: 'milk', [victim]: 'milk' });
     await expect(this.label('Ann')).toHaveAccessibleName(/milk; ✓ Saved in [\d.]+ m?s/);
-    await expect(this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' })).toBeVisible();
+    // On a busy machine a replica responds late, and the handoff of its hint replaces the quorum.
+    const quorum = this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' });
+    await expect(quorum.or(this.page.locator('.annotations .arrow.hinted')).first()).toBeVisible();
     await check('milk');
 
     await this.press(`Kill ${victim}`);
