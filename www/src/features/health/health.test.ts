@@ -83,6 +83,8 @@ test('the first three things to try state the bargain', async () => {
     await act(fault);
     await pass(20_000);
     if (i === 0) await act(restart('E')).then(() => pass(5000));
+    else
+      expect(caption(situation())).toContain(i === 1 ? 'had stale reads.' : 'had failed requests.');
     results.push(TASKS[i]?.result(situation(), app.run.source.config ?? {}));
   }
   expect(results).toEqual([
