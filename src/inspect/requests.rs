@@ -77,3 +77,40 @@ fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest
     let (id, is_read, node) = (record.name.clone(), record.kind == OpKind::Get, node.0);
     Some(SampledRequest { id, is_read, outcome, age, node, replicas, fallbacks, unreached })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::scenario::Scenario;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_sample_is_small_and_shows_only_what_recent_requests_did() {
+        let text = r#"{ "version": 1, "config": { "nodes": 8 }, "until_ms": 18000, "script": [
+            { "at_ms": 0, "shop": { "carts": 40, "requests_per_second": 30 } },
+            { "at_ms": 3000, "cut": { "from": ["A", "B", "C", "D"], "to": ["E", "F", "G", "H"] } }
+        ] }"#;
+        let mut world = World::new(Scenario::parse(text).expect("the scenario is valid").setup());
+        let at = |ms| Instant::ZERO + Span::from_ms(ms);
+        let (mut stale, mut hinted) = (0, 0);
+        for ms in (9_000..18_000).step_by(170) {
+            world.run_to(at(ms), u64::MAX);
+            let sample = sample(&world);
+            assert!((1..=6).contains(&sample.len()), "at {ms}");
+            for one in sample {
+                let request = world.load().newest().find(|it| it.name == one.id).expect("it ran");
+                assert!(request.finished > Some(at(ms - 4_000)) && (0.0..1.0).contains(&one.age));
+                let is_near = |node: &u32| node / 4 == one.node / 4;
+                assert!(one.replicas.iter().chain(&one.fallbacks).all(is_near), "{one:?}");
+                assert!(!one.unreached.iter().any(is_near), "{one:?}");
+                let is_stale =
+                    matches!(one.outcome, RequestOutcome::Stale | RequestOutcome::Missing);
+                assert_eq!(is_stale, request.is_stale);
+                stale += u32::from(is_stale);
+                hinted += u32::from(!one.is_read && !one.fallbacks.is_empty());
+            }
+        }
+        assert!(stale > 20 && hinted > 20, "{stale}, {hinted}");
+    }
+}

@@ -363,14 +363,15 @@ impl World {
     /// Counts what came back and what is gone of a cart. Of a stale read nothing is said.
     fn see_cart(&mut self, flight: &Flight, versions: &[Version], is_stale: bool) -> Vec<String> {
         let load = &self.loads.all[flight.load];
-        let (key, items) = (load.keys.key(flight.key).clone(), cart::merged(versions));
+        let only_looks = load.plan.is_shop() && flight.errand == Errand::Plain;
+        let items = if only_looks { Vec::new() } else { cart::merged(versions) };
         if is_stale {
             return items;
         }
         let (returned, lost) = if load.plan.is_shop() {
-            (self.count_returned(&key, versions, flight.started), 0)
+            (self.count_returned(flight.key as usize, versions, flight.started), 0)
         } else {
-            let watch = self.seen.load.carts.get_mut(&key);
+            let watch = self.seen.load.carts.get_mut(load.keys.key(flight.key));
             watch.map_or((0, 0), |watch| watch.on_found(&items, flight.started))
         };
         self.seen.load.items_returned += returned;
@@ -386,8 +387,8 @@ impl World {
         let load = &mut self.loads.all[read.load];
         if load.plan.is_shop() {
             shop::change(&mut items, &mut load.rng);
-            let (key, value) = (load.keys.key(read.key).clone(), cart::value(&items));
-            self.observe_cart_write(key, versions, &value);
+            let value = cart::value(&items);
+            self.observe_cart_write(read.key as usize, versions, &value);
             return self.load_asks(
                 read.load,
                 read.client,

@@ -1,5 +1,8 @@
 //! Decides the outcome of each request, and finds the items that come back to shoppers' carts.
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
 use std::rc::Rc;
 
 use crate::api::outcomes::RequestOutcome;
@@ -10,38 +13,41 @@ use crate::data::version::{Dot, Version};
 use crate::outcomes::cart_history::{CartHistory, Edit, Items};
 use crate::outcomes::tally::Finished;
 use crate::protocol::message::Reply;
-use crate::sim::followed::Followed;
 use crate::sim::op::OpKind;
-use crate::sim::oracle::owed::{Acknowledged, KEYS_MAX};
+use crate::sim::oracle::owed::Acknowledged;
 use crate::sim::world::World;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     /// By the number of each request in flight.
     pending: Map<u64, Pending>,
-    carts: Followed<CartHistory<Dot>>,
+    /// By the number of each cart. Checkpoints share those that have not changed.
+    carts: Vec<Rc<CartHistory<Dot>>>,
 }
 
 #[derive(Clone, Debug)]
 enum Pending {
     /// The key's newest acknowledged writes when the read began.
     Read(Rc<Vec<Acknowledged>>),
-    CartWrite(Key, Box<Edit>),
+    CartWrite(usize, Edit),
 }
 
 impl Requests {
-    pub fn new() -> Requests {
-        Requests { pending: Map::default(), carts: Followed::new(KEYS_MAX) }
+    fn cart(&mut self, cart: usize) -> &mut CartHistory<Dot> {
+        if self.carts.len() <= cart {
+            self.carts.resize_with(cart + 1, Rc::default);
+        }
+        Rc::make_mut(&mut self.carts[cart])
     }
 
     pub fn cart_sizes(&self) -> impl Iterator<Item = usize> {
-        self.carts.iter().map(|(_, history)| history.bytes())
+        self.carts.iter().map(|history| history.bytes())
     }
 
     /// Records the version that a coordinator has made for a request.
     pub fn on_version(&mut self, request: u64, dot: Dot) {
-        if let Some(Pending::CartWrite(key, edit)) = self.pending.get(&request) {
-            self.carts.follow(key).on_version(dot, edit);
+        if let Some(Pending::CartWrite(cart, edit)) = self.pending.get(&request) {
+            Rc::make_mut(&mut self.carts[*cart]).on_version(dot, edit);
         }
     }
 }
@@ -58,19 +64,21 @@ impl World {
     }
 
     /// Call it just before a shopper who has read some versions writes `value`.
-    pub(super) fn observe_cart_write(&mut self, key: Key, read: &[Version], value: &[u8]) {
+    pub(super) fn observe_cart_write(&mut self, cart: usize, read: &[Version], value: &[u8]) {
         if self.seen.is_blind {
             return;
         }
-        let history = self.seen.requests.carts.follow(&key);
+        let history = self.seen.requests.cart(cart);
         let items = merge(history, read);
-        let write = Pending::CartWrite(key, Box::new(history.edit(&items, value)));
+        let write = Pending::CartWrite(cart, history.edit(&items, value));
         self.seen.requests.pending.insert(self.loads.flights.next_number(), write);
     }
 
     /// Returns how many bought items have come back, given a read that lacks no due write.
-    pub(super) fn count_returned(&mut self, key: &Key, found: &[Version], began: Instant) -> u64 {
-        let Some(history) = self.seen.requests.carts.get_mut(key) else { return 0 };
+    pub(super) fn count_returned(&mut self, cart: usize, found: &[Version], began: Instant) -> u64 {
+        let Some(history) = self.seen.requests.carts.get_mut(cart).map(Rc::make_mut) else {
+            return 0;
+        };
         let items = merge(history, found);
         history.count_returned(&items, began)
     }
@@ -108,8 +116,8 @@ impl World {
                 RequestOutcome::of_read(is_stale, reply.versions().len())
             }
             Some(Reply::Put { .. }) => {
-                if let Some(Pending::CartWrite(key, edit)) = pending {
-                    self.seen.requests.carts.follow(&key).on_acknowledged(&edit, self.now);
+                if let Some(Pending::CartWrite(cart, edit)) = pending {
+                    self.seen.requests.cart(cart).on_acknowledged(&edit, self.now);
                 }
                 RequestOutcome::Current
             }

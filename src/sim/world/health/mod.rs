@@ -11,11 +11,9 @@ mod census;
 mod history;
 mod key;
 mod lost_writes;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod outcome_tests;
 mod status;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
+pub(super) mod tests;
 
 use crate::api::health::{Incident, KeyState, RingHealth};
 use crate::api::outcomes::Outcomes;

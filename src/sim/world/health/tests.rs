@@ -14,11 +14,11 @@ use crate::sim::swarm::draw;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::World;
 
-pub(super) fn seeds() -> std::ops::Range<u64> {
+pub fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HOSTILE_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(40)
 }
 
-pub(super) fn at(ms: u64) -> Instant {
+pub fn at(ms: u64) -> Instant {
     Instant::ZERO + Span::from_ms(ms)
 }
 
@@ -30,7 +30,7 @@ fn monitored(scenario: &Value) -> World {
 }
 
 /// Returns a seed's scenario with shoppers, and in every fourth without hinted handoff.
-pub(super) fn drawn(seed: u64) -> Value {
+pub fn drawn(seed: u64) -> Value {
     let mut scenario: Value = serde_json::from_str(&draw::text(seed)).expect("it is JSON");
     scenario["config"]["hinted_handoff"] = (seed % 4 != 3).into();
     let script = scenario["script"].as_array_mut().expect("it has a script");

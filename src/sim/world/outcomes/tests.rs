@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use super::tests::{at, drawn, seeds};
-use crate::api::outcomes::{Outcomes, RequestOutcome};
+use crate::api::outcomes::Outcomes;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Dot, Version};
-use crate::inspect::requests::sample;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::scenario::Scenario;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::World;
+use crate::sim::world::health::tests::{at, drawn, seeds};
 
 fn parsed(scenario: &Value) -> Scenario {
     Scenario::parse(&scenario.to_string()).expect("the scenario is valid")
@@ -269,27 +268,4 @@ fn a_write_is_not_lost_if_a_client_or_a_backup_brings_it_back() {
         });
         assert_eq!(lost, [0, 1, finally], "{script:?}");
     }
-}
-
-#[test]
-fn the_sample_is_small_and_shows_only_what_recent_requests_did() {
-    let mut world = recording(&troubled_shop(0));
-    let (mut stale, mut hinted) = (0, 0);
-    for ms in (9_000..18_000).step_by(170) {
-        world.run_to(at(ms), u64::MAX);
-        let (all, sample) = (requests(&world), sample(&world));
-        assert!((1..=6).contains(&sample.len()), "at {ms}");
-        for one in sample {
-            let request = all.iter().find(|it| it.name == one.id).expect("it was sent");
-            assert!(request.finished > Some(at(ms - 4_000)) && (0.0..1.0).contains(&one.age));
-            let is_near = |node: &u32| node / 4 == one.node / 4;
-            assert!(one.replicas.iter().chain(&one.fallbacks).all(is_near), "{one:?}");
-            assert!(!one.unreached.iter().any(is_near), "{one:?}");
-            let is_stale = matches!(one.outcome, RequestOutcome::Stale | RequestOutcome::Missing);
-            assert_eq!(is_stale, one.is_read && !lacking(&world, &all, request).is_empty());
-            stale += u32::from(is_stale);
-            hinted += u32::from(!one.is_read && !one.fallbacks.is_empty());
-        }
-    }
-    assert!(stale > 20 && hinted > 20, "{stale}, {hinted}");
 }
