@@ -65,9 +65,9 @@ async function labelled(page) {
   await seek(page, START_MS + 9000);
   await page.locator('.ring .hints').first().waitFor();
   await label(page, '.nrw', 'Settings', [180, 0]);
-  await label(page, '.node.crashed', 'A node that\nis down', [90, 85]);
+  await label(page, '.node.crashed', 'A node that\nis down', [50, 110]);
   await label(page, '.ring .hints', 'Hints for E', [-25, -55]);
-  await label(page, '.node.tint-8', 'A node. The dots\nare carts', [-150, 100]);
+  await label(page, '.node.tint-8', 'A node. The dots\nare carts', [-60, 110]);
   await label(page, '.health', 'Health, and the progress of the recovery', [0, 245]);
   await label(page, '.lanes .tracks', 'Timeline: drag to rewind', [60, 0]);
   await savePng(page, 'explore');
