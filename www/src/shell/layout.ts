@@ -123,7 +123,7 @@ export class Layout {
   /** Returns what shoppers saw, if it belongs in this place. */
   #outcomes(place: 'guide' | 'aside' | 'sheet'): unknown {
     const { app, door, explorer } = this.#parts;
-    const hasColumn = this.#hasThreeColumns && !door.writing && !app.ui.room;
+    const hasColumn = this.#hasThreeColumns && !door.writing && !app.ui.room?.guide;
     const own = app.ui.isPhone ? 'sheet' : hasColumn ? 'guide' : 'aside';
     return this.#isShop && place === own ? explorer.get()?.outcomes() : nothing;
   }
