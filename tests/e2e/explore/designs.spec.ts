@@ -186,3 +186,10 @@ test.describe('on a phone @emulated', () => {
     }
   });
 });
+
+test('after a lesson the shop has its own speed, and so shows requests', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await Reader.open(page, lessonNumber(2).title);
+  await new Playground(page).button('Explore').click();
+  await expect(page.locator('.sampled .leg').first()).toBeAttached();
+});

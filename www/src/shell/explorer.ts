@@ -28,6 +28,8 @@ export class LazyExplorer {
       this.#isPaused = false;
     });
     ui.on('reset', () => this.#setSpeed());
+    // A lesson that the shop replaces restores its own earlier speed after the reset.
+    ui.on('opened', () => isShop(app.run) && !guide.isOpen && this.#setSpeed());
     ui.on('command', () => {
       const isFreePlay = !isLearn(app) && !isFirstMinute(app) && !guide.isOpen && !ui.room;
       if (isFreePlay && !this.#isPaused && !playback.player.playing) playback.play();
