@@ -6,6 +6,7 @@
 import type { BeatView } from '../engine/types';
 import type { Stores } from './app';
 import { Course, legsOf } from './course';
+import { isShop } from './shop';
 import { foremost } from './telling';
 
 const NOTHING_TO_COME = 'Nothing more happens until you act.';
@@ -155,7 +156,7 @@ export class Beats {
     this.stop();
     this.#starts = [];
     this.#told = { text: '', at: Number.NaN };
-    this.isChosen = this.#app.run.isScripted;
+    this.isChosen = this.#app.run.isScripted && !isShop(this.#app.run);
   }
 
   async #finish(beat: BeatView): Promise<boolean> {

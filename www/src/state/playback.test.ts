@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { pausedShop } from './paused-shop.test-support';
 import { openApp } from './test-engine';
 
 test('play continues after a seek, and stops after a single step', async () => {
@@ -46,4 +47,11 @@ test('a step that is hurried still reports a goal on its way', async () => {
   while (run.frame.now < 2000) await playback.beats.next();
   expect(reached).toHaveLength(1);
   expect(reached[0]).toBeLessThan(2000);
+});
+
+test('after a pause, the shop resumes in real time and not step by step', async () => {
+  const { playback } = (await pausedShop()).app;
+  playback.go();
+  expect([playback.player.playing, playback.beats.isGoing]).toEqual([true, false]);
+  await playback.pause();
 });
