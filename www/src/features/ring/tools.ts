@@ -3,10 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { entriesSoFar } from '../../state/shop';
-import { Cutter } from './cutter';
-import { Joiner } from './joiner';
+import type { createForms } from './forms';
 import { legend } from './legend';
-import { Loader } from './loader';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
 
@@ -17,16 +15,24 @@ type Form = keyof typeof LABELS;
 export const RING_TOOLS: readonly Tool[] = ['add', 'cut', 'load', 'heal'];
 
 export class Tools {
-  readonly #forms: Record<Form, Joiner | Cutter | Loader>;
+  #forms: Partial<ReturnType<typeof createForms>> = {};
+  #loading?: Promise<void>;
   #hasLegend = false;
   /** Whether the request form is unfolded, where it has a button. */
   hasRequestForm = false;
 
-  constructor(private readonly app: Deps) {
-    this.#forms = { add: new Joiner(app), cut: new Cutter(app), load: new Loader(app) };
+  constructor(private readonly app: Deps) {}
+
+  #load(): Promise<void> {
+    this.#loading ??= import('./forms').then(({ createForms }) => {
+      this.#forms = createForms(this.app);
+    });
+    return this.#loading;
   }
 
   template(tools: readonly Tool[]): TemplateResult {
+    // A failure is reported when the user opens a form.
+    this.#load().catch(() => {});
     const forms = Object.entries(this.#forms).filter(([name]) => tools.includes(name as Form));
     return html`<div class="toolbar" @keydown=${this.#cancel} @click=${this.#cancel}>
       <div class="tools" role="group" aria-label="Actions"
@@ -49,9 +55,10 @@ export class Tools {
       return html`<button class="quiet legend-switch" aria-expanded=${this.#hasLegend}
         @click=${this.#toggleLegend}>Legend<i class="caret"></i></button>`;
     }
-    const { isOpen } = this.#forms[tool];
+    const isOpen = this.#forms[tool]?.isOpen ?? false;
+    const toggle = () => this.#show(isOpen ? null : tool);
     return html`<button class="btn ${tool}" aria-expanded=${isOpen}
-      @click=${() => this.#show(isOpen ? null : tool)}>${LABELS[tool]}</button>`;
+      @click=${() => this.#load().then(toggle, this.app.ui.say)}>${LABELS[tool]}</button>`;
   }
 
   #shoppers(): TemplateResult {
