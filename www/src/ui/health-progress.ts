@@ -3,7 +3,8 @@
 import type { News } from '../engine/news';
 import type { Restored, Suspecting } from '../engine/types';
 import { count } from '../state/text';
-import { elapsed, listOf, type Situation } from './health-words';
+import { commandsOfIncident, elapsed, memberCount, nodesOf, type Situation } from './health-words';
+import { groupOf } from './node-groups';
 
 export interface Progress {
   name: string;
@@ -13,9 +14,12 @@ export interface Progress {
   detail?: string;
 }
 
+/** A report lists no more suspicions than these (`src/inspect/health.rs`). */
+const LISTED_MAX = 500;
+
 const share = (part: number, whole: number): number => (whole > 0 ? part / whole : 0);
 
-function reasons(suspecting: readonly Suspecting[]): string {
+function reasons(suspecting: readonly Suspecting[], hasOutlines: boolean): string {
   const timeouts = suspecting.filter(({ is_timeout }) => is_timeout).length;
   const stale = suspecting.length - timeouts;
   const parts = [
@@ -23,7 +27,7 @@ function reasons(suspecting: readonly Suspecting[]): string {
     stale > 0 && `${stale} because its heartbeat is old`,
   ];
   const text = parts.filter(Boolean).join(', ');
-  return text ? `Dashed outlines: ${text}` : 'Nobody announces a kill';
+  return text ? `${hasOutlines ? 'Dashed outlines: ' : ''}${text}` : 'Nobody announces a kill';
 }
 
 export function gossip(situation: Situation, news: News | null): Progress {
@@ -45,25 +49,40 @@ export function gossip(situation: Situation, news: News | null): Progress {
     return row(`all views agreed after ${elapsed(agreed_ms - recovery_ms)}`, 1);
   }
   const { down, is_partitioned, suspicious, stale_views } = health.outstanding;
-  const [dead] = down.length === 1 ? down : [];
-  const suspecting = suspicions.filter(({ whom }) => situation.name(whom) === dead);
-  if (dead !== undefined) {
-    const text = `${suspecting.length} of ${running} suspect ${dead}`;
-    return row(text, share(suspecting.length, running), reasons(suspecting));
-  }
-  if (down.length > 1) {
+  const isComplete = situation.report.suspicions.length < LISTED_MAX;
+  const suspectingAny = (nodes: readonly string[]) =>
+    suspicions.filter(({ whom }) => nodes.includes(situation.name(whom)));
+  if (running === 0)
+    return row(`no node ${situation.live?.silent.length ? 'reports' : 'is running'}`, 0);
+  if (down.length > 0) {
+    const suspecting = suspectingAny(down);
     const aware = new Map<number, number>();
-    for (const { node, whom } of suspicions) {
-      if (down.includes(situation.name(whom))) aware.set(node, (aware.get(node) ?? 0) + 1);
-    }
+    for (const { node } of suspecting) aware.set(node, (aware.get(node) ?? 0) + 1);
     const all = [...aware.values()].filter((known) => known === down.length).length;
-    return row(`${all} of ${running} suspect ${listOf(down)}`, share(all, running));
+    // The ring outlines the nodes that know of the latest failure only.
+    const outlined = news?.kind === 'failure' ? situation.name(news.about) : '';
+    const details = [
+      down.length === 1 && isComplete && reasons(suspecting, outlined === down[0]),
+      aware.size > all && isComplete && `${aware.size - all} of ${running} suspect only some`,
+      down.length > 1 && outlined && `Dashed outlines suspect ${outlined}`,
+      is_partitioned && `${Math.min(running, suspicious)} of ${running} suspect a live node`,
+    ];
+    const text = `${isComplete ? '' : 'at least '}${all} of ${running} suspect ${groupOf(down)}`;
+    return row(text, share(all, running), details.filter(Boolean).join('. '));
   }
   if (is_partitioned) {
     const wary = Math.min(running, suspicious);
     return row(`${wary} of ${running} suspect a live node`, share(wary, running));
   }
-  if (news && news.kind !== 'failure' && news.uninformed.length > 0) {
+  const commands = commandsOfIncident(situation);
+  const [back, changed] = [nodesOf(commands, 'crash', 'pause'), nodesOf(commands, 'join', 'leave')];
+  const unaware = new Set(suspectingAny(back).map(({ node }) => node)).size;
+  if (back.length > 1 && changed.length === 0 && unaware > 0 && isComplete) {
+    const [known, nodes] = [running - unaware, groupOf(back, memberCount(situation))];
+    return row(`${known} of ${running} know ${nodes} are up`, share(known, running));
+  }
+  const isAboutOne = new Set([...back, ...changed]).size <= 1;
+  if (isAboutOne && news && news.kind !== 'failure' && news.uninformed.length > 0) {
     const [known, all] = [news.informed.length, news.informed.length + news.uninformed.length];
     const what = { join: 'joined', leave: 'left', recovery: 'is up' }[news.kind];
     return row(`${known} of ${all} know ${situation.name(news.about)} ${what}`, share(known, all));

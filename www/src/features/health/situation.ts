@@ -1,18 +1,19 @@
 /** Collects what the panel's words depend on from a simulated run. */
 
 import type { Fault } from '../../engine/types';
-import { hasLeft, isolatedNodes } from '../../state/members';
+import { hasLeft } from '../../state/members';
 import type { RunView } from '../../state/run-store';
 import { entriesSoFar, nounOf } from '../../state/shop';
-import { listOf, type Situation } from '../../ui/health-words';
+import type { Situation } from '../../ui/health-words';
+import { clause, sidesOf } from '../../ui/node-groups';
 
 const NETWORK_FAULTS = ['latency', 'loss', 'duplicates', 'damage'];
 
-function impairmentsOf(faults: readonly Fault[]): string[] {
+function impairmentsOf(faults: readonly Fault[], members: number): string[] {
   const lasting = faults.filter(({ to_ms }) => to_ms === undefined);
   const sentence = (wanted: string, one: string, many: string) => {
     const nodes = lasting.flatMap(({ kind, node = '' }) => (kind === wanted ? node : []));
-    return nodes.length > 0 ? `${listOf(nodes)} ${nodes.length === 1 ? one : many}.` : '';
+    return nodes.length > 0 ? `${clause(nodes, one, many, members)}.` : '';
   };
   return [
     sentence('slow', 'is slow', 'are slow'),
@@ -26,8 +27,14 @@ function impairmentsOf(faults: readonly Fault[]): string[] {
 export function situationOf(run: RunView): Situation | null {
   if (!run.snap?.health) return null;
   const { health: report, ring, state, now } = run.snap;
-  const running = ring.nodes.filter(
-    ({ name }) => state.nodes[name]?.state === 'up' && !hasLeft(ring, name),
+  const members = ring.nodes.filter(({ name }) => !hasLeft(ring, name));
+  const running = members.filter(({ name }) => state.nodes[name]?.state === 'up');
+  const name = (node: number) => run.nodeName(node);
+  const indices = members.map(({ index }) => index);
+  // The reason names these nodes already.
+  const { down, full } = report.health.outstanding;
+  const faults = run.snap.faults.filter(
+    ({ node = '' }) => !down.includes(node) && !full.includes(node),
   );
   return {
     report,
@@ -37,8 +44,8 @@ export function situationOf(run: RunView): Situation | null {
     entries: entriesSoFar(run),
     hasHandoff: run.source.config?.hinted_handoff !== false,
     running: running.map(({ index }) => index),
-    isolated: isolatedNodes(ring).map((node) => run.nodeName(node)),
-    impairments: impairmentsOf(run.snap.faults),
-    name: (node) => run.nodeName(node),
+    sides: sidesOf(ring.cuts, indices).map((side) => side.map(name)),
+    impairments: impairmentsOf(faults, members.length),
+    name,
   };
 }

@@ -1,9 +1,15 @@
 /** Five things to try in the shop. Each is ticked by what a run shows, and keeps its result. */
 
 import { failedRequests, percent, staleReads } from '../../state/outcomes';
-import { type Config, DEFAULT_DESIGN, type Entry } from '../../state/shop';
+import { type Config, DEFAULT_DESIGN } from '../../state/shop';
 import { count } from '../../state/text';
-import { duringIncident, elapsed, hasLostDisk, type Situation } from '../../ui/health-words';
+import {
+  commandsOfIncident,
+  duringIncident,
+  elapsed,
+  hasLostDisk,
+  type Situation,
+} from '../../ui/health-words';
 
 export interface Task {
   title: string;
@@ -13,11 +19,6 @@ export interface Task {
   partition?: { name: string; settings: Config };
   /** Returns what the run has shown, or '' if the task is not done. */
   result(situation: Situation, config: Config): string;
-}
-
-function commandsOfIncident({ report: { incident }, entries }: Situation): Entry[] {
-  const { began_ms = Infinity, ended_ms } = incident ?? {};
-  return entries.filter(({ at_ms }) => at_ms >= began_ms && (!ended_ms || at_ms <= ended_ms));
 }
 
 const hasKill = (situation: Situation): boolean =>

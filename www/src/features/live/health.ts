@@ -104,7 +104,9 @@ export class LiveHealth {
     const [report, members, last] = [this.report(), this.#members, this.#last];
     if (!report || !last) return null;
     const sides = partitionOf(members)?.sides ?? [];
-    const alone = sides.map((side) => members.filter(({ id }) => side.includes(id)));
+    const groups = sides.map((side) =>
+      members.flatMap(({ id, name }) => (side.includes(id) ? name : [])),
+    );
     const { n, problem, is_exact, offline_partitions } = last.result;
     const silent = members.flatMap(({ name, state }) => (state === 'unknown' ? name : []));
     return {
@@ -115,7 +117,7 @@ export class LiveHealth {
       entries: this.incidents.entries,
       hasHandoff: last.picture.has_handoff,
       running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
-      isolated: alone.find((side) => side.length === 1)?.map(({ name }) => name) ?? [],
+      sides: groups.filter((names) => names.length > 0),
       impairments: [],
       name: (node) => members[node]?.name ?? '',
       live: {
