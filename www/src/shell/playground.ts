@@ -37,8 +37,9 @@ import styles from './styles.css?inline';
 import { surviveTranslation } from './translation';
 import { grant, openDefault, type Wish } from './wish';
 
-/** Whether the page was reloaded, or reached by Back or Forward. */
+/** Whether the page was reloaded, or reached by Back, Forward or a link of its live ring. */
 const isReturnVisit = (): boolean =>
+  document.referrer.startsWith(`${location.origin}${location.pathname}?live`) ||
   performance.getEntriesByType('navigation').some((one) => Reflect.get(one, 'type') !== 'navigate');
 
 export class DynamoPlayground extends LitElement {

@@ -6,6 +6,7 @@ import { hasLeft } from '../../state/members';
 import {
   entriesOf,
   entriesSoFar,
+  ONE_TOKEN_MAX,
   openShop,
   replay,
   splitInHalf,
@@ -15,23 +16,28 @@ import type { Offer } from '../../ui/health-panel';
 import type { Situation } from '../../ui/health-words';
 import { sign } from '../../ui/sign';
 import { hasSettings, TASKS, type Task } from './tasks';
+import { loadTicks, saveTicks } from './ticks';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
 
 export class ThingsToTry {
   /** What each finished task has shown. It outlasts the run. */
-  readonly #results = new Map<Task, string>();
+  readonly #results: Map<Task, string>;
   /** The task that the user has chosen, or has finished last. */
   #current = TASKS[0] as Task;
 
-  constructor(private readonly app: Deps) {}
+  constructor(private readonly app: Deps) {
+    this.#results = app.ui.isWhole ? loadTicks() : new Map();
+    this.#current = [...this.#results.keys()].at(-1) ?? this.#current;
+  }
 
   observe(situation: Situation): void {
     for (const task of TASKS) {
       const result = task.result(situation, this.app.run.source.config ?? {});
-      if (!result) continue;
+      if (!result || result === this.#results.get(task)) continue;
       if (!this.#results.has(task)) this.#current = task;
       this.#results.set(task, result);
+      if (this.app.ui.isWhole) saveTicks(this.#results);
     }
   }
 
@@ -58,6 +64,7 @@ export class ThingsToTry {
         <ol>${TASKS.map((one) => html`<li><button @click=${this.#handler(() => this.#show(one))}>${this.#title(one)}</button></li>`)}</ol>
         <div class="button-row">
           <button class="btn" title="Replay this run with the other placement (§4.2)" @click=${toggle}
+            ?disabled=${Number(config.nodes) > ONE_TOKEN_MAX}
             >${isVirtual ? 'Use one token per node' : 'Use virtual nodes'}</button>
           <button class="btn" @click=${() => app.ui.guard(openShop(app))}>Start over</button></div>
       </details>

@@ -1,0 +1,27 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { loadTicks, saveTicks } from './ticks';
+
+afterEach(() => vi.unstubAllGlobals());
+
+function store(text: string) {
+  const items = new Map([['dynamo-playground.tried', text]]);
+  vi.stubGlobal('sessionStorage', {
+    getItem: items.get.bind(items),
+    setItem: items.set.bind(items),
+  });
+  return items;
+}
+
+test('stored ticks are read, and written in the same format', () => {
+  const sample = '{"Lose a disk":"Every cart had its replicas again in 4.2 s."}';
+  const items = store(sample);
+  const ticks = loadTicks();
+  items.clear();
+  saveTicks(ticks);
+  expect(JSON.parse(items.get('dynamo-playground.tried') ?? '')).toEqual(JSON.parse(sample));
+});
+
+test.each(['null', '{', '{"Kill a node":1}'])('the damaged entry %s ticks nothing', (text) => {
+  store(text);
+  expect(loadTicks().size).toBe(0);
+});
