@@ -28,6 +28,8 @@ export const DEFAULT_DESIGN: Config = {
 };
 /** Virtual milliseconds per second on screen. */
 export const REAL_TIME = 1000;
+/** A shop of more nodes has no room for them on the circle, and uses virtual nodes. */
+export const ONE_TOKEN_MAX = 24;
 /** By this time every cart has an item. */
 const FILLED_MS = 500;
 /** A replay starts this long before the fault. */
@@ -100,11 +102,12 @@ export async function openShop(
 export async function replay(
   { run, ui, actions, playback }: Pick<App, 'run' | 'ui' | 'actions' | 'playback'>,
   config: Config,
+  commands: ScenarioJson = JSON.parse(run.kept),
 ): Promise<void> {
   const { now } = run.frame;
   const began_ms = run.snap?.health?.incident?.began_ms;
   const at_ms = began_ms === undefined ? now : Math.max(0, began_ms - LEAD_MS);
-  const { script = [], ...rest } = JSON.parse(run.kept) as ScenarioJson & { script?: Entry[] };
+  const { script = [], ...rest } = commands as ScenarioJson & { script?: Entry[] };
   const scenario = JSON.stringify({ ...rest, config, script: withTokensFor(config, script) });
   const { view } = ui;
   await playback.pause();
@@ -126,9 +129,17 @@ function withTokensFor({ hash_space }: Config, script: readonly Entry[]): Entry[
 /** Returns the shop's settings with virtual nodes, or with one token for each node. */
 export function withPlacement(config: Config, isVirtual: boolean): Config {
   const { nodes, hash_space, partitioning, ...others } = config;
-  const given = { nodes: shop.config.nodes, hash_space: shop.config.hash_space };
-  return { ...others, ...(isVirtual ? { nodes: given.nodes.length } : given) };
+  const length = nodeCount(config);
+  if (isVirtual) return { ...others, nodes: length };
+  const spaced = Array.from({ length }, (_, i) => ({
+    name: String.fromCharCode(65 + i),
+    tokens: [Math.round((360 * i) / length)],
+  }));
+  return { ...others, nodes: spaced, hash_space: shop.config.hash_space };
 }
+
+export const nodeCount = ({ nodes = shop.config.nodes }: Config): number =>
+  Array.isArray(nodes) ? nodes.length : Number(nodes);
 
 /** Returns how the settings differ from those of a new shop, such as "quorum strict". */
 export function changedSettings({ config = {} }: ScenarioJson): string[] {
@@ -145,5 +156,6 @@ export function changedSettings({ config = {} }: ScenarioJson): string[] {
     if (value === usual[name] || typeof value === 'object' || name === 'nodes') return [];
     return `${name.replaceAll('_', ' ')} ${value === false ? 'off' : value}`;
   });
+  if (nodeCount(config) !== nodeCount(usual)) changed.unshift(`ring of ${nodeCount(config)}`);
   return [...(config.hash_space ? [] : ['virtual nodes']), ...changed];
 }

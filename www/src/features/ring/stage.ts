@@ -12,7 +12,7 @@ import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
 import { layBeliefs } from '../../ui/ring/beliefs';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
-import { sides } from '../../ui/ring/cuts';
+import { lengthInside, sides } from '../../ui/ring/cuts';
 import { RingFigure } from '../../ui/ring/figure';
 import { focusOf } from '../../ui/ring/focus';
 import { type Geometry, type Point, pt, reach } from '../../ui/ring/geometry';
@@ -167,7 +167,8 @@ export class Stage extends RingFigure implements View {
 
   #down = (event: PointerEvent): void => {
     const target = event.target as Element;
-    if (event.button !== 0 || !target.classList?.contains('dial')) return;
+    if (event.button !== 0 || !target.closest('svg.ring') || target.closest('[role=button]'))
+      return;
     if (!hasControls(this.#app)) return;
     const a = this.point(event);
     this.#drag = { a, b: a };
@@ -187,9 +188,11 @@ export class Stage extends RingFigure implements View {
     const b = this.point(event);
     const g = this.geometry();
     const length = Math.hypot(b.x - drag.a.x, b.y - drag.a.y);
-    if (length < 6) this.chooseAt(b);
+    if (length < 6 && Math.hypot(b.x, b.y) > g.out - g.band) this.chooseMark(b);
+    else if (length < 6) this.chooseAt(b);
     const [left, right] = sides(g, drag.a, b);
-    if (length > g.s * 0.35 && left.length && right.length) partition(this.#app, left, right);
+    if (lengthInside(g, drag.a, b) > g.s * 0.35 && left.length && right.length)
+      partition(this.#app, left, right);
     this.#app.ui.changed();
   };
 

@@ -60,7 +60,7 @@ const ON = { preset: 'true' };
 /** The fields by the legend of their group, in the form's order. */
 export const GROUPS: Record<string, Field[]> = {
   'Nodes and quorum': [
-    field('nodes', 'nodes', { when: hasRandomTokens }),
+    field('nodes', 'nodes', { when: (draft) => draft.hash_space !== 'given' }),
     field('n', 'N', { help: 'replicas of each key' }),
     field('r', 'R', { help: 'replies that a read waits for' }),
     field('w', 'W', { help: 'acknowledgements that a write waits for' }),

@@ -183,9 +183,9 @@ export class SettingsForm {
   }
 
   #replay = ({ currentTarget }: Event): void => {
-    const { config = {} } = scenarioOf(this.#app.run.source, this.#draft, true);
+    const scenario = scenarioOf(JSON.parse(this.#app.run.kept), this.#draft, true);
     const { form } = currentTarget as HTMLButtonElement;
-    if (form) void this.#start(replay(this.#app, config), form);
+    if (form) void this.#start(replay(this.#app, scenario.config ?? {}, scenario), form);
   };
 
   async #start(opening: Promise<void>, form: HTMLFormElement): Promise<void> {

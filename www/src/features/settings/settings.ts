@@ -4,10 +4,14 @@
  */
 
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { type Entry, nodeCount, ONE_TOKEN_MAX, SHOP, withPlacement } from '../../state/shop';
 import { typedNumber } from '../../state/typed-number';
 import { type Draft, FIELDS, type Field, type Path } from './fields';
 
 export type Config = Record<string, unknown>;
+
+/** The shop grows with its ring between these sizes, so that nearly every node stores a cart. */
+const CARTS = { perNode: 1.2, min: 120, max: 1200 };
 
 function read(config: Config, path: Path): unknown {
   let at: unknown = config;
@@ -34,7 +38,9 @@ export function draftOf(scenario: ScenarioJson, inForce: Draft): Draft {
     draft[path] = String(typeof value === 'number' ? value / scale : value);
   }
   if (Array.isArray(config.nodes)) draft.nodes = String(config.nodes.length);
-  if (config.hash_space) Object.assign(draft, { hash_space: 'given', 'partitioning.strategy': '' });
+  // The shop's tokens are evenly spaced, so they can be computed for any number of nodes.
+  const hash_space = scenario.title === SHOP.title ? 'even' : 'given';
+  if (config.hash_space) Object.assign(draft, { hash_space, 'partitioning.strategy': '' });
   const gossip = config.suspect_phi === undefined ? 'stale' : 'phi';
   return { ...draft, detector: config.failure_detection === 'local' ? 'local' : gossip };
 }
@@ -56,9 +62,26 @@ export function scenarioOf(scenario: ScenarioJson, draft: Draft, script: boolean
   }
   write(config, 'failure_detection', draft.detector === 'local' ? 'local' : undefined);
   // Nodes keep their names, weights and zones unless their number changes.
-  if (Array.isArray(nodes) && (nodes.length === config.nodes || config.hash_space))
+  if (Array.isArray(nodes) && (nodes.length === config.nodes || draft.hash_space === 'given'))
     config.nodes = nodes;
-  return { ...scenario, config, ...(!script && { script: [] }) };
+  const changed = { ...scenario, config, ...(!script && { script: [] }) };
+  return scenario.title === SHOP.title && config.nodes !== nodes ? resized(changed) : changed;
+}
+
+/** Fits the shop's tokens and carts to a new number of nodes. */
+function resized({ config = {}, script = [], ...rest }: ScenarioJson): ScenarioJson {
+  const nodes = nodeCount(config);
+  // The engine says what is wrong with the number.
+  if (!Number.isInteger(nodes) || nodes < 1)
+    return { ...rest, script, config: { ...config, hash_space: undefined } };
+  const carts = Math.min(CARTS.max, Math.max(CARTS.min, Math.round(nodes * CARTS.perNode)));
+  return {
+    ...rest,
+    config: config.hash_space ? withPlacement(config, nodes > ONE_TOKEN_MAX) : config,
+    script: (script as Entry[]).map((entry) =>
+      entry.shop ? { ...entry, shop: { ...entry.shop, carts } } : entry,
+    ),
+  };
 }
 
 export interface Refusal {

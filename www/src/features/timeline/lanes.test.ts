@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault, OpView } from '../../engine/types';
-import { clientMarks, faultBars, loadBars, named, spanOf } from './lanes';
+import { clientMarks, faultBars, loadBars, named, spanOf, withChanges } from './lanes';
 
 test('a fault lasts until its end, and one that has none until now', () => {
   const faults: Fault[] = [
@@ -51,4 +51,14 @@ test('faults that begin together are named in one place', () => {
 test('the axis grows in steps, and the playhead never leaves it', () => {
   expect(spanOf(0)).toBe(8000);
   for (const now of [7000, 8000, 60_000, 3_600_000]) expect(spanOf(now)).toBeGreaterThan(now);
+});
+
+test('joins and removals stand among the faults, once they have happened', () => {
+  const entries = [
+    { at_ms: 1, join: { name: 'M' } },
+    { at_ms: 5, leave: { node: 'E' } },
+    { at_ms: 9, join: { name: 'N' } },
+  ];
+  const bars = withChanges([{ from: 3, to: 5, text: 'E crashed' }], entries, 5);
+  expect(bars.map(({ text }) => text)).toEqual(['M joined', 'E crashed', 'E removed']);
 });

@@ -1,6 +1,7 @@
 /** What the scrubber shows: the past, from the log, and never a future that was not. */
 
 import type { Fault, LoadAct, LogEvent, OpView } from '../../engine/types';
+import type { Entry } from '../../state/shop';
 import { count } from '../../state/text';
 
 /** From a moment to a later one; an open one until now. */
@@ -8,6 +9,8 @@ export interface Bar {
   from: number;
   to: number;
   text: string;
+  /** A join or a removal, which has no duration. */
+  isChange?: boolean;
 }
 
 const SPAN_MIN_MS = 8000;
@@ -49,6 +52,15 @@ export const faultBars = (faults: readonly Fault[], now: number): Bar[] =>
     to: Math.min(to_ms, now),
     text,
   }));
+
+/** Adds the joins and removals up to `now`, in the order of time. */
+export function withChanges(bars: readonly Bar[], entries: readonly Entry[], now: number): Bar[] {
+  const changes = entries.flatMap(({ at_ms, join, leave }) => {
+    const text = join ? `${join.name} joined` : leave && `${leave.node} removed`;
+    return text && at_ms <= now ? { from: at_ms, to: at_ms, text, isChange: true } : [];
+  });
+  return [...bars, ...changes].sort((one, other) => one.from - other.from);
+}
 
 /**
  * Bars that begin so near to each other that their names would run together: the last, which is on

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
-import type { HealthSeries, OpView, StepKind } from '../../engine/types';
+import type { Fault, HealthSeries, OpView, StepKind } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Later } from '../../state/past';
 import { rateToSlider, sliderToRate } from '../../state/player';
-import { isShop, nounOf } from '../../state/shop';
+import { entriesOf, isShop, nounOf } from '../../state/shop';
 import { duration, seconds } from '../../state/text';
 import { pressNext } from '../../state/ways';
 import { inlineGlyph } from '../../ui/glyph-svg';
@@ -25,6 +25,7 @@ import {
   recentWindow,
   spanOf,
   type TimeWindow,
+  withChanges,
 } from './lanes';
 import { Scrubber } from './scrubber';
 import { seriesLanes } from './series';
@@ -298,7 +299,7 @@ export class TimeBar {
     const series = this.#series();
     const past =
       snap?.ops.filter((op) => op.started_ms <= frame.now && op.started_ms >= start) ?? [];
-    const faults = faultBars(snap?.faults ?? [], frame.now).filter(isInSight);
+    const faults = this.#events(snap?.faults ?? [], frame.now).filter(isInSight);
     const names = ['clients', 'faults', 'checks', 'gossip'];
     const seriesNames = ['requests', `${nounOf(this.#app.run)}s to repair`];
     const clients = clientMarks(past, span, this.#wide / LETTER_PX);
@@ -325,8 +326,10 @@ export class TimeBar {
           (mark, i) => html`<span class="mk one ${flips(mark.at, i) ? 'end' : ''}"
             .style=${at(mark.at)}>${pointer(mark.kind)}<small>${mark.text}</small></span>`,
         )}</div>
-        <div class="lane">${named(faults, this.#letter).map(
-          (fault) => html`<span class="bar-t fault" .style=${bar(fault.from, fault.to)}
+        <div class="lane fault-lane">${named(faults, this.#letter).map(
+          (
+            fault,
+          ) => html`<span class="bar-t ${fault.isChange ? 'ring-change' : 'fault'}" .style=${bar(fault.from, fault.to)}
             >${fault.text ? html`<span>${fault.text}</span>` : nothing}</span>`,
         )}</div>
         ${later ? this.#later(later, at, bar) : nothing}
@@ -355,6 +358,10 @@ export class TimeBar {
     return wanted && (run.snap?.series ?? { from_ms, width_ms: 0, samples: [] });
   }
 
+  #events(faults: readonly Fault[], until: number): Bar[] {
+    return withChanges(faultBars(faults, until), entriesOf(this.#app.run), until);
+  }
+
   /** How much time a letter is wide. */
   get #letter(): number {
     return (this.#span * LETTER_PX) / this.#wide;
@@ -373,14 +380,19 @@ export class TimeBar {
       this.#wide / LETTER_PX,
     );
     const end = this.#window.from + this.#span;
-    const broken = named(faultBars(faults, end_ms), this.#letter).filter(
+    const broken = named(this.#events(faults, end_ms), this.#letter).filter(
       ({ from, to }) => to > now && from < end,
     );
     return html`<div class="later asked">${asked.map(
       (mark) => html`<span class="mk one" .style=${at(mark.at)}>${pointer(mark.kind)}<small
           >${mark.text}</small></span>`,
-    )}</div><div class="later broken">${broken.map(
-      ({ from, to, text }) => html`<span class="bar-t fault" .style=${bar(Math.max(from, now), to)}
+    )}</div><div class="later broken fault-lane">${broken.map(
+      ({
+        from,
+        to,
+        text,
+        isChange,
+      }) => html`<span class="bar-t ${isChange ? 'ring-change' : 'fault'}" .style=${bar(Math.max(from, now), to)}
           >${from > now && text ? html`<span>${text}</span>` : nothing}</span>`,
     )}</div><div class="later line"><span .style=${bar(now, end_ms)}></span></div>`;
   }

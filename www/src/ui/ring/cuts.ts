@@ -125,3 +125,12 @@ export function sides(g: Geometry, a: Point, b: Point): [number[], number[]] {
   }
   return [left, right];
 }
+
+/** Returns how much of the line from `a` to `b` lies inside the ring. */
+export function lengthInside(g: Geometry, a: Point, b: Point): number {
+  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+  // The distance from `a` to the middle of the chord, and half of that chord.
+  const middle = (a.x * (a.x - b.x) + a.y * (a.y - b.y)) / length;
+  const half = Math.sqrt(Math.max(0, g.out ** 2 + middle ** 2 - a.x ** 2 - a.y ** 2));
+  return Math.max(0, Math.min(length, middle + half) - Math.max(0, middle - half));
+}

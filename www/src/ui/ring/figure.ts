@@ -11,7 +11,7 @@ import type { Snapshot } from '../../engine/protocol';
 import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { reused } from '../../state/same';
-import { isShop } from '../../state/shop';
+import { isShop, ONE_TOKEN_MAX } from '../../state/shop';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
@@ -40,14 +40,12 @@ import { Painter } from './painter';
 import { readPalette } from './palette';
 import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
-import { givenTurns, turnsOf } from './turns';
+import { givenTurns, tintsOf, turnsOf } from './turns';
 import type { Box } from './words';
 import { drawZones, zoneBoxes } from './zones';
 
 type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 
-/** The overview has no cards to place, so more nodes keep their colours. */
-const OVERVIEW_RING = 24;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';
@@ -71,6 +69,8 @@ export class RingFigure {
   #painter: Painter | null = null;
   #centre: Box | null = null;
   #measured: Geometry | null = null;
+  /** Only a large shop needs this module. It is null while it loads. */
+  #dotLabels?: typeof import('./dot-labels') | null;
 
   /** `actions` returns the menu of a clicked node. */
   constructor(app: Deps, host: HTMLElement, actions: (node: string) => NodeAction[]) {
@@ -201,7 +201,7 @@ export class RingFigure {
     const { ring, live } = this.#app.run.snap ?? {};
     // A live ring has no other view, so it shows its values at any size.
     const { isOverview } = this;
-    const smallMax = live ? Infinity : isOverview ? OVERVIEW_RING : SMALL_RING;
+    const smallMax = live ? Infinity : isOverview ? ONE_TOKEN_MAX : SMALL_RING;
     const style = { phone: this.#app.ui.isPhone, plain: this.isPlain, smallMax };
     const box = { ...this.box, ...style, textScale: textScale() };
     const given = ring && isOverview && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
@@ -210,7 +210,7 @@ export class RingFigure {
     const banded = measure(box, nodes, partitions, ring?.ends, turns);
     const hasOneTokenEach = given || (partitions === nodes && !ring?.owners.includes(null));
     const placed = turns && hasOneTokenEach ? ontoCircle(banded, turns, isOverview) : banded;
-    this.#measured = reused(this.#measured, { ...placed, tints: live?.tints });
+    this.#measured = reused(this.#measured, { ...placed, tints: tintsOf(this.#app.run.snap) });
     return this.#measured;
   }
 
@@ -266,6 +266,7 @@ export class RingFigure {
       ${drawStacks(g, stacks, taken)}
       ${ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing}
       ${overview ? drawOverview(g, run, overview) : annotations(this.#app, g, view, taken, this.hasLabels)}
+      ${isOverview && g.dots ? this.#labelDots(g) : nothing}
       ${keys.map((key, i) =>
         drawKey(g, {
           name: this.#app.run.keyName(key),
@@ -278,6 +279,18 @@ export class RingFigure {
       )}
       ${this.extras(g, ring.nodes.length + keys.length)}
     </svg>`;
+  }
+
+  #labelDots(g: Geometry) {
+    const { run, ui } = this.#app;
+    if (this.#dotLabels === undefined) {
+      this.#dotLabels = null;
+      import('./dot-labels').then((module) => {
+        this.#dotLabels = module;
+        ui.changed();
+      }, ui.say);
+    }
+    return this.#dotLabels?.drawDotLabels(g, run, ui);
   }
 
   #beliefs(g: Geometry, beliefs: readonly Belief[], holders: ReadonlySet<number>) {

@@ -6,6 +6,7 @@ import type { RunView } from '../../state/run-store';
 import { SMALL_RING } from '../tint';
 import type { Quorum } from './activity';
 import { hasLocalDetection, loadLabels } from './labels';
+import { tintsOf } from './turns';
 
 export interface Focus {
   op?: OpView;
@@ -53,5 +54,5 @@ export function quorumOf(run: RunView, op: OpView): Quorum {
     .slice(0, op.need)
     .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
   const title = `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;
-  return { title, need: op.need, replies, tints: run.snap?.live?.tints };
+  return { title, need: op.need, replies, tints: tintsOf(run.snap) };
 }

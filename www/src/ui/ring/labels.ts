@@ -14,6 +14,7 @@ import {
   dotOf,
   needsDots,
 } from './label-statements';
+import { tintsOf } from './turns';
 
 export type NodeLabel = Label & { node: number };
 export type ClientLabel = Label & Pick<ClientStatement, 'op' | 'first'>;
@@ -123,7 +124,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     return {
       node,
       of: run.nodeName(node),
-      look: `stored is-${state} ${tintOf(node, live?.tints)} ${isHint ? 'is-hint' : ''}
+      look: `stored is-${state} ${tintOf(node, tintsOf(run.snap))} ${isHint ? 'is-hint' : ''}
         ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
         { kind: 'role', text },
@@ -150,7 +151,7 @@ export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[
   return keys.map((stored, node) => ({
     node,
     of: run.nodeName(node),
-    look: tintOf(node),
+    look: tintOf(node, tintsOf(run.snap)),
     lines: [
       {
         kind: 'role',

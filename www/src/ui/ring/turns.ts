@@ -1,6 +1,8 @@
 /** Where discs stand: evenly apart, or, where each node has one place on the ring, there. */
 
+import type { Snapshot } from '../../engine/protocol';
 import type { Ring } from '../../engine/types';
+import { ONE_TOKEN_MAX } from '../../state/shop';
 import { SMALL_RING } from '../tint';
 
 const ROUNDS = 40;
@@ -59,4 +61,26 @@ export function givenTurns({ nodes, hash_space }: Ring): number[] | null {
   return nodes.map(
     ({ tokens = [] }) => (start + ((tokens[0] ?? low) - low) / (high - low + 1)) % 1,
   );
+}
+
+/**
+ * Returns the nodes' colours, unless each has that of its index. Once all colours are in use, a new
+ * node takes the one that is furthest from it on the ring.
+ */
+export function tintsOf(snap: Pick<Snapshot, 'ring' | 'live'> | null): number[] | undefined {
+  const length = snap?.ring.nodes.length ?? 0;
+  if (!snap || snap.live || length <= SMALL_RING || length > ONE_TOKEN_MAX)
+    return snap?.live?.tints;
+  const turns = givenTurns(snap.ring);
+  const tints = [...Array(SMALL_RING).keys()];
+  for (let node = SMALL_RING; node < length; node++) {
+    const turn = (i: number) => turns?.[i] ?? i / (node + 1);
+    const nearest: number[] = [];
+    tints.forEach((tint, other) => {
+      const way = Math.abs(turn(node) - turn(other));
+      nearest[tint] = Math.min(nearest[tint] ?? 1, way, 1 - way);
+    });
+    tints.push(nearest.indexOf(Math.max(...nearest)));
+  }
+  return tints;
 }
