@@ -67,6 +67,7 @@ export const TIERS = {
       spec('explore/load', 'a load is started by keyboard'),
       spec('explore/settings', 'by keyboard a ring of five nodes'),
       spec('explore/shop'),
+      spec('explore/shop-views', 'opens on the same affected cart'),
       spec('explore/trouble', 'a module that cannot be fetched'),
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),

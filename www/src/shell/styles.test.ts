@@ -23,6 +23,7 @@ test('no font size is in px or rem, which ignore the browser’s default or foll
   expect(found.map(([name]) => name)).toEqual([
     '../features/figures/clocks.css',
     '../features/figures/hashing.css',
+    '../features/number-line/number-line.css',
     '../ui/glyphs.css',
   ]);
 });

@@ -39,7 +39,7 @@ function footer(version: Version, ops: readonly OpView[]): string {
 
 /** What the version says: a value, or that there is none any more. */
 export const content = (version: Version): unknown =>
-  version.deleted ? html`${sign('tomb')} deleted` : valueText(version.value);
+  version.deleted ? html`${sign('tomb')} deleted` : valueText(version.value) || '(empty)';
 
 /** `compares`: whether the clocks alone tell what covers what, so that their columns are held
  * against each other. */

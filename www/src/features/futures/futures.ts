@@ -8,7 +8,9 @@ import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import { Pool } from '../../engine/pool';
 import type { App } from '../../state/app';
 import { lineName } from '../../state/branches';
+import { CartChoice } from '../../state/cart-choice';
 import { CART } from '../../state/content/scenarios';
+import { isShop } from '../../state/shop';
 import { duration, seconds } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import styles from './futures.css?inline';
@@ -66,7 +68,9 @@ class Futures implements View {
 
   constructor(app: Deps) {
     this.#app = app;
-    this.#first = firstWords(expectsOf(hereOf(app)), app.ui.selection.key || CART);
+    const first = firstWords(expectsOf(hereOf(app)), new CartChoice(app).key);
+    // Shoppers change a cart between a put and a get, so ask about one request.
+    this.#first = isShop(app.run) ? { ...first, what: 'put' } : first;
     void app.playback.pause();
   }
 
@@ -189,10 +193,12 @@ class Futures implements View {
 
   #question(): TemplateResult {
     const { what, key, wait_ms } = this.#words;
-    const sentences = sentencesAt(expectsOf(this.#here ?? hereOf(this.#app)));
+    const sentences = sentencesAt(expectsOf(this.#here ?? hereOf(this.#app))).filter(
+      ({ id }) => id !== 'fresh' || id === what || !isShop(this.#app.run),
+    );
     const chosen = sentences.find(({ id }) => id === what) ?? sentences[0];
     const used = this.#app.run.snap?.ops.map((op) => op.key) ?? [];
-    const keys = [...new Set([key, CART, ...used])];
+    const keys = [...new Set([key, isShop(this.#app.run) ? this.#first.key : CART, ...used])];
     const pick = (
       label: string,
       of: readonly (readonly [string, string])[],

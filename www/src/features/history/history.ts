@@ -6,9 +6,12 @@ import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { History } from '../../engine/types';
 import type { App } from '../../state/app';
-import { CART } from '../../state/content/scenarios';
+import { BY_NUMBER, CartChoice } from '../../state/cart-choice';
 import { isLearn } from '../../state/layout';
+import { isShop } from '../../state/shop';
 import { figure } from '../../state/text';
+import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
+import { Still } from '../../ui/still';
 import type { MakeView, View } from '../../ui/view';
 import { chart } from './chart';
 import styles from './history.css?inline';
@@ -16,12 +19,12 @@ import { type Bar, layOut } from './layout';
 import { earlier, later, type Position, WINDOW } from './paging';
 import { verdict } from './verdict';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
-
-const BY_NAME = new Intl.Collator('en', { numeric: true });
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide' | 'playback'>;
 
 class HistoryView implements View {
-  readonly styles = styles;
+  readonly styles = styles + cartBarStyles;
+  readonly #cart: CartChoice;
+  readonly #still: Still<History | undefined>;
   #box: Ref<HTMLElement> = createRef();
   #position: Position = {};
   /** The index of the selected request. */
@@ -32,6 +35,8 @@ class HistoryView implements View {
   #hasKey = false;
 
   constructor(private readonly app: Deps) {
+    this.#cart = new CartChoice(app);
+    this.#still = new Still(app);
     app.ui.on('reset', this.#forget);
   }
 
@@ -44,7 +49,7 @@ class HistoryView implements View {
   }
 
   get #key(): string {
-    return this.app.ui.selection.key || CART;
+    return this.#cart.key;
   }
 
   get #keys(): string[] {
@@ -52,7 +57,8 @@ class HistoryView implements View {
   }
 
   get #history(): History | undefined {
-    return this.app.run.snap?.answers?.history;
+    const history = this.app.run.snap?.answers?.history;
+    return this.#still.get(`${history?.key}`, () => history);
   }
 
   questions() {
@@ -62,25 +68,32 @@ class HistoryView implements View {
     const { focus, first } = this.#position;
     return {
       history: ['history', this.#key, WINDOW, focus, first] as const,
-      historyKeys: ['historyKeys'] as const,
+      ...(!isShop(this.app.run) && { historyKeys: ['historyKeys'] as const }),
     };
   }
 
   template(): TemplateResult {
     const history = this.#history;
+    if (isShop(this.app.run) && history?.key !== this.#key) {
+      const wait = html`<section class="history whole" aria-busy="true"
+        ><p class="none">Replaying the run to collect this cart’s requests…</p></section>`;
+      return withCartBar(this.app, this.#key, wait);
+    }
     const key = history?.key ?? this.#key;
     const name = this.app.run.keyName(key);
     const head = html`<p class="history-head">${this.#menu(key)}</p>`;
     const none = html`${this.#keys.length ? head : nothing}
       <p class="none">No requests for <code>${name}</code> yet</p>`;
-    return html`<section class="history whole" aria-label="History of ${name}"
+    const view = html`<section class="history whole" aria-label="History of ${name}"
       >${history?.total ? this.#content(history) : none}</section>`;
+    return withCartBar(this.app, key, view, this.#still.controls());
   }
 
   /** The key, as a menu if there are others. A lesson chooses the key itself. */
-  #menu(shown: string): TemplateResult {
+  #menu(shown: string): TemplateResult | typeof nothing {
     const { ui, guide, run } = this.app;
-    const keys = [...new Set([shown, ...this.#keys])].sort(BY_NAME.compare);
+    if (isShop(run)) return nothing;
+    const keys = [...new Set([shown, ...this.#keys])].sort(BY_NUMBER);
     if (keys.length === 1 || (guide.isLesson && isLearn(this.app))) {
       return html`<span>Key <code>${run.keyName(shown)}</code></span>`;
     }
@@ -134,7 +147,7 @@ class HistoryView implements View {
 
   #moveTo(position: Position): void {
     [this.#position, this.#selected] = [position, position.focus];
-    this.app.ui.guard(this.app.session.pull());
+    this.app.ui.guard(this.app.session.pull().then(this.#still.refresh));
   }
 
   #select = ({ index }: Bar): void => {
@@ -143,7 +156,7 @@ class HistoryView implements View {
   };
 
   rendered(): void {
-    this.#pickKey();
+    if (!isShop(this.app.run)) this.#pickKey();
     this.#scroll();
   }
 
@@ -173,7 +186,9 @@ class HistoryView implements View {
     if (!box || shown === this.#scrolledFor) return;
     this.#scrolledFor = shown;
     const bar = box.querySelector('[aria-pressed=true]')?.getBoundingClientRect();
-    if (focus === undefined || !bar) box.scrollLeft = box.scrollWidth;
+    // In the shop, later requests have often pushed a violation out of sight.
+    const hasFocus = focus !== undefined || (isShop(this.app.run) && previous !== null);
+    if (!hasFocus || !bar) box.scrollLeft = box.scrollWidth;
     else {
       // Off centre, so that the requests before it are in sight too.
       const { x, y, width, height } = box.getBoundingClientRect();

@@ -16,11 +16,11 @@ const SHOWN_MAX = 2;
 const joined = (values: readonly (string | null)[], none: string): string =>
   values.length > SHOWN_MAX
     ? `${values.length} siblings`
-    : values.map((value) => value ?? none).join(' | ');
+    : values.map((value) => (value ?? none) || '(empty)').join(' | ');
 
 export function requestText({ kind, outcome, values }: HistoryRequest): string {
   if (kind === 'delete') return 'delete';
-  if (kind === 'put') return `write ${values[0]}`;
+  if (kind === 'put') return `write ${values[0] || '(empty)'}`;
   if (outcome !== 'ok') return 'read';
   return `read → ${joined(values, values.length > 1 ? 'tombstone' : 'nothing')}`;
 }

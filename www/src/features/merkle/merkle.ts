@@ -6,16 +6,18 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { TreeLevel, TreeSide, Trees, Version } from '../../engine/types';
 import type { App } from '../../state/app';
+import { CartChoice } from '../../state/cart-choice';
 import type { Step } from '../../state/content/format';
-import { CART } from '../../state/content/scenarios';
 import { isLearn } from '../../state/layout';
 import { bytes, count, figure } from '../../state/text';
 import { valued } from '../../ui/cards';
+import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { nodeTag } from '../../ui/node-tag';
+import { Still } from '../../ui/still';
 import type { MakeView, View } from '../../ui/view';
 import styles from './merkle.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide' | 'playback'>;
 
 /** The hashes of both, nothing where no key is, and whether they are equal. */
 type Pair = TreeLevel['hashes'][number];
@@ -47,7 +49,9 @@ export function verdict({ sides, compared, differing }: Trees): string {
 }
 
 class Merkle implements View {
-  readonly styles = styles;
+  readonly styles = styles + cartBarStyles;
+  readonly #cart: CartChoice;
+  readonly #still: Still<Trees | null | undefined>;
   #app: Deps;
   /** So many levels are shown; all of them unless somebody goes down step by step. */
   #depth = Number.POSITIVE_INFINITY;
@@ -58,26 +62,36 @@ class Merkle implements View {
 
   constructor(app: Deps) {
     this.#app = app;
+    this.#cart = new CartChoice(app);
+    this.#still = new Still(app);
   }
 
   get #key(): string {
-    return this.#app.ui.selection.key || CART;
+    return this.#cart.key;
   }
 
   questions() {
     const { node } = this.#app.ui.selection;
-    return { trees: ['trees', this.#key, node < 0 ? undefined : node] as const };
+    return {
+      trees: ['trees', this.#key, node < 0 ? undefined : node] as const,
+      key: ['key', this.#key] as const,
+    };
   }
 
   template(): TemplateResult {
     const { run, guide } = this.#app;
-    const trees = run.snap?.answers?.trees;
+    const { answers, node } = run.snap ?? {};
+    const trees = this.#still.get(
+      `${answers?.trees && answers.key?.key} ${node?.name}`,
+      () => answers?.trees,
+    );
     const step = guide.isLesson ? guide.step : undefined;
     if (step !== this.#step) this.#depth = (step?.look?.depth ?? Number.POSITIVE_INFINITY) + 1;
     this.#step = step;
     const none = trees === null ? 'With one replica of each key, there is nothing to compare.' : '';
-    return html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0"
+    const view = html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0"
       >${trees ? this.#both(trees) : html`<p class="none">${none}</p>`}</section>`;
+    return withCartBar(this.#app, this.#key, view, this.#still.controls());
   }
 
   /** If a lesson names no key, the view moves to a key that differs. */

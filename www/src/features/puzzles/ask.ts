@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SearchAnswer } from '../../../shared/search';
 import type { App } from '../../state/app';
-import { CART, type ScenarioJson } from '../../state/content/scenarios';
+import { CartChoice } from '../../state/cart-choice';
+import type { ScenarioJson } from '../../state/content/scenarios';
 import { count } from '../../state/text';
 import { sign } from '../../ui/sign';
 import type { MakeView, View } from '../../ui/view';
@@ -45,12 +46,14 @@ class BreakIt implements View {
   readonly tellsFirst = true;
   readonly #searcher = new Searcher();
   readonly #task: SearchTask;
+  readonly #cart: CartChoice;
   #words: Words;
   /** The question that the task answers, as text. */
   #asked = '';
   #defence: Defence | null = null;
 
   constructor(private readonly app: App) {
+    this.#cart = new CartChoice(app);
     this.#task = new SearchTask(this.#searcher, this.#changed);
     // A link carries the words, and a scenario may have a question of its own.
     const { search } = asQuestion(app.run.source);
@@ -87,11 +90,11 @@ class BreakIt implements View {
   }
 
   template(): TemplateResult {
-    const { run, ui } = this.app;
+    const { run } = this.app;
     const scenario = JSON.parse(run.kept || '{}') as ScenarioJson;
     const nodes = run.snap?.ring.nodes.length ?? 0;
     const words = { ...this.#words, isShrunk: this.#words.isShrunk && nodes > NODES_MAX };
-    const question = questionOf(scenario, ui.selection.key || CART, words);
+    const question = questionOf(scenario, this.#cart.key, words);
     // An answer to another question, or about other settings, must not stay on screen.
     if (JSON.stringify(question) !== this.#asked) this.#forget();
     this.#asked = JSON.stringify(question);

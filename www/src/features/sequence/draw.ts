@@ -2,6 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Hop, OpView, Redirect, Sequence } from '../../engine/types';
+import { isOfWorkload, requestName } from '../../state/request-names';
 import { count, duration, seconds } from '../../state/text';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf, LOST } from '../../ui/glyphs';
@@ -171,7 +172,7 @@ export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
   words.keep(middle, start, 12);
   const asked = svg`${arrow(plan.client, x, start)}
     <g transform="translate(${middle} ${start.toFixed(1)})">${drawGlyph(asks, { scale: 0.74 })}</g>
-    ${words.beside(middle, start - 13 * textScale(), `${op.kind} (${op.id})`, -16, [1])}`;
+    ${words.beside(middle, start - 13 * textScale(), requestName(op), -16, [1])}`;
   if (op.latency_ms === undefined) return asked;
   const end = yOf(plan.pieces, op.started_ms + op.latency_ms);
   const result = `${reply(op)} after ${duration(op.latency_ms)}`;
@@ -220,7 +221,8 @@ export function summary({ op, hops }: Sequence, key = op.key): string {
   const held = hops.filter(({ end }) => end === 'held').length;
   const fates = `${lost} lost${held ? `, ${held} held` : ''}`;
   const heard = reply(op) || 'pending';
-  return `${op.id}, ${op.kind} of ${key}: ${count(hops.length, 'message')}, ${fates}; ${heard}`;
+  const name = isOfWorkload(op.id) ? '' : `${op.id}, `;
+  return `${name}${op.kind} of ${key}: ${count(hops.length, 'message')}, ${fates}; ${heard}`;
 }
 
 /** Shades the lanes of each zone, and names it. `zones` has the zone of every node. */

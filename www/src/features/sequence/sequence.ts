@@ -5,15 +5,20 @@ import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import type { Question } from '../../engine/protocol';
 import type { Hop, Sequence } from '../../engine/types';
 import type { App } from '../../state/app';
+import { CartChoice } from '../../state/cart-choice';
+import { isShop } from '../../state/shop';
+import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';
 import { lookOf } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
 import { nodeBody } from '../../ui/ring/nodes';
+import { tintsOf } from '../../ui/ring/turns';
 import { Roving } from '../../ui/roving';
 import { textScale } from '../../ui/text-scale';
 import { tintOf } from '../../ui/tint';
 import type { MakeView, View } from '../../ui/view';
+import { CartRequests } from './cart-requests';
 import {
   drawClient,
   drawLifeline,
@@ -32,9 +37,9 @@ import { type Line, markAt, restsOf } from './marks';
 import { piecesOf, yOf } from './scale';
 import styles from './sequence.css?inline';
 import { conditionsOf, initialState } from './states';
-import { busy, lanes } from './story';
+import { busy, lanes, shopSentence } from './story';
 
-type Deps = Pick<App, 'run' | 'ui' | 'actions'>;
+type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'session'>;
 
 const LANE_PX = 44;
 const TOP = 60;
@@ -48,7 +53,9 @@ interface Moving {
 }
 
 class SequenceView implements View {
-  readonly styles = styles;
+  readonly styles = styles + cartBarStyles;
+  readonly #cart: CartChoice;
+  readonly #requests: CartRequests;
   #app: Deps;
   #box: Ref<HTMLElement> = createRef();
   #watch = new ResizeObserver(() => this.#measure());
@@ -61,11 +68,13 @@ class SequenceView implements View {
 
   constructor(app: Deps) {
     this.#app = app;
+    this.#cart = new CartChoice(app);
+    this.#requests = new CartRequests(app);
     this.#roving = new Roving('data-thing', () => app.ui.changed());
   }
 
   questions(): Record<string, Question> {
-    return { sequence: ['sequence', this.#app.ui.selection.op] };
+    return isShop(this.#app.run) ? {} : { sequence: ['sequence', this.#app.ui.selection.op] };
   }
 
   stop(): void {
@@ -73,6 +82,7 @@ class SequenceView implements View {
   }
 
   rendered(): void {
+    if (isShop(this.#app.run)) this.#app.ui.guard(this.#requests.update(this.#cart.key));
     const box = this.#box.value;
     if (!box) return;
     this.#watch.observe(box);
@@ -117,10 +127,30 @@ class SequenceView implements View {
   #end = (plan: Plan): number => plan.pieces.at(-1)?.to ?? 0;
 
   template(): TemplateResult {
+    if (isShop(this.#app.run)) return this.#inShop();
     const told = this.#app.run.snap?.answers?.sequence;
     return html`<div class="view" ${ref(this.#box)}>
       ${told && this.#size.width ? this.#drawing(told) : nothing}
       ${told === null ? this.#empty() : nothing}</div>`;
+  }
+
+  #inShop(): TemplateResult {
+    const [requests, { key }] = [this.#requests, this.#cart];
+    const { shown, all } = requests;
+    const button = (text: string, to?: Sequence) => html`<button class="btn" aria-disabled=${!to}
+      @click=${() => to && requests.show(to)}>${text}</button>`;
+    const controls = html`${button('‹ Earlier', requests.neighbour(-1))}
+      ${button('Later ›', requests.neighbour(1))}`;
+    const read = () => this.#app.actions.act({ get: { key } });
+    const none =
+      all &&
+      html`${key} has had no recent request.
+      <button class="btn" @click=${read}>Read it now</button>`;
+    const view = html`<div class="cart-request" aria-busy=${!all}>
+      <p role="status">${shown ? shopSentence(shown.op) : none}</p>
+      <div class="view" ${ref(this.#box)}
+        >${shown && this.#size.width ? this.#drawing(shown) : nothing}</div></div>`;
+    return withCartBar(this.#app, key, view, controls);
   }
 
   #empty(): TemplateResult {
@@ -130,7 +160,8 @@ class SequenceView implements View {
   #planOf(told: Sequence): Plan {
     const { width, height } = this.#size;
     const phone = width < PHONE_PX;
-    const client = (phone ? 58 : 96) * textScale();
+    // Late in a run, the times on the axis have more digits.
+    const client = (phone ? (told.op.started_ms < 99_000 ? 58 : 76) : 96) * textScale();
     const names = this.#app.run.snap?.ring.nodes.map(({ name }) => name) ?? [];
     const room = width - client - (phone ? 24 : 64);
     const shown = lanes(told, names, Math.floor(room / LANE_PX));
@@ -226,7 +257,7 @@ class SequenceView implements View {
       hit: 22,
     });
     return svg`${drawLifeline(plan, x, conditions, words)}
-      <g class="node ${look} ${tintOf(node)} ${selected ? 'sel' : ''}"
+      <g class="node ${look} ${tintOf(node, tintsOf(app.run.snap))} ${selected ? 'sel' : ''}"
         role="button" data-thing=${thing}
         tabindex=${this.#roving.index(thing, isFirst)} aria-label=${label}
         aria-pressed=${selected} transform="translate(${x} 27)">

@@ -3,6 +3,7 @@
 import type { TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
 import type { App } from '../../state/app';
+import { BY_NUMBER } from '../../state/cart-choice';
 import { clockText, valueText } from '../../state/text';
 import { nameOf } from '../../state/versions';
 import { listOf, ROWS_MAX, table } from '../../ui/table';
@@ -24,11 +25,14 @@ export function keyTable(app: Deps): TemplateResult {
   return table(`Keys, one row per version`, HEADS, rows, rows.length + keys.length - shown.length);
 }
 
+export const cartTable = (app: Deps, key: string): TemplateResult =>
+  table(`${key}, one row per version`, HEADS, rowsOf(app, key));
+
 function keysOf(app: Deps): string[] {
   const nodes = Object.values(app.run.snap?.state.nodes ?? {});
   const stored = nodes.flatMap((node) => Object.keys(node.keys));
   const hinted = nodes.flatMap((node) => node.hints.map((hint) => hint.key));
-  return [...new Set([...stored, ...hinted])].sort();
+  return [...new Set([...stored, ...hinted])].sort(BY_NUMBER);
 }
 
 function rowsOf(app: Deps, key: string): unknown[][] {
@@ -47,8 +51,14 @@ function rowsOf(app: Deps, key: string): unknown[][] {
   const list = spot?.list.map((node) => app.run.nodeName(node)) ?? [];
   const where = [app.run.keyName(key), spot?.partition ?? '', listOf(list, '')];
   const apart = listOf([...new Set(hints)], 'nobody');
-  if (!held.size) return [[...where, 'only a hint', '', 'nobody', apart]];
+  if (!held.size) return [[...where, hints.length ? 'only a hint' : 'none', '', 'nobody', apart]];
   return [...held.values()].map(({ version, by }) => {
-    return [...where, valueText(version.value), clockText(version.clock), listOf(by), apart];
+    return [
+      ...where,
+      valueText(version.value) || '(empty)',
+      clockText(version.clock),
+      listOf(by),
+      apart,
+    ];
   });
 }

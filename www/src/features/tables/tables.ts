@@ -6,17 +6,24 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { CartChoice } from '../../state/cart-choice';
+import { isShop } from '../../state/shop';
+import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { membershipTable } from '../../ui/membership-table';
+import { Still } from '../../ui/still';
 import type { MakeView, View } from '../../ui/view';
-import { keyTable } from './keys';
+import { cartTable, keyTable } from './keys';
 import { messageTable } from './messages';
 import { ringTable } from './ring';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
 
 const PAUSE_MS = 1000;
 
 class Tables implements View {
+  readonly styles = cartBarStyles;
+  readonly #cart: CartChoice;
+  readonly #still: Still<TemplateResult>;
   #app: Deps;
   #made: TemplateResult | null = null;
   /** When the newest came to stand in the page; infinitely late while it is on its way there. */
@@ -26,6 +33,8 @@ class Tables implements View {
 
   constructor(app: Deps) {
     this.#app = app;
+    this.#cart = new CartChoice(app);
+    this.#still = new Still(app);
   }
 
   stop(): void {
@@ -39,8 +48,24 @@ class Tables implements View {
   }
 
   template(): TemplateResult {
-    return html`<section class="tabled whole" aria-label="As tables" tabindex="0">
-      ${this.#fresh()}</section>`;
+    const { run } = this.#app;
+    const { key } = this.#cart;
+    const tables = isShop(run)
+      ? this.#still.get(`${key} ${run.spots.size}`, () => this.#tables(key))
+      : this.#fresh();
+    const view = html`<section class="tabled whole" aria-label="As tables" tabindex="0">
+      ${tables}</section>`;
+    return withCartBar(this.#app, key, view, this.#still.controls());
+  }
+
+  /** The shop's cart comes first, in a table of its own. */
+  #tables(cart?: string): TemplateResult {
+    const app = this.#app;
+    const tables = html`${cart && cartTable(app, cart)} ${ringTable(app)} ${keyTable(app)}
+      ${messageTable(app)} ${membershipTable(app)}`;
+    if (cart && !app.run.spots.has(cart)) app.ui.wanted.push(cart);
+    if (app.ui.wanted.length) void app.session.pull();
+    return tables;
   }
 
   #fresh(): TemplateResult {
@@ -54,9 +79,7 @@ class Tables implements View {
     }
     this.#writtenAt = Number.POSITIVE_INFINITY;
     this.#madeOf = of;
-    this.#made = html`${ringTable(this.#app)} ${keyTable(this.#app)} ${messageTable(this.#app)}
-      ${membershipTable(this.#app)}`;
-    if (this.#app.ui.wanted.length) void this.#app.session.pull();
+    this.#made = this.#tables();
     return this.#made;
   }
 

@@ -5,18 +5,24 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
-import type { Lineage, LineageEntry, Version } from '../../engine/types';
+import type { Snapshot } from '../../engine/protocol';
+import type { Lineage, Version } from '../../engine/types';
 import type { App } from '../../state/app';
-import { CART } from '../../state/content/scenarios';
+import { CartChoice } from '../../state/cart-choice';
 import { isLearn } from '../../state/layout';
-import { clockText, count, seconds } from '../../state/text';
+import { isOfWorkload } from '../../state/request-names';
+import { hasWorkload, isShop } from '../../state/shop';
+import { clockText, count, merged, seconds } from '../../state/text';
 import { clockColumns, content } from '../../ui/cards';
+import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
+import { Still } from '../../ui/still';
 import { textScale } from '../../ui/text-scale';
 import { type Arrangement, arrange, CARD_WIDTH, pathOf } from '../../ui/version-graph';
 import type { MakeView, View } from '../../ui/view';
+import { type Card, withStored } from './stored';
 import styles from './versions.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'guide' | 'playback'>;
 
 /** The height of a card that has not been measured yet. */
 const CARD_PX = 120;
@@ -30,7 +36,9 @@ const OLDER_PX = 12;
 
 class Versions implements View {
   #app: Deps;
-  readonly styles = styles;
+  readonly styles = styles + cartBarStyles;
+  readonly #cart: CartChoice;
+  readonly #still: Still<Snapshot['answers']>;
   #box: Ref<HTMLElement> = createRef();
   /** What the box showed last: something newer scrolls into sight. */
   #shown = '';
@@ -43,6 +51,8 @@ class Versions implements View {
 
   constructor(app: Deps) {
     this.#app = app;
+    this.#cart = new CartChoice(app);
+    this.#still = new Still(app);
   }
 
   get #isNarrow(): boolean {
@@ -101,27 +111,34 @@ class Versions implements View {
     box?.scrollBy({ left: -box.clientWidth });
   };
 
-  get #told(): Lineage | undefined {
-    return this.#app.run.snap?.answers?.lineage;
+  get #answers(): Snapshot['answers'] {
+    const answers = this.#app.run.snap?.answers;
+    return this.#still.get(`${answers?.lineage && answers.key?.key}`, () => answers);
   }
 
-  get #made(): LineageEntry[] {
-    return this.#told?.made ?? [];
+  get #told(): Lineage | undefined {
+    return this.#answers?.lineage;
+  }
+
+  get #made(): Card[] {
+    const [made, stored] = [this.#told?.made ?? [], this.#answers?.key];
+    return stored && this.#told ? withStored(made, stored) : made;
   }
 
   get #key(): string {
-    return this.#app.ui.selection.key || CART;
+    return this.#cart.key;
   }
 
   questions() {
-    return { lineage: ['lineage', this.#key] as const };
+    const stored = hasWorkload(this.#app.run) && { key: ['key', this.#key] as const };
+    return { lineage: ['lineage', this.#key] as const, ...stored };
   }
 
   template(): TemplateResult {
     const made = this.#made;
     const hidden = this.#told?.earlier ?? 0;
     const key = this.#app.run.keyName(this.#key);
-    return html`<section class="lineage" aria-label="Versions of ${key}">
+    const view = html`<section class="lineage" aria-label="Versions of ${key}">
       <div class="lead"><p>Versions of <code>${key}</code>. <span class="long">An arrow goes
         from a version to the one that supersedes it.</span> ${
           hidden ? html`<b>${count(hidden, 'older version')}</b> not drawn.` : nothing
@@ -132,18 +149,19 @@ class Versions implements View {
             : nothing
         }
       </div>
-      ${made.length ? this.#scrolled(made) : html`<p class="none">No version yet</p>`}
+      ${made.length ? this.#scrolled(made) : html`<p class="none">${this.#told && isShop(this.#app.run) ? 'No node stores a version' : 'No version yet'}</p>`}
       ${this.#readResult()}
       </section>`;
+    return withCartBar(this.#app, this.#key, view, this.#still.controls());
   }
 
   /** The newest is in sight; what lies before it is a swipe, or a click, away. */
-  #scrolled(made: LineageEntry[]): TemplateResult {
+  #scrolled(made: Card[]): TemplateResult {
     return html`<div class="scrolled" tabindex="0" role="group" aria-label="From old to new"
       ${ref(this.#box)} @scroll=${this.#look}>${this.#graph(made)}</div>`;
   }
 
-  #arrange(made: LineageEntry[]): Arrangement {
+  #arrange(made: Card[]): Arrangement {
     const cards = made.map(({ covers }, i) => ({
       supersedes: covers,
       height: this.#heights[i] || CARD_PX,
@@ -153,10 +171,11 @@ class Versions implements View {
     return this.#cached.arrangement;
   }
 
-  #graph(made: LineageEntry[]): TemplateResult {
+  #graph(made: Card[]): TemplateResult {
     const { cards, edges, height, ...arrangement } = this.#arrange(made);
     const columns = Math.max(2, arrangement.columns);
-    const isCovered = (i: number) => made.some(({ covers }) => covers.includes(i));
+    const isCovered = (i: number) =>
+      made[i]?.isSuperseded || made.some(({ covers }) => covers.includes(i));
     const inColumn = (column: number) =>
       made.flatMap(({ version }, i) => (cards[i]?.column === column ? version : []));
     // Learn writes clocks as its lessons do. Elsewhere the text replaces the bars to save room.
@@ -177,23 +196,34 @@ class Versions implements View {
       })}</ol></div>`;
   }
 
-  #card(made: LineageEntry, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
-    const { op, at_ms, via, context, outcome } = made;
+  #card(made: Card, beside: readonly Version[], isLow: boolean, isCovered: boolean) {
+    const { op, dot } = made;
     const [version] = made.version;
-    const show = () => this.#app.ui.select({ tab: 'op', op, key: this.#key });
-    const value = isCovered ? html`<s>${content(version)}</s>` : content(version);
-    const ending = { ok: '', timeout: ', timed out' }[outcome as string] ?? `, ${outcome}`;
+    const subject =
+      op && !isOfWorkload(op) ? ({ tab: 'op', op } as const) : ({ tab: 'key' } as const);
+    const show = () => this.#app.ui.select({ ...subject, key: this.#key });
+    // A list of items may wrap after each comma.
+    const isCart = isShop(this.#app.run) && typeof version.value === 'string' && version.value;
+    const items = isCart ? merged([version]) : content(version);
+    const value = isCovered ? html`<s>${items}</s>` : items;
     // The highest counters of a dotted clock would suggest an order that does not exist.
     const isDotted = this.#app.run.versioning === 'dotted';
-    const route = `via ${via ?? 'no node'}`;
-    const origin = isLearn(this.#app)
-      ? `Written ${route}, with ${this.#contextText(context)}`
-      : `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}`;
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
       <span class="val">${value}</span>
-      ${isDotted ? html`<code>dot ${made.dot}</code>` : this.#clock(version, beside, isLow)}
-      <span class="cf">${origin}${ending}</span>
+      ${isDotted ? dot && html`<code>dot ${dot}</code>` : this.#clock(version, beside, isLow)}
+      <span class="cf">${this.#origin(made, isCovered)}</span>
       <span class="held">${this.#held(made)}</span></button>`;
+  }
+
+  #origin({ op, at_ms = 0, via, context = null, outcome }: Card, isCovered: boolean): string {
+    const alive = this.#answers?.key?.alive.length ?? 0;
+    if (!op) return isCovered ? 'Superseded' : alive > 1 ? `One of ${alive} siblings` : 'Current';
+    const ending = { ok: '', timeout: ', timed out' }[outcome as string] ?? `, ${outcome}`;
+    const route = `via ${via ?? 'no node'}`;
+    if (isOfWorkload(op) || isShop(this.#app.run))
+      return `Written at ${seconds(at_ms)} s ${route}${ending}`;
+    if (isLearn(this.#app)) return `Written ${route}, with ${this.#contextText(context)}${ending}`;
+    return `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}${ending}`;
   }
 
   /** The clocks that a write's client had seen, from the request that gave it its context. */
@@ -225,7 +255,7 @@ class Versions implements View {
       >${clockColumns(version, beside)}</span>`;
   }
 
-  #held({ holders }: LineageEntry): string {
+  #held({ holders }: Card): string {
     const name = (node: number) => this.#app.run.nodeName(node);
     const told = holders.map(({ node, hint_for }) =>
       hint_for === null ? name(node) : `${name(node)} (hint for ${name(hint_for)})`,

@@ -1,0 +1,10 @@
+/** What people call a request. */
+
+import type { OpView } from '../engine/types';
+
+/** The engine numbers the requests of workloads, and those ids mean nothing to people. */
+export const isOfWorkload = (id: string): boolean => /^load \d+$/.test(id);
+
+/** Returns "put (p1)" for a request that has a name, and otherwise "put of cart-7". */
+export const requestName = ({ id, kind, key }: OpView): string =>
+  isOfWorkload(id) ? `${kind} of ${key}` : `${kind} (${id})`;
