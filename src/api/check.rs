@@ -40,6 +40,21 @@ api! {
         pub has_other_view: bool,
         pub is_refilling: bool,
         pub is_full: bool,
+        /// Its release or its settings keep it from connecting, so a restart alone does not help.
+        pub is_incompatible: bool,
+        pub journal_damage: Option<JournalDamage>,
+    }
+
+    /// The damage that a node has found in its journal since it started.
+    #[derive(Copy, Default)]
+    pub struct JournalDamage {
+        /// The offset of the latest, in bytes.
+        pub at: usize,
+        pub count: u32,
+        /// Damage at the start loses the records in it. Later damage is repaired from memory.
+        pub was_found_at_start: bool,
+        /// Whether a sound journal has replaced the damaged one.
+        pub is_repaired: bool,
     }
 
     #[derive(Copy, PartialEq, Eq)]

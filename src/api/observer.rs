@@ -1,5 +1,6 @@
 //! What a real node reports to an observer. Nodes are identified by their ids.
 
+use super::check::JournalDamage;
 use super::{Bytes, EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
 
 api! {
@@ -54,6 +55,7 @@ api! {
         pub stranded: Option<Stranded>,
         /// The members that are not suspected, but have not responded since this node started.
         pub unheard: Vec<String>,
+        pub journal_damage: Option<JournalDamage>,
     }
 
     /// What the nodes of a ring refuse to store, as far as one of them knows.

@@ -5,7 +5,7 @@
 //! was when the node started: a node that starts often would never write it anew.
 
 use crate::base::blob::Key;
-use crate::host::journal;
+use crate::host::journal::{self, Format, Writer};
 use crate::protocol::message::{Replication, Stored, Write};
 use crate::protocol::modes::Modes;
 
@@ -21,29 +21,71 @@ pub struct Keeping {
     floors: usize,
     /// The journal is damaged, or holds what was dropped: it must be written anew.
     is_stale: bool,
+    writer: Writer,
+    /// The offset from which the view and the settings are due to be written a second time.
+    repeat_at: Option<usize>,
 }
 
 /// A journal is written anew once it is longer than twice what it adds up to, and this.
 const GROWTH_BYTES: usize = 1 << 20;
 /// What an entry of the journal takes at most, beside its key and its versions.
 const ENTRY_BYTES: usize = 32;
+/// The least distance between the two copies of the view and the settings: a disk's block.
+const COPY_DISTANCE: usize = 4_096;
 
 impl Keeping {
     /// What a journal of so many bytes adds up to.
-    pub fn new(stored: Stored, journal: usize, is_damaged: bool) -> Keeping {
+    pub fn new(stored: Stored, format: Format, journal: usize, is_stale: bool) -> Keeping {
         let held = stored.writes().map(|write| bytes_of(&write)).sum();
         let floors = stored.floors.keys().map(floor_bytes).sum();
-        Keeping { stored, modes: None, held, journal, floors, is_stale: is_damaged }
+        let writer = Writer { format, at: journal.max(format.header_bytes()) };
+        let repeat_at = Some(writer.at + COPY_DISTANCE);
+        Keeping { stored, modes: None, held, journal, floors, is_stale, writer, repeat_at }
     }
 
-    /// The node writes this.
-    pub fn apply(&mut self, write: Write) {
+    /// Applies a write, and adds its record to the bytes for the next append.
+    pub fn apply(&mut self, write: Write, into: &mut Vec<u8>) {
+        self.repeat_settings(into);
+        self.writer.append(&write, into);
+        if matches!(write, Write::View(_) | Write::Replication(_)) {
+            self.repeat_at = Some(self.writer.at + COPY_DISTANCE);
+        }
         let replaced = self.replaced_by(&write).map_or(0, |old| bytes_of(&old));
         self.held = self.held + bytes_of(&write) - replaced;
         if let Write::Floor { key, .. } = &write {
             self.floors += floor_bytes(key) - replaced;
         }
         self.stored.apply(write);
+    }
+
+    /// Like [`Keeping::apply`], for the ring's modes.
+    pub fn apply_modes(&mut self, modes: Modes, into: &mut Vec<u8>) {
+        self.writer.append_modes(modes, into);
+        self.modes = Some(modes);
+        self.repeat_at = Some(self.writer.at + COPY_DISTANCE);
+    }
+
+    /// Other replicas can restore a key, but a node needs its view and settings to reach them.
+    fn repeat_settings(&mut self, into: &mut Vec<u8>) {
+        if self.repeat_at.take_if(|at| *at <= self.writer.at).is_some() {
+            self.write_settings(into);
+        }
+    }
+
+    fn write_settings(&mut self, into: &mut Vec<u8>) {
+        if let Some(view) = &self.stored.view {
+            self.writer.append(&Write::View(view.clone()), into);
+        }
+        if let Some(replication) = self.stored.replication {
+            self.writer.append(&Write::Replication(replication), into);
+        }
+        if let Some(modes) = self.modes {
+            self.writer.append_modes(modes, into);
+        }
+    }
+
+    pub fn format(&self) -> Format {
+        self.writer.format
     }
 
     /// Whether there are so many floors, or floors of so many bytes.
@@ -93,12 +135,18 @@ impl Keeping {
         self.is_stale || self.journal > 2 * self.held + GROWTH_BYTES
     }
 
-    /// Appends to `journal`, which is to take the place of the old one, all that is kept.
-    pub fn write_anew(&mut self, journal: &mut Vec<u8>) {
-        self.stored.writes().for_each(|write| journal::append(&write, journal));
-        if let Some(modes) = self.modes {
-            journal::append_modes(modes, journal);
+    /// Appends all that is stored to the header of a journal that will replace the old one.
+    pub fn write_anew(&mut self, format: Format, journal: &mut Vec<u8>) {
+        self.writer = Writer::new(format);
+        self.write_settings(journal);
+        self.repeat_at = Some(self.writer.at + COPY_DISTANCE);
+        journal.reserve_exact(self.held + journal.len());
+        for write in self.stored.writes() {
+            if !matches!(write, Write::View(_) | Write::Replication(_)) {
+                self.writer.append(&write, journal);
+            }
         }
+        self.repeat_settings(journal);
         self.journal = journal.len();
         self.is_stale = false;
     }
@@ -157,13 +205,35 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
+    fn the_settings_survive_the_loss_of_any_block_before_and_after_a_compaction() {
+        let (ring, node) = (crate::wire::RingId([7; 16]), crate::base::id::NodeId(9));
+        let format = Format::Unstamped.successor(1, ring, node);
+        let replication = Replication { n: 5, r: 1, w: 4 };
+        let mut keeping = Keeping::new(Stored::default(), format, 0, false);
+        let [mut grown, mut compacted] = [(); 2].map(|()| format.header(ring, node));
+        keeping.apply(Write::Replication(replication), &mut grown);
+        keeping.apply_modes(Modes::default(), &mut grown);
+        for key in 0..=255 {
+            keeping.apply(Write::Floor { key: Key::new(&[key]), counter: 1 }, &mut grown);
+        }
+        keeping.write_anew(format, &mut compacted);
+        for (mut bytes, block) in
+            [grown, compacted].into_iter().flat_map(|it| [(it.clone(), 0), (it, 1)])
+        {
+            bytes.chunks_mut(4_096).nth(block).unwrap().fill(0);
+            assert_eq!(journal::replication(&bytes), Some(replication));
+            assert_eq!(journal::stored_modes(&bytes), Some(Modes::default()));
+        }
+    }
+
+    #[test]
     fn a_compaction_is_due_only_until_it_is_done() {
         for (bytes, is_damaged) in [(2 * GROWTH_BYTES, false), (10, true)] {
-            let mut keeping = Keeping::new(Stored::default(), bytes, is_damaged);
-            keeping.apply(Write::Floor { key: Key::new(b"k"), counter: 1 });
+            let mut keeping = Keeping::new(Stored::default(), Format::Unstamped, bytes, is_damaged);
+            keeping.apply(Write::Floor { key: Key::new(b"k"), counter: 1 }, &mut Vec::new());
             assert!(keeping.is_due_anew());
             let mut compacted = Vec::new();
-            keeping.write_anew(&mut compacted);
+            keeping.write_anew(Format::Unstamped, &mut compacted);
             assert_eq!((keeping.is_due_anew(), keeping.journal_bytes()), (false, compacted.len()));
         }
     }

@@ -15,6 +15,8 @@ pub(super) mod probe;
 mod refusals;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod removal;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+mod scrub;
 mod settings;
 
 use std::collections::VecDeque;
@@ -63,6 +65,7 @@ pub struct Host {
     has_stored_records: bool,
     kept: usize,
     damaged_at: Option<usize>,
+    scrub: scrub::Scrub,
     outbox: Outbox,
     writes: Vec<u8>,
     next_request: u64,
@@ -155,15 +158,15 @@ impl Host {
         start.check()?;
         let me = wire::node_id(&start.ring, &start.name);
         let ring = RingId::of(&start.ring, &start.secret);
-        let mut read = journal::read(journal, ring, me).map_err(BadStart::Journal)?;
-        let is_damaged = read.kept > 0 && journal::salvage(&journal[read.kept..], &mut read.stored);
-        let damaged_at = is_damaged.then_some(read.kept);
+        let mut read = journal::recover(journal, ring, me).map_err(BadStart::Journal)?;
+        let (damaged_at, is_damaged) = (read.damaged_at, read.damaged_at.is_some());
+        if read.kept == 0 {
+            read.format = read.format.successor(seed, ring, me);
+        }
         if is_damaged {
             // Counters that it has issued may be lost: it takes a new actor, as on an empty disk.
             read.stored.identity = None;
             read.stored.is_refilling = start.config.safe_recovery;
-            // Cut, the journal would look sound, with the old actor. It is replaced in one step.
-            read.kept = journal.len();
         }
         // A node that has not joined yet is not bound to the settings that it tried.
         read.stored.view.take_if(|view| !view.ring().is_known());
@@ -185,13 +188,14 @@ impl Host {
             ring,
             node,
             commit: Commit::default(),
-            keeping: Keeping::new(stored, read.kept, is_damaged),
+            keeping: Keeping::new(stored, read.format, read.kept, is_damaged),
             is_repair_blocking: false,
             is_full: false,
             is_disk_full: false,
             has_stored_records: false,
             kept: read.kept,
             damaged_at,
+            scrub: scrub::Scrub::new(read.kept, damaged_at),
             outbox: Outbox::default(),
             writes: Vec::new(),
             next_request: 0,
@@ -428,10 +432,9 @@ impl Host {
         }
         self.writes.clear();
         for write in out.writes.drain(..) {
-            journal::append(&write, &mut self.writes);
             self.actors.add(&write);
             self.has_stored_records |= matches!(write, Write::Record { .. } | Write::Hint { .. });
-            self.keeping.apply(write);
+            self.keeping.apply(write, &mut self.writes);
         }
         let mut leaving = Leaving::default();
         leaving.replies.append(&mut out.replies);

@@ -161,8 +161,8 @@ impl PeerView<'_> {
                 self.names(nodes).join(", ")
             ),
             ScanError::NoReplica(nodes) => format!(
-                "{} did not respond, and some keys have no other replica. Restart the nodes that \
-                 are down",
+                "{} did not respond, and some keys have no other replica. Restart or reconnect \
+                 those nodes",
                 self.names(nodes).join(", ")
             ),
             ScanError::Rebalancing => "the ring is rebalancing; try again when it is done".into(),

@@ -32,6 +32,7 @@ impl PeerView<'_> {
             wire_version: FORMAT_VERSION,
             stranded: self.stranded(),
             unheard: self.names(&self.host.unheard()),
+            journal_damage: self.host.journal_damage(),
         }
     }
 

@@ -97,6 +97,17 @@ impl Peer {
         self.host.damaged_at().map(|at| at as f64)
     }
 
+    /// Begins a check of the journal. Returns false if there is nothing to check.
+    #[wasm_bindgen(js_name = beginScrub)]
+    pub fn begin_scrub(&mut self) -> bool {
+        self.host.begin_scrub()
+    }
+
+    /// Takes the next chunk, which is empty if no more can be read. Returns whether to go on.
+    pub fn scrub(&mut self, chunk: &[u8]) -> bool {
+        self.host.scrub(chunk)
+    }
+
     #[wasm_bindgen(js_name = isMember)]
     pub fn is_member(&self) -> bool {
         self.host.is_member()

@@ -1,12 +1,19 @@
-//! The journal: a node's writes, one after another, as bytes that survive.
+//! The journal: a node's writes, one after another.
 //!
 //! ```text
-//!   header │ record │ record │ …        record = length (4) · check (4) · bytes
+//!   format 1   header │ record │ …                   record = length · checksum · write
+//!   format 2   header │ format record │ record │ …   record = length · checksum · stamp · write
 //! ```
 //!
-//! A kill may tear off the end anywhere. What is read is the longest run of whole records from the
-//! beginning; the rest was never durable as a whole, so nothing that left the node stood on it.
-//! A disk may also damage what was durable: [`salvage`] tells that from a torn end.
+//! A crash may tear off the end, on which nothing that left the node depends. A disk may also
+//! damage what was durable. The *stamp*, which is the journal's salt and the record's offset, lets
+//! a reader find the later records, and tell them from values that look like records.
+
+mod contents;
+#[cfg(test)]
+mod damage_tests;
+mod format;
+mod unstamped;
 
 use std::fmt;
 
@@ -18,8 +25,10 @@ use crate::protocol::config::Config;
 use crate::protocol::message::{Replication, Stored, Write};
 use crate::protocol::modes::Modes;
 use crate::wire::{self, RingId};
+use contents::Contents;
+pub(crate) use format::{Format, Verifier, Writer};
 
-/// The first bytes of a journal: what it is, in which format, of which node of which ring.
+/// The first bytes of a journal: what it is, and of which node of which ring.
 const MAGIC: [u8; 8] = *b"DYNAMOJ1";
 const HEADER_BYTES: usize = MAGIC.len() + 16 + 4;
 const PREFIX_BYTES: usize = 8;
@@ -39,6 +48,16 @@ pub struct Read {
     pub stored: Stored,
     /// So many bytes are good; what follows is torn and must be cut off before the next append.
     pub kept: usize,
+}
+
+/// All that can be read of a journal, damaged or not.
+#[derive(Debug, Default)]
+pub(crate) struct Recovery {
+    pub stored: Stored,
+    pub format: Format,
+    /// The length without a torn end. A damaged journal is not cut, because it would look sound.
+    pub kept: usize,
+    pub damaged_at: Option<usize>,
 }
 
 /// A journal that cannot be used. It is left as it is.
@@ -64,21 +83,16 @@ impl fmt::Display for BadJournal {
 
 impl std::error::Error for BadJournal {}
 
-/// Writes the header of a new journal.
+/// Writes the header of a new journal of format 1.
 pub fn begin(ring: RingId, node: NodeId, into: &mut Vec<u8>) {
     into.extend_from_slice(&MAGIC);
     into.extend_from_slice(&ring.0);
     into.extend_from_slice(&node.0.to_be_bytes());
 }
 
-/// Appends one write as a record.
+/// Appends one write to a journal of format 1.
 pub fn append(write: &Write, into: &mut Vec<u8>) {
     append_record(into, |into| wire::encode_write(write, into));
-}
-
-/// Appends a record with the ring's modes. It replaces any earlier one.
-pub(crate) fn append_modes(modes: Modes, into: &mut Vec<u8>) {
-    append_record(into, |into| into.extend([MODES_KIND].into_iter().chain(modes.encode())));
 }
 
 fn append_record(into: &mut Vec<u8>, encode: impl FnOnce(&mut Vec<u8>)) {
@@ -92,52 +106,80 @@ fn append_record(into: &mut Vec<u8>, encode: impl FnOnce(&mut Vec<u8>)) {
     into[start + 4..start + PREFIX_BYTES].copy_from_slice(&check);
 }
 
-/// Reads a whole journal. One without a whole header holds nothing: it was torn while it began.
+/// Reads a journal up to its first torn or damaged record. One without a whole header is empty.
 pub fn read(bytes: &[u8], ring: RingId, node: NodeId) -> Result<Read, BadJournal> {
+    if !has_header(bytes, ring, node)? {
+        return Ok(Read { stored: Stored::default(), kept: 0 });
+    }
+    let contents = Contents::of(bytes, None);
+    Ok(Read { stored: replay(&contents)?, kept: contents.sound_end })
+}
+
+/// Reads all intact records of a journal, wherever it is damaged.
+pub(crate) fn recover(bytes: &[u8], ring: RingId, node: NodeId) -> Result<Recovery, BadJournal> {
+    let contents = Contents::of(bytes, None);
+    let damaged_at = match (has_header(bytes, ring, node), contents.format.belongs_to(ring, node)) {
+        (Ok(false), _) => return Ok(Recovery::default()),
+        (Ok(true), Some(false)) => return Err(BadJournal::Alien),
+        (Ok(true), _) => contents.salvaged.as_ref().map(|_| contents.sound_end),
+        (Err(_), Some(true)) => Some(0),
+        (Err(error), _) => return Err(error),
+    };
+    let mut stored = replay(&contents)?;
+    let salvaged = contents.salvaged.iter().flatten();
+    for write in salvaged.filter_map(|payload| wire::decode_write(payload).ok()) {
+        apply_after_gap(write, &mut stored);
+    }
+    let kept = if damaged_at.is_some() { bytes.len() } else { contents.sound_end };
+    Ok(Recovery { stored, format: contents.format, kept, damaged_at })
+}
+
+/// Returns false if the header is torn, and an error if it is not this node's.
+fn has_header(bytes: &[u8], ring: RingId, node: NodeId) -> Result<bool, BadJournal> {
     let mut expected = Vec::with_capacity(HEADER_BYTES);
     begin(ring, node, &mut expected);
-    if bytes.len() < HEADER_BYTES {
-        return match expected.starts_with(bytes) {
-            true => Ok(Read { stored: Stored::default(), kept: 0 }),
-            false => Err(BadJournal::NotAJournal),
-        };
+    match bytes.get(..HEADER_BYTES) {
+        Some(header) if header == expected => Ok(true),
+        Some(header) if header.starts_with(&MAGIC) => Err(BadJournal::Alien),
+        None if expected.starts_with(bytes) => Ok(false),
+        _ => Err(BadJournal::NotAJournal),
     }
-    let (header, mut rest) = bytes.split_at(HEADER_BYTES);
-    if !header.starts_with(&MAGIC) {
-        return Err(BadJournal::NotAJournal);
-    }
-    if header != expected {
-        return Err(BadJournal::Alien);
-    }
+}
+
+fn replay(contents: &Contents) -> Result<Stored, BadJournal> {
     let mut stored = Stored::default();
-    while let Some((body, after)) = record(rest) {
-        if modes_in(body).is_none() {
-            stored.apply(wire::decode_write(body).map_err(|_| BadJournal::Unreadable)?);
-        }
-        rest = after;
+    for payload in contents.sound().filter(|payload| modes_in(payload).is_none()) {
+        stored.apply(wire::decode_write(payload).map_err(|_| BadJournal::Unreadable)?);
     }
-    Ok(Read { stored, kept: bytes.len() - rest.len() })
+    Ok(stored)
+}
+
+/// A node agrees to collect a tombstone only while it has no hint and no other version of the key.
+/// If the journal still shows one, the record that removed it is lost, and the key must not return.
+fn apply_after_gap(write: Write, stored: &mut Stored) {
+    if let Write::Grave { key, tombstone } = &write {
+        let targets: Vec<NodeId> = stored.hints.targets().map(|(target, _)| target).collect();
+        for target in targets {
+            stored.hints.remove(target, key);
+        }
+        if stored.records.get(key).is_some() {
+            stored.records.insert(key.clone(), tombstone.clone());
+        }
+    }
+    stored.apply(write);
 }
 
 /// Returns the stored N, R and W without reading the keys, or `None` if the node is in no ring.
 /// Journals of earlier releases have only N, in their view; R and W are then the defaults.
 pub fn replication(bytes: &[u8]) -> Option<Replication> {
-    let mut rest = bytes.get(HEADER_BYTES..)?;
-    let mut found = None;
-    while let Some(length) = announced(rest) {
-        let kind = rest[PREFIX_BYTES];
-        if kind == REPLICATION_KIND || kind == VIEW_KIND && found.is_none() {
-            match record(rest).map(|(body, _)| wire::decode_write(body)) {
-                Some(Ok(Write::Replication(stored))) => found = Some(stored),
-                Some(Ok(Write::View(view))) if view.ring().is_known() => {
-                    found = Some(Replication::of(&Config { n: view.n(), ..Config::default() }));
-                }
-                _ => {}
-            }
+    let last = last_record(bytes, &[REPLICATION_KIND]).or_else(|| last_record(bytes, &[VIEW_KIND]));
+    match wire::decode_write(last?).ok()? {
+        Write::Replication(stored) => Some(stored),
+        Write::View(view) if view.ring().is_known() => {
+            Some(Replication::of(&Config { n: view.n(), ..Config::default() }))
         }
-        rest = &rest[length..];
+        _ => None,
     }
-    found
 }
 
 /// Returns the modes with which the node last ran, without reading all keys.
@@ -165,16 +207,11 @@ pub(crate) fn latest_versioning(bytes: &[u8]) -> Option<Versioning> {
     }
 }
 
-/// Returns the body of the last intact record of one of these kinds.
+/// Returns the payload of the last intact record of one of these kinds.
 fn last_record<'b>(bytes: &'b [u8], kinds: &[u8]) -> Option<&'b [u8]> {
-    let (mut rest, mut starts) = (bytes.get(HEADER_BYTES..)?, Vec::new());
-    while let Some(length) = announced(rest) {
-        if kinds.contains(&rest[PREFIX_BYTES]) {
-            starts.push(rest);
-        }
-        rest = &rest[length..];
-    }
-    starts.into_iter().rev().find_map(record).map(|(body, _)| body)
+    let contents = Contents::of(bytes, Some(kinds));
+    let all = contents.sound().chain(contents.salvaged.iter().flatten().copied());
+    all.filter(|payload| payload.first().is_some_and(|kind| kinds.contains(kind))).last()
 }
 
 fn modes_in(body: &[u8]) -> Option<Modes> {
@@ -185,14 +222,15 @@ fn modes_in(body: &[u8]) -> Option<Modes> {
 /// leaves a beginning of one record, and nothing behind it. Adds to `stored` the records that can
 /// still be found by their lengths.
 pub fn salvage(rest: &[u8], stored: &mut Stored) -> bool {
-    let mut left = rest;
-    while let Some(bytes) = announced(left) {
-        if let Some(Ok(write)) = record(left).map(|(body, _)| wire::decode_write(body)) {
-            stored.apply(write);
+    let Some(bodies) = unstamped::salvage(rest) else { return false };
+    for body in bodies {
+        // Without the journal's beginning, its format is unknown.
+        let payloads = [Some(body), body.get(format::STAMP_BYTES..)].into_iter().flatten();
+        if let Some(write) = payloads.flat_map(wire::decode_write).next() {
+            apply_after_gap(write, stored);
         }
-        left = &left[bytes..];
     }
-    left.len() < rest.len() || may_hide_a_record(rest)
+    true
 }
 
 /// How many bytes the first record takes, if they are all there. No record is empty.
@@ -200,20 +238,6 @@ fn announced(bytes: &[u8]) -> Option<usize> {
     let length = u32::from_le_bytes(*bytes.first_chunk()?) as usize;
     let room = bytes.len().saturating_sub(PREFIX_BYTES).min(RECORD_BYTES_MAX);
     (1..=room).contains(&length).then(|| PREFIX_BYTES + length)
-}
-
-/// Looks for a whole record where the length before it is damaged. What it finds is not read: it
-/// may be a part of somebody's value. When the search would take long, the answer is yes.
-fn may_hide_a_record(bytes: &[u8]) -> bool {
-    let is_last = |(prefix, body): (&[u8], &[u8])| check(body) == prefix[4..];
-    let mut hashed = 0;
-    let begins_at = |at| {
-        announced(&bytes[at..]).is_some_and(|length| {
-            hashed += length;
-            hashed > RECORD_BYTES_MAX || record(&bytes[at..]).is_some()
-        })
-    };
-    (1..bytes.len()).any(begins_at) || bytes.split_at_checked(PREFIX_BYTES).is_some_and(is_last)
 }
 
 /// The first record's bytes, and what comes after it; nothing where it is torn.

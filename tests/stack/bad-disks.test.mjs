@@ -2,6 +2,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { addItem, bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { damaged } from './damage.mjs';
+import { askHealth } from './health.mjs';
 import { ring, runCase } from './run.mjs';
 import { loadModule } from './world.mjs';
 
@@ -113,6 +115,76 @@ test('a stalled disk fails requests after five seconds, and then at once', () =>
     await world.scheduler.pass(2_000);
     expect((await settled(world, addItem(oracle, direct(c), 'key'))).outcome).toBe('ok');
     expect(logOf(world, c)).toMatch(/refuses requests.*responds again/);
+  }));
+
+/** Stores sixty keys in a ring of three. `found` returns those that a read of all replicas finds. */
+const withKeys = (work) =>
+  runCase(ring(3), async (run) => {
+    const { world } = run;
+    const send = direct(world.machines[0]);
+    const keys = Array.from({ length: 60 }, (_, i) => `stored-${i}.`);
+    const all = (request) => settled(world, Promise.all(keys.map(request)));
+    const puts = await all((key) => send({ kind: 'put', key, value: 'x'.repeat(100) }));
+    await world.scheduler.pass(200);
+    const found = async () => {
+      const reads = await all((key) => send({ kind: 'get', key, r: 3 }));
+      expect(reads.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
+      return keys.filter((_, i) => reads[i].values.some(Boolean));
+    };
+    await work({ ...run, keys, all, puts, found });
+  });
+
+test('a bad sector in each journal loses no key, and the health check names it', () =>
+  withKeys(async ({ world, oracle, keys, found }) => {
+    for (const [i, machine] of world.machines.entries()) {
+      const { disk } = machine;
+      oracle.stop(machine);
+      disk.replace(damaged(disk.bytes, 'zeros', disk.bytes.indexOf(keys[10 + 15 * i])));
+      machine.start();
+    }
+    await world.scheduler.pass(30_000);
+    const { status, nodes } = await settled(world, askHealth({ world, oracle }, world.machines[0]));
+    const journal_damage = { count: 1, was_found_at_start: true, is_repaired: true };
+    expect([status, nodes]).toMatchObject(['healthy', Array(3).fill({ journal_damage })]);
+    expect(await found()).toEqual(keys);
+  }));
+
+test('a flipped bit in a length brings back no deleted key', () =>
+  withKeys(async ({ world, oracle, all, puts, found }) => {
+    const [a, b] = world.machines;
+    const at = b.disk.bytes.length + 2;
+    const remove = (key, { context }) => a.host.delete(bytesOf(key), { ...DEFAULTS, context });
+    await all((key, i) => a.thread.run(() => remove(key, puts[i])));
+    const isCollected = () => world.machines.every((one) => one.status().keys === 0);
+    expect(await world.scheduler.until(isCollected, 200_000, 5_000)).toBe(true);
+    await world.scheduler.pass(90_000);
+    oracle.stop(b);
+    b.disk.replace(damaged(b.disk.bytes, 'bit', at));
+    b.start();
+    await world.scheduler.pass(20_000);
+    expect(await found()).toEqual([]);
+  }));
+
+test('a running node finds damage, and the ring is not healthy until it is repaired', () =>
+  withKeys(async ({ world, oracle, keys }) => {
+    const [a, b] = world.machines;
+    const health = async () => (await settled(world, askHealth({ world, oracle }, a))).status;
+    await world.scheduler.pass(11_000);
+    expect(b.status().journal_damage).toBe(null);
+    b.disk.replace(damaged(b.disk.bytes, 'noise', b.disk.bytes.indexOf(keys[20])));
+    b.disk.capacity = b.disk.bytes.length + 2_000;
+    await world.scheduler.pass(25_000);
+    const damage = { count: 1, was_found_at_start: false, is_repaired: false };
+    expect([b.status().journal_damage, await health()]).toMatchObject([damage, 'degraded']);
+    expect(logOf(world, b).match(/rewrites it from memory/g)).toHaveLength(1);
+
+    b.disk.capacity = Infinity;
+    await world.scheduler.pass(12_000);
+    expect(b.status().journal_damage).toMatchObject({ ...damage, is_repaired: true });
+    expect(await health()).toBe('healthy');
+    oracle.stop(b);
+    await settled(world, b.start());
+    expect(b.status()).toMatchObject({ keys: keys.length, journal_damage: null });
   }));
 
 test('a node that starts alone is not healthy', () =>

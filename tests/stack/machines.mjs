@@ -23,6 +23,8 @@ export class Disk {
   onErase = () => {};
   /** The most bytes that the journal can have. */
   capacity = Infinity;
+  /** Whether the journal was damaged under a running node, and has not been replaced since. */
+  hasLatentDamage = false;
   /** While the disk is stalled, what completes each of its appends. */
   #stalled = null;
 
@@ -38,6 +40,10 @@ export class Disk {
 
   async load() {
     return this.bytes;
+  }
+
+  *chunks() {
+    yield this.bytes;
   }
 
   async cut(length) {
@@ -78,7 +84,7 @@ export class Disk {
       const complete = () =>
         thread.after(1 + rng.below(4), () => {
           thread.cleanups.delete(tear);
-          if (replace) this.#parts = [];
+          if (replace) [this.#parts, this.hasLatentDamage] = [[], false];
           this.#parts.push(bytes);
           resolve();
         });

@@ -163,6 +163,7 @@ export class Oracle {
     const disks = machines.map((machine) => ({ ...this.#copiesOn(machine), machine }));
     if (
       this.#diskLostAt >= askedAt ||
+      machines.some(({ disk }) => disk.hasLatentDamage) ||
       disks.some(
         ({ isMoving, machine }) =>
           isMoving && machine.isRunning && machine.status().membership === 'member',

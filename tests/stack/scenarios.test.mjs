@@ -31,8 +31,9 @@ test('a seed replays exactly, message for message', async () => {
 test('a failure shrinks to a few steps', async () => {
   onTestFinished(replace([[Links.prototype, 'partition', () => {}]]));
   let result = {};
-  // A small ring keeps the many runs short.
-  const small = steps.map((drawn) => ({ ...ring('process', 3), steps: drawn }));
+  // A small ring and brief steps keep the many runs short.
+  const isBrief = ({ type }) => ['partition', 'heal', 'write', 'kill', 'restart'].includes(type);
+  const small = steps.map((drawn) => ({ ...ring('process', 3), steps: drawn.filter(isBrief) }));
   for (let seed = 0; !result.error && seed < 20; seed++) result = await runSeed(seed, true, small);
   expect(result.error).toContain('across the partition');
   expect(result.smallest.steps.length).toBeLessThanOrEqual(3);

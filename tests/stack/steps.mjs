@@ -7,6 +7,7 @@ import { Observer } from '../../www/shared/observer/observer';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { dial } from '../../www/src/engine/peer/socket';
 import { addItem, bytesOf, DEFAULTS, direct, throughPage } from './clients.mjs';
+import { DAMAGE_STEPS } from './damage.mjs';
 import { LIMIT_STEPS } from './limits.mjs';
 import { RING } from './machines.mjs';
 import { FAULT_MS, OBSERVERS_MAX, REQUESTS_MAX } from './oracle.mjs';
@@ -64,6 +65,7 @@ function observe(world, machine, onLink = () => {}) {
 export const STEPS = {
   ...PROCEDURES,
   ...LIMIT_STEPS,
+  ...DAMAGE_STEPS,
 
   wait: {
     weight: 5,

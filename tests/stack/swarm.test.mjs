@@ -11,6 +11,7 @@ const JUDGED = [
   ...['removed while down', 'removed while running', 'forced removal', 'restore of a folder'],
   ...['export', 'import', 'change of n refused', 'change of w accepted'],
   ...['full disk', 'stalled disk', 'merge of refused keys'],
+  ...['damage before a start', 'damage repaired from memory', 'key beside damage'],
   ...['healthy', 'degraded', 'recovering', 'unknown'].map((status) => `${status} answer`),
   'write of a healthy ring',
 ];

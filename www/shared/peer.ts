@@ -53,7 +53,12 @@ export interface RequestOptions {
 export interface HealthCheck {
   nextRound(): CheckRound | null;
   onResponse(node: number, response: string, isPartitioned: boolean): void;
-  onAbsence(node: number, kind: 'silent' | 'down' | 'erased', problem: string): void;
+  onDamage(node: number, at: number, count: number, wasAtStart: boolean, isRepaired: boolean): void;
+  onAbsence(
+    node: number,
+    kind: 'silent' | 'down' | 'erased' | 'incompatible',
+    problem: string,
+  ): void;
   /** Whether a node has restarted, or has changed its view, during the check. */
   hasChanged(): boolean;
   result(): RingCheck;
@@ -65,6 +70,10 @@ export interface Peer {
   journalKept(): number;
   /** Where the disk has damaged the journal, if it has. The first append then replaces it. */
   journalDamagedAt(): number | undefined;
+  /** Begins a check of the journal. Returns false if there is nothing to check. */
+  beginScrub(): boolean;
+  /** Takes the next chunk, which is empty if no more can be read. Returns whether to go on. */
+  scrub(chunk: Uint8Array): boolean;
   isMember(): boolean;
   hello(): Uint8Array;
   /**

@@ -18,6 +18,7 @@ mod verdict;
 
 use std::collections::BTreeMap;
 
+use crate::api::check::JournalDamage;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::ring::Ring;
@@ -44,6 +45,8 @@ pub enum Absence {
     Down,
     /// It is down, and its disk is known to be empty.
     Erased,
+    /// It runs, but with a release or settings that keep it from connecting.
+    Incompatible,
 }
 
 #[derive(Debug, Default)]
@@ -53,6 +56,7 @@ struct Witness {
     identity: Option<(u64, u64)>,
     first: NodeState,
     last: Option<NodeState>,
+    damage: Option<JournalDamage>,
 }
 
 /// What the caller knows of a key.
@@ -136,6 +140,13 @@ impl Check {
         self.has_changed |= *witness.identity.get_or_insert(identity) != identity;
         self.is_partitioned |= is_partitioned;
         self.findings.insert(from, response.finding);
+    }
+
+    /// Damage is reported beside a response, whose encoding release 0.6.0 must still read.
+    pub fn on_damage(&mut self, node: NodeId, damage: JournalDamage) {
+        if let Some(witness) = self.nodes.get_mut(&node) {
+            witness.damage = Some(damage);
+        }
     }
 
     pub fn on_absence(&mut self, node: NodeId, absence: Absence, problem: String) {

@@ -1,6 +1,6 @@
 //! Turns what a check has found into the ring's status, and what is outstanding at each node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::tally::Tally;
 use super::{Absence, Check};
@@ -104,16 +104,22 @@ impl Check {
         self.descent.is_complete() && has_all_hints && !self.has_changed
     }
 
-    /// Returns the hints that were there both at the start and at the end of the check.
+    /// Returns the hints that were there both at the start and at the end of the check. One
+    /// that has changed stands for a later write, once its target has the earlier versions.
     pub(super) fn hint_groups(&self) -> impl Iterator<Item = HintGroup> + '_ {
         self.present().flat_map(move |holder| {
             let (first, last) = (&self.nodes[&holder].first, self.nodes[&holder].state());
-            let old: BTreeSet<_> = first.hints.iter().map(|hint| (hint.role, &hint.key)).collect();
+            let old: BTreeMap<_, _> =
+                first.hints.iter().map(|it| ((it.role, &it.key), &it.record)).collect();
             let is_listed = lists_all_hints(first) && lists_all_hints(last);
             let groups = last.hint_counts.iter().map(move |&(target, all)| {
                 let own = last.hints.iter().filter(|hint| hint.role == Role::HintFor(target));
-                let remaining = own.filter(|hint| old.contains(&(hint.role, &hint.key))).count();
-                let count = if is_listed { remaining as u32 } else { all };
+                let has_arrived = |key| self.keys.get(key).is_some_and(|it| it.has(target, false));
+                let remaining = own.filter(|hint| {
+                    let before = old.get(&(hint.role, &hint.key));
+                    before.is_some_and(|&it| *it == hint.record || !has_arrived(&hint.key))
+                });
+                let count = if is_listed { remaining.count() as u32 } else { all };
                 HintGroup { holder: holder.0, target: target.0, count }
             });
             groups.filter(|group| group.count > 0)
@@ -131,11 +137,13 @@ impl Check {
         }
     }
 
-    /// Returns whether hints, transfers or a refill remain, or partitions differ by many keys.
+    /// Returns whether hints, transfers, refills or damage remain, or partitions differ by many keys.
     fn has_known_work(&self) -> bool {
         let is_busy = |node| {
             let (first, last) = (&self.nodes[&node].first, self.nodes[&node].state());
-            first.strays + last.strays > 0 || last.is_refilling && self.is_required(node)
+            let is_damaged = self.nodes[&node].damage.is_some_and(|it| !it.is_repaired);
+            first.strays + last.strays > 0
+                || (last.is_refilling || is_damaged) && self.is_required(node)
         };
         self.ring().is_moving()
             || !self.descent.is_complete()
@@ -185,6 +193,8 @@ impl Check {
                 has_other_view: is_member && self.is_present(node) && self.has_other_view(node),
                 is_refilling: state.is_refilling,
                 is_full: state.is_full,
+                is_incompatible: matches!(witness.absence, Some((Absence::Incompatible, _))),
+                journal_damage: witness.damage,
             }
         };
         let checks = self.nodes.keys().map(|&node| (self.is_required(node), check(node)));

@@ -3,7 +3,7 @@
 use super::Host;
 use crate::base::time::Now;
 use crate::host::commit::Append;
-use crate::host::journal;
+use crate::host::journal::Format;
 use crate::protocol::message::Input;
 
 impl Host {
@@ -15,21 +15,28 @@ impl Host {
     /// Says that a batch is durable, which releases the messages and replies that waited for it.
     pub fn durable(&mut self, batch: u32) {
         self.commit.on_durable(batch);
+        if !self.commit.is_under_way() {
+            self.scrub.on_durable(self.keeping.journal_bytes());
+        }
         self.node.set_read_only(self.commit.is_suspended());
     }
 
     /// Returns the next batch to make durable, unless one is under way.
     pub fn next_append(&mut self) -> Option<Append> {
-        if self.keeping.is_due_anew() && !self.commit.is_under_way() {
-            let mut whole = Vec::with_capacity(self.keeping.held_bytes());
-            journal::begin(self.ring, self.me, &mut whole);
-            self.keeping.write_anew(&mut whole);
+        let format = self.keeping.format();
+        // A full disk may have no room for a second file, and the node must still accept deletes.
+        let migrates = format == Format::Unstamped && !self.is_disk_full;
+        let is_due = self.keeping.is_due_anew() || self.scrub.needs_repair() || migrates;
+        if is_due && !self.commit.is_under_way() {
+            let format = format.successor(self.incarnation, self.ring, self.me);
+            let mut whole = format.header(self.ring, self.me);
+            self.keeping.write_anew(format, &mut whole);
+            self.scrub.on_replacing();
             return self.commit.replace(whole);
         }
         let mut append = self.commit.next_append()?;
         if self.keeping.journal_bytes() == 0 {
-            let mut with_header = Vec::with_capacity(append.bytes.len() + 32);
-            journal::begin(self.ring, self.me, &mut with_header);
+            let mut with_header = format.header(self.ring, self.me);
             with_header.append(&mut append.bytes);
             append.bytes = with_header;
         }

@@ -5,7 +5,6 @@ use crate::base::digest::Digest;
 use crate::base::time::Now;
 use crate::data::view::View;
 use crate::host::commit::Leaving;
-use crate::host::journal;
 use crate::protocol::config::N_MAX;
 use crate::protocol::message::{Admin, Input, Replication, Write};
 use crate::protocol::modes::{Modes, ReadRepair};
@@ -43,8 +42,7 @@ impl Host {
         let modes = self.modes();
         if self.keeping.modes() != Some(modes) {
             let mut record = Vec::new();
-            journal::append_modes(modes, &mut record);
-            self.keeping.set_modes(Some(modes));
+            self.keeping.apply_modes(modes, &mut record);
             self.commit.call(&record, Leaving::default());
         }
     }

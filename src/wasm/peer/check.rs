@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
-use crate::api::check::{CheckRound, NodeProbe};
+use crate::api::check::{CheckRound, JournalDamage, NodeProbe};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::version::{Content, Version};
@@ -96,16 +96,32 @@ impl HealthCheck {
         }
     }
 
+    /// Passes on the `JournalDamage` that came with a response.
+    #[wasm_bindgen(js_name = onDamage)]
+    pub fn on_damage(
+        &mut self,
+        node: u32,
+        at: usize,
+        count: u32,
+        was_found_at_start: bool,
+        is_repaired: bool,
+    ) {
+        self.0
+            .on_damage(NodeId(node), JournalDamage { at, count, was_found_at_start, is_repaired });
+    }
+
     #[wasm_bindgen(js_name = onAbsence)]
     pub fn on_absence(
         &mut self,
         node: u32,
-        #[wasm_bindgen(unchecked_param_type = "'silent' | 'down' | 'erased'")] kind: &str,
+        #[wasm_bindgen(unchecked_param_type = "'silent' | 'down' | 'erased' | 'incompatible'")]
+        kind: &str,
         problem: String,
     ) {
         let absence = match kind {
             "down" => Absence::Down,
             "erased" => Absence::Erased,
+            "incompatible" => Absence::Incompatible,
             _ => Absence::Silent,
         };
         self.0.on_absence(NodeId(node), absence, problem);

@@ -28,7 +28,7 @@ fn kept_start(name: &str, config: &str) -> Start {
 
 #[test]
 fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
-    [".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89"]
+    [".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89", "68ead2f"]
         .map(kept_in)
         .into_iter()
         .for_each(assert_whole);
@@ -54,6 +54,32 @@ fn assert_whole(mut ring: Loopback) {
         let metadata = format!("{:?}", content.metadata);
         assert!(metadata.contains(r#"("owner", "ann")"#), "{metadata}");
         assert!(metadata.contains("application/json"), "{metadata}");
+    }
+}
+
+#[test]
+fn format_1_migrates_in_one_replacement_once_the_disk_has_room() {
+    let mut bytes =
+        include_bytes!("../../fixtures/released/journals/68ead2f/node-A.journal").to_vec();
+    let now = kept().clock();
+    let open = |bytes: &[u8]| Host::open(kept_start("A", "{}"), bytes, now, 1).unwrap();
+    let mut host = open(&bytes);
+    host.disk(true);
+    let append = host.next_append().expect("a start is recorded");
+    assert!(!append.replace);
+    bytes.extend(append.bytes);
+    host.durable(append.batch);
+    host.disk(false);
+    let migrated = host.next_append().expect("the migration is due");
+    assert!(migrated.replace);
+    // A crash leaves one file or the other.
+    for (journal, migrates) in [(bytes, true), (migrated.bytes, false)] {
+        let mut again = open(&journal);
+        assert_eq!(
+            (again.damaged_at(), again.view().store().len()),
+            (None, host.view().store().len())
+        );
+        assert_eq!(again.next_append().unwrap().replace, migrates);
     }
 }
 

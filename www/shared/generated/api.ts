@@ -569,6 +569,25 @@ export interface Invariant {
     broken?: Violation;
 }
 
+/**
+ * The damage that a node has found in its journal since it started.
+ */
+export interface JournalDamage {
+    /**
+     * The offset of the latest, in bytes.
+     */
+    at: number;
+    count: number;
+    /**
+     * Damage at the start loses the records in it. Later damage is repaired from memory.
+     */
+    was_found_at_start: boolean;
+    /**
+     * Whether a sound journal has replaced the damaged one.
+     */
+    is_repaired: boolean;
+}
+
 export interface KeyCounts {
     replicated: number;
     hinted: number;
@@ -845,6 +864,11 @@ export interface NodeCheck {
     has_other_view: boolean;
     is_refilling: boolean;
     is_full: boolean;
+    /**
+     * Its release or its settings keep it from connecting, so a restart alone does not help.
+     */
+    is_incompatible: boolean;
+    journal_damage: JournalDamage | null;
 }
 
 export interface NodeMoves {
@@ -1677,6 +1701,7 @@ export interface StatusDetails {
      * The members that are not suspected, but have not responded since this node started.
      */
     unheard: string[];
+    journal_damage: JournalDamage | null;
 }
 
 export interface StoredHint {

@@ -15,9 +15,10 @@ import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
 import { Refusals } from './refusals.ts';
 import { failed, REQUESTS_MAX, Requests } from './requests.ts';
+import { type JournalReader, Scrubber } from './scrubber.ts';
 import { viewOf } from './view.ts';
 
-export interface Journal extends JournalWriter {
+export interface Journal extends JournalWriter, JournalReader {
   load(): Promise<Uint8Array>;
   /** What follows the first `length` bytes was torn, and is cut off. */
   cut(length: number): Promise<void>;
@@ -81,6 +82,7 @@ export class PeerHost {
   #incarnation = 0;
   #startedAt = 0;
   #driver: Driver | null = null;
+  #scrubber: Scrubber | null = null;
   #dials: readonly Dial[] | null = null;
   /** True until the node is a member. A node that is removed later does not join again. */
   #isJoining = false;
@@ -307,6 +309,7 @@ export class PeerHost {
 
   /** Drops the node and its links, and fails the pending requests with `error`. */
   #discard(error: string): void {
+    this.#scrubber?.stop();
     this.links.closeNodes();
     this.#dials = null;
     this.operator.abort(error);
@@ -376,6 +379,7 @@ export class PeerHost {
       onOutOfSpace: (error) => log(`the node serves only reads until there is room: ${error}`),
       onFailure: (error) => (isTrap(error) ? this.#options.onTrap(error) : this.#startAgain(error)),
     });
+    this.#scrubber = new Scrubber({ journal, log, call: (work) => this.#call(work) });
     this.#driver.start();
   }
 

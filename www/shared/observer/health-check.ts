@@ -26,7 +26,12 @@ export async function runCheck(check: HealthCheck, send: SendProbe): Promise<voi
     const result = await send(node, probe, isRequired)?.catch(problemOf);
     if (result === undefined) check.onAbsence(node, 'silent', 'there is no link to it');
     else if (typeof result === 'string') check.onAbsence(node, 'silent', result);
-    else if ('response' in result) check.onResponse(node, result.response, result.isPartitioned);
+    else if ('response' in result) {
+      check.onResponse(node, result.response, result.isPartitioned);
+      if (!result.damage) return;
+      const { at, count, was_found_at_start, is_repaired } = result.damage;
+      check.onDamage(node, at, count, was_found_at_start, is_repaired);
+    } else if (result.isIncompatible) check.onAbsence(node, 'incompatible', result.problem);
     else check.onAbsence(node, result.isDiskLost ? 'erased' : 'down', result.problem);
   };
   for (let round = check.nextRound(); round; round = check.nextRound()) {

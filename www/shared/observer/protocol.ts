@@ -1,6 +1,13 @@
 /** The messages between an observer and a node. Each command gets exactly one result. */
 
-import type { Abandoned, NodeReport, Outcome, Receipt, Version } from '../generated/api.ts';
+import type {
+  Abandoned,
+  JournalDamage,
+  NodeReport,
+  Outcome,
+  Receipt,
+  Version,
+} from '../generated/api.ts';
 import type { Conflict } from '../host/conflicts.ts';
 import type { Partition } from '../links/partition.ts';
 import type { Arguments } from './commands.ts';
@@ -60,8 +67,8 @@ export interface ClientResponse {
 
 /** A node's response to a probe of a health check, or why it has none. */
 export type ProbeResult =
-  | { response: string; isPartitioned: boolean }
-  | { problem: string; isDiskLost: boolean };
+  | { response: string; isPartitioned: boolean; damage?: JournalDamage }
+  | { problem: string; isDiskLost: boolean; isIncompatible?: boolean };
 
 export interface Commands {
   report: { in: ReportQuery; out: Report };

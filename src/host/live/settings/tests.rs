@@ -4,6 +4,7 @@ use super::*;
 use crate::base::time::{Instant, WallTime};
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
+use crate::host::journal;
 use crate::host::{Founding, Refused, Start};
 use crate::protocol::config::{Config, QuorumRule};
 use crate::wire::Secret;

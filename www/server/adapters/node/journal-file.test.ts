@@ -165,3 +165,30 @@ test('half a new journal takes no room once the node starts again', async () => 
   expect(existsSync(join(folder, 'journal.new'))).toBe(false);
   await journal.close();
 });
+
+async function scrubbed(journal: JournalFile): Promise<Buffer> {
+  const chunks = [];
+  for await (const chunk of journal.chunks()) chunks.push(chunk.slice());
+  return Buffer.concat(chunks);
+}
+
+test('an unreadable block ends a check, and costs a start only its own bytes', async () => {
+  const [whole, badAt] = [Buffer.alloc(600_001, 'abcdefg'), 100 * 4_096];
+  writeFileSync(join(folder, 'journal'), whole);
+  const sound = new JournalFile(folder);
+  await sound.load();
+  expect((await scrubbed(sound)).equals(whole)).toBe(true);
+  await sound.close();
+
+  const fail = () => Promise.reject(Object.assign(new Error('EIO'), { code: 'EIO' }));
+  const journal = new JournalFile(folder, async (...args) => {
+    const file = await open(...args);
+    const original = file.read.bind(file);
+    const read = (into: Uint8Array, offset: number, length: number, at: number) =>
+      at <= badAt && badAt < at + length ? fail() : original(into, offset, length, at);
+    return Object.assign(file, { read, readFile: fail });
+  });
+  expect(whole.fill(0xff, badAt, badAt + 4_096).equals(await journal.load())).toBe(true);
+  expect(await scrubbed(journal)).toHaveLength(256 << 10);
+  await journal.close();
+});

@@ -4,6 +4,7 @@ import { constants, fstatSync, type Stats, statfsSync, statSync, writeSync } fro
 import { copyFile, type FileHandle, link, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Journal } from '../../../shared/host/peerhost.ts';
+import { alignedBuffer, isBadSector, readAroundBadSectors, readDirectly } from './disk-reads.ts';
 import { makeFolder, syncFolder } from './durable.ts';
 
 /** What people keep in a ring is for its owner's eyes. */
@@ -36,6 +37,7 @@ export class JournalFile implements Journal {
   readonly #onLost: OnLost;
   #file: Opened | null = null;
   #inode = 0;
+  #chunk: Uint8Array | undefined;
   /** The operations in progress, during which the file's name and length may be changing. */
   #operations = 0;
   /** Durable bytes. */
@@ -111,9 +113,31 @@ export class JournalFile implements Journal {
     syncFolder(this.#folder);
     // A process that was killed may have left bytes that are in the system's memory only.
     await file.datasync();
-    const bytes = await file.readFile();
+    const bytes = await file.readFile().catch((error: unknown) => {
+      if (!isBadSector(error)) throw error;
+      return readAroundBadSectors(file, fstatSync(file.fd).size);
+    });
     this.#length = bytes.length;
     return bytes;
+  }
+
+  /** Each chunk overwrites the one before. The file is closed only while it is being replaced. */
+  async *chunks(): AsyncGenerator<Uint8Array> {
+    this.#chunk ??= alignedBuffer();
+    const buffer = this.#chunk;
+    const open = (flags: number) => this.#open(this.#path, flags, OWN);
+    try {
+      for (let at = 0; ; ) {
+        const length =
+          (await readDirectly(open, buffer, at)) ??
+          (await this.#file?.read(buffer, 0, buffer.length, at))?.bytesRead;
+        if (!length) return;
+        yield buffer.subarray(0, length);
+        at += length;
+      }
+    } catch (error) {
+      if (!isBadSector(error)) throw error;
+    }
   }
 
   async #rescued(): Promise<Uint8Array> {

@@ -6,6 +6,8 @@ import type { Journal } from '../../../shared/host/peerhost.ts';
 const ROW_BYTES_MAX = 1 << 20;
 
 export class JournalTable implements Journal {
+  /** Cloudflare bills each row that is read, and every wake-up checks the journal anyway. */
+  readonly scrubRestMs = 3_600_000;
   readonly #storage: DurableObjectStorage;
   readonly #end: () => void;
 
@@ -35,6 +37,18 @@ export class JournalTable implements Journal {
       at += bytes.byteLength;
     }
     return whole.subarray(0, at);
+  }
+
+  *chunks(): Generator<Uint8Array> {
+    const query = 'SELECT id, bytes FROM journal WHERE id > ? ORDER BY id LIMIT 1';
+    for (let after = 0; ; ) {
+      const [row] = this.#storage.sql
+        .exec<{ id: number; bytes: ArrayBuffer }>(query, after)
+        .toArray();
+      if (!row) return;
+      yield new Uint8Array(row.bytes);
+      after = row.id;
+    }
   }
 
   async cut(length: number): Promise<void> {

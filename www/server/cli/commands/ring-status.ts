@@ -5,6 +5,7 @@ import type { Status } from '../../../shared/host/operator.ts';
 import { fullText } from '../../../shared/refusal-text.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { damageLine } from '../ring/damage.ts';
 import { count } from '../ring/progress.ts';
 import { refusedKeyLines } from '../ring/refused-keys.ts';
 import { table } from '../ring/table.ts';
@@ -49,6 +50,7 @@ function report(status: Status): string {
   const waiting = waitingForDown(status);
   if (waiting) lines.push(`Transfers are ${waiting}.`);
   if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
+  if (status.journal_damage) lines.push(damageLine(node, status.journal_damage));
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
   if (full_nodes.length > 0) lines.push(`Writes are refused: ${fullText(full_nodes)}.`);
   lines.push(...refusedKeyLines(status));

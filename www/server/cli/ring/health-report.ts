@@ -2,6 +2,7 @@
 
 import type { NodeCheck, RingCheck } from '../../../shared/generated/api.ts';
 import { fullText } from '../../../shared/refusal-text.ts';
+import { damageLine } from './damage.ts';
 import { count } from './progress.ts';
 import { table } from './table.ts';
 
@@ -14,6 +15,7 @@ const some = (parts: (string | false | null)[]): string[] => parts.flatMap((part
 function outstandingAt(node: NodeCheck): string[] {
   return some([
     node.problem,
+    node.journal_damage?.is_repaired === false && 'has a damaged journal',
     node.is_refilling && 'is refilling',
     node.lacks > 0 && `lacks ${count(node.lacks, 'key')}`,
     node.hints > 0 && `stores ${count(node.hints, 'hint')}`,
@@ -34,13 +36,18 @@ function keysLine({ keys, n, members, is_exact }: Health): string {
   return `${count(members, 'member')}; ${is_exact ? '' : 'about '}${parts.join(', ')}.`;
 }
 
-function remarks({ outstanding, offline_partitions, n, status }: Health): string[] {
-  const { down, full, refused, moving, missing_members } = outstanding;
+function remarks({ outstanding, offline_partitions, n, status, nodes }: Health): string[] {
+  const incompatible = nodes.flatMap((node) => (node.is_incompatible ? node.name : []));
+  const down = outstanding.down.filter((name) => !incompatible.includes(name));
+  const { full, refused, moving, missing_members } = outstanding;
   const { is_partitioned, need_handoff, need_anti_entropy } = outstanding;
   const stuck = (keys: number, mechanism: string) =>
     keys > 0 && `${mechanism} is off, and nothing else will repair ${count(keys, 'key')}.`;
   return some([
     down.length > 0 && `Restart or remove ${listed(down)}.`,
+    incompatible.length > 0 &&
+      `Give ${listed(incompatible)} and the other nodes the same release and settings.`,
+    ...nodes.map(({ name, journal_damage }) => journal_damage && damageLine(name, journal_damage)),
     is_partitioned && 'An injected network partition is in effect.',
     offline_partitions > 0 &&
       `No replica of ${count(offline_partitions, 'partition')} responded; their keys are not counted.`,

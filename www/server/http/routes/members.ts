@@ -26,6 +26,16 @@ const partitionsOf = (nodes: Record<string, unknown>) => ({
   type: ['object', 'null'],
 });
 
+export const JOURNAL_DAMAGE = {
+  ...object({
+    at: 'integer',
+    count: 'integer',
+    was_found_at_start: 'boolean',
+    is_repaired: 'boolean',
+  }),
+  type: ['object', 'null'],
+};
+
 const STATUS = {
   ring: 'string',
   node: 'string',
@@ -52,6 +62,7 @@ const STATUS = {
   waiting_for: NAMES,
   stranded: partitionsOf({ type: 'array', items: object({ id: 'integer', name: 'string' }) }),
   is_refilling: 'boolean',
+  journal_damage: JOURNAL_DAMAGE,
   unheard: NAMES,
   full_nodes: NAMES,
   refused_keys: { type: 'array', items: object({ key: 'string', path: 'string', nodes: NAMES }) },

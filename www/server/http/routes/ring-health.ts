@@ -4,6 +4,7 @@ import { json } from '../answer.ts';
 import { asJson, NODE_ERRORS, object, RING } from '../openapi.ts';
 import type { Route } from '../route.ts';
 import type { RingService } from '../service.ts';
+import { JOURNAL_DAMAGE } from './members.ts';
 
 const NAMES = { type: 'array', items: { type: 'string' } };
 const PROBLEM = { type: ['string', 'null'] };
@@ -19,6 +20,8 @@ const NODE = object({
   has_other_view: 'boolean',
   is_refilling: 'boolean',
   is_full: 'boolean',
+  is_incompatible: 'boolean',
+  journal_damage: JOURNAL_DAMAGE,
 });
 const content = asJson(
   object({

@@ -55,6 +55,15 @@ async function open(name: string): Promise<Journal> {
   const replace = (whole: Uint8Array): Promise<void> => write(whole, true);
   return {
     bytes,
+    async *chunks() {
+      for (let after = 0; ; ) {
+        const range = IDBKeyRange.lowerBound(after, true);
+        const cursor = await db.transaction('appends').store.openCursor(range);
+        if (!cursor) return;
+        after = cursor.key;
+        yield cursor.value;
+      }
+    },
     cut: (length) => (length === bytes.length ? undefined : replace(bytes.slice(0, length))),
     append: (more) => write(more, false),
     replace,

@@ -1,11 +1,14 @@
 /** A node's journal in this browser: what was acknowledged is in here before the answer leaves. */
 
+import type { Chunks } from '../../../shared/host/scrubber';
 import { indexedJournals } from './indexed';
 import { opfsJournals } from './opfs';
 
 export interface Journal {
   /** All of it, from the beginning. */
   bytes: Uint8Array;
+  /** Reads what is stored now. */
+  chunks(): Chunks;
   /** Cuts off what a node found to be no entry: the end of an append that was not finished. */
   cut(length: number): void | Promise<void>;
   /** Durable when it returns, or when its promise is fulfilled. */

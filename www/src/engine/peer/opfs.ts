@@ -4,6 +4,7 @@
  * its head last, so that at every moment one of the two is whole.
  */
 
+import { SCRUB_BYTES } from '../../../shared/host/scrubber';
 import type { Journal, Journals } from './journal';
 import { withReserve } from './reserve';
 
@@ -104,6 +105,13 @@ export function openJournal(first: SyncFile, second: SyncFile): Journal {
   readAll(live, bytes, HEAD_BYTES);
   return {
     bytes,
+    *chunks() {
+      if (generationOf(live) !== generation) return;
+      const buffer = new Uint8Array(SCRUB_BYTES);
+      for (let at = HEAD_BYTES; at < end; at += buffer.length) {
+        yield buffer.subarray(0, live.read(buffer, { at }));
+      }
+    },
     cut(length) {
       end = HEAD_BYTES + length;
       live.truncate(end);

@@ -14,6 +14,7 @@ function journalWithin(quota: { bytes: number }) {
   };
   const plain = {
     bytes: new Uint8Array(),
+    chunks: () => [],
     cut() {},
     close() {},
     append(bytes: Uint8Array) {

@@ -93,6 +93,7 @@ function hostJournal(store: Journals, ring: string, name: string, claim: Claim):
       });
       return open.bytes;
     },
+    chunks: () => opened().chunks(),
     cut: async (length) => opened().cut(length),
     append: (bytes, replace) => (replace ? opened().replace(bytes) : opened().append(bytes)),
     isFull: () => open?.isFull?.() ?? false,
