@@ -1,7 +1,7 @@
 //! The health of a ring: the state of its keys, what is outstanding, and the course of a recovery.
 
+use super::Value;
 use super::outcomes::{OutcomeCounts, Outcomes};
-use super::{Outcome, Value};
 
 api! {
     #[derive(Copy, Default, PartialEq, Eq)]
@@ -174,46 +174,6 @@ api! {
         pub hinted: u16,
         /// The keys that were under-replicated or offline at the same time.
         pub short: u16,
-    }
-
-    /// The course of one write that a fault affects. Nodes are given by their index.
-    pub struct WriteTrace {
-        /// The number that the write's messages carry in a frame.
-        pub op: usize,
-        pub key: String,
-        pub value: Option<Value>,
-        pub started_ms: f64,
-        /// The node that the client contacted.
-        pub via: u32,
-        /// Null if the write was refused before any node coordinated it.
-        pub coordinator: Option<u32>,
-        pub coordinated_ms: f64,
-        /// The first N nodes of the key's preference list.
-        pub replicas: Vec<u32>,
-        /// In the order in which the coordinator sent them.
-        pub copies: Vec<TracedCopy>,
-        /// The nodes whose acknowledgements counted toward W.
-        pub quorum: Vec<u32>,
-        pub finished_ms: f64,
-        pub outcome: Outcome,
-        /// Why the write has failed. Empty if it has not.
-        pub why: String,
-    }
-
-    pub struct TracedCopy {
-        pub node: u32,
-        pub hint_for: Option<u32>,
-        pub sent_ms: f64,
-        /// Null if the node never acknowledged the copy.
-        pub acknowledged_ms: Option<f64>,
-    }
-
-    /// The handoff of one hinted replica.
-    pub struct HintTrace {
-        pub sent_ms: f64,
-        pub arrived_ms: f64,
-        /// When the fallback node deleted its copy.
-        pub deleted_ms: f64,
     }
 }
 

@@ -31,6 +31,8 @@ mod peer;
 mod report;
 mod ring;
 mod search;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod traces;
 mod value;
 
 pub use events::*;

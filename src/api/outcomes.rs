@@ -57,6 +57,17 @@ api! {
         pub write_latency: Option<LatencyPercentiles>,
     }
 
+    /// The outcome of a read on a real ring.
+    pub struct JudgedRead {
+        pub outcome: RequestOutcome,
+        /// The values of the due writes that it lacks.
+        pub lacks: Vec<String>,
+        /// Whether all of those are lost.
+        pub is_after_loss: bool,
+        /// The bought items that have come back.
+        pub returned: Vec<String>,
+    }
+
     /// The path of a request that has just finished. Nodes are given by their index.
     pub struct SampledRequest {
         pub id: String,

@@ -14,13 +14,14 @@ macro_rules! captions {
 }
 
 captions! {
-    // Requests. `client` is "Ann" or "A client", and `context` is one of the two clauses below.
+    // Requests. `client` is "Ann" or "A client", and `context` is one of the clauses below.
     reads(client, key, via) = "{client} reads {key}{via}.";
     writes(client, key, via, context) = "{client} writes to {key}{via}{context}.";
     writes_value(client, value, key, via, context) =
         "{client} writes \"{value}\" to {key}{via}{context}.";
     deletes(client, key, via, context) = "{client} deletes {key}{via}{context}.";
     with_context(kind, op) = ", with the context of an earlier {kind} ({op})";
+    with_own_context() = ", with the context of its read";
     without_context() = ", without a context";
     forgotten() = "This workload request is too old to show in detail.";
 

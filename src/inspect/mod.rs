@@ -18,7 +18,5 @@ pub(crate) mod requests;
 pub mod sequence;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod stranded;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
-pub(crate) mod trace;
 pub mod trees;
 pub mod views;

@@ -5,28 +5,18 @@
 
 use crate::api::outcomes::{RequestOutcome, SampledRequest};
 use crate::base::time::{Instant, Span};
-use crate::sim::op::{OpKind, OpRecord, Outcome};
+use crate::sim::op::{OpKind, OpRecord};
 use crate::sim::world::World;
 
 const SLOTS: usize = 2;
 /// The width of a slot for routine requests, writes with a hint, and all other outcomes.
 const WIDTHS: [Span; 3] = [Span::from_ms(400), Span::from_ms(1_100), Span::from_ms(900)];
 
-fn outcome_of(record: &OpRecord) -> RequestOutcome {
-    match (&record.outcome, record.kind) {
-        (Outcome::Ok, OpKind::Get) => {
-            RequestOutcome::of_read(record.is_stale, record.versions.len())
-        }
-        (Outcome::Ok, _) => RequestOutcome::Current,
-        _ => RequestOutcome::Failed,
-    }
-}
-
 /// Returns a finished request's index in [`WIDTHS`], and the time from which it is of that kind.
 fn kind_of(record: &OpRecord) -> Option<(usize, Instant)> {
     let finished = record.finished?;
     let hint = record.acknowledged.iter().find(|it| it.replica.stands_in_for.is_some());
-    Some(match (outcome_of(record), hint) {
+    Some(match (record.result(), hint) {
         (RequestOutcome::Current, Some(hint)) if record.kind != OpKind::Get => {
             (1, finished.max(hint.at))
         }
@@ -58,7 +48,7 @@ pub fn sample(world: &World) -> Vec<SampledRequest> {
 }
 
 fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest> {
-    let (node, outcome) = (record.coordinator.or(record.via)?, outcome_of(record));
+    let (node, outcome) = (record.coordinator.or(record.via)?, record.result());
     let (mut replicas, mut fallbacks, mut unreached) = (Vec::new(), Vec::new(), Vec::new());
     for response in record.acknowledged.iter().filter(|it| it.to == node).map(|it| it.replica) {
         match response.stands_in_for {

@@ -24,6 +24,15 @@ pub struct Item {
     addition: u32,
 }
 
+impl Item {
+    /// Returns the name of its product, given the values of some carts that contain it.
+    pub fn name_in<'v>(self, values: impl Iterator<Item = &'v [u8]>) -> String {
+        let mut names = values.flat_map(|value| value.split(|&byte| byte == b','));
+        let name = names.find(|name| hash(name) == self.product).unwrap_or_default();
+        String::from_utf8_lossy(name).into_owned()
+    }
+}
+
 pub type Items = SmallVec<[Item; 4]>;
 
 /// What one write does to the items that its shopper has read.
@@ -97,15 +106,17 @@ impl<Id: PartialEq> CartHistory<Id> {
         }
     }
 
-    /// Counts the products that a read has found only because bought items have come back. The
-    /// read must lack no due write. Such a product counts again only after another checkout.
-    pub fn count_returned(&mut self, found: &[Item], began: Instant) -> u64 {
-        let mut returned = 0;
-        for Item { product, .. } in found {
-            let is_bought = |item| self.bought.iter().any(|(it, at)| it == item && *at < began);
-            if found.iter().filter(|item| item.product == *product).all(is_bought) {
-                self.bought.retain(|(item, _)| item.product != *product || !found.contains(item));
-                returned += 1;
+    /// Returns the products that a read has found only because bought items have come back, each
+    /// with the time of its checkout. The read must lack no due write. Such a product is returned
+    /// again only after another checkout.
+    pub fn take_returned(&mut self, found: &[Item], began: Instant) -> Vec<(Item, Instant)> {
+        let mut returned = Vec::new();
+        for item in found {
+            let purchase = |item| self.bought.iter().find(|(it, at)| it == item && *at < began);
+            let Some(&bought) = purchase(item) else { continue };
+            if found.iter().all(|it| it.product != item.product || purchase(it).is_some()) {
+                self.bought.retain(|(it, _)| it.product != item.product || !found.contains(it));
+                returned.push(bought);
             }
         }
         returned

@@ -4,7 +4,7 @@
 
 use super::cart_history::{CartHistory, Items};
 use super::tally::{Anomalies, Finished, Tally};
-use crate::api::outcomes::{Outcomes, RequestOutcome};
+use crate::api::outcomes::{JudgedRead, Outcomes, RequestOutcome};
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Clock, Content, Version, Versioning};
 
@@ -60,29 +60,36 @@ impl Ledger {
         self.tally.add(Finished { is_read, outcome, latency, is_after_loss: false });
     }
 
-    pub fn on_read(&mut self, cart: usize, response: Response) {
+    pub fn on_read(&mut self, cart: usize, response: Response) -> JudgedRead {
         let Response { began, latency, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
         let mut lacking = due.iter().filter(|(write, _)| !versioning.has_seen(&context, write));
-        let is_stale = lacking.clone().next().is_some();
+        let value =
+            |(write, _): &(Version, _)| String::from_utf8_lossy(&write.content.value).into();
+        let lacks: Vec<String> = lacking.clone().map(value).collect();
+        let is_stale = !lacks.is_empty();
         let is_after_loss = is_stale && lacking.all(|&(_, is_lost)| is_lost);
         let outcome = RequestOutcome::of_read(is_stale, versions.len());
         self.tally.add(Finished { is_read: true, outcome, latency, is_after_loss });
         *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
-        if !is_stale {
-            self.anomalies.items_returned += history.count_returned(read, began);
-        }
+        let items = if is_stale { Vec::new() } else { history.take_returned(read, began) };
+        self.anomalies.items_returned += items.len() as u64;
+        let values = || versions.iter().map(|(_, value)| value.as_bytes());
+        let returned = items.iter().map(|(item, _)| item.name_in(values())).collect();
+        JudgedRead { outcome, lacks, is_after_loss, returned }
     }
 
     pub fn on_write(&mut self, cart: usize, response: Response) {
         let Response { began, latency, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
+        let mut content = Content::default();
         for (name, value) in versions {
+            content.value = value.as_bytes().into();
             let edit = history.edit(read, value.as_bytes());
             history.on_version(name, &edit);
             history.on_acknowledged(&edit, began + latency);
         }
-        let new = Version::new(context, Content::default().into());
+        let new = Version::new(context, content.into());
         due.retain(|(write, _)| !versioning.has_seen(&new.clock, write));
         due.truncate(DUE_MAX - 1);
         if !due.iter().any(|(write, _)| versioning.has_seen(&write.clock, &new)) {

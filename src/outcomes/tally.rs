@@ -38,6 +38,11 @@ impl Tally {
         self.counts.from_ms
     }
 
+    /// Returns the counts of requests, without latencies and anomalies.
+    pub fn requests(&self) -> &Outcomes {
+        &self.counts
+    }
+
     pub fn add(&mut self, Finished { is_read, outcome, latency, is_after_loss }: Finished) {
         let has_failed = outcome == RequestOutcome::Failed;
         match (is_read, has_failed) {

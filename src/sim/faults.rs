@@ -38,17 +38,25 @@ struct Lane {
     faults: Vec<Fault>,
     /// The places of those that last: few, however long the run.
     lasting: Vec<usize>,
+    /// Those that the latest heal has ended. A node's fault continues if it is repeated at once.
+    healed: Vec<usize>,
 }
 
 impl Lane {
     fn apply(&mut self, change: Change, at: Instant) {
-        let Lane { faults, lasting } = self;
+        let Lane { faults, lasting, healed } = self;
         lasting.retain(|&index| faults[index].to.is_none_or(|to| to > at));
         match change {
             Change::Begins { kind, text, lasts } => {
                 let is_same =
                     |&index: &usize| faults[index].to.is_none() && faults[index].text == text;
-                if lasts.is_some() || !lasting.iter().any(is_same) {
+                let continues =
+                    |&index: &usize| faults[index].to == Some(at) && faults[index].text == text;
+                let repeated = healed.iter().copied().find(continues).filter(|_| kind.1.is_some());
+                if let Some(index) = repeated {
+                    faults[index].to = None;
+                    lasting.push(index);
+                } else if lasts.is_some() || !lasting.iter().any(is_same) {
                     lasting.push(faults.len());
                     faults.push(Fault { kind, text, from: at, to: lasts.map(|lasts| at + lasts) });
                 }
@@ -62,7 +70,8 @@ impl Lane {
                 }
             }
             Change::AllEnds => {
-                lasting.drain(..).for_each(|index| faults[index].to = Some(at));
+                *healed = std::mem::take(lasting);
+                healed.iter().for_each(|&index| faults[index].to = Some(at));
             }
         }
     }

@@ -1,5 +1,6 @@
 //! A client's operation as the client, and the onlooker, see it.
 
+use crate::api::outcomes::RequestOutcome;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
@@ -75,6 +76,17 @@ impl OpRecord {
         // A write that was forwarded twice has two coordinators.
         let coordinators = self.acknowledged.iter().map(|one| one.to);
         self.coordinator.into_iter().chain(coordinators).find_map(formed_at).unwrap_or_default()
+    }
+
+    /// Returns the outcome of a request that has finished.
+    pub(crate) fn result(&self) -> RequestOutcome {
+        match (&self.outcome, self.kind) {
+            (Outcome::Ok, OpKind::Get) => {
+                RequestOutcome::of_read(self.is_stale, self.versions.len())
+            }
+            (Outcome::Ok, _) => RequestOutcome::Current,
+            _ => RequestOutcome::Failed,
+        }
     }
 
     /// An operation that begins now, and has heard nothing yet.

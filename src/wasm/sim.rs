@@ -20,6 +20,7 @@ use crate::sim::world::answer::evaluate;
 use crate::wasm::{frame, said, to_js};
 
 mod health;
+mod replay;
 
 /// A simulated world with its timeline. Times are milliseconds of virtual time.
 #[wasm_bindgen]
@@ -82,6 +83,12 @@ impl Sim {
     /// Lets time pass up to `to_ms`, at most `max_events` of it. True when it got there.
     pub fn advance(&mut self, to_ms: f64, max_events: u32) -> bool {
         self.timeline.advance(Instant::from_ms_f64(to_ms), u64::from(max_events))
+    }
+
+    /// Like `command`, for several commands with no event between them.
+    pub fn commands(&mut self, all: Vec<String>) -> Result<String, JsError> {
+        let all: Vec<&str> = all.iter().map(String::as_str).collect();
+        Ok(self.timeline.commands(&all).map_err(said)?.unwrap_or_default())
     }
 
     /// A step of a guide begins: its questions count from now on.

@@ -42,6 +42,7 @@ export const TIERS = {
       'www/src/features/history/oracle.test.ts',
       'www/src/features/lessons/tasks.test.ts',
       'www/src/features/puzzles/puzzles.test.ts',
+      'www/src/features/stories/',
       'www/src/state/lesson-runner.test.ts',
       'www/src/state/open-guide.test.ts',
     ],

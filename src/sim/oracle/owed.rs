@@ -48,10 +48,7 @@ impl Owed {
     pub fn on_acknowledged(&mut self, key: &Key, new: Acknowledged) {
         self.first_acknowledged.get_or_insert(new.at);
         let versioning = self.versioning;
-        let covers = |one: &Version, other: &Version| {
-            let stands = versioning.compare(one, other);
-            matches!(stands, Causality::Equal | Causality::After)
-        };
+        let covers = |one: &Version, other: &Version| supersedes(versioning, one, other);
         let of_key = self.acknowledged.follow(key);
         of_key.retain(|old| !covers(&new.version, &old.version));
         if of_key.iter().all(|other| !covers(&other.version, &new.version)) {
@@ -87,7 +84,7 @@ impl Owed {
 
     /// Returns whether the versioning would replace `old` with `new`.
     pub(crate) fn supersedes(&self, new: &Version, old: &Version) -> bool {
-        matches!(self.versioning.compare(new, old), Causality::Equal | Causality::After)
+        supersedes(self.versioning, new, old)
     }
 
     /// Like [`Self::of_key`], but later acknowledgements do not change the result.
@@ -129,6 +126,10 @@ impl Owed {
         let mut owed = self.of_key(key).iter().filter(|version| version.at < began);
         owed.any(|version| !self.versioning.has_seen(clock, &version.version))
     }
+}
+
+fn supersedes(versioning: Versioning, new: &Version, old: &Version) -> bool {
+    matches!(versioning.compare(new, old), Causality::Equal | Causality::After)
 }
 
 fn add(of_key: &mut Vec<Acknowledged>, new: Acknowledged) {

@@ -20,7 +20,10 @@ pub fn request(world: &World, op: &OpRecord) -> String {
             let kind = world.op(name).map_or("request", |earlier| noun(earlier.kind));
             captions::with_context(&kind, name)
         }
-        None => captions::without_context(),
+        None if world.op(&op.name).is_some() => captions::without_context(),
+        None if op.kind == OpKind::Put && world.is_cart(&op.key) => captions::with_own_context(),
+        // A workload's request does not record which context it has passed.
+        None => String::new(),
     };
     match (op.kind, op.value.as_deref().and_then(short_text)) {
         (OpKind::Get, _) => captions::reads(&client, &key, &via),

@@ -6,6 +6,7 @@ mod tests;
 use std::rc::Rc;
 
 use crate::api::outcomes::RequestOutcome;
+use crate::api::traces::ReturnedItem;
 use crate::base::blob::Key;
 use crate::base::map::Map;
 use crate::base::time::Instant;
@@ -57,6 +58,11 @@ fn merge(history: &mut CartHistory<Dot>, versions: &[Version]) -> Items {
 }
 
 impl World {
+    /// Returns whether a workload keeps a cart under the key, which its clients read before a put.
+    pub(crate) fn is_cart(&self, key: &Key) -> bool {
+        self.loads.all.iter().any(|load| load.plan.is_cart && load.keys.contains(key))
+    }
+
     pub(super) fn observe_read(&mut self, request: u64, key: &Key) {
         if let Some(due) = self.seen.oracle().and_then(|oracle| oracle.owed().snapshot(key)) {
             self.seen.requests.pending.insert(request, Pending::Read(due));
@@ -80,7 +86,14 @@ impl World {
             return 0;
         };
         let items = merge(history, found);
-        history.count_returned(&items, began)
+        let returned = history.take_returned(&items, began);
+        if let Some(tap) = self.seen.monitor.as_mut().and_then(|monitor| monitor.tap.as_mut()) {
+            for (item, bought) in &returned {
+                let name = item.name_in(found.iter().map(|version| &version.content.value[..]));
+                tap.returned.push((began, ReturnedItem { name, bought_ms: bought.as_ms_f64() }));
+            }
+        }
+        returned.len() as u64
     }
 
     /// Counts a finished request. Returns whether it is a read that lacks a due write.
@@ -112,6 +125,9 @@ impl World {
                     None => !versioning.has_seen(&context.clock, write),
                 });
                 is_stale = lacking.clone().next().is_some();
+                if let Some(tap) = self.seen.monitor.as_mut().and_then(|it| it.tap.as_mut()) {
+                    tap.lacking.extend(lacking.clone().map(|write| (request, write.clone())));
+                }
                 is_after_loss = is_stale && lacking.all(|write| self.is_lost(key, write));
                 RequestOutcome::of_read(is_stale, reply.versions().len())
             }

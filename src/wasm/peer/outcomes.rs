@@ -52,7 +52,7 @@ impl OutcomeLedger {
     }
 
     /// Records a successful request. `clocks` and `values` describe the versions in its response.
-    #[wasm_bindgen(js_name = onSuccess)]
+    #[wasm_bindgen(js_name = onSuccess, unchecked_return_type = "JudgedRead | null")]
     #[allow(clippy::too_many_arguments, reason = "JavaScript passes plain values")]
     pub fn on_success(
         &mut self,
@@ -63,8 +63,8 @@ impl OutcomeLedger {
         context: &str,
         clocks: Vec<String>,
         values: Vec<String>,
-    ) -> Result<(), JsError> {
-        let Some(cart) = self.cart(key) else { return Ok(()) };
+    ) -> Result<JsValue, JsError> {
+        let Some(cart) = self.cart(key) else { return Ok(JsValue::NULL) };
         let [began, ended] = [began_ms, ended_ms].map(Instant::from_ms_f64);
         let (versioning, context) = (self.versioning, clock_of(key, context)?);
         let named = |(clock, value): (String, String)| match versioning {
@@ -74,11 +74,11 @@ impl OutcomeLedger {
         };
         let versions = clocks.into_iter().zip(values).map(named).collect();
         let response = Response { began, latency: ended - began, versioning, context, versions };
-        match is_read {
-            true => self.ledger.on_read(cart, response),
-            false => self.ledger.on_write(cart, response),
+        if is_read {
+            return to_js(&self.ledger.on_read(cart, response));
         }
-        Ok(())
+        self.ledger.on_write(cart, response);
+        Ok(JsValue::NULL)
     }
 
     /// Records that the put which returned this context was lost or discarded.

@@ -3,11 +3,9 @@
 use wasm_bindgen::prelude::*;
 
 use super::Sim;
-use crate::base::blob::Key;
-use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Versioning;
-use crate::inspect::{health, requests, trace};
+use crate::inspect::{health, requests};
 use crate::wasm::to_js;
 
 #[wasm_bindgen]
@@ -60,18 +58,5 @@ impl Sim {
     pub fn health_series(&self, from_ms: f64, to_ms: f64, count: u32) -> Result<JsValue, JsError> {
         let [from, to] = [from_ms, to_ms].map(Instant::from_ms_f64);
         to_js(&self.timeline.health_series().between(from, to, count.into()))
-    }
-
-    /// Returns the next write that a fault will affect if nobody acts, or null if none comes soon.
-    #[wasm_bindgen(js_name = traceWrite, unchecked_return_type = "WriteTrace | null")]
-    pub fn trace_write(&self) -> Result<JsValue, JsError> {
-        to_js(&trace::next_affected_write(self.world()))
-    }
-
-    /// Returns when a hint will be handed off if nobody acts, or null if not soon.
-    #[wasm_bindgen(js_name = traceHint, unchecked_return_type = "HintTrace | null")]
-    pub fn trace_hint(&self, holder: u32, target: u32, key: &str) -> Result<JsValue, JsError> {
-        let key = Key::new(key.as_bytes());
-        to_js(&trace::handoff(self.world(), NodeId(holder), NodeId(target), &key))
     }
 }

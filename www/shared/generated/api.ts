@@ -103,6 +103,11 @@ export interface Change {
 export type ChangeKind = "joined" | "left";
 
 /**
+ * What has brought a version to a node, or taken it away.
+ */
+export type ChangeReason = "earlier" | "write" | "handoff" | "read_repair" | "anti_entropy" | "transfer" | "garbage_collection" | "crash" | "lost_disk" | "backup";
+
+/**
  * What the page draws of a check. Nodes are given by their ids.
  */
 export interface CheckPicture {
@@ -207,6 +212,23 @@ export type Entries<V> = Record<string, V>;
  * The type of a log event. The JSON spellings, such as `hint-stored`, are stable.
  */
 export type EventKind = "send" | "deliver" | "lost" | "timer" | "client" | "answer" | "view" | "fault" | "idle" | "expect" | "buffer-lost" | "disk-failed" | "start" | "coordinates" | "forward" | "durable" | "acknowledged" | "stand-in" | "clock-cut" | "false-dominance" | "hint-stored" | "hint-delivered" | "read-repair" | "suspect" | "trust" | "gossip" | "joined" | "left" | "moved" | "partitions" | "received" | "compared" | "hashes" | "record-sent" | "mended" | "trees-rebuilt" | "reaped" | "overloaded" | "slices" | "rests";
+
+/**
+ * A request that a search has found.
+ */
+export interface Example {
+    op: number;
+    key: string;
+    started_ms: number;
+    /**
+     * The count after this request.
+     */
+    ordinal: number;
+    /**
+     * The count before this request, which is the ordinal of the previous example.
+     */
+    earlier: number;
+}
 
 export interface Expectation {
     at_ms: Decimal;
@@ -358,18 +380,6 @@ export interface HintGroup {
     holder: number;
     target: number;
     count: number;
-}
-
-/**
- * The handoff of one hinted replica.
- */
-export interface HintTrace {
-    sent_ms: number;
-    arrived_ms: number;
-    /**
-     * When the fallback node deleted its copy.
-     */
-    deleted_ms: number;
 }
 
 export interface History {
@@ -588,6 +598,25 @@ export interface JournalDamage {
     is_repaired: boolean;
 }
 
+/**
+ * The outcome of a read on a real ring.
+ */
+export interface JudgedRead {
+    outcome: RequestOutcome;
+    /**
+     * The values of the due writes that it lacks.
+     */
+    lacks: string[];
+    /**
+     * Whether all of those are lost.
+     */
+    is_after_loss: boolean;
+    /**
+     * The bought items that have come back.
+     */
+    returned: string[];
+}
+
 export interface KeyCounts {
     replicated: number;
     hinted: number;
@@ -627,6 +656,33 @@ export interface KeyReport {
  * them.
  */
 export type KeyState = "replicated" | "hinted" | "under_replicated" | "offline" | "lost";
+
+/**
+ * Everything that happened to one key during some time.
+ */
+export interface KeyTrace {
+    key: string;
+    from_ms: number;
+    to_ms: number;
+    /**
+     * Whether it ends early, because it has reached its size limit.
+     */
+    is_truncated: boolean;
+    versions: TracedVersion[];
+    placements: TracedPlacement[];
+    /**
+     * In the order of time.
+     */
+    changes: TracedChange[];
+    /**
+     * The requests that began during this time.
+     */
+    requests: TracedRequest[];
+    /**
+     * The acknowledged writes that no other supersedes, at the end.
+     */
+    due: number[];
+}
 
 /**
  * Where a key belongs, and which nodes store it.
@@ -1229,6 +1285,33 @@ export interface Receipt {
 }
 
 /**
+ * A piece of news, or one record, has reached the node `to`.
+ */
+export interface RecoveryEvent {
+    at_ms: number;
+    work: RecoveryWork;
+    /**
+     * The same as `to` if no other node has sent it.
+     */
+    from: number;
+    to: number;
+    /**
+     * The node that the news is about.
+     */
+    about: number | null;
+}
+
+export interface RecoveryTrace {
+    events: RecoveryEvent[];
+    /**
+     * Whether it ends early, because it has reached its size limit.
+     */
+    is_truncated: boolean;
+}
+
+export type RecoveryWork = "trust" | "join" | "removal" | "handoff" | "read_repair" | "anti_entropy" | "transfer";
+
+/**
  * A node forwarded the request, or replaced a silent replica with a fallback node.
  */
 export interface Redirect {
@@ -1330,6 +1413,17 @@ export interface Restored {
      * A client wrote the key again.
      */
     write: number;
+}
+
+/**
+ * An item that is in a cart again.
+ */
+export interface ReturnedItem {
+    name: string;
+    /**
+     * When its checkout was acknowledged.
+     */
+    bought_ms: number;
 }
 
 /**
@@ -1773,14 +1867,39 @@ export interface TraceEvent {
     detail: TraceDetail;
 }
 
-export interface TracedCopy {
+/**
+ * A message that asks a node to read, store or coordinate.
+ */
+export interface TracedCall {
+    from: number;
+    node: number;
+    fallback_for: number | null;
+    sent_ms: number;
+    lost_ms: number | null;
+    /**
+     * When the response was counted, or when a forwarded write arrived.
+     */
+    answered_ms: number | null;
+    is_refused: boolean;
+    /**
+     * The node's response to a read.
+     */
+    versions: number[];
+}
+
+/**
+ * What a node stores from now on: as its own replica, or as a hint for another node.
+ */
+export interface TracedChange {
+    at_ms: number;
     node: number;
     hint_for: number | null;
-    sent_ms: number;
+    versions: number[];
+    reason: ChangeReason;
     /**
-     * Null if the node never acknowledged the copy.
+     * The other node that took part, if there was one.
      */
-    acknowledged_ms: number | null;
+    peer: number | null;
 }
 
 export interface TracedMessage {
@@ -1794,6 +1913,91 @@ export interface TracedMessage {
     kind: number;
     key: Value | null;
     hint_for: number | null;
+}
+
+export interface TracedPlacement {
+    at_ms: number;
+    replicas: number[];
+}
+
+export interface TracedRequest {
+    /**
+     * The number that its messages carry in a frame.
+     */
+    op: number;
+    /**
+     * Null for a request of a workload.
+     */
+    name: string | null;
+    client: string | null;
+    is_read: boolean;
+    /**
+     * The beginning of a put's value.
+     */
+    value: string | null;
+    /**
+     * The request whose context a write passes, if that is known.
+     */
+    context_of: number | null;
+    /**
+     * R or W.
+     */
+    need: number;
+    started_ms: number;
+    /**
+     * The node that the client contacted. Null if none was up.
+     */
+    via: number | null;
+    coordinator: number | null;
+    forwards: TracedCall[];
+    /**
+     * A coordinator that reads or stores its own copy calls itself.
+     */
+    calls: TracedCall[];
+    /**
+     * The replicas that were suspected by a node that handled it. For a refusal, any nodes.
+     */
+    suspicions: TracedSuspicion[];
+    finished_ms: number | null;
+    outcome: RequestOutcome | null;
+    /**
+     * Why it has failed. Empty if it has not.
+     */
+    error: string;
+    /**
+     * The nodes whose responses counted toward R or W.
+     */
+    quorum: number[];
+    /**
+     * What a read has returned, or a write has made.
+     */
+    versions: number[];
+    /**
+     * The due writes that a read lacks.
+     */
+    lacks: number[];
+    returned: ReturnedItem[];
+}
+
+export interface TracedSuspicion {
+    node: number;
+    whom: number;
+    since_ms: number;
+}
+
+export interface TracedVersion {
+    /**
+     * The beginning of its value. Null for a tombstone.
+     */
+    value: string | null;
+    /**
+     * When it was written, by its coordinator's clock.
+     */
+    stamp_ms: number;
+    /**
+     * It supersedes these versions, and whatever they supersede.
+     */
+    supersedes: number[];
 }
 
 export interface TreeLevel {
@@ -1991,43 +2195,3 @@ export interface WriteCounts {
 }
 
 export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unknown";
-
-/**
- * The course of one write that a fault affects. Nodes are given by their index.
- */
-export interface WriteTrace {
-    /**
-     * The number that the write's messages carry in a frame.
-     */
-    op: number;
-    key: string;
-    value: Value | null;
-    started_ms: number;
-    /**
-     * The node that the client contacted.
-     */
-    via: number;
-    /**
-     * Null if the write was refused before any node coordinated it.
-     */
-    coordinator: number | null;
-    coordinated_ms: number;
-    /**
-     * The first N nodes of the key's preference list.
-     */
-    replicas: number[];
-    /**
-     * In the order in which the coordinator sent them.
-     */
-    copies: TracedCopy[];
-    /**
-     * The nodes whose acknowledgements counted toward W.
-     */
-    quorum: number[];
-    finished_ms: number;
-    outcome: Outcome;
-    /**
-     * Why the write has failed. Empty if it has not.
-     */
-    why: string;
-}

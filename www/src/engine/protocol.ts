@@ -3,6 +3,7 @@
 import type { Sim } from '../../pkg/dynamo_playground.js';
 import type { SearchAnswer, SearchOptions, Step } from '../../shared/search';
 import type { News } from './news';
+import type { ReplayProgress, ReplaySlot } from './replays';
 import type {
   About,
   BeatView,
@@ -12,7 +13,6 @@ import type {
   Growth,
   HealthReport,
   HealthSeries,
-  HintTrace,
   KeyView,
   LoadAct,
   LogEvent,
@@ -30,7 +30,6 @@ import type {
   ValidScenario,
   Why,
   WorldState,
-  WriteTrace,
 } from './types';
 
 /** What a call that moves the world answers: where it stands now. */
@@ -53,7 +52,7 @@ export interface Moved {
 /** Readers of the engine that change nothing. */
 export type Reader = Exclude<
   Extract<keyof Sim, string>,
-  'advance' | 'command' | 'frame' | 'free' | 'resetOutcomes' | 'seek' | 'step'
+  'advance' | 'command' | 'commands' | 'frame' | 'free' | 'resetOutcomes' | 'seek' | 'step'
 >;
 
 /** A question of a view: which reader, and its arguments. */
@@ -140,7 +139,8 @@ export interface LiveFacts {
 export interface SimCalls {
   /** `until` is a predicate: time stops after the event that meets it. */
   tick: { in: { to: number; until?: string }; out: Moved };
-  command: { in: { json: string }; out: Moved };
+  /** No event comes between the command and the `further` ones. */
+  command: { in: { json: string; further?: string[] }; out: Moved };
   snapshot: { in: Ask; out: Snapshot };
   event: { in: { id: number }; out: LogEvent | null };
   state: { in: Record<never, never>; out: WorldState };
@@ -171,8 +171,8 @@ export interface SimCalls {
   beat: { in: Record<never, never>; out: BeatView | null };
   /** With `isSliced`, a long seek returns early, and has to be repeated. */
   seek: { in: { ms: number; isSliced?: boolean }; out: Moved };
-  traceWrite: { in: Record<never, never>; out: WriteTrace | null };
-  traceHint: { in: { holder: number; target: number; key: string }; out: HintTrace | null };
+  /** Runs a slice of a replay. `start` is a reader that makes a new one. */
+  replay: { in: { slot: ReplaySlot; start?: Question; to_ms: number }; out: ReplayProgress };
   /** Of a join or a leave, as the script has it. */
   plan: { in: { json: string }; out: Plan };
   /** A step of a guide begins: its questions count from now on. */

@@ -3,7 +3,7 @@
  * never kept waiting. How the time to a moment is sliced changes nothing that happens.
  */
 
-import init, { Sim } from '../../pkg/dynamo_playground.js';
+import init, { type Replay, Sim } from '../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../pkg/frame.js';
 import { KeyNames } from './key-names';
 import { NewsTracker } from './news';
@@ -18,6 +18,7 @@ import {
   type Snapshot,
   type Spot,
 } from './protocol';
+import { Replays } from './replays';
 import { once, replyTo } from './reply';
 import type { About, Fault, LoadAct, Ring, Why } from './types';
 
@@ -39,6 +40,7 @@ export interface Own {
   frame: Float64Array;
   loads: LoadAct[];
   news: NewsTracker;
+  replays: Replays;
   /** Present on a ring with given numbers. */
   keyNames?: KeyNames;
 }
@@ -47,6 +49,7 @@ export const nothing = (): Own => ({
   frame: new Float64Array(16),
   loads: [],
   news: new NewsTracker(),
+  replays: new Replays(),
 });
 
 /** Whose call is being answered. */
@@ -70,6 +73,7 @@ function now(): number {
 function load({ scenario, isReplay }: SimCalls['load']['in']): Moved {
   const next = isReplay ? Sim.withoutHistory(scenario) : new Sim(scenario);
   own.sim?.free();
+  own.replays.clear();
   own.sim = next;
   next.monitorHealth();
   own.news.reset();
@@ -128,8 +132,8 @@ function back(): Moved {
   return look(here > 0);
 }
 
-function command(json: string): Moved {
-  const name = world().command(json);
+function command({ json, further = [] }: SimCalls['command']['in']): Moved {
+  const name = world().commands([json, ...further]);
   return { ...look(true, name), ...script() };
 }
 
@@ -249,15 +253,17 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   back: () => back(),
   next: (a) => next(a.from),
   seek,
-  traceWrite: () => world().traceWrite(),
-  traceHint: (a) => world().traceHint(a.holder, a.target, a.key),
+  replay: ({ slot, start, to_ms }) => {
+    if (start) own.replays.start(slot, read(world(), start) as Replay | undefined);
+    return own.replays.advance(slot, to_ms);
+  },
   turn,
   label,
   counted: (a) => world().lastCounted(a.name),
   log: () => world().events(0, 2 ** 32 - 1),
   difference: (a) => world().nextDifference(a.key),
   beat: () => world().beat(),
-  command: (a) => command(a.json),
+  command,
   plan: (a) => world().plan(a.json),
   trial,
   why: (a) => why(a.about),

@@ -1,7 +1,7 @@
 /** What the page's keys do. */
 
 import type { App } from '../state/app';
-import type { Deeds } from '../state/keys';
+import type { Deeds, KeyPress } from '../state/keys';
 import { isFirstMinute, isLearn } from '../state/layout';
 import { pressNext } from '../state/ways';
 import type { Parts } from './parts';
@@ -37,4 +37,10 @@ function killOrRestart(app: App, index: number): void {
   const node = app.run.nodeName(index);
   const isDown = app.run.frame.nodeState(index) === 1;
   void app.actions.act(isDown ? { restart: { node } } : { crash: { node, disk: 'keep' } });
+}
+
+/** Returns what a key does while a story is open. A clicker sends Page Down and Page Up. */
+export function storyAction({ key, typing }: KeyPress, { ui }: App): (() => void) | undefined {
+  const by = ({ PageDown: 1, PageUp: -1 } as const)[key];
+  return by && !typing && ui.stories?.isOpen ? () => ui.stories?.move(by) : undefined;
 }

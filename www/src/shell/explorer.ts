@@ -1,4 +1,4 @@
-/** Loads Explore's health panel on first use, and lets time run where the user expects it to. */
+/** Loads Explore's panels and stories on first use, and lets time run where the user expects it. */
 
 import type { LitElement } from 'lit';
 import type { Explorer } from '../features/health/explorer';
@@ -44,9 +44,16 @@ export class LazyExplorer {
   }
 
   async #load(): Promise<void> {
-    const { Explorer, styles } = await import('../features/health/explorer');
-    adopt(this.host.shadowRoot, styles);
-    this.#explorer = new Explorer(this.app, this.host.renderRoot, this.announce);
+    const [{ Explorer, styles }, stories] = await Promise.all([
+      import('../features/health/explorer'),
+      import('../features/stories/stories'),
+    ]);
+    const { app, host, announce } = this;
+    adopt(host.shadowRoot, styles + stories.styles);
+    const find = (selector: string) =>
+      host.updateComplete.then(() => host.renderRoot.querySelector<HTMLElement>(selector));
+    app.ui.stories = new stories.Storyteller(app, { announce, find });
+    this.#explorer = new Explorer(app, host.renderRoot, announce);
     await this.app.session.pull();
   }
 

@@ -87,9 +87,11 @@ export class Layout {
         isWide ? this.#wideGuide() : isPhone ? nothing : this.#foldedGuide(),
       ],
       below: [
-        hasOwnCaption
-          ? explorer.get()?.narration()
-          : sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
+        app.ui.stories?.isOpen
+          ? app.ui.stories.caption()
+          : hasOwnCaption
+            ? explorer.get()?.narration()
+            : sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
         isPhone ? nothing : this.#isShop ? form : this.#actions(),
       ],
       after: [isPhone ? this.#bottomSheet(preferences) : this.#aside(), time.template(shopTools)],
@@ -146,8 +148,13 @@ export class Layout {
 
   #aside(): TemplateResult {
     const { app, views, inspector } = this.#parts;
-    const { selection, why, isPhone, spotlight } = app.ui;
-    const isInspecting = !spotlight && (selection.tab !== 'ring' || why || selection.message >= 0);
+    const { selection, why, isPhone, stories } = app.ui;
+    if (stories?.isOpen) {
+      // The story of a recovery has no key. The panel shows how far it has come.
+      const health = selection.key || isPhone ? nothing : this.#health();
+      return html`<aside class="insp" aria-label="Inspector">${health} ${stories.panel()}</aside>`;
+    }
+    const isInspecting = selection.tab !== 'ring' || why || selection.message >= 0;
     const hasOwnTab = this.#isShop && isPhone;
     return html`<aside class="insp" aria-label="Inspector">${hasOwnTab ? nothing : this.#health()}
       ${this.#outcomes('aside')} ${views.aside()} ${!this.#isShop || isPhone || isInspecting ? inspector.template() : nothing}</aside>`;
@@ -172,7 +179,7 @@ const section = (title: string, body: unknown): TemplateResult =>
 
 function replayProgress({ replay }: UiState): TemplateResult | typeof nothing {
   if (!replay) return nothing;
-  const minute = Math.ceil(replay.to_ms / 60_000);
-  return html`<label class="notice replaying">Replaying the run up to minute ${minute}…
-    <progress max=${replay.to_ms} value=${replay.at_ms}></progress></label>`;
+  const { from_ms = 0, at_ms, to_ms } = replay;
+  return html`<label class="notice replaying">Replaying the run up to minute ${Math.ceil(to_ms / 60_000)}…
+    <progress max=${to_ms - from_ms} value=${at_ms - from_ms}></progress></label>`;
 }

@@ -127,7 +127,8 @@ export class Parts {
     app.ui.on('puzzle', () => app.ui.guard(openPuzzle(app, app.ui.wantedPuzzle)));
     app.ui.on('told', () => {
       void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
-      live.say(app.ui.why?.sentences[0]?.text ?? 'No event explains this yet.');
+      const { sentences = [], story } = app.ui.why ?? {};
+      live.say((sentences[0] ?? story?.steps.at(-1))?.text ?? 'No event explains this yet.');
     });
     app.ui.on('opened', () => {
       if (this.door.writing) {
@@ -184,9 +185,11 @@ export class Parts {
 
   /** Escape: closes the topmost panel or view, or else clears the selection. */
   dismiss = (): void => {
+    const { ui } = this.app;
     if (this.areKeysShown) this.toggleKeys();
-    else if (!this.panels.close() && !this.views.leave() && !isLearn(this.app))
-      this.app.ui.unselect();
+    else if (this.panels.close()) return;
+    else if (ui.stories?.isOpen) ui.guard(ui.stories.leave());
+    else if (!this.views.leave() && !isLearn(this.app)) ui.unselect();
   };
 
   #focusAfterRender(selector: string): void {

@@ -24,7 +24,7 @@ import { followTextScale } from '../ui/text-scale';
 import { THEMES } from '../ui/theme';
 import { Address, placeOf } from './address';
 import { announce } from './announce';
-import { deedsOf } from './deeds';
+import { deedsOf, storyAction } from './deeds';
 import { either, face } from './face';
 import { keepKeys } from './host-keys';
 import { Layout } from './layout';
@@ -310,7 +310,8 @@ export class DynamoPlayground extends LitElement {
     const focused = this.shadowRoot?.activeElement?.closest<SVGElement>('[data-node]');
     const node = Number(focused?.dataset.node ?? -1);
     const act = this.#isBegun
-      ? (lessonDeed(press, this.#parts.app) ??
+      ? (storyAction(press, this.#parts.app) ??
+        lessonDeed(press, this.#parts.app) ??
         deedOfPress(press, deedsOf(this.#parts, node), this.#letters))
       : this.#live?.shortcut(press, node, this.#letters);
     if (!act) return;

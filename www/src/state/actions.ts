@@ -69,16 +69,21 @@ export class Actions {
   }
 
   /** Issues a command, which in the past starts a branch. Returns the name of its operation. */
-  async command(command: object | string): Promise<string> {
+  async command(command: object | string, further: readonly object[] = []): Promise<string> {
     const { run, session, playback, guide, past } = this.app;
     if (this.#pendingLoad) {
       this.app.ui.emit('queued');
       await this.#pendingLoad;
     }
+    // A story only visits the past, so the command belongs to the moment at which it was opened.
+    if (this.app.ui.stories?.isOpen) await this.app.ui.stories.leave();
     playback.beats.interrupt();
     const abandoned = past.parting();
     const { nextEvent } = run.frame;
-    const moved = await session.ask('command', { json: asJson(command) });
+    const moved = await session.ask('command', {
+      json: asJson(command),
+      further: further.map(asJson),
+    });
     run.acted = true;
     session.take(moved);
     guide.acted();
@@ -90,10 +95,10 @@ export class Actions {
   }
 
   /** Like `command`, but shows an error as the notice instead of throwing it. */
-  async act(command: object): Promise<string> {
+  async act(command: object, further?: readonly object[]): Promise<string> {
     try {
       this.app.ui.notice = '';
-      return await this.command(command);
+      return await this.command(command, further);
     } catch (error) {
       this.app.ui.say(error);
       return '';

@@ -111,7 +111,8 @@ export class Past {
     const reading = structuredClone(guide.reading);
     const read = reading ? { reading } : {};
     const name = this.#title();
-    return { id: this.#id, name, scenario: kept, given, at_ms: frame.now, end_ms, ...read };
+    const at_ms = this.#app.ui.stories?.home_ms ?? frame.now;
+    return { id: this.#id, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 
   /** For when this tab is loaded again, or comes back from a real ring. */

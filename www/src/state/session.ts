@@ -7,6 +7,7 @@ import { type Deed, reportOf } from '../engine/report';
 import { CART } from './content/scenarios';
 import { Emitter } from './emitter';
 import type { RunStore } from './run-store';
+import { isShop } from './shop';
 import type { UiState } from './ui-state';
 import { aboutOf } from './why';
 
@@ -110,7 +111,13 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
     const { ui } = this;
     if (!about) return ui.say('There is nothing to explain yet.');
     try {
-      ui.why = { about, what, ...(await this.ask('why', { about })) };
+      const story = await ui.stories?.explain(about);
+      // In a busy run, the log's latest events about a key are seldom those that matter.
+      const needsEvents = !story || !(isShop(this.run) || 'key' in about);
+      const events = needsEvents
+        ? await this.ask('why', { about })
+        : { sentences: [], cut_short: false };
+      ui.why = { about, what, ...events, story };
       ui.changed();
       ui.emit('told');
     } catch (error) {

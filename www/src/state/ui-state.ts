@@ -5,6 +5,7 @@ import type { About, Why } from '../engine/types';
 import type { Classroom } from './classroom';
 import { Emitter } from './emitter';
 import { NOTHING, type Selection } from './selection';
+import type { Explanation, Stories } from './stories';
 import { notLoaded } from './text';
 
 /** How Chromium, Firefox and Safari report a failed `import()`. */
@@ -41,12 +42,18 @@ export interface Cover {
   close(): void;
 }
 
-/** The path of the one write or hint that the ring shows while the user follows it. */
+/** What the ring shows for one step of a story. */
 export interface Spotlight {
   /** The number of the operation whose messages are drawn; -1 for none. */
   op: number;
   edges: { from: number; to: number; look: string }[];
-  quorum?: { need: number; nodes: number[] };
+  quorum?: { title: string; need: number; nodes: number[] };
+  /** The arrows of all steps. Cards keep clear of them, so that they need not move. */
+  paths?: Spotlight['edges'];
+  /** The nodes that get a halo. */
+  marked?: number[];
+  /** The nodes that get a card even if they store nothing of the key. */
+  asked?: number[];
 }
 
 export class UiState extends Emitter<UiEvent> {
@@ -54,7 +61,7 @@ export class UiState extends Emitter<UiEvent> {
   /** False while the selected key is only the default of the run. */
   isKeyChosen = false;
   /** The open explanation and its subject. */
-  why: (Why & { about: About; what: string }) | null = null;
+  why: (Why & { about: About; what: string; story?: Explanation | null }) | null = null;
   notice = '';
   /** The current layout, which a tool may have set. `isLearn` tells which one is in effect. */
   layout: 'learn' | 'explore' = 'explore';
@@ -72,11 +79,13 @@ export class UiState extends Emitter<UiEvent> {
   demonstrate: (() => boolean) | null = null;
   /** The time for which the timeline needs the ring's health. */
   series: Ask['series'];
+  /** Set once Explore has loaded. */
+  stories: Stories | null = null;
   spotlight: Spotlight | null = null;
   /** Whether the spotlight moves on by itself. */
   isSpotlightMoving = false;
-  /** How far a long seek has come. */
-  replay: { at_ms: number; to_ms: number } | null = null;
+  /** How far a long seek or replay has come. */
+  replay: { from_ms?: number; at_ms: number; to_ms: number } | null = null;
   /** Extra keys whose ring positions a view needs. */
   wanted: string[] = [];
   /** Message kinds switched off in the legend. */

@@ -18,6 +18,7 @@ export interface OutcomeWords {
   summary: string;
   /** What the answered reads returned. */
   reads: OutcomeRow[];
+  readsAfterLoss: number;
   afterLoss: string;
   others: OutcomeRow[];
   latencies: string[];
@@ -60,6 +61,7 @@ export function outcomeWords(outcomes: Outcomes, period: string, isShop: boolean
       row('stale', reads.stale, `stale: an old ${noun}`),
       row('missing', reads.missing, `stale: no ${noun} at all`),
     ],
+    readsAfterLoss: afterLoss,
     afterLoss: afterLoss
       ? `${figure(afterLoss)} lacked only lost writes, which no repair brings back.`
       : '',

@@ -72,20 +72,15 @@ impl<'w> Assessor<'w> {
 
     /// Returns whether all replicas of the key store the write.
     pub fn is_on_all_replicas(&self, key: &Key, write: &Version) -> bool {
-        self.replicas(key).iter().all(|&node| self.stores(node, key, write, false))
+        self.world.replicas_of(key).iter().all(|&node| self.stores(node, key, write, false))
     }
 
     /// Returns whether a running replica of the key stores more than one version.
     pub fn has_siblings(&self, key: &Key) -> bool {
-        let machines = self.replicas(key).iter().map(|&node| self.world.machine(node));
+        let machines = self.world.replicas_of(key).iter().map(|&node| self.world.machine(node));
         let running = machines.filter(|machine| machine.is_up());
         let mut records = running.filter_map(|machine| machine.disk.replicas_of(key).last());
         records.any(|record| record.versions().len() > 1 && !record.is_deleted())
-    }
-
-    fn replicas(&self, key: &Key) -> &'w [NodeId] {
-        let ring = self.world.ring();
-        ring.homes(ring.partition_of(key.position()))
     }
 
     fn stores(&self, node: NodeId, key: &Key, write: &Version, with_hints: bool) -> bool {
@@ -125,7 +120,7 @@ impl<'w> Assessor<'w> {
 impl Subject<'_, '_> {
     fn health(&self) -> Option<KeyHealth> {
         let world = self.assessor.world;
-        let (replicas, n) = (self.assessor.replicas(self.key), world.setup.config.n);
+        let (replicas, n) = (world.replicas_of(self.key), world.setup.config.n);
         let all = world.seen.oracle.owed().of_key(self.key).iter().map(|write| &write.version);
         let mut writes: SmallVec<[&Version; 4]> = all.collect();
         let has = |node: NodeId, writes: &[&Version], with_hints: bool| {

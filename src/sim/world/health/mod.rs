@@ -12,6 +12,7 @@ mod history;
 mod key;
 mod lost_writes;
 mod status;
+mod tap;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(super) mod tests;
 
@@ -24,12 +25,14 @@ use crate::data::version::Version;
 use crate::outcomes::tally::{Anomalies, Finished, Tally};
 use crate::protocol::message::{Input, Message, Write};
 use crate::sim::counters::Counters;
+use crate::sim::faults::faults;
 use crate::sim::verbs::{Change, Command};
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
 use history::History;
 pub(crate) use history::Series;
+pub(super) use tap::{Handled, Tap};
 
 /// The interval between two checks.
 const TICK: Span = Span::from_ms(100);
@@ -42,6 +45,8 @@ pub(super) struct Monitor {
     is_complete: bool,
     total: Tally,
     since_fault: Tally,
+    /// Present only in a replay.
+    pub tap: Option<Tap>,
 }
 
 /// The health of a world at one instant.
@@ -53,7 +58,7 @@ pub(crate) struct Assessment<'w> {
 
 impl Mechanism {
     /// Returns the mechanism behind any record that a node writes when it handles this input.
-    pub(super) fn of(input: &Input) -> Mechanism {
+    fn of(input: &Input) -> Mechanism {
         let Input::Receive { message, .. } = input else { return Mechanism::Write };
         match message {
             Message::Handoff { .. } => Mechanism::Handoff,
@@ -75,7 +80,23 @@ impl Monitor {
             is_complete: world.events == 0 && world.next_action == 0,
             total: tally.clone(),
             since_fault: tally,
+            tap: None,
         }
+    }
+
+    /// Call it before a node handles an input. Returns the mechanism behind the node's writes.
+    #[inline(never)]
+    pub(super) fn on_input(&mut self, node: NodeId, input: &Input) -> Mechanism {
+        let mechanism = Mechanism::of(input);
+        if let Some(tap) = &mut self.tap {
+            tap.on_input(node, input, mechanism);
+        }
+        mechanism
+    }
+
+    /// Returns the counts of all requests so far.
+    pub(super) fn requests(&self) -> &Outcomes {
+        self.total.requests()
     }
 
     pub(super) fn on_request(&mut self, request: Finished) {
@@ -93,6 +114,9 @@ impl Monitor {
     /// Call it when a node issues a write, and again when the write becomes durable.
     #[inline(never)]
     pub(super) fn on_write(&mut self, write: &Write, by: Option<(NodeId, Mechanism)>) {
+        if let (Some(tap), Some(_)) = (&mut self.tap, by) {
+            tap.on_write(write);
+        }
         match (write, by) {
             (Write::Record { key, .. }, Some((node, mechanism))) => {
                 self.census.on_write(node, key, mechanism);
@@ -164,8 +188,13 @@ impl World {
         let Some(monitor) = &mut self.seen.monitor else { return };
         let mut changes = Vec::new();
         command.change(&*self.setup, &mut changes);
+        // A fault that is repeated at the instant of a heal has never ended.
+        let is_new = || {
+            self.seen.healed_at != Some(self.now)
+                || faults(&self.setup, self.now).last().is_some_and(|fault| fault.from == self.now)
+        };
         let is_fault = matches!(command, Command::Join(_) | Command::Leave(_))
-            || changes.iter().any(|change| matches!(change, Change::Begins { .. }));
+            || changes.iter().any(|change| matches!(change, Change::Begins { .. })) && is_new();
         // Faults that are made during one pause count together.
         if is_fault && self.now.as_ms_f64() >= monitor.since_fault.started_ms() + 1.0 {
             monitor.since_fault = Tally::starting(self.now, monitor.anomalies(&self.seen.counters));

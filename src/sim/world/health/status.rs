@@ -120,6 +120,11 @@ impl World {
         truth.has_joined(node) || self.machine(node).node.is_some() && truth.member(node).is_some()
     }
 
+    /// Returns the first N nodes of the key's preference list.
+    pub(crate) fn replicas_of(&self, key: &Key) -> &[NodeId] {
+        self.ring().homes(self.ring().partition_of(key.position()))
+    }
+
     /// Returns the hints in a node's memory or, if it has crashed, on its disk.
     pub(crate) fn hint_store(&self, node: NodeId) -> &HintStore {
         self.view(node).map_or(&self.machine(node).disk.stored.hints, |view| view.hints())

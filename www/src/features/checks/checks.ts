@@ -6,6 +6,8 @@
 import { html, type TemplateResult } from 'lit';
 import type { Invariant } from '../../engine/types';
 import type { App } from '../../state/app';
+import { hasWorkload } from '../../state/shop';
+import type { ExampleKind } from '../../state/stories';
 import { foremost } from '../../state/telling';
 import { valueText } from '../../state/text';
 import { reveal } from '../../ui/reveal';
@@ -48,6 +50,12 @@ const COUNTED: readonly [string, string][] = [
   ['false_dominance', 'Overwritten unread'],
   ['false_siblings', 'False siblings'],
 ];
+
+const EXAMPLES: Record<string, ExampleKind> = {
+  siblings_seen: 'siblings',
+  stale_reads: 'stale_or_missing',
+  false_dominance: 'lost',
+};
 
 /** An unarmed check of the second class waits for a heal, once there is something to heal. */
 function rowOf(app: Deps, one: Invariant, wounded: boolean): Row {
@@ -156,6 +164,11 @@ export function checksBox(app: Deps, isOpen = false): TemplateResult {
       <span class="d"><span class="unseen">${HEARD[r.sign] ?? ''}</span>${r.detail}</span></div>`;
   };
   const last = (name: string) => async () => {
+    const kind = EXAMPLES[name];
+    // The requests of a workload have no events on the timeline that could be selected.
+    if (kind && hasWorkload(app.run) && app.ui.stories) {
+      return app.ui.stories.showExample(kind, Number.POSITIVE_INFINITY);
+    }
     const at_ms = await app.session.ask('counted', { name });
     if (at_ms !== undefined) await goTo(app, at_ms);
   };

@@ -1,15 +1,13 @@
-/** Connects the health panel, the things to try and the following of a write to a simulated run. */
+/** Connects the health panel, the outcomes and the things to try to a simulated run. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { compareDesigns, isShop, openShop } from '../../state/shop';
 import { type Offer, panel } from '../../ui/health-panel';
 import { gossip, handoff, repair } from '../../ui/health-progress';
-import { caption, headline, reason } from '../../ui/health-words';
-import { outcomesPanel } from '../../ui/outcomes-panel';
-import { outcomeWords, periodOf } from '../../ui/outcomes-words';
-import { Follower } from './follow';
-import type { Hint } from './follow-steps';
+import { caption, headline, reason, type Situation } from '../../ui/health-words';
+import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
+import { type OutcomeWords, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { offersFor } from './offers';
 import { situationOf } from './situation';
 import { ThingsToTry } from './things-to-try';
@@ -20,7 +18,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide
 
 export class Explorer {
   readonly thingsToTry: ThingsToTry;
-  readonly #follower: Follower;
+  /** The counts stay as they were while a story shows the past. */
+  #outcomes: OutcomeWords | undefined;
   #announced = '';
 
   /** `announce` passes a sentence to screen readers. */
@@ -30,21 +29,19 @@ export class Explorer {
     private readonly announce: (sentence: string) => void,
   ) {
     this.thingsToTry = new ThingsToTry(app);
-    this.#follower = new Follower(app);
     app.session.on('pulled', () => this.#observe());
   }
 
-  /** A screen reader hears a change of status and each followed step, but no running count. */
+  /** A screen reader hears a change of status, but no running count. */
   #observe(): void {
     const situation = situationOf(this.app.run);
-    if (!situation || !isShop(this.app.run)) return;
+    if (!situation || !isShop(this.app.run) || this.app.ui.stories?.isOpen) return;
     this.thingsToTry.observe(situation);
     const { word, loss } = headline(situation);
-    const step = this.#follower.shown?.text;
-    const topic = step ?? `${word} ${Boolean(loss)} ${situation.report.health.outstanding.down}`;
+    const topic = `${word} ${Boolean(loss)} ${situation.report.health.outstanding.down}`;
     if (topic === this.#announced) return;
     this.#announced = topic;
-    this.announce(step ?? `${[word, loss].filter(Boolean).join(', ')}. ${reason(situation)}`);
+    this.announce(`${[word, loss].filter(Boolean).join(', ')}. ${reason(situation)}`);
   }
 
   panel(): TemplateResult | typeof nothing {
@@ -56,9 +53,10 @@ export class Explorer {
     return panel({
       situation,
       progress: [gossip(situation, run.snap.news ?? null), handoff(situation), repair(situation)],
-      offers: offersFor(this.app, report.health).map((offer) =>
-        this.#keepingFocus(offer, '.health'),
-      ),
+      offers: [
+        ...offersFor(this.app, report.health),
+        ...(isShop(run) ? [] : this.#recoveryOffer(situation)),
+      ].map((offer) => this.#keepingFocus(offer, '.health')),
       showKey,
       selectedKey: ui.selection.key,
       outcomes: isShop(run) ? undefined : this.outcomes(),
@@ -70,10 +68,21 @@ export class Explorer {
     const { run, ui } = this.app;
     const situation = situationOf(run);
     if (!situation) return undefined;
-    const compare = html`<button class="go to-designs" @click=${() => compareDesigns(ui)}
+    const openTable = async () => {
+      await ui.stories?.leave();
+      compareDesigns(ui);
+    };
+    const compare = html`<button class="go to-designs" @click=${() => ui.guard(openTable())}
       >Compare designs</button>`;
-    const words = outcomeWords(situation.report.outcomes, periodOf(situation), isShop(run));
-    return outcomesPanel(words, isShop(run) ? compare : nothing);
+    const { stories } = ui;
+    if (stories?.home_ms === undefined || !this.#outcomes) {
+      this.#outcomes = outcomeWords(situation.report.outcomes, periodOf(situation), isShop(run));
+    }
+    const examples: Examples = {
+      shown: stories?.kind,
+      show: (kind, count) => stories && ui.guard(stories.showExample(kind, count)),
+    };
+    return outcomesPanel(this.#outcomes, examples, isShop(run) ? compare : nothing);
   }
 
   /** An offer disappears once it is taken, so the focus moves to the element around it. */
@@ -97,15 +106,10 @@ export class Explorer {
   #narration(): [string, Offer[]] {
     const { app } = this;
     const { run, ui } = app;
-    const [situation, follower] = [situationOf(this.app.run), this.#follower];
+    const [situation, { stories }] = [situationOf(run), ui];
     const leaving = (label: string, act: () => unknown) =>
       this.#keepingFocus({ label, act }, '.shop-caption');
     if (!situation) return ['', []];
-    if (follower.shown) {
-      const isLast = follower.at === follower.steps.length - 1;
-      const next = isLast ? [] : [{ label: 'Next step', act: follower.next }];
-      return [follower.shown.text, [...next, leaving('Back to real time', follower.stop)]];
-    }
     if (run.frame.now >= run.frame.until) {
       const again = leaving('Start over', () => ui.guard(openShop(app)));
       return ['This run has reached its time limit. You can still rewind it.', [again]];
@@ -114,27 +118,16 @@ export class Explorer {
     const idle = rate ? `Shoppers send ${rate} requests a second.` : 'The shoppers have stopped.';
     const text = caption(situation) || `${idle} Click a node and kill it.`;
     const { down, is_partitioned } = situation.report.health.outstanding;
-    const { hint } = follower;
     const offers: Offer[] = [];
-    if (hint && situation.hasHandoff) offers.push(this.#hintOffer(hint, is_partitioned));
-    else if (rate && (down.length > 0 || is_partitioned)) {
-      offers.push({ label: 'Follow one write', act: () => ui.guard(follower.followWrite()) });
+    if (stories && rate && (down.length > 0 || is_partitioned)) {
+      offers.push({ label: 'Follow one write', act: () => ui.guard(stories.followWrite()) });
     }
-    return [text, offers];
+    return [text, [...offers, ...this.#recoveryOffer(situation)]];
   }
 
-  #hintOffer(hint: Hint, isPartitioned: boolean): Offer {
-    const { run, ui } = this.app;
-    const node = run.nodeName(hint.target);
-    const isCrashed = run.snap?.state.nodes[node]?.state === 'crashed';
-    const isBlocked = isPartitioned || run.snap?.health?.health.outstanding.down.includes(node);
-    const [label, repair] =
-      isCrashed && !isPartitioned
-        ? [`Follow its hint as ${node} restarts`, { restart: { node } }]
-        : [
-            `${isBlocked ? 'Heal, and follow' : 'Follow'} its hint`,
-            isBlocked ? { heal: {} } : null,
-          ];
-    return { label, act: () => ui.guard(this.#follower.followHint(hint, repair)) };
+  #recoveryOffer(situation: Situation): Offer[] {
+    const { stories, guard } = this.app.ui;
+    if (!stories || stories.isOpen || headline(situation).word !== 'Recovered') return [];
+    return [{ label: 'Watch it again, slowly', act: () => guard(stories.replayRecovery()) }];
   }
 }

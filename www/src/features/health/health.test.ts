@@ -16,7 +16,6 @@ import { openApp } from '../../state/test-engine';
 import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
 import { outcomeWords, periodOf } from '../../ui/outcomes-words';
-import { hintOf, writeSteps } from './follow-steps';
 import { offersFor } from './offers';
 import { situationOf } from './situation';
 import { TASKS } from './tasks';
@@ -209,7 +208,6 @@ test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', asy
       }
     }
     checkOutcomes(now, atFault, snap);
-    await checkTrace(app, now);
     const command = randomCommand(rng, snap);
     if (!('restart' in command || 'heal' in command)) atFault = app.run.snap as Snapshot;
     await act(command);
@@ -258,46 +256,3 @@ function checkOutcomes(situation: Situation, atFault: Snapshot, snap: Snapshot) 
   const early = atFault.now / 1000 - Number(minutes) * 60 - Number(seconds);
   expect(early > -0.001 && early < (minutes ? 1 : 0.1), words.summary).toBe(true);
 }
-
-/** Runs the traced write, and checks that the nodes do what its steps say. */
-async function checkTrace(app: Awaited<ReturnType<typeof openApp>>, { name }: Situation) {
-  const trace = await app.session.ask('traceWrite', {});
-  if (!trace) return;
-  const steps = writeSteps(trace, app.run.snap?.ring.w ?? 0, name);
-  const times = steps.map(({ at_ms }) => at_ms);
-  const story = steps.map(({ text }) => text).join('\n');
-  expect(times, story).toEqual([...times].sort((a, b) => a - b));
-  expect(story).not.toMatch(/undefined|null|NaN| {2}|: \./);
-  app.ui.select({ tab: 'key', key: trace.key });
-  for (const { at_ms, text } of steps) {
-    await app.playback.seek(at_ms + 1e-4);
-    const { state, key } = app.run.snap as Snapshot;
-    const [, coordinator = '', skipped = ''] = /^(\w) suspects (.+), and skips/.exec(text) ?? [];
-    for (const node of skipped.match(/\b[A-L]\b/g) ?? []) {
-      expect(state.nodes[coordinator]?.suspects, story).toContain(node);
-    }
-    const hint = hintOf(trace);
-    if (hint && text.startsWith(`${name(hint.holder)} stores a hinted`)) {
-      expect(key?.holders, story).toContainEqual(
-        expect.objectContaining({ node: hint.holder, hint_for: hint.target }),
-      );
-    }
-  }
-}
-
-test('the next affected write skips a suspected replica, and leaves a hint', async () => {
-  const { app, pass, act } = await shop();
-  expect(await app.session.ask('traceWrite', {})).toBeNull();
-  await act(kill('E'));
-  await pass(15_000);
-  const trace = await app.session.ask('traceWrite', {});
-  if (!trace) throw new Error('no write is affected');
-  const story = writeSteps(trace, 2, (node) => app.run.nodeName(node)).map(({ text }) => text);
-  expect(story.join('\n')).toMatch(
-    /writes .* to cart-\d+.*\n.*preference list.*E.*\n\w suspects E, and skips it/,
-  );
-  expect(story).toContainEqual(
-    expect.stringMatching(/^[FGH] stores a hinted replica .* reach E\.$/),
-  );
-  expect(story).toContainEqual(expect.stringMatching(/^\w and \w acknowledged .* \(W = 2\)/));
-});

@@ -2,6 +2,7 @@
 
 import type { RingHealth } from '../../engine/types';
 import type { App } from '../../state/app';
+import { healNetwork } from '../../state/heal';
 import { hasLeft } from '../../state/members';
 import { replay } from '../../state/shop';
 import type { Offer } from '../../ui/health-panel';
@@ -14,8 +15,8 @@ const FAILING_DISK = 3;
 export function offersFor(app: Deps, { status, outstanding }: RingHealth): Offer[] {
   const { run, ui, actions, guide } = app;
   const ring = run.snap?.ring;
-  // A lesson and a class decide for themselves what happens next.
-  if (status !== 'degraded' || !ring || guide.isLesson || ui.room) return [];
+  // A lesson, a class and a story decide for themselves what happens next.
+  if (status !== 'degraded' || !ring || guide.isLesson || ui.room || ui.stories?.isOpen) return [];
   const { down, full, is_partitioned, need_handoff, need_anti_entropy } = outstanding;
   const command = (label: string, ...entries: object[]): Offer => ({
     label,
@@ -44,7 +45,7 @@ export function offersFor(app: Deps, { status, outstanding }: RingHealth): Offer
       offers.push(command(`Remove ${node} for good`, { leave: { node } }));
     }
   }
-  if (is_partitioned) offers.push(command('Heal the network', { heal: {} }));
+  if (is_partitioned) offers.push({ label: 'Heal the network', act: () => healNetwork(app) });
   if (offers.length > 0) return offers;
   const repairs = full.map((name) => ({ disk: { node: name, is: 'well' } }));
   if (repairs.length > 0) offers.push(command('Free the disk', ...repairs));

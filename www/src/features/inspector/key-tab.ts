@@ -1,8 +1,9 @@
 /** A key: where it lies, who holds what, and its versions side by side. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { KeyView, OpView, Version } from '../../engine/types';
+import type { KeyState, KeyView, OpView, Version } from '../../engine/types';
 import type { App } from '../../state/app';
+import { isShop } from '../../state/shop';
 import { clockText, count } from '../../state/text';
 import { history, type Versioning } from '../../state/versions';
 import { cards, covered, disagreement, marked } from '../../ui/cards';
@@ -83,10 +84,30 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
       <h2><code>${app.run.keyName(view.key)}</code></h2></div>
       <p class="isub">partition ${view.partition} of ${ring.partitions}, at
         <code>${view.position.slice(0, 8)}…</code></p></div>
+    ${stateOf(app, view)} ${isShop(app.run) ? app.ui.stories?.history(view.key) : nothing}
     <section><h3>What each node stores</h3>
       ${nodesOf(view).map((node) => row(app, view, node))}</section>
     ${versionsOf(app, view)} ${mergeOf(app, view, merge)}
     ${outside(view, ring)}`;
+}
+
+/** What is wrong with a key, as a statement and as the rest of a question. */
+const STATES: Partial<Record<KeyState, [string, string]>> = {
+  hinted: ['A copy is in a hint.', 'is a copy in a hint'],
+  under_replicated: ['It has too few copies.', 'does it have too few copies'],
+  offline: ['It is only on nodes that are down.', 'is it offline'],
+  lost: ['It has lost a write.', 'has it lost a write'],
+};
+
+function problemOf({ run, ui }: Deps, { key }: KeyView): [string, string] | undefined {
+  const { keys = [], lost = [] } = (ui.stories && run.snap?.health) || {};
+  const state = keys.find((one) => one.key === key)?.state ?? 'replicated';
+  return STATES[state] ?? (lost.some((one) => one.key === key) ? STATES.lost : undefined);
+}
+
+function stateOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
+  const [statement, question] = problemOf(app, view) ?? [];
+  return question ? html`<p>${statement} ${why(app, { key: view.key }, question)}</p>` : nothing;
 }
 
 function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
@@ -98,7 +119,7 @@ function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
   const past = history(view, ops, PAST_MAX);
   const title = versions.length > 1 ? count(versions.length, 'sibling') : 'Newest version';
   return html`<section><h3>${title}</h3>
-    <div class="asks">${why(app, { key: view.key }, 'does it have these versions')}</div>
+    <div class="asks">${problemOf(app, view) ? nothing : why(app, { key: view.key }, 'does it have these versions')}</div>
     ${past.length ? covered(past, versions.length, versioning) : nothing}
     ${cards(versions, ops, compares)}
     <p class="note">${compares ? disagreement(versions) : WHAT[versioning]}${

@@ -24,16 +24,21 @@ export function why(
 export function answer(app: Deps): TemplateResult | typeof nothing {
   const { why } = app.ui;
   if (!why) return nothing;
-  const { sentences, cut_short, what } = why;
+  const { sentences, cut_short, what, story } = why;
+  const steps = (story?.steps ?? []).map(
+    ({ at_ms, text }, i) => html`<li><button title="Show this step on the ring"
+      @click=${() => story?.show(i)}><time>${seconds(at_ms)}</time> <span>${text}</span></button></li>`,
+  );
+  // After a chain of events, only the story's last step is new: it names the cause.
+  const rows = [
+    ...sentences.map((one) => row(app, one)),
+    ...steps.slice(sentences.length ? -1 : 0),
+  ];
   const nothingLeft = html`<p class="note">No event explains this yet.</p>`;
   return html`<section class="because" aria-label="Why">
     <h3>Why ${what}?<button class="link" @click=${() => app.ui.closeWhy()}>Close</button></h3>
     ${cut_short ? html`<p class="note">Earlier causes are not shown.</p>` : nothing}
-    ${
-      sentences.length
-        ? html`<ol aria-label="Why">${sentences.map((sentence) => row(app, sentence))}</ol>`
-        : nothingLeft
-    }</section>`;
+    ${rows.length ? html`<ol aria-label="Why">${rows}</ol>` : nothingLeft}</section>`;
 }
 
 function row(app: Deps, { event, at_ms, text }: Sentence): TemplateResult {

@@ -4,12 +4,16 @@ import { OutcomeLedger } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
 import type { Outcomes } from '../../engine/types';
 import { clockText } from '../../state/text';
+import { RecentExamples } from './examples';
 import type { Write } from './ledger';
 import { CARTS, cartKey } from './shoppers';
+
+const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 
 export class LiveOutcomes {
   /** Whether shoppers have sent any request. */
   hasRequests = false;
+  readonly examples = new RecentExamples();
   #opened: OutcomeLedger | undefined;
   #from_ms = 0;
 
@@ -17,10 +21,7 @@ export class LiveOutcomes {
   constructor(private readonly versioning: () => string) {}
 
   get #ledger(): OutcomeLedger {
-    this.#opened ??= new OutcomeLedger(
-      Array.from({ length: CARTS }, (_, cart) => cartKey(cart)),
-      this.versioning(),
-    );
+    this.#opened ??= new OutcomeLedger(KEYS, this.versioning());
     return this.#opened;
   }
 
@@ -34,24 +35,37 @@ export class LiveOutcomes {
 
   /** Restarts the counts at a new fault. */
   countFrom(ms: number): void {
-    if (ms > this.#from_ms) this.#ledger.countFrom(ms);
+    if (ms > this.#from_ms) {
+      this.#ledger.countFrom(ms);
+      this.examples.clear();
+    }
     this.#from_ms = ms;
   }
 
-  /** `response` is null if the request has failed. */
-  onResponse({ op, key }: ClientRequest, began_ms: number, response: ClientResponse | null): void {
+  onResponse({ op, key, value }: ClientRequest, began_ms: number, response: ClientResponse): void {
     this.hasRequests = true;
-    if (!response) {
+    if (response.outcome !== 'ok') {
       this.#ledger.onFailure(op === 'get');
+      this.examples.onFailure(key, value, response.error ?? response.outcome);
       return;
     }
     const { context = '', versions } = response;
     const clocks = versions.map(({ clock }) => clockText(clock));
     const values = versions.map(({ value }) => (typeof value === 'string' ? value : ''));
-    this.#ledger.onSuccess(op === 'get', key, began_ms, performance.now(), context, clocks, values);
+    const read = this.#ledger.onSuccess(
+      op === 'get',
+      key,
+      began_ms,
+      performance.now(),
+      context,
+      clocks,
+      values,
+    );
+    if (read) this.examples.onRead(key, values, read);
   }
 
-  onLoss({ key, context }: Write): void {
+  onLoss({ key, value, context }: Write): void {
+    if (KEYS.includes(key)) this.examples.onLoss(key, value);
     this.#opened?.onLoss(key, context);
   }
 

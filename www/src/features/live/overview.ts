@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { type Offer, panel } from '../../ui/health-panel';
 import { gossip, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
-import { outcomesPanel } from '../../ui/outcomes-panel';
+import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import type { Commands } from './commands';
 import type { LiveRing } from './ring';
@@ -78,6 +78,25 @@ export function healthPanel(ring: LiveRing): TemplateResult | typeof nothing {
   })}<p class="unseen" role="status">${word}${loss && ', with a loss'}. ${reason(situation)}</p>`;
 }
 
+function examplesOf(ring: LiveRing): Examples {
+  const [{ examples }, { ui }] = [ring.outcomes, ring];
+  const items = examples.shown?.examples.map(
+    ({
+      key,
+      text,
+    }) => html`<li><button class="link" @click=${() => ui.guard(ring.follow({ kind: 'key', key }))}
+      >${key}</button> ${text}</li>`,
+  );
+  return {
+    shown: examples.shown?.kind,
+    list: html`<ol class="examples" aria-label="Recent examples">${items}</ol>`,
+    show(kind) {
+      examples.toggle(kind);
+      ui.changed();
+    },
+  };
+}
+
 /** Shows what shoppers saw: in a column of its own on a wide page, and otherwise in the panel. */
 export function shoppersPanel(
   ring: LiveRing,
@@ -86,7 +105,10 @@ export function shoppersPanel(
   const isHere = place === (ring.ui.isWide ? 'column' : 'panel') && ring.isOverview;
   const situation = isHere && ring.outcomes.hasRequests && ring.health?.situation();
   if (!situation) return nothing;
-  const content = outcomesPanel(outcomeWords(situation.report.outcomes, periodOf(situation), true));
+  const content = outcomesPanel(
+    outcomeWords(situation.report.outcomes, periodOf(situation), true),
+    examplesOf(ring),
+  );
   return place === 'panel'
     ? content
     : html`<aside class="shoppers" aria-label="Shoppers">${content}</aside>`;

@@ -6,11 +6,12 @@ import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop';
+import type { Spotlight } from '../../state/ui-state';
 import { SMALL_RING, tintOf } from '../tint';
-import { drawClientEdge, drawCount, drawEdge, drawQuorum } from './activity';
+import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve } from './activity';
 import { clientSpots, isCutOff, seated, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
-import { type Geometry, hasWords, nodeAt } from './geometry';
+import { type Geometry, hasWords, nodeAt, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
@@ -32,7 +33,7 @@ import { drawTransfers, type Transfers, transfersOf } from './transfers';
 import type { Box } from './words';
 
 /** A live ring has no guide. */
-type Deps = Pick<App, 'run'> & Partial<Pick<App, 'guide'>>;
+type Deps = Pick<App, 'run'> & Partial<Pick<App, 'guide' | 'ui'>>;
 
 const FONT_MIN_PX = 13;
 /** Labels that do not fit shrink by this factor, step by step. */
@@ -75,12 +76,22 @@ export function annotations(
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
   taken.push(boxAround({ x: 0, y: size * 0.3 }, { width: size * 6.5, height: size * 4 }));
+  if (g.isSmall) taken.push(...pathBoxes(g, app.ui?.spotlight));
   const hasLabels = mayLabel && g.isSmall && (g.plain || hasWords(g));
   // In Explore, screen readers get the same data from the inspector and the tables.
   return svg`<g class="annotations" aria-hidden=${!g.plain}>${
-    transfers?.total ? nothing : activity(app, g, focus, size)
+    transfers?.total || app.ui?.spotlight ? nothing : activity(app, g, focus, size)
   } ${transfers ? drawTransfers(g, transfers, size, taken) : nothing}
     ${hasLabels ? labels(app, g, view, { ...focus, transfers }, taken) : nothing}</g>`;
+}
+
+/** Returns the room that the arrows of a story need in any of its steps. */
+function pathBoxes(g: Geometry, spotlight?: Spotlight | null): Box[] {
+  return (spotlight?.paths ?? []).flatMap(({ from, to }) =>
+    Array.from({ length: 9 }, (_, i) =>
+      boxAround(split(edgeCurve(g, from, to), (i + 1) / 10).at, { width: 4, height: 4 }),
+    ),
+  );
 }
 
 /** A later request replaces the picture of a repair. */
@@ -221,10 +232,12 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     pending.push({ label, place });
   }
 
-  const hasClocks = !g.phone && (view?.alive.length ?? 0) > 1;
+  const hasClocks = !g.phone && !app.ui?.spotlight && (view?.alive.length ?? 0) > 1;
   const hasPlaces = !g.phone || new Set(live?.places).size > 1;
   const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces, isNamed: !live && g.nodes > 8 };
-  const carded = view ? replicaLabels(run, view, detail) : loadLabels(run, focus.transfers?.before);
+  const carded = view
+    ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
+    : loadLabels(run, focus.transfers?.before);
   for (const { node, ...one } of carded) addCard(node, set(one, 1, g.phone));
   for (let node = 0; g.plain && !view && node < g.nodes; node++) {
     const text = `${run.frame.nodeSlow(node)}× slower`;

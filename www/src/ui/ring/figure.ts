@@ -265,7 +265,7 @@ export class RingFigure {
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
       ${ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing}
-      ${overview ? drawOverview(g, run, overview) : annotations(this.#app, g, view, taken, this.hasLabels)}
+      ${overview ? drawOverview(g, run, overview, ui.spotlight !== null) : annotations(this.#app, g, view, taken, this.hasLabels)}
       ${isOverview && g.dots ? this.#labelDots(g) : nothing}
       ${keys.map((key, i) =>
         drawKey(g, {

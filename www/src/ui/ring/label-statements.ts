@@ -65,8 +65,12 @@ function wasDeleted(run: RunView, { key }: KeyView, [version]: readonly Version[
   return seen.some(({ versions }) => versions.some((one) => nameOf(one) === nameOf(version)));
 }
 
-/** Returns a statement for each node that stores the key, or should. */
-export function copyStatements(run: RunView, view: KeyView): CopyStatement[] {
+/** Returns a statement for each node that stores the key, or should, or was asked for it. */
+export function copyStatements(
+  run: RunView,
+  view: KeyView,
+  asked: readonly number[] = [],
+): CopyStatement[] {
   const n = run.snap?.ring.n ?? 0;
   const live = run.snap?.live;
   const byNode = new Map<number, Holder[]>();
@@ -77,7 +81,7 @@ export function copyStatements(run: RunView, view: KeyView): CopyStatement[] {
   const hasBuffer = !live && writeBufferOf(run.source) > 0;
   const write = lostWrite(run, view);
   const losers = new Set(write?.answers.map(({ node }) => run.nodeIndex(node)));
-  for (const node of losers) if (!byNode.has(node)) byNode.set(node, []);
+  for (const node of [...losers, ...asked]) if (!byNode.has(node)) byNode.set(node, []);
   return [...byNode].map(([node, held]) => {
     const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
     const versions = [...distinct.values()];

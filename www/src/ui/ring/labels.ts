@@ -2,6 +2,7 @@
 
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
+import { isShop } from '../../state/shop';
 import { clockText, count, duration, valueText } from '../../state/text';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
@@ -47,6 +48,18 @@ function valueLines<V extends Pick<Version, 'value'>>(
   });
 }
 
+/** A missing cart must not be taken for an empty one. The spaces let a cart's items wrap. */
+function cartLines(
+  versions: readonly Version[],
+  detail?: (version: Version) => string | undefined,
+): Line[] {
+  if (versions.length === 0) return [{ kind: 'datum', text: 'nothing' }];
+  return valueLines(versions, detail).map((line) => ({
+    ...line,
+    text: line.text.replaceAll(/,(?=\S)/g, ', '),
+  }));
+}
+
 const SHORTER: readonly [RegExp, string][] = [
   [/^✕ lost from memory/, '✕ lost'],
   [/^✕ its disk failed/, ''],
@@ -83,6 +96,8 @@ export interface ReplicaDetail {
   hasPlaces: boolean;
   /** Among many nodes a card may stand beside a neighbour, so it names its own. */
   isNamed?: boolean;
+  /** Further nodes that get a card. */
+  asked?: readonly number[];
 }
 
 function roleText({ role }: CopyStatement, isNumbered: boolean): string {
@@ -103,7 +118,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     const dot = hasDots && dotOf(run, version);
     return hasDots ? (dot ? `dot ${dot}` : undefined) : `[${clockText(version.clock)}]`;
   };
-  return copyStatements(run, view).map((copy) => {
+  return copyStatements(run, view, detail.asked).map((copy) => {
     const { node, state, versions, medium } = copy;
     const [role, isHint] = [roleText(copy, detail.isNumbered), copy.role.is === 'hint'];
     const notes = [
@@ -128,7 +143,11 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
         ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
         { kind: 'role', text },
-        ...(state === 'unknown' ? [UNKNOWN] : valueLines(versions, clocks)),
+        ...(state === 'unknown'
+          ? [UNKNOWN]
+          : isShop(run)
+            ? cartLines(versions, clocks)
+            : valueLines(versions, clocks)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
         ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),
         ...remark(copy.isRestored ? 'was restored from a backup' : ''),

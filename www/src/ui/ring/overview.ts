@@ -9,7 +9,7 @@ import { figure } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { KEY_STATES } from '../key-states';
 import { drawCount, drawEdge, drawQuorum } from './activity';
-import { type Geometry, nodeTurn, polar, pt } from './geometry';
+import { type Geometry, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';
 import { drawInformed } from './gossip';
 import { drawRequests } from './requests';
 
@@ -20,18 +20,27 @@ const ARROWS_MAX = 16;
 
 const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
 
-export function drawOverview(g: Geometry, run: RunView, report: HealthReport): SVGTemplateResult {
+/** With `isStill`, it leaves all arrows to a story. */
+export function drawOverview(
+  g: Geometry,
+  run: RunView,
+  report: HealthReport,
+  isStill = false,
+): SVGTemplateResult {
   const { keys, status } = report.health;
   const { news, now = 0 } = run.snap ?? {};
   const isFresh =
-    news && (news.kind === 'failure' || news.uninformed.length || now < news.updated_ms + NEWS_MS);
-  const isFlowing = status === 'recovering' && run.source.config?.hinted_handoff !== false;
+    !isStill &&
+    news &&
+    (news.kind === 'failure' || news.uninformed.length || now < news.updated_ms + NEWS_MS);
+  const isFlowing =
+    !isStill && status === 'recovering' && run.source.config?.hinted_handoff !== false;
   const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
   const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
   const noun = `${nounOf(run)}s`;
   const words = g.orbit < 130 ? 'replicated' : `${noun} fully replicated`;
   return svg`<g class="overview">${isFresh ? drawInformed(g, news, false) : nothing}
-    ${drawRequests(g, run)}
+    ${isStill ? nothing : drawRequests(g, run)}
     ${handoffs.map(({ holder, target }) => drawEdge(g, holder, target, 'hinted flowing'))}
     ${g.dots ? nothing : drawHints(g, report.hints)}
     ${drawCount(`${figure(keys.replicated)} of ${figure(total)}`, words, textSize(g))}</g>`;
@@ -56,10 +65,15 @@ function drawHints(g: Geometry, groups: readonly HintGroup[]): SVGTemplateResult
   });
 }
 
-/** Draws the path of the one write or hint that the user follows. */
-export function drawSpotlight(g: Geometry, run: RunView, { edges, quorum }: Spotlight) {
+/** Draws one step of a story. */
+export function drawSpotlight(
+  g: Geometry,
+  run: RunView,
+  { edges, quorum, marked = [] }: Spotlight,
+) {
   const replies = quorum?.nodes.map((node) => ({ node, name: run.nodeName(node) })) ?? [];
-  const boxes = quorum && { title: `W = ${quorum.need}`, need: quorum.need, replies };
-  return svg`<g class="overview">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
-    ${boxes ? drawQuorum(boxes, textSize(g) * 0.85) : nothing}</g>`;
+  const halo = ({ x, y }: Point) => svg`<circle class="halo" cx=${x} cy=${y} r=${g.disc + 5} />`;
+  return svg`<g class="overview spotlight">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
+    ${marked.map((node) => halo(nodeAt(g, node)))}
+    ${quorum ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85) : nothing}</g>`;
 }

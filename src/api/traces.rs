@@ -1,0 +1,175 @@
+//! What a replay of a part of a run has recorded. Nodes are given by their index, and versions by
+//! their index in [`KeyTrace::versions`].
+
+use super::outcomes::RequestOutcome;
+
+api! {
+    /// A request that a search has found.
+    pub struct Example {
+        pub op: usize,
+        pub key: String,
+        pub started_ms: f64,
+        /// The count after this request.
+        pub ordinal: u32,
+        /// The count before this request, which is the ordinal of the previous example.
+        pub earlier: u32,
+    }
+
+    /// What has brought a version to a node, or taken it away.
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum ChangeReason {
+        /// The node stored it when the trace began.
+        Earlier,
+        Write,
+        Handoff,
+        ReadRepair,
+        AntiEntropy,
+        Transfer,
+        GarbageCollection,
+        /// It was not durable when the node crashed.
+        Crash,
+        LostDisk,
+        Backup,
+    }
+
+    /// Everything that happened to one key during some time.
+    #[derive(Default)]
+    pub struct KeyTrace {
+        pub key: String,
+        pub from_ms: f64,
+        pub to_ms: f64,
+        /// Whether it ends early, because it has reached its size limit.
+        pub is_truncated: bool,
+        pub versions: Vec<TracedVersion>,
+        pub placements: Vec<TracedPlacement>,
+        /// In the order of time.
+        pub changes: Vec<TracedChange>,
+        /// The requests that began during this time.
+        pub requests: Vec<TracedRequest>,
+        /// The acknowledged writes that no other supersedes, at the end.
+        pub due: Vec<u32>,
+    }
+
+    pub struct TracedVersion {
+        /// The beginning of its value. Null for a tombstone.
+        pub value: Option<String>,
+        /// When it was written, by its coordinator's clock.
+        pub stamp_ms: f64,
+        /// It supersedes these versions, and whatever they supersede.
+        pub supersedes: Vec<u32>,
+    }
+
+    pub struct TracedPlacement {
+        pub at_ms: f64,
+        pub replicas: Vec<u32>,
+    }
+
+    /// What a node stores from now on: as its own replica, or as a hint for another node.
+    pub struct TracedChange {
+        pub at_ms: f64,
+        pub node: u32,
+        pub hint_for: Option<u32>,
+        pub versions: Vec<u32>,
+        pub reason: ChangeReason,
+        /// The other node that took part, if there was one.
+        pub peer: Option<u32>,
+    }
+
+    #[derive(Default)]
+    pub struct TracedRequest {
+        /// The number that its messages carry in a frame.
+        pub op: usize,
+        /// Null for a request of a workload.
+        pub name: Option<String>,
+        pub client: Option<String>,
+        pub is_read: bool,
+        /// The beginning of a put's value.
+        pub value: Option<String>,
+        /// The request whose context a write passes, if that is known.
+        pub context_of: Option<usize>,
+        /// R or W.
+        pub need: u32,
+        pub started_ms: f64,
+        /// The node that the client contacted. Null if none was up.
+        pub via: Option<u32>,
+        pub coordinator: Option<u32>,
+        pub forwards: Vec<TracedCall>,
+        /// A coordinator that reads or stores its own copy calls itself.
+        pub calls: Vec<TracedCall>,
+        /// The replicas that were suspected by a node that handled it. For a refusal, any nodes.
+        pub suspicions: Vec<TracedSuspicion>,
+        pub finished_ms: Option<f64>,
+        pub outcome: Option<RequestOutcome>,
+        /// Why it has failed. Empty if it has not.
+        pub error: String,
+        /// The nodes whose responses counted toward R or W.
+        pub quorum: Vec<u32>,
+        /// What a read has returned, or a write has made.
+        pub versions: Vec<u32>,
+        /// The due writes that a read lacks.
+        pub lacks: Vec<u32>,
+        pub returned: Vec<ReturnedItem>,
+    }
+
+    /// A message that asks a node to read, store or coordinate.
+    #[derive(Default)]
+    pub struct TracedCall {
+        pub from: u32,
+        pub node: u32,
+        pub fallback_for: Option<u32>,
+        pub sent_ms: f64,
+        pub lost_ms: Option<f64>,
+        /// When the response was counted, or when a forwarded write arrived.
+        pub answered_ms: Option<f64>,
+        pub is_refused: bool,
+        /// The node's response to a read.
+        pub versions: Vec<u32>,
+    }
+
+    pub struct TracedSuspicion {
+        pub node: u32,
+        pub whom: u32,
+        pub since_ms: f64,
+    }
+
+    /// An item that is in a cart again.
+    pub struct ReturnedItem {
+        pub name: String,
+        /// When its checkout was acknowledged.
+        pub bought_ms: f64,
+    }
+
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum RecoveryWork {
+        /// A node no longer suspects another.
+        Trust,
+        /// A node learns of a join.
+        Join,
+        /// A node learns of a removal.
+        Removal,
+        Handoff,
+        ReadRepair,
+        AntiEntropy,
+        Transfer,
+    }
+
+    /// A piece of news, or one record, has reached the node `to`.
+    pub struct RecoveryEvent {
+        pub at_ms: f64,
+        pub work: RecoveryWork,
+        /// The same as `to` if no other node has sent it.
+        pub from: u32,
+        pub to: u32,
+        /// The node that the news is about.
+        pub about: Option<u32>,
+    }
+
+    #[derive(Default)]
+    pub struct RecoveryTrace {
+        pub events: Vec<RecoveryEvent>,
+        /// Whether it ends early, because it has reached its size limit.
+        pub is_truncated: bool,
+    }
+}

@@ -1,0 +1,61 @@
+//! Collects what a replay needs to know of one event, and the log does not keep.
+
+use super::census::Mechanism;
+use crate::api::traces::ReturnedItem;
+use crate::base::blob::Key;
+use crate::base::id::NodeId;
+use crate::base::time::Instant;
+use crate::data::version::Version;
+use crate::protocol::message::{Input, Message, Write};
+
+/// The replay empties it after each event.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim::world) struct Tap {
+    pub handled: Vec<Handled>,
+    /// The number of a stale read, and a due write that it lacks.
+    pub lacking: Vec<(u64, Version)>,
+    /// Each with the time at which the read that found it began.
+    pub returned: Vec<(Instant, ReturnedItem)>,
+}
+
+/// An input that a node has handled.
+#[derive(Clone, Debug)]
+pub(in crate::sim::world) struct Handled {
+    pub node: NodeId,
+    /// The sender and the message, if the input was one.
+    pub received: Option<(NodeId, Message)>,
+    pub mechanism: Mechanism,
+    /// The keys whose records or hints the node has changed.
+    pub keys: Vec<Key>,
+    /// How many of those changes store a replica.
+    pub records: usize,
+}
+
+impl Tap {
+    pub fn on_input(&mut self, node: NodeId, input: &Input, mechanism: Mechanism) {
+        let received = match input {
+            Input::Receive { from, message } => Some((*from, message.clone())),
+            _ => None,
+        };
+        self.handled.push(Handled { node, received, mechanism, keys: Vec::new(), records: 0 });
+    }
+
+    pub fn on_write(&mut self, write: &Write) {
+        if let Write::Record { key, .. }
+        | Write::RecordGone { key }
+        | Write::Hint { key, .. }
+        | Write::HintGone { key, .. }
+        | Write::Grave { key, .. } = write
+            && let Some(handled) = self.handled.last_mut()
+        {
+            handled.keys.push(key.clone());
+            handled.records += usize::from(matches!(write, Write::Record { .. }));
+        }
+    }
+
+    pub fn clear(&mut self) {
+        self.handled.clear();
+        self.lacking.clear();
+        self.returned.clear();
+    }
+}

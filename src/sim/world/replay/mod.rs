@@ -1,0 +1,102 @@
+//! Replays a part of a run on a copy of its world, and records details that the run does not keep.
+//!
+//! A replay only observes, and it advances in slices, so that a caller can show its progress.
+
+mod example;
+mod key;
+mod recovery;
+mod requests;
+mod step;
+mod versions;
+
+use crate::api::traces::RecoveryTrace;
+use crate::base::time::Instant;
+use crate::sim::world::World;
+use crate::sim::world::health::Tap;
+pub(crate) use example::{ExampleSearch, Wanted};
+pub(crate) use key::KeyRecorder;
+use step::Step;
+
+pub(crate) enum Recorder {
+    Example(ExampleSearch),
+    Key(Box<KeyRecorder>),
+    Recovery(RecoveryTrace),
+}
+
+pub(crate) struct Replay {
+    world: World,
+    /// When the recording starts. Nothing once it has started.
+    starts: Option<Instant>,
+    recorder: Recorder,
+}
+
+impl Replay {
+    /// Prepares to record the events from `from` on. `world` must not be past that time.
+    pub fn new(mut world: World, from: Instant, recorder: Recorder) -> Replay {
+        world.monitor_health();
+        world.log_mut().keep();
+        Replay { world, starts: Some(from), recorder }
+    }
+
+    pub fn now(&self) -> Instant {
+        self.world.now
+    }
+
+    pub fn recorder(&self) -> &Recorder {
+        &self.recorder
+    }
+
+    /// Runs at most `max_events`. Returns whether it has reached `to`, or has no more to record.
+    pub fn advance(&mut self, to: Instant, max_events: u64) -> bool {
+        if let Some(from) = self.starts {
+            if from > self.world.now && !self.world.run_to(Instant(from.0 - 1), max_events) {
+                return false;
+            }
+            self.starts = None;
+            self.world.seen.load.is_pinned = true;
+            self.swap_tap(Tap::default());
+            if let Recorder::Key(recorder) = &mut self.recorder {
+                recorder.start(&self.world);
+            }
+        }
+        let is_over = (0..max_events).any(|_| self.is_complete() || !self.step(to));
+        if let Recorder::Key(recorder) = &mut self.recorder {
+            recorder.end(&self.world);
+        }
+        is_over
+    }
+
+    fn is_complete(&self) -> bool {
+        match &self.recorder {
+            Recorder::Example(search) => search.is_over,
+            Recorder::Key(recorder) => recorder.is_full(),
+            Recorder::Recovery(trace) => trace.is_truncated,
+        }
+    }
+
+    /// Records the next event. Returns false if there is none by `to`.
+    fn step(&mut self, to: Instant) -> bool {
+        let first = self.world.log().next_id();
+        if self.world.run_to(to, 1) {
+            return false;
+        }
+        let mut tap = self.swap_tap(Tap::default());
+        let step = Step::since(&self.world, first, &tap);
+        match &mut self.recorder {
+            Recorder::Example(search) => search.record(&step),
+            Recorder::Key(recorder) => recorder.record(&step),
+            Recorder::Recovery(trace) => recovery::record(trace, &step),
+        }
+        drop(step);
+        tap.clear();
+        self.swap_tap(tap);
+        let flights = &self.world.loads.flights;
+        self.world.seen.load.forget_before(flights.next_number() as usize - flights.span());
+        true
+    }
+
+    fn swap_tap(&mut self, tap: Tap) -> Tap {
+        let monitor = self.world.seen.monitor.as_mut();
+        monitor.and_then(|monitor| monitor.tap.replace(tap)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,78 @@
+//! Replays of parts of a run, from which the page makes its stories.
+
+use wasm_bindgen::prelude::*;
+
+use super::Sim;
+use crate::api::outcomes::RequestOutcome;
+use crate::api::traces::RecoveryTrace;
+use crate::base::blob::Key;
+use crate::base::time::Instant;
+use crate::sim::world::replay::{self, ExampleSearch, KeyRecorder, Recorder, Wanted};
+use crate::wasm::to_js;
+
+/// It has its own copy of the run, so neither affects the other.
+#[wasm_bindgen]
+pub struct Replay(replay::Replay);
+
+#[wasm_bindgen]
+impl Replay {
+    /// Runs at most `max_events`. Returns whether it has reached `to_ms`, or has its result.
+    pub fn advance(&mut self, to_ms: f64, max_events: u32) -> bool {
+        self.0.advance(Instant::from_ms_f64(to_ms), max_events.into())
+    }
+
+    pub fn now(&self) -> f64 {
+        self.0.now().as_ms_f64()
+    }
+
+    #[wasm_bindgen(unchecked_return_type = "Example | KeyTrace | RecoveryTrace | null")]
+    pub fn result(&self) -> Result<JsValue, JsError> {
+        match self.0.recorder() {
+            Recorder::Example(search) => to_js(&search.found),
+            Recorder::Key(recorder) => to_js(&recorder.trace()),
+            Recorder::Recovery(trace) => to_js(trace),
+        }
+    }
+}
+
+#[wasm_bindgen]
+impl Sim {
+    /// Searches for the request that raised a count to `ordinal`, by default for the latest.
+    #[wasm_bindgen(js_name = findExample)]
+    pub fn find_example(&self, count: &str, ordinal: Option<u32>) -> Option<Replay> {
+        let wanted = match count {
+            "current" => Wanted::Outcome(RequestOutcome::Current),
+            "siblings" => Wanted::Outcome(RequestOutcome::Siblings),
+            "stale" => Wanted::Outcome(RequestOutcome::Stale),
+            "missing" => Wanted::Outcome(RequestOutcome::Missing),
+            "failed" => Wanted::Outcome(RequestOutcome::Failed),
+            "stale_or_missing" => Wanted::StaleOrMissing,
+            "after_loss" => Wanted::AfterLoss,
+            "returned" => Wanted::ReturnedItem,
+            _ => return None,
+        };
+        self.timeline.find_example(wanted, ordinal).map(Replay)
+    }
+
+    /// Searches for the first write from a time on that a fault affects.
+    #[wasm_bindgen(js_name = findAffectedWrite)]
+    pub fn find_affected_write(&self, from_ms: f64) -> Replay {
+        self.replay(from_ms, Recorder::Example(ExampleSearch::of_affected_write()))
+    }
+
+    #[wasm_bindgen(js_name = traceKey)]
+    pub fn trace_key(&self, key: &str, from_ms: f64) -> Replay {
+        let versioning = self.world().setup().config.versioning;
+        let recorder = KeyRecorder::new(Key::new(key.as_bytes()), versioning);
+        self.replay(from_ms, Recorder::Key(Box::new(recorder)))
+    }
+
+    #[wasm_bindgen(js_name = traceRecovery)]
+    pub fn trace_recovery(&self, from_ms: f64) -> Replay {
+        self.replay(from_ms, Recorder::Recovery(RecoveryTrace::default()))
+    }
+
+    fn replay(&self, from_ms: f64, recorder: Recorder) -> Replay {
+        Replay(self.timeline.replay(Instant::from_ms_f64(from_ms), recorder))
+    }
+}

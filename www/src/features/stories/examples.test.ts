@@ -1,0 +1,111 @@
+/** Opens every kind of story in seeded runs, and checks it against a second simulator. */
+
+import { expect, test } from 'vitest';
+import { Rng } from '../../../shared/rng.ts';
+import type { Outcomes } from '../../engine/types';
+import { HALVES, kill, randomCommand, randomSettings } from '../../state/shop.test-support';
+import type { ExampleKind } from '../../state/stories';
+import { Oracle } from './oracle.test-support';
+import type { Story } from './story';
+import { shopAfter, textOf } from './test-support';
+
+type Shop = Awaited<ReturnType<typeof shopAfter>>;
+
+const DESIGNS = [
+  {},
+  { quorum: 'strict' },
+  { r: 1, w: 1 },
+  { r: 1, w: 3, quorum: 'strict' },
+  { versioning: 'last-write-wins' },
+];
+const FAULTS = {
+  'one kill': [kill('E')],
+  'three lost disks': [kill('E', 'lose'), kill('F', 'lose'), 700, kill('G', 'lose')],
+  'a partition and a kill': [HALVES, 500, kill('B')],
+  'all nodes killed': [...'ABCDEFGHIJKL'].flatMap((node) => [kill(node), 100]),
+};
+const SEEDS = Number(import.meta.env.VITE_STORY_SEEDS ?? 4);
+
+const countsOf = ({ reads, writes, reads_after_loss, items_returned }: Outcomes) => ({
+  ...reads,
+  failed: reads.failed + writes.failed,
+  after_loss: reads_after_loss,
+  returned: items_returned,
+});
+
+async function checkAll({ app, finder }: Shop, rng: Rng) {
+  const [find, oracle, { digest }] = [await finder(), new Oracle(app.run.kept), app.run.frame];
+  const { now, report, n, r, w } = find.moment;
+  const countAt = (ms: number) => {
+    oracle.sim.seek(ms);
+    return countsOf(oracle.sim.outcomes());
+  };
+  const check = (story: Story | null, needsCause: boolean, what: string) => {
+    if (!story) throw new Error(`no story for ${what}`);
+    oracle.check(story);
+    if (needsCause) expect(story.steps.at(-1)?.text, textOf(story)).toMatch(/^The causes?: you/);
+    return story;
+  };
+  for (const [kind, count] of Object.entries(countAt(now)) as [
+    keyof ReturnType<typeof countsOf>,
+    number,
+  ][]) {
+    const ordinal = count ? 1 + rng.below(count) : undefined;
+    const found = await find.example(kind as ExampleKind, ordinal);
+    if (!ordinal) {
+      expect(found).toBeNull();
+      continue;
+    }
+    const needsCause =
+      kind === 'failed' ||
+      kind === 'after_loss' ||
+      (r + w > n && (kind === 'stale' || kind === 'missing'));
+    const end = check(found, needsCause, kind).steps.at(-1)?.at_ms ?? 0;
+    expect(countAt(end - 1e-6)[kind], textOf(found)).toBeLessThan(ordinal);
+    expect(countAt(end)[kind]).toBeGreaterThanOrEqual(ordinal);
+  }
+  if (report.outcomes.writes_lost)
+    check(await find.example('lost'), report.discarded.length === 0, 'a loss');
+  for (const state of new Set(report.keys.map((mark) => mark.state))) {
+    const { key = '' } = rng.pick(report.keys.filter((mark) => mark.state === state)) ?? {};
+    check(await find.key(key), state !== 'replicated', state);
+    oracle.sim.seek(now);
+    const { node: holder = 0, hint_for: target } =
+      oracle.sim.key(key).holders.find(({ kind }) => kind === 'hint') ?? {};
+    if (target !== undefined) check(await find.hint({ holder, target, key }), true, 'a hint');
+  }
+  const write = report.health.status === 'degraded' && (await find.nextWrite());
+  if (write) oracle.check(write);
+  oracle.sim.free();
+  expect(await app.session.ask('digest', {})).toBe(digest);
+}
+
+const RUNS = DESIGNS.flatMap((design) =>
+  Object.entries(FAULTS).map(([name, faults]) => ({ design, name, faults })),
+);
+
+test.each(RUNS)(
+  '$name under $design',
+  async ({ design, name, faults }) => {
+    const rng = new Rng(JSON.stringify([design, name]));
+    const shop = await shopAfter(design, 2000, ...faults, 7000);
+    await checkAll(shop, rng);
+    await shop.run({ heal: {} }, 4000);
+    await checkAll(shop, rng);
+  },
+  300_000,
+);
+
+test.each([...Array(SEEDS).keys()])(
+  'random settings and faults (seed %i)',
+  async (seed) => {
+    const rng = new Rng(`stories ${seed}`);
+    const shop = await shopAfter({ hash_space: undefined, ...randomSettings(rng) }, 2000);
+    for (let i = 1; i <= 6; i++) {
+      if (shop.app.run.snap)
+        await shop.run(randomCommand(rng, shop.app.run.snap), 100 * (1 + rng.below(50)));
+      if (i % 3 === 0) await checkAll(shop, rng);
+    }
+  },
+  300_000,
+);

@@ -1,0 +1,176 @@
+/** Finds the story of a count, a key or a request, by replaying as little of the run as it needs. */
+
+import type {
+  Example,
+  KeyTrace,
+  LostWrite,
+  OpView,
+  RecoveryTrace,
+  TracedRequest,
+} from '../../engine/types';
+import type { ExampleKind } from '../../state/stories';
+import { endOf, Facts } from './facts';
+import {
+  destroyedWrite,
+  destruction,
+  discardedWrite,
+  type Hint,
+  handoffStory,
+  healthyStory,
+  hintStory,
+  isVersionOf,
+  stateStory,
+} from './key-stories';
+import { periodOf, recoveryStory } from './recovery-story';
+import type { Replayer } from './replayer';
+import { followedWrite, requestStory, returnedItem, staleRead } from './request-stories';
+import type { Moment, Story } from './story';
+
+/** An example, with the counts after and before it. */
+export type Numbered = Story & Pick<Example, 'ordinal' | 'earlier'>;
+
+/** How far a followed write or hint may lie ahead. */
+export const AHEAD_MS = 30_000;
+
+export class Finder {
+  constructor(
+    private readonly replayer: Replayer,
+    readonly moment: Moment,
+  ) {}
+
+  /** Returns the example that has raised a count to `ordinal`, by default the latest. */
+  async example(kind: ExampleKind, ordinal?: number): Promise<Numbered | null> {
+    if (kind === 'lost') return this.#lostWrite(ordinal);
+    const found = await this.replayer.run<Example | null>(
+      ['findExample', kind, ordinal],
+      this.moment.now,
+    );
+    const story =
+      found && (await this.#request(found, ({ op }) => op === found.op, kind === 'returned'));
+    return story && { ...story, ordinal: found.ordinal, earlier: found.earlier };
+  }
+
+  /** Explains a request of the script, or a failed one of a workload. */
+  request(view: OpView): Promise<Story | null> {
+    return this.#request(view, ({ name, started_ms, is_read }) =>
+      name === null
+        ? started_ms === view.started_ms && is_read === (view.kind === 'get')
+        : name === view.id,
+    );
+  }
+
+  async key(key: string): Promise<Story | null> {
+    const { now, report, isShop } = this.moment;
+    const loss = report.lost.find((one) => one.key === key);
+    const state = report.keys.find((one) => one.key === key)?.state ?? 'lost';
+    // Under last write wins, a later write hides the loss from the key's state.
+    if (loss && (state === 'lost' || state === 'replicated'))
+      return this.#ofLoss(loss, destroyedWrite);
+    const facts = await this.#trace(key, now, now);
+    return this.#extending(facts, (it) => stateStory(it) ?? (isShop ? healthyStory(it) : null));
+  }
+
+  async hint(hint: Hint): Promise<Story | null> {
+    const { now } = this.moment;
+    return this.#extending(await this.#trace(hint.key, now, now), (facts) =>
+      hintStory(facts, hint),
+    );
+  }
+
+  async recovery(): Promise<Story | null> {
+    const period = periodOf(this.moment);
+    if (!period) return null;
+    const trace = await this.replayer.run<RecoveryTrace>(
+      ['traceRecovery', period[0]],
+      Math.min(period[1], this.moment.now),
+    );
+    return recoveryStory(this.moment, trace, period);
+  }
+
+  /** Returns the next write that a fault will affect if nobody acts, and a hint that it leaves. */
+  async nextWrite(): Promise<(Story & { hint?: Hint }) | null> {
+    const { now, timeout_ms } = this.moment;
+    const found = await this.replayer.run<Example | null>(
+      ['findAffectedWrite', now + 1e-3],
+      now + AHEAD_MS,
+    );
+    if (!found) return null;
+    const { key, op, started_ms } = found;
+    const facts = await this.#trace(key, started_ms - timeout_ms, started_ms + 2 * timeout_ms);
+    const write = facts.request(op);
+    const call = write?.calls.find((one) => one.fallback_for !== null && one.answered_ms !== null);
+    const hint = call && { holder: call.node, target: call.fallback_for ?? -1, key };
+    return write ? { ...followedWrite(facts, write), hint } : null;
+  }
+
+  async nextHandoff(hint: Hint): Promise<Story | null> {
+    const { now } = this.moment;
+    return handoffStory(await this.#trace(hint.key, now, now + AHEAD_MS), hint);
+  }
+
+  async #lostWrite(wanted?: number): Promise<Numbered | null> {
+    const { lost, discarded, outcomes } = this.moment.report;
+    const all = [...lost, ...discarded].sort((one, other) => one.at_ms - other.at_ms);
+    const recent = all.filter(({ at_ms }) => at_ms >= outcomes.from_ms);
+    const writes = recent.length > 0 ? recent : all;
+    const ordinal = wanted ?? writes.length;
+    const write = writes[ordinal - 1];
+    const story =
+      write && (await this.#ofLoss(write, lost.includes(write) ? destroyedWrite : discardedWrite));
+    return story ? { ...story, ordinal, earlier: ordinal - 1 } : null;
+  }
+
+  async #ofLoss<T>(write: LostWrite, tell: (facts: Facts, write: LostWrite) => T): Promise<T> {
+    const facts = await this.#trace(
+      write.key,
+      write.at_ms - 2 * this.moment.timeout_ms,
+      write.at_ms,
+    );
+    return this.#extending(facts, (it) => tell(it, write));
+  }
+
+  async #request(
+    { key, started_ms }: Pick<Example, 'key' | 'started_ms'>,
+    isIt: (request: TracedRequest) => boolean,
+    isReturn = false,
+  ): Promise<Story | null> {
+    const { now, timeout_ms, report } = this.moment;
+    const first = await this.#trace(
+      key,
+      started_ms - timeout_ms,
+      Math.min(now, started_ms + timeout_ms + 1),
+    );
+    // A write may have been lost an hour ago. That gets a short replay of its own.
+    const write = report.lost.find((one) => one.key === key && one.at_ms < started_ms);
+    const lostVersion = (facts: Facts, request?: TracedRequest) =>
+      write &&
+      request?.lacks.find(
+        (one) =>
+          isVersionOf(facts, one, write) && facts.holdersOf(one, endOf(request)).length === 0,
+      );
+    const isAfterLoss = write && lostVersion(first, first.trace.requests.find(isIt)) !== undefined;
+    const loss = isAfterLoss && (await this.#ofLoss(write, destruction));
+    return this.#extending(first, (facts) => {
+      const request = facts.trace.requests.find(isIt);
+      if (!request?.outcome) return null;
+      if (loss)
+        return staleRead(facts, request, { ...loss, version: lostVersion(facts, request) ?? -1 });
+      return (isReturn ? returnedItem : requestStory)(facts, request);
+    });
+  }
+
+  async #trace(key: string, from_ms: number, to_ms: number): Promise<Facts> {
+    return new Facts(
+      await this.replayer.run<KeyTrace>(['traceKey', key, from_ms], to_ms),
+      this.moment,
+    );
+  }
+
+  /** Repeats `tell` on traces that begin earlier, until it has found all that it asks for. */
+  async #extending<T>(facts: Facts, tell: (facts: Facts) => T): Promise<T> {
+    const [result, { key, from_ms, to_ms }] = [tell(facts), facts.trace];
+    if (facts.needed_ms >= from_ms) return result;
+    const longer = await this.#trace(key, facts.needed_ms, to_ms);
+    return longer.trace.is_truncated ? result : this.#extending(longer, tell);
+  }
+}

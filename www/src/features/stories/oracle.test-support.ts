@@ -1,0 +1,380 @@
+/**
+ * For unit tests: reads the sentences of a story, and checks each against the event log and the
+ * stores of a second simulator. It uses no trace. A sentence that it does not know fails.
+ */
+
+import { expect } from 'vitest';
+import { Sim } from '../../../pkg/dynamo_playground.js';
+import { FrameHead } from '../../../pkg/frame.js';
+import type { Holder, LogEvent } from '../../engine/types';
+import type { Entry } from '../../state/shop';
+import type { Story } from './story';
+import { textOf } from './test-support';
+
+const NAMES = 'ABCDEFGHIJKLMN';
+const NODES = '((?:[A-N](?:, | and )?)+)';
+/** More than two seconds of the shop. */
+const RECENT_EVENTS = 2500;
+
+export const nodesIn = (text = ''): string[] =>
+  [...(text.match(/\b[A-N]\b(?! [a-z]+(?:er|ppy|ive)\b)/g) ?? [])].sort();
+const nameOf = (node = -1): string => NAMES.charAt(node);
+const valuesIn = (text = ''): string[] =>
+  [...text.matchAll(/“(.*?)”|empty/g)].map(([, value = '']) => value.replaceAll(' ', ''));
+const valuesOf = (holders: Holder[]) =>
+  holders.flatMap(({ versions }) => versions.map(({ value }) => value));
+
+/** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
+const RULES =
+  /^(A sloppy quorum count|That is the paper|This read is current|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|The versions are concurrent|A shopper has merged|They stay until|The write is reported|No fault caused|Two shoppers changed|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+
+export class Oracle {
+  readonly sim: Sim;
+  readonly #script: Entry[];
+  #key = '';
+  #at = 0;
+  #events: LogEvent[] | undefined;
+  /** The node that the step's previous sentence was about. */
+  #subject = '';
+  /** The nodes that the story's sentences have named so far. */
+  #involved: string[] = [];
+
+  constructor(scenario: string) {
+    this.sim = new Sim(scenario);
+    this.sim.monitorHealth();
+    this.#script = JSON.parse(scenario).script;
+  }
+
+  check(story: Story): void {
+    [this.#key, this.#involved] = [story.key, []];
+    const times = story.steps.map(({ at_ms }) => at_ms);
+    expect(times).toEqual([...times].sort((a, b) => a - b));
+    for (const { at_ms, text } of story.steps) {
+      if (at_ms !== this.#at) [this.#at, this.#events] = [at_ms, undefined];
+      for (const sentence of text.split(/(?<=\.) /).filter((one) => !RULES.test(one))) {
+        this.sim.seek(at_ms);
+        const verdicts = this.#checks.flatMap(([pattern, check]) => {
+          const match = new RegExp(pattern.replaceAll('@', NODES)).exec(sentence);
+          return match ? check(...match.slice(1)) : [];
+        });
+        const isTrue = verdicts.length > 0 && verdicts.every(Boolean);
+        expect(isTrue, `${verdicts} at ${at_ms}: ${sentence}\n\n${textOf(story)}`).toBe(true);
+        this.#involved.push(...nodesIn(sentence));
+      }
+    }
+  }
+
+  get #recent(): LogEvent[] {
+    this.#events ??= this.sim.events(
+      Math.max(0, (this.sim.frame()[FrameHead.NextEvent] ?? 0) - RECENT_EVENTS),
+      RECENT_EVENTS,
+    );
+    return this.#events;
+  }
+
+  /** Returns the recent events of the key whose text matches. */
+  #logged(pattern: string, isNow = false): LogEvent[] {
+    const wanted = new RegExp(pattern);
+    return this.#recent.filter(
+      ({ key, text, at_ms }) =>
+        key === this.#key && wanted.test(text) && (!isNow || at_ms === this.#at),
+    );
+  }
+
+  #has = (pattern: string, isNow = false): boolean => this.#logged(pattern, isNow).length > 0;
+
+  #holders(node?: string): Holder[] {
+    return this.sim.key(this.#key).holders.filter((one) => !node || nameOf(one.node) === node);
+  }
+
+  /** A key's view omits the copies of these nodes. */
+  get #removed(): string[] {
+    return this.#script.flatMap(({ leave }) => leave?.node ?? []);
+  }
+
+  #isDown = (node: string): boolean => this.sim.state().nodes[node]?.state !== 'up';
+
+  /** Whether a node has coordinated the key, or has acknowledged a write of it. */
+  #hasStored = (node: string, hintFor?: string): boolean =>
+    hintFor
+      ? this.#has(
+          `^${node} stores a hinted .* until ${hintFor} |sends ${node} a write .* hint for ${hintFor}`,
+        )
+      : this.#has(`^${node} coordinates|sends ${node} a write`);
+
+  /** Checks an answer against what the node stored when the read reached it. */
+  #hasAnswered(node: string, answer = ''): boolean {
+    const [{ op, node: via } = {} as LogEvent] = this.#logged('^The read of', true);
+    const reached = this.#recent.find(
+      (it) => it.op === op && it.key && it.kind === 'deliver' && nameOf(it.peer) === node,
+    );
+    const own = this.#recent.filter(
+      (it) => it.kind === 'acknowledged' && it.node === via && it.peer === via,
+    );
+    return (nameOf(via) === node ? own.reverse() : [reached]).some((event) => {
+      if (!event) return false;
+      this.sim.seek(event.at_ms - 1e-6);
+      const stored = valuesOf(this.#holders(node));
+      return answer === 'nothing'
+        ? stored.length === 0
+        : stored.length > 0 && valuesIn(answer).every((it) => stored.includes(it));
+    });
+  }
+
+  /** The listed nodes have the value or a newer one, and no other node has the value as its newest. */
+  #isOn(version = '', places = ''): boolean {
+    const [[value], [own, hinted]] = [
+      valuesIn(version),
+      places.split(/in (?:a hint|hints)/).map(nodesIn),
+    ];
+    const has = (kind: string) => (node: string) =>
+      this.#removed.includes(node) || this.#holders(node).some((it) => it.kind === kind);
+    const clocks = (nodes: Holder[]) =>
+      nodes
+        .flatMap((it) => it.versions)
+        .filter((it) => it.value === value)
+        .map((it) => JSON.stringify(it.clock));
+    const isListed = ({ node }: Holder) => nodesIn(places).includes(nameOf(node));
+    const [listed, others] = [
+      clocks(this.#holders().filter(isListed)),
+      clocks(this.#holders().filter((it) => !isListed(it))),
+    ];
+    const isOmitted = listed.length > 0 && listed.every((clock) => others.includes(clock));
+    return (own ?? []).every(has('replica')) && (hinted ?? []).every(has('hint')) && !isOmitted;
+  }
+
+  /** Each action is in the script at its time, and touches a node that the story has named. */
+  #isCause(clause: string): boolean {
+    const commands = {
+      killed: 'crash',
+      erased: 'crash',
+      partitioned: 'cut',
+      paused: 'pause',
+      slowed: 'slow',
+      filled: 'disk',
+      added: 'join',
+      removed: 'leave',
+    };
+    const command =
+      Object.entries(commands).find(([verb]) => clause.startsWith(`you ${verb}`))?.[1] ?? '';
+    const formsAt = (time = '') =>
+      this.#script
+        .filter(({ at_ms }) => Math.abs(at_ms - 50 - 1000 * Number(time)) <= 50)
+        .flatMap((entry) => (entry[command] ?? []) as Record<string, string>[]);
+    const [, time, left, right] = /at (\S+) s.*separating (.+) from (.+)/.exec(clause) ?? [];
+    const isInvolved = (node: string) => this.#involved.includes(node);
+    if (command === 'cut') {
+      const isWithin = (side = '', nodes = '') =>
+        nodesIn(nodes).every((node) => side.includes(node));
+      return (
+        nodesIn(clause).some(isInvolved) &&
+        formsAt(time).some(({ from, to }) => isWithin(from, left) && isWithin(to, right))
+      );
+    }
+    // If too few nodes are up, any other would have helped. A removal moves keys between others.
+    const isGeneral =
+      this.#has('no node is up|nodes? appears? to be up', true) ||
+      command === 'leave' ||
+      command === 'join';
+    const parts = [...clause.matchAll(new RegExp(`${NODES} at (\\S+) s`, 'g'))];
+    return (
+      parts.length > 0 &&
+      parts.every(([, nodes, at]) =>
+        nodesIn(nodes).every(
+          (node) =>
+            (isGeneral || isInvolved(node)) &&
+            formsAt(at).some(
+              (form) =>
+                (form.node ?? form.name) === node &&
+                (form.disk === 'lose') === clause.includes('erased'),
+            ),
+        ),
+      )
+    );
+  }
+
+  /** `@` stands for a list of nodes. */
+  readonly #checks: [string, (...parts: string[]) => boolean][] = [
+    ['^The causes?: (.*)\\.$', (all = '') => all.split('; ').every((one) => this.#isCause(one))],
+    [
+      'shopper reads \\S+(?: through (.))?\\.$',
+      (via) => this.#has(`reads \\S+${via ? ` via ${via}` : ''}`),
+    ],
+    [
+      'shopper adds (\\w+)(.*)',
+      (item, rest) => this.#has(`writes "${valuesIn(rest)[0] ?? item}".*context of its read`),
+    ],
+    ['shopper (?:buys|checks out)', () => this.#has('writes to ')],
+    [
+      'shopper has saved (.*) in',
+      (value) => valuesOf(this.#holders()).includes(valuesIn(value)[0]),
+    ],
+    [
+      '^(.) receives the (request|write)',
+      (via, what) => this.#has(`${what === 'write' ? 'writes' : ''}.* via ${via}`),
+    ],
+    [
+      'replicas? (?:of \\S+ )?(?:are|is) @\\.$',
+      (nodes) => {
+        // During a transfer, the preference list has the future replicas.
+        if (this.sim.health().outstanding.moving > 0) return true;
+        const { n } = this.sim.ring();
+        const walk = this.sim.key(this.#key).walk.filter(({ place = n + 1 }) => place <= n);
+        return `${walk.map(({ node }) => nameOf(node)).sort()}` === `${nodesIn(nodes)}`;
+      },
+    ],
+    [
+      '^(.) forwards the write to @',
+      (from, nodes) => nodesIn(nodes).every((to) => this.#has(`^${from} sends ${to} a forwarded`)),
+    ],
+    [
+      '^(.) suspects that @ ha',
+      (node = '', whom) => {
+        this.#subject = node;
+        return nodesIn(whom).every((one) => this.sim.state().nodes[node]?.suspects?.includes(one));
+      },
+    ],
+    [
+      '^(?:After .*?s, )?(It|.) (?:.*(?:it|and) )?(asks|sends the write to) (.*)',
+      (node, verb, whom) =>
+        nodesIn(whom).every((one) =>
+          this.#has(
+            `^${node === 'It' ? this.#subject : node} sends ${one} a ${verb === 'asks' ? 'read' : 'write'}`,
+            true,
+          ),
+        ),
+    ],
+    [
+      '^(?:After .*?s, )?(It|.) .*(?:checks its own store|keeps a copy)',
+      (node) => this.#has(`^${node === 'It' ? this.#subject : node} coordinates`),
+    ],
+    [
+      '^(.* answers? with .*)\\.$',
+      (all = '') =>
+        all.split(/, and (?=[A-N])/).every((clause) => {
+          const [nodes, answer] = clause.split(/ answers? with /);
+          return nodesIn(nodes).every((node) => this.#hasAnswered(node, answer));
+        }),
+    ],
+    [
+      '^That is enough \\(R = (\\d)',
+      (r) => this.sim.ring().r === Number(r) && this.#has('^The read of', true),
+    ],
+    [
+      '^@ ha\\w+ acknowledged .*W = (\\d)',
+      (nodes, w) => nodesIn(nodes).length === Number(w) && this.#has(`succeeded.*W = ${w}`, true),
+    ],
+    [
+      '^(.*) stores? this version',
+      (all = '') =>
+        [...all.matchAll(/([A-N])(?: \(as a hint for (.)\))?/g)].every(([, node = '', target]) =>
+          this.#hasStored(node, target),
+        ),
+    ],
+    ['^(.) stores a hinted .* reach (.)', (node = '', target) => this.#hasStored(node, target)],
+    [
+      '^It does not reach @',
+      (nodes) => {
+        const { op } = this.#logged('^A client writes').at(-1) ?? {};
+        const arrivals = this.#recent.filter(
+          (it) => it.op === op && it.kind === 'deliver' && /a write to/.test(it.text),
+        );
+        return (
+          this.#logged('^A client writes').length > 1 ||
+          arrivals.every(({ peer }) => !nodesIn(nodes).includes(nameOf(peer)))
+        );
+      },
+    ],
+    [
+      '^@ (?:do|does|has|have) not (?:respond|answered)',
+      (nodes) => nodesIn(nodes).every((node) => this.#has(`sends ${node} a `)),
+    ],
+    [
+      '^@ ha\\w+ received it only',
+      (nodes) => nodesIn(nodes).every((node) => this.#holders(node).length > 0),
+    ],
+    [
+      '^The (read|write) fails .*: (.{12})',
+      (kind, reason) => this.#has(`^The ${kind} .*: ${reason}`, true),
+    ],
+    [
+      '^This quorum does not count.* (read|write) needed (\\w+) of @',
+      (kind, need, nodes) => {
+        const { r, w, quorum } = this.sim.ring();
+        return (
+          quorum !== 'sloppy' &&
+          (Number(need) || nodesIn(nodes).length) === (kind === 'read' ? r : w)
+        );
+      },
+    ],
+    [
+      '^R \\+ W = (\\d) .* N = (\\d)',
+      (sum, limit) => {
+        const { r, w, n } = this.sim.ring();
+        return `${r + w} ${n}` === `${sum} ${limit}` && r + w <= n;
+      },
+    ],
+    [
+      '^(?:This read is stale|Now|That leaves|This version|Nothing is missing)(.*?) ((?:on|in) .*)',
+      (version, places) => this.#isOn(version, places),
+    ],
+    ['^@ (?:is|are) down', (nodes) => nodesIn(nodes).every(this.#isDown)],
+    [
+      '^@ lacks? it',
+      (nodes) => {
+        const own = (node: string) =>
+          this.#holders(node)
+            .filter(({ kind }) => kind === 'replica')
+            .flatMap((it) => it.versions);
+        return nodesIn(nodes).every(
+          (node) => JSON.stringify(own(node)) !== JSON.stringify(this.sim.key(this.#key).alive),
+        );
+      },
+    ],
+    [
+      '^@ loses? (?:its|their) disk',
+      (nodes) =>
+        nodesIn(nodes).every((node) => this.#isDown(node) && this.#holders(node).length === 0),
+    ],
+    ['^@ crash(?:es)? before', (nodes) => nodesIn(nodes).every(this.#isDown)],
+    [
+      '^(\\d+) running',
+      (count) =>
+        new Set(this.#holders().flatMap((it) => (it.state === 'up' ? it.node : []))).size +
+          this.#removed.length >=
+        Number(count),
+    ],
+    [
+      '^No running node',
+      () =>
+        this.sim
+          .healthReport()
+          .keys.some(({ key, state }) => key === this.#key && state === 'offline'),
+    ],
+    [
+      '^The (\\d+) versions are concurrent',
+      (count) => this.#has(`^The read of .* ${count} `, true),
+    ],
+    [
+      '^(.) stores (.*siblings.*)',
+      (node, values) => valuesIn(values).every((it) => valuesOf(this.#holders(node)).includes(it)),
+    ],
+    ['^So this shopper does not see', () => this.#has('^The read of', true)],
+    [
+      '^So the checkout is undone, and the cart has (.*) again',
+      (items = '') =>
+        items.split(/, | and /).every((item) => `${valuesOf(this.#holders())}`.includes(item)),
+    ],
+    [
+      '^So .* replaces (.*), which',
+      (lost) =>
+        this.sim
+          .healthReport()
+          .discarded.some(({ key, value }) => key === this.#key && value === valuesIn(lost)[0]),
+    ],
+    [
+      '^The write has only (\\d) .* N = (\\d)',
+      (copies, n) => Number(copies) < Number(n) && Number(n) === this.sim.ring().n,
+    ],
+  ];
+}

@@ -1,0 +1,199 @@
+/** The story of a request, for each outcome that it can have. */
+
+import type { TracedRequest } from '../../engine/types';
+import { shortened } from '../../state/text';
+import { ofFailure, ofMiss, ofOutage } from './causes';
+import { endOf, type Facts } from './facts';
+import { pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
+import { type Step, type Story, step } from './story';
+import {
+  type Account,
+  BEFORE_MS,
+  conflictOf,
+  siblingsOf,
+  storyOf,
+  versionSteps,
+  whereabouts,
+} from './version-steps';
+import { agree, list, sentences, wordsOf } from './words';
+
+/** A step that comments on a request's result. */
+const remark = (facts: Facts, request: TracedRequest, text: string, marked: number[] = []): Step =>
+  step(endOf(request), text, { ...pictureOf(facts, request, endOf(request)), marked });
+
+function currentRead(facts: Facts, read: TracedRequest): Story {
+  const text = 'This read is current: it misses no write that was acknowledged before it began.';
+  const steps = [...requestSteps(facts, read), remark(facts, read, text)];
+  return { title: 'A current read', key: facts.trace.key, steps };
+}
+
+/** Returns the rule that has let a read succeed without the newer version. */
+function ruleOfMiss(facts: Facts, read: TracedRequest, version: number): string {
+  const { n } = facts.moment;
+  const write = facts.trace.requests.find((one) => !one.is_read && one.versions.includes(version));
+  const hasFallback = ({ calls, quorum }: TracedRequest) =>
+    calls.some(({ node, fallback_for }) => quorum.includes(node) && fallback_for !== null);
+  if (hasFallback(read)) {
+    const replicas = facts.replicasAt(read.started_ms);
+    const awaited = read.calls.flatMap(({ node }) =>
+      replicas.includes(node) && !read.quorum.includes(node) ? node : [],
+    );
+    const isDifferent = read.versions.length === 0 && awaited.length > 0;
+    return sentences(
+      'A sloppy quorum counts the answers of fallback nodes toward R, although they may never have seen the write.',
+      isDifferent &&
+        `That is the paper’s rule; a live ring would wait for ${wordsOf(facts).names(...awaited)} first.`,
+    );
+  }
+  if (write && write.need + read.need <= n) {
+    return `R + W = ${write.need + read.need} is not more than N = ${n}, so a read and a write need not meet on any node.`;
+  }
+  return write && hasFallback(write)
+    ? 'A sloppy quorum counted a hint toward W, so the read and the write did not have to meet on any node.'
+    : '';
+}
+
+/** `loss` tells how a write that the read lacks was lost before the trace began. */
+export function staleRead(
+  facts: Facts,
+  read: TracedRequest,
+  loss?: Account & { version: number },
+): Story {
+  const { versionName, subject, noun } = wordsOf(facts);
+  const end = endOf(read);
+  const others = read.lacks.filter((one) => one !== loss?.version);
+  const version = others.at(-1) ?? loss?.version ?? -1;
+  const holders = facts.holdersOf(version, end);
+  const late = holders.filter((node) => read.quorum.includes(node));
+  const down = holders.filter((node) => ofOutage(facts, node, end).length > 0);
+  const underWay = read.calls.flatMap(({ node, lost_ms }) => (lost_ms === null ? node : []));
+  const slow = holders.filter(
+    (node) => underWay.includes(node) && ![...late, ...down].includes(node),
+  );
+  const verdict = sentences(
+    `This read is stale: it misses ${versionName(version)}, which was acknowledged earlier and is ${whereabouts(facts, version, end)}.`,
+    down.length > 0 && `${subject(down, 'is', 'are')} down.`,
+    slow.length > 0 && `${subject(slow, 'has', 'have')} not answered yet.`,
+    late.length > 0 && `${subject(late, 'has', 'have')} received it only after answering.`,
+  );
+  const rule = holders.length > 0 ? ruleOfMiss(facts, read, version) : '';
+  const steps = [
+    ...(others.length > 0 ? versionSteps(facts, version, read.started_ms) : (loss?.steps ?? [])),
+    ...requestSteps(facts, read),
+    ...[verdict, rule].filter(Boolean).map((text) => remark(facts, read, text, holders)),
+  ];
+  const causes = [...others.flatMap((one) => ofMiss(facts, read, one)), ...(loss?.causes ?? [])];
+  const chance = 'The write had not reached the nodes that answered first.';
+  const title = read.versions.length > 0 ? 'A stale read' : `A stale read that finds no ${noun}`;
+  return storyOf(facts, title, { steps, causes, chance });
+}
+
+function readWithSiblings(facts: Facts, read: TracedRequest): Story {
+  const { person } = wordsOf(facts);
+  const text = `The ${read.versions.length} versions are concurrent: none descends from another. So Dynamo keeps them all, and the ${person} must merge them.`;
+  const steps = [...requestSteps(facts, read), remark(facts, read, text)];
+  return storyOf(
+    facts,
+    'A read with siblings',
+    siblingsOf(facts, read.versions, endOf(read) - BEFORE_MS),
+    { steps, causes: [] },
+  );
+}
+
+function failedRequest(facts: Facts, request: TracedRequest): Story {
+  const { need, is_read, via, started_ms } = request;
+  const [replicas, kind] = [facts.replicasAt(started_ms), is_read ? 'read' : 'write'];
+  const rule = `This quorum does not count fallback nodes, so the ${kind} needed ${need === replicas.length ? 'all' : need} of ${wordsOf(facts).names(...replicas)}.`;
+  const isRuled = !facts.moment.isSloppy && via !== null && request.quorum.length === 0;
+  const steps = [
+    ...requestSteps(facts, request),
+    ...(isRuled ? [remark(facts, request, rule, replicas)] : []),
+  ];
+  return storyOf(facts, `A failed ${kind}`, { steps, causes: ofFailure(facts, request) });
+}
+
+export function requestStory(facts: Facts, request: TracedRequest): Story {
+  if (request.outcome === 'failed') return failedRequest(facts, request);
+  if (request.lacks.length > 0) return staleRead(facts, request);
+  return (request.outcome === 'siblings' ? readWithSiblings : currentRead)(facts, request);
+}
+
+/** Returns the write that took out some items which a read has found, and those items. */
+function removalBefore(facts: Facts, read: TracedRequest): [TracedRequest, string[]] | undefined {
+  const [first] = read.returned;
+  const found = first
+    ? read.returned.flatMap(({ name, bought_ms }) => (bought_ms === first.bought_ms ? name : []))
+    : facts.itemsOf(read.versions);
+  const isRemoval = (write: TracedRequest) =>
+    !write.is_read && write.outcome === 'current' && endOf(write) < read.started_ms;
+  for (const write of facts.trace.requests.filter(isRemoval).reverse()) {
+    if (write.finished_ms === first?.bought_ms) return [write, found];
+    // Outside the shop every item has a name of its own, so the values tell.
+    const [before, after] = [facts.request(write.context_of), write].map((one) =>
+      facts.itemsOf(one?.versions ?? []),
+    );
+    const removed = found.filter((item) => before?.includes(item) && !after?.includes(item));
+    if (!first && removed.length > 0) return [write, removed];
+  }
+  return facts.need(first?.bought_ms ?? Infinity);
+}
+
+/** Returns the version that has carried an item past its removal, without descending from that. */
+function carrierOf(
+  facts: Facts,
+  read: TracedRequest,
+  removal: TracedRequest,
+  item: string,
+): number | undefined {
+  const descendants = new Map(removal.versions.map((version) => [version, removal]));
+  for (const write of facts.trace.requests) {
+    if (!facts.request(write.context_of)?.versions.some((one) => descendants.has(one))) continue;
+    for (const version of write.versions) descendants.set(version, write);
+  }
+  const among = (source?: TracedRequest): number | undefined => {
+    const version = source?.versions.find((one) => facts.itemsOf([one]).includes(item));
+    const merge = descendants.get(version ?? -1);
+    return merge ? among(facts.sourceOf(merge)) : version;
+  };
+  return among(read);
+}
+
+export function returnedItem(facts: Facts, read: TracedRequest): Story {
+  const title = 'An item that came back';
+  const [removal, items = []] = removalBefore(facts, read) ?? [];
+  if (!removal) return storyOf(facts, title, { steps: requestSteps(facts, read), causes: [] });
+  const { person } = wordsOf(facts);
+  const { isShop, config } = facts.moment;
+  const [carrier, by_ms] = [
+    carrierOf(facts, read, removal, items[0] ?? ''),
+    endOf(read) - BEFORE_MS,
+  ];
+  const conflict =
+    carrier === undefined
+      ? { steps: [writeSummary(facts, removal, by_ms)], causes: [] }
+      : conflictOf(facts, [removal.versions[0] ?? -1, carrier], by_ms);
+  const change = isShop ? 'checkout' : 'removal';
+  let rule = `A ${person} has merged the concurrent versions since, and a merge keeps every item.`;
+  if (config.versioning === 'last-write-wins')
+    rule = 'Last write wins has kept only the version with the later timestamp.';
+  else if (read.versions.length > 1)
+    rule = `The versions are concurrent, so the ${person} merges them, and a merge keeps every item of each.`;
+  const back = `So the ${change} is undone, and the cart has ${list(items.map((it) => shortened(it)))} again.`;
+  const steps = [readSummary(facts, read, ''), remark(facts, read, `${rule} ${back}`)];
+  return storyOf(facts, title, conflict, { steps, causes: [] });
+}
+
+/** Follows a write until its coordinator has given up on the silent nodes. */
+export function followedWrite(facts: Facts, write: TracedRequest): Story {
+  const steps = requestSteps(facts, write, Infinity);
+  const stored = write.calls.filter(({ answered_ms }) => answered_ms !== null);
+  const at_ms = Math.max(
+    ...steps.map((one) => one.at_ms),
+    ...stored.map((one) => one.answered_ms ?? 0),
+  );
+  if (stored.length > 0 && stored.length < facts.moment.n) {
+    const text = `The write has only ${stored.length} ${agree(stored, 'copy', 'copies')}, although N = ${facts.moment.n}.`;
+    steps.push(step(at_ms, text, pictureOf(facts, write, at_ms)));
+  }
+  return { title: 'One write', key: facts.trace.key, steps };
+}

@@ -1,0 +1,252 @@
+/** What stories say in known situations, and how the run moves while the user watches one. */
+
+import { expect, test } from 'vitest';
+import { healNetwork } from '../../state/heal';
+import { HALVES, kill, restart, STOP } from '../../state/shop.test-support';
+import { shopAfter, textOf } from './test-support';
+
+const SLOW = 120_000;
+
+async function why({ app }: Awaited<ReturnType<typeof shopAfter>>, state: string) {
+  const { key = '' } = app.run.snap?.health?.keys.find((mark) => mark.state === state) ?? {};
+  await app.session.askWhy({ key });
+  return app.ui.why?.story?.steps.at(-1)?.text;
+}
+
+test(
+  'Why? names every fault that touched the cart, and no other',
+  async () => {
+    const shop = await shopAfter({}, 1000, kill('K'), 1000, restart('K'), 3000, STOP, 1000);
+    await shop.run(kill('E'), kill('A'), 500, kill('F', 'lose'), 500, kill('G'), 100);
+    expect(await why(shop, 'offline')).toBe(
+      'The causes: you killed E at 6.0 s and G at 7.0 s; you erased the disk of F at 6.5 s.',
+    );
+    await shop.run(kill('E', 'lose'), kill('G', 'lose'), 100, { heal: {} }, 90_000);
+    expect(await why(shop, 'lost')).toBe(
+      'The cause: you erased the disks of F at 6.5 s and E and G at 7.1 s.',
+    );
+  },
+  SLOW,
+);
+
+test(
+  'a hint is traced to its kill after the log has forgotten both',
+  async () => {
+    const shop = await shopAfter({}, 1000, kill('E'), 3000, STOP, 400_000);
+    expect(await why(shop, 'hinted')).toBe('The cause: you killed E at 1.0 s.');
+  },
+  SLOW,
+);
+
+test(
+  'siblings without a fault are put down to two shoppers, whatever happened elsewhere',
+  async () => {
+    const { finder } = await shopAfter(
+      {},
+      { shop: { carts: 1, requests_per_second: 100 } },
+      kill('A'),
+      4000,
+    );
+    expect(textOf(await (await finder()).example('siblings'))).toMatch(
+      /\nNo fault caused this. Two shoppers changed the cart at the same time[^\n]*$/,
+    );
+  },
+  SLOW,
+);
+
+test.each([{}, { versioning: 'last-write-wins' }])(
+  'each returned item was bought on one side of the partition (%o)',
+  async (design) => {
+    const { finder } = await shopAfter(design, 10_000, HALVES, 20_000, { heal: {} }, 15_000);
+    const find = await finder();
+    expect(find.moment.report.outcomes.items_returned).toBeGreaterThan(1);
+    for (
+      let story = await find.example('returned');
+      story;
+      story = await find.example('returned', story.earlier)
+    ) {
+      const text = textOf(story);
+      const [, item] = /the cart has (\w+)/.exec(text) ?? [];
+      expect(text).toMatch(new RegExp(`buys [^.]*${item}`));
+      expect(text).toMatch(new RegExp(`making it “[^”]*${item}`));
+      expect(text).toMatch(/The cause: you partitioned the network at 10.0 s/);
+    }
+  },
+  SLOW,
+);
+
+test(
+  'a read that finds nothing on fallback nodes names the rule, and both kills',
+  async () => {
+    const { finder } = await shopAfter({}, 1000, kill('E'), kill('F'), kill('K'), 12_000);
+    expect(textOf(await (await finder()).example('missing'))).toMatch(
+      /a live ring would wait for [DG] first.\nThe cause: you killed E and F at 1.0 s.$/,
+    );
+  },
+  SLOW,
+);
+
+test(
+  'Another visits each counted request once, and leaving restores the run',
+  async () => {
+    const { app, stories } = await shopAfter(
+      { quorum: 'strict' },
+      1000,
+      HALVES,
+      2000,
+      kill('A'),
+      400,
+    );
+    const { run, ui } = app;
+    ui.select({ tab: 'key', key: 'cart-3' });
+    ui.showView('merkle');
+    const state = () => [
+      run.frame.now,
+      run.frame.digest,
+      run.kept,
+      ui.selection.key,
+      ui.view,
+      ui.spotlight,
+    ];
+    const [before, { reads, writes } = expect.fail()] = [state(), run.snap?.health?.outcomes];
+    const count = reads.failed + writes.failed;
+    expect(count).toBeGreaterThan(2);
+    await stories.showExample('failed', count);
+    const ends = [];
+    for (let i = 0; i <= count; i++) {
+      expect(run.frame.now).toBe(stories.story?.steps[0]?.at_ms);
+      ends.push(stories.story?.steps.at(-1)?.at_ms ?? 0);
+      await stories.story?.another?.();
+    }
+    expect([new Set(ends).size, ends.at(-1)]).toEqual([count, ends[0]]);
+    expect(Math.min(...ends)).toBeGreaterThan(3000);
+    await stories.showExample('current', 1);
+    // A clicker is pressed faster than the run can follow.
+    await Promise.all([1, 1, 1, -1].map((by) => stories.player.move(by)));
+    expect([stories.player.at, run.frame.now]).toEqual([2, stories.story?.steps[2]?.at_ms]);
+    expect(app.past.here?.at_ms).toBe(before[0]);
+    await stories.leave();
+    expect(state()).toEqual(before);
+  },
+  SLOW,
+);
+
+test(
+  'a command during a story acts at the moment that the user left, and a seek stays',
+  async () => {
+    const { app, stories, run } = await shopAfter({}, 1000, HALVES, 4000);
+    await stories.showExample('missing', 1);
+    await run(kill('A'));
+    expect(stories.isOpen).toBe(false);
+    expect(JSON.parse(app.run.kept).script.at(-1).at_ms).toBeCloseTo(5000);
+    await stories.showExample('missing', 1);
+    await app.playback.seek(2000);
+    await expect.poll(() => stories.isOpen).toBe(false);
+    expect(app.run.frame.now).toBe(2000);
+  },
+  SLOW,
+);
+
+test(
+  'a write is followed to its hint, and the hint to its replica',
+  async () => {
+    const { finder, run, app } = await shopAfter({}, 1000, kill('E'), 12_000);
+    const write = await (await finder()).nextWrite();
+    expect(textOf(write)).toMatch(
+      /suspects that E has failed.*[FGH] stores a hinted replica .* reach E/s,
+    );
+    await app.playback.seek(write?.steps.at(-1)?.at_ms ?? 0);
+    await run(restart('E'));
+    const handoff = write?.hint && (await (await finder()).nextHandoff(write.hint));
+    await app.playback.seek(handoff?.steps.at(-1)?.at_ms ?? 0);
+    const delivered = { kind: 'hint-delivered', key: write?.key, at_ms: app.run.frame.now };
+    expect(app.run.snap?.recent).toContainEqual(expect.objectContaining(delivered));
+  },
+  SLOW,
+);
+
+test.each([
+  ['a kill', [kill('E'), 5000, restart('E')], /^E restarts with its disk/],
+  [
+    'a lost disk',
+    [kill('E'), kill('B'), 500, kill('E', 'lose'), 2000, { heal: {} }],
+    /^E restarts with an empty disk. B restarts with its disk/,
+  ],
+  ['a partition', [HALVES, 5000, { heal: {} }], /^The network heals/],
+  [
+    'a join',
+    [{ join: { name: 'M', tokens: [15] } }],
+    /^M joins the ring.*that M has joined.*Transfer: /s,
+  ],
+])(
+  'the recovery from %s is told as the log has it',
+  async (_, script, opening) => {
+    const { app, finder, run } = await shopAfter({}, 1000, ...script);
+    const start = app.run.frame.now;
+    do await run(1000);
+    while (app.run.snap?.health?.health.status !== 'healthy');
+    const story = await (await finder()).recovery();
+    const [text, end] = [textOf(story), story?.steps.at(-1)?.at_ms ?? 0];
+    const log = (await app.session.ask('log', {})).filter(
+      ({ at_ms }) => at_ms >= start && at_ms <= end,
+    );
+    const logged = (wanted: string, by_ms: number) =>
+      log.filter(({ kind, at_ms }) => kind === wanted && at_ms <= by_ms);
+    const sum = (pattern: RegExp) =>
+      [...text.matchAll(pattern)].reduce((all, [, n]) => all + Number(n), 0);
+    expect(text).toMatch(opening);
+    expect(sum(/delivers? (\d+)/g)).toBe(logged('hint-delivered', end).length);
+    expect(sum(/trees differ.* sends? (\d+)/g)).toBe(logged('mended', end).length);
+    for (const { at_ms, text: sentence, spotlight } of story?.steps ?? []) {
+      const news = [...logged('trust', at_ms), ...logged('joined', at_ms)];
+      const told = news.map(
+        ({ node, cause }) => `${log.find(({ id }) => id === cause)?.node} ${node}`,
+      );
+      const handed = logged('hint-delivered', at_ms).map(({ node, peer }) => `${node} ${peer}`);
+      for (const { from, to, look } of spotlight.edges) {
+        if (look === 'told-by' || look === 'hinted')
+          expect(look === 'hinted' ? handed : told, sentence).toContain(`${from} ${to}`);
+      }
+      for (const [, from = '', to = ''] of sentence.matchAll(/(\w) tells ([A-M])/g)) {
+        expect(told).toContain(`${app.run.nodeIndex(from)} ${app.run.nodeIndex(to)}`);
+      }
+    }
+  },
+  SLOW,
+);
+
+test(
+  'healing the network leaves the faults of nodes, their times and the counts as they were',
+  async () => {
+    const shop = await shopAfter(
+      {},
+      1000,
+      kill('E'),
+      { slow: { node: 'K', factor: 2 } },
+      1000,
+      HALVES,
+      1000,
+    );
+    const { run, session } = shop.app;
+    await healNetwork(shop.app);
+    await shop.run(6000);
+    expect(
+      run.snap?.faults.map(({ kind, from_ms, to_ms }) => [
+        kind,
+        Math.round(from_ms),
+        to_ms && Math.round(to_ms),
+      ]),
+    ).toEqual([
+      ['crashed', 1000, undefined],
+      ['slow', 1000, undefined],
+      ['cut', 2000, 3000],
+    ]);
+    expect(run.snap?.health?.outcomes.from_ms).toBeCloseTo(2000);
+    const log = await session.ask('log', {});
+    expect(
+      log.filter(({ kind, node, at_ms }) => kind === 'send' && node === 4 && at_ms > 1001),
+    ).toEqual([]);
+    expect(await why(shop, 'under_replicated')).toContain('you killed E at 1.0 s');
+  },
+  SLOW,
+);

@@ -1,0 +1,68 @@
+/** A story, and what it needs to know of the moment at which the user asked for it. */
+
+import type { Fault, HealthReport } from '../../engine/types';
+import type { App } from '../../state/app';
+import { type Config, isShop } from '../../state/shop';
+import type { Spotlight } from '../../state/ui-state';
+import { type Action, actionsOf } from './actions';
+
+export interface Step {
+  /** The virtual time at which the sentence is true. */
+  at_ms: number;
+  text: string;
+  spotlight: Spotlight;
+}
+
+export interface Story {
+  title: string;
+  /** The key whose copies the ring shows. Empty for the picture of all keys. */
+  key: string;
+  steps: Step[];
+}
+
+export interface Moment {
+  now: number;
+  n: number;
+  r: number;
+  w: number;
+  isSloppy: boolean;
+  config: Config;
+  timeout_ms: number;
+  isShop: boolean;
+  names: readonly string[];
+  keyName(key: string): string;
+  /** The nodes that have crashed or are paused. */
+  down: readonly number[];
+  report: HealthReport;
+  actions: readonly Action[];
+}
+
+export const step = (at_ms: number, text: string, spotlight: Partial<Spotlight> = {}): Step => ({
+  at_ms,
+  text,
+  spotlight: { op: -1, edges: [], ...spotlight },
+});
+
+/** Sorts steps by time, and drops repetitions. */
+export function inOrder(steps: readonly Step[]): Step[] {
+  const distinct = new Map(steps.map((one) => [`${one.at_ms} ${one.text}`, one]));
+  return [...distinct.values()].sort((one, other) => one.at_ms - other.at_ms);
+}
+
+export async function momentOf({ run, session }: Pick<App, 'run' | 'session'>): Promise<Moment> {
+  // Unlike those of a snapshot, these faults outlast the removal of their node.
+  const faults = (await session.ask('read', { question: ['faults'] })) as Fault[];
+  if (!run.snap?.health) throw new Error('The run has not loaded yet.');
+  const { now, ring, state, health: report } = run.snap;
+  const [{ n, r, w }, config] = [ring, run.source.config ?? {}];
+  const names = ring.nodes.map(({ name }) => name);
+  return {
+    ...{ now, n, r, w, config, names, report },
+    isSloppy: ring.quorum === 'sloppy',
+    timeout_ms: Number(config.request_timeout_ms ?? 1000),
+    isShop: isShop(run),
+    keyName: (key) => run.keyName(key),
+    down: names.flatMap((name, node) => (state.nodes[name]?.state === 'up' ? [] : node)),
+    actions: actionsOf(run, faults, now),
+  };
+}

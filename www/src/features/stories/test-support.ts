@@ -1,0 +1,36 @@
+/** For unit tests: a paused shop on the real simulator, with its stories. */
+
+import { type Config, openShop } from '../../state/shop';
+import { openApp } from '../../state/test-engine';
+import { Finder } from './finder';
+import { Replayer } from './replayer';
+import { Storyteller } from './stories';
+import { momentOf, type Story } from './story';
+
+export const textOf = (story: Pick<Story, 'steps'> | null): string =>
+  story?.steps.map(({ text }) => text).join('\n') ?? '';
+
+/** Each entry of the script is a command, or a number of milliseconds to let pass. */
+export async function shopAfter(settings: Config, ...script: (object | number)[]) {
+  const app = await openApp();
+  const stories = new Storyteller(app, { announce: () => {}, find: async () => null });
+  app.ui.stories = stories;
+  await openShop(app, settings);
+  await app.playback.pause();
+  await app.playback.seek(0);
+  const run = async (...entries: (object | number)[]): Promise<void> => {
+    for (const entry of entries) {
+      if (typeof entry === 'number') await app.playback.seek(app.run.frame.now + entry);
+      else await app.actions.command(entry);
+    }
+  };
+  await run(...script);
+  const replayer = new Replayer(app.session, 'story', () => {});
+  return {
+    app,
+    stories,
+    run,
+    replayer,
+    finder: async () => new Finder(replayer, await momentOf(app)),
+  };
+}

@@ -1,0 +1,162 @@
+/** The phrases that all stories share: lists of nodes, the contents of carts, and causes. */
+
+import type { TracedRequest } from '../../engine/types';
+import { shortened } from '../../state/text';
+import { elapsed } from '../../ui/health-words';
+import type { ActionKind, Cause } from './actions';
+import { distinct, type Facts, itemsIn } from './facts';
+import type { Moment } from './story';
+
+const NAMES_MAX = 12;
+
+export function list(items: readonly string[]): string {
+  const shown =
+    items.length > NAMES_MAX ? [...items.slice(0, 5), `${items.length - 5} others`] : items;
+  return new Intl.ListFormat('en-GB').format(shown);
+}
+
+export const sentences = (...parts: (string | false | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+/** Returns the form that agrees with a number of distinct subjects. */
+export const agree = (subjects: readonly unknown[], one: string, many: string): string =>
+  distinct(subjects).length === 1 ? one : many;
+
+export const namesOf = ({ names }: Moment, nodes: readonly number[]): string =>
+  list(
+    distinct(nodes)
+      .sort((a, b) => a - b)
+      .map((node) => names[node] ?? 'a new node'),
+  );
+
+export function groupsOf<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {
+  const groups = new Map<K, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return [...groups];
+}
+
+export interface Words {
+  key: string;
+  /** "cart" or "key". */
+  noun: string;
+  /** "shopper" or "client". */
+  person: string;
+  names(...nodes: number[]): string;
+  /** Returns the nodes, followed by the form of a verb that agrees with them. */
+  subject(nodes: readonly number[], one: string, many: string): string;
+  contents(versions: readonly number[]): string;
+  versionName(version: number): string;
+  /** Returns who sends a request and what for, as a clause. */
+  request(request: TracedRequest): string;
+}
+
+export function wordsOf(facts: Facts): Words {
+  const { moment, trace } = facts;
+  const key = shortened(moment.keyName(trace.key));
+  const [noun, person] = moment.isShop ? ['cart', 'shopper'] : ['key', 'client'];
+  const quoted = (value: string | null = null): string => {
+    if (value === null) return 'a tombstone';
+    if (value === '') return moment.isShop ? 'an empty cart' : 'an empty value';
+    return `“${shortened(value.replaceAll(/,(?=\S)/g, moment.isShop ? ', ' : ','), 50)}”`;
+  };
+  const purpose = (request: TracedRequest): string => {
+    if (request.is_read) return `reads ${key}`;
+    if (request.value === null) return `deletes ${key}`;
+    if (!moment.isShop || request.name !== null) return `writes ${quoted(request.value)} to ${key}`;
+    const [added, ...others] = itemsIn(request.value).reverse();
+    if (added)
+      return `adds ${shortened(added)} to ${key}${others.length ? `, making it ${quoted(request.value)}` : ''}`;
+    const bought = facts
+      .itemsOf(facts.sourceOf(request)?.versions ?? [])
+      .map((it) => shortened(it));
+    return `${bought.length ? `buys ${list(bought)}` : 'checks out'}, which empties ${key}`;
+  };
+  return {
+    ...{ key, noun, person },
+    names: (...nodes) => namesOf(moment, nodes),
+    subject: (nodes, one, many) => `${namesOf(moment, nodes)} ${agree(nodes, one, many)}`,
+    contents(versions) {
+      const values = versions.map((version) => quoted(trace.versions[version]?.value));
+      if (values.length > 3) return `${values.length} siblings`;
+      return values.length > 1 ? `the siblings ${list(values)}` : (values[0] ?? 'nothing');
+    },
+    versionName(version) {
+      const value = trace.versions[version]?.value;
+      return value
+        ? `the version with ${quoted(value)}`
+        : `the ${value === '' ? 'empty version' : 'tombstone'}`;
+    },
+    request: (request) => `${request.client ?? `A ${person}`} ${purpose(request)}`,
+  };
+}
+
+/** What was done to one node, and to several. */
+const VERBS: Record<ActionKind, [string, string?]> = {
+  kill: ['killed'],
+  erase: ['erased the disk of', 'erased the disks of'],
+  restore: ['restored an old backup on', 'restored old backups on'],
+  pause: ['paused'],
+  slow: ['slowed down'],
+  skew: ['moved the clock of', 'moved the clocks of'],
+  'full-disk': ['filled the disk of', 'filled the disks of'],
+  'failing-disk': ['broke the disk of', 'broke the disks of'],
+  'slow-disk': ['slowed the disk of', 'slowed the disks of'],
+  cut: ['partitioned the network'],
+  clog: ['clogged the network'],
+  message: ['stopped a message'],
+  loss: ['made the network lose messages'],
+  latency: ['changed the network’s latency'],
+  join: ['added'],
+  leave: ['removed'],
+};
+
+/** Describes actions of one kind, or one action on links. */
+function clauseOf(moment: Moment, causes: readonly Cause[], at_ms: number): string {
+  const actions = distinct(causes.map(({ action }) => action));
+  const [{ kind, nodes, others, isOwn }] = actions as [Cause['action']];
+  const [one, many = one] = VERBS[kind];
+  const when = ({ from_ms, to_ms }: Cause['action']): string => {
+    const hasEnded = from_ms < to_ms && to_ms <= at_ms && kind !== 'erase' && kind !== 'restore';
+    return `at ${elapsed(from_ms)}${hasEnded ? ` (until ${elapsed(to_ms)})` : ''}`;
+  };
+  const who = isOwn ? 'you' : 'the scenario';
+  if (others.length > 0) {
+    const ends = causes.flatMap(({ link = [] }) => link);
+    const [left, right] = [nodes, others].map((side) =>
+      namesOf(
+        moment,
+        ends.filter((it) => side.includes(it)),
+      ),
+    );
+    const effect =
+      kind === 'cut' ? `, separating ${left} from ${right}` : ` from ${left} to ${right}`;
+    return `${who} ${one} ${actions.map(when)}${effect}`;
+  }
+  const targets = groupsOf(actions, when).map(([time, group]) =>
+    sentences(
+      namesOf(
+        moment,
+        group.flatMap((action) => action.nodes),
+      ),
+      time,
+    ),
+  );
+  return `${who} ${agree(
+    actions.flatMap((action) => action.nodes),
+    one,
+    many,
+  )} ${list(targets)}`;
+}
+
+/** Names all the causes of what happened at some time. Returns '' if there is none. */
+export function causeSentence(moment: Moment, causes: readonly Cause[], at_ms: number): string {
+  const sorted = [...causes].sort((one, other) => one.action.from_ms - other.action.from_ms);
+  const groups = groupsOf(sorted, ({ action }) =>
+    action.others.length > 0 ? action : `${action.kind} ${action.isOwn}`,
+  );
+  const clauses = groups.map(([, group]) => clauseOf(moment, group, at_ms));
+  return clauses.length ? `The ${agree(clauses, 'cause', 'causes')}: ${clauses.join('; ')}.` : '';
+}

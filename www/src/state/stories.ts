@@ -1,0 +1,33 @@
+/** How the rest of the page uses stories: captioned steps that show how something happened. */
+
+import type { About, RequestOutcome } from '../engine/types';
+
+/** A count of which the user can see an example. */
+export type ExampleKind = RequestOutcome | 'stale_or_missing' | 'after_loss' | 'returned' | 'lost';
+
+/** An answer to "Why?". */
+export interface Explanation {
+  steps: readonly { at_ms: number; text: string }[];
+  /** Opens its story at a step. */
+  show(step: number): void;
+}
+
+export interface Stories {
+  readonly isOpen: boolean;
+  /** The count that the open story is an example of. */
+  readonly kind: ExampleKind | undefined;
+  /** The moment to which leaving returns. */
+  readonly home_ms: number | undefined;
+  /** Shows the latest example. `count` says how many of the latest the user may page through. */
+  showExample(kind: ExampleKind, count: number): Promise<void>;
+  followWrite(): Promise<void>;
+  replayRecovery(): Promise<void>;
+  /** Returns null if only the event log explains the subject. */
+  explain(about: About): Promise<Explanation | null>;
+  move(by: -1 | 1): void;
+  leave(): Promise<void>;
+  caption(): unknown;
+  panel(): unknown;
+  /** Draws the history of a key. */
+  history(key: string): unknown;
+}
