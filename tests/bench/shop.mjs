@@ -1,4 +1,4 @@
-// What Explore's shop costs: its frames, the query for its health, the table of designs, and a run of 90 minutes.
+// What Explore's shop costs: its frames, its health, the table of designs, stories, and a run of 90 minutes.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -101,17 +101,51 @@ const designs = () =>
     });
   });
 
+/** Returns the times from a click to a story's first step, after a partition in a given minute. */
+const stories = (minute) =>
+  withSite(async (browser, url) => {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    await page.goto(`${url}?explore`);
+    await page.getByRole('button', { name: 'Pause' }).click();
+    return page.evaluate(async (end) => {
+      const { playground, shadowRoot } = document.querySelector('dynamo-playground');
+      const until = async (selector) => {
+        while (!shadowRoot.querySelector(selector)) await new Promise((it) => setTimeout(it, 5));
+        return shadowRoot.querySelector(selector);
+      };
+      await playground.seek(end - 55_000);
+      await playground.command({ cut: { from: [...'ABCDEF'], to: [...'GHIJKL'] } });
+      await playground.seek(end - 35_000);
+      await playground.command({ heal: {} });
+      await playground.seek(end);
+      const counts = ['current', 'siblings', 'stale', 'missing', 'returned'];
+      const times = [];
+      for (const opener of [...counts.map((it) => `[data-outcome=${it}]`), '.shop-caption']) {
+        const [button, start] = [await until(`${opener} button`), performance.now()];
+        button.click();
+        await until('.story-next:focus');
+        times.push(performance.now() - start);
+        shadowRoot.querySelector('.story-caption button:last-child').click();
+        await until('.shop-caption');
+      }
+      return times;
+    }, minute * MINUTE);
+  });
+
 export async function measure() {
   const { early, late, rewind, replay } = longRun();
   const health = largeRing();
   const { fps, speed } = await frames();
   const [table, sentence] = await designs();
+  const [first, last] = [Math.max(...(await stories(1))), Math.max(...(await stories(90)))];
   return [
     { what: 'frames a second', value: fps, least: 30 },
     { what: 'virtual time, relative to real time', value: speed, least: 0.98 },
     { what: 'health of 100 nodes and 10,000 keys, ms', value: health, most: FRAME_MS / 5 },
     { what: 'table of five designs, s', value: table / 1000, most: 2 },
     { what: 'with its sentence, s', value: sentence / 1000 },
+    { what: 'slowest of six stories in minute 1, s', value: first / 1000, most: 1 },
+    { what: 'slowest of six stories in minute 90, s', value: last / 1000, most: 1 },
     { what: 'memory after 10 minutes, MiB', value: early },
     { what: 'memory after 90 minutes, MiB', value: late, most: Math.min(160, 2 * early) },
     { what: 'slowest of five rewinds of 5 s, ms', value: rewind, most: 200 },

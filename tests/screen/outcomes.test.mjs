@@ -2,6 +2,7 @@
 // nothing of vector clocks: a write's past is what its shopper had read.
 
 import { beforeAll, expect, test } from 'vitest';
+import { DEFAULT_SETTINGS } from '../../www/shared/ring-settings.ts';
 import { loadModule } from '../stack/world.mjs';
 import { withVisit } from './visit.mjs';
 
@@ -33,12 +34,36 @@ function record({ reports }, isLastWriteWins) {
   };
   reports.call = (node, type, request, ...rest) => {
     const result = call(node, type, request, ...rest);
-    const note = (response) =>
-      outcomes.push({ at: performance.now(), is: judge(request, response) });
+    const note = (response) => {
+      const [is, { key }] = [judge(request, response), request];
+      const { writes, read } = carts[key];
+      const missed = writes.filter((write) => write.isOk && !read.includes(write));
+      outcomes.push({ at: performance.now(), is, key, missed, versions: response?.versions });
+    };
     if (type === 'request') result.then(note, () => note());
     return result;
   };
   return outcomes;
+}
+
+const valuesIn = (text = '') =>
+  [...text.matchAll(/“(.*?)”|an empty cart/g)].map(([, value = '']) => value.replaceAll(' ', ''));
+
+/** Each count lists its latest requests, with what they read and which due write they missed. */
+function checkExamples({ examples }, requests) {
+  for (const kind of ['current', 'siblings', 'stale', 'missing', 'failed']) {
+    const latest = requests
+      .filter(({ is }) => is.endsWith(kind))
+      .slice(-4)
+      .reverse();
+    examples.toggle(kind);
+    expect(examples.shown.examples.map(({ key }) => key)).toEqual(latest.map(({ key }) => key));
+    for (const [i, { versions, missed }] of kind === 'failed' ? [] : latest.entries()) {
+      const [read, due] = examples.shown.examples[i].text.split('. ').map(valuesIn);
+      if (versions.length <= 3) expect(read).toEqual(versions.map(({ value }) => value));
+      if (missed.length <= 3) expect(due.at(-1)).toBe(missed.at(-1)?.value);
+    }
+  }
 }
 
 const RINGS = [
@@ -48,15 +73,7 @@ const RINGS = [
 ];
 
 test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expected) => {
-  const settings = {
-    n: 3,
-    r: 2,
-    w: 2,
-    versioning: 'dotted',
-    quorum: 'sloppy',
-    read_repair: true,
-    ...changes,
-  };
+  const settings = { ...DEFAULT_SETTINGS, ...changes };
   return withVisit({ seed: 1, hosts, settings }, async (one) => {
     const { ring, commands, world } = one;
     const isLastWriteWins = settings.versioning === 'last-write-wins';
@@ -75,6 +92,10 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
           expect(shown, path).toBe(since.filter((is) => is === path).length);
         }
       }
+      checkExamples(
+        ring.outcomes,
+        ledger.filter(({ at }) => at > outcomes.from_ms),
+      );
       return { outcomes, since };
     };
     await step('shop', () => ring.startShoppers(), 4000);
@@ -87,6 +108,10 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
     expect(outcomes.writes_lost).toBe(ring.health.report().health.discarded);
     if (Object.keys(changes).length > 0) return;
     expect(outcomes.items_returned).toBeGreaterThan(0);
+    ring.outcomes.examples.toggle('returned');
+    expect(ring.outcomes.examples.shown.examples[0].text).toMatch(
+      /“[^”]*\b(\w+)\b.*Already bought: \1/,
+    );
     expect(ring.health.report().siblings.length).toBeGreaterThan(0);
 
     faultAt = performance.now();

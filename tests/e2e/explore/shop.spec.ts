@@ -99,26 +99,53 @@ test('a key shows its replicas, by its mark or by its state', async ({ page }) =
   await expect(ring.node('E')).toBeVisible();
 });
 
-test('one write is followed to its hint, and the hint to its replica', async ({ page }) => {
+/** Presses a clicker's key up to the last step of the open story. */
+async function clickThrough(page: Page): Promise<void> {
+  const place = page.locator('.story-count');
+  const [at = 0, steps = 0] = (await place.innerText()).split(' of ').map(Number);
+  for (let step = at; step < steps; step++) await page.keyboard.press('PageDown');
+  await expect(place).toHaveText(`${steps} of ${steps}`);
+}
+
+test('a clicker steps through a write, its hint and the recovery', async ({ page }) => {
   const ring = await degraded(page);
-  await ring.button('Follow one write').click();
-  await expect(ring.sentence).toContainText('A client writes');
-  await ring.button('Pause').click();
-  const told: string[] = [];
-  while (await ring.button('Next step').isVisible()) {
-    const before = await ring.sentence.innerText();
-    await ring.button('Next step').click();
-    await expect(ring.sentence).not.toHaveText(before);
-    told.push(await ring.sentence.innerText());
-  }
-  expect(told.join(' ')).toMatch(/preference list.*skips it.*hinted replica/s);
+  const watch = async (button: string, title: string) => {
+    await ring.button(button).click();
+    await page.getByRole('region', { name: title }).getByRole('button').first().click();
+    await expect(page.locator('.story-count')).toHaveText(/^1 of/);
+    await clickThrough(page);
+  };
+  await watch('Follow one write', 'One write');
   await expect(page.getByRole('img', { name: 'W = 2: 2 of 2 replies' })).toBeVisible();
   await expect(page.locator('.label.is-hint')).toBeVisible();
-  await ring.button('Back to real time').click();
-  await ring.button('Follow its hint as E restarts').click();
+  await watch('Follow its hint as E restarts', 'A hinted handoff');
   await expect(ring.sentence).toContainText('deletes its hint');
   await expect(page.locator('.label.is-hint')).toHaveCount(0);
-  await expect(status(page)).toHaveText('Recovered');
+  await ring.button('Back to real time').click();
+  await watch('Watch it again, slowly', 'The recovery');
+  await expect(page.locator('.story')).toContainText(/E restarts.*E tells.*hints? to E/s);
+  await page.keyboard.press('PageDown');
+  await expect(ring.button('Pause')).toBeVisible();
+});
+
+test('a count opens an example, and a cart shows its history and its cause', async ({ page }) => {
+  const ring = await degraded(page);
+  await ring.act('F', 'Kill F');
+  await ring.advance(15_000);
+  const [counts, before] = [await page.locator('.outcomes').innerText(), await now(page)];
+  await page.getByRole('button', { name: /no cart at all/ }).press('Enter');
+  await expect(ring.button('Next step')).toBeFocused();
+  expect(await now(page)).toBeLessThan(before);
+  await expect(page.locator('.outcomes')).toHaveText(counts, { useInnerText: true });
+  await clickThrough(page);
+  await expect(ring.sentence).toHaveText(/^The cause: you killed E at .* and F at/);
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /with a copy in a hint/ }).click();
+  expect(await now(page)).toBe(before);
+  await expect(page.locator('.strips .held-hint').first()).toBeInViewport();
+  await page.getByRole('button', { name: 'Why? is a copy in a hint' }).click();
+  await expect(page.locator('.because li').last()).toContainText('The cause: you killed');
 });
 
 test('a drag rewinds, an action branches, and a link reproduces the run', async ({ page }) => {

@@ -119,6 +119,14 @@ test('in WebKit, a killed node of Explore recovers, and each view shows it', asy
     await pair.find(STATUS, 'Recovered');
     await pair.check('explore-recovered');
   }
+  await pair.click('Shoppers', '[role=tab]');
+  await pair.click('the current cart', '.outcomes span');
+  await pair.find('.story-count', '1 of');
+  await pair.click('Inspect', '[role=tab]');
+  await pair.find('.strip-legend', 'replica');
+  await checkAtEachSize(pair, 'explore-story');
+  await pair.click('Back to', '.story-caption button');
+  await pair.find('.shop-caption', 'Every cart');
   for (const tab of (await textsOf(pair, '[role=tab][id^=sheet]')).reverse()) {
     await pair.click(tab, '[role=tab]');
     await pair.check(`explore-${tab}`);

@@ -7,6 +7,7 @@ export type KeyRow = readonly [keys: string, action: string];
 
 const KEYS: readonly KeyRow[] = [
   ['Page Down', 'next'],
+  ['Page Up', 'previous step of a lesson or a story'],
   ['Space', 'play, pause'],
   [', .', 'step back, forward'],
   ['Shift , .', 'previous, next marker'],

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { healNetwork } from '../../state/heal';
 import { isFirstMinute, isLearn } from '../../state/layout';
 import { narrate } from '../../state/narrator';
 import { openGuide } from '../../state/open-guide';
@@ -84,7 +85,7 @@ export class FirstMinute {
 
   async #send(command: object): Promise<void> {
     this.#isSending = true;
-    await this.app.actions.act(command);
+    await ('heal' in command ? healNetwork(this.app) : this.app.actions.act(command));
     this.#isSending = false;
     this.app.ui.changed();
   }

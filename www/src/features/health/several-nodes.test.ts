@@ -47,7 +47,10 @@ test.each<[string, object[], object[]?]>([
 
 test('the end of a partition is named beside a restart', async () => {
   const { situation } = await after([kill('B')], [restart('B')]);
-  const entries = [...situation.entries, { at_ms: situation.now, reconnect: {} }];
+  const entries = [
+    ...situation.entries,
+    ...[{ heal: {} }, kill('B')].map((it) => ({ at_ms: situation.now, ...it })),
+  ];
   expect(reason({ ...situation, entries })).toBe(
     'The network was healed. B restarted with its disk.',
   );

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView } from '../../engine/types';
 import type { App } from '../../state/app';
+import { isOfWorkload } from '../../state/request-names';
 import { duration, seconds, valueText } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
@@ -14,9 +15,6 @@ import { why } from './why';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
-/** Such a request has no name that people know, and does not record its context. */
-const isOfWorkload = ({ run }: Deps, op: OpView): boolean => run.snap?.failed.includes(op) ?? false;
-
 function details(app: Deps, op: OpView): TemplateResult {
   const row = (name: string, what: unknown) =>
     html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
@@ -25,8 +23,8 @@ function details(app: Deps, op: OpView): TemplateResult {
     ${op.value === undefined ? nothing : row('value', html`<code>${valueText(op.value)}</code>`)}
     ${row('sent to', op.via ?? 'no node: all were down')}
     ${row('coordinator', op.coordinator ?? 'none yet')}
-    ${isOfWorkload(app, op) ? nothing : row('context', op.context || 'none')} ${row('sent', `${seconds(op.started_ms)} s`)}
-    ${row('outcome', html`${outcome(op)} ${why(app, { op: op.id }, `did ${isOfWorkload(app, op) ? 'it' : op.id} end this way`)}`)}
+    ${isOfWorkload(op.id) ? nothing : row('context', op.context || 'none')} ${row('sent', `${seconds(op.started_ms)} s`)}
+    ${row('outcome', html`${outcome(op)} ${why(app, { op: op.id }, `did ${isOfWorkload(op.id) ? 'it' : op.id} end this way`)}`)}
     ${op.error ? row('because', `${op.error}. ${kind}`) : nothing}
   </section>`;
 }
@@ -39,7 +37,7 @@ export function opTab(app: Deps): TemplateResult {
   const glyph = GLYPHS[op.kind === 'get' ? 3 : 0];
   const compares = app.run.versioning === 'vector-clock';
   return html`<div><div class="ih">${glyph ? inlineGlyph(glyph) : nothing}
-        <h2>${isOfWorkload(app, op) ? `A failed ${op.kind}` : `${op.id}, ${op.kind}`}</h2></div>
+        <h2>${isOfWorkload(op.id) ? `A failed ${op.kind}` : `${op.id}, ${op.kind}`}</h2></div>
       <p class="isub"><button class="link"
         @click=${() => app.ui.select({ tab: 'key', key: op.key })}>
         <code>${app.run.keyName(op.key)}</code></button></p></div>

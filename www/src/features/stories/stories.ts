@@ -5,6 +5,7 @@ import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
 import { healNetwork } from '../../state/heal';
 import { isLearn } from '../../state/layout';
+import { entriesOf } from '../../state/shop';
 import type { ExampleKind, Explanation, Stories } from '../../state/stories';
 import { seconds, shortened } from '../../state/text';
 import type { Offer } from '../../ui/health-panel';
@@ -118,16 +119,14 @@ export class Storyteller implements Stories {
   async explain(about: About): Promise<Explanation | null> {
     const { run, ui, guide } = this.app;
     if (guide.isLesson || isLearn(this.app) || this.isOpen) return null;
-    const [{ kept }, { ops = [], failed = [] } = {}] = [run, run.snap ?? undefined];
-    const op = 'op' in about && [...ops, ...failed].find(({ id }) => id === about.op);
     const finder = new Finder(this.#replayer, await momentOf(this.app));
-    const story = await (('key' in about && finder.key(about.key)) ||
-      ('hint' in about && finder.hint(about.hint)) ||
-      (op && (op.stale || op.error) && finder.request(op)) ||
-      null);
+    const story = await this.#storyAbout(about, finder);
     if (!story) return null;
-    // A command before the story's end has replaced the run that it tells of.
-    const isCurrent = () => kept === run.kept || run.frame.now >= finder.moment.now;
+    // A command in the past replaces the run that the story tells of.
+    const script = () =>
+      JSON.stringify(entriesOf(run).filter(({ at_ms }) => at_ms <= finder.moment.now));
+    const told = script();
+    const isCurrent = () => script() === told;
     const show = (first: number) =>
       ui.guard(
         this.#open(
@@ -136,6 +135,14 @@ export class Storyteller implements Stories {
         ),
       );
     return { steps: story.steps, show };
+  }
+
+  #storyAbout(about: About, finder: Finder): Promise<Story | null> | null {
+    if ('key' in about) return finder.key(about.key);
+    if ('hint' in about) return finder.hint(about.hint);
+    const { ops = [], failed = [] } = this.app.run.snap ?? {};
+    const op = [...ops, ...failed].find(({ id }) => 'op' in about && id === about.op);
+    return op && (op.stale || op.error) ? finder.request(op) : null;
   }
 
   move(by: -1 | 1): void {

@@ -1,7 +1,7 @@
 /** For unit tests: a paused shop on the real simulator, with its stories. */
 
-import { type Config, openShop } from '../../state/shop';
-import { openApp } from '../../state/test-engine';
+import { pausedShop } from '../../state/paused-shop.test-support';
+import type { Config } from '../../state/shop';
 import { Finder } from './finder';
 import { Replayer } from './replayer';
 import { Storyteller } from './stories';
@@ -12,11 +12,9 @@ export const textOf = (story: Pick<Story, 'steps'> | null): string =>
 
 /** Each entry of the script is a command, or a number of milliseconds to let pass. */
 export async function shopAfter(settings: Config, ...script: (object | number)[]) {
-  const app = await openApp();
+  const { app } = await pausedShop(settings);
   const stories = new Storyteller(app, { announce: () => {}, find: async () => null });
   app.ui.stories = stories;
-  await openShop(app, settings);
-  await app.playback.pause();
   await app.playback.seek(0);
   const run = async (...entries: (object | number)[]): Promise<void> => {
     for (const entry of entries) {
