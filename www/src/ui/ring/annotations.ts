@@ -232,9 +232,14 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     pending.push({ label, place });
   }
 
-  const hasClocks = !g.phone && !app.ui?.spotlight && (view?.alive.length ?? 0) > 1;
+  const hasClocks = !g.phone && !isShop(run) && (view?.alive.length ?? 0) > 1;
   const hasPlaces = !g.phone || new Set(live?.places).size > 1;
-  const detail = { hasClocks, isNumbered: g.onCircle, hasPlaces, isNamed: !live && g.nodes > 8 };
+  const detail = {
+    hasClocks,
+    isNumbered: g.onCircle && !isShop(run),
+    hasPlaces,
+    isNamed: !live && g.nodes > 8,
+  };
   const carded = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
     : loadLabels(run, focus.transfers?.before);
