@@ -5,6 +5,6 @@ import type { OpView } from '../engine/types';
 /** The engine numbers the requests of workloads, and those ids mean nothing to people. */
 export const isOfWorkload = (id: string): boolean => /^load \d+$/.test(id);
 
-/** Returns "put (p1)" for a request that has a name, and otherwise "put of cart-7". */
-export const requestName = ({ id, kind, key }: OpView): string =>
-  isOfWorkload(id) ? `${kind} of ${key}` : `${kind} (${id})`;
+/** Returns "put (p1)" for a named request outside the shop, and otherwise "put of cart-7". */
+export const requestName = ({ id, kind, key }: OpView, isShop: boolean): string =>
+  isShop || isOfWorkload(id) ? `${kind} of ${key}` : `${kind} (${id})`;

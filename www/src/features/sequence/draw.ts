@@ -2,7 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Hop, OpView, Redirect, Sequence } from '../../engine/types';
-import { isOfWorkload, requestName } from '../../state/request-names';
+import { isOfWorkload } from '../../state/request-names';
 import { count, duration, seconds } from '../../state/text';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf, LOST } from '../../ui/glyphs';
@@ -156,7 +156,7 @@ export function drawWay(line: Line, hop: Hop): SVGTemplateResult {
 }
 
 /** The client's question and its answer: between it and its node no time passes. */
-export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
+export function drawClient(plan: Plan, op: OpView, via: number, words: Words, name: string) {
   const x = plan.lanes.get(via);
   if (x === undefined) return nothing;
   const family = op.kind === 'get' ? 'read' : 'write';
@@ -172,7 +172,7 @@ export function drawClient(plan: Plan, op: OpView, via: number, words: Words) {
   words.keep(middle, start, 12);
   const asked = svg`${arrow(plan.client, x, start)}
     <g transform="translate(${middle} ${start.toFixed(1)})">${drawGlyph(asks, { scale: 0.74 })}</g>
-    ${words.beside(middle, start - 13 * textScale(), requestName(op), -16, [1])}`;
+    ${words.beside(middle, start - 13 * textScale(), name, -16, [1])}`;
   if (op.latency_ms === undefined) return asked;
   const end = yOf(plan.pieces, op.started_ms + op.latency_ms);
   const result = `${reply(op)} after ${duration(op.latency_ms)}`;

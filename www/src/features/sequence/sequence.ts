@@ -6,6 +6,7 @@ import type { Question } from '../../engine/protocol';
 import type { Hop, Sequence } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
+import { requestName } from '../../state/request-names';
 import { isShop } from '../../state/shop';
 import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { drawGlyph } from '../../ui/glyph-svg';
@@ -204,7 +205,7 @@ class SequenceView implements View {
       drawTally(plan, op, coordinator, words),
       ...notes.map((note) => drawNote(plan, note, names, words)),
     ];
-    const client = drawClient(plan, op, via, words);
+    const client = drawClient(plan, op, via, words, requestName(op, isShop(this.#app.run)));
     const signs = this.#moving.map((one) => this.#sign(one, names, words));
     return html`<svg class="ring seq"
         viewBox="0 0 ${width} ${height}" role="group"

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { KeyView, Lineage } from '../../engine/types';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { HALVES } from '../../state/shop.test-support';
+import { HALVES, kill, STOP } from '../../state/shop.test-support';
 import { descendsFrom, nameOf } from '../../state/versions';
 import { withStored } from './stored';
 
@@ -33,4 +33,23 @@ test('each stored version has one card, which is current exactly if the engine s
     }
   }
   expect(arrows).toBeGreaterThan(20);
+});
+
+test('a forgotten version on a dead node leaves the arrows of the known writes intact', async () => {
+  const { app, play } = await pausedShop();
+  const key = 'cart-109';
+  await play(1000, STOP, kill('E'));
+  await play(1000, { get: { as: 'read', key } });
+  await play(1000, { put: { as: 'first', key, value: 'tea', context: 'read' } });
+  await play(1000, { put: { as: 'second', key, value: 'figs', context: 'first' } });
+  const read = (reader: 'key' | 'lineage') => app.session.ask('read', { question: [reader, key] });
+  const known = ((await read('lineage')) as Lineage).made
+    .slice(-2)
+    .map((one, i) => ({ ...one, covers: i ? [0] : [] }));
+  const cards = withStored(known, (await read('key')) as KeyView);
+  expect(cards.map(({ op, covers }) => [op, covers])).toEqual([
+    [undefined, []],
+    ['first', []],
+    ['second', [1, 0]],
+  ]);
 });
