@@ -169,9 +169,16 @@ export function isSame(one: string, other: string): boolean {
 
 /** Throws status 401 unless the request's bearer token is `secret`, in either case. */
 export function checkSecret(request: Request, secret: string): void {
-  const token = /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '')?.[1];
-  if (token && isSame(token.toLowerCase(), secret.toLowerCase())) return;
-  const found = token ? 'a different secret' : 'no secret';
+  if (hasSecret(request, secret)) return;
+  const found = tokenOf(request) ? 'a different secret' : 'no secret';
   const why = `Authorization: found ${found}, allowed Bearer and the secret, 32 hex digits`;
   throw new Refusal(401, why, { 'WWW-Authenticate': 'Bearer' });
 }
+
+export function hasSecret(request: Request, secret: string): boolean {
+  const token = tokenOf(request);
+  return token !== undefined && isSame(token.toLowerCase(), secret.toLowerCase());
+}
+
+const tokenOf = (request: Request): string | undefined =>
+  /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '')?.[1];

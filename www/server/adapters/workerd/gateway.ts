@@ -6,7 +6,8 @@ import { openapi, parameter } from '../../http/openapi.ts';
 import { router } from '../../http/router.ts';
 import { aboutRoutes } from '../../http/routes/about.ts';
 import { RING_ROUTES, WORLD_ROUTES } from '../../http/routes/api.ts';
-import { ALTERNATIVES, type Env, nodes, objectOf, origins, SIBLING } from './env.ts';
+import { type Env, nodes, origins, SIBLING } from './env.ts';
+import { toFirstWorking } from './failover.ts';
 
 const SUMMARY =
   '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run to ' +
@@ -63,13 +64,12 @@ async function toNode(request: Request, env: Env, requested?: string): Promise<R
   if (requested !== undefined && !all.includes(requested)) {
     throw new Refusal(404, `node: found ${requested}, allowed ${all.join(', ')}`);
   }
-  const name = requested ?? all[Math.floor(Math.random() * all.length)] ?? '';
+  const first = Math.floor(Math.random() * all.length);
+  const names = requested ? [requested] : [...all.slice(first), ...all.slice(0, first)];
   request.headers.delete(SIBLING);
-  request.headers.set(ALTERNATIVES, requested ? '' : all.filter((one) => one !== name).join());
   try {
-    return await objectOf(env, name).fetch(request);
-  } catch (error) {
-    console.error(`${name}: ${error}`);
+    return await toFirstWorking(request, env, names);
+  } catch {
     const details = { definite: false, needed: 0, reached: 0 };
     throw new Refusal(504, 'the node stopped before it responded', {}, details);
   }

@@ -13,7 +13,7 @@ import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { PeerOptions } from '../../../shared/peer.ts';
 import { settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
-import { answered, notYet, Refusal } from '../../http/answer.ts';
+import { answered, hasSecret, notYet, Refusal } from '../../http/answer.ts';
 import { withGracePeriod } from '../../http/grace-period.ts';
 import { checkOrigin } from '../../http/origins.ts';
 import { ringApi } from '../../http/routes/api.ts';
@@ -35,6 +35,7 @@ import {
   socketPath,
   storeMib,
 } from './env.ts';
+import { firstFinding, PING_PATH, toFirstWorking } from './failover.ts';
 import { Handshakes } from './handshake.ts';
 import { JournalTable } from './journal.ts';
 import { ownModule } from './peer-module.ts';
@@ -67,6 +68,8 @@ export class NodeObject extends DurableObject<Env> {
   #graced: RingNode | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
+  /** Whether the last start failed. The siblings cause further attempts. */
+  #hasFailedToStart = false;
   /** Whether the running node was not a member when it started. */
   #beganOutside = false;
 
@@ -103,16 +106,22 @@ export class NodeObject extends DurableObject<Env> {
       return Response.json({ isMember: host.isMember() || host.isKilled() });
     }
     if (pathname === SETTINGS_PATH) return Response.json(await this.#ringSettings());
-    const isSocket = pathname === `/rings/${this.env.RING}/socket`;
-    if (isSocket && request.headers.get('Upgrade') === 'websocket') {
-      return answered(request, () => this.#accept(request));
+    if (pathname === PING_PATH) {
+      this.ctx.storage.kv.get(HAS_LEFT);
+      return new Response(null, { status: 204 });
     }
-    const [alternative, ...others] = request.headers.get(ALTERNATIVES)?.split(',') ?? [];
-    if (alternative && this.#isUnavailable()) {
-      const forwarded = new Request(request);
-      forwarded.headers.set(ALTERNATIVES, others.join());
-      return objectOf(this.env, alternative).fetch(forwarded);
+    const isSocket =
+      pathname === `/rings/${this.env.RING}/socket` &&
+      request.headers.get('Upgrade') === 'websocket';
+    const alternatives = request.headers.get(ALTERNATIVES);
+    // A killed node still accepts the sockets of observers.
+    if (
+      alternatives &&
+      (this.#hasFailedToStart || (!isSocket && !(await this.#canServe(request, pathname))))
+    ) {
+      return toFirstWorking(request, this.env, alternatives.split(','));
     }
+    if (isSocket) return answered(request, () => this.#accept(request));
     this.#requests += 1;
     try {
       return await this.#face(request, request.headers.get('CF-Connecting-IP') ?? '');
@@ -131,6 +140,21 @@ export class NodeObject extends DurableObject<Env> {
   #hasClients(): boolean {
     const isServing = this.#requests > 0 && this.#host?.isBusy() === true;
     return isServing || this.#clients.some(({ isOpen }) => isOpen);
+  }
+
+  /** Starts the node if the request may do that, while its body can still go to another. */
+  async #canServe(request: Request, path: string): Promise<boolean> {
+    if (this.#isUnavailable()) return false;
+    if (this.#host) return true;
+    const mayStart =
+      path === '/health' ? !this.#isKnownHealthy() : hasSecret(request, secret(this.env));
+    return (
+      !mayStart ||
+      this.#startForClient().then(
+        () => true,
+        () => false,
+      )
+    );
   }
 
   /** Whether the node has not joined, or was removed or killed. It does not start the node. */
@@ -207,6 +231,9 @@ export class NodeObject extends DurableObject<Env> {
   #started(): Promise<PeerHost> {
     this.#starting ??= this.#start().catch((thrown: unknown) => {
       this.#starting = null;
+      if (!this.#hasFailedToStart)
+        console.error(`${this.#name}: the node failed to start: ${thrown}`);
+      this.#hasFailedToStart = true;
       if (thrown instanceof Refusal || isTrap(thrown)) throw thrown;
       // Of the settings, or of a journal that is not for them.
       const why = thrown instanceof Error ? thrown.message : String(thrown);
@@ -255,6 +282,7 @@ export class NodeObject extends DurableObject<Env> {
       log: (line) => console.error(`${name}: ${line}`),
     });
     this.#host = host;
+    this.#hasFailedToStart = false;
     const isUncontacted = ({ members }: RingStatus) =>
       members.every((member) => nodes(env).includes(member.name));
     this.#graced = isNew ? withGracePeriod(host, isUncontacted, graceMs(env)) : null;
@@ -292,20 +320,20 @@ export class NodeObject extends DurableObject<Env> {
     return settings;
   }
 
-  async #siblingSettings(): Promise<RingSettings | null> {
-    for (const name of this.#siblings) {
+  #siblingSettings(): Promise<RingSettings | null> {
+    return firstFinding(this.#siblings, async (name) => {
       const response = await objectOf(this.env, name).fetch(`http://node${SETTINGS_PATH}`);
-      const settings = await response.json<RingSettings | null>();
-      if (settings) return settings;
-    }
-    return null;
+      return response.json<RingSettings | null>();
+    });
   }
 
   /** Whether a sibling is in the ring already: this node may be new at the head of the list. */
   async #isFounded(): Promise<boolean> {
-    const responses = await Promise.all(this.#schedule.announce());
-    const states = await Promise.all(responses.map((one) => one.json<{ isMember: boolean }>()));
-    return states.some(({ isMember }) => isMember);
+    const responses = this.#schedule.announce();
+    await Promise.allSettled(responses);
+    const isMember = async (response: Promise<Response>) =>
+      (await (await response).json<{ isMember: boolean }>()).isMember;
+    return (await firstFinding(responses, isMember)) ?? false;
   }
 
   /** Waits, for a while after the start only, until the siblings are there. */
