@@ -480,3 +480,14 @@ test('after close, nothing is dialled, a late socket is closed, and no timer rem
   for (const { failed } of dialled) failed();
   expect([dialled.length, late.closed, vi.getTimerCount()]).toEqual([1, CLOSE.later, 0]);
 });
+
+test('an envelope takes the relay through which its node was last heard', () => {
+  const relays = [2, 3, 4].map((node) => linked(node));
+  links.send(9, bytes(9));
+  for (const relay of [...relays].reverse()) {
+    links.message(relay.link, bytes(8, ME, 9));
+    for (const { wire } of relays) wire.sent.length = 0;
+    links.sendEnvelope(9, bytes(5), true);
+    expect(relays.filter(({ wire }) => wire.sent.length > 0)).toEqual([relay]);
+  }
+});

@@ -62,6 +62,8 @@ export const LINKS_MAX = 256;
 const LINKS_PER_NODE_MAX = 3;
 /** A packet for a node without a link is given to so many others, one of which may have one. */
 const RELAYS_MAX = 4;
+/** Finding a packet's sender copies it. Gossip and acknowledgements are shorter than this. */
+const TRACED_BYTES_MAX = 4_096;
 /** A further observer is refused. If it replaced another, they would take turns for ever. */
 export const OBSERVERS_MAX = 32;
 /** An observer that has sent no command for this long is disconnected. */
@@ -111,6 +113,8 @@ export class Links {
   /** Greeted links; the newest comes last, and is the one that is sent through. */
   readonly #byNode = new Map<number, Link[]>();
   readonly #observers = new Map<number, Link>();
+  /** For each node that was sent to without a link, the relay through which it was last heard. */
+  readonly #heardVia = new Map<number, Link | null>();
   #partition: Partition | null = null;
   #isClosed = false;
   readonly #dialler: Dialler;
@@ -196,14 +200,14 @@ export class Links {
       return;
     }
     const direct = this.#linkTo(to);
-    const links = direct ? [direct] : this.#relays().slice(0, RELAYS_MAX);
+    const links = direct ? [direct] : this.#relays(to).slice(0, RELAYS_MAX);
     if (links.length === 0) this.counters.packets_unroutable += 1;
     for (const link of links) this.#put(link, packet);
   }
 
   /** Sends an envelope to a node. It is never duplicated, and it crosses network partitions. */
   sendEnvelope(to: number, bytes: Uint8Array, mayRelay: boolean): void {
-    this.#putEnvelope(this.#linkTo(to) ?? (mayRelay ? this.#relays()[0] : undefined), bytes);
+    this.#putEnvelope(this.#linkTo(to) ?? (mayRelay ? this.#relays(to)[0] : undefined), bytes);
   }
 
   sendToObserver(observer: number, bytes: Uint8Array): void {
@@ -296,6 +300,7 @@ export class Links {
   #admit(link: Link, node: number): void {
     if (link.timer) clearTimeout(link.timer);
     link.node = node;
+    this.#heardVia.delete(node);
     if (link.target) this.#dialler.reached(link.target, node);
     const links = [...(this.#byNode.get(node) ?? []), link];
     this.#byNode.set(node, links);
@@ -338,7 +343,16 @@ export class Links {
       this.#owner.envelope(data, link);
     } else if (link.node === null) this.counters.packets_dropped += 1;
     else if (this.#isFromOtherSide(data)) this.counters.packets_partitioned += 1;
-    else this.#pass(data);
+    else {
+      this.#noteRelay(link, data);
+      this.#pass(data);
+    }
+  }
+
+  #noteRelay(link: Link, packet: Uint8Array): void {
+    if (this.#heardVia.size === 0 || packet.length > TRACED_BYTES_MAX) return;
+    const sender = this.#owner.sender(packet) ?? -1;
+    if (this.#heardVia.has(sender)) this.#heardVia.set(sender, link);
   }
 
   #isFromOtherSide(packet: Uint8Array): boolean {
@@ -417,9 +431,12 @@ export class Links {
     return true;
   }
 
-  /** Returns the links that may lead on to other nodes. Those within one browser do not. */
-  #relays(): Link[] {
+  /** Returns the links that may lead on to a node, the likeliest first. Channels lead nowhere. */
+  #relays(to: number): Link[] {
+    const known = this.#heardVia.get(to);
+    if (!known && this.#heardVia.size < LINKS_MAX) this.#heardVia.set(to, null);
     const links = this.nodes().filter((node) => !this.#isUnreachable(node));
+    links.sort((a, b) => Number(b === known?.node) - Number(a === known?.node));
     return links.flatMap((node) => this.#linkTo(node) ?? []).filter(({ wire }) => !wire.isChannel);
   }
 
