@@ -266,3 +266,44 @@ describe.each([3, 5])('on %i nodes', (size) => {
       ]);
     }));
 });
+
+test('an outage and its end are logged once by each other node', () =>
+  onRing(3, async ({ world, oracle }) => {
+    const c = world.machine('C');
+    oracle.stop(c);
+    await world.scheduler.pass(25_000);
+    c.start();
+    await world.scheduler.pass(8_000);
+    expect(
+      world.lines
+        .join()
+        .match(/\w: \w is \w*reachable/g)
+        .sort(),
+    ).toEqual([
+      'A: C is reachable',
+      'A: C is unreachable',
+      'B: C is reachable',
+      'B: C is unreachable',
+    ]);
+  }));
+
+test('a ring with a node 600 ms away is healthy while its keys are written again and again', () =>
+  onRing(4, async ({ world, ask }) => {
+    const { scheduler, machines } = world;
+    for (const socket of machines[3].thread.endpoints) {
+      const [emit, { thread }] = [socket.emit.bind(socket), socket];
+      socket.emit = (...event) => thread.after(600, () => emit(...event));
+    }
+    let turn = 0;
+    const update = async () => {
+      const [send, key] = [direct(machines[turn % 3]), `cart-${turn++ % 10}`];
+      const { context } = await send({ kind: 'get', key });
+      await send({ kind: 'put', key, value: `${turn}`, context });
+    };
+    const client = scheduler.clock.setInterval(update, 75);
+    await scheduler.pass(6_000);
+    const statuses = [await ask(), await ask(), await ask()].map(({ status }) => status);
+    scheduler.clock.clearInterval(client);
+    for (const socket of machines[3].thread.endpoints) socket.close();
+    expect(statuses).toContain('healthy');
+  }));

@@ -13,6 +13,7 @@ import { isTrap } from '../trap.ts';
 import { Conflicts, cutOff, isConflict, REFUSAL_MS } from './conflicts.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
+import { OutageLog } from './outages.ts';
 import { Refusals } from './refusals.ts';
 import { failed, REQUESTS_MAX, Requests } from './requests.ts';
 import { type JournalReader, Scrubber } from './scrubber.ts';
@@ -350,6 +351,8 @@ export class PeerHost {
     const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
     this.#isJoining = membership === 'joining' || mayRejoin;
     let wasMember = peer.isMember();
+    // A page shows a worker's log as warnings, and draws its suspicions anyway.
+    const outages = this.#options.runtime === 'worker' ? null : new OutageLog(log);
     this.#driver = new Driver({
       peer,
       journal,
@@ -368,6 +371,7 @@ export class PeerHost {
         wasMember = isMember;
         this.operator.collect(peer);
         this.#refusals.update(peer);
+        outages?.update(peer);
       },
       stallMs,
       onStall: () => {

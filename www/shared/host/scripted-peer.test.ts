@@ -10,7 +10,12 @@ import { type HostOptions, PeerHost } from './peerhost';
 const HOW = { context: '', r: 0, w: 0, timeoutMs: 0 };
 const KEY = Uint8Array.of(1);
 const TRAP = new WebAssembly.RuntimeError('unreachable');
-const member = (id: number, membership = 'member') => ({ id, name: 'ABCD'[id - 1], membership });
+const member = (id: number, membership = 'member') => ({
+  id,
+  name: 'ABCD'[id - 1],
+  membership,
+  is_up: true,
+});
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const throwing = (error: Error) => () => {
   throw error;
