@@ -1,7 +1,9 @@
 // `ring health` on Node processes, in the procedures of docs/operations.md that wait with it.
 
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { rmSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { ring, storedKeys, tryRing } from './support/operator.mjs';
@@ -73,4 +75,15 @@ test('the exit status tells an unhealthy ring from a wrong argument', async (t) 
   const paused = await tryRing(a.client, ['health', '--wait', '0.5', '--json']);
   a.process.child.kill('SIGCONT');
   assert.deepEqual([paused.code, JSON.parse(paused.stdout).status], [1, 'unknown']);
+});
+
+test('the status of a proxy is named, and not blamed on the release', async (t) => {
+  const proxy = createServer((_, response) => response.writeHead(502).end('Bad Gateway'));
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => proxy.close());
+  const { code, stdout } = await tryRing(new Client(`127.0.0.1:${proxy.address().port}`), [
+    'health',
+  ]);
+  assert.equal(code, 1);
+  assert.match(stdout, /status 502 .* check the node behind it/);
 });

@@ -187,6 +187,8 @@ test('a node that its settings cut off says so, and the ring’s status names ev
   assert.match(stdout, /^C +incompatible .*^C cannot connect: the settings differ: w is/ms);
   const checked = await tryRing(a.client, ['health']);
   assert.match(checked.stdout, /^C .* it cannot connect: the settings differ: w is 2 on A/m);
+  assert.match(checked.stdout, /Give C and the other nodes the same release and settings/);
+  assert.doesNotMatch(checked.stdout, /Restart/);
   await c.process.stop();
   await assert.rejects(
     c.configure({ flags: ['--versioning', 'dotted'] }).start(),

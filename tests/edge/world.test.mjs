@@ -1,7 +1,9 @@
 // A simulated world behind POST /run, on the runtimes themselves.
 
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { before, test } from 'node:test';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
@@ -156,4 +158,14 @@ test('a flag that is wrong is told with what was found and what is allowed', asy
     assert.deepEqual(await program.over, { code: 2, signal: null }, args.join(' '));
     assert.match(program.out, pattern);
   }
+});
+
+test('a stalled upload does not keep the server from stopping', async (t) => {
+  const args = [programs.node, '--world', '--listen', '127.0.0.1:0'];
+  const server = new Program(t, process.execPath, args, { DYNAMO_TIMERS: 'drain_ms=100' });
+  const [url] = await server.said(/http:\S+\/run/);
+  const headers = { 'Content-Length': 100, Expect: '100-continue' };
+  const upload = request(url, { method: 'POST', headers }).on('error', () => {});
+  await once(upload, 'continue');
+  assert.equal((await server.stop()).code, 0);
 });

@@ -3,7 +3,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
-import { drainer } from '../adapters/node/drain.ts';
+import { DRAIN_MS, drainer } from '../adapters/node/drain.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
@@ -25,9 +25,7 @@ import { readTimers } from './timers.ts';
 
 /** A journal may be twice as long, and is read whole: the module can have 4 GiB in all. */
 const KEPT_MIB_MAX = 512;
-/** How long the HTTP requests that were accepted may delay a shutdown. */
-const DRAIN_MS = 5_000;
-/** How long the requests of pages, and then the last append, may delay it further. */
+/** How long the requests of pages, and then the last append, may delay a shutdown after the drain. */
 const FINISH_MS = 1_000;
 /** A node that only serves reads notices the loss of its folder or journal within this time. */
 const CHECK_MS = 1_000;

@@ -3,6 +3,7 @@
 import { initSync as initPeer, Peer } from '../../../pkg/dynamo_peer.js';
 import { initSync as initWorld, Sim } from '../../../pkg/dynamo_playground.js';
 import type { PeerClass } from '../../../shared/peer.ts';
+import { DRAIN_MS, drainer } from '../../adapters/node/drain.ts';
 import { httpServer } from '../../adapters/node/http.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { LOOPBACK } from '../../http/origins.ts';
@@ -13,6 +14,7 @@ import { serveNode } from '../node-ring.ts';
 import { readSecret } from '../node-secret.ts';
 import { curlLine, userShell } from '../shell.mjs';
 import { stopOnSignals } from '../signals.ts';
+import { readTimers } from '../timers.ts';
 
 export { usage } from '../flags.ts';
 
@@ -40,9 +42,11 @@ async function serveWorld(flags: WorldFlags): Promise<void> {
     origins: [...LOOPBACK, ...flags.origins],
   });
   const server = httpServer(face);
+  const drain = drainer(server);
+  const { drain_ms = DRAIN_MS } = readTimers(process.env.DYNAMO_TIMERS);
   const at = await listening(server, flags.listen);
   // Whoever reads that it is there may end it at once.
-  stopOnSignals(() => server.close(() => process.exit(0)));
+  stopOnSignals(() => void drain(drain_ms).then(() => process.exit(0)));
   const { invitation, quote } = userShell();
   const curl = curlLine(`http://${at}/run`, {
     args: ['--data-binary', '@-'],

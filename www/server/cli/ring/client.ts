@@ -75,7 +75,10 @@ export class RingClient {
     const socket = socketUrl('url', address, named ?? 'any');
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
     if (named) return new RingClient(`${base}/rings/${named}`, secret, signal);
-    const { json } = await send('GET', `${base}/health`, { signal });
+    const { status, json } = await send('GET', `${base}/health`, { signal });
+    // The releases without `/health` respond with 404.
+    if (!json?.ring && status >= 300 && status !== 404)
+      throw new Mistake(json?.error ?? foreignStatus(base, status));
     if (!json?.ring) throw new Mistake(`${base} is not a node of a ring, or runs an older release`);
     return new RingClient(`${base}/rings/${json.ring}`, secret, signal);
   }
@@ -98,7 +101,7 @@ export class RingClient {
       }
       const pause = pauses[attempt];
       if (!TRANSIENT.includes(status) || pause === undefined) {
-        const message = json?.error ?? `${this.#url} returned status ${status} without JSON`;
+        const message = json?.error ?? foreignStatus(this.#url, status);
         throw new ErrorResponse(message, status, json);
       }
       await sleep(pause);
@@ -122,6 +125,12 @@ export class RingClient {
       left -= page.records.length;
     }
   }
+}
+
+/** Describes a response that no node would give. */
+function foreignStatus(url: string, status: number): string {
+  const advice = status >= 500 ? '; if that is a proxy, check the node behind it' : '';
+  return `${url} returned status ${status} without JSON${advice}`;
 }
 
 /** Uses `node:http`, because `fetch` refuses some ports on which a node may listen. */
