@@ -136,11 +136,13 @@ export const TIERS = {
     seeds: ['tests/screen/', 'www/shared/practice/paste/random-rings.test.ts'],
     package: ['tests/package/git-address.test.mjs'],
     edge: [
+      'tests/edge/broken-objects.test.mjs',
       'tests/edge/clients.test.mjs',
       'tests/edge/offline.test.mjs',
       'tests/edge/secrets.test.mjs',
       'tests/edge/stress.test.mjs',
       'tests/edge/tls.test.mjs',
+      'tests/edge/upgrade.test.mjs',
       'tests/edge/wrangler.test.mjs',
     ],
     e2e: ['tests/e2e/'],

@@ -1,0 +1,107 @@
+// Upgrades a ring of the last release node by node, as docs/upgrading.md describes.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { Member, ringOf } from './support/members.mjs';
+import { ring } from './support/operator.mjs';
+import { sleep, until } from './support/programs.mjs';
+import { releasedProgram } from './support/released.mjs';
+import { freePort, gone, read } from './support/ring.mjs';
+
+const program = releasedProgram();
+/** A busy machine can hold up a disk for longer than the default request timeout. */
+const timers = 'request_timeout_ms=5000';
+const untilHealthy = ({ client }) => ring(client, ['health', '--wait', '180']);
+
+/** Clients that create, read, update and delete keys through the members in `serving`. */
+class Load {
+  /** The values that each key must have. */
+  expected = new Map();
+  failures = [];
+  #turn = 0;
+  #isStopped = false;
+
+  constructor(members) {
+    this.serving = new Set(members);
+    this.clients = [1, 2, 3].map((client) => this.#run(client));
+  }
+
+  async #run(client) {
+    for (let i = 0; !this.#isStopped; i++) {
+      const key = `${client}-${i}`;
+      const value = i % 4 === 0 ? null : key.padEnd(i % 10 === 1 ? 20_000 : 50, '.');
+      await this.#send(204, (one) => one.put(key, 'first'));
+      const { context } = await this.#send(200, (one) => one.get(key));
+      await this.#send(204, (one) =>
+        value ? one.put(key, value, { context }) : one.delete(key, { context }),
+      );
+      this.expected.set(key, value ? [value] : []);
+      await sleep(50);
+    }
+  }
+
+  async #send(status, request) {
+    const member = [...this.serving][this.#turn++ % this.serving.size];
+    member.requests = (member.requests ?? 0) + 1;
+    const response = await request(member.client).catch(gone);
+    member.requests -= 1;
+    if (response.status !== status)
+      this.failures.push(`${member.name}: ${response.status} ${response.text}`);
+    return response;
+  }
+
+  /** Takes a member out of service, as a load balancer would. */
+  async withdraw(member) {
+    this.serving.delete(member);
+    await until(() => !member.requests, 60_000, `the requests at ${member.name}`);
+  }
+
+  async more(keys) {
+    const enough = this.expected.size + keys;
+    await until(() => this.expected.size >= enough, 120_000, `${enough} keys`);
+  }
+
+  async stop() {
+    this.#isStopped = true;
+    await Promise.all(this.clients);
+  }
+}
+
+test('a ring of the last release is upgraded under load, without a failed request', async (t) => {
+  const members = await ringOf(t, ['A', 'B', 'C', 'D'], { program, timers });
+  const [a, b, , d] = members;
+  const load = new Load(members);
+  t.after(() => load.stop());
+  await load.more(50);
+  for (const member of [...members]) {
+    await load.withdraw(member);
+    assert.equal((await member.process.stop()).code, 0);
+    await load.more(30);
+    // A new client reads the new OpenAPI description.
+    member.client = undefined;
+    await member.configure({ program: undefined }).start();
+    // D runs the old release until the last turn, so both releases check a mixed ring.
+    for (const asked of [member, d]) await untilHealthy(asked);
+    load.serving.add(member);
+    await load.more(30);
+    if (member !== b) continue;
+    members.push(new Member(t, 'E', { ...b.options, port: await freePort(), join: d.port }));
+    await members.at(-1).start();
+    await untilHealthy(members.at(-1));
+  }
+  await load.stop();
+  assert.deepEqual(load.failures, []);
+
+  for (const member of members) await member.process.kill();
+  const migrated = readFileSync(`${a.data}/journal`);
+  await assert.rejects(a.configure({ program }).start(), /a record that this build cannot read/);
+  assert.ok(migrated.equals(readFileSync(`${a.data}/journal`)), 'the old release changed it');
+  for (const member of members) await member.configure({ program: undefined }).start();
+  assert.doesNotMatch((await untilHealthy(a)).stdout, /damaged/);
+  for (const [key, values] of load.expected) {
+    const found = await read(a.client, key);
+    assert.deepEqual([found.status, found.values], [values.length > 0 ? 200 : 404, values], key);
+  }
+  t.diagnostic(`${3 * load.expected.size} requests`);
+});
