@@ -24,7 +24,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::base::id::{ClientId, NodeId};
-use crate::base::time::{Instant, Now};
+use crate::base::time::{Instant, Now, Span};
 use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
@@ -38,8 +38,8 @@ use crate::host::start::{BadStart, Founding, Start};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView, PartialChunk};
 use crate::protocol::message::{
-    Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Outbox, Recovered,
-    Reply, Write,
+    Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Origin, Outbox,
+    Recovered, Reply, Write,
 };
 use crate::wire::probe::Repairs;
 use crate::wire::refusal::RefusalMessage;
@@ -183,6 +183,7 @@ impl Host {
         node.balance_replicas();
         node.keep_partitions();
         node.stop_pacing();
+        node.control_flow();
         let mut host = Host {
             me,
             ring,
@@ -321,6 +322,11 @@ impl Host {
 
     /// A client's operation. Its reply comes out under the number given back.
     pub fn request(&mut self, now: Now, op: Op) -> u64 {
+        self.request_within(now, op, Span::ZERO)
+    }
+
+    /// Like [`Host::request`]. The node waits for `timeout`, if that exceeds the ring's.
+    pub(crate) fn request_within(&mut self, now: Now, op: Op, timeout: Span) -> u64 {
         let request = self.next_request;
         self.next_request += 1;
         if self.commit.is_full() {
@@ -330,9 +336,18 @@ impl Host {
             leaving.replies.push(ClientReply { client: DRIVER, request, reply });
             self.commit.answer(leaving);
         } else {
+            if timeout > self.start.config.request_timeout {
+                let origin = Origin::Client { client: DRIVER, request };
+                self.node.extend_deadline(origin, now.monotonic + timeout);
+            }
             self.give(now, Input::Request { client: DRIVER, request, op });
         }
         request
+    }
+
+    /// Returns the replicas that may have the key of a read that has just timed out.
+    pub(crate) fn silent_replicas(&self, request: u64) -> &[NodeId] {
+        self.node.silent_replicas(Origin::Client { client: DRIVER, request })
     }
 
     /// The moment that [`Host::next_wakeup`] named has come.
@@ -395,6 +410,7 @@ impl Host {
 
     fn give(&mut self, now: Now, input: Input) {
         self.update_fullness(now);
+        self.share_full_nodes();
         self.handle(now, input);
         self.undo_removal(now);
         self.bound_floors(now);
@@ -437,6 +453,9 @@ impl Host {
             self.keeping.apply(write, &mut self.writes);
         }
         let mut leaving = Leaving::default();
+        for &ClientReply { client, request, .. } in &out.replies {
+            self.node.forget_deadline(Origin::Client { client, request });
+        }
         leaving.replies.append(&mut out.replies);
         for (to, message) in out.sends.drain(..) {
             let mut bytes = Vec::new();

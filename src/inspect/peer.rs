@@ -6,6 +6,7 @@ use crate::api::{self, BelievedState, Bytes, Entries, ReplyKind};
 use crate::base::blob::Key;
 use crate::base::digest::Digest;
 use crate::base::id::NodeId;
+use crate::base::prose::list;
 use crate::base::time::Instant;
 use crate::data::version::{Actor, Causality, Clock, Record, Version};
 use crate::data::view::Member;
@@ -263,7 +264,7 @@ impl<'h> PeerView<'h> {
             Reply::Failed(failure) => api::Reply {
                 outcome: ReplyKind::Failed,
                 reason: Some(reason(failure.reason)),
-                error: Some(of_failure(failure, self.config())),
+                error: Some(of_failure(failure, self.config()) + &self.doubt(reply.request)),
                 definite: Some(failure.is_definite()),
                 needed: Some(failure.needed),
                 reached: Some(failure.reached),
@@ -271,6 +272,16 @@ impl<'h> PeerView<'h> {
             },
             Reply::View(_) => api::Reply { outcome: ReplyKind::View, ..base },
         }
+    }
+
+    /// Returns why a read that timed out is not "not found", or an empty text for other failures.
+    fn doubt(&self, request: u64) -> String {
+        let silent = self.host.silent_replicas(request);
+        if silent.is_empty() {
+            return String::new();
+        }
+        let names = list(&silent.iter().map(|&node| self.name(node)).collect::<Vec<_>>());
+        format!(": {names} may have the key, but did not respond; try again, or raise timeout_ms")
     }
 }
 

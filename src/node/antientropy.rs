@@ -17,7 +17,10 @@ use crate::base::time::Instant;
 use crate::data::merkle::Trees;
 use crate::node::Node;
 use crate::protocol::antientropy::{AntiEntropy, Bounds, Here, Step, different, differing};
-use crate::protocol::message::{Branches, Chunk, Different, Hashes, Keys, Message, Notice, Outbox};
+use crate::protocol::flow::{Kind, Source, StepId};
+use crate::protocol::message::{
+    Branches, Chunk, Different, Hashes, Keys, Message, Notice, Outbox, chunk_bytes,
+};
 
 /// The Merkle trees, and the comparison in progress.
 #[derive(Clone, Debug, Default)]
@@ -46,7 +49,11 @@ impl Node {
         if self.anti_entropy.entropy.is_waiting() || self.admission.room() == 0 {
             return;
         }
-        let (bounds, deadline) = (self.entropy_bounds(), now + self.config.request_timeout);
+        if self.flow.is_on && !self.pace_exchange(now, with) {
+            return;
+        }
+        let bounds = self.entropy_bounds(now, with);
+        let deadline = self.step_deadline(now, self.config.request_timeout);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         let step = self.anti_entropy.entropy.next_step(
             here,
@@ -56,6 +63,15 @@ impl Node {
         );
         let Some((sequence, step)) = step else { return self.on_exchange_complete(with) };
         self.admission.on_begun(1);
+        let payload = match &step {
+            Step::Compare(..) => 0,
+            Step::Keys(keys) => size_of_val(&keys.records[..]),
+            Step::Wanted(records) => chunk_bytes(records),
+        };
+        self.on_step_sent(now, with, StepId { kind: Kind::AntiEntropy, sequence }, payload);
+        if self.flow.is_on && matches!(step, Step::Keys(_)) {
+            self.flow.links.to(with).expect_records();
+        }
         let request = self.request_id(sequence);
         let message = match step {
             Step::Compare(hashes, ranges) => {
@@ -74,22 +90,42 @@ impl Node {
         out.send(with, message);
     }
 
+    /// Applies flow control to the exchange. Returns whether its next step may go now.
+    fn pace_exchange(&mut self, now: Instant, with: NodeId) -> bool {
+        let is_full = self.flow.links.refuses_values(now, self.id);
+        let (link, entropy) = (self.flow.links.to(with), &mut self.anti_entropy.entropy);
+        if is_full || link.is_stalled() {
+            entropy.end();
+            return false;
+        }
+        if link.refuses_values(now) {
+            entropy.withhold_values();
+        }
+        match entropy.has_wanted() {
+            true => link.has_room(now),
+            false => self.flow.intake.admits(now, Source::Exchange(self.id)),
+        }
+    }
+
     /// Returns the hash of a branch of a partition's Merkle tree. Branch 0 is the root.
     pub(crate) fn merkle_hash(&mut self, partition: PartitionId, branch: usize) -> u64 {
         self.anti_entropy.trees.hash(partition, self.store.partition(partition), branch)
     }
 
-    fn entropy_bounds(&self) -> Bounds {
+    fn entropy_bounds(&mut self, now: Instant, with: NodeId) -> Bounds {
+        let window =
+            if self.flow.is_on { self.flow.links.to(with).window(now) } else { usize::MAX };
         let limits = &self.config.limits;
         Bounds {
             hashes_max: limits.hashes_max,
             records_max: limits.chunk_records_max,
-            bytes_max: limits.chunk_bytes_max,
+            bytes_max: limits.chunk_bytes_max.min(window),
         }
     }
 
     pub(super) fn on_compare(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         hashes: &Hashes,
@@ -98,6 +134,8 @@ impl Node {
     ) {
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         let branches = differing(here, &mut self.anti_entropy.trees, from, hashes, ranges);
+        // While another source brings this node up to date, the sender must try again later.
+        let branches = branches.filter(|_| self.flow.intake.admits(now, Source::Exchange(from)));
         let is_comparable = branches.is_some();
         let branches = branches.unwrap_or_else(|| Branches::new().into());
         out.send(from, Message::Differing { request, branches, is_comparable });
@@ -105,32 +143,52 @@ impl Node {
 
     pub(super) fn on_keys(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         keys: &Keys,
         out: &mut Outbox,
     ) {
+        if self.flow.is_on && !self.flow.links.to(from).is_new_request(request) {
+            return;
+        }
+        let bounds = self.entropy_bounds(now, from);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        let different = different(here, from, keys, self.entropy_bounds());
+        let mut different = different(here, from, keys, bounds);
+        if !self.flow.intake.admits(now, Source::Exchange(from)) {
+            different.wanted.clear();
+        }
+        let payload = chunk_bytes(&different.records);
         self.anti_entropy.entropy.records_sent += different.records.len() as u64;
         note_sent(from, &different.records, out);
         out.send(from, Message::Different { request, different: different.into() });
+        if self.flow.is_on && payload > 0 && !self.flow.links.to(from).is_stalled() {
+            self.measure(now, from, payload, out);
+        }
     }
 
     pub(super) fn on_wanted(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         records: &Chunk,
         out: &mut Outbox,
     ) {
-        let accepted = self.mend(from, records, out);
+        let accepted = self.mend(now, Source::Exchange(from), from, records, out);
         out.send(from, Message::Mended { request, accepted });
     }
 
     /// Merges another replica's records. Returns false if this node is out of room. A record that
     /// is refused because of its own key does not count.
-    fn mend(&mut self, from: NodeId, records: &Chunk, out: &mut Outbox) -> bool {
+    fn mend(
+        &mut self,
+        now: Instant,
+        source: Source,
+        from: NodeId,
+        records: &Chunk,
+        out: &mut Outbox,
+    ) -> bool {
         let mut has_room = true;
         for (key, record) in records.iter().filter(|_| !is_planted(Fault::NothingMended)) {
             let partition = self.ring().partition_of(key.position());
@@ -140,6 +198,7 @@ impl Node {
             let before = out.writes.len();
             has_room &= self.store_own(key, record, out) || self.is_unmergeable(key, record);
             if out.writes.len() > before {
+                self.on_caught_up(now, source, record.bytes());
                 out.notice(|| Notice::RecordMended { from, key: key.clone() });
             }
         }
@@ -173,27 +232,37 @@ impl Node {
 
     pub(super) fn on_differing_records(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         different: &Different,
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
-        if self.anti_entropy.entropy.asked_about(from, sequence).is_none() {
+        // Records that come after their exchange was abandoned need not cross the link again.
+        let is_awaited = self.anti_entropy.entropy.asked_about(from, sequence).is_some();
+        if !is_awaited && !self.flow.is_on {
             return;
         }
         let is_ignored = is_planted(Fault::AskerIgnoresRecords);
-        let has_room = is_ignored || self.mend(from, &different.records, out);
+        let has_room =
+            is_ignored || self.mend(now, Source::Exchange(self.id), from, &different.records, out);
+        if !has_room && self.flow.is_on {
+            self.flow.links.to(self.id).on_refused(now, chunk_bytes(&different.records));
+        }
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         self.anti_entropy.entropy.on_differing_records(from, sequence, different, here);
-        if !has_room {
+        if !has_room && is_awaited {
             self.anti_entropy.entropy.end();
         }
     }
 
     /// Goes on even if the other replica is out of room, because this node may lack its records.
-    pub(super) fn on_mended(&mut self, from: NodeId, request: RequestId) {
+    pub(super) fn on_mended(&mut self, from: NodeId, request: RequestId, accepted: bool) {
         let Some(sequence) = self.own_sequence(request) else { return };
+        if !accepted && self.anti_entropy.entropy.deadline_of(from, sequence).is_some() {
+            self.anti_entropy.entropy.withhold_values();
+        }
         self.anti_entropy.entropy.on_mended(from, sequence, true);
     }
 }

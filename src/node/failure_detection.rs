@@ -25,7 +25,7 @@ impl Node {
     pub(super) fn on_silence(&mut self, now: Instant, node: NodeId, out: &mut Outbox) {
         let Some(row) = self.membership.roster().index_of(node) else { return };
         // Busy is not dead: who has said anything since will answer this too.
-        let is_busy = self.detector.unheard(row, now) < self.config.request_timeout;
+        let is_busy = self.detector.unheard(row, now) < self.silence_allowed(now, node);
         if self.config.is_patient && is_busy {
             return;
         }
@@ -52,10 +52,14 @@ impl Node {
         let count = suspects.len().min(self.config.limits.probes_max);
         let first = self.next_probe as usize % suspects.len();
         for &row in suspects.iter().cycle().skip(first).take(count) {
-            let request = self.request_id(self.next_probe);
-            self.next_probe = self.next_probe.wrapping_add(1);
-            out.send(self.membership.roster().nodes()[row], Message::Probe { request });
+            self.probe(self.membership.roster().nodes()[row], out);
         }
+    }
+
+    /// Sends a probe. Flow control relies on their numbers rising.
+    pub(super) fn probe(&mut self, to: NodeId, out: &mut Outbox) {
+        out.send(to, Message::Probe { request: self.request_id(self.next_probe) });
+        self.next_probe = self.next_probe.wrapping_add(1);
     }
 
     pub(super) fn on_probe(&self, from: NodeId, request: RequestId, out: &mut Outbox) {

@@ -28,6 +28,8 @@ impl Node {
         replicas.iter().any(|replica| replica.node == self.id)
             || !self.config.forward_puts
             || errand.hops >= FORWARD_HOPS_MAX
+            // Another coordinator would give up after its own request timeout.
+ || self.extended_deadline(errand.origin).is_some()
     }
 
     /// Forwards a put to the replica that answered the preceding read fastest, or the first (§5).

@@ -128,6 +128,11 @@ impl Node {
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
+        if self.config.is_patient
+            && let Some(record) = &siblings
+        {
+            self.note_response_size(now, sequence, from, record);
+        }
         if siblings.is_some() || !self.postpone_not_found(sequence, from) {
             self.count_fetched(now, sequence, from, siblings, out);
         }

@@ -43,7 +43,7 @@ impl Node {
         if membership.own_row().is_some() && membership.roster().index_of(to).is_some() {
             let (beats, view) = (membership.digest(), membership.view().digest());
             out.send(to, Message::Digest { beats, view });
-            out.send(to, Message::Probe { request: self.request_id(self.next_probe) });
+            self.probe(to, out);
         }
     }
 

@@ -17,7 +17,8 @@ use crate::base::time::Instant;
 use crate::data::version::Record;
 use crate::node::Node;
 use crate::node::stamp::highest_counter;
-use crate::protocol::handoff::Handoff;
+use crate::protocol::flow::{Kind, Source, StepId};
+use crate::protocol::handoff::{Handoff, Turn};
 use crate::protocol::message::{Asks, Durability, Message, Notice, Outbox, Write};
 
 /// The state of hinted handoff, apart from the hints themselves.
@@ -28,6 +29,8 @@ pub(super) struct HintedHandoff {
     has_stray_hints: bool,
     /// The keys of the hints that their targets have refused.
     pub refused: Map<Key, ()>,
+    /// How many hints have been refused since one was accepted.
+    refusals: usize,
 }
 
 impl Node {
@@ -53,6 +56,10 @@ impl Node {
         }
         if let Some(siblings) = self.hints.merge(target, key, siblings) {
             self.keep_counter(key, own_counter, &siblings, out);
+            if siblings.is_deleted() {
+                // A full node takes the tombstone of a value that it has refused.
+                self.handoff.refused.remove(key);
+            }
             out.writes.push(Write::Hint { target, key: key.clone(), siblings });
             out.notice(|| Notice::HintStored { target, key: key.clone() });
             // Who sent it knew an older view: the hint goes on to the present homes.
@@ -65,7 +72,7 @@ impl Node {
 
     /// Scans the hint store for nodes that are back (§4.6). Their hints go with all other
     /// background work of this call.
-    pub(super) fn handoff_round(&mut self) {
+    pub(super) fn handoff_round(&mut self, now: Instant) {
         self.handoff.refused.retain(|key, ()| self.hints.of_key(key).next().is_some());
         // A client may have merged the key, or room may have become free.
         self.is_replanning |= self.handoff.has_stray_hints && !self.is_paced;
@@ -76,26 +83,39 @@ impl Node {
         let batch_max = self.config.limits.handoff_batch_max;
         let (detector, roster) = (&self.detector, self.membership.roster());
         let is_back = |node| roster.index_of(node).is_some_and(|row| !detector.is_suspected(row));
+        let HintedHandoff { deliveries, refused, .. } = &mut self.handoff;
+        let may_retry = |node| self.flow.links.may_retry(now, node);
+        let is_due = |node, key: &Key| may_retry(node) || !refused.contains_key(key);
         match self.is_paced {
-            true => self.handoff.deliveries.on_scan(&self.hints, is_back, batch_max),
-            false => self.handoff.deliveries.on_rotating_scan(&self.hints, is_back, batch_max),
+            true => deliveries.on_scan(&self.hints, |to| is_back(to) && may_retry(to), batch_max),
+            false => deliveries.on_rotating_scan(&self.hints, is_back, batch_max, &is_due),
         }
     }
 
     /// Sends hints that a scan has picked.
     pub(super) fn hand_over(&mut self, now: Instant, out: &mut Outbox) {
-        let deadline = now + self.config.replica_timeout;
+        let deadline = self.step_deadline(now, self.config.replica_timeout);
         while self.admission.room() > 0 {
             let (detector, roster) = (&self.detector, self.membership.roster());
             let is_back =
                 |node| roster.index_of(node).is_some_and(|row| !detector.is_suspected(row));
-            let Some(delivery) = self.handoff.deliveries.next(&self.hints, is_back, deadline)
+            let is_value =
+                |to, key: &Key| self.hints.get(to, key).is_some_and(|hint| !hint.is_deleted());
+            let turn = |to, key: &Key| match self.flow.links.get(to) {
+                _ if !is_back(to) => Turn::Skip,
+                Some(link) if link.refuses_values(now) && is_value(to, key) => Turn::Skip,
+                Some(link) if !link.has_room(now) => Turn::Wait,
+                _ => Turn::Send,
+            };
+            let Some(delivery) = self.handoff.deliveries.next_in_turn(&self.hints, &turn, deadline)
             else {
                 return;
             };
             self.admission.on_begun(1);
             let request = self.request_id(delivery.sequence);
             let (key, siblings) = (delivery.key, delivery.siblings);
+            let id = StepId { kind: Kind::Handoff, sequence: delivery.sequence };
+            self.on_step_sent(now, delivery.target, id, key.bytes().len() + siblings.bytes());
             if is_planted(Fault::HintDeletedTooSoon) {
                 self.hints.remove(delivery.target, &key);
                 let (target, key) = (delivery.target, key.clone());
@@ -108,13 +128,18 @@ impl Node {
     /// Stores a replica that is handed off. The acknowledgement promises a durable copy.
     pub(super) fn on_handoff(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         (key, siblings): (&Key, &Record),
         out: &mut Outbox,
     ) {
         let is_home = self.is_home_of(key) || is_planted(Fault::StrangerTakesHint);
+        let writes = out.writes.len();
         let accepted = is_home && self.store_own(key, siblings, out);
+        if out.writes.len() > writes {
+            self.on_caught_up(now, Source::Handoff, siblings.bytes());
+        }
         if is_home && !accepted {
             self.store_what_fits(key, siblings, out);
         }
@@ -130,17 +155,26 @@ impl Node {
     /// was sent, it stays for another delivery.
     pub(super) fn on_handed_over(
         &mut self,
+        now: Instant,
         from: NodeId,
         request: RequestId,
         accepted: bool,
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
+        let was_repeated = self.handoff.deliveries.was_repeated(sequence);
         let Some(delivery) = self.handoff.deliveries.on_answer(from, sequence) else { return };
         let (target, key) = (delivery.target, delivery.key);
+        let batch_max = self.config.limits.handoff_batch_max;
+        self.handoff.refusals = if accepted { 0 } else { self.handoff.refusals.saturating_add(1) };
+        if was_repeated || self.handoff.refusals > batch_max {
+            self.control_flow();
+        }
         if !self.is_paced && accepted {
-            let batch_max = self.config.limits.handoff_batch_max;
-            self.handoff.deliveries.pick_more(&self.hints, target, batch_max);
+            let HintedHandoff { deliveries, refused, .. } = &mut self.handoff;
+            let may_retry = self.flow.links.may_retry(now, target);
+            let is_due = |_, key: &Key| may_retry || !refused.contains_key(key);
+            deliveries.pick_more(&self.hints, target, batch_max, &is_due);
         } else if !self.is_paced {
             self.handoff.refused.insert(key.clone(), ());
         }

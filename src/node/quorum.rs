@@ -347,7 +347,10 @@ impl Node {
 
     /// The time bound of a request has come: whoever still waits is answered, whatever has come.
     pub(super) fn on_request_over(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
-        self.count_postponed(now, sequence, out);
+        self.count_postponed_if_settled(now, sequence, out);
+        if self.prolong(now, sequence) {
+            return;
+        }
         let ended = self.requests.take(sequence);
         let Some(running) = ended.filter(|_| !is_planted(Fault::TimeoutForgotten)) else { return };
         let (needed, reached) = match &running.kind {
@@ -360,6 +363,7 @@ impl Node {
                     Some(repair) => (repair.needed(), repair.needed() - repair.missing()),
                 };
                 let (need, answered) = (need as u32, answered as u32);
+                self.note_silent_replicas(running.origin, op);
                 self.watch_answer(now, running.origin, running.deadline, out);
                 return refuse(running.origin, FailureReason::Timeout, need, answered, out);
             }

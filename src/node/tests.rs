@@ -12,6 +12,7 @@ use crate::protocol::message::{Admin, Asks, ClientReply, FailureReason, Put, Rep
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 mod fallback_reads;
+mod flow;
 #[cfg(not(target_arch = "wasm32"))]
 mod limits;
 mod moving;

@@ -52,13 +52,16 @@ impl Node {
 
     pub(super) fn on_wakeup(&mut self, now: Instant, out: &mut Outbox) {
         self.watch_time(now, out);
+        if self.flow.is_on {
+            self.check_links(now, out);
+        }
         if is_due(self.timers.gossip, now) {
             self.timers.gossip = Some(now + self.config.gossip_interval);
             self.gossip_round(now, out);
         }
         if is_due(self.timers.handoff, now) {
             self.timers.handoff = Some(now + self.config.handoff_interval);
-            self.handoff_round();
+            self.handoff_round(now);
         }
         if is_due(self.timers.entropy, now) {
             self.timers.entropy = Some(now + self.config.anti_entropy_interval);

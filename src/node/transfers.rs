@@ -11,7 +11,10 @@ use crate::data::view::View;
 use crate::node::stamp::highest_counter;
 use crate::node::{Node, PartialChunk};
 use crate::protocol::config::FailureDetection;
-use crate::protocol::message::{Asks, Chunk, Durability, Message, Notice, Outbox, Write};
+use crate::protocol::flow::{Kind, Link, StepId};
+use crate::protocol::message::{
+    Asks, Chunk, Durability, Message, Notice, Outbox, Write, chunk_bytes,
+};
 use crate::protocol::transfer::{
     Bounds, Duty, Route, Step, Then, Transfers, duties, duties_with_records,
 };
@@ -58,7 +61,7 @@ impl Node {
     /// What a round is for: whoever was silent or refused is asked again, and who is believed
     /// down is looked at anew. There are rounds only while something has to move.
     pub(super) fn transfer_round(&mut self, now: Instant, out: &mut Outbox) {
-        self.moving.transfers.on_round();
+        self.moving.transfers.resume(&|to| self.flow.links.may_retry(now, to));
         self.tell(self.moving.transfers.passed().iter().map(|&(_, to)| to).collect(), out);
         self.ask_a_leaver(now, out);
         self.plan_transfers(now, out);
@@ -86,10 +89,8 @@ impl Node {
             nodes.filter(|node| is_leaver(node) && !self.is_suspected(*node)).collect();
         if !up.is_empty() {
             let node = up[self.next_probe as usize % up.len()];
-            let request = self.request_id(self.next_probe);
-            self.next_probe = self.next_probe.wrapping_add(1);
             self.moving.asked_leaver = Some((node, now + self.config.request_timeout));
-            out.send(node, Message::Probe { request });
+            self.probe(node, out);
         }
     }
 
@@ -165,11 +166,21 @@ impl Node {
             chunk_records_max: limits.chunk_records_max,
             chunk_bytes_max: limits.chunk_bytes_max,
         };
-        let deadline = now + self.config.request_timeout;
-        let store = &self.store;
-        let steps = self.moving.transfers.next_steps(bounds, deadline, |p| store.partition(p));
-        self.admission.on_begun(steps.len());
-        for (sequence, partition, to, step) in steps {
+        let (deadline, mut next_job) = (self.step_deadline(now, self.config.request_timeout), 0);
+        loop {
+            let room = |to| match self.flow.links.get(to) {
+                Some(link) if !link.has_room(now) || link.refuses_values(now) => None,
+                // With two chunks in a window, the link is busy while one is acknowledged.
+                Some(link) => Some(link.window(now) / 2),
+                None => Some(usize::MAX),
+            };
+            let records = |partition| self.store.partition(partition);
+            let next =
+                self.moving.transfers.next_step(&mut next_job, bounds, deadline, &records, &room);
+            let Some((sequence, partition, to, step)) = next else { break };
+            self.admission.on_begun(1);
+            let payload = if let Step::Chunk(records) = &step { chunk_bytes(records) } else { 0 };
+            self.on_step_sent(now, to, StepId { kind: Kind::Transfer, sequence }, payload);
             let request = self.request_id(sequence);
             let range = self.ring().range(partition);
             let message = match step {
@@ -302,7 +313,9 @@ impl Node {
         let is_ours = ours.is_some();
         let max = self.config.limits.offers_max;
         // Hints that are refused, or never handed off, would block the transfer for ever.
-        let hints = self.hints.targets().flat_map(|(_, records)| records.keys());
+        let has_room = |target| !self.flow.links.get(target).is_some_and(Link::is_full);
+        let hints = self.hints.targets().filter(|&(target, _)| has_room(target));
+        let hints = hints.flat_map(|(_, records)| records.keys());
         let mut hints = hints.filter(|key| !self.handoff.refused.contains_key(key));
         let may_wait = self.config.hinted_handoff || !self.moving.keeps_partitions;
         let has_hints =

@@ -163,8 +163,13 @@ impl Admission {
         if self.is_open() || now < self.answered_at + EVERY {
             return None;
         }
-        *self = Admission::new(self.bound);
-        Some(Change { slices: SLICES, answers: Answers::default() })
+        self.reset()
+    }
+
+    /// Returns all slices to background work, and clears the window.
+    pub(crate) fn reset(&mut self) -> Option<Change> {
+        let was_open = std::mem::replace(self, Admission::new(self.bound)).is_open();
+        (!was_open).then_some(Change { slices: SLICES, answers: Answers::default() })
     }
 
     fn move_window(&mut self, now: Instant) {

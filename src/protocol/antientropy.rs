@@ -46,6 +46,8 @@ pub struct AntiEntropy {
     next_point: u64,
     /// Records that the other wants.
     wanted: Vec<Key>,
+    /// Whether the other is out of room, and so is sent only tombstones.
+    is_other_full: bool,
     next_sequence: u32,
     /// Since the node started: hashes sent, records sent. For eyes only.
     pub hashes_sent: u64,
@@ -192,6 +194,24 @@ impl AntiEntropy {
         self.branches.clear();
         self.leaves.clear();
         self.wanted.clear();
+        self.is_other_full = false;
+    }
+
+    /// Ends the exchange, if it is waiting for this step.
+    pub(crate) fn abandon(&mut self, with: NodeId, sequence: u32) {
+        if self.is_waiting_for(with, sequence) {
+            self.end();
+        }
+    }
+
+    /// Sends no more values in this exchange. Tombstones still go, because they make room.
+    pub(crate) fn withhold_values(&mut self) {
+        self.is_other_full = true;
+    }
+
+    /// Returns whether the next step may carry records.
+    pub(crate) fn has_wanted(&self) -> bool {
+        !self.wanted.is_empty()
     }
 
     /// What to send next, with its number; the exchange is over when there is nothing.
@@ -219,7 +239,9 @@ impl AntiEntropy {
     fn next_wanted(&mut self, here: Here<'_>, bounds: Bounds) -> Option<Step> {
         let (mut chunk, mut bytes) = (Chunk::new(), 0);
         while let Some(key) = self.wanted.last() {
-            if let Some(record) = here.record(key) {
+            if let Some(record) =
+                here.record(key).filter(|one| !self.is_other_full || one.is_deleted())
+            {
                 bytes += key.bytes().len() + record.bytes();
                 let is_full = chunk.len() >= bounds.records_max || bytes > bounds.bytes_max;
                 if is_full && !chunk.is_empty() {
@@ -334,9 +356,7 @@ impl AntiEntropy {
 
     /// The other's partitions are other ranges: nothing comes of the exchange.
     pub fn on_incomparable(&mut self, from: NodeId, sequence: u32) {
-        if self.is_waiting_for(from, sequence) {
-            self.end();
-        }
+        self.abandon(from, sequence);
     }
 
     fn add_leaves(&mut self, Branch { partition, at }: Branch) {

@@ -12,8 +12,20 @@ use crate::base::time::Instant;
 use crate::data::store::HintStore;
 use crate::data::version::Record;
 
-/// [`Handoff::pick_more`] stops when so many bytes are on their way to one target.
-const WINDOW_BYTES: usize = 2 << 20;
+/// [`Handoff::pick_more`] stops when so many bytes are picked for one target, or on their way.
+const BATCH_BYTES: usize = 2 << 20;
+/// The most deliveries that are remembered after their hints were sent again.
+const REPEATED_MAX: usize = 1_024;
+
+/// What to do with a hint that is picked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Turn {
+    Send,
+    /// It stays picked until its target's window has room.
+    Wait,
+    /// It is left to a later scan.
+    Skip,
+}
 
 /// The deliveries under way.
 #[derive(Clone, Debug, Default)]
@@ -25,6 +37,8 @@ pub struct Handoff {
     /// Unanswered in time, and not sent again yet: a late answer still counts. At most one for
     /// each hint.
     overdue: Vec<Delivery>,
+    /// Overdue, and sent again since, oldest first. A late acknowledgement counts for these too.
+    repeated: VecDeque<Delivery>,
     /// For each target, the last key that [`Handoff::pick_more`] has picked.
     cursors: Map<NodeId, Key>,
     next_sequence: u32,
@@ -53,8 +67,7 @@ impl Handoff {
         is_back: impl Fn(NodeId) -> bool,
         batch_max: usize,
     ) {
-        // A hint that went another way is not delivered, however late the answer comes.
-        self.overdue.retain(|old| hints.get(old.target, &old.key).is_some());
+        self.forget_gone(hints);
         for (target, records) in hints.targets().filter(|&(target, _)| is_back(target)) {
             let picked = self.picked.iter().filter(|(other, _)| *other == target).count();
             let on_its_way = self.under_way.iter().filter(|d| d.target == target).count();
@@ -74,14 +87,22 @@ impl Handoff {
         hints: &HintStore,
         is_back: impl Fn(NodeId) -> bool,
         batch_max: usize,
+        is_due: &dyn Fn(NodeId, &Key) -> bool,
     ) {
-        self.overdue.retain(|old| hints.get(old.target, &old.key).is_some());
+        self.forget_gone(hints);
         for (target, _) in hints.targets().filter(|&(target, _)| is_back(target)) {
-            if self.pick_more(hints, target, batch_max) {
+            if self.pick_more(hints, target, batch_max, is_due) {
                 self.cursors.remove(&target);
-                self.pick_more(hints, target, batch_max);
+                self.pick_more(hints, target, batch_max, is_due);
             }
         }
+    }
+
+    /// A hint that went another way is not delivered, however late the answer comes.
+    fn forget_gone(&mut self, hints: &HintStore) {
+        let is_held = |old: &Delivery| hints.get(old.target, &old.key).is_some();
+        self.overdue.retain(is_held);
+        self.repeated.retain(is_held);
     }
 
     /// Picks the next hints for a target, until `batch_max` are picked or on their way. Returns
@@ -91,6 +112,7 @@ impl Handoff {
         hints: &HintStore,
         target: NodeId,
         batch_max: usize,
+        is_due: &dyn Fn(NodeId, &Key) -> bool,
     ) -> bool {
         let Some((_, waiting)) = hints.targets().find(|&(other, _)| other == target) else {
             return true;
@@ -103,11 +125,11 @@ impl Handoff {
         }
         let cursor = self.cursors.get(&target).cloned();
         for (key, record) in waiting.after(cursor.as_ref()) {
-            if count >= batch_max || bytes >= WINDOW_BYTES {
+            if count >= batch_max || bytes >= BATCH_BYTES {
                 return false;
             }
             self.cursors.insert(target, key.clone());
-            if !self.has(target, key) {
+            if is_due(target, key) && !self.has(target, key) {
                 self.picked.push_back((target, key.clone()));
                 (count, bytes) = (count + 1, bytes + record.bytes());
             }
@@ -123,14 +145,38 @@ impl Handoff {
         is_back: impl Fn(NodeId) -> bool,
         deadline: Instant,
     ) -> Option<Delivery> {
-        while let Some((target, key)) = self.picked.pop_front() {
-            let Some(siblings) = hints.get(target, &key).filter(|_| is_back(target)) else {
+        let turn = |target, _: &Key| if is_back(target) { Turn::Send } else { Turn::Skip };
+        self.next_in_turn(hints, &turn, deadline)
+    }
+
+    /// Returns the first picked hint that `turn` lets go now.
+    pub(crate) fn next_in_turn(
+        &mut self,
+        hints: &HintStore,
+        turn: &dyn Fn(NodeId, &Key) -> Turn,
+        deadline: Instant,
+    ) -> Option<Delivery> {
+        let mut at = 0;
+        while let Some((target, key)) = self.picked.get(at) {
+            let turn = turn(*target, key);
+            if turn == Turn::Wait {
+                at += 1;
+                continue;
+            }
+            let (target, key) = self.picked.remove(at)?;
+            let Some(siblings) = hints.get(target, &key).filter(|_| turn == Turn::Send) else {
                 continue;
             };
             let (sequence, siblings) = (self.next_sequence, siblings.clone());
             self.next_sequence = sequence.wrapping_add(1);
             let delivery = Delivery { sequence, target, key, siblings, deadline };
-            self.overdue.retain(|old| old.target != target || old.key != delivery.key);
+            let is_same = |old: &Delivery| old.target == target && old.key == delivery.key;
+            if let Some(earlier) = self.overdue.iter().position(is_same) {
+                if self.repeated.len() == REPEATED_MAX {
+                    self.repeated.pop_front();
+                }
+                self.repeated.push_back(self.overdue.swap_remove(earlier));
+            }
             self.under_way.push_back(delivery.clone());
             return Some(delivery);
         }
@@ -160,8 +206,21 @@ impl Handoff {
         if let Some(at) = self.under_way.iter().position(ours) {
             return self.under_way.remove(at);
         }
-        let at = self.overdue.iter().position(ours)?;
-        Some(self.overdue.swap_remove(at))
+        if let Some(at) = self.overdue.iter().position(ours) {
+            return Some(self.overdue.swap_remove(at));
+        }
+        self.repeated.remove(self.repeated.iter().position(ours)?)
+    }
+
+    /// Returns whether this delivery's hint has been sent again since.
+    pub(crate) fn was_repeated(&self, sequence: u32) -> bool {
+        self.repeated.iter().any(|delivery| delivery.sequence == sequence)
+    }
+
+    /// Stops waiting for a delivery, so that a scan can pick its hint again.
+    pub(crate) fn abandon(&mut self, sequence: u32) {
+        let at = self.under_way.iter().position(|delivery| delivery.sequence == sequence);
+        self.overdue.extend(at.and_then(|at| self.under_way.remove(at)));
     }
 
     /// One delivery whose time is over: its target, silent. The hint waits for the next scan.
@@ -239,7 +298,7 @@ mod tests {
         assert_eq!(handoff.next_deadline(), None);
         assert!(handoff.on_answer(sent[0].target, sent[0].sequence).is_some());
         assert_eq!(scanned(&mut handoff, &hints, |_| true, 64).len(), 2, "sent once more");
-        assert!(handoff.on_answer(sent[1].target, sent[1].sequence).is_none(), "superseded");
+        assert!(handoff.on_answer(sent[1].target, sent[1].sequence).is_some(), "the first attempt");
     }
 
     #[test]

@@ -154,6 +154,8 @@ struct Job {
     refused: Vec<Key>,
     /// The number of a chunk whose other records the receiver has stored.
     partial_chunk: Option<u32>,
+    /// The chunk that is not acknowledged yet.
+    in_flight: Option<Rc<Chunk>>,
     /// How many more rounds it rests.
     rests: u8,
 }
@@ -220,9 +222,15 @@ impl Transfers {
 
     /// What rested may try again.
     pub fn on_round(&mut self) {
-        for (_, job) in self.jobs.iter_mut().filter(|(_, job)| job.stage == Stage::Resting) {
+        self.resume(&|_| true);
+    }
+
+    /// Counts a round, and restarts the jobs that have rested and whose receivers `may_retry`.
+    pub(crate) fn resume(&mut self, may_retry: &dyn Fn(NodeId) -> bool) {
+        for ((_, to), job) in self.jobs.iter_mut().filter(|(_, job)| job.stage == Stage::Resting) {
             match job.rests {
-                0 => *job = Job::default(),
+                0 if may_retry(*to) => *job = Job::default(),
+                0 => {}
                 _ => job.rests -= 1,
             }
         }
@@ -263,16 +271,31 @@ impl Transfers {
         deadline: Instant,
         records: impl Fn(PartitionId) -> Option<&'r Records>,
     ) -> Vec<(u32, PartitionId, NodeId, Step)> {
-        let mut steps = Vec::new();
-        for &mut ((partition, to), ref mut job) in &mut self.jobs {
-            if self.waiting.len() >= bounds.transfers_max {
-                break;
-            }
+        let (mut next_job, room) = (0, |_| Some(usize::MAX));
+        std::iter::from_fn(|| self.next_step(&mut next_job, bounds, deadline, &records, &room))
+            .collect()
+    }
+
+    /// Returns the first step of a job from `next_job` on, and advances that. `room` returns the
+    /// most bytes of a chunk for a receiver, or `None` if nothing may be sent to it.
+    pub(crate) fn next_step<'r>(
+        &mut self,
+        next_job: &mut usize,
+        bounds: Bounds,
+        deadline: Instant,
+        records: &dyn Fn(PartitionId) -> Option<&'r Records>,
+        room: &dyn Fn(NodeId) -> Option<usize>,
+    ) -> Option<(u32, PartitionId, NodeId, Step)> {
+        while self.waiting.len() < bounds.transfers_max {
+            let &mut ((partition, to), ref mut job) = self.jobs.get_mut(*next_job)?;
+            *next_job += 1;
+            let Some(room) = room(to) else { continue };
+            let bounds = Bounds { chunk_bytes_max: bounds.chunk_bytes_max.min(room), ..bounds };
             let held = records(partition);
             let step = match job.stage {
                 Stage::New => Step::Offer { records: held.map_or(0, |held| held.len() as u32) },
                 Stage::Open => match held.and_then(|held| job.next_chunk(held, bounds)) {
-                    Some(chunk) => Step::Chunk(Rc::new(chunk)),
+                    Some(chunk) => Step::Chunk(job.in_flight.insert(Rc::new(chunk)).clone()),
                     None => {
                         job.is_through = true;
                         continue;
@@ -284,9 +307,26 @@ impl Transfers {
             let sequence = self.next_sequence;
             self.next_sequence = sequence.wrapping_add(1);
             self.waiting.push((sequence, deadline, (partition, to)));
-            steps.push((sequence, partition, to, step));
+            return Some((sequence, partition, to, step));
         }
-        steps
+        None
+    }
+
+    /// Stops waiting for a step. A chunk's records are sent again, but not those before them: a
+    /// receiver that has restarted refuses the chunk, and only then does the job start over.
+    pub(crate) fn abandon(&mut self, sequence: u32) {
+        let Some(at) = self.waiting.iter().position(|&(number, ..)| number == sequence) else {
+            return;
+        };
+        let (.., route) = self.waiting.swap_remove(at);
+        let Some(job) = self.job(route) else { return };
+        job.stage = Stage::Resting;
+        if let Some(chunk) = job.in_flight.take() {
+            job.stage = Stage::Open;
+            for (key, _) in chunk.iter() {
+                job.changed.insert(key.clone(), ());
+            }
+        }
     }
 
     /// Until when the answer to an offer or a chunk is waited for.
@@ -302,6 +342,7 @@ impl Transfers {
         let Some(at) = self.waiting.iter().position(ours) else { return };
         let (.., route) = self.waiting.swap_remove(at);
         if let Some(job) = self.job(route) {
+            job.in_flight = None;
             let goes_on = accepted || job.partial_chunk == Some(sequence);
             job.stage = if goes_on { Stage::Open } else { Stage::Resting };
         }
@@ -583,6 +624,20 @@ mod tests {
         assert!(steps(&mut transfers, &held).is_empty());
         transfers.on_round();
         assert_eq!(run(&mut transfers, &held), 1);
+    }
+
+    #[test]
+    fn a_lost_chunk_is_sent_again_without_those_before_it() {
+        let (mut transfers, held) = (Transfers::default(), records(5));
+        transfers.want(wanted(&[X]));
+        for _ in ["offer", "first chunk"] {
+            let number = steps(&mut transfers, &held)[0].0;
+            transfers.on_answer(X, number, true);
+        }
+        let lost = steps(&mut transfers, &held)[0].0;
+        transfers.abandon(lost);
+        assert_eq!(run(&mut transfers, &held), 3);
+        assert!(transfers.has_all(P, X));
     }
 
     #[test]

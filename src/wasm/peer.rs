@@ -16,6 +16,7 @@ use wasm_bindgen::prelude::*;
 use crate::api::{self, Bytes};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::time::Span;
 use crate::data::version::{Clock, Content};
 use crate::data::view::View;
 use crate::host::{Founding, Host, Refused, Start, packed};
@@ -173,29 +174,45 @@ impl Peer {
 
     /// Puts `value`; answers the request's number. An empty `context` is a blind put; `w` 0 is the
     /// ring's W. `metadata` is an object of texts, as JSON, or empty. Throws on a context that is
-    /// none, or another key's.
-    pub fn put(
+    /// none, or another key's. `timeout_ms` extends the ring's request timeout.
+    #[wasm_bindgen(js_name = put)]
+    pub fn put_within(
         &mut self,
         key: &[u8],
         value: &[u8],
         metadata: &str,
         context: &str,
         w: u32,
+        timeout_ms: Option<u32>,
     ) -> Result<f64, JsError> {
         let content =
             Content { value: value.into(), metadata: texts(metadata)?, ..Content::default() };
-        self.write(key, content, context, w)
+        self.write(key, content, context, w, timeout_ms)
     }
 
     /// Puts a tombstone.
-    pub fn delete(&mut self, key: &[u8], context: &str, w: u32) -> Result<f64, JsError> {
-        self.write(key, Content { is_tombstone: true, ..Content::default() }, context, w)
+    #[wasm_bindgen(js_name = delete)]
+    pub fn delete_within(
+        &mut self,
+        key: &[u8],
+        context: &str,
+        w: u32,
+        timeout_ms: Option<u32>,
+    ) -> Result<f64, JsError> {
+        self.write(
+            key,
+            Content { is_tombstone: true, ..Content::default() },
+            context,
+            w,
+            timeout_ms,
+        )
     }
 
     /// Asks for a key; `r` 0 is the ring's R.
-    pub fn get(&mut self, key: &[u8], r: u32) -> f64 {
+    #[wasm_bindgen(js_name = get)]
+    pub fn get_within(&mut self, key: &[u8], r: u32, timeout_ms: Option<u32>) -> f64 {
         let op = Op::Get { key: Key::new(key), r: (r > 0).then_some(r) };
-        self.host.request(clock::now(), op) as f64
+        self.request(op, timeout_ms)
     }
 
     /// Asks the greeted node `via` to take this one into its ring, until it is a member.
@@ -345,12 +362,35 @@ impl Peer {
 }
 
 impl Peer {
+    /// [`Peer::put_within`] the ring's request timeout.
+    pub fn put(
+        &mut self,
+        key: &[u8],
+        value: &[u8],
+        metadata: &str,
+        context: &str,
+        w: u32,
+    ) -> Result<f64, JsError> {
+        self.put_within(key, value, metadata, context, w, None)
+    }
+
+    /// [`Peer::delete_within`] the ring's request timeout.
+    pub fn delete(&mut self, key: &[u8], context: &str, w: u32) -> Result<f64, JsError> {
+        self.delete_within(key, context, w, None)
+    }
+
+    /// [`Peer::get_within`] the ring's request timeout.
+    pub fn get(&mut self, key: &[u8], r: u32) -> f64 {
+        self.get_within(key, r, None)
+    }
+
     fn write(
         &mut self,
         key: &[u8],
         content: Content,
         context: &str,
         w: u32,
+        timeout_ms: Option<u32>,
     ) -> Result<f64, JsError> {
         let key = Key::new(key);
         let (context, reader) = match context {
@@ -362,7 +402,12 @@ impl Peer {
         };
         let w = (w > 0).then_some(w);
         let put = Put { key, content: content.into(), context, reader, w };
-        Ok(self.host.request(clock::now(), Op::Put(Rc::new(put))) as f64)
+        Ok(self.request(Op::Put(Rc::new(put)), timeout_ms))
+    }
+
+    fn request(&mut self, op: Op, timeout_ms: Option<u32>) -> f64 {
+        let timeout = Span::from_ms(timeout_ms.unwrap_or(0).into());
+        self.host.request_within(clock::now(), op, timeout) as f64
     }
 
     /// Members that can be dialled: the same array until there are others.

@@ -87,9 +87,16 @@ export interface Peer {
   admits(secret: string): boolean;
   receive(bytes: Uint8Array): void;
   /** Gives the request's number. 0 for `w` or `r`: the ring's. Throws a sentence when refused. */
-  put(key: Uint8Array, value: Uint8Array, metadataJson: string, context: string, w: number): number;
-  delete(key: Uint8Array, context: string, w: number): number;
-  get(key: Uint8Array, r: number): number;
+  put(
+    key: Uint8Array,
+    value: Uint8Array,
+    metadataJson: string,
+    context: string,
+    w: number,
+    timeoutMs?: number,
+  ): number;
+  delete(key: Uint8Array, context: string, w: number, timeoutMs?: number): number;
+  get(key: Uint8Array, r: number, timeoutMs?: number): number;
   join(via: number): void;
   /** Forces a removal. If the node is down, that gives up the partitions that only it has. */
   leave(node: number): void;

@@ -31,6 +31,8 @@ pub(super) struct Reports {
     /// that this node refuses.
     leavers: BTreeSet<NodeId>,
     revision: u32,
+    /// The revision whose full nodes the node knows.
+    shared_revision: u32,
 }
 
 impl Host {
@@ -43,6 +45,14 @@ impl Host {
     pub(crate) fn full_nodes(&self) -> Vec<NodeId> {
         let others = self.reports.received.iter().filter(|(_, (_, report))| report.is_full);
         others.map(|(&node, _)| node).chain(self.is_full.then_some(self.me)).collect()
+    }
+
+    /// Tells the node which members are full, if that may have changed.
+    pub(super) fn share_full_nodes(&mut self) {
+        if self.reports.shared_revision != self.reports.revision {
+            self.reports.shared_revision = self.reports.revision;
+            self.node.set_full_nodes(&self.full_nodes());
+        }
     }
 
     /// Returns the refused keys with the nodes that refuse them, and whether there are more.
@@ -115,6 +125,10 @@ impl Host {
         let before = received.remove(&from).map(|(_, report)| report);
         let has_changed = before.as_ref() != report.as_ref().map(|(_, report)| report);
         *revision = revision.wrapping_add(u32::from(has_changed));
+        let is_named = |key| report.as_ref().is_some_and(|(_, report)| report.keys.contains(key));
+        if before.as_ref().is_some_and(|before| !before.keys.iter().all(is_named)) {
+            self.node.on_refusal_withdrawn(from);
+        }
         received.extend(report.map(|report| (from, report)));
     }
 

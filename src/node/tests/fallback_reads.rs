@@ -5,6 +5,7 @@ use super::*;
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const E: NodeId = NodeId(4);
+const ORIGIN: Origin = Origin::Client { client: ClientId(0), request: 1 };
 
 /// A read at A of a key of B, C and D, after all three have missed the replica timeout. The
 /// fallback nodes are E and A itself, which has no version.
@@ -81,16 +82,28 @@ fn a_read_reports_a_missing_key_only_when_r_primary_replicas_lack_it() {
 }
 
 #[test]
-fn fallback_nodes_complete_the_quorum_at_the_request_timeout() {
-    for (r, expected) in [(2, Some(false)), (3, None)] {
+fn a_read_fails_at_the_request_timeout_if_only_fallback_nodes_have_responded() {
+    for r in 1..=3 {
         let mut read = SlowRead::new(r, true);
         read.respond(E, false);
         read.respond(E, false);
         read.wake_at(999);
         assert_eq!(read.replies, []);
         read.wake_at(1_000);
-        assert_eq!(read.replies, [expected], "R = {r}");
+        assert_eq!(read.replies, [None], "R = {r}");
+        assert_eq!(read.bench.node.silent_replicas(ORIGIN), [B, C, D]);
     }
+}
+
+#[test]
+fn a_read_with_an_extended_deadline_waits_exactly_that_long() {
+    let mut bench = coordinator(true);
+    bench.node.extend_deadline(ORIGIN, Instant::ZERO + Span::from_ms(2_500));
+    let mut read = SlowRead::at(bench, 2);
+    [1_000, 2_000, 2_499].into_iter().for_each(|ms| read.wake_at(ms));
+    assert_eq!(read.replies, []);
+    read.wake_at(2_500);
+    assert_eq!(read.replies, [None]);
 }
 
 #[test]

@@ -101,7 +101,12 @@ impl Tally {
 
     /// Returns whether a primary replica that was asked has not responded yet.
     pub(crate) fn awaits_primary(&self) -> bool {
-        self.asked.iter().any(|&(one, standing)| one.stands_in_for.is_none() && standing.is_open())
+        self.awaited_primaries().next().is_some()
+    }
+
+    pub(crate) fn awaited_primaries(&self) -> impl Iterator<Item = NodeId> {
+        let open = self.asked.iter().filter(|(_, standing)| standing.is_open());
+        open.filter(|(one, _)| one.stands_in_for.is_none()).map(|(one, _)| one.node)
     }
 
     /// Whether every node asked has refused: nothing was done, and nothing more can come.

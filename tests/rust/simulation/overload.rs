@@ -49,6 +49,24 @@ fn a_flood_is_answered_or_given_up_no_table_overflows_and_the_ring_recovers() {
 }
 
 #[test]
+fn a_full_node_is_not_sent_all_that_it_lacks_again_and_again() {
+    let load = json!({ "clients": 5, "keys": 400, "ops_per_second": 400, "for_ms": 1_500,
+        "read_fraction": 0, "via": "A" });
+    let script = [
+        json!({ "at_ms": 0, "disk": { "node": "C", "is": "full" } }),
+        json!({ "at_ms": 10, "workload": load }),
+    ];
+    // The fourth node makes hinted handoff possible.
+    for nodes in [3, 4] {
+        let mut world = world(&json!({ "nodes": nodes }), &script, 60_000);
+        world.run_to_end();
+        let counters = world.counters();
+        assert!(counters.merkle_keys_moved < 300, "{counters:?}");
+        assert!(counters.background_steps < 4_000, "{counters:?}");
+    }
+}
+
+#[test]
 fn a_disk_that_fails_is_told_to_the_clients_of_loads_as_to_those_of_the_script() {
     let config = json!({ "nodes": 3, "disk_latency_ms": [50, 50] });
     let load = json!({ "clients": 5, "keys": 5, "ops_per_second": 200, "for_ms": 500,

@@ -251,17 +251,24 @@ export class PeerHost {
     const text = JSON.stringify(metadata);
     return this.#write(
       key,
-      (peer) => peer.put(key, value, text, how.context, how.w),
+      (peer) => peer.put(key, value, text, how.context, how.w, how.timeoutMs),
       how.timeoutMs,
     );
   }
 
   delete(key: Uint8Array, how: RequestOptions) {
-    return this.#write(key, (peer) => peer.delete(key, how.context, how.w), how.timeoutMs);
+    return this.#write(
+      key,
+      (peer) => peer.delete(key, how.context, how.w, how.timeoutMs),
+      how.timeoutMs,
+    );
   }
 
   async get(key: Uint8Array, how: RequestOptions) {
-    return this.#checked(key, await this.#request((peer) => peer.get(key, how.r), how.timeoutMs));
+    return this.#checked(
+      key,
+      await this.#request((peer) => peer.get(key, how.r, how.timeoutMs), how.timeoutMs),
+    );
   }
 
   view(): object {

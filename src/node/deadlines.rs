@@ -1,0 +1,35 @@
+//! Lets a client wait longer than the ring's request timeout.
+//!
+//! A request keeps its original deadline, from which latencies are computed. When that comes, the
+//! request is given more time, one request timeout at a time.
+
+use crate::base::time::Instant;
+use crate::node::Node;
+use crate::protocol::message::Origin;
+
+impl Node {
+    /// Lets the request that is about to come from `origin` run until `deadline`. The caller must
+    /// call [`Node::forget_deadline`] when it has the reply.
+    pub(crate) fn extend_deadline(&mut self, origin: Origin, deadline: Instant) {
+        self.extended_deadlines.push((origin, deadline));
+    }
+
+    pub(crate) fn forget_deadline(&mut self, origin: Origin) {
+        self.extended_deadlines.retain(|&(other, _)| other != origin);
+    }
+
+    pub(super) fn extended_deadline(&self, origin: Origin) -> Option<Instant> {
+        self.extended_deadlines.iter().find(|(other, _)| *other == origin).map(|&(_, at)| at)
+    }
+
+    /// Gives a request more time if its client is still waiting. Returns whether it did.
+    pub(super) fn prolong(&mut self, now: Instant, sequence: u32) -> bool {
+        // The table keeps a slot for every later request until this one ends.
+        let has_room = self.requests.remembered() < self.config.limits.requests_max / 10 * 9;
+        let origin = self.requests.get_mut(sequence).map(|running| running.origin);
+        let deadline = origin.and_then(|origin| self.extended_deadline(origin));
+        let Some(deadline) = deadline.filter(|&at| has_room && now < at) else { return false };
+        self.requests.expire_at(sequence, deadline.min(now + self.config.request_timeout));
+        true
+    }
+}

@@ -1,0 +1,146 @@
+//! Applies flow control (D34) to the node's background work.
+//!
+//! ```text
+//!   node                   peer
+//!     │── step ─────────────▶✕   lost, or still on a slow link
+//!     │   request timeout    │
+//!     │── Probe ────────────▶│
+//!     │◀──────────── Probed ─│   it has overtaken the step, so that was lost
+//!     │── step ─────────────▶│
+//! ```
+
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Span};
+use crate::node::Node;
+use crate::protocol::flow::{Intake, Kind, Links, REFUSED_BYTES_MIN, Sample, Source, StepId};
+use crate::protocol::message::{Message, Outbox};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Flow {
+    /// See [`Node::control_flow`].
+    pub is_on: bool,
+    pub links: Links,
+    pub intake: Intake,
+    /// The position of the task that is first to use a window, so that none starves.
+    pub first_task: usize,
+}
+
+impl Node {
+    /// Turns flow control on. A real node starts with it. A simulated node uses fixed timeouts,
+    /// which are easier to follow, until it finds that it resends hints in vain.
+    pub(crate) fn control_flow(&mut self) {
+        self.flow.is_on = true;
+    }
+
+    /// Tells the node which members report that they are full. It may be one of them.
+    pub(crate) fn set_full_nodes(&mut self, full: &[NodeId]) {
+        for &node in full {
+            self.flow.links.to(node);
+        }
+        for (peer, link) in &mut self.flow.links.0 {
+            link.set_full(full.contains(peer));
+        }
+    }
+
+    /// Tells the node that a member may now accept a key that it has refused.
+    pub(crate) fn on_refusal_withdrawn(&mut self, by: NodeId) {
+        self.flow.links.to(by).end_backoff();
+    }
+
+    /// Returns when a task gives up a step by itself. Under flow control it is told when to.
+    pub(super) fn step_deadline(&self, now: Instant, timeout: Span) -> Instant {
+        if self.flow.is_on { Instant(u64::MAX) } else { now + timeout }
+    }
+
+    /// Counts a step with `payload` bytes of keys and values toward its peer's window.
+    pub(super) fn on_step_sent(&mut self, now: Instant, to: NodeId, id: StepId, payload: usize) {
+        if self.flow.is_on {
+            self.flow.links.to(to).on_sent(now, id, payload, self.next_probe);
+            self.flow.first_task = id.kind as usize + 1;
+        }
+    }
+
+    /// Sends a probe whose response acknowledges the `payload` bytes that were sent just before.
+    pub(super) fn measure(&mut self, now: Instant, to: NodeId, payload: usize, out: &mut Outbox) {
+        let id = StepId { kind: Kind::Probe, sequence: self.next_probe };
+        self.probe(to, out);
+        self.on_step_sent(now, to, id, payload);
+    }
+
+    /// Records that background work has brought this node records that it lacked.
+    pub(super) fn on_caught_up(&mut self, now: Instant, source: Source, bytes: usize) {
+        if self.flow.is_on {
+            self.flow.intake.on_received(now, source, bytes);
+        }
+    }
+
+    /// Updates the sender's link, if the message is the response to a step or a probe.
+    #[inline(never)]
+    pub(super) fn on_step_response(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        message: &Message,
+        out: &mut Outbox,
+    ) -> Option<Sample> {
+        let (kind, request, accepted) = match *message {
+            Message::HandedOver { request, accepted } => (Kind::Handoff, request, accepted),
+            Message::Confirm { request, .. } => (Kind::Transfer, request, true),
+            Message::Transferred { request, accepted } => (Kind::Transfer, request, accepted),
+            Message::Differing { request, .. } | Message::Different { request, .. } => {
+                (Kind::AntiEntropy, request, true)
+            }
+            Message::Mended { request, accepted } => (Kind::AntiEntropy, request, accepted),
+            Message::Probed { request, .. } => (Kind::Probe, request, true),
+            _ => return None,
+        };
+        let (sequence, timeout) = (self.own_sequence(request)?, self.config.request_timeout);
+        let link = self.flow.links.to(from);
+        let sample = link.on_response(now, StepId { kind, sequence });
+        if let Some(sample) = sample.filter(|_| !accepted) {
+            // Simulated nodes do not report that they are full, so any refusal may mean that.
+            link.on_refused(
+                now,
+                sample.bytes.max(if self.is_paced { REFUSED_BYTES_MIN } else { 0 }),
+            );
+        }
+        while kind == Kind::Probe
+            && let Some(lost) = self.flow.links.to(from).next_lost(now, sequence, timeout)
+        {
+            self.abandon_step(from, lost);
+        }
+        if self.flow.links.to(from).needs_measuring() {
+            self.measure(now, from, 0, out);
+        }
+        sample
+    }
+
+    /// Probes the peers with overdue steps, and frees the tasks that have waited too long.
+    pub(super) fn check_links(&mut self, now: Instant, out: &mut Outbox) {
+        let (timeout, roster) = (self.config.request_timeout, self.membership.roster());
+        let links = &mut self.flow.links.0;
+        links.retain(|(peer, link)| link.is_awaited() || roster.index_of(*peer).is_some());
+        for at in 0..links.len() {
+            let peer = self.flow.links.0[at].0;
+            while let Some(step) = self.flow.links.0[at].1.next_abandoned(now, timeout) {
+                self.abandon_step(peer, step);
+            }
+            let link = &mut self.flow.links.0[at].1;
+            if link.take_probe(now, timeout) {
+                if link.is_stalled() {
+                    self.on_silence(now, peer, out);
+                }
+                self.probe(peer, out);
+            }
+        }
+    }
+
+    fn abandon_step(&mut self, peer: NodeId, StepId { kind, sequence }: StepId) {
+        match kind {
+            Kind::Handoff => self.handoff.deliveries.abandon(sequence),
+            Kind::Transfer => self.moving.transfers.abandon(sequence),
+            Kind::AntiEntropy => self.anti_entropy.entropy.abandon(peer, sequence),
+            Kind::Probe => {}
+        }
+    }
+}
