@@ -7,9 +7,9 @@ export const bytesOf = (text) => new TextEncoder().encode(text);
 
 /** Sends a request to a node's host. Resolves to `{ outcome, items, context }`. */
 export function direct(machine) {
-  const send = async ({ kind, key, value, context = '', r = 0 }) => {
+  const send = async ({ kind, key, value, context = '', r = 0, timeoutMs = 0 }) => {
     if (!machine.host) return { outcome: 'refused', error: 'no connection', items: [] };
-    const [{ host }, how] = [machine, { ...DEFAULTS, context, r }];
+    const [{ host }, how] = [machine, { ...DEFAULTS, context, r, timeoutMs }];
     const reply = await machine.thread.run(() =>
       kind === 'get'
         ? host.get(bytesOf(key), how)
@@ -38,10 +38,10 @@ export function throughPage(page, via) {
 }
 
 /** Reads the set, and writes it back with one more item. Without a read, it writes blindly. */
-export async function addItem(oracle, send, key, isBlind = false) {
+export async function addItem(oracle, send, key, isBlind = false, bytes = 0) {
   const read = isBlind ? { items: [] } : await send({ kind: 'get', key });
   const item = oracle.beginWrite(key, read.items, send.via);
-  const value = [...new Set(read.items), item].join('');
+  const value = [...new Set(read.items), item].join('').padEnd(bytes, '.');
   const context = read.outcome === 'ok' ? read.context : undefined;
   const reply = await send({ kind: 'put', key, value, context });
   oracle.endWrite(item, reply.outcome);

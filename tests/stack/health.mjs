@@ -37,6 +37,17 @@ function isBeyondRepair({ config }, { members, outstanding }) {
   );
 }
 
+/** Waits for a healthy answer, without any load. */
+export async function awaitHealth(run, machine) {
+  const { scheduler } = run.world;
+  for (const end = scheduler.now + RECOVERY_MS; ; await scheduler.pass(3_000)) {
+    const { value: answer } = await scheduler.settle(askHealth(run, machine));
+    if (answer?.status === 'healthy') return;
+    if (answer?.status === 'degraded' && isBeyondRepair(run.world, answer)) return;
+    if (scheduler.now > end) throw new Error(`the ring is not healthy: ${JSON.stringify(answer)}`);
+  }
+}
+
 /** Once the faults have ended, a healthy answer must come although a key is written all the time. */
 export async function checkRecovery(run, members) {
   const { world, oracle } = run;

@@ -2,8 +2,11 @@
 
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { isEnvelope } from '../../www/shared/links/envelope';
+import { Links } from '../../www/shared/links/links';
 
 const [CONNECTING, OPEN, CLOSED] = [0, 1, 3];
+/** Large values are filled with dots. */
+const PADDING = Buffer.alloc(64, '.');
 
 /** What the wasm module needs of an `EventTarget`. It belongs to the thread that made it. */
 class Endpoint {
@@ -11,6 +14,8 @@ class Endpoint {
   unread = 0;
   #listeners = new Map();
   #lastArrival = 0;
+  /** When the last byte in its queue will have left. */
+  #freeAt = 0;
 
   constructor(network, thread = network.scheduler.current) {
     this.network = network;
@@ -39,13 +44,18 @@ class Endpoint {
   /** Runs `work` in the receiver's thread, after all that this endpoint has sent before. */
   reach(receiver, latencyMs, work) {
     const { now, rng } = this.network.scheduler;
-    this.#lastArrival = Math.max(this.#lastArrival, now + 1 + rng.below(latencyMs));
+    this.#lastArrival = Math.max(
+      this.#lastArrival,
+      Math.ceil(Math.max(now, this.#freeAt)) + 1 + rng.below(latencyMs),
+    );
     receiver.thread.after(this.#lastArrival - now, work);
   }
 
-  transmit(receiver, latencyMs, data) {
+  transmit(receiver, latencyMs, data, mbit = Infinity) {
     if (this.thread.isEnded || !this.network.carries(this, receiver, data)) return;
     this.unread += data.length;
+    this.#freeAt = Math.max(this.#freeAt, this.network.scheduler.now) + data.length / (mbit * 125);
+    this.network.freeAt = Math.max(this.network.freeAt, this.#freeAt);
     this.network.onQueue(this, receiver, data);
     this.reach(receiver, latencyMs, () => {
       this.unread -= data.length;
@@ -62,10 +72,29 @@ export class Network {
   /** Called for every packet that a thread sends, and for every message that joins a queue. */
   onPacket = () => {};
   onQueue = () => {};
+  /** The bandwidth of each socket in each direction, in Mbit/s. Messages queue for it. */
+  mbit = Infinity;
+  /** When all queues will be empty. */
+  freeAt = 0;
+  /** The bytes of the packets that nodes have sent, by destination, and of those with large values. */
+  bytesTo = new Map();
+  paddedBytes = 0;
   #channels = new Map();
 
   constructor(scheduler) {
     this.scheduler = scheduler;
+  }
+
+  /** Counts a packet that a node sends. The copies that relays get and pass on do not count. */
+  #count(to, packet) {
+    this.bytesTo.set(to, (this.bytesTo.get(to) ?? 0) + packet.length);
+    const bytes = Buffer.from(packet.buffer, packet.byteOffset, packet.length);
+    if (bytes.includes(PADDING)) this.paddedBytes += packet.length;
+  }
+
+  /** Waits until the messages that are queued now have arrived. */
+  drain() {
+    return this.scheduler.pass(Math.max(0, Math.ceil(this.freeAt - this.scheduler.now)) + 50);
   }
 
   /** Packets and observers' messages may be dropped, as by a full queue. A handshake never is. */
@@ -112,7 +141,14 @@ export class Network {
       }
     }
 
+    const { send } = Links.prototype;
+    function counted(to, packet) {
+      network.#count(to, packet);
+      send.call(this, to, packet);
+    }
+
     return [
+      [Links.prototype, 'send', counted],
       [globalThis, 'BroadcastChannel', BroadcastChannel],
       [globalThis, 'WebSocket', WebSocket],
     ];
@@ -141,7 +177,7 @@ class Socket extends Endpoint {
   }
 
   send(bytes) {
-    if (this.readyState === OPEN) this.transmit(this.#other, 8, bytes.slice());
+    if (this.readyState === OPEN) this.transmit(this.#other, 8, bytes.slice(), this.network.mbit);
   }
 
   /** The operating system closes the sockets of a thread that has ended, too. */

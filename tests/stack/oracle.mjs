@@ -112,7 +112,9 @@ export class Oracle {
       }
       const { members } = machine.status();
       const count = members.filter(({ membership }) => membership === 'member').length;
-      if (members.length > 0 && count < this.membersMin) {
+      // With random tokens, one node founds a ring that has lost all its disks, and the others join.
+      const isGrowing = this.world.config.partitioning?.tokens_per_node && count === members.length;
+      if (members.length > 0 && !isGrowing && count < this.membersMin) {
         this.scheduler.fail(`removals have left ${count} members, as ${name} knows`);
       }
       const { observers } = machine.host.links.view();

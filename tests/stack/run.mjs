@@ -8,6 +8,7 @@ import { Oracle } from './oracle.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
 import { deployment, modes, quorum } from './settings.mjs';
 import { command, STEPS, steps } from './steps.mjs';
+import { checkQuiet, checkSlowRecovery, traffic } from './traffic.mjs';
 import { replace, World } from './world.mjs';
 
 const RECOVERY_MS = 180_000;
@@ -36,6 +37,7 @@ export const cases = fc.record(
     steps,
     // The other runs show that a ring needs no checks to recover.
     asksHealth: fc.constantFrom(true, true, false),
+    traffic,
   },
   { noNullPrototype: true },
 );
@@ -83,18 +85,28 @@ export async function runCase(given, script = async () => {}) {
       oracle.count(setting.map((part) => JSON.stringify(part).replaceAll('"', '')).join(' = '));
     }
     const stopAsking = given.asksHealth ? keepAsking({ world, oracle }) : undefined;
+    world.network.mbit = given.traffic?.mbit ?? Infinity;
     for (const one of given.steps) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
     const members = await convergeWithQuorum(world);
     stopAsking?.();
     await checkReplicas(world, members);
+    // The checks below read every value within the request timeout.
+    if (world.network.mbit < Infinity) {
+      world.network.mbit = Infinity;
+      await world.network.drain();
+      await converge(world);
+    }
     await mergeNamedKeys(world, oracle, members);
     if (stopAsking) await checkRecovery({ world, oracle }, members);
     await checkService(world, oracle, members);
     // Random tokens are not balanced.
     if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
     oracle.check();
+    if (given.traffic) await checkSlowRecovery({ world, oracle }, members, converge);
+    // Every drawn case has this field. The others save the time.
+    if ('traffic' in given) await checkQuiet({ world, oracle });
     await world.scheduler.pass(0);
     return { digest: oracle.digest(), counts: oracle.counts };
   } catch (error) {

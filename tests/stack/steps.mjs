@@ -13,6 +13,7 @@ import { RING } from './machines.mjs';
 import { FAULT_MS, OBSERVERS_MAX, REQUESTS_MAX } from './oracle.mjs';
 import { PROCEDURES } from './procedures.mjs';
 import { Thread } from './scheduler.mjs';
+import { TRAFFIC_STEPS } from './traffic.mjs';
 
 /** The page has told a node of a partition within this time, if nothing disturbs them. */
 const REPEATED_MS = 5_000;
@@ -66,6 +67,7 @@ export const STEPS = {
   ...PROCEDURES,
   ...LIMIT_STEPS,
   ...DAMAGE_STEPS,
+  ...TRAFFIC_STEPS,
 
   wait: {
     weight: 5,

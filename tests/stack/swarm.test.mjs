@@ -14,6 +14,8 @@ const JUDGED = [
   ...['damage before a start', 'damage repaired from memory', 'key beside damage'],
   ...['healthy', 'degraded', 'recovering', 'unknown'].map((status) => `${status} answer`),
   'write of a healthy ring',
+  ...['large value', 'quiet ring', 'slow read: timeout'],
+  ...['outage', 'lost disk', 'join'].map((fault) => `slow recovery: ${fault}`),
 ];
 
 beforeAll(loadModule);

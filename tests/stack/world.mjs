@@ -52,10 +52,10 @@ export class World {
    * what their disks hold at the start, by name. `configOf` describes the settings.
    */
   constructor(given) {
-    const { seed, hosts, journals = {}, via } = given;
+    const { seed, hosts, journals = {}, via, traffic } = given;
     const config = configOf(given);
     const size = Math.max(given.size, config.r, config.w);
-    Object.assign(this, { hosts, size, journals, config });
+    Object.assign(this, { hosts, size, journals, config, traffic });
     this.limits = new Limits(given.limits);
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);

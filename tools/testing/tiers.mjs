@@ -134,6 +134,7 @@ export const TIERS = {
   release: {
     // CI runs these with fewer seeds.
     seeds: ['tests/screen/', 'www/shared/practice/paste/random-rings.test.ts'],
+    stack: ['tests/stack/slow-links.test.mjs'],
     package: ['tests/package/git-address.test.mjs'],
     edge: [
       'tests/edge/broken-objects.test.mjs',

@@ -3,6 +3,7 @@
 //! The oracle watches while a run goes on ([`World::checks`]); here is what can be said only once
 //! all faults are healed and the ring has had time to agree.
 
+use crate::api::health::HealthStatus;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -10,6 +11,7 @@ use crate::base::time::Span;
 use crate::data::merkle::root_of;
 use crate::data::version::Record;
 use crate::protocol::config::Config;
+use crate::protocol::message::{Input, Message};
 use crate::sim::machine::MachineState;
 use crate::sim::op::{OpRecord, Outcome};
 use crate::sim::oracle::{CheckClass, Rule};
@@ -225,6 +227,20 @@ pub const END_CHECKS: &[EndCheck] = &[
         is_armed: |world| world.conduct().availability.is_armed(),
         judge: |world| world.conduct().availability.verdict(),
     },
+    EndCheck {
+        rule: end_rule(
+            "recovery-ends",
+            "§6.5",
+            "the ring is not recovering, and no background work carries records",
+            "whenever `replicas-agree` is, also after overload. Not with `suspect_phi`",
+        ),
+        is_armed: |world| {
+            all_have_compared(world)
+                && world.setup().config.suspect_phi.is_none()
+                && can_agree(world)
+        },
+        judge: recovery_ends,
+    },
 ];
 
 const fn end_rule(
@@ -381,6 +397,23 @@ fn hints_go_home(world: &World) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+fn recovery_ends(world: &World) -> Result<(), String> {
+    if world.health().health.status == HealthStatus::Recovering {
+        return Err("the ring is still recovering".into());
+    }
+    let has_records = |message: &Message| match message {
+        Message::Handoff { .. } | Message::Transfer { .. } | Message::Wanted { .. } => true,
+        Message::Different { different, .. } => !different.records.is_empty(),
+        _ => false,
+    };
+    let mut queued = world.nodes().flat_map(|node| &world.machine(node).inbox);
+    let is_busy = world.under_way().any(|envelope| has_records(&envelope.message))
+        || queued.any(
+            |one| matches!(&one.input, Input::Receive { message, .. } if has_records(message)),
+        );
+    if is_busy { Err("background work still carries records".into()) } else { Ok(()) }
 }
 
 fn all_know_the_same_ring(world: &World) -> Result<(), String> {

@@ -5,6 +5,7 @@
 
 mod clients;
 mod faults;
+mod overload;
 mod settings;
 
 use serde_json::{Value, json};
@@ -51,6 +52,9 @@ pub fn classes(seed: u64) -> Vec<&'static str> {
 
 /// The seed's scenario with just these classes of faults, each as the seed draws it.
 fn text_with(seed: u64, classes: &[&str]) -> String {
+    if overload::is_drawn(seed) {
+        return overload::scenario(seed, classes).to_string();
+    }
     let names = names(&mut stream(seed, "nodes"));
     let draw = Draw { seed, names, network: network(&mut stream(seed, "network")) };
     let (config, mut script) = (draw.config(), draw.script(classes));
