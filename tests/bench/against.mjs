@@ -31,7 +31,7 @@ export async function measure({ baseline }) {
   return [row('puts a second', rates.map(median), median(ratios)), row('hints a second', drains)];
 }
 
-async function withCleanup(work) {
+export async function withCleanup(work) {
   const ends = [];
   try {
     return await work({ after: (end) => ends.push(end) });

@@ -27,6 +27,7 @@ const BENCHMARKS = {
   ring: { needs: [releaseModules], key: 'ring' },
   health: { needs: [releaseModules], key: 'health' },
   against: { needs: [releaseModules], flags: ['baseline'] },
+  links: { needs: [releaseModules] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
   cloudflare: { needs: [ensureQuickPage] },
   paste: { needs: [releaseModules], key: 'paste' },
