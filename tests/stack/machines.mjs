@@ -85,7 +85,7 @@ export class Disk {
         thread.after(1 + rng.below(4), () => {
           thread.cleanups.delete(tear);
           if (replace) [this.#parts, this.hasLatentDamage] = [[], false];
-          this.#parts.push(bytes);
+          this.#parts.push(Buffer.from(bytes));
           resolve();
         });
       if (this.#stalled) this.#stalled.push(complete);
