@@ -42,16 +42,16 @@ export function recordsOf(bytes) {
 /** Returns what a node would start with: the values of each key that has some. */
 function open({ config }, { name }, bytes) {
   const peer = new Peer(JSON.stringify({ ...RING, name, config }), bytes);
-  const [{ keys }, isDamaged] = [peer.state(), peer.journalDamagedAt() !== undefined];
+  const [{ keys, hints }, isDamaged] = [peer.state(), peer.journalDamagedAt() !== undefined];
   peer.free();
   const live = Object.entries(keys).filter(([, versions]) => versions.some((it) => !it.deleted));
   const values = live.map(([key, all]) => [key, JSON.stringify(all.map(({ value }) => value))]);
-  return { values: new Map(values), isDamaged };
+  return { values: new Map(values), hinted: hints.map(({ key }) => key), isDamaged };
 }
 
 /** Returns a damaged copy of a sound journal, after checking what a node reads from it. */
 function checkedDamage({ world, oracle }, machine, { kind, permille, isRecent }) {
-  const { bytes } = machine.disk;
+  const bytes = Buffer.from(machine.disk.bytes);
   const [records, before] = [recordsOf(bytes), open(world, machine, bytes)];
   if (before.isDamaged || records.length === 0) return null;
   const ranges = [[0, HEADER_BYTES], ...records].slice(isRecent ? -12 : 0);
@@ -67,6 +67,8 @@ function checkedDamage({ world, oracle }, machine, { kind, permille, isRecent })
   const changes = [];
   for (const key of new Set([...after.values.keys(), ...before.values.keys()])) {
     if (hit.some((range) => bytes.subarray(...range).includes(key))) continue;
+    // A node that has lost its latest view may take a hint into its own store.
+    if (before.hinted.includes(key) && after.values.has(key)) continue;
     oracle.count('key beside damage');
     if (before.values.get(key) === after.values.get(key)) continue;
     changes.push(`${key} is ${before.values.has(key) ? 'lost' : 'back'}`);
