@@ -12,6 +12,8 @@ const WARM_UP_SECONDS = 12;
 /** Short turns, because the machine's speed changes within seconds. */
 const TURN_SECONDS = 0.25;
 const ROUNDS = 120;
+/** One drain takes one to three seconds, depending on the phases of the timers. */
+const DRAINS = 5;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 /** `baseline` is the other release's `node` program. Rows: `{ what, baseline, current, ratio }`. */
@@ -25,10 +27,17 @@ export async function measure({ baseline }) {
     ratio,
   });
   const rates = await withCleanup((t) => writeRates(t, programs));
-  const drains = [];
-  for (const program of programs) drains.push(await withCleanup((t) => drainRate(t, program)));
+  const drains = programs.map(() => []);
+  for (let round = 0; round < DRAINS; round++) {
+    for (const at of round % 2 ? [1, 0] : [0, 1]) {
+      drains[at].push(await withCleanup((t) => drainRate(t, programs[at])));
+    }
+  }
   const ratios = rates[0].map((before, round) => rates[1][round] / before);
-  return [row('puts a second', rates.map(median), median(ratios)), row('hints a second', drains)];
+  return [
+    row('puts a second', rates.map(median), median(ratios)),
+    row('hints a second', drains.map(median)),
+  ];
 }
 
 export async function withCleanup(work) {
