@@ -33,7 +33,8 @@ function isBeyondRepair({ config }, { members, outstanding }) {
     members < config.n ||
     (need_handoff > 0 && config.hinted_handoff === false) ||
     (need_anti_entropy > 0 && config.anti_entropy === false) ||
-    (refused.length > 0 && config.versioning === 'record-clock')
+    // A merge whose clock is truncated does not supersede the siblings that it has read.
+    (refused.length > 0 && (config.versioning === 'record-clock' || config.clock_entries_max > 0))
   );
 }
 
