@@ -18,11 +18,15 @@ type Made<'w> = (&'w OpRecord, &'w Version);
 /// Returns the version graph of a key.
 pub fn lineage(world: &World, name: &str) -> api::Lineage {
     let key = Key::new(name.as_bytes());
-    let is_made = |op: &&OpRecord| op.key == key && op.kind != OpKind::Get;
+    let is_write = |op: &&OpRecord| op.key == key && op.kind != OpKind::Get;
+    let mut writes: Vec<&OpRecord> = world.ops().iter().filter(is_write).collect();
+    for op in world.load().newest().filter(is_write) {
+        writes.insert(writes.partition_point(|other| other.asked < op.asked), op);
+    }
     let mut made: Vec<Made<'_>> = Vec::new();
     let holders = holders(world, &key, world.ring().partition_of(key.position()));
-    for op in world.ops().iter().filter(is_made) {
-        let version = op.versions.first().or_else(|| unacknowledged(world, op, &holders, &made));
+    for &op in &writes {
+        let version = op.versions.first().or_else(|| unacknowledged(&writes, op, &holders, &made));
         made.extend(version.map(|version| (op, version)));
     }
     let earlier = made.len().saturating_sub(SHOWN);
@@ -47,7 +51,7 @@ pub fn lineage(world: &World, name: &str) -> api::Lineage {
 /// Finds the stored version of a write that is pending or has timed out. No reply names it, so it
 /// is recognised by its value, among the versions that no other write has made.
 fn unacknowledged<'w>(
-    world: &World,
+    writes: &[&OpRecord],
     op: &OpRecord,
     holders: &[Holder<'w>],
     earlier: &[Made<'_>],
@@ -55,8 +59,8 @@ fn unacknowledged<'w>(
     if matches!(op.outcome, Outcome::Refused(_)) {
         return None;
     }
-    let writes = world.ops().iter().filter(|one| one.key == op.key && one.kind != OpKind::Get);
-    let known = writes.flat_map(|one| &one.versions).chain(earlier.iter().map(|(_, one)| *one));
+    let known =
+        writes.iter().flat_map(|one| &one.versions).chain(earlier.iter().map(|(_, one)| *one));
     let mut stored = holders.iter().flat_map(|holder| holder.siblings.versions());
     stored.find(|version| {
         version.content.is_tombstone == (op.kind == OpKind::Delete)
@@ -89,7 +93,12 @@ fn covers(
     if holders.iter().any(|holder| has(holder, other)) {
         return false;
     }
-    let seen = op.context_of.as_deref().and_then(|name| world.op(name));
+    // A shopper writes a cart at the instant at which its read returns.
+    let is_its_read = |read: &&OpRecord| read.finished == Some(op.started) && read.key == op.key;
+    let seen = match &op.context_of {
+        Some(name) => world.op(name),
+        None => world.load().newest().find(is_its_read),
+    };
     new > old && seen.is_some_and(|seen| seen.versions.iter().any(|one| one.dot == other.dot))
 }
 

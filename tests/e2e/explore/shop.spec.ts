@@ -143,7 +143,7 @@ test('a count opens an example, and a cart shows its history and its cause', asy
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: /with a copy in a hint/ }).click();
   expect(await now(page)).toBe(before);
-  await expect(page.locator('.strips .held-hint').first()).toBeInViewport();
+  await expect(page.locator('.strips .strip-span-hint').first()).toBeInViewport();
   await page.getByRole('button', { name: 'Why? is a copy in a hint' }).click();
   await expect(page.locator('.because li').last()).toContainText('The cause: you killed');
 });

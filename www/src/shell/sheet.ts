@@ -30,6 +30,10 @@ export class Sheet {
     this.#render();
   }
 
+  setFolded(isFolded: boolean): void {
+    this.#isFolded = isFolded;
+  }
+
   #fold = (): void => {
     this.#isFolded = !this.#isFolded;
     this.#render();

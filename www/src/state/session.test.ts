@@ -34,3 +34,12 @@ test('a crash stops play and leaves a report instead of a notice', async () => {
   expect(run.fatal).toMatchObject({ what: 'out of memory', at_ms: 2500 });
   expect([ui.notice, playback.player.playing]).toEqual(['', false]);
 });
+
+test('a removed node leaves the preference lists that the page has fetched', async () => {
+  const { run, actions, playback } = await openApp();
+  await playback.seek(1500);
+  const [first = -1] = run.spots.get('k')?.list ?? [];
+  await actions.command({ leave: { node: run.nodeName(first) } });
+  await playback.seek(9000);
+  expect(run.spots.get('k')?.list).not.toContain(first);
+});

@@ -30,6 +30,8 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   #pullAgain = false;
   #pulledAt = 0;
   #pullTook = 0;
+  /** The membership changes that the known preference lists take into account. */
+  #members = '[]';
   /** Set during a long seek. Other calls wait for it, so that none sees a time on the way. */
   #seeking: Promise<unknown> | null = null;
 
@@ -177,17 +179,24 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
     const { key, node } = ui.selection;
     const keys = new Set([CART, ...(run.snap?.ops.map((op) => op.key) ?? []), ...ui.wanted]);
     if (key) keys.add(key);
-    const spots = [...keys].filter((one) => !run.spots.has(one));
+    // A join or a removal changes the preference lists of the keys that are known already.
+    const members = JSON.stringify(run.snap?.ring.changes ?? []);
+    const outdated = members === this.#members ? [] : run.spots.keys();
+    const spots = [...outdated, ...[...keys].filter((one) => !run.spots.has(one))];
     const began = performance.now();
     const questions = ui.questions();
     const { series } = ui;
     const snap = await this.ask('snapshot', { key, node, spots, marksFrom, questions, series });
     if (epoch !== run.epoch) return false;
     run.takeSnapshot(snap);
+    this.#members = members;
     this.emit('pulled');
     ui.changed();
     this.#pullTook = performance.now() - began;
-    return snap.ops.every((op) => run.spots.has(op.key));
+    return (
+      members === JSON.stringify(snap.ring.changes ?? []) &&
+      snap.ops.every((op) => run.spots.has(op.key))
+    );
   }
 
   /** A crash has a panel of its own, so it needs no notice. */

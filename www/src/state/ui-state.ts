@@ -20,6 +20,7 @@ type UiEvent =
   | 'command' // A command was issued.
   | 'queued' // A command waits for the engine to load.
   | 'told' // An answer to "Why?" arrived.
+  | 'story' // A story was opened or closed.
   | 'pasted' // A scenario was pasted.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.

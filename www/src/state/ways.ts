@@ -4,9 +4,10 @@ import type { App } from './app';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 
-/** The Next button: stops autoplay, or advances the lesson, or else advances the run. */
+/** The Next button: stops autoplay, or advances the story, the lesson or else the run. */
 export async function pressNext(app: Deps): Promise<void> {
-  if (app.playback.beats.isGoing) await app.playback.pause();
+  if (app.ui.stories?.isOpen) app.ui.stories.move(1);
+  else if (app.playback.beats.isGoing) await app.playback.pause();
   else if (app.guide.isLesson) await onward(app);
   else await app.playback.beats.next();
 }

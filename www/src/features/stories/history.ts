@@ -127,7 +127,7 @@ export class HistoryView {
     const visible = <T extends Span>(spans: readonly T[]) =>
       spans.filter((it) => x(it.to_ms) - x(it.from_ms) > 0.1);
     const bar = ({ from_ms, to_ms }: Span, look: string, text: unknown = nothing) =>
-      html`<i class="held held-${look}" .style=${`left:${x(from_ms)}%;width:${x(to_ms) - x(from_ms)}%`}>${text}</i>`;
+      html`<i class="strip-span strip-span-${look}" .style=${`left:${x(from_ms)}%;width:${x(to_ms) - x(from_ms)}%`}>${text}</i>`;
     const marksOf = ({ changes }: Strip) => {
       const all = changes.filter(({ at_ms }) => at_ms >= axis.from_ms && at_ms <= end);
       return all
@@ -135,7 +135,7 @@ export class HistoryView {
         .slice(-MARKS_MAX);
     };
     const mark = (change: TracedChange) =>
-      html`<span class="change change-${change.reason}" .style=${`left:${x(change.at_ms)}%`}
+      html`<span class="copy-change copy-change-${change.reason}" .style=${`left:${x(change.at_ms)}%`}
         title="${elapsed(change.at_ms)}: ${changeText(facts, [change])}">${REASONS[change.reason][0]}</span>`;
     const row = (name: unknown, ...parts: unknown[]) =>
       html`<span>${name}</span><div class="strip-track">${parts}<u .style=${`left:${x(run.frame.now)}%`}></u></div>`;
@@ -193,8 +193,8 @@ function legend(
   reasons: TracedChange['reason'][],
 ): TemplateResult {
   const swatch = (look: string, name: string) =>
-    html`<li><i class="held held-${look}"></i>${name}</li>`;
+    html`<li><i class="strip-span strip-span-${look}"></i>${name}</li>`;
   return html`<ul class="strip-legend" aria-hidden="true">
     ${states.map((state) => swatch(state, STATES[state]))} ${hasOutage ? swatch('down', 'down') : nothing}
-    ${reasons.map((it) => html`<li><span class="change change-${it}">${REASONS[it][0]}</span>${REASONS[it][1]}</li>`)}</ul>`;
+    ${reasons.map((it) => html`<li><span class="copy-change copy-change-${it}">${REASONS[it][0]}</span>${REASONS[it][1]}</li>`)}</ul>`;
 }

@@ -16,8 +16,7 @@ const NODES = '((?:[A-N](?:, | and )?)+)';
 /** More than two seconds of the shop. */
 const RECENT_EVENTS = 2500;
 
-export const nodesIn = (text = ''): string[] =>
-  [...(text.match(/\b[A-N]\b(?! [a-z]+(?:er|ppy|ive)\b)/g) ?? [])].sort();
+const nodesIn = (text = ''): string[] => [...(text.match(/\b[A-N]\b(?! shopper)/g) ?? [])].sort();
 const nameOf = (node = -1): string => NAMES.charAt(node);
 const valuesIn = (text = ''): string[] =>
   [...text.matchAll(/“(.*?)”|empty/g)].map(([, value = '']) => value.replaceAll(' ', ''));
@@ -26,7 +25,7 @@ const valuesOf = (holders: Holder[]) =>
 
 /** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
 const RULES =
-  /^(A sloppy quorum count|That is the paper|This read is current|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|The versions are concurrent|A shopper has merged|They stay until|The write is reported|No fault caused|Two shoppers changed|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+  /^(A sloppy quorum count|That is the paper|This read is current|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|No fault caused|Two shoppers changed|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
 
 export class Oracle {
   readonly sim: Sim;
@@ -115,7 +114,7 @@ export class Oracle {
       if (!event) return false;
       this.sim.seek(event.at_ms - 1e-6);
       const stored = valuesOf(this.#holders(node));
-      return answer === 'nothing'
+      return answer === '“not found”'
         ? stored.length === 0
         : stored.length > 0 && valuesIn(answer).every((it) => stored.includes(it));
     });
@@ -204,14 +203,18 @@ export class Oracle {
       'shopper adds (\\w+)(.*)',
       (item, rest) => this.#has(`writes "${valuesIn(rest)[0] ?? item}".*context of its read`),
     ],
-    ['shopper (?:buys|checks out)', () => this.#has('writes to ')],
+    ['shopper checks out', () => this.#has('writes to ')],
     [
       'shopper has saved (.*) in',
       (value) => valuesOf(this.#holders()).includes(valuesIn(value)[0]),
     ],
     [
-      '^(.) receives the (request|write)',
-      (via, what) => this.#has(`${what === 'write' ? 'writes' : ''}.* via ${via}`),
+      '(.) (?:receives|for) the (read|write)\\.$',
+      (via, what) => this.#has(`${what}s .* via ${via}`),
+    ],
+    [
+      '^@ ha\\w+ caught up by',
+      (nodes) => nodesIn(nodes).every((node) => this.#holders(node).length > 0),
     ],
     [
       'replicas? (?:of \\S+ )?(?:are|is) @\\.$',
@@ -361,7 +364,7 @@ export class Oracle {
     ],
     ['^So this shopper does not see', () => this.#has('^The read of', true)],
     [
-      '^So the checkout is undone, and the cart has (.*) again',
+      '^So the cart has (.*) again',
       (items = '') =>
         items.split(/, | and /).every((item) => `${valuesOf(this.#holders())}`.includes(item)),
     ],

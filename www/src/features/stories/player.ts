@@ -62,6 +62,7 @@ export class StoryPlayer {
       await playback.hold();
       [this.story, this.home, this.at, this.#wanted] = [story, home, first, first];
       [ui.isSpotlightMoving, ui.spotlight] = [autoplays, { op: -1, edges: [] }];
+      ui.emit('story');
       ui.showView('');
       this.#selectKey();
       await this.#show(first);
@@ -172,7 +173,9 @@ export class StoryPlayer {
   }
 
   #close(): void {
+    if (!this.story) return;
     this.#stopAutoplay();
     [this.story, this.home, this.app.ui.spotlight] = [null, null, null];
+    this.app.ui.emit('story');
   }
 }

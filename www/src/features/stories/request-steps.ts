@@ -52,17 +52,31 @@ export function pictureOf(facts: Facts, request: TracedRequest, at_ms: number): 
       ...sent(forwards).flatMap((call) => edge(call, 'to-client')),
       ...sent(calls).flatMap((call) => edge(call, lookOf(call))),
     ],
+    marked: forwards.length + calls.length === 0 && request.via !== null ? [request.via] : [],
     quorum: { title: quorumName(request), need, nodes: countedBy(facts, request, at_ms) },
     asked: is_read ? nodesOf(sent(calls)).filter((node) => request.quorum.includes(node)) : [],
   };
 }
 
+/** Each request goes to a node of its own, so one shopper can use both sides of a partition. */
+function arrivalOf(facts: Facts, { via, name, is_read }: TracedRequest): string {
+  const [{ isShop, config }, kind] = [facts.moment, is_read ? 'read' : 'write'];
+  if (via === null) return '';
+  const node = wordsOf(facts).names(via);
+  const isBalanced = isShop && name === null && config.coordination !== 'client';
+  return isBalanced
+    ? `The load balancer picks ${node} for the ${kind}.`
+    : `${node} receives the ${kind}.`;
+}
+
 function answersOf(facts: Facts, read: TracedRequest): string {
   const { subject, contents } = wordsOf(facts);
   const answers = read.calls.filter(({ node }) => read.quorum.includes(node));
-  const clauses = groupsOf(answers, ({ versions }) => contents(versions)).map(
-    ([what, calls]) => `${subject(nodesOf(calls), 'answers', 'answer')} with ${what}`,
-  );
+  const clauses = groupsOf(
+    answers,
+    ({ versions, fallback_for }) =>
+      `${contents(versions)}${versions.length && fallback_for !== null ? ' from a hint' : ''}`,
+  ).map(([what, calls]) => `${subject(nodesOf(calls), 'answers', 'answer')} with ${what}`);
   return `${clauses.join(', and ')}.`;
 }
 
@@ -86,7 +100,7 @@ function resultOf(facts: Facts, request: TracedRequest): string {
   const isSame = request.calls.every(
     (call) => !quorum.includes(call.node) || `${call.versions}` === `${versions}`,
   );
-  const got = versions.length ? (isSame ? 'this answer' : contents(versions)) : '“not found”';
+  const got = isSame ? 'this answer' : contents(versions);
   return is_read
     ? `${answersOf(facts, request)} That is enough (${quorumName(request)}), so ${client ?? `the ${person}`} gets ${got}.`
     : `${subject(quorum, 'has', 'have')} acknowledged the write, so it succeeds (${quorumName(request)}) after ${duration(took)}.`;
@@ -151,7 +165,7 @@ export function requestSteps(facts: Facts, request: TracedRequest, to_ms = endOf
   const opening = sentences(
     `${words.request(request)}.`,
     `The ${noun}’s ${agree(replicas, 'replica is', 'replicas are')} ${names(...replicas)}.`,
-    via !== null && `${names(via)} receives the request.`,
+    arrivalOf(facts, request),
   );
   const attempts = groupsOf(forwards, (call) => (call.lost_ms === null ? call : call.from));
   const forwarded = attempts.map(([, calls]): [number, string] => {
@@ -223,7 +237,7 @@ export function writeSummary(
     );
   const text = sentences(
     `${isSameClient ? request({ ...write, client: write.client ?? `This ${person}` }) : request(write)}.`,
-    write.via !== null && `${names(write.via)} receives the write.`,
+    arrivalOf(facts, write),
     copies.length > 0 &&
       `${list(distinct(copies))} ${agree(nodesOf(stored), 'stores', 'store')} this version.`,
     unreached.length > 0 && `It does not reach ${names(...unreached)}.`,

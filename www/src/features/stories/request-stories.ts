@@ -6,6 +6,7 @@ import { ofFailure, ofMiss, ofOutage } from './causes';
 import { endOf, type Facts } from './facts';
 import { pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
 import { type Step, type Story, step } from './story';
+import { REASONS } from './strips';
 import {
   type Account,
   BEFORE_MS,
@@ -15,7 +16,7 @@ import {
   versionSteps,
   whereabouts,
 } from './version-steps';
-import { agree, list, sentences, wordsOf } from './words';
+import { agree, groupsOf, list, sentences, wordsOf } from './words';
 
 /** A step that comments on a request's result. */
 const remark = (facts: Facts, request: TracedRequest, text: string, marked: number[] = []): Step =>
@@ -158,6 +159,25 @@ function carrierOf(
   return among(read);
 }
 
+/** Says which of the nodes that answered a read had their copy from a repair. */
+function repairsBefore(facts: Facts, { quorum, started_ms }: TracedRequest): string {
+  const repaired = facts
+    .copiesAt(started_ms)
+    .filter(
+      ({ node, reason }) =>
+        quorum.includes(node) && ['handoff', 'read_repair', 'anti_entropy'].includes(reason),
+    );
+  const clauses = groupsOf(repaired, ({ reason }) => reason).map(
+    ([reason, copies]) =>
+      `${wordsOf(facts).subject(
+        copies.map(({ node }) => node),
+        'has',
+        'have',
+      )} caught up by ${REASONS[reason][1]}.`,
+  );
+  return sentences(...clauses);
+}
+
 export function returnedItem(facts: Facts, read: TracedRequest): Story {
   const title = 'An item that came back';
   const [removal, items = []] = removalBefore(facts, read) ?? [];
@@ -172,14 +192,17 @@ export function returnedItem(facts: Facts, read: TracedRequest): Story {
     carrier === undefined
       ? { steps: [writeSummary(facts, removal, by_ms)], causes: [] }
       : conflictOf(facts, [removal.versions[0] ?? -1, carrier], by_ms);
-  const change = isShop ? 'checkout' : 'removal';
   let rule = `A ${person} has merged the concurrent versions since, and a merge keeps every item.`;
   if (config.versioning === 'last-write-wins')
     rule = 'Last write wins has kept only the version with the later timestamp.';
   else if (read.versions.length > 1)
-    rule = `The versions are concurrent, so the ${person} merges them, and a merge keeps every item of each.`;
-  const back = `So the ${change} is undone, and the cart has ${list(items.map((it) => shortened(it)))} again.`;
-  const steps = [readSummary(facts, read, ''), remark(facts, read, `${rule} ${back}`)];
+    rule =
+      'Neither writer saw the other’s change, so the application merges the siblings, and keeps every item of each.';
+  const back = `So the cart has ${list(items.map((it) => shortened(it)))} again, despite the ${isShop ? 'checkout' : 'removal'}.`;
+  const steps = [
+    readSummary(facts, read, repairsBefore(facts, read)),
+    remark(facts, read, `${rule} ${back}`),
+  ];
   return storyOf(facts, title, conflict, { steps, causes: [] });
 }
 

@@ -67,7 +67,7 @@ test.each([{}, { versioning: 'last-write-wins' }])(
     ) {
       const text = textOf(story);
       const [, item] = /the cart has (\w+)/.exec(text) ?? [];
-      expect(text).toMatch(new RegExp(`buys [^.]*${item}`));
+      expect(text).toMatch(new RegExp(`checks out with [^.]*${item}`));
       expect(text).toMatch(new RegExp(`making it “[^”]*${item}`));
       expect(text).toMatch(/The cause: you partitioned the network at 10.0 s/);
     }

@@ -72,7 +72,7 @@ export function wordsOf(facts: Facts): Words {
     const bought = facts
       .itemsOf(facts.sourceOf(request)?.versions ?? [])
       .map((it) => shortened(it));
-    return `${bought.length ? `buys ${list(bought)}` : 'checks out'}, which empties ${key}`;
+    return `checks out${bought.length ? ` with ${list(bought)}` : ''}, which empties ${key}`;
   };
   return {
     ...{ key, noun, person },
@@ -81,7 +81,7 @@ export function wordsOf(facts: Facts): Words {
     contents(versions) {
       const values = versions.map((version) => quoted(trace.versions[version]?.value));
       if (values.length > 3) return `${values.length} siblings`;
-      return values.length > 1 ? `the siblings ${list(values)}` : (values[0] ?? 'nothing');
+      return values.length > 1 ? `the siblings ${list(values)}` : (values[0] ?? '“not found”');
     },
     versionName(version) {
       const value = trace.versions[version]?.value;

@@ -14,6 +14,7 @@ test('each stored version has one card, which is current exactly if the engine s
     const read = (reader: 'key' | 'lineage') =>
       app.session.ask('read', { question: [reader, `cart-${i}`] });
     const [view, { made }] = [(await read('key')) as KeyView, (await read('lineage')) as Lineage];
+    expect(made.length, 'the shoppers’ writes').toBeGreaterThan(0);
     for (const cards of [withStored(made, view), withStored([], view)]) {
       const covered = cards.flatMap(({ covers }) => covers);
       const current = cards.filter(

@@ -15,7 +15,7 @@ import { type Geometry, hasWords, nodeAt, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
-import { clientLabel, clientLabels, loadLabels, replicaLabels } from './labels';
+import { clientLabel, clientLabels, loadLabels, replicaLabels, sharedLabels } from './labels';
 import { lostWrite } from './losses';
 import { keyText } from './numbers';
 import {
@@ -35,6 +35,8 @@ import type { Box } from './words';
 /** A live ring has no guide. */
 type Deps = Pick<App, 'run'> & Partial<Pick<App, 'guide' | 'ui'>>;
 
+/** On a ring with a smaller radius, neighbouring replicas have no room for a card each. */
+const CROWDED_ORBIT = 145;
 const FONT_MIN_PX = 13;
 /** Labels that do not fit shrink by this factor, step by step. */
 const SHRINK = 0.85;
@@ -243,7 +245,9 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   const carded = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
     : loadLabels(run, focus.transfers?.before);
-  for (const { node, ...one } of carded) addCard(node, set(one, 1, g.phone));
+  const isCrowded = isShop(run) && g.orbit < CROWDED_ORBIT;
+  for (const { node, ...one } of isCrowded && view ? sharedLabels(carded) : carded)
+    addCard(node, set(one, 1, g.phone));
   for (let node = 0; g.plain && !view && node < g.nodes; node++) {
     const text = `${run.frame.nodeSlow(node)}× slower`;
     if (run.frame.nodeSlow(node) <= 1) continue;

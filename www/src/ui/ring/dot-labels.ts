@@ -44,6 +44,7 @@ export function namedNodes(run: RunView, { spotlight, selection }: Focus): numbe
   });
   const nodes = [
     ...(spotlight?.edges.flatMap(({ from, to }) => [from, to]) ?? []),
+    ...(spotlight?.marked ?? []),
     ...[...walk.filter(({ place }) => place), ...holders].map(({ node }) => node),
     selection.node,
     ...named.map((name) => run.nodeIndex(name)),

@@ -159,6 +159,20 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
   });
 }
 
+/** Replaces named labels that say the same by one, at the middle node, which names them all. */
+export function sharedLabels(labels: readonly NodeLabel[]): NodeLabel[] {
+  const roleOf = ({ of, lines }: NodeLabel) =>
+    lines[0]?.text.replace(`${of} · `, '').replace(/hint for [^·]*\w/, 'hint');
+  const contentOf = (label: NodeLabel) => JSON.stringify([roleOf(label), label.lines.slice(1)]);
+  return labels.flatMap((label) => {
+    const alike = labels.filter((other) => contentOf(other) === contentOf(label));
+    if (alike.length === 1) return label;
+    const text = `${alike.map(({ of }) => of).join(', ')} · ${roleOf(label)}`;
+    const lines: Line[] = [{ kind: 'role', text }, ...label.lines.slice(1)];
+    return label === alike[alike.length >> 1] ? { ...label, lines } : [];
+  });
+}
+
 /** `before` has each node's earlier number of keys, if the change is to be shown. */
 export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[] {
   const keys = (run.snap?.ring.nodes ?? []).map((_, node) => run.frame.nodeKeys(node));
