@@ -123,7 +123,7 @@ test('a clicker steps through a write, its hint and the recovery', async ({ page
   await expect(page.locator('.label.is-hint')).toHaveCount(0);
   await ring.button('Back to real time').click();
   await watch('Watch it again, slowly', 'The recovery');
-  await expect(page.locator('.story')).toContainText(/E restarts.*E tells.*hints? to E/s);
+  await expect(page.locator('.story-panel')).toContainText(/E restarts.*E tells.*hints? to E/s);
   await page.keyboard.press('PageDown');
   await expect(ring.button('Pause')).toBeVisible();
 });

@@ -154,7 +154,7 @@ export class Layout {
     if (stories?.isOpen) {
       // The story of a recovery has no key. The panel shows how far it has come.
       const health = selection.key || isPhone ? nothing : this.#health();
-      return html`<aside class="insp" aria-label="Inspector">${health} ${stories.panel()}</aside>`;
+      return html`<aside class="insp" aria-label="Inspector">${health} ${inspector.template()}</aside>`;
     }
     const isInspecting = selection.tab !== 'ring' || why || selection.message >= 0;
     const hasOwnTab = this.#isShop && isPhone;

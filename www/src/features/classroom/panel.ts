@@ -69,9 +69,15 @@ class ParticipantPanel implements Classroom {
     this.#me.leave();
   }
 
-  /** A participant who acts on the run gets a private copy of it. */
+  #comeBack = async (): Promise<void> => {
+    await this.#app.ui.stories?.leave();
+    this.#follower.comeBack();
+  };
+
+  /** A participant who acts on the run, or opens a story, gets a private copy of the run. */
   #changed = (): void => {
-    if (this.#follower.isTouched && !this.#follower.isPrivate) this.#follower.leave();
+    const isTouched = this.#follower.isTouched || this.#app.ui.stories?.isOpen;
+    if (isTouched && !this.#follower.isPrivate) this.#follower.leave();
   };
 
   #heard(message: Partial<ToSeat>): void {
@@ -172,7 +178,7 @@ class ParticipantPanel implements Classroom {
     if (!follower.hasRun) return html`<p class="note">Waiting for the presenter to start.</p>`;
     if (follower.isPrivate) {
       return html`<p>This is your own copy of the run. Nobody else sees your changes.</p>
-        <p><button class="btn" @click=${() => follower.comeBack()}>Back to the class</button></p>`;
+        <p><button class="btn" @click=${this.#comeBack}>Back to the class</button></p>`;
     }
     if (this.#isVoteOpen) return nothing;
     if (this.#isFollowOnly) return html`<p class="note">The presenter has locked all devices.</p>`;

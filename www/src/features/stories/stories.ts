@@ -59,7 +59,8 @@ export class Storyteller implements Stories {
     const { ui, session, playback } = app;
     this.player = new StoryPlayer(app, (sentence) => {
       page.announce(sentence);
-      if (!ui.isPhone) queueMicrotask(() => void page.find('.story [aria-current]').then(reveal));
+      if (!ui.isPhone)
+        queueMicrotask(() => void page.find('.story-panel [aria-current]').then(reveal));
     });
     this.#replayer = new Replayer(session, 'story', (progress) => ui.showReplay(progress));
     this.#history = new HistoryView(app, () => {
@@ -242,7 +243,7 @@ export class Storyteller implements Stories {
     const [{ story, player }, { run, ui }] = [this, this.app];
     if (!story) return nothing;
     const { title, key, steps } = story;
-    return html`<section class="story inspected" aria-label=${title}>
+    return html`<section class="story-panel" aria-label=${title}>
       <h2>${title}${key ? html` <code>${shortened(run.keyName(key))}</code>` : nothing}</h2>
       ${key ? this.#strips(story) : nothing}
       <ol aria-label="Steps so far">${steps.slice(0, player.at + 1).map(
