@@ -33,13 +33,14 @@ test('a hint is traced to the crash and to the put, and each sentence goes to it
     /C is unavailable, so E tries B/,
     /C is unavailable, so B falls back to F/,
     /F stores a hinted replica of cart:ann until C recovers/,
+    /The cause: the scenario killed C/,
   ]);
   await sentences(page).first().getByRole('button').click();
   await expect(page.getByRole('timer')).toHaveText('2.000 s');
   await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
   // The chosen event stands in the log, and the answer stays to go on from.
   await expect(page.getByRole('list', { name: 'Selected event' })).toContainText('C crashed');
-  await expect(sentences(page)).toHaveCount(5);
+  await expect(sentences(page)).toHaveCount(6);
   await sentences(page).nth(4).getByRole('button').click();
   await expect(page.getByRole('timer')).toHaveText(/^2\.71\d s$/);
 });
@@ -62,8 +63,9 @@ test('a suspicion, a refusal and a repair each have an answer', async ({ page })
   await page.getByRole('tab', { name: 'Request' }).click();
   await page.getByRole('button', { name: 'late', exact: true }).first().press('Enter');
   await ask(page, /^Why\? did late end this way/);
-  await expect(sentences(page).last()).toContainText('write to cart:bob was rejected');
-  expect(await sentences(page).count()).toBeLessThanOrEqual(5);
+  await expect(sentences(page)).toContainText(['write to cart:bob was rejected']);
+  await expect(sentences(page).last()).toContainText('the scenario killed B and C at 1.0 s');
+  expect(await sentences(page).count()).toBeLessThanOrEqual(6);
   await ring.at(read('read-repair'), 23_000);
   await page
     .getByRole('region', { name: 'Events' })
@@ -81,7 +83,7 @@ test('W asks of the focused node, and the answer is said', async ({ page }) => {
   await ring.node('F').focus();
   await page.keyboard.press('w');
   await expect(page.getByRole('tabpanel', { name: 'Node' })).toContainText('Node F');
-  await expect(sentences(page)).toHaveCount(5);
+  await expect(sentences(page)).toHaveCount(6);
   await expect(page.getByTestId('live')).toContainText('C crashed');
   await expect(ring.node('F')).toBeFocused();
 });

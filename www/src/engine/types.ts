@@ -13,7 +13,8 @@ export type About =
   | { op: string }
   | { hint: { holder: number; target: number; key: string } }
   | { belief: { node: number; whom: number } }
-  | { key: string };
+  /** With `isState`, the question is about its replicas, and otherwise about its versions. */
+  | { key: string; isState?: boolean };
 
 /** A load of the run so far, as the scenario format writes it. */
 export interface LoadAct {

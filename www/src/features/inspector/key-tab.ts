@@ -107,7 +107,9 @@ function problemOf({ run, ui }: Deps, { key }: KeyView): [string, string] | unde
 
 function stateOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
   const [statement, question] = problemOf(app, view) ?? [];
-  return question ? html`<p>${statement} ${why(app, { key: view.key }, question)}</p>` : nothing;
+  return question
+    ? html`<p>${statement} ${why(app, { key: view.key, isState: true }, question)}</p>`
+    : nothing;
 }
 
 function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
@@ -119,7 +121,7 @@ function versionsOf(app: Deps, view: KeyView): TemplateResult | typeof nothing {
   const past = history(view, ops, PAST_MAX);
   const title = versions.length > 1 ? count(versions.length, 'sibling') : 'Newest version';
   return html`<section><h3>${title}</h3>
-    <div class="asks">${problemOf(app, view) ? nothing : why(app, { key: view.key }, 'does it have these versions')}</div>
+    <div class="asks">${isShop(app.run) && problemOf(app, view) ? nothing : why(app, { key: view.key }, 'does it have these versions')}</div>
     ${past.length ? covered(past, versions.length, versioning) : nothing}
     ${cards(versions, ops, compares)}
     <p class="note">${compares ? disagreement(versions) : WHAT[versioning]}${

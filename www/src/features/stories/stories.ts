@@ -139,7 +139,7 @@ export class Storyteller implements Stories {
   }
 
   #storyAbout(about: About, finder: Finder): Promise<Story | null> | null {
-    if ('key' in about) return finder.key(about.key);
+    if ('key' in about) return about.isState || finder.moment.isShop ? finder.key(about.key) : null;
     if ('hint' in about) return finder.hint(about.hint);
     const { ops = [], failed = [] } = this.app.run.snap ?? {};
     const op = [...ops, ...failed].find(({ id }) => 'op' in about && id === about.op);
