@@ -100,7 +100,8 @@ const STATES: Partial<Record<KeyState, [string, string]>> = {
 };
 
 function problemOf({ run, ui }: Deps, { key }: KeyView): [string, string] | undefined {
-  const { keys = [], lost = [] } = (ui.stories && run.snap?.health) || {};
+  // A lesson explains its own run.
+  const { keys = [], lost = [] } = (ui.stories && !run.source.guide && run.snap?.health) || {};
   const state = keys.find((one) => one.key === key)?.state ?? 'replicated';
   return STATES[state] ?? (lost.some((one) => one.key === key) ? STATES.lost : undefined);
 }
