@@ -71,6 +71,10 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
     return this.#engine.call(call, args);
   }
 
+  get isSeeking(): boolean {
+    return this.#seeking !== null;
+  }
+
   /** Goes to a time, and shows the progress if that takes long. The caller stores the frame. */
   async seek(ms: number): Promise<Moved> {
     while (this.#seeking) await this.#seeking;

@@ -16,3 +16,12 @@ test.each([true, false])(
     expect(app.run.frame.now === 1500).toBe(isOpen);
   },
 );
+
+test('a seek that is under way is not undone', async () => {
+  const app = await openApp();
+  const mirror = new Mirror(app, () => {});
+  mirror.stop();
+  await mirror.look();
+  await Promise.all([app.session.seek(5000), mirror.look()]);
+  expect((await app.session.ask('state', {})).now_ms).toBe(5000);
+});

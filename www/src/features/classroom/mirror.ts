@@ -94,8 +94,8 @@ export class Mirror {
   /** Time stands: all that happens at this moment happens, and the digests are compared. */
   async #settle(): Promise<void> {
     const app = this.#app;
-    // A story ends when anything else moves the run.
-    if (app.ui.stories?.isOpen) return;
+    // This move would end a story, and undo a seek that is under way.
+    if (app.ui.stories?.isOpen || app.session.isSeeking) return;
     const before = app.run.frame.now;
     await app.playback.goTo(before + NEXT_MS);
     const { now } = app.run.frame;
