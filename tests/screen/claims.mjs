@@ -206,11 +206,14 @@ export function falsePanel(truth, { word, counts, down, lost }) {
   );
   const isCut = all.some((a) => all.some((b) => truth.sides?.separates(a, b)));
   const isStranded = truth.isMoving && named(truth, 'down').length > 0;
+  // When all disks are lost, no view lists a node that has joined, although nobody has removed it.
+  const isForgotten = (name) =>
+    truth.erasedAt > 0 && !all.includes(name) && !truth.removed.has(name);
   const isFaulty = dead.length > 0 || isCut || all.length < truth.n;
   const isTrue = {
     Healthy: () =>
       !isFaulty && Object.values(truth.keys).every(isWhole) && counts.replicated === whole.length,
-    Degraded: () => (isFaulty || isStranded) && down.every(isDown(truth)),
+    Degraded: () => (isFaulty || isStranded || down.some(isForgotten)) && down.every(isDown(truth)),
     Recovering: () => !isFaulty,
     Unknown: () =>
       truth.isServerUp === false || all.every((name) => truth.nodes[name].membership === 'joining'),
