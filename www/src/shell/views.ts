@@ -124,6 +124,7 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     name: 'Hashing',
     title: 'A figure: hash a key, add a node, add tokens',
     isForLessons: true,
+    isFigure: true,
     load: () => import('../features/figures/hashing'),
   },
   {
@@ -131,6 +132,7 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     name: 'Overlap',
     title: 'A figure: pick two quorums, and try to miss the write',
     isForLessons: true,
+    isFigure: true,
     load: () => import('../features/figures/overlap'),
   },
   {
@@ -138,6 +140,7 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     name: 'Clocks',
     title: 'A figure: make versions, and see their vector clocks',
     isForLessons: true,
+    isFigure: true,
     load: () => import('../features/figures/clocks'),
   },
   {
@@ -145,6 +148,7 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     name: 'Tail',
     title: 'A figure: the distribution of latency, with a slow replica',
     isForLessons: true,
+    isFigure: true,
     load: () => import('../features/figures/tail'),
   },
   {

@@ -66,6 +66,8 @@ export interface ViewRow {
   isAskedFor?: boolean;
   /** The menu omits it: only a lesson or a link shows it. */
   isForLessons?: boolean;
+  /** An interactive figure: it does not show the run, and its whole state is `ui.asked[id]`. */
+  isFigure?: boolean;
   /** If present, the menu lists the view only for these rings. */
   appliesTo?(ring: Ring): boolean;
   /** Whether Learn shows this view, and no other, while the scenario is open. */

@@ -2,6 +2,7 @@
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import * as z from 'zod/mini';
 import { sign } from '../../ui/sign';
 import { arrange, type Position } from '../../ui/version-graph';
 import styles from './clocks.css?inline';
@@ -16,6 +17,7 @@ import {
 } from './clocks-trial';
 import { type Scene, viewOf } from './figure';
 import { listed, tintFor } from './parts';
+import { listOf } from './schema';
 
 interface Setup {
   writes: readonly Write[];
@@ -27,6 +29,7 @@ interface Setup {
 type Shown = Scene<Setup, Clocks>;
 
 const WRITES_MAX = 7;
+const CONTEXT = z.string().check(z.regex(/^((read after )?D[1-7])?$/));
 const FIGURE_3: readonly Write[] = [
   { via: 'A', context: '' },
   { via: 'A', context: 'D1' },
@@ -157,24 +160,28 @@ export const view = viewOf<Setup, Clocks>({
   id: 'clocks',
   name: 'Versions and their vector clocks',
   styles,
-  initial: figure3(1),
+  schema: z.object({
+    writes: listOf(z.object({ via: z.enum(COORDINATORS), context: CONTEXT }), 1, WRITES_MAX),
+    via: z.enum(COORDINATORS),
+    context: z.nullable(CONTEXT),
+  }),
   stages: [
     {
       name: 'One counter',
       prompt: 'Each write adds 1 to the counter of its coordinator. Write through A, and then B.',
-      enter: () => figure3(1),
+      start: figure3(1),
       examples: [figure3(2), figure3(3)],
     },
     {
       name: 'Siblings',
       prompt: 'Write D3 through B. Then write D4 through C, having read only D2.',
-      enter: () => figure3(2, 'B'),
+      start: figure3(2, 'B'),
       examples: [figure3(3, 'C'), figure3(4)],
     },
     {
       name: 'Merge',
       prompt: 'Write one version that supersedes both siblings.',
-      enter: () => ({ ...figure3(4), context: 'D4' }),
+      start: { ...figure3(4), context: 'D4' },
       examples: [figure3(5)],
     },
   ],

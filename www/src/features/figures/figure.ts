@@ -2,21 +2,26 @@
  * The frame of an interactive figure: a picture, a caption and controls. Every change of a control
  * is run on the engine. A figure has stages that add one idea each. A lesson's step chooses the
  * stage with `look.depth`; elsewhere the reader does.
+ *
+ * The whole state is `ui.asked[id] = { stage, setup }`, which links and classes carry. Anybody may
+ * replace or delete it. The same state draws the same picture on every device.
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import * as z from 'zod/mini';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
+import { isSame } from '../../state/same';
 import type { ControllingView, MakeView } from '../../ui/view';
 import frameStyles from './figure.css?inline';
+import { whole } from './schema';
 import { type RunTrial, trialsOn } from './trial';
 
 export interface Stage<Setup> {
   name: string;
   /** What to try. A lesson says this in its own text. */
   prompt: string;
-  /** Adapts the reader's setup when this stage opens. */
-  enter?(setup: Setup): Setup;
+  start: Setup;
   /** What "Show me" and a lecturer's clicker go through. */
   examples: readonly Partial<Setup>[];
 }
@@ -34,7 +39,8 @@ export interface Figure<Setup, Result> {
   id: string;
   name: string;
   styles: string;
-  initial: Setup;
+  /** Checks a setup that comes from a link or from another device. */
+  schema: z.ZodMiniType<Setup>;
   stages: readonly [Stage<Setup>, ...Stage<Setup>[]];
   run(trial: RunTrial, setup: Setup, previous?: Result): Promise<Result>;
   picture(scene: Scene<Setup, Result>): TemplateResult;
@@ -42,7 +48,14 @@ export interface Figure<Setup, Result> {
   controls(scene: Scene<Setup, Result>): TemplateResult;
 }
 
+interface State<Setup> {
+  stage: number;
+  setup: Setup;
+}
+
 type Deps = Pick<App, 'ui' | 'guide' | 'session'>;
+
+const INVALID = 'The figure’s settings in this link are invalid, so it shows its defaults.';
 
 /** A slider needs the arrow keys, which would otherwise turn a lecture's slides. */
 function keepArrows(event: KeyboardEvent): void {
@@ -56,10 +69,12 @@ class FigureView<Setup, Result> implements ControllingView {
   readonly tellsFirst = true;
   /** The figure does not show the page's run, so it needs no controls for that. */
   readonly keys = {};
-  #stage = -1;
-  #chosenStage = 0;
-  #setup: Setup;
-  #result: Result | undefined;
+  #state: State<Setup>;
+  /** The value of `ui.asked[id]` that `#state` stands for. */
+  #published: unknown = Symbol('none');
+  /** A received state that waits for the lesson to reach its stage. */
+  #early: State<Setup> | undefined;
+  #drawn: (State<Setup> & { result: Result }) | undefined;
   #isRunning = false;
   /** How many of this stage's examples have been shown. */
   #shown = 0;
@@ -70,7 +85,7 @@ class FigureView<Setup, Result> implements ControllingView {
     private readonly figure: Figure<Setup, Result>,
   ) {
     this.styles = frameStyles + figure.styles;
-    this.#setup = figure.initial;
+    this.#state = this.#startOf(0);
     app.ui.demonstrate = this.#demonstrate;
   }
 
@@ -79,13 +94,12 @@ class FigureView<Setup, Result> implements ControllingView {
   }
 
   template(): TemplateResult {
-    this.#followStage();
+    this.#follow();
     const { figure } = this;
-    const result = this.#result;
-    const scene = result && {
-      stage: this.#stage,
-      setup: this.#setup,
-      result,
+    const drawn = this.#drawn;
+    const scene = drawn && {
+      ...drawn,
+      ...(drawn.stage === this.#state.stage && this.#state),
       change: this.#change,
     };
     const content = (scene: Scene<Setup, Result>) => html`
@@ -100,56 +114,102 @@ class FigureView<Setup, Result> implements ControllingView {
   }
 
   get #current(): Stage<Setup> {
-    return this.figure.stages[this.#stage] ?? this.figure.stages[0];
+    return this.figure.stages[this.#state.stage] ?? this.figure.stages[0];
+  }
+
+  #startOf(stage: number): State<Setup> {
+    return { stage, setup: (this.figure.stages[stage] ?? this.figure.stages[0]).start };
   }
 
   #stageMenu(): TemplateResult {
     const choose = (stage: number) => {
-      this.#chosenStage = stage;
+      this.#enter(this.#startOf(stage));
       this.app.ui.changed();
     };
     return html`<div class="stages"><span class="seg">${this.figure.stages.map(
-      ({ name }, i) => html`<button aria-pressed=${i === this.#stage} @click=${() => choose(i)}
-        >${name}</button>`,
+      ({ name }, i) => html`<button aria-pressed=${i === this.#state.stage}
+        @click=${() => choose(i)}>${name}</button>`,
     )}</span><p>${tied(this.#current.prompt)}</p></div>`;
   }
 
-  #followStage(): void {
+  /** The stage that the lesson's step prescribes, if any. */
+  get #lessonStage(): number | undefined {
     const { isLesson, step } = this.app.guide;
-    // A step without this figure keeps the stage, until its own view has loaded.
-    const depth = step?.look?.view === this.figure.id ? (step.look.depth ?? 0) : this.#stage;
-    const last = this.figure.stages.length - 1;
-    const stage = Math.max(0, Math.min(last, isLesson ? depth : this.#chosenStage));
-    if (stage === this.#stage) return;
-    this.#stage = stage;
+    if (!isLesson || step?.look?.view !== this.figure.id) return undefined;
+    return Math.min(this.figure.stages.length - 1, step.look.depth ?? 0);
+  }
+
+  /** Takes up a state that somebody else has set, and the stage of the lesson's step. */
+  #follow(): void {
+    const { ui } = this.app;
+    // A figure stays on screen until the next view has loaded.
+    if (ui.view !== this.figure.id) return;
+    const [given, stage] = [ui.asked[this.figure.id], this.#lessonStage];
+    if (given !== this.#published) {
+      this.#early = undefined;
+      const state = given === undefined ? undefined : this.#parse(given);
+      if (state && state.stage === (stage ?? state.stage)) {
+        this.#enter(state, isSame(state, given) ? given : state);
+      } else {
+        this.#enter(this.#startOf(stage ?? 0));
+        this.#early = state;
+      }
+    } else if (stage !== undefined && stage !== this.#state.stage) {
+      const early = this.#early?.stage === stage ? this.#early : undefined;
+      if (early) this.#early = undefined;
+      this.#enter(early ?? this.#startOf(stage));
+    }
+  }
+
+  #parse(given: unknown): State<Setup> {
+    const { stages, schema } = this.figure;
+    const outer = z.object({ stage: whole(0, stages.length - 1), setup: z.optional(z.unknown()) });
+    const { stage = 0, setup } = outer.safeParse(given).data ?? {};
+    const parsed = schema.safeParse(setup);
+    if (parsed.success) return { stage, setup: parsed.data };
+    // This runs during a render, which must not request another one.
+    queueMicrotask(() => this.app.ui.say(INVALID));
+    return this.#startOf(stage);
+  }
+
+  #enter(state: State<Setup>, published: unknown = state): void {
     this.#shown = 0;
     this.#isTouched = false;
-    this.#set(this.#current.enter?.(this.#setup) ?? this.#setup);
+    this.#set(state, published);
+  }
+
+  #update(part: Partial<Setup> | undefined): void {
+    const { stage, setup } = this.#state;
+    this.#early = undefined;
+    this.#set({ stage, setup: { ...setup, ...part } });
+    this.app.ui.changed();
   }
 
   #change = (part: Partial<Setup>): void => {
+    // The controls of the previous stage are on screen until this one has run.
+    if (this.#drawn?.stage !== this.#state.stage) return;
     this.#isTouched = true;
-    this.#set({ ...this.#setup, ...part });
-    this.app.ui.changed();
+    this.#update(part);
   };
 
   #showExample = (): void => {
     const { examples } = this.#current;
-    this.#set({ ...this.#setup, ...examples[this.#shown++ % examples.length] });
-    this.app.ui.changed();
+    this.#update(examples[this.#shown++ % examples.length]);
   };
 
   /** A lecturer who has used the controls needs no examples. */
   #demonstrate = (): boolean => {
     if (this.app.guide.step?.look?.view !== this.figure.id) return false;
-    this.#followStage();
+    this.#follow();
     if (this.#isTouched || this.#shown >= this.#current.examples.length) return false;
     this.#showExample();
     return true;
   };
 
-  #set(setup: Setup): void {
-    this.#setup = setup;
+  #set(state: State<Setup>, published: unknown = state): void {
+    this.#state = state;
+    this.#published = published;
+    this.app.ui.asked[this.figure.id] = published;
     if (!this.#isRunning) this.app.ui.guard(this.#runLatest());
   }
 
@@ -157,9 +217,11 @@ class FigureView<Setup, Result> implements ControllingView {
   async #runLatest(): Promise<void> {
     this.#isRunning = true;
     try {
-      for (let done: Setup | undefined; done !== this.#setup; ) {
-        done = this.#setup;
-        this.#result = await this.figure.run(trialsOn(this.app.session), done, this.#result);
+      for (let done: State<Setup> | undefined; done !== this.#state; ) {
+        done = this.#state;
+        const trial = trialsOn(this.app.session);
+        const result = await this.figure.run(trial, done.setup, this.#drawn?.result);
+        this.#drawn = { ...done, result };
         this.app.ui.changed();
       }
     } finally {

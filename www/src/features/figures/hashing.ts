@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import * as z from 'zod/mini';
 import { CART } from '../../state/content/scenarios';
 import { count, figure } from '../../state/text';
 import { tintOf } from '../../ui/tint';
@@ -18,6 +19,7 @@ import {
   runHashing,
 } from './hashing-trial';
 import { nameOf, slider, tag } from './parts';
+import { whole } from './schema';
 
 type Shown = Scene<HashingSetup, Hashing>;
 
@@ -129,30 +131,34 @@ function picture(scene: Shown): TemplateResult {
     <div class="readings">${part.panel(scene.result)}</div></div>`;
 }
 
-const sixNodes = (setup: HashingSetup): HashingSetup => ({ ...setup, joinsAt: null, tokens: null });
+const START: HashingSetup = { key: CART, joinsAt: null, tokens: null };
 
 export const view = viewOf<HashingSetup, Hashing>({
   id: 'hashing',
   name: 'Consistent hashing',
   styles,
-  initial: { key: CART, joinsAt: null, tokens: null },
+  schema: z.object({
+    key: z.string().check(z.maxLength(KEY_LENGTH_MAX)),
+    joinsAt: z.nullable(whole(0, DEGREES - 1)),
+    tokens: z.nullable(whole(1, 2 ** DOUBLINGS)),
+  }),
   stages: [
     {
       name: 'Hash a key',
       prompt: 'Type a key. Its hash is a position on the ring.',
-      enter: sixNodes,
+      start: START,
       examples: [{ key: 'cart:anna' }, { key: 'cart:bob' }, { key: CART }],
     },
     {
       name: 'Add a node',
       prompt: `Drop ${NEWCOMER} onto the ring, and see which keys change owner.`,
-      enter: sixNodes,
+      start: START,
       examples: [{ joinsAt: 100 }, { joinsAt: 335 }],
     },
     {
       name: 'Add tokens',
       prompt: 'Give each node more random positions, called tokens.',
-      enter: (setup) => ({ ...sixNodes(setup), tokens: 1 }),
+      start: { ...START, tokens: 1 },
       examples: [{ tokens: 16 }, { tokens: 256 }],
     },
   ],

@@ -2,9 +2,11 @@
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import * as z from 'zod/mini';
 import { figure } from '../../state/text';
 import { type Scene, viewOf } from './figure';
 import { slider, tintFor } from './parts';
+import { whole } from './schema';
 import styles from './tail.css?inline';
 import { NODES, runTail, SLOW, type Tail, type TailSetup, USUAL, WRITES } from './tail-trial';
 
@@ -121,18 +123,18 @@ export const view = viewOf<TailSetup, Tail>({
   id: 'tail',
   name: 'The distribution of write latency',
   styles,
-  initial: USUAL,
+  schema: z.object({ factor: whole(1, FACTOR_MAX), w: whole(1, 3) }),
   stages: [
     {
       name: 'The tail',
       prompt: `Each write waits for W = 2 of its 3 replicas. Slow ${SLOW} down.`,
-      enter: () => USUAL,
+      start: USUAL,
       examples: [{ factor: FACTOR_MAX }],
     },
     {
       name: 'Change W',
       prompt: `With ${SLOW} slow, change how many replicas a write waits for.`,
-      enter: () => ({ ...USUAL, factor: FACTOR_MAX }),
+      start: { ...USUAL, factor: FACTOR_MAX },
       examples: [
         { factor: FACTOR_MAX, w: 3 },
         { factor: FACTOR_MAX, w: 1 },
