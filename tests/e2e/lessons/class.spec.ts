@@ -69,6 +69,9 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await expect(answers.getByRole('button')).toHaveCount(4, soon);
   await answers.getByRole('button', { name: 'Three' }).click();
   await first.keyboard.press('2');
+  // The vote leaves the question's picture in view.
+  await expect(page.getByRole('button', { name: /^Node A,/ })).toBeVisible();
+  await page.keyboard.press('q');
   await expect(page.getByRole('button', { name: 'K1, connected, has voted' })).toBeVisible(soon);
   expect(await violations(page), 'the wall').toEqual([]);
   expect(await violations(first), 'the phone').toEqual([]);
@@ -76,6 +79,11 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await Promise.all([page.reload(), first.reload()]);
   await expect(page.getByText('1 of 1 voted')).toBeVisible(soon);
   await expect(answers.getByRole('button', { pressed: true })).toContainText('Two', soon);
+
+  // The clicker hides the code before it does anything else.
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.wayin')).toBeHidden();
+  await expect(page.getByText('1 of 1 voted')).toBeVisible();
 
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');

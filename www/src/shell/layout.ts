@@ -57,7 +57,7 @@ export class Layout {
       <main class="stage" id="stage" aria-label="Stage">
         ${views.template()} ${below} ${notice(app)} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main>
-      ${after}
+      ${after} ${app.ui.room?.bar()}
       ${settings.template()} ${share.template()} ${experiments.template()}
       ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing}
       <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
@@ -89,11 +89,12 @@ export class Layout {
         isWide ? this.#wideGuide() : isPhone ? nothing : this.#foldedGuide(),
       ],
       below: [
-        app.ui.stories?.isOpen
-          ? app.ui.stories.caption()
-          : hasOwnCaption
-            ? explorer.get()?.narration()
-            : sentence(app, isPhone, views.tellsFirst, door.writing?.sentence),
+        room?.caption?.() ??
+          (app.ui.stories?.isOpen
+            ? app.ui.stories.caption()
+            : hasOwnCaption
+              ? explorer.get()?.narration()
+              : sentence(app, isPhone, views.tellsFirst, door.writing?.sentence)),
         isPhone ? nothing : this.#isShop ? form : this.#actions(),
       ],
       after: [isPhone ? this.#bottomSheet(preferences) : this.#aside(), time.template(shopTools)],

@@ -19,6 +19,10 @@ export interface Classroom {
   guide?(): TemplateResult | null;
   /** Over the ring. */
   stage?(): Part;
+  /** The class's controls, in a row of their own below the page. */
+  bar(): Part;
+  /** Replaces the caption below the stage, unless it is null. */
+  caption?(): Part | null;
   /** Below the answers of the lesson's question. */
   votes?(): Part;
   /** How many chose it, vote after vote; none while nobody may know. */

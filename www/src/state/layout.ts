@@ -12,11 +12,13 @@ const STORED_AS = 'dynamo-playground.layout';
 export const isLayoutName = (name: unknown): name is LayoutName =>
   name === 'learn' || name === 'explore';
 
-/** A class needs the panels of Explore. */
+/** Outside a presentation, a class needs the panels of Explore. */
 export const canLearn = ({ ui }: Deps): boolean => !ui.room;
 
 export const isLearn = (app: Deps): boolean =>
-  canLearn(app) && (app.ui.layout === 'learn' || app.guide.isPresented);
+  canLearn(app)
+    ? app.ui.layout === 'learn' || app.guide.isPresented
+    : app.guide.isPresented && app.guide.isLesson;
 
 export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'source'> }): boolean =>
   run.source.title === FIRST_MINUTE.title;

@@ -15,9 +15,9 @@ export async function pressNext(app: Deps): Promise<void> {
 /** A clicker never waits: it reveals a question's answer, a task's solution and a figure's examples. */
 export async function clickOn(app: Deps): Promise<void> {
   const { guide, ui } = app;
-  if (guide.phase === 'asked') {
-    if (!ui.room?.next?.()) await guide.choose(-1);
-  } else if (guide.phase !== 'task') {
+  if (ui.room?.next?.()) return;
+  if (guide.phase === 'asked') await guide.choose(-1);
+  else if (guide.phase !== 'task') {
     if (guide.step?.ask || !ui.demonstrate?.()) await onward(app);
   } else if (!guide.canShow) await guide.skip();
   else {

@@ -22,7 +22,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
 
 /** If nobody has joined after this long, the screen suggests what to check. */
 const ALONE_MS = 30_000;
-const CONFIRM_END = 'End the class? Vote counts that you have not downloaded will be deleted.';
+const CONFIRM_END = 'End the class for everybody?';
+const VOTES_DELETED = ' Vote counts that you have not downloaded will be deleted.';
 
 export async function openClass(app: Deps, root: ShadowRoot | null): Promise<void> {
   // After a reload the lesson must be back at its step, or its open vote would be closed.
@@ -57,6 +58,7 @@ class LessonPresenter implements Classroom {
     this.#mirror = new Mirror(app, this.#presenter.say);
     this.#polls = new Polls(this.#presenter.state.votes, this.#presenter.send);
     app.ui.on('change', this.#followLesson);
+    app.ui.on('story', this.#hideCode);
     if (app.guide.isLesson && !this.#presenter.isResumed) app.guide.present(true);
     setTimeout(() => {
       this.#isLate = true;
@@ -66,6 +68,7 @@ class LessonPresenter implements Classroom {
 
   end(): void {
     this.#app.ui.off('change', this.#followLesson);
+    this.#app.ui.off('story', this.#hideCode);
     this.#mirror.stop();
     this.#presenter.stop();
   }
@@ -88,7 +91,8 @@ class LessonPresenter implements Classroom {
   };
 
   #endClass = (): void => {
-    if (hasVotes(this.#presenter.state.votes.polls) && !confirm(CONFIRM_END)) return;
+    const warning = hasVotes(this.#presenter.state.votes.polls) ? VOTES_DELETED : '';
+    if (!confirm(CONFIRM_END + warning)) return;
     this.#presenter.say('end', true);
     store('class.presenter', null);
     this.#leave();
@@ -117,24 +121,34 @@ class LessonPresenter implements Classroom {
   #followLesson = (): void => {
     const { phase, trace } = this.#app.guide;
     const question = this.#question;
-    if (this.#polls.follow(phase === 'asked' ? question : null)) {
-      this.#presenter.update({ isCodeShown: this.#polls.stage === 'open' });
-    }
+    if (this.#polls.follow(phase === 'asked' ? question : null)) this.#presenter.update();
     if (this.#polls.reveal(question, trace?.truth ?? -1)) this.#presenter.update();
   };
 
   #closeVote(): void {
     this.#polls.close();
-    this.#presenter.update({ isCodeShown: false });
+    this.#hideCode();
   }
+
+  #hideCode = (): void => this.#presenter.update({ isCodeShown: false });
 
   #voteAgain = (): void => {
     this.#polls.openRound();
-    this.#presenter.update({ isCodeShown: true });
+    this.#presenter.update();
   };
 
-  /** The first press closes the vote, and the second gives the lesson the class's answer. */
+  /** A first step that only introduces the ring serves as the title slide, beside the code. */
+  get #isTitleSlide(): boolean {
+    const { at, phase, step } = this.#app.guide;
+    return at === 0 && phase === 'over' && step?.look?.view === 'ring' && !step.ask && !step.do;
+  }
+
+  /** One press each hides the code, closes the vote, and gives the lesson the class's answer. */
   next(): boolean {
+    if (this.#presenter.state.isCodeShown) {
+      this.#hideCode();
+      return !this.#isTitleSlide;
+    }
     const { stage, round } = this.#polls;
     this.#closeVote();
     if (stage === 'closed') this.#app.guide.choose(mostChosen(round?.counts));
@@ -144,6 +158,10 @@ class LessonPresenter implements Classroom {
   deed(press: KeyPress): (() => void) | null {
     const isAgain = !press.typing && press.key.toLowerCase() === 'v';
     if (isAgain && this.#polls.stage === 'closed') return this.#voteAgain;
+    // In a lesson, Page Down arrives through `next`.
+    const isClicker =
+      press.key === 'PageUp' || (press.key === 'PageDown' && !this.#app.guide.isLesson);
+    if (isClicker && this.#presenter.state.isCodeShown) return this.#hideCode;
     return this.#presenter.shortcut(press);
   }
 
@@ -173,59 +191,55 @@ class LessonPresenter implements Classroom {
       )}</svg>`;
   }
 
-  votes(): TemplateResult {
-    const { participants, state } = this.#presenter;
-    const join = state.isCodeShown ? nothing : this.#presenter.joinLine();
+  votes(): TemplateResult | typeof nothing {
+    const { participants } = this.#presenter;
     if (this.#polls.stage === 'open') {
       const voted = this.#voted;
       const all = participants.filter(
         ({ seat, state }) => state !== 'gone' || voted.includes(seat),
       );
       return html`<p class="answered" role="status"><i class="dot"></i><b>${voted.length}</b> of
-        ${all.length} voted</p>${join}`;
+        ${all.length} voted</p>`;
     }
     const total = this.#rounds.at(-1)?.reduce((sum, n) => sum + n, 0);
-    if (total === undefined) return html`${join}`;
+    if (total === undefined) return nothing;
     const advice = this.#polls.stage === 'closed' ? 'Discuss, then vote again (V) or go on.' : '';
-    return html`<p class="answered" role="status">${count(total, 'vote')}. ${advice}</p>${join}`;
+    return html`<p class="answered" role="status">${count(total, 'vote')}. ${advice}</p>`;
   }
 
-  stage(): TemplateResult {
+  stage(): TemplateResult | typeof nothing {
     const presenter = this.#presenter;
-    const { isCodeShown } = presenter.state;
+    if (!presenter.state.isCodeShown) return nothing;
     const all = {
       seats: presenter.participants,
       full: new Set(this.#voted),
       word: 'has voted',
       ...presenter.selection,
     };
-    const code = () => html`<h1 class="unseen">Class</h1>
+    return html`<section class="room" aria-label="Class code">
       <div class="dial">${circle(all, wayIn(presenter.joinUrl, presenter.ticket.code))}</div>
-      ${this.#problem()}`;
-    return html`<section class="room ${isCodeShown ? '' : 'folded-room'}" aria-label="Class">
-      ${isCodeShown ? code() : nothing} ${this.#toolbar()}</section>`;
+      ${this.#problem()}</section>`;
   }
 
-  #toolbar(): TemplateResult {
+  bar(): TemplateResult {
     const app = this.#app;
     const { stage } = this.#polls;
-    const next = () => app.ui.guard(clickOn(app));
+    const next = () => (stage === 'open' ? this.#closeVote() : app.ui.guard(clickOn(app)));
     const before = [
       app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
       stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
     ];
-    return this.#presenter.toolbar(before, [
+    const toolbar = this.#presenter.toolbar(before, [
       button('Lessons', () => app.ui.emit('lessons')),
       button('Form a ring', this.#formRing),
       button('End class', this.#endClass),
     ]);
+    return html`<section class="class-bar" aria-label="Class controls">${toolbar}
+      ${this.#presenter.joinLine()}</section>`;
   }
 
   #problem(): TemplateResult | typeof nothing {
     const presenter = this.#presenter;
-    if (presenter.isReconnecting) {
-      return html`<p class="trouble" role="alert">The server does not respond. Reconnecting…</p>`;
-    }
     if (this.#outOfSync) {
       return html`<p class="trouble" role="status">${count(this.#outOfSync, 'device')} out of
         sync. Reload the page there.</p>`;

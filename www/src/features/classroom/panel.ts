@@ -139,7 +139,7 @@ class ParticipantPanel implements Classroom {
     return html`<section class="lesson seatpanel ${look}" aria-label="Class">
       ${isIn ? html`<p><b>You are ${name}.</b> Your votes are anonymous.</p>` : nothing}
       ${error ? html`<p class="trouble" role="alert">${error}</p>` : nothing}
-      ${isIn ? [this.#question(), this.#buttons()] : this.#outside()}</section>`;
+      ${isIn ? this.#question() : this.#outside()}</section>`;
   }
 
   #outside(): TemplateResult {
@@ -173,15 +173,22 @@ class ParticipantPanel implements Classroom {
       }</p>`;
   }
 
-  #buttons(): TemplateResult | typeof nothing {
+  bar(): TemplateResult | typeof nothing {
+    if (!this.#me.name || this.#me.isOver) return nothing;
+    return html`<section class="class-bar own-bar" aria-label="Class controls"
+      >${this.#controls()}</section>`;
+  }
+
+  #controls(): TemplateResult {
     const follower = this.#follower;
-    if (!follower.hasRun) return html`<p class="note">Waiting for the presenter to start.</p>`;
-    if (follower.isPrivate) {
-      return html`<p>This is your own copy of the run. Nobody else sees your changes.</p>
-        <p><button class="btn" @click=${this.#comeBack}>Back to the class</button></p>`;
-    }
-    if (this.#isVoteOpen) return nothing;
-    if (this.#isFollowOnly) return html`<p class="note">The presenter has locked all devices.</p>`;
-    return html`<p><button class="btn" @click=${() => follower.leave()}>Try it myself</button></p>`;
+    if (!follower.hasRun) return html`<p>Waiting for the presenter to start.</p>`;
+    if (this.#isFollowOnly) return html`<p>The presenter has locked all devices.</p>`;
+    const [status, label, click] = follower.isPrivate
+      ? ['Only you see this copy.', 'Back to the class', this.#comeBack]
+      : ['Following the presenter.', 'Try it myself', () => follower.leave()];
+    const isOff = this.#isVoteOpen && !follower.isPrivate;
+    return html`<p role="status">${status}</p>
+      <button class=${follower.isPrivate ? 'go' : 'btn'} ?disabled=${isOff} @click=${click}
+        >${label}</button>`;
   }
 }

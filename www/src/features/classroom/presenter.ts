@@ -182,7 +182,7 @@ export class Presenter {
     const isActive = this.#pointer.isActive || seat !== '';
     return html`<div class="order ${isActive ? 'active' : ''}" role="toolbar" aria-label="Class">
       ${before} ${seat ? button(`Remove ${seat}`, remove) : nothing}
-      <span class="always">${code}</span>
+      ${code}
       ${button('Lock devices', lock, areDevicesLocked)}
       ${button('Close joining', this.#toggleJoining, isJoiningClosed)}
       ${hasVotes(votes.polls) ? button('Download votes', this.#download) : nothing}

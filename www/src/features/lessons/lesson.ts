@@ -43,21 +43,20 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { guide, speaker } = app;
   const { step, steps, at, phase, scenario } = guide;
   if (!step) return html``;
-  // A class does its tasks in Explore, whose controls the presenter screen would hide.
-  const isWall = guide.isPresented && (phase !== 'task' || !app.ui.room);
+  const isWall = guide.isPresented;
   const isTextOnly = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
   // A guide without a recap ends with its scenario's note.
   const hasNote = guide.isLast && phase === 'over' && !steps.some((one) => one.recap);
   const topic = at > 0 && scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
   const classes = [
-    isWall ? 'wall' : guide.isPresented && 'shown',
+    isWall && 'wall',
     guide.isPresented && speaker.isDark && 'dark',
     step.quiz && 'quiz',
     isTextOnly && 'text-only',
   ];
   return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
       ${ref(style)} ${ref((element) => keepFocus(element))}>
-    ${isWall && !app.ui.room && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
+    ${isWall && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
     <div class="bars" aria-hidden="true">${steps.map(
       (_, i) => html`<i class=${i < at ? 'done' : i === at ? 'cur' : ''}></i>`,
     )}</div>
