@@ -20,14 +20,3 @@ async function keepForLater(): Promise<void> {
   }
 }
 window.addEventListener('load', () => void keepForLater());
-
-/** Tabs of one ring are told apart by their titles. */
-document.addEventListener('dynamo-node', ({ detail: { name, ring } }) => {
-  document.title = `${name} · ${ring} · Dynamo playground`;
-});
-
-declare global {
-  interface DocumentEventMap {
-    'dynamo-node': CustomEvent<{ name: string; ring: string }>;
-  }
-}

@@ -81,12 +81,12 @@ test('a release is kept whole, and another takes its place whole or not at all',
     serve = release('second', (folder) => writeFileSync(`${folder}/index.html`, old));
     expect(await keep(page)).toBe('redundant');
     await page.reload();
-    await expect(page).toHaveTitle('first');
+    await expect(page).toHaveTitle(/first$/);
 
     serve = release('third');
     expect(await keep(page)).toBe('activated');
     await page.reload();
-    await expect(page).toHaveTitle('third');
+    await expect(page).toHaveTitle(/third$/);
     await expect(ring.node('A')).toBeVisible();
   } finally {
     server.closeAllConnections();

@@ -58,10 +58,10 @@ export class ViewBox {
   }
 
   /** After each render of the page. */
-  rendered(): void {
+  rendered(isNavigating: boolean): void {
     const { run, ui } = this.#app;
     const own = isLearn(this.#app) && VIEWS.find((one) => one.opensFor?.(run.source));
-    if (own && ui.view !== own.id) ui.showView(own.id);
+    if (own && !isNavigating && ui.view !== own.id) ui.showView(own.id);
     const row = this.#chosen();
     if (row !== this.#row) void this.#open(row);
     else this.#view?.rendered?.();
@@ -76,6 +76,12 @@ export class ViewBox {
     this.#close();
     for (const view of this.#staying.values()) view.stop?.();
     this.#staying.clear();
+  }
+
+  /** Stops the open view at once, so that it does not see the run of the next place. */
+  close(): void {
+    if (!this.#stays) this.#close();
+    [this.#row, this.#before] = [null, ''];
   }
 
   #close(): void {

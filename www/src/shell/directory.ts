@@ -4,37 +4,29 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { writeLink } from '../engine/link';
 import { askForCode } from '../features/classroom/entry';
 import type { Entry, Group } from '../features/course/entry';
-import { type Choose, courseOf } from '../features/course/lessons';
+import { courseOf } from '../features/course/lessons';
 import { type Contents, courseMap, gallery, matches } from '../features/course/pages';
-import { begin } from '../features/editor/door';
 import { owned } from '../features/editor/own';
 import { EXPERIMENTS } from '../features/experiments/experiments';
-import { enterLab } from '../features/lab/entry';
-import { enterPractice } from '../features/practice/entry';
 import { PUZZLES, progressText, scoreOf } from '../features/puzzles/catalogue';
 import { type Example, TOPICS } from '../state/content/catalogue';
 import { opening, splitTitle } from '../state/content/scenarios';
 import { canLearn } from '../state/layout';
+import type { Destination } from '../state/place';
 import { goToRing } from '../state/ring-address';
 import { knownRings } from '../state/rings';
-import { openShop, SHOP } from '../state/shop';
+import { SHOP } from '../state/shop';
 import { ARTICLE, GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { MenuPage } from './menu';
 import type { Parts } from './parts';
 import { VIEWS } from './views';
-import { openPuzzle } from './wish';
 
 export { default as styles } from '../features/course/course.css?inline';
 
 const CLASS_CODE = /^\s*\d{3} ?\d{3}\s*$/;
 
-export function directory(
-  parts: Parts,
-  page: MenuPage,
-  query: string,
-  choose: Choose,
-): TemplateResult {
-  const all = new Directory(parts, choose);
+export function directory(parts: Parts, page: MenuPage, query: string): TemplateResult {
+  const all = new Directory(parts);
   const contents = all.contents();
   const found = query.trim() ? all.search(contents, query, page) : null;
   const shown = found ?? (page === 'scenarios' ? [...contents.topics, ...all.tools()] : null);
@@ -47,13 +39,10 @@ export function directory(
 }
 
 class Directory {
-  constructor(
-    private readonly parts: Parts,
-    private readonly choose: Choose,
-  ) {}
+  constructor(private readonly parts: Parts) {}
 
   contents(): Contents {
-    const course = courseOf(this.parts.app, this.choose);
+    const course = courseOf(this.parts.app);
     const topics = TOPICS.map(({ name, paper, examples }) => {
       return { name, note: paper, entries: examples.map((one) => this.#example(one)) };
     });
@@ -82,33 +71,40 @@ class Directory {
     return matches(contents, query, page === 'scenarios');
   }
 
-  #entry(name: string, about: string, work: () => unknown): Entry {
-    return { name, about, open: this.choose(work) };
+  #entry(name: string, about: string, to: Destination): Entry {
+    return { name, about, open: this.parts.app.ui.link(to) };
   }
 
-  #example({ title, keywords, scenario }: Example): Entry {
-    const { app } = this.parts;
-    const entry = this.#entry(...splitTitle(title), () => begin(app, scenario));
-    return { ...entry, keywords, isCurrent: app.run.source.title === title };
+  /** An entry that returns to the stage, and then acts there. */
+  #action(name: string, about: string, act: () => unknown): Entry {
+    const { ui } = this.parts.app;
+    return { name, about, open: () => ui.guard(ui.go({}).then(act)) };
+  }
+
+  #example({ id, title, keywords }: Example): Entry {
+    const isCurrent = this.parts.app.run.source.title === title;
+    const to: Destination = { subject: { kind: 'scenario', id }, isFresh: isCurrent };
+    return { ...this.#entry(...splitTitle(title), to), keywords, isCurrent };
   }
 
   #freePlay(): Group {
-    const { app, door, firstMinute } = this.parts;
-    const { title, scenario } = opening();
+    const { app, door } = this.parts;
     const entries = [
-      this.#entry('The first minute', 'A write survives the failure of a replica', () => {
-        app.ui.layout = app.ui.chosenLayout;
-        return firstMinute.open();
+      this.#entry('The first minute', 'A write survives the failure of a replica', {
+        subject: { kind: 'first-minute' },
       }),
-      this.#entry(SHOP.title ?? '', 'Kill a node, and watch every cart recover', () =>
-        openShop(app),
-      ),
-      this.#entry(title, 'Six quiet nodes, for one request at a time', () =>
-        begin(app, scenario, false),
-      ),
-      this.#entry('Open a file…', 'Or drop it onto the page, or paste its text', door.pick),
-      this.#entry('Write a scenario', 'Edit its JSON while the ring runs it', door.write),
-      ...owned().map((own) => this.#entry(own.title, '', () => door.open(own))),
+      this.#entry(SHOP.title ?? '', 'Kill a node, and watch every cart recover', {
+        subject: { kind: 'shop' },
+      }),
+      this.#entry(opening().title, 'Six quiet nodes, for one request at a time', {
+        subject: { kind: 'six-nodes' },
+        isFresh: app.ui.place.subject.kind === 'six-nodes',
+      }),
+      this.#action('Open a file…', 'Or drop it onto the page, or paste its text', door.pick),
+      this.#entry('Write a scenario', 'Edit its JSON while the ring runs it', { draft: '' }),
+      ...owned().map((own) => {
+        return { name: own.title, about: '', open: () => app.ui.guard(door.open(own)) };
+      }),
     ];
     return { name: 'Free play', entries };
   }
@@ -117,14 +113,15 @@ class Directory {
     const { app } = this.parts;
     const entries = (canLearn(app) ? PUZZLES : []).map((puzzle) => {
       const { title = '', search } = puzzle.question;
-      const entry = this.#entry(title, search.puzzle?.goal ?? '', () => openPuzzle(app, puzzle.id));
+      const entry = this.#entry(title, search.puzzle?.goal ?? '', {
+        subject: { kind: 'puzzle', id: puzzle.id },
+      });
       return { ...entry, isDone: scoreOf(puzzle) !== undefined };
     });
     return { name: 'Puzzles', note: progressText(), entries };
   }
 
   #practice(): Group {
-    const { app, host } = this.parts;
     const rows = [
       ['', 'Questions', 'Endless exam questions, marked by the simulator'],
       ['problem', 'Enter a problem', 'Turn the tokens of your homework into a ring'],
@@ -132,39 +129,40 @@ class Directory {
       ['progress', 'My progress', 'Save it as a file, or open one'],
     ] as const;
     const entries = rows.map(([page, name, about]) =>
-      this.#entry(name, about, () => enterPractice(app, host, { practice: page })),
+      this.#entry(name, about, { page: { kind: 'practice', name: page } }),
     );
     return { name: 'Practice', entries };
   }
 
   #tools(): Group {
-    const { app, host, door } = this.parts;
     const rows = VIEWS.filter(({ isAskedFor, id }) => isAskedFor && id !== 'puzzles');
+    // These views need the timeline.
     const views = rows.map(({ id, name, title }) =>
-      this.#entry(name, title, () => {
-        // These views need the timeline.
-        app.ui.layout = 'explore';
-        app.ui.showView(id);
-      }),
+      this.#entry(name, title, { layout: 'explore', view: id, isPresented: false }),
     );
     const about = 'Write the merge in JavaScript and test it';
-    const lab = this.#entry('Lab: the shopping cart', about, () => enterLab(app, host));
-    const editor = this.#entry('Editor', 'Edit the JSON of this scenario', door.write);
+    const lab = this.#entry('Lab: the shopping cart', about, {
+      page: { kind: 'lab', name: 'cart' },
+    });
+    const editor = this.#entry('Editor', 'Edit the JSON of this scenario', { draft: '' });
     return { name: 'Lab and tools', entries: [lab, ...views, editor] };
   }
 
   #experiments(): Group {
     const { experiments } = this.parts;
-    const entries = EXPERIMENTS.map(({ name, title, about }) => {
-      return { name: title, about, open: () => void experiments.open(name) };
-    });
+    const entries = EXPERIMENTS.map(({ name, title, about }) =>
+      this.#action(title, about, () => experiments.open(name)),
+    );
     return { name: 'Experiments', entries };
   }
 
   #more(lecture: Entry): Group {
     const { ui } = this.parts.app;
     const about = 'Students follow along and vote by phone';
-    const classes = [this.#entry('Open a class', about, () => ui.emit('class')), this.#joinClass()];
+    const classes = [
+      this.#action('Open a class', about, () => ui.emit('class')),
+      this.#joinClass(),
+    ];
     return { name: 'Teach', entries: [lecture, ...(ui.isWhole ? classes : [])] };
   }
 

@@ -1,8 +1,8 @@
 /** `<dynamo-playground>` with its attributes, for any page. */
 
+import { type Params, paramsIn } from './navigation/parameters';
 import { DynamoPlayground as Page } from './playground';
 import type { DynamoPlaygroundElement, Theme } from './public';
-import { type Wish, wishIn } from './wish';
 
 export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
   static override properties = {
@@ -26,24 +26,19 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
 
   #wasAsked = false;
 
-  /** Where it is the whole page, its address may also set these: `?theme=light`. */
+  /** Where it is the whole page, its address may also set the theme: `?theme=light`. */
   override connectedCallback(): void {
-    const asked = new URLSearchParams(this.isWhole ? location.search : '');
-    for (const name of ['theme', 'layout']) {
-      const value = asked.get(name);
-      if (value !== null) this.setAttribute(name, value);
-    }
+    const theme = this.isWhole && new URLSearchParams(location.search).get('theme');
+    if (theme) this.setAttribute('theme', theme);
     super.connectedCallback();
   }
 
   /** The address of a whole page overrides the attributes. */
-  protected override wish(): Wish {
-    const asked = Object.entries(this.isWhole ? wishIn(location.search) : {});
-    const given = asked.filter(([, value]) => value !== null);
-    return { ...this.#attributes(), ...Object.fromEntries(given) };
+  protected override params(): Params {
+    return { ...this.#attributes(), ...(this.isWhole && paramsIn(location.search)) };
   }
 
-  #attributes(): Wish {
+  #attributes(): Params {
     const { scenario, lesson, puzzle, lab, practice, view, layout } = this;
     return { scenario, lesson, puzzle, lab, practice, view, layout };
   }
@@ -56,7 +51,8 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
     else {
       // Only what is new: who asks for a scenario has done with the lesson.
       const news = Object.entries(this.#attributes()).filter(([name]) => changed.has(name));
-      if (news.length > 0) void this.show(Object.fromEntries(news));
+      const view = changed.has('scenario') ? this.view : null;
+      if (news.length > 0) this.show({ view, ...Object.fromEntries(news) });
     }
   }
 }

@@ -5,11 +5,12 @@ import type { Explorer } from '../features/health/explorer';
 import type { App } from '../state/app';
 import { isFirstMinute, isLearn } from '../state/layout';
 import { isShop, REAL_TIME } from '../state/shop';
+import type { Stories } from '../state/stories';
 import { adopt } from '../ui/adopt';
 
 export class LazyExplorer {
   #explorer: Explorer | null = null;
-  #isRequested = false;
+  #loading: Promise<Stories> | undefined;
   /** After an explicit pause, a command no longer starts the clock. */
   #isPaused = false;
   /** The speed to return to when the user leaves the shop. */
@@ -38,12 +39,16 @@ export class LazyExplorer {
 
   /** Returns null until its code has loaded. */
   get(): Explorer | null {
-    if (!this.#isRequested) this.app.ui.guard(this.#load());
-    this.#isRequested = true;
+    if (!this.#loading) this.app.ui.guard(this.load());
     return this.#explorer;
   }
 
-  async #load(): Promise<void> {
+  load(): Promise<Stories> {
+    this.#loading ??= this.#load();
+    return this.#loading;
+  }
+
+  async #load(): Promise<Stories> {
     const [{ Explorer, styles }, stories] = await Promise.all([
       import('../features/health/explorer'),
       import('../features/stories/stories'),
@@ -55,6 +60,7 @@ export class LazyExplorer {
     app.ui.stories = new stories.Storyteller(app, { announce, find });
     this.#explorer = new Explorer(app, host.renderRoot, announce);
     await this.app.session.pull();
+    return app.ui.stories;
   }
 
   #setSpeed(): void {

@@ -1,11 +1,11 @@
-/** The simulator's header, in Learn and in Explore. */
+/** The simulator's header, in Learn, in Explore, and on the pages that cover them. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
 import type { RunView } from '../state/run-store';
-import { isShop, openShop } from '../state/shop';
+import { isShop } from '../state/shop';
 import { current, header, placeLink } from '../ui/header';
 import { ARTICLE, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { Parts } from './parts';
@@ -36,25 +36,31 @@ export function exploreHeader(parts: Parts): TemplateResult {
   return header({ middle, links: links(parts), toggleKeys, look: 'top' });
 }
 
+export const pageHeader = (parts: Parts): TemplateResult =>
+  header({ middle: nothing, links: places(parts), toggleKeys: parts.toggleKeys });
+
+/** A participant follows the class, and a presenter must stay in the simulator. */
+function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
+  const { ui } = app;
+  if (ui.room?.title) return nothing;
+  const { page, subject } = ui.place;
+  const isExploring = !page && !isLearn(app) && subject.kind !== 'lesson';
+  const view = isExploring && subject.kind === 'shop' ? '' : undefined;
+  return html`<button class="quiet to-course" aria-haspopup="dialog"
+      aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring)}
+      aria-label="Course: lessons, puzzles and the lab"
+      @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
+    <button class="quiet" aria-current=${current(isExploring)}
+      @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', view })}>Explore</button>
+    ${ui.isWhole && !ui.room ? placeLink(host, 'live', 'Live ring') : nothing}`;
+}
+
 function links(parts: Parts): TemplateResult {
-  const { app, menu, share, host } = parts;
-  const isExploring = !isLearn(app);
-  const explore = () => {
-    app.ui.showView('');
-    if (isExploring && isShop(app.run)) return;
-    app.ui.guard(app.session.settled().then(() => openShop(app)));
-  };
+  const { app, share } = parts;
+  const hasRun = !['figure', 'puzzles'].includes(app.ui.place.subject.kind);
   const inspect = html`<button class="quiet switch" @click=${() => parts.switchLayout('explore')}
     title="Show this run with the inspector, every view and the timeline">Inspect</button>`;
-  const places = html`<button class="quiet to-course" aria-haspopup="dialog"
-      aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring)}
-      aria-label="Course: lessons, puzzles and the lab" @click=${() => menu.show('course')}
-      >Course</button>
-    <button class="quiet" aria-current=${current(isExploring)} @click=${explore}
-      ?disabled=${parts.door.writing !== null}>Explore</button>
-    ${app.ui.isWhole ? placeLink(host, 'live', 'Live ring') : nothing}`;
-  return html`${isExploring || isFirstMinute(app) ? nothing : inspect}
-    ${canLearn(app) ? places : nothing}
+  return html`${isLearn(app) && hasRun && !isFirstMinute(app) ? inspect : nothing} ${places(parts)}
     <button class="quiet share" aria-haspopup="dialog" aria-expanded=${share.isOpen}
       title="A link to this moment" @click=${share.toggle}>Share</button>`;
 }

@@ -10,7 +10,7 @@ import type { UiState } from '../state/ui-state';
 import { keyPanel, type Settings, settingsRows } from '../ui/keyhelp';
 import { notice } from '../ui/notice';
 import { guide, lineNow, strip } from './guide';
-import { exploreHeader, learnHeader, settingsButton } from './header';
+import { exploreHeader, learnHeader, pageHeader, settingsButton } from './header';
 import { learnFooter, learnLesson } from './learn';
 import type { Parts } from './parts';
 import { sentence } from './sentence';
@@ -40,7 +40,7 @@ export class Layout {
   /** Both layouts share one stage element, so that switching keeps the view and its canvas. */
   template(preferences: Settings): TemplateResult {
     const parts = this.#parts;
-    const { app, views, panic, live, settings, share, menu, experiments } = parts;
+    const { app, views, panic, live, settings, share, pages, experiments } = parts;
     const { fatal } = app.run;
     const learn = isLearn(app);
     const { before, below, after } = learn
@@ -50,8 +50,11 @@ export class Layout {
           after: nothing,
         }
       : this.#explore(preferences);
-    return html`${app.ui.cover?.template()} ${menu.template()}
-    <div ?inert=${menu.isOpen} class="app ${learn ? 'learn' : this.#isShop ? 'shop' : ''} ${fatal ? 'stopped' : ''}
+    const isCovered = app.ui.place.page !== null;
+    const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;
+    return html`${pages.template(() => [pageHeader(parts), keys])}
+    <div ?inert=${isCovered} aria-busy=${parts.router.isBusy}
+      class="app ${learn ? 'learn' : this.#isShop ? 'shop' : ''} ${fatal ? 'stopped' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}
       <main class="stage" id="stage" aria-label="Stage">
@@ -59,7 +62,7 @@ export class Layout {
       </main>
       ${after} ${app.ui.room?.bar()}
       ${settings.template()} ${share.template()} ${experiments.template()}
-      ${parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing}
+      ${isCovered ? nothing : keys}
       <div class="unseen" role="status" aria-live="polite" data-testid="live">${live.text}</div>
     </div>`;
   }

@@ -6,24 +6,28 @@ import { Door } from '../features/editor/door';
 import { ExperimentPanel } from '../features/experiments/experiments';
 import { FirstMinute } from '../features/first-minute/first-minute';
 import { Inspector } from '../features/inspector/inspector';
-import { enterLab } from '../features/lab/entry';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
 import { TaskControls } from '../features/lessons/task-controls';
 import { Desk } from '../features/requests/desk';
 import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
-import { chooseLayout, isFirstMinute, isLearn, type LayoutName } from '../state/layout';
+import { chooseLayout, isFirstMinute, isLearn } from '../state/layout';
+import type { LayoutName } from '../state/place';
+import { storage } from '../state/runs';
 import { isShop } from '../state/shop';
+import { Visits } from '../state/visits';
 import { reveal } from '../ui/reveal';
 import { ViewBox } from './box';
 import { LazyExplorer } from './explorer';
 import { LaterPanel } from './later';
 import { LiveRegion } from './live';
 import { Menu } from './menu';
+import { titleOf } from './navigation/parameters';
+import { Router, type Surface } from './navigation/router';
+import { Pages } from './pages';
 import { Panels } from './panels';
 import { PanicPanel } from './panic';
-import { openPuzzle } from './wish';
 
 export class Parts {
   readonly app: App & WithSpeaker;
@@ -39,21 +43,22 @@ export class Parts {
   readonly panic: PanicPanel;
   readonly settings: LaterPanel;
   readonly share: LaterPanel;
-  readonly menu: Menu;
+  readonly menu: Menu = new Menu(this);
+  readonly pages: Pages = new Pages(this);
+  readonly router: Router;
   readonly door: Door;
   readonly experiments: ExperimentPanel;
   readonly panels = new Panels(
     [
       { panel: () => this.settings, first: '.setpanel', opener: 'button.nrw' },
       { panel: () => this.share, first: '.sharepanel', opener: 'button.share' },
-      { panel: () => this.menu, first: '.menu input', opener: 'button:is(.scenario, .to-course)' },
       {
         panel: () => this.experiments,
         first: '.experiment',
         opener: 'button:is(.scenario, .to-course)',
       },
     ],
-    (selector) => this.#focusAfterRender(selector),
+    (selector) => this.focusAfterRender(selector),
   );
   areKeysShown = false;
   #wasFatal = false;
@@ -98,15 +103,33 @@ export class Parts {
       },
     });
     this.experiments = new ExperimentPanel(app, changed);
-    this.door = new Door(app, host, () => {
-      // The editor is a panel of Explore.
-      if (this.door.writing) app.ui.layout = 'explore';
-      render();
-    });
-    this.menu = new Menu(this, changed);
+    this.door = new Door(app, host);
     this.live = new LiveRegion(render);
     this.explorer = new LazyExplorer(app, host, (sentence) => this.live.say(sentence));
+    this.router = new Router(app, this.#surface(), new Visits(app.ui.isWhole ? storage() : null));
     this.#listen();
+  }
+
+  /** The parts of the document's title. */
+  get title(): string[] {
+    const { ui, run, guide } = this.app;
+    const own = this.pages.title || ui.room?.title;
+    return own ? [own] : titleOf(ui.place, run.source.title ?? '', guide.isLesson);
+  }
+
+  #surface(): Surface {
+    return {
+      closePanels: () => {
+        this.areKeysShown = false;
+        this.panels.close();
+      },
+      closeView: () => this.views.close(),
+      loadPage: (page) => this.pages.load(page),
+      closePage: () => this.pages.close(),
+      openEditor: (draft) => this.door.edit(draft),
+      closeEditor: this.door.close,
+      loadStories: () => this.explorer.load(),
+    };
   }
 
   #listen(): void {
@@ -123,18 +146,13 @@ export class Parts {
     });
     app.ui.on('settings', this.settings.toggle);
     app.ui.on('class', () => teach(app, host.shadowRoot));
-    app.ui.on('lab', () => app.ui.guard(enterLab(app, host)));
-    app.ui.on('puzzle', () => app.ui.guard(openPuzzle(app, app.ui.wantedPuzzle)));
     app.ui.on('told', () => {
       void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
       const { sentences = [], story } = app.ui.why ?? {};
       live.say((sentences[0] ?? story?.steps.at(-1))?.text ?? 'No event explains this yet.');
     });
     app.ui.on('opened', () => {
-      if (this.door.writing) {
-        app.ui.layout = 'explore';
-        return;
-      }
+      if (this.door.writing) return;
       scrollToTop();
       live.say(`${app.run.snap?.ring.title || 'A scenario'} is open.`);
     });
@@ -148,19 +166,19 @@ export class Parts {
   };
 
   rendered(): void {
-    this.views.rendered();
+    this.views.rendered(this.router.isBusy);
     this.time.attach();
     this.live.written();
     const isFatal = this.app.run.fatal !== null;
     // The crash panel replaces the ring, so it takes the focus.
-    if (isFatal && !this.#wasFatal) this.#focusAfterRender('.panic[tabindex]');
+    if (isFatal && !this.#wasFatal) this.focusAfterRender('.panic[tabindex]');
     this.#wasFatal = isFatal;
   }
 
   stop(): void {
     this.app.ui.off('change', this.#changed);
     this.app.ui.room?.end();
-    this.app.ui.cover?.close();
+    this.pages.stop();
     this.live.stop();
     this.experiments.close();
     this.views.stop();
@@ -172,27 +190,28 @@ export class Parts {
   switchLayout(layout: LayoutName): void {
     const { ui, guide } = this.app;
     // Learn has no menu of views: a lesson chooses the view, and otherwise it is the ring.
-    if (layout === 'learn' && !guide.isLesson) ui.view = '';
+    if (layout === 'learn' && !guide.isLesson) ui.showView('');
     chooseLayout(ui, layout);
-    this.#focusAfterRender('button.switch');
+    this.focusAfterRender('button.switch');
   }
 
   toggleKeys = (): void => {
     this.areKeysShown = !this.areKeysShown;
     this.host.requestUpdate();
-    this.#focusAfterRender(this.areKeysShown ? '.allkeys' : '[aria-label="Keyboard shortcuts"]');
+    this.focusAfterRender(this.areKeysShown ? '.allkeys' : '[aria-label="Keyboard shortcuts"]');
   };
 
   /** Escape: closes the topmost panel or view, or else clears the selection. */
   dismiss = (): void => {
     const { ui } = this.app;
     if (this.areKeysShown) this.toggleKeys();
-    else if (this.panels.close()) return;
+    else if (this.menu.page) ui.guard(ui.go({}));
+    else if (this.panels.close() || ui.place.page) return;
     else if (ui.stories?.isOpen) ui.guard(ui.stories.leave());
     else if (!this.views.leave() && !isLearn(this.app)) ui.unselect();
   };
 
-  #focusAfterRender(selector: string): void {
+  focusAfterRender(selector: string): void {
     const { updateComplete, renderRoot } = this.host;
     void updateComplete.then(() => renderRoot.querySelector<HTMLElement>(selector)?.focus());
   }

@@ -14,33 +14,27 @@ import { deedOfPress } from '../state/keys';
 import { isLayoutName, storedLayout } from '../state/layout';
 import { withoutPunctuation } from '../state/punctuation';
 import { takeLink } from '../state/ring-address';
-import { sourceOf } from '../state/runs';
-import { openShop } from '../state/shop';
 import { notLoaded } from '../state/text';
 import { type GuideExit, UiState } from '../state/ui-state';
 import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
 import { followTextScale } from '../ui/text-scale';
 import { THEMES } from '../ui/theme';
-import { Address, placeOf } from './address';
 import { announce } from './announce';
 import { deedsOf, storyAction } from './deeds';
 import { either, face } from './face';
 import { keepKeys } from './host-keys';
 import { Layout } from './layout';
 import type { OpenRing } from './live-ring';
+import { Address } from './navigation/address';
+import { arrive } from './navigation/arrival';
+import { checkParams, destinationOf, type Params } from './navigation/parameters';
 import { Parts } from './parts';
 import { printInLight } from './print';
 import type { Playground, Theme } from './public';
 import { followVisit } from './ring-visit';
 import styles from './styles.css?inline';
 import { surviveTranslation } from './translation';
-import { grant, openDefault, type Wish } from './wish';
-
-/** Whether the page was reloaded, or reached by Back, Forward or a link of its live ring. */
-const isReturnVisit = (): boolean =>
-  document.referrer.startsWith(`${location.origin}${location.pathname}?live`) ||
-  performance.getEntriesByType('navigation').some((one) => Reflect.get(one, 'type') !== 'navigate');
 
 export class DynamoPlayground extends LitElement {
   static override styles = [unsafeCSS(styles)];
@@ -70,8 +64,8 @@ export class DynamoPlayground extends LitElement {
   #sized = new ResizeObserver(() => this.#measure());
   #forced = matchMedia('(forced-colors: active)');
   #address: Address | null = null;
-  /** Whether this document has shown another ring before. */
-  #isRestarted = false;
+  /** The document's own title, which follows that of the place. */
+  readonly #siteTitle = document.title;
   #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
   #restyled = (): void => {
     this.#recoloured();
@@ -89,7 +83,7 @@ export class DynamoPlayground extends LitElement {
   }
 
   /** What it is to show; the page's own ring where it does not say. */
-  protected wish(): Wish {
+  protected params(): Params {
     return {};
   }
 
@@ -136,8 +130,8 @@ export class DynamoPlayground extends LitElement {
   }
 
   #end(): void {
-    if (this.#isBegun) this.#parts.stop();
     this.#address?.stop();
+    if (this.#isBegun) this.#parts.stop();
     this.#address = null;
     this.#stopFollowing?.();
     this.#live?.stop();
@@ -178,7 +172,6 @@ export class DynamoPlayground extends LitElement {
   /** Replaces the page with the one that the address now leads to. */
   #linked = (): void => {
     this.#end();
-    this.#isRestarted = true;
     this.#begin();
   };
 
@@ -205,18 +198,17 @@ export class DynamoPlayground extends LitElement {
     const app = createApp(new UiState(this.isWhole));
     app.ui.width = this.clientWidth;
     app.ui.guideExit = this.guideExit;
-    const { layout, explore } = this.wish();
-    if (this.isWhole && leadsToSeat()) app.ui.layout = 'explore';
-    else if (isLayoutName(layout)) app.ui.layout = layout;
-    else app.ui.layout = this.isWhole ? storedLayout() : 'learn';
-    app.ui.chosenLayout = app.ui.layout;
-    if (typeof explore === 'string') app.ui.layout = 'explore';
+    const { layout, explore } = this.params();
+    if (this.isWhole && leadsToSeat()) app.ui.chosenLayout = 'explore';
+    else if (isLayoutName(layout)) app.ui.chosenLayout = layout;
+    else app.ui.chosenLayout = this.isWhole ? storedLayout() : 'learn';
+    app.ui.adjust({ layout: typeof explore === 'string' ? 'explore' : app.ui.chosenLayout });
     announce(app, this);
     this.#parts = new Parts(app, this);
     this.#layout.show(this.#parts);
     this.#isBegun = true;
     app.session.open(this.#open(app));
-    if (this.isWhole && !leadsToSeat()) this.#address = new Address(this.#parts);
+    if (this.isWhole && !leadsToSeat()) this.#address = new Address(app, this.#parts.router);
     app.playback.player.start();
   }
 
@@ -224,62 +216,34 @@ export class DynamoPlayground extends LitElement {
   async #open(app: App): Promise<void> {
     if (this.isWhole && leadsToSeat()) return sitIn(app, this.shadowRoot);
     if (this.isWhole) goOn(app, this.shadowRoot);
-    let trouble: unknown = null;
-    const wish = this.wish();
-    if (this.isWhole && location.hash.startsWith('#run=')) {
-      try {
-        const { openRun } = await import('../state/share');
-        const before = app.past.runs.recall();
-        if (before) app.past.runs.leave(before);
-        await openRun(app, location.hash);
-        // Whatever is opened next is not what the address leads to.
-        const leave = () =>
-          history.replaceState(history.state, '', location.pathname + location.search);
-        app.ui.on('opened', leave, { once: true });
-        return;
-      } catch (error) {
-        trouble = error;
-      }
-    }
-    if (!trouble && (await this.#isResumable(app, wish)) && (await app.past.recall())) return;
-    const isAsked =
-      Boolean(wish.scenario || wish.lesson || wish.puzzle) || typeof wish.explore === 'string';
-    if (trouble || (!isAsked && !(await app.past.recall()))) {
-      // A returning visitor who prefers Explore's layout gets the shop.
-      const isExploring = this.isWhole && app.ui.layout === 'explore' && !wish.layout && !wish.view;
-      await (isExploring ? openShop(app) : openDefault(app, Boolean(wish.view)));
-    }
-    if (trouble) app.ui.say(trouble);
-    else await this.show(wish);
+    await arrive(app, this.#parts.router, this.params());
   }
 
-  /** After a reload the run continues, although the address names only its beginning. */
-  async #isResumable(app: App, wish: Wish): Promise<boolean> {
-    const saved = this.isWhole && (this.#isRestarted || isReturnVisit()) && app.past.runs.recall();
-    if (!saved) return false;
-    const [[name, value] = []] = Object.entries(await placeOf(sourceOf(saved)));
-    return name !== undefined && wish[name as keyof Wish] === value;
-  }
-
-  /** What cannot be shown is told, beside what is shown already. */
-  protected async show(wish: Wish): Promise<void> {
+  /** Follows a change of the attributes. An error appears beside what is shown already. */
+  protected show(params: Params): void {
     if (!this.#isBegun) return;
-    const { app } = this.#parts;
-    if (app.ui.notice) app.ui.dismissNotice();
-    try {
-      await grant(this.#parts, wish);
-    } catch (error) {
-      if (!app.run.snap && !app.run.fatal) await app.actions.load(app.run.source);
-      app.ui.say(error);
-    }
+    const { ui } = this.#parts.app;
+    const to = destinationOf(params);
+    if (isLayoutName(params.layout)) ui.chosenLayout = params.layout;
+    ui.guard(ui.go({ ...to, isFresh: true }).then(() => checkParams(params)));
   }
 
   protected override updated(_changed: Map<PropertyKey, unknown>): void {
     this.#live?.rendered();
-    if (!this.#isBegun) return;
-    if (!this.isWhole) withoutLandmarks(this.renderRoot);
-    this.#parts.rendered();
-    this.#address?.update();
+    if (this.#isBegun) {
+      if (!this.isWhole) withoutLandmarks(this.renderRoot);
+      this.#parts.rendered();
+      this.#address?.update();
+    }
+    if (this.isWhole) this.#updateTitle();
+  }
+
+  /** The history entry of a place that is being left must keep its title. */
+  #updateTitle(): void {
+    if (this.#isBegun && (this.#parts.router.isBusy || !this.#parts.app.run.kept)) return;
+    const place = (this.#isBegun ? this.#parts : this.#live)?.title ?? [];
+    const title = [...place, this.#siteTitle].filter(Boolean).join(' · ');
+    if (title !== document.title) document.title = title;
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -307,6 +271,8 @@ export class DynamoPlayground extends LitElement {
     const press = pressOf(event);
     const isOurs = event.composedPath().includes(this) || event.target === document.body;
     if (event.defaultPrevented || !press || !isOurs) return;
+    // Shortcuts must not act on the run behind a page.
+    if (this.#isBegun && this.#parts.app.ui.place.page && press.key !== 'Escape') return;
     const focused = this.shadowRoot?.activeElement?.closest<SVGElement>('[data-node]');
     const node = Number(focused?.dataset.node ?? -1);
     const act = this.#isBegun

@@ -117,9 +117,8 @@ export class Actions {
     if (event) ui.select({ event });
   }
 
-  /** Saves the run for a reload and shuts the engine down. */
+  /** Shuts the engine down. */
   stop(): void {
-    this.app.past.save();
     this.app.playback.player.stop();
     this.app.session.stop();
   }

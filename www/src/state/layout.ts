@@ -2,10 +2,10 @@
 
 import type { App } from './app';
 import { FIRST_MINUTE } from './content/scenarios';
+import type { LayoutName } from './place';
 import type { UiState } from './ui-state';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
-export type LayoutName = UiState['layout'];
 
 const STORED_AS = 'dynamo-playground.layout';
 
@@ -40,8 +40,8 @@ export function storedLayout(): LayoutName {
 
 /** Switches the layout. A whole page also remembers it for the next visit. */
 export function chooseLayout(ui: UiState, layout: LayoutName): void {
-  ui.layout = ui.chosenLayout = layout;
-  ui.changed();
+  ui.chosenLayout = layout;
+  ui.adjust({ layout });
   try {
     if (ui.isWhole) localStorage.setItem(STORED_AS, layout);
   } catch {

@@ -29,12 +29,15 @@ export function lessonRun(stores: Stores): Run {
       userRate ??= playback.player.rate;
       playback.setRate(speed_ms);
     }
-    if (look.view) ui.view = look.view;
     const node = name ? run.nodeIndex(name) : -1;
     awaited = (name && node < 0) || (op && !key) ? { ...look, speed_ms: undefined } : null;
+    if (look.view) ui.showView(look.view);
     ui.select({ tab: op ? 'op' : node >= 0 ? 'node' : key ? 'key' : 'ring', node, key, op });
   }
 
+  ui.on('reset', () => {
+    awaited = null;
+  });
   ui.on('change', () => {
     if (!awaited) return;
     const { node, op, key } = awaited;
@@ -46,7 +49,7 @@ export function lessonRun(stores: Stores): Run {
     showTable(isShown) {
       if (isShown === (ui.view === 'table')) return;
       if (isShown) covered = ui.view;
-      ui.view = isShown ? 'table' : covered;
+      ui.showView(isShown ? 'table' : covered);
     },
     isWaiting: () => run.snap?.ops.some(({ outcome }) => outcome === 'pending') ?? false,
     async foresee(goal) {

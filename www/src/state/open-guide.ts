@@ -3,7 +3,7 @@
 import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
 
-type Deps = Pick<App, 'run' | 'ui' | 'guide' | 'past'>;
+type Deps = Pick<App, 'run' | 'guide' | 'past'>;
 
 /** A step takes at most a prediction, its run and Next. */
 const MOVES_PER_STEP = 3;
@@ -13,10 +13,7 @@ const MOVES_PER_STEP = 3;
  * with its reference solution.
  */
 export async function openGuide(app: Deps, scenario: ScenarioJson, at = 0): Promise<void> {
-  const { run, ui, guide, past } = app;
-  ui.layout = ui.chosenLayout;
-  // The view of the previous run may be a tool that this guide knows nothing of.
-  ui.view = '';
+  const { run, guide, past } = app;
   if (!guide.isLesson && run.acted) past.leave();
   await guide.open(scenario);
   const isBehind = () => guide.scenario === scenario && guide.at < at && !guide.isLast;

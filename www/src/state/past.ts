@@ -7,9 +7,8 @@ import type { Snapshot } from '../engine/protocol';
 import type { App } from './app';
 import { type Branches, branchesOf, lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
-import { keepReading } from './guide/kept';
 import type { Reading } from './guide/reading';
-import { type KeptRun, Runs, sourceOf } from './runs';
+import { type KeptRun, Runs } from './runs';
 import { changedSettings, isShop } from './shop';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
@@ -30,8 +29,8 @@ const newId = (): string => Math.random().toString(36).slice(2, 10);
 export class Past {
   readonly runs = new Runs();
   later: Later | null = null;
-  /** Called with the ids of both runs when one replaces the other. */
-  onLeave: (from: string, to: string) => void = () => {};
+  /** Called just before another run takes the place of the one in view. */
+  onLeave: () => void = () => {};
   #app: Deps;
   #restore: (run: KeptRun) => Promise<void>;
   /** Of the run in view. */
@@ -85,25 +84,15 @@ export class Past {
     if (this.later && now >= this.later.end_ms) this.later = null;
   }
 
-  /** What this tab showed before it was loaded again; false where it showed nothing. */
-  async recall(): Promise<boolean> {
-    const run = this.runs.recall();
-    this.#id = run?.id ?? this.#id;
-    if (run) await this.#restore(run);
-    if (run?.view) {
-      this.#app.ui.asked[run.view.id] = run.view.asked;
-      this.#app.ui.showView(run.view.id);
-    }
-    return run !== null;
+  /** Gives the run in view a new id, or that of the run which it continues. */
+  identify(resumed?: KeptRun): void {
+    this.#id = resumed?.id ?? newId();
+    const same = this.runs.left.find(({ scenario }) => scenario === resumed?.scenario);
+    if (same) this.runs.drop(same);
   }
 
-  /** The run as it stands; nothing where nobody has done anything with it. */
+  /** The run in view, or null before the first one has opened. */
   get here(): KeptRun | null {
-    const { acted } = this.#app.run;
-    return acted || this.runs.left.length ? this.#run() : null;
-  }
-
-  #run(): KeptRun | null {
     const { kept, given, frame } = this.#app.run;
     const { guide } = this.#app;
     if (!kept) return null;
@@ -115,19 +104,11 @@ export class Past {
     return { id: this.#id, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 
-  /** For when this tab is loaded again, or comes back from a real ring. */
-  save = (): void => {
-    const { view: id, asked } = this.#app.ui;
-    const { here } = this;
-    this.runs.save(here && id ? { ...here, view: { id, asked: asked[id] } } : here);
-    if (this.#app.ui.isWhole) keepReading(this.#app.guide.reading, this.#app.run.kept);
-  };
-
   /** Somebody is about to act: what was to come is another future then. */
   parting(): KeptRun | null {
     const { later } = this;
     const { frame } = this.#app.run;
-    const run = this.#run();
+    const run = this.here;
     const isToCome =
       later?.ops.some((op) => op.started_ms > frame.now) ||
       later?.faults.some((fault) => fault.from_ms > frame.now || (fault.to_ms ?? 0) > frame.now);
@@ -148,29 +129,28 @@ export class Past {
 
   /** Another run is about to take this one's place. */
   leave(): void {
-    const run = this.#run();
+    const run = this.here;
     if (run) this.#leave(run);
   }
 
   #leave(run: KeptRun, to = newId()): void {
     this.runs.leave(run);
-    this.onLeave(this.#id, to);
+    this.onLeave();
     this.#id = to;
   }
 
   /** A run that was left comes back, at the moment where it had come to. */
   async return(run: KeptRun): Promise<void> {
-    const shown = this.#run();
+    const shown = this.here;
     if (shown) this.#leave(shown, run.id);
     this.runs.drop(run);
     await this.#restore(run);
   }
 
   /** Returns to a run that was left, for Back and Forward. Returns false if it is not kept. */
-  async stepTo(id: string, title: string | undefined): Promise<boolean> {
-    // A lesson takes over the id of the run before it, so the title must match too.
-    const run = this.runs.left.find((one) => one.id === id && sourceOf(one).title === title);
-    const shown = this.#run();
+  async stepTo(id: string): Promise<boolean> {
+    const run = this.runs.left.find((one) => one.id === id);
+    const shown = this.here;
     if (!run || !shown) return false;
     this.runs.leave(shown);
     this.runs.drop(run);

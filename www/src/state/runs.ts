@@ -21,14 +21,14 @@ export interface KeptRun {
   end_ms?: number;
   /** What its reader had come to in its guide. */
   reading?: Reading;
-  /** The view that was open, and its parameters. Stored only for a reload. */
+  /** The view that was open, and its parameters. Only releases up to 0.6.0 stored it. */
   view?: { id: string; asked?: unknown };
 }
 
 /** What the browser keeps for this tab. */
 interface Kept {
-  /** The run that was shown. */
-  shown: KeptRun | null;
+  /** The run that was shown. Only releases up to 0.6.0 stored it. */
+  shown?: KeptRun | null;
   left: KeptRun[];
   acts?: Acts;
 }
@@ -55,7 +55,7 @@ export class Runs {
     this.#store = null;
   }
 
-  /** The run that this tab showed before it was loaded again. */
+  /** Reads the stored runs. Returns the open run, if an earlier release stored one. */
   recall(): KeptRun | null {
     try {
       const kept = this.#store?.getItem(STORED_AS) ?? '{}';
@@ -84,9 +84,8 @@ export class Runs {
     this.left = this.left.filter((one) => one !== run);
   }
 
-  save(shown: KeptRun | null): void {
-    const [fits = null] = shown ? fitting([shown]) : [];
-    const kept: Kept = { shown: fits, left: [...this.left], acts: this.acts };
+  save(): void {
+    const kept: Kept = { left: [...this.left], acts: this.acts };
     try {
       this.#store?.setItem(STORED_AS, JSON.stringify(kept));
     } catch {
@@ -112,14 +111,14 @@ function fitting(runs: readonly KeptRun[]): KeptRun[] {
   });
 }
 
-function isRun(run: unknown): run is KeptRun {
+export function isRun(run: unknown): run is KeptRun {
   const { name, scenario, given, at_ms } = (run ?? {}) as Partial<KeptRun>;
   const isText = typeof name === 'string' && typeof scenario === 'string';
   return isText && Number.isInteger(given) && Number.isFinite(at_ms);
 }
 
 /** Where a page may keep nothing, asking for the place throws. */
-function storage(): Storage | null {
+export function storage(): Storage | null {
   try {
     return globalThis.sessionStorage ?? null;
   } catch {

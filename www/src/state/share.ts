@@ -239,7 +239,7 @@ function runAt(
 export async function openRun(app: Deps, fragment: string): Promise<void> {
   const link = await readRun(fragment);
   const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
-  app.ui.layout = link.layout ?? 'explore';
+  app.ui.adjust({ layout: link.layout ?? 'explore' });
   await app.actions.restore(runAt(scenario, { at_ms, end_ms, reading, given })).catch((error) => {
     throw new Error(`The scenario in this link is invalid: ${(error as Error).message}`);
   });
@@ -249,7 +249,7 @@ export async function openRun(app: Deps, fragment: string): Promise<void> {
     app.past.runs.leave(runAt({ ...scenario, script }, rest));
   }
   for (const [line, words] of Object.entries(link.acts ?? {})) app.past.runs.tell(line, `${words}`);
-  app.ui.view = link.view ?? '';
+  app.ui.showView(link.view ?? '');
   if (link.asked !== undefined) app.ui.asked = { ...app.ui.asked, [app.ui.view]: link.asked };
   const { nodes = [] } = app.run.snap?.ring ?? {};
   // A link that was made without running its scenario knows a request, but not that request's key.

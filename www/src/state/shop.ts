@@ -67,17 +67,16 @@ export function splitInHalf(nodes: readonly { name: string }[]): object {
 }
 
 /** Opens the table of designs for a new shop, whose ring has been split for 20 seconds. */
-export async function compareUnderPartition({
-  ui,
-  actions,
-  playback,
-}: Pick<App, 'ui' | 'actions' | 'playback'>): Promise<void> {
+export function compareUnderPartition({ ui, actions }: Pick<App, 'ui' | 'actions'>): Promise<void> {
   const script = [...shop.script, { at_ms: 10_000, ...splitInHalf(shop.config.nodes) }];
   const scenario = JSON.stringify({ ...SHOP, script });
-  await playback.pause();
-  ui.layout = 'explore';
-  await actions.restore({ name: '', scenario, given: shop.script.length, at_ms: 30_000 }, true);
-  compareDesigns(ui);
+  const { compare } = ui.asked;
+  const load = async () => {
+    await actions.restore({ name: '', scenario, given: shop.script.length, at_ms: 30_000 }, true);
+    ui.asked.compare = compare;
+    compareDesigns(ui);
+  };
+  return ui.go({ subject: { kind: 'shop' }, load });
 }
 
 /** Opens the table of designs, with those that the user has added earlier. */
@@ -86,13 +85,12 @@ export function compareDesigns(ui: App['ui']): void {
   ui.showView('compare');
 }
 
-/** Opens a new shop in Explore, and runs it. */
+/** Opens a new shop, and runs it. */
 export async function openShop(
-  { ui, actions, playback }: Pick<App, 'ui' | 'actions' | 'playback'>,
+  { actions, playback }: Pick<App, 'actions' | 'playback'>,
   settings: Config = {},
 ): Promise<void> {
   await playback.pause();
-  ui.layout = 'explore';
   await actions.load({ ...SHOP, config: { ...SHOP.config, ...settings } });
   await playback.seek(FILLED_MS);
   playback.play();

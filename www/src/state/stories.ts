@@ -24,6 +24,9 @@ export interface Stories {
   replayRecovery(): Promise<void>;
   /** Returns null if only the event log explains the subject. */
   explain(about: About): Promise<Explanation | null>;
+  /** Returns the open story and its step as JSON, which `reopen` takes. */
+  bookmark(): object | undefined;
+  reopen(bookmark: object): Promise<void>;
   move(by: -1 | 1): void;
   leave(): Promise<void>;
   caption(): unknown;

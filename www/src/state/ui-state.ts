@@ -1,9 +1,10 @@
-/** What the user is looking at: the selection, the view and the error notice. */
+/** What the user is looking at: the place, the selection and the error notice. */
 
 import type { Ask, Question } from '../engine/protocol';
 import type { About, Why } from '../engine/types';
 import type { Classroom } from './classroom';
 import { Emitter } from './emitter';
+import { type Destination, type LayoutName, OWN, type Place } from './place';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
 import { notLoaded } from './text';
@@ -21,13 +22,9 @@ type UiEvent =
   | 'queued' // A command waits for the engine to load.
   | 'told' // An answer to "Why?" arrived.
   | 'story' // A story was opened or closed.
-  | 'pasted' // A scenario was pasted.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
   | 'settings' // Open the ring's settings.
-  | 'lessons' // Show the course map.
-  | 'puzzle' // Open `wantedPuzzle`.
-  | 'lab' // Open the shopping-cart lab.
   | 'class'; // Open a classroom.
 
 export interface GuideExit {
@@ -37,10 +34,9 @@ export interface GuideExit {
 
 /** A page that is drawn over the layout: the lab, or practice. */
 export interface Cover {
-  /** The parameters that open it. */
-  readonly place: { lab?: string; practice?: string; question?: string; watch?: string };
-  template(): unknown;
-  close(): void;
+  readonly title: string;
+  template(header: unknown): unknown;
+  stop(): void;
 }
 
 /** What the ring shows for one step of a story. */
@@ -64,14 +60,13 @@ export class UiState extends Emitter<UiEvent> {
   /** The open explanation and its subject. */
   why: (Why & { about: About; what: string; story?: Explanation | null }) | null = null;
   notice = '';
-  /** The current layout, which a tool may have set. `isLearn` tells which one is in effect. */
-  layout: 'learn' | 'explore' = 'explore';
+  #place: Place = { subject: OWN, layout: 'explore', view: '', draft: null, page: null };
+  /** Leaves the current place and enters another. The shell's router provides it. */
+  go: (to: Destination) => Promise<void> = () => Promise.reject(new Error('There is no router.'));
   /** The layout that the reader or the embedding page chose. Guides open in it. */
-  chosenLayout: UiState['layout'] = 'explore';
+  chosenLayout: LayoutName = 'explore';
   /** Whether Learn shows the request form outside a lesson. */
   areControlsOpen = false;
-  /** The id of the current view; empty for the default one. */
-  view = '';
   /** Each view's parameters, by view id. Shared links include them. */
   asked: Record<string, unknown> = {};
   /** The current view's engine queries, sent with every snapshot request. */
@@ -93,10 +88,7 @@ export class UiState extends Emitter<UiEvent> {
   readonly hidden = new Set<number>();
   /** Partitions that the previewed join or leave would move. */
   planned: ReadonlySet<number> = new Set();
-  /** The id of the puzzle that a lesson links to. */
-  wantedPuzzle = '';
   room: Classroom | null = null;
-  cover: Cover | null = null;
   /** Where the last step of a guide leads, if not to the course. */
   guideExit: GuideExit | null = null;
   /** The element's width in pixels, which decides the layout. */
@@ -105,6 +97,30 @@ export class UiState extends Emitter<UiEvent> {
   /** `isWhole`: the element is the whole page, so it owns the URL, history and storage. */
   constructor(readonly isWhole = false) {
     super();
+  }
+
+  get place(): Place {
+    return this.#place;
+  }
+
+  /** A class and a lecture override it: `isLearn` tells which layout is in effect. */
+  get layout(): LayoutName {
+    return this.#place.layout;
+  }
+
+  get view(): string {
+    return this.#place.view;
+  }
+
+  /** Records a change within the current place. To reach another place, use `go`. */
+  adjust(change: Partial<Place>): void {
+    this.#place = { ...this.#place, ...change };
+    this.changed();
+  }
+
+  /** Returns an event handler that goes to a place. */
+  link(to: Destination): () => void {
+    return () => this.guard(this.go(to));
   }
 
   /** `page.css` has the same breakpoint. */
@@ -146,8 +162,7 @@ export class UiState extends Emitter<UiEvent> {
   }
 
   showView(id: string): void {
-    this.view = id;
-    this.changed();
+    this.adjust({ view: id });
   }
 
   showReplay(progress: UiState['replay']): void {

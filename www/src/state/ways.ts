@@ -1,6 +1,7 @@
 /** The reader's ways through a lesson, and from one lesson to the next. */
 
 import type { App } from './app';
+import { toLesson } from './place';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 
@@ -37,7 +38,7 @@ export async function onward(app: Deps): Promise<void> {
   const { LECTURE, lessonAfter } = await import('./content/lessons');
   const next = lessonAfter(guide.scenario);
   const isEnd = !next || (guide.isPresented && next.number === LECTURE + 1);
-  if (!isEnd) return guide.open(next.scenario);
+  if (!isEnd) return app.ui.go({ ...toLesson(next.number), isFresh: guide.isPresented });
   guide.present(false);
-  app.ui.emit('lessons');
+  await app.ui.go({ page: { kind: 'course' } });
 }

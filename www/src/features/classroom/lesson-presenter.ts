@@ -230,7 +230,7 @@ class LessonPresenter implements Classroom {
       stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
     ];
     const toolbar = this.#presenter.toolbar(before, [
-      button('Lessons', () => app.ui.emit('lessons')),
+      button('Lessons', app.ui.link({ page: { kind: 'course' } })),
       button('Form a ring', this.#formRing),
       button('End class', this.#endClass),
     ]);

@@ -6,13 +6,10 @@ import { LECTURE, LESSONS, type Lesson } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { storedProgress } from '../../state/guide/done';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';
-import { openGuide } from '../../state/open-guide';
+import { toLesson } from '../../state/place';
 import type { Entry, Group } from './entry';
 
-type Deps = Pick<App, 'run' | 'ui' | 'guide' | 'past'>;
-
-/** Wraps the work of an entry, so that the page that lists it closes when the work is done. */
-export type Choose = (work: () => unknown) => () => void;
+type Deps = Pick<App, 'ui'>;
 
 export interface Course {
   units: Group[];
@@ -25,13 +22,12 @@ export interface Course {
   lecture: Entry;
 }
 
-export function courseOf(app: Deps, choose: Choose): Course {
+export function courseOf(app: Deps): Course {
   const stored = storedProgress();
   const upcoming = lessonToContinue(LESSONS, stored);
   const entryOf = (lesson: Lesson): Entry => {
-    const { number, title, note, terms, steps, minutes, scenario } = lesson;
+    const { number, title, note, terms, steps, minutes } = lesson;
     const { state, step } = progressOf(lesson, stored);
-    const isOpen = app.guide.isLesson && app.guide.scenario.title === title;
     const [name, about] = splitTitle(title);
     const status = step > 1 ? `step ${step} of ${steps}` : 'started';
     return {
@@ -41,7 +37,7 @@ export function courseOf(app: Deps, choose: Choose): Course {
       status: state === 'new' ? `${minutes} min` : status,
       isDone: state === 'done',
       isCurrent: lesson === upcoming,
-      open: choose(() => (isOpen && state !== 'done') || openGuide(app, scenario, step - 1)),
+      open: app.ui.link({ ...toLesson(number), step: step - 1 }),
     };
   };
   const states = LESSONS.map((lesson) => progressOf(lesson, stored).state);
@@ -53,19 +49,16 @@ export function courseOf(app: Deps, choose: Choose): Course {
     summary: `${done} of ${LESSONS.length} lessons done`,
     path: `Take them in order. 1 to ${LECTURE} are the core, and fit one lecture.`,
     next: next && { ...next, name: `${verb}: ${next.name}` },
-    lecture: lectureOf(app, choose),
+    lecture: lectureOf(app),
   };
 }
 
-function lectureOf(app: Deps, choose: Choose): Entry {
+function lectureOf(app: Deps): Entry {
   const minutes = LESSONS.slice(0, LECTURE).reduce((sum, lesson) => sum + lesson.minutes, 0);
   return {
     name: 'Present a lecture',
     about: `Lessons 1 to ${LECTURE} for a projector, about ${minutes} minutes`,
     keywords: 'teach',
-    open: choose(async () => {
-      await openGuide(app, LESSONS[0]?.scenario ?? {});
-      app.guide.present(true);
-    }),
+    open: app.ui.link({ ...toLesson(1), isFresh: true, isPresented: true }),
   };
 }

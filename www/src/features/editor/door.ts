@@ -7,8 +7,9 @@
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { openGuide } from '../../state/open-guide';
+import { OWN } from '../../state/place';
 import { notLoaded } from '../../state/text';
-import { keepOwn, markOf, newOwn, type Own } from './own';
+import { keepOwn, markOf, newOwn, type Own, owned } from './own';
 import type { Writing } from './writing';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
@@ -23,8 +24,8 @@ const TAKES_TEXT = 'input:not([type=search]), textarea, [contenteditable=true]';
 const KINDS = '.json,.jsonc,.json5,.txt,application/json,text/plain';
 
 /** A scenario begins as its makers meant it: with its guide, or shortly before its first act. */
-export async function begin(app: Deps, scenario: ScenarioJson, isGuided = true): Promise<void> {
-  if (scenario.guide && isGuided) return openGuide(app, scenario);
+export async function begin(app: Deps, scenario: ScenarioJson): Promise<void> {
+  if (scenario.guide) return openGuide(app, scenario);
   await app.actions.load(scenario);
   const acts = (scenario.script ?? []).map((entry) => entry.at_ms);
   if (acts.length) await app.playback.seek(Math.min(...acts) - BEFORE_MS);
@@ -36,13 +37,10 @@ export class Door {
   writing: Writing | null = null;
   #app: Deps;
   #host: HTMLElement;
-  #changed: () => void;
 
-  /** `changed` is told when there is something else to show. */
-  constructor(app: Deps, host: HTMLElement, changed: () => void) {
+  constructor(app: Deps, host: HTMLElement) {
     this.#app = app;
     this.#host = host;
-    this.#changed = changed;
     // Before an editor, or the browser, takes a file for something else.
     host.addEventListener('dragover', this.#over, true);
     host.addEventListener('drop', this.#dropped, true);
@@ -59,7 +57,7 @@ export class Door {
   close = (): void => {
     this.writing?.stop();
     this.writing = null;
-    this.#changed();
+    this.#app.ui.adjust({ draft: null });
   };
 
   /** Asks for a file. */
@@ -90,28 +88,25 @@ export class Door {
     const told = await this.#app.session.ask('check', { text: own.text });
     if (this.writing || 'place' in told) {
       keepOwn(own);
-      return this.#write(own);
+      return this.#app.ui.go({ draft: own.id });
     }
     const scenario = JSON.parse(told.scenario) as ScenarioJson;
     keepOwn({ ...own, title: scenario.title || own.title, plays: markOf(scenario) });
-    await begin(this.#app, scenario);
+    const { ui } = this.#app;
+    const layout = scenario.guide && ui.chosenLayout;
+    await ui.go({ subject: OWN, layout, load: () => begin(this.#app, scenario) });
   }
 
-  /** The text of what is open now. */
-  write = (): void => {
-    this.#app.ui.guard(this.#write(null));
-  };
-
-  async #write(own: Own | null): Promise<void> {
+  /** Opens the editor on a stored draft, or else on the run's text. Returns the draft's id. */
+  async edit(draft: string): Promise<string> {
     const { Writing } = await import('./writing').catch(() => {
       throw new Error(notLoaded('The editor'));
     });
-    // The menu is usable before the first run has opened.
-    await this.#app.session.ready;
-    this.writing?.stop();
-    this.writing = new Writing(this.#app, this.#host, own, this.#changed, this.close);
-    this.#app.ui.emit('step');
-    this.#changed();
+    const { ui } = this.#app;
+    const own = owned().find(({ id }) => id === draft) ?? null;
+    this.writing = new Writing(this.#app, this.#host, own, () => ui.changed(), this.close);
+    ui.emit('step');
+    return this.writing.id;
   }
 
   #over = (event: DragEvent): void => {
@@ -136,7 +131,6 @@ export class Door {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (!files.length && !LIKE_JSON.test(text)) return;
     event.preventDefault();
-    this.#app.ui.emit('pasted');
     this.#app.ui.guard(files.length ? this.#read(files) : this.open(newOwn('My scenario', text)));
   };
 }

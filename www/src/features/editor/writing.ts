@@ -42,6 +42,7 @@ export class Writing {
   /** Instead of the text, what its readers see in its place. */
   #isGuideShown = false;
   #timer = 0;
+  #isStopped = false;
   /** This text is being opened, and no other run. */
   #isOpening = false;
   /** The run before the first change is kept, as any that is left. */
@@ -76,17 +77,22 @@ export class Writing {
     });
     this.#removeStyles = adopt(this.#root, styles);
     app.ui.on('change', this.#moved);
-    app.ui.on('opened', this.#opened);
+    app.ui.on('reset', this.#opened);
     app.ui.on('command', this.#acted);
     window.addEventListener('pagehide', this.#keep);
     void this.#check();
     requestAnimationFrame(() => this.#view.focus());
   }
 
+  get id(): string {
+    return this.#own.id;
+  }
+
   stop(): void {
+    this.#isStopped = true;
     this.#keep();
     this.#app.ui.off('change', this.#moved);
-    this.#app.ui.off('opened', this.#opened);
+    this.#app.ui.off('reset', this.#opened);
     this.#app.ui.off('command', this.#acted);
     window.removeEventListener('pagehide', this.#keep);
     this.#view.destroy();
@@ -172,7 +178,7 @@ export class Writing {
     try {
       const told = await this.#app.session.ask('check', { text });
       // Ignore the result if the text has changed since.
-      if (text !== this.#text) return;
+      if (text !== this.#text || this.#isStopped) return;
       if (!this.#isOpening) this.#pending.push(...this.#newEntries());
       this.#mistake = 'place' in told ? told : null;
       if ('place' in told) this.#show({ mistake: told });

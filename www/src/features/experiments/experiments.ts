@@ -100,10 +100,10 @@ export class ExperimentPanel {
     }
     if (name === 'staleness') {
       const { StalenessExperiment } = await import('./staleness');
-      return new StalenessExperiment(this.#app, this.#changed, this.close);
+      return new StalenessExperiment(this.#app, this.#changed);
     }
     const { SeedsExperiment } = await import('./seeds');
-    return new SeedsExperiment(this.#app, this.#changed, this.close);
+    return new SeedsExperiment(this.#app, this.#changed);
   }
 
   #loading(): TemplateResult {

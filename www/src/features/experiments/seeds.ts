@@ -8,6 +8,7 @@ import type { Engine } from '../../engine/client';
 import { experimentsEngine, Pool } from '../../engine/pool';
 import type { Tried } from '../../engine/types';
 import type { App } from '../../state/app';
+import { OWN } from '../../state/place';
 import { count, seconds } from '../../state/text';
 import { typedNumber } from '../../state/typed-number';
 import { sign } from '../../ui/sign';
@@ -26,7 +27,6 @@ export class SeedsExperiment implements Experiment {
   readonly title = `Try ${RUNS} seeds`;
   #app: Deps;
   #changed: () => void;
-  #close: () => void;
   #pool = new Pool<number>();
   #first = '0';
   #isRunning = false;
@@ -35,11 +35,9 @@ export class SeedsExperiment implements Experiment {
   /** What is tried, also when the page has opened something else meanwhile. */
   readonly #scenario: string;
 
-  /** `close` is called when a run is opened in the page. */
-  constructor(app: Deps, changed: () => void, close: () => void) {
+  constructor(app: Deps, changed: () => void) {
     this.#app = app;
     this.#changed = changed;
-    this.#close = close;
     this.#scenario = JSON.stringify(app.run.source);
   }
 
@@ -116,9 +114,7 @@ export class SeedsExperiment implements Experiment {
         scenario: this.#scenario,
         seed: run.seed,
       });
-      this.#close();
-      await this.#app.playback.pause();
-      await this.#app.actions.load(scenario);
+      await this.#app.ui.go({ subject: OWN, load: () => this.#app.actions.load(scenario) });
       await this.#app.playback.seek(at);
       if (!run.broken && run.first) this.#app.ui.select({ tab: 'op', op: run.first.op });
     } catch (error) {

@@ -7,6 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { experimentsEngine } from '../../engine/pool';
 import type { StaleModel, StalePlayed } from '../../engine/types';
 import type { App } from '../../state/app';
+import { OWN } from '../../state/place';
 import { figure, milliseconds } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { table } from '../../ui/table';
@@ -61,7 +62,6 @@ export class StalenessExperiment implements Experiment {
   readonly title = 'How stale are reads?';
   #app: Deps;
   #changed: () => void;
-  #close: () => void;
   #runs: Runs<Task>;
   #network: string = NETWORKS[0][0];
   #wanted = RUNS;
@@ -69,11 +69,9 @@ export class StalenessExperiment implements Experiment {
   #point = 1;
   #trouble = '';
 
-  /** `close` is called when a get is opened in the page. */
-  constructor(app: Deps, changed: () => void, close: () => void) {
+  constructor(app: Deps, changed: () => void) {
     this.#app = app;
     this.#changed = changed;
-    this.#close = close;
     this.#runs = new Runs(changed);
     this.#play();
   }
@@ -281,9 +279,7 @@ export class StalenessExperiment implements Experiment {
       const asked = { network: this.#network, n: N, r, w, after_ms };
       const scenario = await engine.call('staleRun', asked);
       if (!scenario) throw new Error('No stale read was found at this delay. Try a shorter one.');
-      this.#close();
-      await this.#app.playback.pause();
-      await this.#app.actions.load(scenario);
+      await this.#app.ui.go({ subject: OWN, load: () => this.#app.actions.load(scenario) });
       await this.#app.playback.seek(JSON.parse(scenario).script.at(-1).at_ms);
       this.#app.ui.select({ tab: 'op', op: 'stale' });
     } catch (error) {

@@ -3,11 +3,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
-import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { CART } from '../../state/content/scenarios';
 import { healNetwork } from '../../state/heal';
 import { isFirstMinute, isLearn } from '../../state/layout';
 import { narrate } from '../../state/narrator';
-import { openGuide } from '../../state/open-guide';
+import { toLesson } from '../../state/place';
 import { labelOf, sentenceOf } from '../../state/sentences';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
@@ -25,6 +25,9 @@ export class FirstMinute {
     playback.on('pause', () => {
       this.#isPaused = true;
     });
+    ui.on('opened', () => {
+      this.#isPaused = false;
+    });
     ui.on('command', () => {
       if (isFirstMinute(app) && !this.#isPaused && !playback.player.playing) this.#play();
     });
@@ -39,14 +42,6 @@ export class FirstMinute {
     });
   }
 
-  open = async (): Promise<void> => {
-    const { ui, playback, actions } = this.app;
-    await playback.pause();
-    this.#isPaused = false;
-    ui.showView('');
-    await actions.load(FIRST_MINUTE);
-  };
-
   /** Does what the main button offers. */
   next = (): void => {
     const { run, ui, playback } = this.app;
@@ -55,7 +50,7 @@ export class FirstMinute {
     const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
     if (!action) return;
     if ('command' in action) ui.guard(this.#send(action.command));
-    else if (action.do === 'start-lessons') ui.guard(this.#startLessons());
+    else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
     else this.#play();
   };
 
@@ -66,7 +61,11 @@ export class FirstMinute {
     const isLoading = this.#hasQueued && !run.kept;
     const caption = isLoading ? LOADING : sentenceOf(statement);
     const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
-    const again = () => this.app.ui.guard(this.open());
+    const again = this.app.ui.link({
+      subject: { kind: 'first-minute' },
+      layout: 'learn',
+      isFresh: true,
+    });
     const label = isBusy ? 'Running…' : action && labelOf(action);
     const main = html`<button class="go" aria-disabled=${isBusy}
       @click=${this.next}>${label}</button>`;
@@ -88,10 +87,5 @@ export class FirstMinute {
     await ('heal' in command ? healNetwork(this.app) : this.app.actions.act(command));
     this.#isSending = false;
     this.app.ui.changed();
-  }
-
-  async #startLessons(): Promise<void> {
-    const [first] = (await import('../../state/content/lessons')).LESSONS;
-    if (first) await openGuide(this.app, first.scenario);
   }
 }

@@ -9,6 +9,7 @@ import type { Outcome } from '../../../shared/lab/watchdog.ts';
 import type { App } from '../../state/app';
 import { DRAFT_KEY } from '../../state/content/storage-keys';
 import { loadDraft, saveDraft } from '../../state/lab-draft';
+import type { Cover } from '../../state/ui-state';
 import { adopt } from '../../ui/adopt';
 import coverStyles from '../../ui/cover.css?inline';
 import { reveal } from '../../ui/reveal';
@@ -22,13 +23,16 @@ import styles from './lab.css?inline';
 import { blockingError, lineButton, resultsOf, summary, testList } from './results';
 import { HINTS, SOLVED, TASK } from './task';
 
-type Deps = Pick<App, 'ui' | 'playback'>;
+type Deps = Pick<App, 'ui'>;
 
 /** Leaves room to see whether more steps follow. */
 const BELOW_WRONG_CARD_PX = 56;
 
-/** Opens the built-in lab `cart`, or the lab file at an address. */
-export async function openLab(app: Deps, host: LitElement, name: string): Promise<void> {
+/** What the lab showed when it was last closed. */
+let left: { lab: string; outcome: Outcome | null; checked: string; hints: number } | undefined;
+
+/** Loads the built-in lab `cart`, or the lab file at an address. Returns what opens its page. */
+export async function loadLab(app: Deps, host: LitElement, name: string): Promise<() => Cover> {
   const text = name === 'cart' ? cart : await fetchLab(name);
   let lab: Lab;
   try {
@@ -36,9 +40,7 @@ export async function openLab(app: Deps, host: LitElement, name: string): Promis
   } catch (error) {
     throw new Error(`The lab file ${name} is invalid: ${(error as Error).message}`);
   }
-  app.ui.cover?.close();
-  app.ui.cover = new LabPage(app, host, lab, { lab: name });
-  app.ui.changed();
+  return () => new LabPage(app, host, lab);
 }
 
 async function fetchLab(address: string): Promise<string> {
@@ -51,7 +53,7 @@ async function fetchLab(address: string): Promise<string> {
   throw new Error(`lab: found ${found} at ${address}, ${allowed}`);
 }
 
-class LabPage {
+class LabPage implements Cover {
   #editor: CodeEditor;
   #removeStyles: () => void;
   #listeners = new AbortController();
@@ -69,7 +71,6 @@ class LabPage {
     private readonly app: Deps,
     private readonly host: LitElement,
     private readonly lab: Lab,
-    readonly place: { lab: string },
   ) {
     const root = host.renderRoot as ShadowRoot;
     this.#editor = new CodeEditor(root, loadDraft() ?? STARTER, this.#edited);
@@ -78,19 +79,24 @@ class LabPage {
     window.addEventListener('storage', this.#editedElsewhere, { signal });
     // The playground would take a dropped file for a scenario.
     window.addEventListener('drop', this.#dropped, { signal, capture: true });
-    app.ui.guard(app.playback.pause());
+    if (left?.lab === JSON.stringify(lab)) {
+      [this.#outcome, this.#checked, this.#hints] = [left.outcome, left.checked, left.hints];
+    }
     this.#focus('.lab');
   }
 
-  close = (): void => {
+  get title(): string {
+    return `Lab: ${this.lab.title}`;
+  }
+
+  stop(): void {
+    const lab = JSON.stringify(this.lab);
+    left = { lab, outcome: this.#outcome, checked: this.#checked, hints: this.#hints };
     this.#cancelCheck?.();
     this.#listeners.abort();
     this.#editor.destroy();
     this.#removeStyles();
-    this.app.ui.cover = null;
-    this.app.ui.changed();
-    this.#focus('button:is(.scenario, .to-course)');
-  };
+  }
 
   #edited = (): void => {
     this.#isSaved = saveDraft(this.#editor.source);
@@ -188,8 +194,6 @@ class LabPage {
   };
 
   #keys = (event: KeyboardEvent): void => {
-    // The playground's shortcuts must not act on the ring behind the lab.
-    event.stopPropagation();
     if (this.#watched) {
       if (event.key === 'Escape') this.#back();
       return;
@@ -213,12 +217,12 @@ class LabPage {
   }
 
   /** The code stays in the document while a failure is shown, so that it keeps its state. */
-  template(): TemplateResult {
+  template(header: unknown): TemplateResult {
     const { name = '', explanation } = this.#watched ?? {};
     return html`<div class="cover lab" tabindex="-1"
         @keydown=${this.#keys} @paste=${(event: Event) => event.stopPropagation()}>
-      <header class="cover-head"><h1>Lab: ${this.lab.title}</h1>
-        <button class="btn" @click=${this.close}>Close the lab</button></header>
+      ${header}<section class="cover-head" aria-label="Lab"><h1>${this.title}</h1>
+        <button class="btn" @click=${this.app.ui.link({})}>Close the lab</button></section>
       <main class="lab-body" ?hidden=${Boolean(explanation)}>
         ${TASK} ${this.#code()} ${this.#results()}</main>
       ${explanation ? failure(name, explanation, this.#back) : nothing}</div>`;

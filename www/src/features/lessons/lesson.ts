@@ -6,7 +6,7 @@ import { sourcePage } from '../../../shared/source-page.ts';
 import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
-import { compareUnderPartition, openShop } from '../../state/shop';
+import { compareUnderPartition } from '../../state/shop';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
@@ -89,18 +89,16 @@ function offers(app: Deps): TemplateResult | typeof nothing {
   if (!number || !guide.isLast || guide.phase !== 'over' || guide.isPresented || ui.room) {
     return nothing;
   }
-  const open = (id: string) => {
-    ui.wantedPuzzle = id;
-    ui.emit('puzzle');
-  };
-  const lab = html`<button class="btn" @click=${() => ui.emit('lab')}>Open the lab</button>`;
+  const open = (id: string) => ui.link({ subject: { kind: 'puzzle', id } });
+  const lab = html`<button class="btn" @click=${ui.link({ page: { kind: 'lab', name: 'cart' } })}
+    >Open the lab</button>`;
   const leave = ({ currentTarget }: Event) => {
     const { host } = (currentTarget as Node).getRootNode() as ShadowRoot;
     location.assign(placeAddress('live&stress', host as HTMLElement));
   };
   const stressTest = html`<button class="btn" @click=${leave}
     >Stress test: watch real nodes lose writes</button>`;
-  const shop = html`<button class="btn" @click=${() => ui.guard(openShop(app))}
+  const shop = html`<button class="btn" @click=${ui.link({ subject: { kind: 'shop' }, view: '' })}
     >Explore: kill a node in a busy shop</button>`;
   const designs = html`<button class="btn" @click=${() => ui.guard(compareUnderPartition(app))}
     >Compare five designs in a partition</button>`;
@@ -109,8 +107,7 @@ function offers(app: Deps): TemplateResult | typeof nothing {
     ${number === LESSON_WITH_LAB ? lab : nothing}
     ${number === LESSON_WITH_STRESS_TEST && ui.isWhole ? stressTest : nothing}
     ${puzzlesOf(number).map(
-      ({ id, title }) =>
-        html`<button class="btn" @click=${() => open(id)}>Puzzle: ${title}</button>`,
+      ({ id, title }) => html`<button class="btn" @click=${open(id)}>Puzzle: ${title}</button>`,
     )}</div>`;
 }
 
@@ -128,7 +125,7 @@ function head(app: Deps, where: string): TemplateResult {
   const others = guide.isPresented
     ? html`<button class="link" @click=${() => app.speaker.open()}>Speaker’s window</button>`
     : html`<button class="link" @click=${() => app.ui.guard(print())}>Print</button>
-      <button class="link" @click=${() => guide.close()}>Close</button>`;
+      <button class="link" @click=${app.ui.link({ load: () => guide.close() })}>Close</button>`;
   return html`<div class="lhead"><span>${where}</span>
     <button class="link" @click=${present}
       >${guide.isPresented ? 'End presenting' : 'Present'}</button>

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { plain, type Table } from '../../state/content/format';
+import { toLesson } from '../../state/place';
 import type { MakeView } from '../../ui/view';
 import styles from './table-view.css?inline';
 import { withTerms } from './terms';
@@ -12,15 +13,8 @@ type Deps = Pick<App, 'ui' | 'guide'>;
 /** With more characters than this, the rows become cards on a narrow screen. */
 const WORDY = 300;
 
-function lessonLink({ ui, guide }: Deps, number: number): TemplateResult {
-  const open = async () => {
-    const { LESSONS } = await import('../../state/content/lessons');
-    const lesson = LESSONS[number - 1];
-    if (!lesson) throw new Error(`There is no lesson ${number}. The last is ${LESSONS.length}.`);
-    await guide.open(lesson.scenario);
-  };
-  return html`<button class="link" @click=${() => ui.guard(open())}>Lesson ${number}</button>`;
-}
+const lessonLink = ({ ui }: Deps, number: number): TemplateResult =>
+  html`<button class="link" @click=${ui.link(toLesson(number))}>Lesson ${number}</button>`;
 
 function table(app: Deps, { columns, rows }: Table): TemplateResult {
   const hasLinks = rows.some(({ lesson }) => lesson);

@@ -14,7 +14,6 @@ export interface Context {
   show(name: string): void;
   /** Shows the run of the current question in place of the page. */
   watch(): void;
-  close(): void;
 }
 
 export interface Page {

@@ -3,10 +3,10 @@
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
 import { drawNamed, drawsOf, parseSet, type QuestionSet } from '../../../shared/practice/sets.ts';
 import type { App } from '../../state/app';
+import type { PracticePage } from '../../state/place';
 import type { Cover } from '../../state/ui-state';
 import { adopt } from '../../ui/adopt';
 import coverStyles from '../../ui/cover.css?inline';
-import type { PracticePlace } from './entry';
 import { figureStyles } from './figures';
 import { Generator } from './generator';
 import { MyProgress } from './my-progress';
@@ -16,6 +16,7 @@ import problemStyles from './problem.css?inline';
 import { ProblemForm } from './problem-form';
 import { Quiz } from './quiz';
 import { SetForm } from './set-form';
+import { loadDraft, storeDraft } from './storage';
 
 /** By their names in the address. Any other name is that of a set. */
 const PAGES = new Map<string, { title: string; make(context: Context): Page }>([
@@ -25,15 +26,21 @@ const PAGES = new Map<string, { title: string; make(context: Context): Page }>([
   ['progress', { title: 'My progress', make: (context) => new MyProgress(context) }],
 ]);
 
-export function openPractice(app: App, host: LitElement, place: PracticePlace): void {
-  const [name, question] = [place.practice ?? '', place.question ?? ''];
+/** Shows a page of practice. If `open` is practice already, its pages keep their state. */
+export function openPractice(
+  app: App,
+  host: LitElement,
+  page: PracticePage,
+  open: Cover | null,
+): Cover {
+  const { name, isWatching } = page;
+  const question = page.question || (name ? '' : String(loadDraft('question') ?? ''));
   // An invalid link must not leave an empty page open.
   const draws = PAGES.has(name) ? null : drawsOf(setNamed(name));
   if (question) drawNamed(question, draws);
-  if (!(app.ui.cover instanceof Practice)) app.ui.cover?.close();
-  const practice = app.ui.cover instanceof Practice ? app.ui.cover : new Practice(app, host);
-  app.ui.cover = practice;
-  practice.show(name, question, typeof place.watch === 'string');
+  const practice = open instanceof Practice ? open : new Practice(app, host);
+  practice.show(name, question, isWatching);
+  return practice;
 }
 
 function setNamed(name: string): QuestionSet {
@@ -67,7 +74,6 @@ class Practice implements Cover, Context {
     const { signal } = this.#listeners;
     window.addEventListener('drop', this.#dropped, { signal, capture: true });
     window.addEventListener('storage', this.#stored, { signal });
-    app.ui.guard(app.playback.pause());
     this.changed('.practice');
   }
 
@@ -76,10 +82,8 @@ class Practice implements Cover, Context {
     return page instanceof Quiz ? page : undefined;
   }
 
-  get place(): Cover['place'] {
-    const question = this.#current?.address;
-    if (!question) return { practice: this.#name };
-    return { practice: this.#name, question, ...(this.#isWatching && { watch: '' }) };
+  get title(): string {
+    return `Practice: ${PAGES.get(this.#name)?.title ?? 'A set of questions'}`;
   }
 
   /** Without `question`, a page of questions stays where it was. */
@@ -106,16 +110,17 @@ class Practice implements Cover, Context {
     this.changed();
   };
 
-  close = (): void => {
+  stop(): void {
     this.generator.stop();
     this.#listeners.abort();
     this.#removeStyles();
-    this.app.ui.cover = null;
-    this.changed('button:is(.scenario, .to-course)');
-  };
+  }
 
   changed(focus?: string): void {
-    this.app.ui.changed();
+    if (this.#listeners.signal.aborted) return;
+    const [name, question, isWatching] = [this.#name, this.#current?.address, this.#isWatching];
+    if (!name && question) storeDraft('question', question);
+    this.app.ui.adjust({ page: { kind: 'practice', name, question, isWatching } });
     if (!focus) return;
     this.host.requestUpdate();
     void this.host.updateComplete.then(() => {
@@ -138,23 +143,21 @@ class Practice implements Cover, Context {
   };
 
   #keys = (event: KeyboardEvent): void => {
-    // The playground's shortcuts must not act on the ring behind this page.
-    event.stopPropagation();
     if (this.#isWatching && event.key === 'Escape') this.#back();
   };
 
-  template(): TemplateResult {
+  template(header: unknown): TemplateResult {
     const page = this.#pages.get(this.#name);
     const watched = this.#isWatching && this.#current?.scenario;
     const back = html`<button class="btn back" @click=${this.#back}>Back to the question</button>`;
-    const close = html`<button class="btn" @click=${this.close}>Close</button>`;
+    const close = html`<button class="btn" @click=${this.app.ui.link({})}>Close</button>`;
     const run = html`<dynamo-playground layout="learn" theme=${this.host.dataset.theme ?? 'dark'}
       .guideExit=${{ label: 'Done', leave: this.#back }} .scenario=${JSON.stringify(watched)}
       ></dynamo-playground>`;
     return html`<div class="cover practice" tabindex="-1"
         @keydown=${this.#keys} @paste=${(event: Event) => event.stopPropagation()}>
-      <header class="cover-head"><h1>Practice</h1>
-        ${watched ? back : [this.#tabs(), close]}</header>
+      ${header}<section class="cover-head" aria-label="Pages of practice"><h1>Practice</h1>
+        ${watched ? back : [this.#tabs(), close]}</section>
       <main class=${watched ? 'watched' : 'column'}
         >${watched ? run : (page?.template() ?? nothing)}</main></div>`;
   }

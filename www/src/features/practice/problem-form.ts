@@ -6,7 +6,7 @@ import type { Problem } from '../../../shared/practice/problem.ts';
 import { type Answer, scenarioOfProblem, WRITE } from '../../../shared/practice/problem-answer.ts';
 import { BUILD } from '../../engine/report';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { DIGEST_VERSION, openRun, writeRun } from '../../state/share';
+import { DIGEST_VERSION, writeRun } from '../../state/share';
 import { addressWith, type Context, errorLine, linkRow, messageOf, type Page, typed } from './page';
 import { type Field, ProblemDraft } from './problem-draft';
 import { answerPart, tablePart } from './problem-parts';
@@ -98,8 +98,7 @@ export class ProblemForm implements Page {
     await this.#ring;
     const { app } = this.context;
     if (!this.#link) return;
-    await openRun(app, new URL(this.#link).hash).catch(app.ui.say);
-    this.context.close();
+    app.ui.guard(app.ui.go({ subject: { kind: 'scenario', id: this.#link } }));
   };
 
   #endTyping = (): void => {

@@ -5,6 +5,7 @@ import type { SearchAnswer } from '../../../shared/search';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { OWN } from '../../state/place';
 import { count } from '../../state/text';
 import { sign } from '../../ui/sign';
 import type { MakeView, View } from '../../ui/view';
@@ -194,17 +195,13 @@ class BreakIt implements View {
   /** The counterexample is an ordinary scenario with a guide. */
   #show({ scenario }: SearchAnswer): void {
     const { ui, guide } = this.app;
-    ui.showView('');
-    ui.guard(guide.open(scenario as ScenarioJson));
+    ui.guard(ui.go({ subject: OWN, load: () => guide.open(scenario as ScenarioJson) }));
   }
 
   #try(question: Question): void {
     const { ui } = this.app;
-    const open = async () => {
-      await new Attempt(this.app).open(asPuzzle(question));
-      ui.showView('puzzles');
-    };
-    ui.guard(open());
+    const load = () => new Attempt(this.app).open(asPuzzle(question));
+    ui.guard(ui.go({ subject: OWN, layout: 'learn', view: 'puzzles', load }));
   }
 }
 

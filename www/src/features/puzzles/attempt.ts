@@ -125,10 +125,9 @@ export class Attempt {
 
   /** Opens a puzzle, or a solution, just before its first fault can happen. */
   async open(question: Question): Promise<void> {
-    const { playback, actions, ui } = this.app;
+    const { playback, actions } = this.app;
     this.reset();
     await playback.pause();
-    ui.areControlsOpen = false;
     await actions.load(question);
     await playback.seek(question.search.from_ms);
   }

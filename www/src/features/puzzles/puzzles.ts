@@ -2,7 +2,6 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { FIRST_MINUTE } from '../../state/content/scenarios';
 import { isLearn } from '../../state/layout';
 import type { ControllingView, NodeAction, View } from '../../ui/view';
 import { Attempt } from './attempt';
@@ -58,17 +57,16 @@ export class Puzzles implements ControllingView {
       marker: (way) => ifOpen(way < 0 ? attempt.undo : attempt.skip)(),
       kill: ifOpen(() => this.#kill()),
     };
-    app.ui.layout = 'learn';
-    if (app.guide.isLesson) app.guide.close();
     app.ui.on('opened', this.#opened);
     app.ui.guard(app.playback.pause());
     if (attempt.question.search.puzzle) this.#enter();
-    else this.#focus = '[data-main]';
+    this.#focus = this.#open ? 'h2' : '[data-main]';
   }
 
   template(): TemplateResult {
     if (!this.#open) {
-      return puzzleList(({ question }) => this.#choose(question), this.#back);
+      const back = this.app.ui.link({ subject: { kind: 'first-minute' } });
+      return puzzleList(({ question }) => this.#choose(question), back);
     }
     const { play, ring } = this.#open;
     const isOver = play.isDefending || (this.#attempt.isOver && !this.#attempt.isBusy);
@@ -126,10 +124,13 @@ export class Puzzles implements ControllingView {
       void this.#open?.play.findBest();
       this.app.ui.changed();
     };
-    if (!this.#isOpening) this.app.ui.guard(open());
+    const { ui, run } = this.app;
+    const other = question.title !== run.source.title && puzzleOf(question);
+    if (other) ui.guard(ui.go({ subject: { kind: 'puzzle', id: other.id } }));
+    else if (!this.#isOpening) ui.guard(open());
   }
 
-  /** Any run can be opened meanwhile: from the menu, or by the browser's Back button. */
+  /** Any run can be opened meanwhile: by a script, or by the browser's Back button. */
   #opened = (): void => {
     this.#attempt.reset();
     if (this.#attempt.question.search.puzzle) this.#enter();
@@ -142,10 +143,9 @@ export class Puzzles implements ControllingView {
       return;
     }
     this.#open?.play.close();
-    this.app.ui.areControlsOpen = false;
     const ways = {
       open: (question: Question) => this.#choose(question),
-      list: this.#list,
+      list: this.app.ui.link({ subject: { kind: 'puzzles' } }),
       focus: (selector: string) => {
         this.#focus = selector;
         (this.host.shadowRoot?.activeElement as HTMLElement | null)?.blur();
@@ -159,19 +159,6 @@ export class Puzzles implements ControllingView {
     if (isUntouched(this.#attempt.question)) void play.findBest();
     this.app.ui.changed();
   }
-
-  #list = (): void => {
-    this.#close();
-    this.#focus = '[data-main]';
-    this.app.ui.changed();
-  };
-
-  /** A puzzle's run makes no sense without its controls. */
-  #back = (): void => {
-    const { ui, actions } = this.app;
-    if (this.#attempt.question.search.puzzle) ui.guard(actions.load(FIRST_MINUTE));
-    else ui.showView('');
-  };
 
   #close(): void {
     this.#attempt.reset();

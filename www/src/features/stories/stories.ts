@@ -146,6 +146,14 @@ export class Storyteller implements Stories {
     return op && (op.stale || op.error) ? finder.request(op) : null;
   }
 
+  bookmark(): Showing | undefined {
+    return this.story ? { ...this.story, first: this.player.at, autoplays: false } : undefined;
+  }
+
+  reopen(bookmark: object): Promise<void> {
+    return this.#open(async () => ({ ...(bookmark as Showing), another: undefined }), NO_EXAMPLE);
+  }
+
   move(by: -1 | 1): void {
     this.app.ui.guard(this.player.move(by));
   }

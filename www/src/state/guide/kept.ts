@@ -1,17 +1,8 @@
-/** Where a reader stands, for when this tab is loaded again. It stays in the tab. */
+/** Reads the open lesson that releases up to 0.6.0 stored apart from its run. */
 
 import type { Reading } from './reading';
 
 const STORED_AS = 'dynamo-playground.lesson';
-
-export function keepReading(reading: Reading | null, script: string): void {
-  try {
-    if (reading) sessionStorage.setItem(STORED_AS, JSON.stringify({ reading, script }));
-    else sessionStorage.removeItem(STORED_AS);
-  } catch {
-    // Nothing may be kept, or not so much: then the lesson offers its first step.
-  }
-}
 
 /** What was kept of this very run; nothing where another one is shown. */
 export function readingOf(script: string): Reading | null {
@@ -20,6 +11,7 @@ export function readingOf(script: string): Reading | null {
       reading: Reading;
       script: string;
     } | null;
+    sessionStorage.removeItem(STORED_AS);
     return kept?.script === script && Array.isArray(kept.reading.traces) ? kept.reading : null;
   } catch {
     return null;

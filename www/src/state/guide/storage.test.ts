@@ -1,8 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { LESSONS_KEY } from '../content/storage-keys';
 import { keepDone, storedProgress } from './done';
-import { keepReading, readingOf } from './kept';
-import type { Reading } from './reading';
+import { readingOf } from './kept';
 
 beforeEach(() => {
   const items = new Map<string, string>();
@@ -26,14 +25,13 @@ test.each(['null', '7', '{'])('stored progress of %s counts as none', (text) => 
   expect(storedProgress()).toEqual({});
 });
 
-test('a reading belongs to one run, and is removed when its guide closes', () => {
-  const reading = { at: 2, traces: [] } as unknown as Reading;
-  keepReading(reading, 'run');
-  expect([readingOf('run'), readingOf('other')]).toEqual([reading, null]);
-  keepReading(null, 'run');
-  expect(sessionStorage.getItem('dynamo-playground.lesson')).toBe(null);
-  for (const damaged of [{}, 'x']) {
-    keepReading(damaged as Reading, 'run');
-    expect(readingOf('run')).toBe(null);
-  }
+test('the reading that an earlier release stored opens once, and only for its run', () => {
+  const reading = { at: 2, traces: [] };
+  const read = (stored: unknown, script: string) => {
+    const text = JSON.stringify({ reading: stored, script: 'run' });
+    sessionStorage.setItem('dynamo-playground.lesson', text);
+    return readingOf(script);
+  };
+  expect([read(reading, 'run'), readingOf('run')]).toEqual([reading, null]);
+  expect([read(reading, 'other'), read({}, 'run'), read('x', 'run')]).toEqual([null, null, null]);
 });

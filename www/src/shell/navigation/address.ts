@@ -1,0 +1,89 @@
+/**
+ * Writes the place to the address and the browser's history, and follows Back and Forward. Each run
+ * that the user leaves has a history entry too, even under the same address.
+ */
+
+import type { App } from '../../state/app';
+import { destinationAt, type Entry } from './arrival';
+import { PLACE_PARAMETERS, paramsIn, paramsOf } from './parameters';
+import type { Router } from './router';
+
+export class Address {
+  readonly #listeners = new AbortController();
+  /** The value of `#key` for the current entry; null while the page follows the address. */
+  #entryKey: string | null = null;
+  #written = '';
+  #hash = location.hash;
+  /** What the page showed on arrival. A link stays in the address for as long as it shows that. */
+  #linked: string | undefined;
+  #hasArrived = false;
+
+  constructor(
+    private readonly app: App,
+    private readonly router: Router,
+  ) {
+    const { signal } = this.#listeners;
+    window.addEventListener('popstate', this.#popped, { signal });
+    window.addEventListener('pagehide', router.save, { signal });
+    // A phone may discard a hidden tab without `pagehide`.
+    document.addEventListener('visibilitychange', router.save, { signal });
+    void app.session.settled().then(() => {
+      this.#hasArrived = true;
+      this.update();
+    });
+  }
+
+  stop(): void {
+    this.router.save();
+    this.#listeners.abort();
+  }
+
+  /** Call it after each render. */
+  update(): void {
+    const { ui, run, guide, past } = this.app;
+    const isCurrent = this.#hasArrived && !this.#listeners.signal.aborted;
+    // Without a run, the address must stay as it is for another attempt.
+    if (!isCurrent || this.router.isBusy || !run.kept || location.hash !== this.#hash) return;
+    const step = guide.isLesson ? guide.at : undefined;
+    const entry: Entry = { subject: ui.place.subject, run: past.id, step };
+    const path = location.pathname + this.#query();
+    const shown = JSON.stringify([entry, path, this.#hash && run.kept.length]);
+    if (shown === this.#written) return;
+    this.#linked ??= shown;
+    const how = this.#entryKey === null || this.#entryKey === this.#key ? 'replace' : 'push';
+    try {
+      history[`${how}State`](entry, '', path + (shown === this.#linked ? this.#hash : ''));
+    } catch {
+      // A sandboxed frame may not change its address.
+    }
+    [this.#written, this.#entryKey, this.#hash] = [shown, this.#key, location.hash];
+  }
+
+  /** Changes whenever Back should lead to what was shown before. */
+  get #key(): string {
+    const { ui, past } = this.app;
+    const { page, draft, subject, view } = ui.place;
+    if (page) return JSON.stringify(paramsOf(ui.place, false));
+    // The shop's comparison fills the page.
+    return draft ?? `${past.id} ${subject.kind === 'shop' && view === 'compare'}`;
+  }
+
+  #query(): string {
+    const { ui, guide } = this.app;
+    const others = [...new URLSearchParams(location.search)].filter(([name, value]) =>
+      name === 'layout' ? value === ui.layout : !PLACE_PARAMETERS.some((one) => one === name),
+    );
+    const own = Object.entries(paramsOf(ui.place, guide.isLesson)) as string[][];
+    const query = `${new URLSearchParams([...own, ...others])}`;
+    return query && `?${query.replace(/=(?=&|$)/g, '')}`;
+  }
+
+  /** Another fragment restarts the whole page, so this leaves it alone. */
+  #popped = ({ state }: PopStateEvent): void => {
+    if (location.hash !== this.#hash) return;
+    const { app, router } = this;
+    const to = destinationAt(app, router.visits, paramsIn(location.search), state ?? {});
+    [this.#entryKey, this.#written] = [null, ''];
+    app.ui.guard(router.go(to.page ? { page: to.page } : to));
+  };
+}

@@ -1,0 +1,116 @@
+/** Converts between a place and the parameters of an address, which the element's attributes share. */
+
+import { splitTitle } from '../../state/content/scenarios';
+import { isLayoutName } from '../../state/layout';
+import type { Destination, LayoutName, Page, Place, Subject } from '../../state/place';
+import { VIEWS } from '../views';
+
+/** The parameters that say what is open. docs/layouts.md describes them. */
+export const PLACE_PARAMETERS = [
+  'explore',
+  'scenario',
+  'lesson',
+  'puzzle',
+  'view',
+  'editor',
+  'lab',
+  'practice',
+  'question',
+  'watch',
+  'course',
+  'scenarios',
+] as const;
+
+export type Params = { [Name in (typeof PLACE_PARAMETERS)[number] | 'layout']?: string | null };
+
+export const paramsIn = (query: string): Params => Object.fromEntries(new URLSearchParams(query));
+
+/** A flag counts with any value, even an empty one. */
+const isSet = (value: unknown): value is string => typeof value === 'string';
+
+/** Returns the subject that a view is by itself, if it does not show the run. */
+export function subjectOfView(view?: string | null): Subject | undefined {
+  if (view === 'puzzles') return { kind: 'puzzles' };
+  const row = VIEWS.find(({ id }) => id === view);
+  return row?.isFigure ? { kind: 'figure', id: row.id } : undefined;
+}
+
+function subjectIn(params: Params): Subject | undefined {
+  for (const kind of ['lesson', 'puzzle', 'scenario'] as const) {
+    const id = params[kind]?.trim();
+    if (id) return { kind, id };
+  }
+  return isSet(params.explore) ? { kind: 'shop' } : undefined;
+}
+
+function pageIn({ lab, practice, question, watch, course, scenarios }: Params): Page | undefined {
+  if (isSet(scenarios)) return { kind: 'scenarios' };
+  if (isSet(course)) return { kind: 'course' };
+  if (lab) return { kind: 'lab', name: lab };
+  if (!isSet(practice)) return undefined;
+  return { kind: 'practice', name: practice, question: question ?? '', isWatching: isSet(watch) };
+}
+
+function layoutIn({ view, puzzle, layout }: Params): LayoutName | undefined {
+  // Only Learn has the controls of a puzzle.
+  if (view === 'puzzles' || (puzzle && layout)) return 'learn';
+  return isLayoutName(layout) ? layout : undefined;
+}
+
+/** Leaves out an invalid view or layout, which `checkParams` reports. */
+export const destinationOf = (params: Params): Destination => ({
+  subject: subjectIn(params),
+  page: pageIn(params),
+  view: VIEWS.find(({ id }) => id === params.view)?.id,
+  layout: layoutIn(params),
+  draft: isSet(params.editor) ? '' : undefined,
+});
+
+export function checkParams({ view, layout }: Params): void {
+  const ids = VIEWS.map(({ id }) => id);
+  if (view && !ids.includes(view)) {
+    throw new Error(`view: found ${view}, allowed ${ids.join(', ')}`);
+  }
+  if (layout && !isLayoutName(layout)) {
+    throw new Error(`layout: found ${layout}, allowed learn, explore`);
+  }
+}
+
+function paramsOfPage(page: Page): Params {
+  if (page.kind === 'lab') return { lab: page.name };
+  if (page.kind !== 'practice') return { [page.kind]: '' };
+  const { name, question, isWatching } = page;
+  return { practice: name, ...(question && { question }), ...(isWatching && { watch: '' }) };
+}
+
+/** With `isGuided`, the steps of a guide choose the view, so the address names none. */
+export function paramsOf({ subject, view, draft, page }: Place, isGuided: boolean): Params {
+  if (page) return paramsOfPage(page);
+  const { kind, id } = subject;
+  const isImplied = ['', 'ring'].includes(view) || (view === 'puzzles' && kind !== 'puzzles');
+  return {
+    ...(kind === 'shop' && { explore: '' }),
+    ...(id && kind !== 'figure' && { [kind]: id }),
+    ...(!isImplied && !isGuided && { view }),
+    ...(draft !== null && { editor: '' }),
+  };
+}
+
+/** Returns the parts of the stage's title, with the most specific one first. */
+export function titleOf(place: Place, runTitle: string, isGuided: boolean): string[] {
+  const [topic] = splitTitle(runTitle);
+  const params = paramsOf({ ...place, page: null }, isGuided);
+  const view = VIEWS.find(({ id }) => id === params.view)?.name ?? '';
+  const subject = {
+    'first-minute': '',
+    'six-nodes': topic,
+    shop: 'Explore',
+    lesson: `Lesson ${place.subject.id}: ${topic}`,
+    figure: 'Figure',
+    puzzles: '',
+    puzzle: `Puzzle: ${runTitle}`,
+    scenario: runTitle,
+    own: topic || 'Your scenario',
+  }[place.subject.kind];
+  return [place.draft === null ? '' : 'Editor', view, subject].filter(Boolean);
+}

@@ -1,0 +1,257 @@
+/**
+ * Leaves one place and enters another. Leaving stores a visit and closes everything that belongs to
+ * the place, so no feature has to undo another's state.
+ */
+
+import type { App } from '../../state/app';
+import { CommandQueue } from '../../state/guide/queue';
+import { type Destination, isSameSubject, OWN, type Page, type Subject } from '../../state/place';
+import type { Stories } from '../../state/stories';
+import type { Visit, Visits } from '../../state/visits';
+import { subjectOfView } from './parameters';
+import { type Start, startOf, subjectOf } from './subjects';
+
+/** The parts of the page that a place opens. */
+export interface Surface {
+  closePanels(): void;
+  closeView(): void;
+  /** Loads a page's code, and returns the function that shows it. */
+  loadPage(page: Page): Promise<() => void>;
+  closePage(): void;
+  /** Returns the id of the draft that it has opened. */
+  openEditor(draft: string): Promise<string>;
+  closeEditor(): void;
+  loadStories(): Promise<Stories>;
+}
+
+const isFinished = ({ run: { reading } }: Visit): boolean =>
+  reading?.phase === 'over' && reading.at + 1 === reading.scenario.guide?.length;
+
+export class Router {
+  readonly #queue = new CommandQueue();
+  #latest: Destination = {};
+  #pending = 0;
+  /** Whether time stands only because a page covers the stage. */
+  #isHeld = false;
+  #checksum: string | undefined;
+  /** The value of `#identity` for which the subject is known. */
+  #known = '';
+  /** The stage as it was before the latest change that may lead to another subject. */
+  #before: Visit | null = null;
+
+  constructor(
+    private readonly app: App,
+    private readonly surface: Surface,
+    readonly visits: Visits,
+  ) {
+    const { ui, past, guide } = app;
+    ui.go = this.go;
+    past.onLeave = this.#remember;
+    ui.on('replacing', () => guide.isLesson && this.#remember());
+    ui.on('opened', () => {
+      const isEdited = ui.place.draft !== null && !this.#queue.isBusy;
+      if (isEdited) this.#become(OWN);
+    });
+    ui.on('change', this.#followRun);
+  }
+
+  get isBusy(): boolean {
+    return this.#pending > 0;
+  }
+
+  /** If the destination cannot be opened, this throws, and the stage keeps its run. */
+  go = async (to: Destination): Promise<void> => {
+    const { ui } = this.app;
+    const { page, ...stage } = to;
+    this.#latest = to;
+    this.#pending += 1;
+    this.surface.closePanels();
+    if (to.run !== undefined) this.#queue.clear();
+    ui.dismissNotice();
+    // A page does not wait for the stage, which may still be loading the engine.
+    const changesStage = Object.values(stage).some((value) => value !== undefined);
+    const results = await Promise.allSettled([
+      changesStage && this.#queue.push(() => this.#enterStage(to)),
+      page && this.surface.loadPage(page).then((show) => to === this.#latest && show()),
+    ]);
+    const hasPage = page && results[1].status === 'fulfilled';
+    if (!hasPage && to === this.#latest) this.surface.closePage();
+    this.#pending -= 1;
+    if (!this.isBusy) this.#holdTimeBehindPage();
+    ui.changed();
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  };
+
+  /** Stores all places for a reload. */
+  save = (): void => {
+    this.visits.save(this.#queue.isBusy ? null : this.#visit());
+    this.app.past.runs.save();
+  };
+
+  get #isPlaying(): boolean {
+    const { player, beats } = this.app.playback;
+    return this.#isHeld || (player.playing && !beats.isGoing);
+  }
+
+  #holdTimeBehindPage(): void {
+    const { ui, playback, going } = this.app;
+    const { player, beats } = playback;
+    if (!ui.place.page) {
+      if (this.#isHeld) playback.play();
+      this.#isHeld = false;
+    } else if (player.playing || beats.isGoing || going.isOn || ui.isSpotlightMoving) {
+      this.#isHeld = this.#isPlaying;
+      ui.guard(playback.pause());
+    }
+  }
+
+  #visit(): Visit | null {
+    const { ui, past } = this.app;
+    const { page, ...stage } = ui.place;
+    const run = past.here;
+    if (!run) return null;
+    return {
+      ...stage,
+      run,
+      asked: { ...ui.asked },
+      isPlaying: this.#isPlaying,
+      key: ui.isKeyChosen ? ui.selection.key : undefined,
+      story: ui.stories?.bookmark(),
+      checksum: this.#checksum,
+    };
+  }
+
+  async #enterStage(to: Destination): Promise<void> {
+    const { ui, guide } = this.app;
+    const wasPresented = guide.isPresented;
+    this.#before = this.#visit();
+    const resumed = to.subject || to.load ? await this.#enterSubject(to) : undefined;
+    const isPresented = to.isPresented ?? (to.run === undefined ? wasPresented : guide.isPresented);
+    guide.present(isPresented && guide.isLesson);
+    ui.adjust({ layout: to.layout ?? ui.layout, view: to.view ?? ui.view });
+    if (to.subject || to.load) this.#known = this.#identity;
+    const open = resumed?.draft ?? ui.place.draft;
+    await this.#showDraft(to.draft === null ? null : to.draft || (open ?? to.draft ?? null));
+    if (resumed?.story && !ui.view) await (await this.surface.loadStories()).reopen(resumed.story);
+  }
+
+  async #showDraft(draft: string | null): Promise<void> {
+    const { ui, guide } = this.app;
+    if (draft === ui.place.draft) return;
+    this.surface.closeEditor();
+    if (draft === null) return;
+    // The editor is a panel of Explore, beside the run.
+    guide.present(false);
+    const view = subjectOfView(ui.view) && !guide.isLesson ? '' : ui.view;
+    ui.adjust({ draft: await this.surface.openEditor(draft), layout: 'explore', view });
+  }
+
+  /** Returns the visit that it has resumed, if any. */
+  async #enterSubject(to: Destination): Promise<Visit | undefined> {
+    const { ui, past } = this.app;
+    const found = to.subject && (await startOf(this.app, to.subject, to.step));
+    const start = { ...found, load: to.load ?? found?.load } as Start;
+    const here = this.#visit();
+    const visit = this.#visitFor(to, start, here);
+    if (!visit || visit !== here) await this.#replaceStage(start, visit, to, here);
+    // Back also returns to an earlier branch or seed of a subject.
+    if (to.run && to.run !== past.id) await past.stepTo(to.run);
+    if (!start.subject) ui.adjust({ subject: await this.#identify() });
+    return visit === here ? undefined : visit;
+  }
+
+  #visitFor(to: Destination, { subject, checksum }: Start, here: Visit | null): Visit | undefined {
+    if (!subject || to.load || to.isFresh) return undefined;
+    const stored = this.visits.find(subject, to.run);
+    const isNamed = stored && stored.run.id === to.run && here?.run.id !== to.run;
+    const visit = here && isSameSubject(here.subject, subject) && !isNamed ? here : stored;
+    if (!visit || visit.checksum !== checksum) return undefined;
+    // Choosing a finished guide starts it again, whereas Back returns to its end.
+    return to.run === undefined && isFinished(visit) ? undefined : visit;
+  }
+
+  async #replaceStage(start: Start, visit: Visit | undefined, to: Destination, here: Visit | null) {
+    const { ui, past } = this.app;
+    await this.#leaveStage(here);
+    const layout = to.layout ?? visit?.layout ?? start.layout ?? ui.layout;
+    ui.adjust({ subject: start.subject ?? OWN, layout });
+    this.#checksum = start.checksum;
+    try {
+      if (visit) return await this.#resume(visit);
+      await start.load();
+      past.identify();
+      if (start.view) ui.showView(start.view);
+    } catch (error) {
+      if (here) await this.#resume(here);
+      throw error;
+    }
+  }
+
+  async #leaveStage(here: Visit | null): Promise<void> {
+    const { ui, playback, going } = this.app;
+    if (!here) return;
+    this.visits.add(here);
+    this.surface.closeEditor();
+    ui.showView('');
+    this.surface.closeView();
+    [ui.asked, ui.areControlsOpen, this.#isHeld] = [{}, false, false];
+    going.stop();
+    await playback.hold();
+  }
+
+  async #resume(visit: Visit): Promise<void> {
+    const { ui, run, actions, past, playback, guide } = this.app;
+    const { subject, layout, view, key } = visit;
+    ui.asked = { ...visit.asked };
+    try {
+      await actions.restore(visit.run, run.acted);
+    } finally {
+      // A visit that cannot be restored must not block its subject.
+      if (!run.fatal) this.visits.remove(visit);
+    }
+    past.identify(visit.run);
+    this.#checksum = visit.checksum;
+    ui.adjust({ subject, layout, view });
+    if (key && key !== ui.selection.key) ui.select({ tab: 'key', key });
+    if (visit.isPlaying && !guide.isLesson) playback.play();
+  }
+
+  // ── runs that open without `go`: by a script, the settings, the editor or the timeline ──────
+
+  #remember = (): void => {
+    if (!this.#queue.isBusy) this.#before = this.#visit();
+  };
+
+  /** Changes whenever the stage may have come to show another subject. */
+  get #identity(): string {
+    const { run, guide, ui } = this.app;
+    return JSON.stringify([run.source.title, guide.isLesson || subjectOfView(ui.view)]);
+  }
+
+  #identify(): Promise<Subject> {
+    const { run, guide, ui } = this.app;
+    return subjectOf(run.source, guide.reading !== null, ui.view).catch(() => OWN);
+  }
+
+  #followRun = (): void => {
+    const identity = this.#identity;
+    if (this.isBusy || identity === this.#known || !this.app.run.kept) return;
+    this.#known = identity;
+    void this.#identify().then((subject) => {
+      if (!this.#queue.isBusy && identity === this.#identity) this.#become(subject);
+    });
+  };
+
+  #become(subject: Subject): void {
+    const { ui, past, guide } = this.app;
+    const [before, left] = [this.#before, ui.place.subject];
+    if (isSameSubject(subject, left)) return;
+    if (before && isSameSubject(before.subject, left)) {
+      // The editor stays with the text that it has run.
+      this.visits.add({ ...before, draft: null });
+      if (before.run.id === past.id) past.identify();
+    }
+    [this.#before, this.#checksum] = [null, undefined];
+    ui.adjust({ subject, view: left.kind === 'lesson' && !guide.isLesson ? '' : ui.view });
+  }
+}
