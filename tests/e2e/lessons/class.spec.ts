@@ -166,7 +166,7 @@ test(
 
     await phone.getByRole('button', { name: 'bread' }).click();
     // Not refused: the shelf waits until the ring has formed.
-    await expect(page.getByText('K1 put bread into cart:ann', { exact: true })).toBeVisible(soon);
+    await expect(page.getByText('K1 added bread to cart:ann', { exact: true })).toBeVisible(soon);
     // What nobody took from the shelf waits until the teacher looks.
     await phone.getByText('Send a request…').click();
     await phone.getByLabel('Value', { exact: true }).fill('<b>x</b>');
@@ -174,6 +174,13 @@ test(
     await expect(page.getByText('K1 put (8 characters) into cart:ann')).toBeVisible(soon);
     const replica = page.locator('.label.stored[data-of="K1"]');
     await expect(replica).toHaveAccessibleName(/\(8 characters\)/, soon);
+    // The form has not read the cart, so its put replaces nothing.
+    const siblings = page.getByRole('list', { name: 'Siblings' }).getByRole('listitem');
+    await expect(siblings).toHaveCount(2, soon);
+    await phone.getByRole('button', { name: 'tea' }).click();
+    const cart = page.getByRole('region', { name: 'Cart' });
+    await expect(cart).toHaveText('In the cart: bread, tea, (8 characters)', soon);
+    await expect(page.getByText('K1 added tea to cart:ann')).toBeVisible(soon);
     await expect(page.locator('.app')).not.toContainText('<b>');
     await page.reload();
     await page.getByRole('button', { name: 'Show typed text' }).click();
@@ -192,8 +199,8 @@ test(
     await expect(async () => {
       const { title, script } = await scenario();
       expect(title).toContain('a replay on a simulated network');
-      expect(script.filter((line: object) => 'put' in line)).toHaveLength(2);
-      expect(script.findLast((line: object) => 'put' in line).put.context).toBe('K1-p1');
+      expect(script.filter((line: object) => 'put' in line)).toHaveLength(3);
+      expect(script.findLast((line: object) => 'put' in line).put.context).toBe('K1-g2');
     }).toPass(soon);
     await expect(phone.getByText('You are K1.')).toBeVisible(soon);
     await agree([page, phone]);
@@ -214,15 +221,19 @@ test(
     for (const one of [page, phone]) await expect(one).toHaveURL(/#ring=class-\d{6}-\w{4}$/);
     await expect(other.getByRole('button', { name: 'bread' })).toBeEnabled(soon);
 
-    const unlocked = afterLeases(await suspend(phone));
+    const resume = await suspend(phone);
     await other.getByRole('button', { name: 'bread' }).click();
-    await unlocked;
+    const caption = page.getByTestId('caption');
+    await expect(caption).toContainText('K1 does not respond.', soon);
+    await afterLeases(resume);
+    await expect(caption).toContainText(/K1 is back.*up to date/, soon);
     await expect(page.locator('.label.stored[data-of="K1"]')).toHaveAccessibleName(/bread/, soon);
 
     for (const one of [page, phone]) await transition(one, 'pagehide');
     for (const one of [page, phone]) await transition(one, 'pageshow');
     await expect(page.getByRole('button', { name: /^Node \w+, up/ })).toHaveCount(3, soon);
     await phone.getByRole('button', { name: 'milk' }).click();
-    await expect(page.getByText('K1 put milk into cart:ann', { exact: true })).toBeVisible(soon);
+    await expect(page.getByText('K1 added milk to cart:ann', { exact: true })).toBeVisible(soon);
+    await expect(page.getByRole('region', { name: 'Cart' })).toContainText('bread, milk', soon);
   },
 );

@@ -6,7 +6,6 @@
 import type { nothing, TemplateResult } from 'lit';
 import type { OpView } from '../engine/types';
 import type { KeyPress } from './keys';
-import type { ClassFacts } from './narrator-live';
 import type { RunView } from './run-store';
 import type { UiState } from './ui-state';
 
@@ -37,17 +36,28 @@ export interface Classroom {
   end(): void;
 }
 
+/** A member of a class's ring, as one device sees it. */
+export interface ClassNode {
+  name: string;
+  isSilent: boolean;
+  /** Absent unless the node reports to this device. */
+  suspects?: string[];
+}
+
+/** A request of the page. `item` is set if it is the read or the write that adds an item to a cart. */
+export type CartOp = OpView & { item?: string };
+
 /** What the page of a live ring needs of the class whose devices are its nodes. */
 export interface RingClass {
   readonly title: string;
-  /** Whether to poll only the replicas of the key in the picture, instead of all nodes. */
+  /** Whether, in a large ring, to poll only the replicas of the key in the picture. */
   readonly pollsReplicasOnly?: boolean;
   /** Replaces the panel beside the ring. */
   panel(): Part;
   /** Drawn over the ring. */
   overlay?(): Part;
-  /** What the narrator tells of the class. */
-  facts(): ClassFacts;
+  /** Replaces the narrator's sentence, unless it is empty. */
+  caption(nodes: readonly ClassNode[]): string;
   /** Hides a key, value or name that somebody typed. */
   mask?(text: string): string;
   nodeActions?(node: string): { label: string; act(): unknown }[];
@@ -60,8 +70,9 @@ export interface ClassRing {
   readonly run: RunView;
   readonly ui: UiState;
   /** This device's own requests, newest first. */
-  requests(): readonly OpView[];
-  put(key: string, value: string): Promise<void>;
+  requests(): readonly CartOp[];
+  /** Sends a request through this device's node, and returns it with its outcome. */
+  request(request: Pick<CartOp, 'kind' | 'key' | 'value' | 'context' | 'item'>): Promise<CartOp>;
   requestForm(): TemplateResult;
   /** Rebuilds the picture, after the result of `mask` has changed. */
   update(): void;

@@ -282,7 +282,6 @@ const LEAVERS = { leavers: [...'GH'].map((name) => ({ name, isTransferring: name
 const STORED = { is: 'stored', button: 'Kill C' };
 const LOST = 'button wipe:ABC restart:ABC';
 const HANDED_OFF = 'button button button button';
-const presenter = (missing?: object) => ({ room: { role: 'presenter', missing } });
 const join = (uninformed: number[], updated_ms = 0) => ({
   news: { kind: 'join', about: 1, uninformed, updated_ms },
 });
@@ -290,15 +289,6 @@ const left = (at: number) => ({ departure: { node: 'G', at } });
 
 test.each<[string, Changes, object]>([
   ['button', {}, STORED],
-  ['button', { room: { role: 'participant', isLocked: true } }, { is: 'class-locked' }],
-  ['button', { room: { role: 'participant', isLocked: false } }, STORED],
-  ['button', presenter(), { is: 'class-size', members: 6 }],
-  ['button', { ...presenter(), members: '', isSettled: false }, { is: 'searching' }],
-  [
-    'button',
-    { ...presenter({ node: 'C' }), ACD: { suspects: ['C'] }, B: { suspects: [] } },
-    { is: 'class-missing', node: 'C', suspecting: 2, of: 3 },
-  ],
   ['button', { isSettled: false, isOwnRing: true }, { is: 'starting' }],
   ['button', { isSettled: false, ...SERVER }, { is: 'connecting' }],
   ['button', { isSettled: false, ownNode: { name: 'G' } }, { is: 'own-node', state: 'waiting' }],

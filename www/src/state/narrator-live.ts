@@ -1,4 +1,4 @@
-/** The narrator's part for a live ring: the page's connection, the members, and a class. */
+/** The narrator's part for a live ring: the page's connection and the members. */
 
 import type { Runtime } from '../../shared/observer/protocol';
 import type { News } from '../engine/news';
@@ -27,10 +27,6 @@ export interface LiveNode {
   isAbandoned: boolean;
   suspects?: string[];
 }
-
-export type ClassFacts =
-  | { role: 'participant'; isLocked: boolean }
-  | { role: 'presenter'; missing?: { node: string; isAsleep: boolean } };
 
 /** What the page knows of a live ring besides its snapshot. Times are `performance.now()`. */
 export interface LiveFacts {
@@ -64,7 +60,6 @@ export interface LiveFacts {
   focus: { op?: OpView; news?: News };
   /** The key in the picture, as it may be shown. Empty while the picture follows gossip. */
   key: string;
-  room?: ClassFacts;
 }
 
 /** The first minute ends by adding a node to a ring of at most this size. */
@@ -75,7 +70,7 @@ const namesOf = (nodes: readonly LiveNode[]): string[] => nodes.map(({ name }) =
 
 export function narrateLive(run: RunView, facts: LiveFacts): Narration {
   const { snap } = run;
-  const statement = classOf(facts) ?? connectionOf(facts, snap !== null && facts.isSettled);
+  const statement = connectionOf(facts, snap !== null && facts.isSettled);
   if (statement || !snap) return { statement: statement ?? { is: 'starting' } };
   const cart = new Cart(run, snap, facts.requests);
   return (
@@ -84,16 +79,6 @@ export function narrateLive(run: RunView, facts: LiveFacts): Narration {
     progressOf(facts, cart) ??
     restOf(facts, cart)
   );
-}
-
-function classOf({ room, nodes }: LiveFacts): Statement | undefined {
-  if (room?.role === 'participant') return room.isLocked ? { is: 'class-locked' } : undefined;
-  if (!room || nodes.length === 0) return undefined;
-  const { missing } = room;
-  if (!missing) return { is: 'class-size', members: nodes.length };
-  const others = nodes.filter(({ name, suspects }) => suspects && name !== missing.node);
-  const suspecting = others.filter(({ suspects }) => suspects?.includes(missing.node)).length;
-  return { is: 'class-missing', ...missing, suspecting, of: others.length };
 }
 
 /** Says why the page has no ring to show, if it has none. */

@@ -162,12 +162,6 @@ const SENTENCES: Sentences = {
   sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
   'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
   gossip: () => 'Every second, each node gossips with one other node, chosen at random.',
-  'class-size': ({ members }) =>
-    `A ring of ${count(members, 'device')}. Lock a phone, and see who notices.`,
-  'class-missing': ({ node, isAsleep, suspecting, of }) =>
-    `${node} ${isAsleep ? 'is asleep' : 'has disconnected'}. ` +
-    `${suspecting} of ${count(of, 'node')} ${suspecting === 1 ? 'suspects' : 'suspect'} it.`,
-  'class-locked': () => 'The presenter has locked all devices.',
 };
 
 export const sentenceOf = (statement: Statement): string =>

@@ -82,10 +82,7 @@ export type RingStatement =
   | { is: 'discarded'; client: string; value: string }
   | { is: 'sending'; client: string; via: string }
   | { is: 'other-key'; key: string }
-  | { is: 'gossip' }
-  | { is: 'class-size'; members: number }
-  | { is: 'class-missing'; node: string; isAsleep: boolean; suspecting: number; of: number }
-  | { is: 'class-locked' };
+  | { is: 'gossip' };
 
 export type Statement = CartStatement | RingStatement;
 

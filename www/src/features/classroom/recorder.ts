@@ -22,6 +22,8 @@ export interface Request {
   value?: string;
   /** The id of the request whose context was passed. */
   context?: string;
+  /** The item that this read or write adds to the cart. */
+  item?: string;
   outcome: string;
   /** By the presenter's clock, like all times of the record. */
   start: number;
@@ -80,7 +82,7 @@ export class Recorder {
     const id = `${node}-${(did.id ?? String(requests.length)).replace(/[^\w.]/g, '').slice(0, 32)}`;
     const kind = (['put', 'get', 'delete'] as const).find((one) => line[one]);
     if (!kind || this.isFull || requests.some((one) => one.id === id)) return;
-    const { key, value, context } = line[kind] as Record<string, unknown>;
+    const { key, value, context, item } = line[kind] as Record<string, unknown>;
     if (typeof key !== 'string' || !key) return;
     // Reports are delayed by different amounts, but a node's own requests keep their order.
     const previous = requests.findLast((one) => one.node === node)?.start ?? 0;
@@ -94,6 +96,7 @@ export class Recorder {
       start,
       end: start + Math.round(latency_ms),
       ...(kind === 'put' && { value: typeof value === 'string' ? value : '' }),
+      ...(typeof item === 'string' && { item }),
       ...(typeof context === 'string' && { context: `${node}-${context}` }),
     };
     requests.push(request);

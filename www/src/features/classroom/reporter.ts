@@ -1,7 +1,7 @@
 /** A participant's outbox: reports each request on the real ring until the presenter has it. */
 
 import type { Did } from '../../../shared/room-texts';
-import type { OpView } from '../../engine/types';
+import type { CartOp } from '../../state/classroom';
 
 const OUTBOX_MAX = 500;
 /** A message has at most 4,096 characters, and JSON may need six for one. */
@@ -29,7 +29,7 @@ export class Reporter {
   }
 
   /** Takes the node's recent requests, newest first. Returns true if the outbox changed. */
-  observe(ops: readonly OpView[], now: number): boolean {
+  observe(ops: readonly CartOp[], now: number): boolean {
     let isChanged = false;
     for (const op of [...ops].reverse()) {
       const { outcome, latency_ms } = op;
@@ -62,7 +62,7 @@ export class Reporter {
 
   #idOf = (name: string): string => `${name}.${this.#incarnation}`;
 
-  #lineOf({ kind, key, value, context }: OpView): Did['line'] {
+  #lineOf({ kind, key, value, context, item }: CartOp): Did['line'] {
     const isLong = JSON.stringify([key, value]).length > LINE_CHARS_MAX;
     const clip = (text: string) =>
       isLong && text.length > CLIPPED_CHARS
@@ -70,6 +70,6 @@ export class Reporter {
         : text;
     const written = kind === 'put' && { value: clip(value ?? '') };
     const basedOn = context && { context: this.#idOf(context) };
-    return { [kind]: { key: clip(key), ...written, ...basedOn } };
+    return { [kind]: { key: clip(key), ...written, ...basedOn, ...(item && { item }) } };
   }
 }

@@ -2,13 +2,15 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { ToSeat } from '../../../shared/room-texts';
-import type { ClassRing, RingClass } from '../../state/classroom';
+import { Cart } from '../../state/cart';
+import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
-import type { ClassFacts } from '../../state/narrator-live';
-import { GOODS } from './goods';
+import { GOODS, Shopper } from './cart';
+import { CartPanel } from './cart-panel';
 import { spaced } from './link';
 import { type Participant, participantIn } from './participant';
 import { type Report, Reporter } from './reporter';
+import { Attendance, eventCaption, restCaption } from './ring-caption';
 import { load, store } from './storage';
 
 const REPEAT_MS = 2000;
@@ -20,6 +22,9 @@ export class RingParticipant implements RingClass {
   readonly #me: Participant;
   readonly #ring: string;
   readonly #reporter: Reporter;
+  readonly #shopper: Shopper;
+  readonly #cart: CartPanel;
+  readonly #attendance = new Attendance();
   readonly #timer = setInterval(() => this.#report(), REPEAT_MS);
   #isLocked = false;
 
@@ -28,25 +33,47 @@ export class RingParticipant implements RingClass {
     this.#app = app;
     this.title = `Class ${spaced(code)}`;
     this.#ring = ring;
+    this.#shopper = new Shopper(app.request);
+    this.#cart = new CartPanel(app.run);
     this.#reporter = new Reporter(stored?.ring === ring ? stored.reports : []);
     this.#me = participantIn(code);
     this.#me.listen(this.#heard);
     app.ui.on('change', this.#changed);
   }
 
-  facts(): ClassFacts {
-    return { role: 'participant', isLocked: this.#isLocked };
+  get #isFormed(): boolean {
+    const { run } = this.#app;
+    const { r = 1, w = 1, homes_min = 0 } = run.snap?.ring ?? {};
+    return run.nodeIndex(this.#me.name) >= 0 && homes_min >= Math.max(r, w);
+  }
+
+  caption(nodes: readonly ClassNode[]): string {
+    const { run } = this.#app;
+    if (this.#isLocked) return 'The presenter has locked all devices.';
+    if (!this.#isFormed || run.snap?.key?.key !== CART) return '';
+    this.#attendance.update(nodes, ({ isSilent }) => (isSilent ? 'silent' : undefined));
+    // To a phone that wakes up, it is the other nodes that seem to return.
+    const attendance = { absent: this.#attendance.absent, returned: '' };
+    const cart = new Cart(run, run.snap);
+    return eventCaption(nodes, cart, attendance) || restCaption(nodes.length, cart);
+  }
+
+  #add(item: string): void {
+    const { ui } = this.#app;
+    if (this.#shopper.pending.has(item)) return;
+    ui.guard(this.#shopper.add(item).finally(() => ui.changed()));
+    ui.dismissNotice();
   }
 
   panel(): TemplateResult {
     const app = this.#app;
-    const { r = 1, w = 1, homes_min = 0 } = app.run.snap?.ring ?? {};
-    const isMember = app.run.nodeIndex(this.#me.name) >= 0;
-    const isOff = this.#isLocked || !isMember || homes_min < Math.max(r, w);
     const button = (item: string) => html`<button class="btn"
-      @click=${() => app.ui.guard(app.put(CART, item))}>${item}</button>`;
-    return html`<fieldset ?disabled=${isOff}><legend>Put one of these into ${CART}:</legend>
+      aria-disabled=${this.#shopper.pending.has(item)} @click=${() => this.#add(item)}
+      >${item}</button>`;
+    return html`<fieldset ?disabled=${this.#isLocked || !this.#isFormed}>
+      <legend>Add an item to ${CART}:</legend>
       <div class="shelf">${GOODS.map(button)}</div>
+      ${this.#cart.template()}
       <details><summary>Send a request…</summary>${app.requestForm()}</details></fieldset>`;
   }
 

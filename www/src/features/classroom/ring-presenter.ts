@@ -7,22 +7,23 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { State, ToWall } from '../../../shared/room-texts';
 import { type RingLink, writeLink } from '../../engine/link';
 import { BUILD } from '../../engine/report';
-import type { ClassRing, RingClass } from '../../state/classroom';
-import { CART } from '../../state/content/scenarios';
+import { Cart } from '../../state/cart';
+import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import type { KeyPress } from '../../state/keys';
-import type { ClassFacts } from '../../state/narrator-live';
 import { DIGEST_VERSION, pack } from '../../state/share';
-import { count } from '../../state/text';
-import { GOODS } from './goods';
+import { masked } from './cart';
+import { CartPanel } from './cart-panel';
 import { PRESENTER } from './link';
 import { type Seats, wayIn } from './picture';
 import { button, Presenter } from './presenter';
 import { emptyRecord, Recorder, type Request, type RingRecord } from './recorder';
 import { replayOf } from './replay';
+import { Attendance, eventCaption, restCaption } from './ring-caption';
 import { load, store } from './storage';
 import type { Ticket } from './ticket';
 
 const REQUESTS_SHOWN = 4;
+const LOCKED = 'All devices are locked, so nobody can add an item.';
 const SAVE_EVERY_MS = 5000;
 
 export class RingPresenter implements RingClass {
@@ -31,13 +32,14 @@ export class RingPresenter implements RingClass {
   readonly #recorder: Recorder;
   readonly #saving = setInterval(() => this.#save(), SAVE_EVERY_MS);
   #states = new Map<string, State>();
-  /** The participant who went missing last. */
-  #missing = '';
+  readonly #attendance = new Attendance();
+  readonly #cart: CartPanel;
   #isTextShown = false;
 
   constructor(app: ClassRing, ticket: Ticket, link: RingLink) {
     const stored = load<RingRecord>('class.record');
     this.#app = app;
+    this.#cart = new CartPanel(app.run);
     this.#recorder = new Recorder(stored?.ring === link.ring ? stored : emptyRecord(link.ring));
     this.#presenter = new Presenter(app.ui, ticket, {
       connected: () => this.#presenter.say('ring', { link: writeLink(link), via: PRESENTER }),
@@ -63,6 +65,8 @@ export class RingPresenter implements RingClass {
   #heard = ({ here, did, passed }: Partial<ToWall>): void => {
     if (here) this.#statesChanged(here);
     if (did) this.#recorder.addRequest(did, Date.now());
+    // The caption tells of a recovery until the next write.
+    if (did?.line.put) this.#attendance.returned = '';
     if (did?.id) this.#presenter.say('recorded', { seat: did.seat, id: did.id });
     if (passed) this.#recorder.sawPackets(new Set(passed.map(([from]) => from)), Date.now());
   };
@@ -71,12 +75,8 @@ export class RingPresenter implements RingClass {
     const before = this.#states;
     this.#states = new Map(participants.map(({ seat, state }) => [seat, state]));
     for (const [seat, state] of this.#states) {
-      if (before.get(seat) === state) continue;
-      this.#recorder.sawState(seat, state, Date.now());
-      const isNode = this.#recorder.record.nodes.some(({ name }) => name === seat);
-      if (state !== 'here' && isNode) this.#missing = seat;
+      if (before.get(seat) !== state) this.#recorder.sawState(seat, state, Date.now());
     }
-    if ((this.#states.get(this.#missing) ?? 'here') === 'here') this.#missing = '';
   }
 
   /** Ends the ring and opens its record as a simulated run, which the participants follow. */
@@ -91,12 +91,13 @@ export class RingPresenter implements RingClass {
   }
 
   shortcut(press: KeyPress): (() => void) | null {
-    return this.#presenter.shortcut(press);
+    const hidesCode = press.key === 'PageDown' && this.#presenter.state.isCodeShown;
+    return hidesCode ? this.#presenter.toggleCode : this.#presenter.shortcut(press);
   }
 
   mask(text: string): string {
     const isName = text === PRESENTER || this.#states.has(text);
-    return isName ? text : masked(text, this.#isTextShown);
+    return isName || this.#isTextShown ? text : masked(text);
   }
 
   nodeActions(node: string): { label: string; act(): unknown }[] {
@@ -104,23 +105,40 @@ export class RingPresenter implements RingClass {
     return [{ label: `Remove ${node} from the class`, act: () => this.#presenter.remove(node) }];
   }
 
-  facts(): ClassFacts {
-    const node = this.#missing;
-    const isAsleep = this.#states.get(node) === 'asleep';
-    return { role: 'presenter', missing: node ? { node, isAsleep } : undefined };
+  caption(nodes: readonly ClassNode[]): string {
+    const { run } = this.#app;
+    if (!run.snap || nodes.length === 0) return '';
+    this.#attendance.update(nodes, ({ name, isSilent }) => {
+      const state = this.#states.get(name);
+      if (state === 'asleep') return state;
+      // A phone may be locked before its page can tell the room.
+      return isSilent ? (state === 'gone' ? state : 'silent') : undefined;
+    });
+    const cart = new Cart(run, run.snap);
+    const event = eventCaption(nodes, cart, this.#attendance);
+    if (this.#presenter.state.areDevicesLocked) return `${LOCKED} ${event}`;
+    return event || restCaption(nodes.length, cart);
   }
 
   panel(): TemplateResult {
     const { participants, state, joinUrl, ticket } = this.#presenter;
     const isCodeShown = state.isCodeShown || participants.length === 0;
     return html`<section class="story" aria-label="Class">
-      ${isCodeShown ? html`<div class="invitation">${wayIn(joinUrl, ticket.code)}</div>` : nothing}
-      ${this.#requests()} ${this.#presenter.joinLine()} ${this.#toolbar()}</section>`;
+      ${isCodeShown ? html`<div class="invitation">${wayIn(joinUrl, ticket.code)}</div>` : [this.#cart.template(), this.#requests()]}
+      ${this.#presenter.joinLine()} ${this.#toolbar()}</section>`;
   }
 
   #requests(): TemplateResult {
-    const latest = this.#recorder.record.requests.slice(-REQUESTS_SHOWN);
-    const hasOwnText = latest.some((one) => describe(one, true) !== describe(one, false));
+    const { requests } = this.#recorder.record;
+    // An addition is listed once: by its write, or by its read if that failed.
+    const listed = requests.filter(
+      ({ kind, item, outcome }) => !item || kind === 'put' || outcome !== 'ok',
+    );
+    const latest = listed.slice(-REQUESTS_SHOWN);
+    // Typed text stays in the cart after its request has left the list.
+    const hasOwnText = listed.some(
+      (one) => !one.item && describe(one, true) !== describe(one, false),
+    );
     const toggle = () => {
       this.#isTextShown = !this.#isTextShown;
       this.#app.update();
@@ -145,14 +163,14 @@ export class RingPresenter implements RingClass {
   }
 }
 
-/** Replaces text by its length, unless the page itself offers it. */
-const masked = (text: string, isShown: boolean): string =>
-  isShown || [CART, ...GOODS].includes(text) ? text : `(${count([...text].length, 'character')})`;
-
-/** "K4 put bread into cart:ann". Text that a participant typed is masked unless `isShown`. */
-export function describe({ node, kind, key, value = '', outcome }: Request, isShown: boolean) {
-  const shown = (text: string) => masked(text, isShown);
+/** "K4 added bread to cart:ann". Text that a participant typed is masked unless `isShown`. */
+export function describe(
+  { node, kind, key, value = '', item, outcome }: Request,
+  isShown: boolean,
+) {
+  const shown = (text: string) => (isShown ? text : masked(text));
   const action = { put: `put ${shown(value)} into`, get: 'read', delete: 'deleted' }[kind];
   const failure = outcome === 'ok' ? '' : outcome === 'refused' ? ': refused' : ': timed out';
-  return `${node} ${action} ${shown(key)}${failure}`;
+  const addition = item && `${failure ? 'tried to add' : 'added'} ${shown(item)} to`;
+  return `${node} ${addition || action} ${shown(key)}${failure}`;
 }

@@ -3,6 +3,7 @@
 import { NoResponse } from '../../../shared/observer/calls';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
 import type { OpKind, OpView } from '../../engine/types';
+import type { CartOp } from '../../state/classroom';
 import type { Ledger } from './ledger';
 
 export interface Request {
@@ -11,6 +12,7 @@ export interface Request {
   value?: string;
   /** The name of an earlier request, whose context goes along. */
   context?: string;
+  item?: CartOp['item'];
   via: string;
   client: string;
 }
@@ -22,7 +24,7 @@ const KEPT_MAX = 50;
 
 export class Client {
   /** Newest first. */
-  requests: OpView[] = [];
+  requests: CartOp[] = [];
   readonly #contexts = new WeakMap<OpView, string>();
   readonly #counts = { put: 0, get: 0, delete: 0 };
   readonly #ledger?: Ledger;
@@ -31,10 +33,13 @@ export class Client {
     this.#ledger = ledger;
   }
 
-  /** Returns the newest request of a client that has returned a context for this key. */
+  /**
+   * Returns the newest request of a client that has returned a context for this key. An addition
+   * to a class's cart does not count: a put with its context would replace everybody's items.
+   */
   latest(key: string, client: string): OpView | undefined {
     return this.requests.find(
-      (op) => op.key === key && op.client === client && op.outcome === 'ok',
+      (op) => op.key === key && op.client === client && op.outcome === 'ok' && !op.item,
     );
   }
 

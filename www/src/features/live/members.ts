@@ -13,6 +13,8 @@ export interface Member {
   name: string;
   /** `unknown` unless the node, or the page that killed it, reports. */
   state: 'up' | 'killed' | 'unknown';
+  /** What this tab's node believes of a member that the page does not poll. */
+  presumed?: 'up' | 'down';
   host: Host | null;
   observed: Observed | undefined;
 }
@@ -69,6 +71,16 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
     return { id, name, state, observed, host: report ? hostOf(id, report) : null };
   });
   return members.sort(byName);
+}
+
+/** Lets the failure detector of the node `own` judge the members that are not polled. */
+export function withPresumptions(members: readonly Member[], own: string): Member[] {
+  const suspects = members.find(({ name }) => name === own)?.observed?.report?.node?.suspects;
+  return members.map((member) =>
+    member.observed || !suspects
+      ? member
+      : { ...member, presumed: suspects.includes(member.id) ? 'down' : 'up' },
+  );
 }
 
 /** Returns the latest network partition that a node reports, with every member on its side. */

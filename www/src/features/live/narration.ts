@@ -27,6 +27,15 @@ export async function perform(ring: LiveRing, commands: Commands, action: Action
   }
 }
 
+/** Returns an empty text outside a class, and where the class leaves the caption to the narrator. */
+export function classCaption(ring: LiveRing, commands: Commands): string {
+  const classNode = (member: Member) => ({
+    ...nodeOf(ring, commands, member),
+    isSilent: member.observed?.isSilent ?? member.presumed === 'down',
+  });
+  return ring.room?.caption(ring.members.map(classNode)) ?? '';
+}
+
 function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
   const { visit, link, reports, local, ownName, replay, run, ui } = ring;
   const [[address, reason] = []] = reports?.refusals ?? [];
@@ -55,7 +64,6 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       shown !== undefined && shown.client === last?.client && replay.isBusyWith(shown.id),
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
-    room: ring.room?.facts(),
   };
 }
 

@@ -72,7 +72,7 @@ export class RequestForm {
 
   template(): TemplateResult {
     const { requests } = this.ring.client;
-    const last = requests.find(({ client }) => client === this.#client);
+    const last = requests.find(({ client, item }) => client === this.#client && !item);
     const seen = requests.find(({ id }) => id === last?.context);
     const isForgotten = last?.context !== undefined && !seen;
     const effect = this.#otherEffect ?? effectOf(seen);

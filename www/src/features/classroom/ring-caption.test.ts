@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import type { ClassNode } from '../../state/classroom';
+import {
+  type Absence,
+  Attendance,
+  type CartFacts,
+  eventCaption,
+  restCaption,
+} from './ring-caption';
+
+const TEA = { clock: {}, value: 'tea' };
+const CART: CartFacts = {
+  replicas: ['W', 'K1', 'K2'],
+  hints: [],
+  newest: [TEA],
+  isCurrent: () => true,
+};
+const NODES: ClassNode[] = ['K1', 'K2', 'K3', 'W'].map((name) => ({
+  name,
+  isSilent: false,
+  suspects: name === 'W' ? ['K1'] : [],
+}));
+
+function narrator() {
+  const attendance = new Attendance();
+  return (absent: Record<string, Absence>, cart: Partial<CartFacts> = {}, nodes = NODES) => {
+    attendance.update(nodes, ({ name }) => absent[name]);
+    return eventCaption(nodes, { ...CART, ...cart }, attendance);
+  };
+}
+
+test('the caption follows a lock, a hint and the recovery', () => {
+  const caption = narrator();
+  const hints = [{ holder: 'K3', owner: 'K1' }];
+  expect(caption({})).toBe('');
+  expect(caption({ K1: 'asleep' })).toBe(
+    'K1 is asleep. 1 of 3 nodes suspects it. It is a replica of the cart.',
+  );
+  expect(caption({ K1: 'asleep' }, { hints })).toContain(
+    'K3 stores a hinted replica of the cart until K1 recovers.',
+  );
+  expect(caption({}, { hints })).toContain('for K1, and will hand it off.');
+  expect(caption({}, { isCurrent: () => false })).toMatch(/^K1 is back.*stale/);
+  expect(caption({})).toMatch(/^K1 is back.*up to date/);
+});
+
+test('the latest absence or return is told, and a former member is forgotten', () => {
+  const caption = narrator();
+  caption({ K3: 'silent' });
+  expect(caption({}), 'it has only joined').toBe('');
+  expect(caption({ K3: 'gone' })).toMatch(/^K3 has disconnected.*not a replica/);
+  expect(caption({ K3: 'gone', K1: 'silent' })).toMatch(/^K1 does not respond. 1 of 2/);
+  expect(caption({ K1: 'silent' })).toBe('K3 is back.');
+  expect(caption({ K1: 'silent', K2: 'asleep' })).toMatch(/^K2 is asleep/);
+  expect(caption({}, {}, NODES.slice(2))).toBe('');
+});
+
+test('a device that does not poll every node counts no suspicions', () => {
+  const nodes = [...NODES, { name: 'K4', isSilent: false }];
+  expect(narrator()({ K1: 'silent' }, {}, nodes)).not.toContain('suspect');
+});
+
+test('a healthy ring names its siblings, or a phone whose lock would matter', () => {
+  expect(narrator()({}, { newest: [TEA, TEA] })).toContain('2 siblings');
+  expect(restCaption(4, CART)).toContain('Lock phone K1');
+  expect(restCaption(4, { ...CART, newest: [] })).toContain('Add an item');
+});

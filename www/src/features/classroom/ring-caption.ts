@@ -1,0 +1,92 @@
+/** The caption of a class's ring: it follows an absent node, its hints, and its recovery. */
+
+import type { Cart } from '../../state/cart';
+import type { ClassNode } from '../../state/classroom';
+import { listOf } from '../../state/sentences';
+import { count } from '../../state/text';
+import { PRESENTER } from './link';
+
+export type CartFacts = Pick<Cart, 'replicas' | 'hints' | 'newest' | 'isCurrent'>;
+
+const ABSENCES = { asleep: 'is asleep', gone: 'has disconnected', silent: 'does not respond' };
+export type Absence = keyof typeof ABSENCES;
+
+/** Remembers which node went missing or came back last. */
+export class Attendance {
+  /** In the order in which they went missing. */
+  readonly absent = new Map<string, Absence>();
+  returned = '';
+  /** A node that is still joining has not been present, so it does not return. */
+  readonly #werePresent = new Set<string>();
+
+  update(nodes: readonly ClassNode[], absenceOf: (node: ClassNode) => Absence | undefined): void {
+    const isMember = (name: string) => nodes.some((node) => node.name === name);
+    for (const name of this.absent.keys()) if (!isMember(name)) this.absent.delete(name);
+    if (!isMember(this.returned)) this.returned = '';
+    for (const node of nodes) {
+      const absence = absenceOf(node);
+      if (absence && !this.absent.has(node.name)) this.returned = '';
+      if (absence) this.absent.set(node.name, absence);
+      else {
+        if (this.absent.delete(node.name) && this.#werePresent.has(node.name))
+          this.returned = node.name;
+        this.#werePresent.add(node.name);
+      }
+    }
+  }
+}
+
+/** Returns an empty text if there is neither an absence, a hint, a recovery nor a sibling. */
+export function eventCaption(
+  nodes: readonly ClassNode[],
+  cart: CartFacts,
+  { absent, returned }: Pick<Attendance, 'absent' | 'returned'>,
+): string {
+  const back = cart.hints.find(({ owner }) => !absent.has(owner))?.owner ?? returned;
+  if (back) return recovery(back, cart);
+  const [name, absence] = [...absent].at(-1) ?? [];
+  if (name && absence) {
+    const others = nodes.filter((node) => node.suspects && !absent.has(node.name));
+    const { length } = others.filter(({ suspects }) => suspects?.includes(name));
+    const suspicion = `${length} of ${count(others.length, 'node')} ${length === 1 ? 'suspects' : 'suspect'} it.`;
+    // A device that polls only some nodes cannot count.
+    const isCounted = others.length + absent.size === nodes.length;
+    return [`${name} ${ABSENCES[absence]}.`, isCounted && suspicion, effect(name, cart)]
+      .filter(Boolean)
+      .join(' ');
+  }
+  const { length } = cart.newest;
+  return length > 1
+    ? `Concurrent writes left ${length} siblings. The next addition merges them.`
+    : '';
+}
+
+export function restCaption(members: number, { replicas, newest }: CartFacts): string {
+  const size = `A ring of ${count(members, 'device')}.`;
+  const phone = replicas.find((name) => name !== PRESENTER);
+  if (!phone) return size;
+  if (newest.length === 0) return `${size} Add an item to the cart.`;
+  return `${size} The cart’s replicas are ${listOf(replicas)}. Lock phone ${phone}, and see who notices.`;
+}
+
+function hintsFor(name: string, { hints }: CartFacts): string {
+  const holders = hints.filter(({ owner }) => owner === name).map(({ holder }) => holder);
+  if (holders.length === 0) return '';
+  return `${listOf(holders)} ${holders.length > 1 ? 'store' : 'stores'} a hinted replica of the cart`;
+}
+
+function effect(name: string, cart: CartFacts): string {
+  const hints = hintsFor(name, cart);
+  if (hints) return `${hints} until ${name} recovers.`;
+  if (cart.replicas.length === 0) return '';
+  return `It is ${cart.replicas.includes(name) ? '' : 'not '}a replica of the cart.`;
+}
+
+function recovery(name: string, cart: CartFacts): string {
+  const hints = hintsFor(name, cart);
+  if (hints) return `${hints} for ${name}, and will hand it off.`;
+  if (!cart.replicas.includes(name) || cart.newest.length === 0) return `${name} is back.`;
+  return cart.isCurrent(name)
+    ? `${name} is back, and its replica of the cart is up to date.`
+    : `${name} is back, but its replica of the cart is still stale.`;
+}
