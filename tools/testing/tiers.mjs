@@ -74,6 +74,7 @@ export const TIERS = {
       spec('learn/first-frame', 'chosen while'),
       spec('learn/learn', 'five clicks lead to lesson 1'),
       spec('lessons/class', 'a phone votes'),
+      spec('lessons/class', 'follows a figure'),
       spec('lessons/course', 'Continue resumes the step'),
       spec('lessons/figures'),
       spec('lessons/lessons', 'lesson 2 by keyboard'),

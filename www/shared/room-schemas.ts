@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod';
-import type { FromSeat, FromWall, Said } from './room-texts.ts';
+import { type FromSeat, type FromWall, type Said, SLIDE_CHARS_MAX } from './room-texts.ts';
 
 /** A message that a room refuses. The text says what was found and what is allowed. */
 export class BadText extends Error {}
@@ -27,6 +27,42 @@ const NAME = text(16);
 const ID = text(64);
 const AT = fields({ ms: NUMBER, digest: text(32) });
 const VOTE = { id: ID, question: text(1000), choices: list(text(300), 1, 9) };
+
+// A slide has one limit for all of its parts.
+const STRING = z.string('a text');
+const INDEX = z.number('a number');
+const listOf = <T extends z.ZodType>(item: T) => z.array(item, 'a list');
+const TAB = z.enum(['ring', 'node', 'key', 'op'], 'ring, node, key or op');
+const STEP = fields({
+  heading: STRING,
+  paragraphs: listOf(STRING),
+  question: STRING.optional(),
+  explanation: STRING.optional(),
+  hasPicture: FLAG,
+  depth: NUMBER.optional(),
+  table: fields({
+    columns: listOf(STRING),
+    rows: listOf(fields({ cells: listOf(STRING) })),
+  }).optional(),
+});
+const SPOTLIGHT = fields({
+  op: INDEX,
+  edges: listOf(fields({ from: INDEX, to: INDEX, look: STRING })),
+  quorum: fields({ title: STRING, need: NUMBER, nodes: listOf(INDEX) }).optional(),
+  marked: listOf(INDEX).optional(),
+  asked: listOf(INDEX).optional(),
+});
+const SLIDE = fields({
+  view: STRING,
+  selection: fields({ tab: TAB, node: INDEX, key: STRING, op: STRING }),
+  figure: STRING.optional(),
+  unshared: STRING.optional(),
+  step: STEP.optional(),
+  story: fields({ text: STRING, spotlight: SPOTLIGHT }).optional(),
+}).refine(
+  (slide) => JSON.stringify(slide).length <= SLIDE_CHARS_MAX,
+  `at most ${SLIDE_CHARS_MAX} characters`,
+);
 
 type Schemas<T> = { [K in keyof T]: z.ZodType<T[K]> };
 
@@ -51,6 +87,7 @@ const FROM_PRESENTER: Schemas<FromWall> = {
   run: fields({ link: text(1_000_000) }),
   line: LINE,
   go: fields({ to_ms: NUMBER, in_ms: NUMBER }),
+  slide: SLIDE,
   ask: fields(VOTE),
   close: fields({ id: ID }),
   reveal: fields({ ...VOTE, correct: z.int('a number from 1 to 9').min(1).max(9) }),

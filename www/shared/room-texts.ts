@@ -14,6 +14,41 @@ export interface Reveal extends Vote {
   correct: number;
 }
 
+/** The longest JSON text of a slide. */
+export const SLIDE_CHARS_MAX = 32 * 1024;
+
+/** What the presenter screen shows besides the run. */
+export interface Slide {
+  /** The id of the view; empty for the default one. */
+  view: string;
+  selection: { tab: 'ring' | 'node' | 'key' | 'op'; node: number; key: string; op: string };
+  /** A figure's state as JSON, which the figure validates. */
+  figure?: string;
+  /** Names what is on the presenter screen, if participants cannot show it. */
+  unshared?: string;
+  step?: {
+    heading: string;
+    paragraphs: string[];
+    question?: string;
+    /** Why the correct answer is correct, once it is revealed. */
+    explanation?: string;
+    hasPicture: boolean;
+    /** How far a Merkle view descends. */
+    depth?: number;
+    table?: { columns: string[]; rows: { cells: string[] }[] };
+  };
+  story?: {
+    text: string;
+    spotlight: {
+      op: number;
+      edges: { from: number; to: number; look: string }[];
+      quorum?: { title: string; need: number; nodes: number[] };
+      marked?: number[];
+      asked?: number[];
+    };
+  };
+}
+
 /** What the wall says to all; whoever comes late is told what of it is in force. */
 export interface ToAll {
   /** A run, packed as a link `#run=1.…`. */
@@ -22,6 +57,7 @@ export interface ToAll {
   line: Line;
   /** The moment to play to, and in how much real time. */
   go: { to_ms: number; in_ms: number };
+  slide: Slide;
   ask: Vote;
   close: { id: string };
   reveal: Reveal;

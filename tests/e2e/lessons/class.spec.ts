@@ -123,6 +123,42 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await agree([page, first]);
 });
 
+test('a phone follows a figure, and tries it', phones, async ({ page, browser }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`${url}?lesson=6`);
+  const button = (on: Page, name: string) => on.getByRole('button', { name, exact: true });
+  const finding = (on: Page) => on.locator('.step-figure[aria-busy=false] .finding');
+  const first = (await finding(page).textContent()) ?? '';
+  await button(page, 'Class').click();
+  const link = `http://${await page.locator('.wayin .address').textContent()}`;
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.wayin')).toBeHidden();
+  const phone = await openPhone(browser, link);
+  for (const one of [phone, page]) await expect(finding(one)).toHaveText(first, soon);
+
+  await button(phone, 'Show me').click();
+  await expect(finding(phone)).not.toHaveText(first);
+  const own = (await finding(phone).textContent()) ?? '';
+  await button(page, 'Show me').click();
+  await expect(finding(page)).toHaveText(own);
+  await expect(async () => {
+    if (await page.getByText('Step 1 of').count()) await page.keyboard.press('PageDown');
+    expect(await phone.getByText('The presenter has moved on.').count()).toBe(1);
+  }).toPass(soon);
+  await expect(finding(phone)).toHaveText(own);
+  await button(phone, 'Back to the class').click();
+  await expect(phone.getByText('Step 2 of')).toBeVisible();
+  await expect(finding(phone)).toHaveText((await finding(page).textContent()) ?? '', soon);
+
+  page.once('dialog', (dialog) => dialog.dismiss());
+  await button(page, 'End class').click();
+  await button(page, 'Lock devices').click();
+  await expect(phone.getByText('The presenter has locked all devices.')).toBeVisible(soon);
+  page.once('dialog', (dialog) => dialog.accept());
+  await button(page, 'End class').click();
+  await expect(phone.getByRole('alert')).toHaveText('The class has ended.', soon);
+});
+
 test(
   'a phone has its seat before anything that draws has come',
   phones,

@@ -138,6 +138,32 @@ test('the revealed answer reaches late participants too, until the next question
   expect(device().voice.last('reveal')).toBeUndefined();
 });
 
+const SLIDE = { view: 'overlap', selection: { tab: 'ring', node: -1, key: '', op: '' } };
+
+test('the latest slide reaches late participants too, until a ring is formed', () => {
+  const [screen, early] = [wall(), device()];
+  for (const figure of ['1', '2']) screen.say({ slide: { ...SLIDE, figure } });
+  screen.say({ run: { link: '#run=1.a' } });
+  for (const { voice } of [early, device()])
+    expect(voice.last('slide')).toEqual({ ...SLIDE, figure: '2' });
+  screen.say({ ring: { link: '#ring=a', via: 'W' } });
+  expect(device().voice.last('slide')).toBeUndefined();
+});
+
+test('a slide is refused if it is too long, malformed, or from a participant', () => {
+  const cases = [
+    [wall, { figure: 'x'.repeat(32_768) }],
+    [wall, { step: {} }],
+    [device, {}],
+  ] as const;
+  for (const [enter, change] of cases) {
+    const sender = enter();
+    sender.say({ slide: { ...SLIDE, ...change } });
+    expect(sender.voice.closed).toBe(ROOM_CLOSE.wrong);
+  }
+  expect(device().voice.last('slide')).toBeUndefined();
+});
+
 test('a presenter that reconnects and repeats the question keeps the votes', () => {
   const ask = { id: 'q1', question: 'How many?', choices: ['None', 'Two'] };
   wall().say({ ask });

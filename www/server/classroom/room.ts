@@ -346,6 +346,7 @@ export class Room {
       const { run, go, ring, ...rest } = this.#force;
       [this.#lines, this.#linesChars, this.#force] = [[], 0, rest];
     }
+    if (name === 'ring') delete this.#force.slide;
     // A presenter that reconnects repeats the open question, which keeps its votes.
     const isRepeated = name === 'ask' && this.#ballot?.question.id === value.id;
     if (name === 'ask' && !isRepeated) this.#ballot = new Ballot(value);

@@ -4,7 +4,8 @@
  */
 
 import type { nothing, TemplateResult } from 'lit';
-import type { OpView } from '../engine/types';
+import type { Slide } from '../../shared/room-texts';
+import type { OpView, Version } from '../engine/types';
 import type { KeyPress } from './keys';
 import type { RunView } from './run-store';
 import type { UiState } from './ui-state';
@@ -14,6 +15,8 @@ type Part = TemplateResult | typeof nothing;
 export interface Classroom {
   /** In place of the scenario's name; empty on the wall, which has its own. */
   readonly title: string;
+  /** The step of the presenter's lesson that this participant shows. */
+  readonly step?: Slide['step'];
   /** In place of the guide; null where the page keeps its own. */
   guide?(): TemplateResult | null;
   /** Over the ring. */
@@ -73,6 +76,8 @@ export interface ClassRing {
   requests(): readonly CartOp[];
   /** Sends a request through this device's node, and returns it with its outcome. */
   request(request: Pick<CartOp, 'kind' | 'key' | 'value' | 'context' | 'item'>): Promise<CartOp>;
+  /** The cart's newest versions, masked. Undefined while the picture shows another key. */
+  cartVersions(): Version[] | undefined;
   requestForm(): TemplateResult;
   /** Rebuilds the picture, after the result of `mask` has changed. */
   update(): void;

@@ -14,6 +14,8 @@ export interface Explanation {
 
 export interface Stories {
   readonly isOpen: boolean;
+  /** The caption of the open story's step. */
+  readonly text: string | undefined;
   /** The count that the open story is an example of. */
   readonly kind: ExampleKind | undefined;
   /** The moment to which leaving returns. */

@@ -2,24 +2,26 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
-import { CART } from '../../state/content/scenarios';
-import type { RunView } from '../../state/run-store';
+import type { ClassRing } from '../../state/classroom';
 import { shortened, valueText } from '../../state/text';
-import { itemsOf } from './cart';
+import { GOODS, itemsOf } from './cart';
 
 const SIBLINGS_SHOWN = 4;
 const CHARS_MAX = 80;
+
+/** Items keep their order from write to write. Typed text goes last. */
+const placeOf = (item: string): number => [...GOODS, item].indexOf(item);
+const byShelf = (a: string, b: string): number => placeOf(a) - placeOf(b);
 
 export class CartPanel {
   /** Kept while the picture shows another key. */
   #newest: readonly Version[] = [];
 
-  constructor(private readonly run: RunView) {}
+  constructor(private readonly ring: ClassRing) {}
 
   template(): TemplateResult {
-    const view = this.run.snap?.key;
-    if (view?.key === CART) this.#newest = view.alive;
-    const items = itemsOf(this.#newest).join(', ');
+    this.#newest = this.ring.cartVersions() ?? this.#newest;
+    const items = itemsOf(this.#newest).sort(byShelf).join(', ');
     return html`<section class="class-cart" aria-label="Cart">
       <p>In the cart: <b>${shortened(items, CHARS_MAX) || 'nothing'}</b></p>
       ${this.#newest.length > 1 ? siblings(this.#newest) : nothing}</section>`;

@@ -1,6 +1,6 @@
 /** A class's cart on real nodes with a fake clock. The oracle is the set of acknowledged items. */
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { initSync, Peer } from '../../../pkg/dynamo_peer.js';
 import wasm from '../../../pkg/dynamo_peer_bg.wasm?url&inline';
 import type { Reply } from '../../../shared/peer';
@@ -74,7 +74,7 @@ async function siblingsAt(phone: Phone): Promise<string[][]> {
   return (await read).versions.map(({ value }) => String(value).split(', ').sort());
 }
 
-beforeEach(async () => {
+async function formRing(): Promise<void> {
   vi.useFakeTimers();
   acknowledged = [];
   const founder = new Phone('W');
@@ -82,10 +82,12 @@ beforeEach(async () => {
   for (const { peer } of phones) peer.join(peer.greet(founder.peer.hello()));
   phones.push(founder);
   await wait(20_000);
-});
+}
+
 afterEach(() => void vi.useRealTimers());
 
 test('simultaneous additions become siblings, which the next ones merge', async () => {
+  await formRing();
   const [first] = phones as [Phone];
   for (const [i, phone] of phones.entries()) add(phone, `${i}`);
   await wait(2000);
@@ -98,6 +100,7 @@ test('simultaneous additions become siblings, which the next ones merge', async 
 test.each([20, 60, 100, 140, 700])(
   'no item is lost when phones are locked %i ms after a tap',
   async (ms) => {
+    await formRing();
     for (const [round, locked] of phones.entries()) {
       for (const [i, phone] of phones.entries()) add(phone, `a${round}${i}`);
       await wait(ms);

@@ -46,8 +46,8 @@ export class Shopper {
     if (read.outcome !== 'ok') {
       throw new Error(`The cart could not be read, so “${item}” was not added. Try again.`);
     }
-    const items = [...new Set([...itemsOf(read.versions), item])];
-    // Nodes report only the beginning of a long value, so typed text goes last.
+    const items = [...new Set([item, ...itemsOf(read.versions)])];
+    // Cards show only the beginning of a long value, so the new item goes first and typed text last.
     const value = [...items.filter(isGood), ...items.filter(isTyped)].join(', ');
     const write = await this.request({ kind: 'put', key: CART, value, context: read.id, item });
     if (write.outcome !== 'ok') {

@@ -3,11 +3,12 @@
  * Every device computes the run itself, and says by a digest that it is the same.
  */
 
-import type { FromSeat, Line, ToAll } from '../../../shared/room-texts';
+import type { FromSeat, Line, Slide, ToAll } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { Way } from '../../state/player';
 import { type Run, readRun } from '../../state/share';
+import { SlideDisplay } from './slide-display';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
@@ -19,6 +20,8 @@ export class Follower {
   isPrivate = false;
   readonly #app: Deps;
   readonly #say: (at: FromSeat['at']) => void;
+  readonly #display: SlideDisplay;
+  #slide: Slide | null = null;
   #link = '';
   #run: Run | null = null;
   #lines: Line[] = [];
@@ -33,6 +36,7 @@ export class Follower {
   constructor(app: Deps, say: (at: FromSeat['at']) => void) {
     this.#app = app;
     this.#say = say;
+    this.#display = new SlideDisplay(app);
   }
 
   begin(): void {
@@ -65,9 +69,28 @@ export class Follower {
     this.#due();
   }
 
-  /** From here on the run is the reader's. */
+  show(slide: Slide): void {
+    this.#slide = slide;
+    this.#due();
+  }
+
+  /** The slide on this device. A participant who tries a figure keeps its slide. */
+  get slide(): Slide | null {
+    return this.#display.slide;
+  }
+
+  /** Whether the presenter has left the step or the figure that is on this device. */
+  get isBehind(): boolean {
+    const [own, latest] = [this.slide, this.#slide];
+    return (
+      own !== null && (own.view !== latest?.view || own.step?.heading !== latest.step?.heading)
+    );
+  }
+
+  /** From here on the run, or the figure, is the reader's. */
   leave(): void {
     this.isPrivate = true;
+    if (!this.slide?.figure || this.#display.isViewChanged) this.#display.clear();
     this.#app.playback.player.follow(null);
     this.#app.ui.changed();
   }
@@ -75,6 +98,7 @@ export class Follower {
   comeBack(): void {
     this.isPrivate = false;
     this.#shown = { link: '', lines: 0, kept: '' };
+    if (this.#slide) this.#display.show(this.#slide);
     this.#due();
   }
 
@@ -85,7 +109,9 @@ export class Follower {
 
   /** Somebody has acted here, and not on the wall. */
   get isTouched(): boolean {
-    return this.#shown.link !== '' && !this.#isBusy && this.#app.run.kept !== this.#shown.kept;
+    if (this.#display.isFigureChanged) return true;
+    if (this.#shown.link === '' || this.#isBusy) return false;
+    return this.#app.run.kept !== this.#shown.kept || this.#display.isViewChanged;
   }
 
   #due(): void {
@@ -122,6 +148,9 @@ export class Follower {
     this.#shown = { link, lines: lines.length, kept: this.#app.run.kept };
     // What came meanwhile is played first: the newest moment may lie after it.
     if (this.#go && this.#run === run && !this.#isDue) await this.#move(this.#go);
+    // Opening a run resets the selection.
+    const isStale = !isPlayed || this.#slide !== this.slide || this.#display.isViewChanged;
+    if (this.#slide && isStale && !this.isPrivate) this.#display.show(this.#slide);
   }
 
   /** The line, done here at the moment at which the wall did it; false where that has passed. */

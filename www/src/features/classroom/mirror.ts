@@ -1,12 +1,13 @@
-/** Tells a room what happens on the wall: the run, each line that is added, and each moment. */
+/** Tells a room what happens on the wall: the run, each added line, each moment, and the slide. */
 
 import type { FromWall, Line } from '../../../shared/room-texts';
 import { BUILD } from '../../engine/report';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { DIGEST_VERSION, pack } from '../../state/share';
+import { slideOf } from './slide';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
 
 /** While time moves the others are told so often where it is. */
 const STEP_MS = 400;
@@ -23,6 +24,7 @@ export class Mirror {
   /** The scenario without its script, and the script's lines, as the others have them. */
   #ring = '';
   #lines: string[] = [];
+  #slide = '';
   #now = -1;
   #settled = -1;
   #isBusy = false;
@@ -43,6 +45,7 @@ export class Mirror {
   again(): void {
     this.#kept = '';
     this.#ring = '';
+    this.#slide = '';
     this.#now = -1;
     this.#settled = -1;
   }
@@ -63,9 +66,17 @@ export class Mirror {
         this.#now = now;
         this.#say('go', { to_ms: now, in_ms: app.playback.player.playing ? STEP_MS : 0 });
       } else if (now !== this.#settled && !app.playback.player.playing) await this.#settle();
+      this.#tellSlide();
     } finally {
       this.#isBusy = false;
     }
+  }
+
+  #tellSlide(): void {
+    const slide = slideOf(this.#app);
+    const text = JSON.stringify(slide);
+    if (text !== this.#slide) this.#say('slide', slide);
+    this.#slide = text;
   }
 
   async #tellRun(): Promise<void> {

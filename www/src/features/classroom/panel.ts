@@ -1,9 +1,10 @@
 /** What a participant sees: the vote, and the presenter's run or a private copy of it. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Reveal, ToSeat, Vote } from '../../../shared/room-texts';
+import type { Reveal, Slide, ToSeat, Vote } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
+import { tied } from '../../state/content/format';
 import type { KeyPress } from '../../state/keys';
 import { goToRing } from '../../state/ring-address';
 import { sign } from '../../ui/sign';
@@ -54,6 +55,10 @@ class ParticipantPanel implements Classroom {
     return `Class ${spaced(this.#me.code)}`;
   }
 
+  get step(): Slide['step'] {
+    return this.#follower.slide?.step;
+  }
+
   async begin(): Promise<void> {
     // Shows the default ring until the presenter sends a run.
     this.#loaded = this.#app.actions.load(this.#app.run.source);
@@ -74,14 +79,16 @@ class ParticipantPanel implements Classroom {
     this.#follower.comeBack();
   };
 
-  /** A participant who acts on the run, or opens a story, gets a private copy of the run. */
+  /** A participant who acts on the run or a figure, or opens a story, gets a private copy. */
   #changed = (): void => {
     const isTouched = this.#follower.isTouched || this.#app.ui.stories?.isOpen;
-    if (isTouched && !this.#follower.isPrivate) this.#follower.leave();
+    if (!isTouched || this.#follower.isPrivate) return;
+    this.#follower.leave();
+    if (this.#isFollowOnly) this.#app.ui.guard(this.#comeBack());
   };
 
   #heard(message: Partial<ToSeat>): void {
-    const { you, ask, close, reveal, hands, ring, run, line, go } = message;
+    const { you, ask, close, reveal, hands, ring, run, line, go, slide } = message;
     const follower = this.#follower;
     // After a reconnect the room repeats the question if its vote is still open.
     if (you || this.#me.isOver || (close && close.id === this.#vote?.ask.id)) {
@@ -90,11 +97,12 @@ class ParticipantPanel implements Classroom {
     if (ask) this.#asked(ask);
     if (reveal) this.#revealed(reveal);
     if (hands !== undefined) this.#isFollowOnly = hands;
-    if (hands && follower.isPrivate) follower.comeBack();
+    if (hands && follower.isPrivate) this.#app.ui.guard(this.#comeBack());
     if (ring) void this.#becomeNode(ring);
     else if (run) follower.run(run).catch(this.#app.ui.say);
     else if (line) follower.line(line);
     else if (go) follower.go(go);
+    else if (slide) follower.show(slide);
     if (!go) this.#app.ui.changed();
   }
 
@@ -135,11 +143,43 @@ class ParticipantPanel implements Classroom {
   guide(): TemplateResult {
     const { name, error, isOver } = this.#me;
     const isIn = name !== '' && !isOver;
-    const look = this.#follower.isPrivate ? '' : 'follows';
-    return html`<section class="lesson seatpanel ${look}" aria-label="Class">
-      ${isIn ? html`<p><b>You are ${name}.</b> Your votes are anonymous.</p>` : nothing}
+    const { isPrivate, slide } = this.#follower;
+    const { step } = this;
+    const looks = [
+      (!isPrivate || slide) && 'follows',
+      step && 'in-lesson',
+      step && !step.hasPicture && 'no-picture',
+      slide?.figure && 'with-figure',
+      this.#isFollowOnly && 'follow-only',
+    ];
+    const note = step?.heading ?? 'Your votes are anonymous.';
+    return html`<section class="lesson seatpanel ${looks.filter(Boolean).join(' ')}" aria-label="Class">
+      ${isIn ? html`<p><b>You are ${name}.</b> ${note}</p>` : nothing}
       ${error ? html`<p class="trouble" role="alert">${error}</p>` : nothing}
-      ${isIn ? this.#question() : this.#outside()}</section>`;
+      ${isIn ? this.#content() : this.#outside()}</section>`;
+  }
+
+  #content(): TemplateResult {
+    const { paragraphs = [], question, explanation } = this.step ?? {};
+    const paragraph = (text: string) => html`<p class="slide-text">${tied(text)}</p>`;
+    const hasVote = this.#isVoteOpen || question === this.#vote?.ask.question;
+    return html`${explanation ? nothing : paragraphs.map(paragraph)}
+      ${hasVote ? this.#question() : nothing} ${explanation ? paragraph(explanation) : nothing}`;
+  }
+
+  stage(): TemplateResult | typeof nothing {
+    const { unshared } = this.#follower.slide ?? {};
+    if (!unshared) return nothing;
+    return html`<p class="room unshared" role="status">Look at the presenter screen. It shows
+      ${unshared}.</p>`;
+  }
+
+  /** The run's own caption would contradict a story, a lesson or a figure. */
+  caption(): TemplateResult | typeof nothing | null {
+    const { story, step, figure, unshared } = this.#follower.slide ?? {};
+    if (story)
+      return html`<p class="story-text" role="status" data-testid="sentence">${story.text}</p>`;
+    return step || figure || unshared ? nothing : null;
   }
 
   #outside(): TemplateResult {
@@ -169,12 +209,16 @@ class ParticipantPanel implements Classroom {
       <ol class="choices" aria-label="Answers to choose from">
         ${ask.choices.map((text, i) => row(text, i + 1))} ${row('Not sure', 0)}</ol>
       <p role="status">${
-        chosen === null ? 'Choose an answer.' : `Your vote ${delivery}. You can still change it.`
+        chosen === null
+          ? 'Choose an answer. Your vote is anonymous.'
+          : `Your vote ${delivery}. You can still change it.`
       }</p>`;
   }
 
   bar(): TemplateResult | typeof nothing {
-    if (!this.#me.name || this.#me.isOver) return nothing;
+    // A private copy of the run would give the answer away.
+    const isVoting = this.#isVoteOpen && !this.#follower.isPrivate;
+    if (!this.#me.name || this.#me.isOver || isVoting) return nothing;
     return html`<section class="class-bar own-bar" aria-label="Class controls"
       >${this.#controls()}</section>`;
   }
@@ -184,11 +228,14 @@ class ParticipantPanel implements Classroom {
     if (!follower.hasRun) return html`<p>Waiting for the presenter to start.</p>`;
     if (this.#isFollowOnly) return html`<p>The presenter has locked all devices.</p>`;
     const [status, label, click] = follower.isPrivate
-      ? ['Only you see this copy.', 'Back to the class', this.#comeBack]
+      ? [
+          follower.isBehind ? 'The presenter has moved on.' : 'Only you see this copy.',
+          'Back to the class',
+          this.#comeBack,
+        ]
       : ['Following the presenter.', 'Try it myself', () => follower.leave()];
-    const isOff = this.#isVoteOpen && !follower.isPrivate;
     return html`<p role="status">${status}</p>
-      <button class=${follower.isPrivate ? 'go' : 'btn'} ?disabled=${isOff} @click=${click}
+      <button class=${follower.isPrivate ? 'go' : 'btn'} @click=${click}
         >${label}</button>`;
   }
 }

@@ -34,7 +34,7 @@ export class RingParticipant implements RingClass {
     this.title = `Class ${spaced(code)}`;
     this.#ring = ring;
     this.#shopper = new Shopper(app.request);
-    this.#cart = new CartPanel(app.run);
+    this.#cart = new CartPanel(app);
     this.#reporter = new Reporter(stored?.ring === ring ? stored.reports : []);
     this.#me = participantIn(code);
     this.#me.listen(this.#heard);

@@ -39,7 +39,7 @@ export class RingPresenter implements RingClass {
   constructor(app: ClassRing, ticket: Ticket, link: RingLink) {
     const stored = load<RingRecord>('class.record');
     this.#app = app;
-    this.#cart = new CartPanel(app.run);
+    this.#cart = new CartPanel(app);
     this.#recorder = new Recorder(stored?.ring === link.ring ? stored : emptyRecord(link.ring));
     this.#presenter = new Presenter(app.ui, ticket, {
       connected: () => this.#presenter.say('ring', { link: writeLink(link), via: PRESENTER }),

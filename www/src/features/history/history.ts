@@ -121,9 +121,10 @@ class HistoryView implements View {
 
   /** In a lesson on another subject, the verdict would be the largest words on the stage. */
   get #hasVerdict(): boolean {
-    const { guide } = this.app;
+    const { guide, ui } = this.app;
+    const shared = ui.room?.step;
     // It would answer the question.
-    if (guide.phase === 'asked') return false;
+    if (guide.phase === 'asked' || (shared?.question && !shared.explanation)) return false;
     return !(guide.isLesson && isLearn(this.app)) || /lineariz/i.test(JSON.stringify(guide.steps));
   }
 
@@ -165,7 +166,7 @@ class HistoryView implements View {
     const { ui, guide } = this.app;
     const [history, [best]] = [this.#history, this.#keys];
     if (history?.key !== this.#key || best === undefined) return;
-    if (guide.isLesson && guide.step?.look?.key) return;
+    if (ui.room?.step || (guide.isLesson && guide.step?.look?.key)) return;
     const isKept = ui.isKeyChosen && (history.total || this.#hasKey);
     this.#hasKey = true;
     if (!isKept) ui.select({ key: best });

@@ -74,7 +74,8 @@ export class Stage extends RingFigure implements View {
   }
 
   protected override get isPlain(): boolean {
-    return this.isOverview || (!this.#isBare && isLearn(this.#app));
+    const isLesson = this.#app.ui.room?.step !== undefined;
+    return this.isOverview || (!this.#isBare && (isLesson || isLearn(this.#app)));
   }
 
   protected override get hasLabels(): boolean {

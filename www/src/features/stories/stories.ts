@@ -79,6 +79,10 @@ export class Storyteller implements Stories {
     return this.player.story;
   }
 
+  get text(): string | undefined {
+    return this.player.step?.text;
+  }
+
   get kind(): ExampleKind | undefined {
     return this.story?.kind;
   }

@@ -222,7 +222,8 @@ class Versions implements View {
     const route = `via ${via ?? 'no node'}`;
     if (isOfWorkload(op) || isShop(this.#app.run))
       return `Written at ${seconds(at_ms)} s ${route}${ending}`;
-    if (isLearn(this.#app)) return `Written ${route}, with ${this.#contextText(context)}${ending}`;
+    const isPlain = isLearn(this.#app) || this.#app.ui.room?.step;
+    if (isPlain) return `Written ${route}, with ${this.#contextText(context)}${ending}`;
     return `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}${ending}`;
   }
 

@@ -1,0 +1,67 @@
+/** Describes what the presenter screen shows besides the run, so that participants can show it. */
+
+import { SLIDE_CHARS_MAX, type Slide } from '../../../shared/room-texts';
+import type { App } from '../../state/app';
+import { plain, verdictOf } from '../../state/content/format';
+import { splitTitle } from '../../state/content/scenarios';
+
+type Deps = Pick<App, 'ui' | 'guide'>;
+
+/** These views compute further runs, which would be too much work for a phone. */
+const UNSHARED = new Map([
+  ['compare', 'a comparison of designs'],
+  ['futures', 'random continuations of this run'],
+  ['search', 'a search for faults that break this ring'],
+  ['puzzles', 'a puzzle'],
+  ['growth', 'a chart of throughput'],
+]);
+
+const TOO_LARGE: Slide = {
+  view: '',
+  selection: { tab: 'ring', node: -1, key: '', op: '' },
+  unshared: 'more than fits on this device',
+};
+
+export function slideOf(app: Deps): Slide {
+  const { view, asked, selection } = app.ui;
+  const { tab, node, key, op } = selection;
+  const unshared = unsharedOf(app);
+  const slide = {
+    ...(unshared ? { view: '', unshared } : { view, figure: JSON.stringify(asked[view]) }),
+    selection: { tab, node, key, op },
+    step: stepOf(app),
+    story: storyOf(app),
+  };
+  return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;
+}
+
+function unsharedOf({ ui, guide }: Deps): string | undefined {
+  if (ui.cover) return 'an exercise';
+  // A lesson's charts include the run of its previous step, which participants no longer have.
+  return ui.view === 'charts' && guide.isLesson ? 'charts of latency' : UNSHARED.get(ui.view);
+}
+
+function stepOf({ ui, guide }: Deps): Slide['step'] {
+  const { isLesson, step, steps, at, phase, scenario, trace } = guide;
+  if (!isLesson || !step || ui.cover) return undefined;
+  const { say, ask, quiz, recap, look, table, do: task } = step;
+  const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;
+  const topic = scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
+  return {
+    heading: `Step ${at + 1} of ${steps.length}${topic}`,
+    paragraphs: [say, ...(recap ?? []), task?.task, result].flatMap((text) =>
+      text ? plain(text) : [],
+    ),
+    question: ask?.question,
+    explanation: plain(verdictOf(step, { ...trace, bet: null })) || undefined,
+    hasPicture: Boolean(look ?? table) || !(quiz ?? recap),
+    depth: look?.depth ?? undefined,
+    table: table ? { ...table, rows: table.rows.map(({ cells }) => ({ cells })) } : undefined,
+  };
+}
+
+function storyOf({ ui: { stories, spotlight } }: Deps): Slide['story'] {
+  if (!stories?.text || !spotlight) return undefined;
+  const { op, edges, quorum, marked, asked } = spotlight;
+  return { text: stories.text, spotlight: { op, edges, quorum, marked, asked } };
+}
