@@ -29,7 +29,7 @@ impl Node {
             || !self.config.forward_puts
             || errand.hops >= FORWARD_HOPS_MAX
             // Another coordinator would give up after its own request timeout.
- || self.extended_deadline(errand.origin).is_some()
+            || self.extended_deadline(errand.origin).is_some()
     }
 
     /// Forwards a put to the replica that answered the preceding read fastest, or the first (§5).

@@ -17,6 +17,8 @@
 //! written down: after a crash of either side the partition is offered anew, and what the receiver
 //! has already it takes as known.
 
+mod duties;
+
 use std::rc::Rc;
 
 use crate::base::blob::Key;
@@ -24,100 +26,10 @@ use crate::base::id::{NodeId, PartitionId};
 use crate::base::map::Map;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
-use crate::data::ring::Ring;
 use crate::data::store::Records;
 use crate::protocol::message::Chunk;
-
-/// What a node has to do for one of the places of a partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Duty {
-    pub partition: PartitionId,
-    /// Who must have every record that is here, before anything changes.
-    pub receivers: Vec<NodeId>,
-    pub then: Then,
-}
-
-/// What comes after.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Then {
-    /// The place of `from` passes to `to`; none stands for a place that nobody keeps.
-    Pass { from: Option<NodeId>, to: Option<NodeId> },
-    /// The records here are forgotten: this node is no home of theirs.
-    Forget,
-}
-
-/// What this node has to do for the partition, so that its homes become those that the tokens say.
-/// Each home that goes is followed by one that comes, in order; what is left over on either side
-/// is a place to be filled, or given up. `is_lost` says who has left and is believed down: a home
-/// that stays then gives in its stead, or, when all homes are lost, the first that comes takes the
-/// places as they are, with nothing in them.
-pub fn duties(
-    ring: &Ring,
-    partition: PartitionId,
-    own: NodeId,
-    is_down: &dyn Fn(NodeId) -> bool,
-    is_lost: &dyn Fn(NodeId) -> bool,
-) -> Vec<Duty> {
-    let (homes, targets) = (ring.homes(partition), ring.targets(partition));
-    let mut staying = homes.iter().copied().filter(|node| targets.contains(node));
-    let is_first_staying = staying.find(|&node| node == own || !is_down(node)) == Some(own);
-    let is_heir = homes.iter().all(|&home| is_lost(home)) && targets.first() == Some(&own);
-    let replaces = |leaver| (is_first_staying || is_heir) && is_lost(leaver);
-    pair_places(ring, partition, own, is_heir || is_first_up(homes, own, is_down), &replaces)
-}
-
-/// Like [`duties`], but only a replica passes places on, so no partition starts again empty. Every
-/// replica that stays sends in place of a lost one, because the others may be refilling.
-pub(crate) fn duties_with_records(
-    ring: &Ring,
-    partition: PartitionId,
-    own: NodeId,
-    is_down: &dyn Fn(NodeId) -> bool,
-    is_lost: &dyn Fn(NodeId) -> bool,
-) -> Vec<Duty> {
-    let homes = ring.homes(partition);
-    let stays = homes.contains(&own) && ring.targets(partition).contains(&own);
-    let replaces = |leaver| stays && is_lost(leaver);
-    pair_places(ring, partition, own, is_first_up(homes, own, is_down), &replaces)
-}
-
-fn is_first_up(homes: &[NodeId], own: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> bool {
-    homes.iter().find(|&&node| node == own || !is_down(node)) == Some(&own)
-}
-
-/// Returns the duties of `own` for its own place, for those of the nodes that it `replaces`, and,
-/// if it `fills` them, for the empty places.
-fn pair_places(
-    ring: &Ring,
-    partition: PartitionId,
-    own: NodeId,
-    fills: bool,
-    replaces: &dyn Fn(NodeId) -> bool,
-) -> Vec<Duty> {
-    let (homes, targets) = (ring.homes(partition), ring.targets(partition));
-    let mut duties = Vec::new();
-    if homes == targets || targets.is_empty() {
-        return duties;
-    }
-    let mut add = |receivers: &[NodeId], from, to| {
-        let receivers = receivers.iter().copied().filter(|&node| node != own).collect();
-        duties.push(Duty { partition, receivers, then: Then::Pass { from, to } });
-    };
-    let goes = |node: &&NodeId| !targets.contains(node);
-    let comes = |node: &&NodeId| !homes.contains(node);
-    let mut coming = targets.iter().filter(comes);
-    for &leaver in homes.iter().filter(goes) {
-        let next = coming.next();
-        if leaver == own || replaces(leaver) {
-            let receivers = next.map_or(targets, std::slice::from_ref);
-            add(receivers, Some(leaver), next.copied());
-        }
-    }
-    for newcomer in coming.filter(|_| fills) {
-        add(std::slice::from_ref(newcomer), None, Some(*newcomer));
-    }
-    duties
-}
+pub(crate) use duties::duties_with_records;
+pub use duties::{Duty, Then, duties};
 
 /// How many rounds a node waits before it offers refused records again.
 const RETRY_ROUNDS: u8 = 4;
@@ -514,6 +426,7 @@ impl Job {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::data::ring::Ring;
     use crate::data::version::{Actor, Clock, Content, Record, Siblings, Version};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
