@@ -20,7 +20,7 @@ use std::fmt;
 use crate::base::digest::md5;
 use crate::base::id::NodeId;
 use crate::base::sabotage::{Fault, is_planted};
-use crate::data::version::Versioning;
+use crate::data::version::{Record, Versioning};
 use crate::protocol::config::Config;
 use crate::protocol::message::{Replication, Stored, Write};
 use crate::protocol::modes::Modes;
@@ -156,13 +156,17 @@ fn replay(contents: &Contents) -> Result<Stored, BadJournal> {
 
 /// A node agrees to collect a tombstone only while it has no hint and no other version of the key.
 /// If the journal still shows one, the record that removed it is lost, and the key must not return.
+/// Later versions stay: a compaction writes them before the tombstone.
 fn apply_after_gap(write: Write, stored: &mut Stored) {
     if let Write::Grave { key, tombstone } = &write {
+        let is_deleted = |held: &Record| tombstone.includes(held);
         let targets: Vec<NodeId> = stored.hints.targets().map(|(target, _)| target).collect();
         for target in targets {
-            stored.hints.remove(target, key);
+            if stored.hints.get(target, key).is_some_and(is_deleted) {
+                stored.hints.remove(target, key);
+            }
         }
-        if stored.records.get(key).is_some() {
+        if stored.records.get(key).is_some_and(is_deleted) {
             stored.records.insert(key.clone(), tombstone.clone());
         }
     }
@@ -194,12 +198,25 @@ pub(crate) fn modes(bytes: &[u8]) -> Modes {
 
 /// Returns the last record of modes. Up to 0.5.0, a journal may have none.
 pub(crate) fn stored_modes(bytes: &[u8]) -> Option<Modes> {
-    modes_in(last_record(bytes, &[MODES_KIND])?)
+    let mut modes = modes_in(last_record(bytes, &[MODES_KIND])?)?;
+    // A dotted version after that record shows that the record of the change is damaged.
+    let [replica, hint, tombstone] = VERSIONED_KINDS;
+    if modes.versioning == Versioning::VectorClock
+        && last_record(bytes, &[MODES_KIND, replica, hint, tombstone]).and_then(versioning_in)
+            == Some(Versioning::Dotted)
+    {
+        modes.versioning = Versioning::Dotted;
+    }
+    Some(modes)
 }
 
 /// Returns the versioning of the last replica, hinted replica or tombstone that was appended.
 pub(crate) fn latest_versioning(bytes: &[u8]) -> Option<Versioning> {
-    match wire::decode_write(last_record(bytes, &VERSIONED_KINDS)?).ok()? {
+    versioning_in(last_record(bytes, &VERSIONED_KINDS)?)
+}
+
+fn versioning_in(payload: &[u8]) -> Option<Versioning> {
+    match wire::decode_write(payload).ok()? {
         Write::Record { siblings: record, .. }
         | Write::Hint { siblings: record, .. }
         | Write::Grave { tombstone: record, .. } => Some(record.versioning()),

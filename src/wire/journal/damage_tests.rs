@@ -13,12 +13,12 @@ fn stamped(seed: u64) -> Format {
     Format::Unstamped.successor(seed, RING, ME)
 }
 
-fn version(content: Content) -> Record {
-    Siblings::record(Version::new(Clock::new([(Actor::default(), 1)]), content.into()))
+fn version(counter: u64, content: Content) -> Record {
+    Siblings::record(Version::new(Clock::new([(Actor::default(), counter)]), content.into()))
 }
 
 fn value(bytes: &[u8]) -> Record {
-    version(Content { value: bytes.into(), ..Content::default() })
+    version(1, Content { value: bytes.into(), ..Content::default() })
 }
 
 fn put(key: u8, bytes: &[u8]) -> Write {
@@ -144,7 +144,7 @@ fn format_1_is_read_on_after_a_damaged_length_body_or_sector() {
 
 #[test]
 fn a_collected_tombstone_supersedes_a_hint_or_replica_whose_removal_is_lost() {
-    let (key, target, tombstone) = (Key::new(&[1]), NodeId(3), version(Content::tombstone()));
+    let (key, target, tombstone) = (Key::new(&[1]), NodeId(3), version(2, Content::tombstone()));
     let writes = [
         put(1, b"a"),
         Write::Hint { target, key: key.clone(), siblings: value(b"a") },
@@ -156,4 +156,37 @@ fn a_collected_tombstone_supersedes_a_hint_or_replica_whose_removal_is_lost() {
     let (mut bytes, offsets) = written(stamped(1), &writes);
     bytes[offsets[2]..offsets[4]].fill(0);
     assert_eq!(recovered(&bytes), [Write::Record { key, siblings: tombstone }]);
+}
+
+#[test]
+fn a_key_that_was_written_again_after_its_deletion_survives_damage_to_a_compacted_journal() {
+    let (key, siblings) = (Key::new(&[1]), version(3, Content::default()));
+    let writes = [
+        Write::Grave { key: key.clone(), tombstone: version(2, Content::tombstone()) },
+        Write::Record { key: key.clone(), siblings: siblings.clone() },
+        Write::Hint { target: NodeId(3), key, siblings },
+    ];
+    let compacted = replayed(&writes, |_| true);
+    let (mut bytes, offsets) = written(stamped(1), &[&[put(9, b"z")], &compacted[..]].concat());
+    bytes[offsets[0]] ^= 1;
+    assert_eq!(recovered(&bytes), compacted);
+}
+
+#[test]
+fn a_change_to_dotted_versions_survives_the_loss_of_its_record_and_can_be_undone() {
+    let [plain, dotted] = [Versioning::VectorClock, Versioning::Dotted]
+        .map(|versioning| Modes { versioning, ..Modes::default() });
+    let (mut bytes, mut writer) = (stamped(1).header(RING, ME), Writer::new(stamped(1)));
+    writer.append_modes(plain, &mut bytes);
+    writer.append(&put(1, b"a"), &mut bytes);
+    assert_eq!(modes(&bytes), plain);
+    writer.append_modes(dotted, &mut bytes);
+    *bytes.last_mut().unwrap() ^= 1;
+    let mut siblings = value(b"b");
+    siblings.make_mut().tag(Versioning::Dotted);
+    writer.append(&Write::Record { key: Key::new(&[2]), siblings }, &mut bytes);
+    assert_eq!(modes(&bytes), dotted);
+    writer.append(&gone(2), &mut bytes);
+    writer.append_modes(plain, &mut bytes);
+    assert_eq!(modes(&bytes), plain);
 }
