@@ -57,6 +57,27 @@ test('a read that times out names its replicas, and succeeds with a longer timeo
     expect(values[0]).toHaveLength(300_000);
   }));
 
+test.each([
+  [0.5, 500_000, 1],
+  [0.5, 20_000, 8],
+])(
+  'at %f Mbit/s, reads of %i bytes that get their replicas suspected never miss the key',
+  (mbit, bytes, clients) =>
+    runCase(ring(6), async ({ world }) => {
+      const [key] = await writeValues(world, world.machines[0], 1, bytes);
+      const via = world.machines.find((one) => one.status().keys === 0);
+      world.network.mbit = mbit;
+      const replies = [];
+      for (let i = 0; i < 8; i++) {
+        const reads = Array.from({ length: clients }, () => direct(via)({ kind: 'get', key }));
+        replies.push(...(await world.scheduler.settle(Promise.all(reads))).value);
+      }
+      expect(replies.filter(({ error, values }) => !error && values.length === 0)).toEqual([]);
+      expect(replies.map(({ error }) => error).join()).toMatch(/up the traffic with \w, \w, \w/);
+      await world.network.drain();
+    }),
+);
+
 test('a longer timeout also holds in a ring that forwards puts', () =>
   runCase(
     ring(4, { hosts: 'durable-object', deployment: { forward_puts: true } }),

@@ -10,6 +10,7 @@ import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
 import { isTrap } from '../trap.ts';
+import { checkedRead } from './absence.ts';
 import { Conflicts, cutOff, isConflict, REFUSAL_MS } from './conflicts.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
@@ -198,7 +199,7 @@ export class PeerHost {
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
       conflicts: () => this.#conflicts.all,
       request: async (submit, key, isWrite) =>
-        isWrite ? this.#write(key, submit, 0) : this.#checked(key, await this.#request(submit, 0)),
+        isWrite ? this.#write(key, submit, 0) : this.#read(key, submit),
       probe: (probe) => this.operator.checks.respond(probe),
       remove: async (node, isForced) => {
         if (this.#options.classRole === 'participant' && node !== this.id) {
@@ -256,19 +257,12 @@ export class PeerHost {
     );
   }
 
-  delete(key: Uint8Array, how: RequestOptions) {
-    return this.#write(
-      key,
-      (peer) => peer.delete(key, how.context, how.w, how.timeoutMs),
-      how.timeoutMs,
-    );
+  delete(key: Uint8Array, { context, w, timeoutMs }: RequestOptions) {
+    return this.#write(key, (peer) => peer.delete(key, context, w, timeoutMs), timeoutMs);
   }
 
-  async get(key: Uint8Array, how: RequestOptions) {
-    return this.#checked(
-      key,
-      await this.#request((peer) => peer.get(key, how.r, how.timeoutMs), how.timeoutMs),
-    );
+  get(key: Uint8Array, { r, timeoutMs }: RequestOptions) {
+    return this.#read(key, (peer) => peer.get(key, r, timeoutMs), r, timeoutMs);
   }
 
   view(): object {
@@ -440,6 +434,13 @@ export class PeerHost {
     return this.#refusal() ?? this.#requests.wait(this.#call(submit), timeoutMs);
   }
 
+  #read(key: Uint8Array, submit: (peer: Peer) => number, r = 0, timeoutMs = 0) {
+    return checkedRead(
+      { key, r, send: () => this.#request(submit, timeoutMs) },
+      { peer: () => this.#peer, conflicts: this.#conflicts, congested: this.links.congested() },
+    );
+  }
+
   async #write(key: Uint8Array, submit: (peer: Peer) => number, timeoutMs: number) {
     const reply = await this.#request(submit, timeoutMs);
     return this.#peer ? this.#refusals.explain(this.#peer, key, reply) : reply;
@@ -463,16 +464,6 @@ export class PeerHost {
     if (reason) return failed(0, reason, true);
     if (this.#requests.size < REQUESTS_MAX) return null;
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);
-  }
-
-  /** Replaces "not found" with a failure, if the key may be on nodes that cannot connect. */
-  #checked(key: Uint8Array, reply: Reply): Reply {
-    if (reply.outcome !== 'got' || reply.versions?.length || !this.#peer) return reply;
-    const conflicts = this.#conflicts;
-    if (!conflicts.isRecent) return reply;
-    const [status, replicas] = [this.#peer.status(), Array.from(this.#peer.replicasOf(key))];
-    const reason = cutOff(conflicts.all, status) ?? conflicts.doubtOfAbsence(status, replicas);
-    return reason ? failed(reply.request, reason, true) : reply;
   }
 
   #want(dials: readonly Dial[]): void {

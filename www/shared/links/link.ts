@@ -3,6 +3,7 @@
 import { FRAME_BYTES_MAX } from '../generated/limits.ts';
 import { Buckets } from '../rate.ts';
 import { Budget } from './budget.ts';
+import { Congestion } from './congestion.ts';
 import type { Target } from './dialler.ts';
 import type { Life } from './life.ts';
 
@@ -71,6 +72,7 @@ export class Link extends Connection {
   /** What was said over this link of the process at this end. */
   readonly own: Life;
   readonly buckets = new Buckets(RATE);
+  readonly congestion = new Congestion((bytes) => this.wire.send(bytes));
   budget = new Budget(UNDERWAY_BYTES_MAX);
 
   constructor(wire: Wire, target: Target | null, own: Life) {

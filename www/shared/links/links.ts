@@ -162,6 +162,7 @@ export class Links {
     else if (data.length > PACKET_BYTES_MAX) this.oversized(link);
     else if (link.claim === null && link.observer === null) this.#greet(link, data);
     else if (this.#isHurried(link, data)) this.counters.packets_hurried += 1;
+    else if (link.congestion.receive(data)) return;
     else if (isQuestion(data)) link.wire.send(answerOf(link.own));
     else this.#hear(link, data);
   }
@@ -176,6 +177,7 @@ export class Links {
   closed(link: Link, code = 0): void {
     if (!this.#all.delete(link)) return;
     if (link.timer) clearTimeout(link.timer);
+    link.congestion.stop();
     const { node, target, observer } = link;
     if (observer !== null) this.#observers.delete(observer);
     else if (code === CLOSE.taken) this.#owner.taken();
@@ -223,6 +225,12 @@ export class Links {
     return [...this.#byNode.keys()];
   }
 
+  /** Returns the nodes whose links are held up by a large packet. */
+  congested(): number[] {
+    const isCongested = (link: Link) => link.congestion.isCongested;
+    return this.nodes().filter((node) => this.#byNode.get(node)?.some(isCongested));
+  }
+
   /** Whether a BroadcastChannel leads to the node, which is then a worker of this browser. */
   hasChannelTo(node: number): boolean {
     return this.#linkTo(node)?.wire.isChannel ?? false;
@@ -241,8 +249,9 @@ export class Links {
     const closing = [...this.#all].filter((link) => !this.#observers.has(link.observer ?? -1));
     this.#byNode.clear();
     for (const link of closing) this.#all.delete(link);
-    for (const { timer, wire } of closing) {
+    for (const { timer, wire, congestion } of closing) {
       if (timer) clearTimeout(timer);
+      congestion.stop();
       wire.close(CLOSE.goingAway, 'shutting down');
     }
   }
@@ -426,6 +435,7 @@ export class Links {
     // A classroom and older tabs acknowledge nothing, so only the socket's buffer limits them.
     const hasBudget = link.life !== null || link.observer !== null;
     if (hasBudget && !link.budget.take(bytes.length)) return false;
+    if (link.life && link.node !== null && !link.wire.isChannel) link.congestion.announce(bytes);
     link.wire.send(bytes);
     if (hasBudget && link.budget.wantsSign()) this.#ask(link);
     return true;
