@@ -10,9 +10,17 @@ export async function askHealth({ world, oracle }, machine) {
   const { host, thread } = machine;
   if (!machine.isRunning || thread.isPaused) return null;
   const askedAt = world.scheduler.now;
+  const linked = host.links.nodes();
   const answer = await thread.run(() => host.operator.health()).catch(() => null);
   if (answer) oracle.count(`${answer.status} answer`);
-  if (answer?.status === 'healthy' && machine.isRunning) oracle.checkHealthy(askedAt);
+  if (answer?.status !== 'healthy' || !machine.isRunning) return answer;
+  // Nobody can tell a removed node without a link from one that is gone.
+  const isLinked = (id) => linked.includes(id) && host.links.nodes().includes(id);
+  const removed = machine.status().members.filter(({ membership }) => membership === 'removed');
+  oracle.checkHealthy(
+    askedAt,
+    removed.flatMap(({ id }) => (isLinked(id) ? [] : id)),
+  );
   return answer;
 }
 

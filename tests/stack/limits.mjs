@@ -37,14 +37,33 @@ export class Limits {
     Object.assign(this, NO_LIMITS, given);
   }
 
-  globals() {
+  globals(world) {
     const [limits, { setFormerMembers }] = [this, Peer.prototype];
     function onOpen(names) {
       limits.#peers.set(this.node(), this);
-      this.setLimits(limits.siblings, limits.records, limits.hints);
+      limits.#cover(this, world.machines);
+      limits.#apply(this);
       setFormerMembers.call(this, names);
     }
     return [[Peer.prototype, 'setFormerMembers', onOpen]];
+  }
+
+  #apply(peer) {
+    peer.setLimits(this.siblings, this.records, this.hints);
+  }
+
+  /**
+   * A node redirects its hints as it opens, before it can be given a limit. If that has merged too
+   * many siblings, the ring's limit rises: no real node holds a record that exceeds the limit.
+   */
+  #cover(peer, machines) {
+    if (this.siblings === NO_LIMITS.siblings) return;
+    const { keys, hints } = peer.state();
+    const records = [...Object.values(keys), ...hints.map(({ versions }) => versions)];
+    const most = Math.max(...records.map(({ length }) => length));
+    if (most <= this.siblings) return;
+    this.siblings = most;
+    for (const { id, isRunning } of machines) if (isRunning) this.#apply(this.#peers.get(id));
   }
 
   /** Returns the versions and hints of a running machine. */

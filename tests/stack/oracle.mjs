@@ -158,9 +158,10 @@ export class Oracle {
 
   /**
    * A node has just answered that the ring is healthy. Each write that was acknowledged before the
-   * question, and that a running node still stores, must be in the journals of N replicas.
+   * question, and that a running node still stores, must be in the journals of N replicas. The
+   * nodes in `gone` do not count as running.
    */
-  checkHealthy(askedAt) {
+  checkHealthy(askedAt, gone = []) {
     const { machines, config } = this.world;
     const disks = machines.map((machine) => ({ ...this.#copiesOn(machine), machine }));
     if (
@@ -172,8 +173,9 @@ export class Oracle {
       )
     )
       return;
+    const running = disks.filter(({ machine }) => machine.isRunning && !gone.includes(machine.id));
     for (const [item, { outcome, endedAt }] of this.writes) {
-      const isStored = disks.some(({ all, machine }) => machine.isRunning && all.has(item));
+      const isStored = running.some(({ all }) => all.has(item));
       if (outcome !== 'ok' || endedAt >= askedAt || !isStored) continue;
       if (this.writes.mayBeDiscarded(item)) continue;
       this.count('write of a healthy ring');

@@ -2,7 +2,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { strandedOf } from '../../www/src/features/live/members';
-import { direct } from './clients.mjs';
+import { addItem, direct } from './clients.mjs';
+import { awaitHealth } from './health.mjs';
 import { converge, runCase } from './run.mjs';
 import { command } from './steps.mjs';
 import { loadModule } from './world.mjs';
@@ -184,3 +185,27 @@ test('a tab reconnects to a server that restarts while it is leaving', () => {
     expect(worker.host.links.nodes()).toEqual([leaver.id]);
   });
 });
+
+test('a write on a removed node that cannot connect does not count for health, and arrives later', () =>
+  runCase(ring([3, 1, 1], 4), async (run) => {
+    const { world, oracle } = run;
+    const { scheduler, config } = world;
+    const [a, ...others] = world.machines;
+    const [b] = others;
+    for (const one of others) oracle.stop(one);
+    await scheduler.settle(addItem(oracle, direct(a), 'cart', true));
+    oracle.stop(a);
+    for (const one of others) one.start();
+    await scheduler.pass(1_000);
+    await scheduler.settle(b.thread.run(() => b.host.operator.remove(a.id)));
+    world.config = { ...config, r: 2 };
+    a.start();
+    world.config = config;
+    await awaitHealth(run, b);
+    expect(b.status().keys).toBe(0);
+    oracle.stop(a);
+    a.start();
+    await scheduler.pass(500);
+    await awaitHealth(run, b);
+    expect(others.map((one) => one.status().keys)).toEqual([1, 1, 1]);
+  }));

@@ -72,7 +72,7 @@ export class World {
     return [
       ...this.scheduler.globals(),
       ...this.network.globals(),
-      ...this.limits.globals(),
+      ...this.limits.globals(this),
       [globalThis, 'Worker', workerClass(this)],
       [globalThis, 'document', { hidden: false }],
     ];
