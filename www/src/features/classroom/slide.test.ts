@@ -70,6 +70,8 @@ test('a slide only names a tool, and what is too large for the room', async () =
   const app = await openApp();
   app.ui.showView('compare');
   expect(slideOf(app)).toMatchObject({ view: '', unshared: 'a comparison of designs' });
+  app.ui.adjust({ page: { kind: 'course' } });
+  expect(slideOf(app).unshared).toBe('the list of lessons');
   app.ui.select({ key: 'k'.repeat(40_000) });
   expect(relayed('slide', slideOf(app))).toMatchObject({
     unshared: 'more than fits on this device',

@@ -16,6 +16,13 @@ const UNSHARED = new Map([
   ['growth', 'a chart of throughput'],
 ]);
 
+const PAGES = {
+  course: 'the list of lessons',
+  scenarios: 'the list of scenarios',
+  lab: 'the lab',
+  practice: 'a practice question',
+};
+
 const TOO_LARGE: Slide = {
   view: '',
   selection: { tab: 'ring', node: -1, key: '', op: '' },
@@ -36,14 +43,14 @@ export function slideOf(app: Deps): Slide {
 }
 
 function unsharedOf({ ui, guide }: Deps): string | undefined {
-  if (ui.cover) return 'an exercise';
+  if (ui.place.page) return PAGES[ui.place.page.kind];
   // A lesson's charts include the run of its previous step, which participants no longer have.
   return ui.view === 'charts' && guide.isLesson ? 'charts of latency' : UNSHARED.get(ui.view);
 }
 
 function stepOf({ ui, guide }: Deps): Slide['step'] {
   const { isLesson, step, steps, at, phase, scenario, trace } = guide;
-  if (!isLesson || !step || ui.cover) return undefined;
+  if (!isLesson || !step || ui.place.page) return undefined;
   const { say, ask, quiz, recap, look, table, do: task } = step;
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;
   const topic = scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
