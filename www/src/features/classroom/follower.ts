@@ -79,6 +79,11 @@ export class Follower {
     return this.#display.slide;
   }
 
+  /** The question on the presenter screen. */
+  get question(): string | undefined {
+    return this.#slide?.step?.question;
+  }
+
   /** Whether the presenter has left the step or the figure that is on this device. */
   get isBehind(): boolean {
     const [own, latest] = [this.slide, this.#slide];

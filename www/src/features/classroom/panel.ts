@@ -160,9 +160,9 @@ class ParticipantPanel implements Classroom {
   }
 
   #content(): TemplateResult {
-    const { paragraphs = [], question, explanation } = this.step ?? {};
+    const { paragraphs = [], explanation } = this.step ?? {};
     const paragraph = (text: string) => html`<p class="slide-text">${tied(text)}</p>`;
-    const hasVote = this.#isVoteOpen || question === this.#vote?.ask.question;
+    const hasVote = this.#isVoteOpen || this.#follower.question === this.#vote?.ask.question;
     return html`${explanation ? nothing : paragraphs.map(paragraph)}
       ${hasVote ? this.#question() : nothing} ${explanation ? paragraph(explanation) : nothing}`;
   }
@@ -219,7 +219,8 @@ class ParticipantPanel implements Classroom {
     // A private copy of the run would give the answer away.
     const isVoting = this.#isVoteOpen && !this.#follower.isPrivate;
     if (!this.#me.name || this.#me.isOver || isVoting) return nothing;
-    return html`<section class="class-bar own-bar" aria-label="Class controls"
+    const look = this.#follower.isPrivate ? '' : 'following';
+    return html`<section class="class-bar own-bar ${look}" aria-label="Class controls"
       >${this.#controls()}</section>`;
   }
 

@@ -103,7 +103,9 @@ function transfersIn({ run, guide }: Deps, { op }: Focus): Transfers | null {
   return transfers?.total && op && op.started_ms > transfers.at_ms ? null : transfers;
 }
 
-function activity({ run, guide }: Deps, g: Geometry, { op, news, handoff }: Focus, size: number) {
+function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: number) {
+  const { run, guide, ui } = app;
+  const isLesson = guide?.isLesson || ui?.room?.step;
   const task = guide?.isLesson && guide.step?.do ? guide.step : undefined;
   const result = task && taskResult(run, task, guide?.trace?.start_ms ?? 0, op);
   if (result) return svg`${op ? requestEdges(run, g, op) : nothing}${drawCount(...result, size)}`;
@@ -111,11 +113,11 @@ function activity({ run, guide }: Deps, g: Geometry, { op, news, handoff }: Focu
   if (handoff) {
     const edge = drawEdge(g, handoff.node ?? 0, handoff.peer ?? 0, 'hinted');
     const route = `${run.nodeName(handoff.node ?? 0)} → ${run.nodeName(handoff.peer ?? 0)}`;
-    return svg`${edge}${guide?.isLesson ? drawCount(route, 'hint delivered', size) : nothing}`;
+    return svg`${edge}${isLesson ? drawCount(route, 'hint delivered', size) : nothing}`;
   }
   const isGossipOnly = g.plain && !g.isSmall && !run.snap?.key && !run.snap?.live;
   if (isGossipOnly && !op?.coordinator) return drawExchanges(g, run.marks, run.frame.now);
-  if (!op?.coordinator) return guide?.isLesson ? agreement(run, size) : nothing;
+  if (!op?.coordinator) return isLesson ? agreement(run, size) : nothing;
   // A single replica is no quorum.
   const quorum = run.snap?.ring.n === 1 ? nothing : drawQuorum(quorumOf(run, op), size);
   return svg`${requestEdges(run, g, op)}${quorum}`;
