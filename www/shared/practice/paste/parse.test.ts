@@ -32,6 +32,18 @@ test.each([
   expect(dialogue(text)).toEqual(['n1=−6 n2=−5&7']);
 });
 
+test.each([
+  ['[A:2, B:1] and [A:3, C:4]', true],
+  ['Are these vector clocks concurrent? [A:2, B:1] and [C:3, D:4]', true],
+  ['D3 ([Sx, 2], [Sy, 1]) and D4 ([Sx, 2], [Sz, 1])', true],
+  ['{"a": 1} or {"a": 2, "b": 3}', true],
+  ['[A:2, B:1]', false],
+  ['(A, 10), (B, 30), (A, 50)', false],
+  ['Tokens: [A:10, B:30] and [A:50, B:70]', false],
+])('%j is taken for vector clocks: %s', (text, areClocks) => {
+  expect(dialogue(text)[0]?.includes('solves only rings')).toBe(areClocks);
+});
+
 /** Returns the reading of a text, or its question with the marked parts and each answer's result. */
 function dialogue(text: string, answers = {}): string[] {
   const { result, question } = parsePaste(text, { answers });

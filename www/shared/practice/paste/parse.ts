@@ -18,6 +18,7 @@ import { readSentences } from './sentences.ts';
 import { settleSeparators } from './separators.ts';
 import { type Sheet, sheetOf } from './sheet.ts';
 import { readTables } from './tables.ts';
+import { vectorClocksIn } from './vector-clocks.ts';
 import { CAVEATS } from './vocabulary.ts';
 
 export const TEXT_LENGTH_MAX = 20_000;
@@ -93,7 +94,18 @@ function read(original: string, choose: Choose, options: PasteOptions): Sheet {
     (source: PlainText): Choose =>
     (choice) =>
       choose({ ...choice, marks: inOriginal(source, choice.marks) });
-  const source = settleSeparators(plainText(original), chooseIn);
+  const pasted = plainText(original);
+  const clocks = role === 'node' ? vectorClocksIn(pasted.text) : [];
+  if (clocks.length > 0) {
+    chooseIn(pasted)({
+      id: 'clocks',
+      text: 'This looks like a problem on vector clocks, and this page solves only rings.',
+      marks: clocks,
+      options: { ring: 'Read it as a ring anyway' },
+      needsConsent: true,
+    });
+  }
+  const source = settleSeparators(pasted, chooseIn);
   const found: Found = { mentions: [], settings: [], notes: [] };
   const text = takePinned(source, found, answers);
   const [pinnedNodes, [pinnedSize]] = [[...found.mentions], found.settings];

@@ -147,7 +147,8 @@ export class ProblemForm implements Page {
         sheet?.settings[name] ?? (problem && labelOf(problem.ring[name], problem.ring.labels)),
       );
     return html`<h2>Enter a problem</h2>
-      <p>Type or paste the ring as your handout gives it: a sentence, a table, or a list
+      <p>This page solves only ring problems: which nodes store a key, and what a join moves.
+        Type or paste the ring as your handout gives it: a sentence, a table, or a list
         such as <code>A=10, B=35</code> or <code>N8, N14, N21</code>.</p>
       <form class="stack problem-form" @submit=${this.#submit}>
         <label class="field"><span>Nodes and tokens</span>
