@@ -6,7 +6,7 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { Latencies, LatencySeries } from '../../engine/types';
 import type { App } from '../../state/app';
-import type { Trace } from '../../state/guide/reading';
+import type { Step } from '../../state/content/format';
 import { count, duration, figure } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import styles from './charts.css?inline';
@@ -58,8 +58,8 @@ export function pathOf(values: readonly (number | null)[], { low, high } = scale
 class Charts implements View {
   readonly styles = styles;
   #app: Deps;
-  /** The previous step, if it ran under other settings, and its latencies once they are known. */
-  #previous: Trace | undefined;
+  /** The step, if it changes the settings, and the latencies before that once they are known. */
+  #rerun: Step | undefined;
   #earlier: Latency | null = null;
   #isLoading = false;
 
@@ -73,18 +73,17 @@ class Charts implements View {
 
   rendered(): void {
     const { guide, ui } = this.#app;
-    const isRerun = guide.isLesson && guide.step?.with !== undefined;
-    const previous = isRerun ? guide.traces[guide.at - 1] : undefined;
-    if (previous === this.#previous) return;
-    this.#previous = previous;
+    const step = guide.isLesson && guide.at > 0 && guide.step?.with ? guide.step : undefined;
+    if (step === this.#rerun) return;
+    this.#rerun = step;
     this.#earlier = null;
-    this.#isLoading = previous !== undefined;
-    const replay = async (trace: Trace) => {
-      const earlier = await replayLatency(trace);
-      if (trace === this.#previous) [this.#earlier, this.#isLoading] = [earlier, false];
+    this.#isLoading = step !== undefined;
+    const replay = async () => {
+      const earlier = await replayLatency(guide);
+      if (step === this.#rerun) [this.#earlier, this.#isLoading] = [earlier, false];
       ui.changed();
     };
-    if (previous) ui.guard(replay(previous));
+    if (step) ui.guard(replay());
   }
 
   template(): TemplateResult {
@@ -93,11 +92,12 @@ class Charts implements View {
     const now = series?.slices.length ? { series, load: snap?.state.load } : null;
     const failed = (now?.load?.refused ?? 0) + (now?.load?.timed_out ?? 0);
     const failures = html`<p class="failures">✕ ${count(failed, 'request')} failed</p>`;
-    return html`<section class="charts whole" aria-label="Charts" tabindex="0">${
-      now || this.#earlier
-        ? (['writes', 'reads'] as const).map((kind) => this.#chart(now, kind))
-        : html`<p class="none">${this.#none()}</p>`
-    }${failed ? failures : nothing}</section>`;
+    return html`<section class="charts whole" aria-label="Charts" tabindex="0"
+      aria-busy=${this.#isLoading}>${
+        now || this.#earlier
+          ? (['writes', 'reads'] as const).map((kind) => this.#chart(now, kind))
+          : html`<p class="none">${this.#none()}</p>`
+      }${failed ? failures : nothing}</section>`;
   }
 
   #none(): string {
