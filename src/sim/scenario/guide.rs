@@ -46,6 +46,9 @@ words!(ViewWord {
     "overlap" => Ring,
     "clocks" => Ring,
     "tail" => Ring,
+    "gossip" => Ring,
+    "detector" => Ring,
+    "difference" => Ring,
 });
 
 words!(ActionWord {

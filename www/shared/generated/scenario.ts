@@ -1045,6 +1045,9 @@ export interface LookForm {
     | 'overlap'
     | 'clocks'
     | 'tail'
+    | 'gossip'
+    | 'detector'
+    | 'difference'
     | null;
   node?: string | null;
   key?: string | null;

@@ -58,6 +58,9 @@ export type Reader = Exclude<
 /** A question of a view: which reader, and its arguments. */
 export type Question = readonly [Reader, ...unknown[]];
 
+/** `seek` sets the time of the questions that follow it. */
+export type TrialQuestion = Question | readonly ['seek', ms: number];
+
 /** What of the JSON the page wants to see now. */
 export interface Ask {
   key: string;
@@ -181,8 +184,11 @@ export interface SimCalls {
   holds: { in: { questions: string[] }; out: boolean[] };
   /** When the predicate will hold if nobody acts; undefined if not by `to_ms`. */
   foresee: { in: { goal: string; to_ms: number }; out: number | undefined };
-  /** Runs another scenario to its end, and answers the questions about it. */
-  trial: { in: { scenario: string; questions: readonly Question[] }; out: unknown[] };
+  /** Runs another scenario, and answers the questions in order, by default at its end. */
+  trial: {
+    in: { scenario: string; questions: readonly TrialQuestion[]; isReplay?: boolean };
+    out: unknown[];
+  };
   why: { in: { about: About }; out: Why };
   digest: { in: Record<never, never>; out: string };
   scenario: { in: Record<never, never>; out: string };

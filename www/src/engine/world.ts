@@ -11,12 +11,12 @@ import {
   type Ask,
   MEMBERS_MAX,
   type Moved,
-  type Question,
   type Reply,
   type SimCalls,
   type SimRequest,
   type Snapshot,
   type Spot,
+  type TrialQuestion,
 } from './protocol';
 import { Replays } from './replays';
 import { once, replyTo } from './reply';
@@ -208,7 +208,7 @@ function endedByRemoval(fault: Fault, { changes = [] }: Ring): Fault {
   return { ...fault, to_ms: Math.max(fault.from_ms, change.at_ms) };
 }
 
-function read(sim: Sim, [reader, ...args]: Question): unknown {
+function read(sim: Sim, [reader, ...args]: TrialQuestion): unknown {
   return (sim[reader] as (...args: unknown[]) => unknown).apply(sim, args);
 }
 
@@ -217,10 +217,10 @@ function answersOf(questions: Ask['questions']): Snapshot['answers'] {
   return Object.fromEntries(answers);
 }
 
-function trial({ scenario, questions }: SimCalls['trial']['in']): unknown[] {
-  const sim = new Sim(scenario);
+function trial({ scenario, questions, isReplay }: SimCalls['trial']['in']): unknown[] {
+  const sim = isReplay ? Sim.withoutHistory(scenario) : new Sim(scenario);
   try {
-    sim.seek(sim.frame()[FrameHead.Until] ?? 0);
+    if (questions[0]?.[0] !== 'seek') sim.seek(sim.frame()[FrameHead.Until] ?? 0);
     return questions.map((question) => read(sim, question));
   } finally {
     sim.free();
