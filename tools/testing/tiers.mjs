@@ -38,6 +38,7 @@ export const TIERS = {
       'www/shared/practice/kinds.test.ts',
       'www/shared/practice/paste/random-rings.test.ts',
       'www/src/features/compare/designs.test.ts',
+      'www/src/features/figures/figure.test.ts',
       'www/src/features/health/health.test.ts',
       'www/src/features/history/oracle.test.ts',
       'www/src/features/lessons/tasks.test.ts',
@@ -135,6 +136,7 @@ export const TIERS = {
   release: {
     // CI runs these with fewer seeds.
     seeds: ['tests/screen/', 'www/shared/practice/paste/random-rings.test.ts'],
+    www: ['www/src/features/figures/gossip.test.ts', 'www/src/features/figures/tail.test.ts'],
     stack: ['tests/stack/slow-links.test.mjs'],
     package: ['tests/package/git-address.test.mjs'],
     edge: [

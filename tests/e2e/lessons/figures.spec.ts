@@ -1,4 +1,4 @@
-/** The four figures with real input: by mouse, touch and keyboard, embedded and in a lecture. */
+/** The core course's figures with real input: by mouse, touch and keyboard, embedded and in a lecture. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
@@ -70,43 +70,42 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await expect(page.locator('.lesson')).toContainText('Step 4 of');
 });
 
-test('a slow replica moves the tail, and W = 3 moves it further', async ({ page }) => {
-  await page.goto('/?view=tail');
-  await expect(finding(page)).toContainText(/at most\s+12\sms.*more than 18\sms/s);
-  await page.getByRole('slider').press('End');
-  await expect(finding(page)).toContainText(/stays at 12\sms.*from 18 to 31\sms/s);
-  await button(page, 'Change W').click();
-  await page.getByRole('slider', { name: 'W', exact: true }).press('End');
-  await expect(page.locator('.marker')).toHaveText([/15\sms/, /124\sms/]);
-  expect(await violations(page)).toEqual([]);
+test('the course map opens a figure, which says when its goal is reached', async ({ page }) => {
+  await page.goto('/?lesson=2');
+  await page.getByText('Course', { exact: true }).click();
+  await page.getByRole('button', { name: /^News spreads/ }).click();
+  await button(page, 'A gossips with B').click();
+  await expect(finding(page)).toContainText('A learns that D left. B learns that E joined.');
+  await button(page, 'A gossips with C').click();
+  await expect(page.locator('.figure-goal')).toContainText('Goal reached');
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true });
 
   test('Figure 3 is made by touch, after a wrong move', { tag: '@emulated' }, async ({ page }) => {
-    const write = async (via: string, read?: string) => {
-      await page.getByRole('combobox', { name: 'Coordinator' }).selectOption(via);
-      if (read) await page.getByRole('combobox', { name: 'Versions read' }).selectOption(read);
-      await button(page, 'Write').tap();
-    };
+    const write = (via: string, client = 'Ann') =>
+      button(page, `${client} writes through ${via}`).tap();
     const next = page.getByRole('button', { name: 'Next', exact: true });
     await page.goto('/?lesson=6');
     await write('A');
     await expect(finding(page)).toContainText('[A:2]');
     await next.tap();
     await expect(page.locator('.lesson')).toContainText('Step 2 of');
-    await write('B', 'D2');
+    await expect(finding(page)).toContainText('Bob reads D2');
+    await write('B');
     await expect(finding(page)).toContainText('only D3');
-    await write('B', 'D2');
+    await write('B', 'Bob');
     await expect(finding(page)).toContainText('D3 is lost');
     await button(page, 'Undo').tap();
     await expect(finding(page)).toContainText('only D3');
-    await write('C', 'D2');
-    await expect(finding(page)).toContainText('the siblings D3 and D4');
+    await write('C', 'Bob');
+    await expect(finding(page)).toContainText('D3 and D4 are siblings');
     await next.tap();
     await expect(page.locator('.lesson')).toContainText('Step 3 of');
-    await write('A', 'D3 and D4');
+    await expect(page.locator('.figure-goal')).toContainText('merge');
+    await button(page, 'Read as Ann').tap();
+    await write('A');
     await expect(finding(page)).toContainText(/\[A:3,\sB:1,\sC:1\].*only D5/s);
     expect(await violations(page)).toEqual([]);
   });

@@ -65,7 +65,7 @@ async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: t
     await press(/^Present$/);
     await find('.learn .wall');
     // The time that the answer quotes is on the ring.
-    if (name === '10-1') await find('.centre', /after (2\.[5-9]|3\.[0-4]) s/);
+    if (name === '10-5') await find('.centre', /after (8\.[5-9]|9\.[0-4]) s/);
     if (kind === 'task') await gone('.desk');
     await checkDrawing(name, [sizes.PROJECTOR]);
     resize(sizes.LAPTOP);

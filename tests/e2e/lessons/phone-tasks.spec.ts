@@ -11,6 +11,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
   for (const [i, { file, guide }] of LESSONS.entries()) {
+    if (!guide.some((step) => step.do)) continue;
     test(`the task of lesson ${file} can be done by hand`, async ({ page }) => {
       await animations(page, 'skip');
       await page.goto(`/?lesson=${i + 1}`);

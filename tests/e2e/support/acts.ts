@@ -127,14 +127,6 @@ export const ACTS: Record<string, Act> = {
     await ring.act('B', 'Remove from the ring…');
     await ring.menuEntry('Remove B for good').click();
   },
-  '10': async (reader) => {
-    await kill(reader, 'C');
-    await isTold(reader, 'cannot gossip');
-    await restart(reader, 'C');
-    await send(reader, 'Y joins', { Node: 'B' });
-    await expect(reader.ring.button('Added')).toBeDisabled();
-    await send(reader, 'Z joins', { Node: 'F' });
-  },
   '11': async (reader) => {
     await send(reader, 'adds tea');
     await isTold(reader, 'nothing to suspect');

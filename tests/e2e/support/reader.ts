@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { plain, type Quiz, type Step } from '../../../www/src/state/content/format';
+import { FIGURES, plain, type Quiz, type Step } from '../../../www/src/state/content/format';
 import { animations, Playground } from './page';
 
 export interface Lesson {
@@ -44,8 +44,7 @@ export const answersOf = (file: string): Record<string, number> =>
   json(`../../fixtures/solutions/${file}.json`).answers;
 
 /** In such a step Page Down first goes through the figure's examples, as `clicker.spec.ts` tests. */
-const hasFigure = (step?: Step): boolean =>
-  ['hashing', 'overlap', 'clocks', 'tail'].includes(step?.look?.view ?? '');
+const hasFigure = (step?: Step): boolean => FIGURES.includes(step?.look?.view);
 
 export class Reader {
   readonly page: Page;

@@ -105,10 +105,11 @@ fn quoted_key_counts_are_those_of_the_run() {
     merkle.says(1, format!("store {} carts", stored_keys(&merkle.after(1))));
 
     let tokens = Lesson::number(9);
-    let (one, many) = (tokens.after(1), tokens.after(3));
+    let mut before_join = Lesson::number(9);
+    before_join.0["guide"][2]["at_ms"] = tokens.steps()[2]["from_ms"].clone();
+    let (one, many) = (tokens.after(1), before_join.after(3));
     tokens.says(1, format!("store {} carts", stored_keys(&one)));
     tokens.says(1, format!("E holds {} keys, while B holds {}", loads(&one)[4], loads(&one)[1]));
-    tokens.says(3, format!("ranged {}", load_range(&one)));
     tokens.says(3, format!("now runs {}", load_range(&many)));
 }
 
@@ -151,11 +152,9 @@ fn the_load_of_lesson_12_rarely_sees_siblings() {
 fn quoted_gossip_times_are_those_of_the_run() {
     let gossip = Lesson::number(10);
     let joined_ms = number(&gossip.0["script"][0]["at_ms"]);
-    let seconds = |step| (number(&gossip.after(step)["now_ms"]) - joined_ms) / 1000.0;
-    gossip.says(1, format!("About {} seconds.", seconds(1).round()));
-    assert!((0.0..1.0).contains(&(seconds(3) - seconds(1))), "less than a second longer");
-    gossip.says(4, format!("took about {} seconds", seconds(1).round()));
-    gossip.says(4, format!("About {} seconds.", seconds(4).round()));
+    let seconds = |state: Value| ((number(&state["now_ms"]) - joined_ms) / 1000.0).round();
+    gossip.says(5, format!("takes about {} seconds", seconds(gossip.before_change(5))));
+    gossip.says(5, format!("About {} seconds.", seconds(gossip.after(5))));
 }
 
 #[test]
@@ -205,7 +204,6 @@ fn likely_mistakes_get_the_feedback_that_fits() {
         (7, json!([put("seat:13", "Ann", "A"), put("seat:13", "Bob", "A")]), "superseded"),
         (8, json!([get("cart:50", "A")]), "only the key that was read"),
         (9, json!([kill("B")]), "still a member"),
-        (10, json!([kill("B")]), "cannot gossip"),
         (11, json!([kill("C")]), "has to stay up"),
         (11, json!([write("B")]), "nothing to suspect"),
         (12, json!([put("cart:pie", "pie", "A"), get("cart:pie", "A")]), "found the cart"),
@@ -225,11 +223,14 @@ fn every_lesson_has_a_guided_task_and_a_recap_followed_by_two_exam_questions() {
     for number in 1..=files("lessons").len() {
         let lesson = Lesson::number(number);
         let steps = lesson.steps();
-        let task = &steps.iter().find(|step| step["do"].is_object()).expect("a task")["do"];
-        for part in ["solution", "progress", "feedback", "controls"] {
-            assert!(task[part].is_array(), "the task of lesson {number} has no {part}");
+        if let Some(task) = steps.iter().find_map(|step| step.get("do")) {
+            for part in ["solution", "progress", "feedback", "controls"] {
+                assert!(task[part].is_array(), "the task of lesson {number} has no {part}");
+            }
+            assert!(task["done"].is_string(), "lesson {number}'s task has no closing sentence");
+        } else {
+            assert_eq!(steps[0]["look"]["view"], "gossip", "only this figure replaces a task");
         }
-        assert!(task["done"].is_string(), "the task of lesson {number} has no closing sentence");
         let recap = steps.iter().position(|step| step["recap"].is_array()).expect("a recap");
         let questions = steps[recap..].iter().filter(|step| step["quiz"].is_object());
         assert_eq!(questions.count(), 2, "lesson {number}");

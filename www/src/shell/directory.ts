@@ -50,6 +50,7 @@ class Directory {
     return {
       course,
       beyond: [
+        this.#figures(),
         this.#practice(),
         this.#puzzles(),
         ...this.tools(),
@@ -119,6 +120,14 @@ class Directory {
       return { ...entry, isDone: scoreOf(puzzle) !== undefined };
     });
     return { name: 'Puzzles', note: progressText(), entries };
+  }
+
+  #figures(): Group {
+    const entries = VIEWS.filter(({ isFigure }) => isFigure).map(({ id, name, title }) => ({
+      ...this.#entry(name, title, { subject: { kind: 'figure', id } }),
+      keywords: id,
+    }));
+    return { name: 'Figures', entries };
   }
 
   #practice(): Group {

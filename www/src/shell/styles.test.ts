@@ -22,6 +22,7 @@ test('no font size is in px or rem, which ignore the browser’s default or foll
   // Letters inside a symbol or a scaled drawing have the size of that drawing.
   expect(found.map(([name]) => name)).toEqual([
     '../features/figures/clocks.css',
+    '../features/figures/gossip.css',
     '../features/figures/hashing.css',
     '../features/number-line/number-line.css',
     '../ui/glyphs.css',

@@ -1,30 +1,39 @@
-/** Runs a series of writes to one key, each with the coordinator and context that the reader chose. */
+/** Runs the reads and writes of two clients on one cart, through the nodes that the reader chose. */
 
-import type { Clock } from '../../engine/types';
+import type { Clock, Version } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import { valueText } from '../../state/text';
-import type { RunTrial } from './trial';
+import type { RunTrial, Script } from './trial';
 
 export const COORDINATORS = ['A', 'B', 'C'];
+export const CLIENTS = ['Ann', 'Bob'] as const;
+/** Each write adds the next of these. */
+export const ITEMS = ['milk', 'eggs', 'jam', 'tea', 'rice', 'oil', 'ham'];
 
-export interface Write {
-  via: string;
-  /** The `id` of one of the contexts that the earlier writes have made available. */
-  context: string;
+export type Client = (typeof CLIENTS)[number];
+
+export interface Move {
+  client: Client;
+  /** The coordinator of a write; null for a read. */
+  via: string | null;
 }
 
-/** Something that a client may have read before it writes. */
+/** What a client knows from its latest request. */
 export interface Context {
-  id: string;
   /** The names of its versions. */
   names: string[];
+  clock: Clock;
+  /** The union of their carts. */
+  cart: string[];
 }
 
-export interface MadeVersion extends Write {
+export interface MadeVersion {
   name: string;
+  client: Client;
+  via: string;
   clock: Clock;
-  /** The versions that its client had read. */
-  read: string[];
+  cart: string[];
+  context: Context;
   /** The indexes of the versions that it directly supersedes. */
   supersedes: number[];
   /** The stored versions that it superseded, although its client had not seen them. */
@@ -32,49 +41,71 @@ export interface MadeVersion extends Write {
 }
 
 export interface Clocks {
+  moves: readonly Move[];
   versions: MadeVersion[];
-  contexts: Context[];
-  /** What a read returns now. It is one of `contexts`. */
-  latest: Context;
+  contexts: Record<Client, Context>;
+  /** The names of the versions that a read returns now. */
+  latest: string[];
 }
 
 export const versionName = (index: number): string => `D${index + 1}`;
-/** The context of a read that follows the write with this index. */
-export const readAfter = (index: number): string => `read after ${versionName(index)}`;
 
-const NOTHING: Context = { id: '', names: [] };
 const STEP_MS = 200;
+const CONFIG = { nodes: 3, r: 3, w: 3 };
 
-function scenarioOf(writes: readonly Write[]) {
-  const script = writes.flatMap(({ via, context }, i) => {
-    const name = versionName(i);
-    const put = { as: name, key: CART, value: name, via, context: context || undefined };
-    return [
-      { at_ms: STEP_MS * i, put },
-      { at_ms: STEP_MS * (i + 0.5), get: { as: readAfter(i), key: CART, via } },
-    ];
-  });
-  return { config: { nodes: 3, r: 3, w: 3 }, script, until_ms: STEP_MS * writes.length };
+function contextOf(versions: readonly Version[]): Context {
+  const carts = versions.map(({ value }) => valueText(value).split(','));
+  const counters = COORDINATORS.map(
+    (node) => [node, Math.max(0, ...versions.map(({ clock }) => clock[node] ?? 0))] as const,
+  );
+  return {
+    names: carts.map((cart) => versionName(ITEMS.indexOf(cart.at(-1) ?? ''))).sort(),
+    clock: Object.fromEntries(counters.filter(([, counter]) => counter > 0)),
+    cart: ITEMS.filter((item) => carts.flat().includes(item)),
+  };
 }
 
-export async function runClocks(trial: RunTrial, writes: readonly Write[]): Promise<Clocks> {
-  const [{ made }, ops] = await trial(scenarioOf(writes), [['lineage', CART], ['ops']]);
-  const contexts = new Map([['', NOTHING]]);
-  const namesIn = (id: string): string[] =>
-    (ops.find((op) => op.id === id)?.versions ?? []).map(({ value }) => valueText(value)).sort();
-  const seenBy = new Map<string, Set<string>>();
-  const versions = made.map(({ op: name, via, context, version: [{ clock }], covers }, i) => {
-    const read = namesIn(context ?? '');
-    const seen = new Set(read.flatMap((one) => [one, ...(seenBy.get(one) ?? [])]));
-    seenBy.set(name, seen);
-    for (const id of [name, readAfter(i)]) {
-      const names = namesIn(id);
-      if (!contexts.has(`${names}`)) contexts.set(`${names}`, { id, names });
+/** A write's value depends on what its client has read, so each write takes one more run. */
+export async function runClocks(trial: RunTrial, moves: readonly Move[]): Promise<Clocks> {
+  const script: Script = [];
+  const versions: MadeVersion[] = [];
+  let stored = { op: undefined as string | undefined, context: contextOf([]) };
+  const known = { Ann: stored, Bob: stored };
+  for (const { client, via } of moves) {
+    if (!via) {
+      known[client] = stored;
+      continue;
     }
-    const kept = namesIn(readAfter(i));
-    const lost = namesIn(readAfter(i - 1)).filter((one) => !kept.includes(one) && !seen.has(one));
-    return { name, via: via ?? '', context: context ?? '', clock, read, supersedes: covers, lost };
-  });
-  const latest = contexts.get(`${namesIn(readAfter(writes.length - 1))}`) ?? NOTHING;
-  return { versions, contexts: [...contexts.values()], latest };
+    const { op, context } = known[client];
+    const [name, at_ms] = [versionName(versions.length), STEP_MS * versions.length];
+    const value = [...context.cart, ITEMS[versions.length]].join();
+    script.push(
+      { at_ms, put: { as: name, key: CART, value, via, context: op } },
+      { at_ms: at_ms + STEP_MS / 2, get: { as: `after ${name}`, key: CART, via } },
+    );
+    const scenario = { config: CONFIG, script, until_ms: at_ms + STEP_MS };
+    const [write, read, { made }] = await trial(scenario, [
+      ['op', name],
+      ['op', `after ${name}`],
+      ['lineage', CART],
+    ]);
+    const [written, now] = [contextOf(write.versions), contextOf(read.versions)];
+    const seen = context.cart.map((item) => versionName(ITEMS.indexOf(item)));
+    const lost = stored.context.names.filter((one) => ![...now.names, ...seen].includes(one));
+    const { clock, cart } = written;
+    versions.push({
+      name,
+      client,
+      via,
+      clock,
+      cart,
+      context,
+      lost,
+      supersedes: made.at(-1)?.covers ?? [],
+    });
+    known[client] = { op: name, context: written };
+    stored = { op: read.id, context: now };
+  }
+  const contexts = { Ann: known.Ann.context, Bob: known.Bob.context };
+  return { moves, versions, contexts, latest: stored.context.names };
 }

@@ -1,57 +1,58 @@
 /** The figure of lesson 6: make versions one by one, and see their vector clocks (Figure 3). */
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
 import * as z from 'zod/mini';
 import { sign } from '../../ui/sign';
 import { arrange, type Position } from '../../ui/version-graph';
 import styles from './clocks.css?inline';
 import {
+  CLIENTS,
+  type Client,
   type Clocks,
   COORDINATORS,
+  ITEMS,
   type MadeVersion,
-  readAfter,
+  type Move,
   runClocks,
   versionName,
-  type Write,
 } from './clocks-trial';
-import { type Scene, viewOf } from './figure';
-import { listed, tintFor } from './parts';
+import { type Figure, type Scene, viewOf } from './figure';
+import { action, bracketed, listed, tag, tintFor, upTo } from './parts';
 import { listOf } from './schema';
 
 interface Setup {
-  writes: readonly Write[];
-  /** The choices for the next write. Without a context, it has read what a read returns now. */
-  via: string;
-  context: string | null;
+  moves: readonly Move[];
 }
 
 type Shown = Scene<Setup, Clocks>;
 
-const WRITES_MAX = 7;
-const CONTEXT = z.string().check(z.regex(/^((read after )?D[1-7])?$/));
-const FIGURE_3: readonly Write[] = [
-  { via: 'A', context: '' },
-  { via: 'A', context: 'D1' },
-  { via: 'B', context: 'D2' },
-  { via: 'C', context: 'D2' },
-  { via: 'A', context: readAfter(3) },
+const FIGURE_3: readonly Move[] = [
+  { client: 'Ann', via: 'A' },
+  { client: 'Ann', via: 'A' },
+  { client: 'Bob', via: null },
+  { client: 'Ann', via: 'B' },
+  { client: 'Bob', via: 'C' },
+  { client: 'Ann', via: null },
+  { client: 'Ann', via: 'A' },
 ];
+/** After each write, every client can read once. */
+const MOVES_MAX = ITEMS.length * (1 + CLIENTS.length);
 
 /** The measures of the drawing. Its scale stays the same until it outgrows Figure 3. */
-const COLUMN = 104;
-const CARD = 66;
-const HEAD = 28;
+const COLUMN = 112;
+const CARD = 88;
+const HEAD = 26;
+const LINE = 16;
 const ENTRY = 22;
-const ROOM = { columns: 4, height: 190 };
+const ROOM = { columns: 4, height: 236 };
 
+const writesIn = (moves: readonly Move[]): number => moves.filter(({ via }) => via).length;
+const linesOf = ({ cart }: MadeVersion): string[] =>
+  upTo(Math.ceil(cart.length / 2)).map((i) => cart.slice(2 * i, 2 * i + 2).join(', '));
+const clockTop = (version: MadeVersion): number => HEAD + LINE * linesOf(version).length + 2;
 const widthOf = (columns: number): number => (columns - 1) * COLUMN + CARD;
-const heightOf = ({ clock }: MadeVersion): number => HEAD + ENTRY * Object.keys(clock).length + 4;
-
-const clockText = ({ clock }: MadeVersion): string =>
-  `[${Object.entries(clock)
-    .map((entry) => entry.join(':'))
-    .join(',\u00a0')}]`;
+const heightOf = (version: MadeVersion): number =>
+  clockTop(version) + ENTRY * Object.keys(version.clock).length + 4;
 
 /** The counter that a version's coordinator has raised is filled with that node's colour. */
 function card(version: MadeVersion, { column, y }: Position, isKept: boolean): SVGTemplateResult {
@@ -61,14 +62,16 @@ function card(version: MadeVersion, { column, y }: Position, isKept: boolean): S
       [node, counter],
       i,
     ) => svg`<g class="entry ${tintFor(node)} ${node === version.via ? 'raised' : ''}"
-      transform="translate(0 ${HEAD + ENTRY * i})">
-      <rect x="8" width=${CARD - 16} height=${ENTRY - 3} rx="9" />
+      transform="translate(0 ${clockTop(version) + ENTRY * i})">
+      <rect x="18" width=${CARD - 36} height=${ENTRY - 3} rx="9" />
       <text x=${CARD / 2} y="15">${node}:${counter}</text></g>`,
   );
   return svg`<g class="made ${isKept ? 'kept' : ''}"
     transform="translate(${column * COLUMN} ${y - height / 2})">
     <rect width=${CARD} height=${height} rx="8" />
-    <text class="name" x=${CARD / 2} y="21">${version.name}</text>${entries}</g>`;
+    <text class="name" x=${CARD / 2} y="19">${version.name} ${version.client}</text>
+    ${linesOf(version).map((line, i) => svg`<text x=${CARD / 2} y=${HEAD + LINE * i + 10}>${line}</text>`)}
+    ${entries}</g>`;
 }
 
 /** An arrow is level within a column, and bends only between columns. */
@@ -93,100 +96,128 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
   const isUnseen = versions.flatMap(({ supersedes, lost }) =>
     supersedes.map((old) => lost.includes(versionName(old))),
   );
-  const described = versions.map((one) => `${one.name} ${clockText(one)}`).join('; ');
+  const described = versions
+    .map((one) => `${one.name}: ${listed(one.cart)} ${bracketed(one.clock)}`)
+    .join('; ');
   return html`<svg role="img" aria-label="Versions: ${described}"
       viewBox="${(used - width) / 2 - 4} ${(layout.height - height) / 2} ${width + 8} ${height}">
     ${layout.edges.map((edge, i) => arrow(edge, isUnseen[i] ?? false))}
     ${versions.map((one, i) =>
-      card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.names.includes(one.name)),
+      card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.includes(one.name)),
     )}</svg>
     <p class="figure-legend">Filled: the counter that the write increased. Dashed: superseded.</p>`;
 }
 
-function origin(version: MadeVersion): string {
-  const { name, via, read, clock } = version;
-  const raised = `${via} sets its own counter to ${clock[via]}: ${clockText(version)}.`;
-  if (read.length === 0) return `${name}’s client had read nothing. ${raised}`;
-  if (read.length === 1) return `${name} copies the clock of ${read[0]}, and ${raised}`;
-  return `${name} takes the highest counters of ${listed(read)}, and ${raised}`;
+function origin({ name, client, via, clock, context }: MadeVersion): string {
+  const raised = `Node ${via} sets its own counter to ${clock[via]}, so ${name} has ${bracketed(clock)}.`;
+  if (context.names.length === 0) return `${client}’s write has no context. ${raised}`;
+  return `${client}’s write carries the context ${bracketed(context.clock)}. ${raised}`;
 }
 
-function caption({ result: { versions, latest } }: Shown): unknown {
-  const last = versions.at(-1);
-  if (!last) return nothing;
+function afterRead(client: Client, { contexts }: Clocks): TemplateResult {
+  const { names, clock, cart } = contexts[client];
+  if (names.length === 1) {
+    return html`${client} reads ${names[0]}: ${listed(cart)}.
+      <b>Its vector clock, ${bracketed(clock)}, is the context of ${client}’s next write.</b>`;
+  }
+  return html`${client} reads ${listed(names)}, and merges them: ${listed(cart)}.
+    <b>The context has the highest of each counter: ${bracketed(clock)}.</b>`;
+}
+
+function caption({ result }: Shown): unknown {
+  const { versions, latest, moves } = result;
+  const [last, move] = [versions.at(-1), moves.at(-1)];
+  if (!last || !move) return nothing;
+  if (!move.via) return afterRead(move.client, result);
   if (last.lost.length > 0) {
     return html`<b>${sign('bad')} ${listed(last.lost)} ${last.lost.length > 1 ? 'are' : 'is'} lost.</b>
-      ${last.name} supersedes what its client had not read, because one counter cannot tell apart two
-      writes through ${last.via}. Lesson 13 explains this flaw.`;
+      ${last.name} supersedes what ${last.client} had not read: one counter cannot tell apart two
+      writes through one node (lesson 13). Undo, and try again.`;
   }
-  const { names } = latest;
   const returned =
-    names.length > 1
-      ? `A read returns the siblings ${listed(names)}: each is ahead in some counter.`
-      : `A read returns only ${names[0]}.`;
+    latest.length > 1
+      ? `${listed(latest)} are siblings: each is ahead in some counter.`
+      : `A read returns only ${latest[0]}.`;
   return html`${origin(last)} <b>${returned}</b>`;
 }
 
-function controls({ stage, setup, result, change }: Shown): TemplateResult {
-  const { writes, via } = setup;
-  const context = setup.context ?? result.latest.id;
-  const isFull = writes.length >= WRITES_MAX;
-  // The contexts on offer are those of the result, so a write waits for it.
-  const canWrite = !isFull && result.versions.length === writes.length;
-  const write = () => canWrite && change({ writes: [...writes, { via, context }], context: null });
-  const undo = () => writes.length > 1 && change({ writes: writes.slice(0, -1), context: null });
-  const chosen = ({ target }: Event) => (target as HTMLSelectElement).value;
-  const option = (value: string, text: string, current: string) =>
-    html`<option value=${value} .selected=${live(value === current)}>${text}</option>`;
-  const reading = html`<label>having read <select aria-label="Versions read"
-    @change=${(event: Event) => change({ context: chosen(event) })}
-    >${result.contexts.map(({ id, names }) => option(id, listed(names) || 'nothing', context))}
-    </select></label>`;
-  return html`<label>${isFull ? 'Undo to write again' : versionName(writes.length)} through
-      <select aria-label="Coordinator" @change=${(event: Event) => change({ via: chosen(event) })}
-      >${COORDINATORS.map((node) => option(node, node, via))}</select></label>
-    ${stage > 0 ? reading : nothing}
-    <button class="go" aria-disabled=${isFull} @click=${write}>Write</button>
-    <button class="btn" aria-disabled=${writes.length === 1} @click=${undo}>Undo</button>`;
+function clientRow({ stage, setup: { moves }, result, change }: Shown, client: Client) {
+  const item = ITEMS[writesIn(moves)];
+  const isFull = moves.length >= MOVES_MAX;
+  const move = (via: string | null) => () => change({ moves: [...moves, { client, via }] });
+  const sinceWrite = moves.slice(moves.findLastIndex(({ via }) => via) + 1);
+  const hasRead = sinceWrite.some((one) => one.client === client);
+  const read = action('Read', move(null), {
+    isDisabled: hasRead || isFull,
+    label: `Read as ${client}`,
+  });
+  const write = (via: string) =>
+    action(tag(via), move(via), {
+      isDisabled: !item || isFull,
+      label: `${client} writes through ${via}`,
+    });
+  return html`<div role="group" aria-label=${client}>
+    <span><b>${client}</b>’s context: <span>${bracketed(result.contexts[client].clock)}</span></span>
+    ${stage > 0 ? read : nothing}
+    <span>${item ? `Add ${item} via` : 'Cart is full'}</span>${COORDINATORS.map(write)}</div>`;
 }
 
-const figure3 = (count: number, via = 'A'): Setup => ({
-  writes: FIGURE_3.slice(0, count),
-  via,
-  context: null,
-});
+function controls(scene: Shown): TemplateResult {
+  const { moves } = scene.setup;
+  const clients = CLIENTS.slice(0, scene.stage > 0 ? undefined : 1);
+  const undo = () => scene.change({ moves: moves.slice(0, -1) });
+  return html`<div class="cart-clients">${clients.map((client) => clientRow(scene, client))}</div>
+    ${action('Undo', undo, { isDisabled: moves.length === 1 })}`;
+}
 
-export const view = viewOf<Setup, Clocks>({
+const figure3 = (count: number): Setup => ({ moves: FIGURE_3.slice(0, count) });
+
+const MOVE = z.object({ client: z.enum(CLIENTS), via: z.nullable(z.enum(COORDINATORS)) });
+
+export const FIGURE: Figure<Setup, Clocks> = {
   id: 'clocks',
-  name: 'Versions and their vector clocks',
+  name: 'A cart’s versions and their vector clocks',
   styles,
   schema: z.object({
-    writes: listOf(z.object({ via: z.enum(COORDINATORS), context: CONTEXT }), 1, WRITES_MAX),
-    via: z.enum(COORDINATORS),
-    context: z.nullable(CONTEXT),
+    moves: listOf(MOVE, 1, MOVES_MAX).check(
+      z.refine((moves) => Boolean(moves[0]?.via) && writesIn(moves) <= ITEMS.length),
+    ),
   }),
   stages: [
     {
       name: 'One counter',
-      prompt: 'Each write adds 1 to the counter of its coordinator. Write through A, and then B.',
+      prompt: 'Each write raises the counter of its coordinator. Write through A, and then B.',
       start: figure3(1),
-      examples: [figure3(2), figure3(3)],
+      varies: ['moves'],
+      goal: 'a vector clock with two counters.',
+      isReached: ({ versions }) => versions.some(({ clock }) => Object.keys(clock).length > 1),
+      examples: [figure3(2), { moves: figure3(4).moves.filter(({ via }) => via) }],
     },
     {
       name: 'Siblings',
-      prompt: 'Write D3 through B. Then write D4 through C, having read only D2.',
-      start: figure3(2, 'B'),
-      examples: [figure3(3, 'C'), figure3(4)],
+      prompt: 'Ann and Bob have both seen D2. Let Ann write through B, and Bob through C.',
+      start: figure3(3),
+      varies: ['moves'],
+      goal: 'two concurrent versions.',
+      isReached: ({ latest }) => latest.length > 1,
+      examples: [figure3(4), figure3(5)],
     },
     {
       name: 'Merge',
       prompt: 'Write one version that supersedes both siblings.',
-      start: { ...figure3(4), context: 'D4' },
-      examples: [figure3(5)],
+      start: figure3(5),
+      varies: ['moves'],
+      goal: 'merge the siblings, and lose no item.',
+      isReached: ({ versions }) =>
+        versions.at(-1)?.cart.length === versions.length &&
+        versions.some(({ context }) => context.names.length > 1),
+      examples: [figure3(6), figure3(7)],
     },
   ],
-  run: (trial, { writes }) => runClocks(trial, writes),
+  run: (trial, { moves }) => runClocks(trial, moves),
   picture,
   caption,
   controls,
-});
+};
+
+export const view = viewOf(FIGURE);

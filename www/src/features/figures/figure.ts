@@ -12,17 +12,22 @@ import * as z from 'zod/mini';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { isSame } from '../../state/same';
+import { sign } from '../../ui/sign';
 import type { ControllingView, MakeView } from '../../ui/view';
 import frameStyles from './figure.css?inline';
 import { whole } from './schema';
 import { type RunTrial, trialsOn } from './trial';
 
-export interface Stage<Setup> {
+export interface Stage<Setup, Result> {
   name: string;
   /** What to try. A lesson says this in its own text. */
   prompt: string;
   start: Setup;
-  /** What "Show me" and a lecturer's clicker go through. */
+  /** The fields that the stage's controls change. The others stay as in `start`. */
+  varies: readonly (keyof Setup)[];
+  goal: string;
+  isReached(result: Result, setup: Setup): boolean;
+  /** What "Show me" and a lecturer's clicker go through. The last one reaches the goal. */
   examples: readonly Partial<Setup>[];
 }
 
@@ -41,8 +46,8 @@ export interface Figure<Setup, Result> {
   styles: string;
   /** Checks a setup that comes from a link or from another device. */
   schema: z.ZodMiniType<Setup>;
-  stages: readonly [Stage<Setup>, ...Stage<Setup>[]];
-  run(trial: RunTrial, setup: Setup, previous?: Result): Promise<Result>;
+  stages: readonly [Stage<Setup, Result>, ...Stage<Setup, Result>[]];
+  run(trial: RunTrial, setup: Setup): Promise<Result>;
   picture(scene: Scene<Setup, Result>): TemplateResult;
   caption(scene: Scene<Setup, Result>): unknown;
   controls(scene: Scene<Setup, Result>): TemplateResult;
@@ -79,6 +84,8 @@ class FigureView<Setup, Result> implements ControllingView {
   /** How many of this stage's examples have been shown. */
   #shown = 0;
   #isTouched = false;
+  /** Whether the lesson waits for a prediction, which the controls would give away. */
+  #isAsking = false;
 
   constructor(
     private readonly app: Deps,
@@ -103,9 +110,9 @@ class FigureView<Setup, Result> implements ControllingView {
       change: this.#change,
     };
     const content = (scene: Scene<Setup, Result>) => html`
-      <div class="drawing">${figure.picture(scene)}</div>
+      ${this.#goal()} <div class="drawing">${figure.picture(scene)}</div>
       <p class="finding" role="status">${figure.caption(scene)}</p>
-      <div class="knobs">${figure.controls(scene)}
+      <div class="knobs" ?inert=${this.#isAsking}>${figure.controls(scene)}
         <button class="btn example" @click=${this.#showExample}>Show me</button></div>`;
     return html`<section class="step-figure whole ${figure.id}" aria-label=${figure.name}
       aria-busy=${this.#isRunning} @keydown=${keepArrows}><div>
@@ -113,12 +120,22 @@ class FigureView<Setup, Result> implements ControllingView {
       ${scene ? content(scene) : html`<p class="drawing">Loading…</p>`}</div></section>`;
   }
 
-  get #current(): Stage<Setup> {
+  get #current(): Stage<Setup, Result> {
     return this.figure.stages[this.#state.stage] ?? this.figure.stages[0];
   }
 
   #startOf(stage: number): State<Setup> {
     return { stage, setup: (this.figure.stages[stage] ?? this.figure.stages[0]).start };
+  }
+
+  #goal(): TemplateResult | typeof nothing {
+    const drawn = this.#drawn;
+    const stage = drawn && this.figure.stages[drawn.stage];
+    if (!drawn || !stage) return nothing;
+    const isReached = stage.isReached(drawn.result, drawn.setup);
+    return html`<p class="figure-goal ${isReached ? 'reached' : ''}" aria-live="polite"
+      aria-atomic="true"><b>${isReached ? html`${sign('ok')} Goal reached:` : 'Goal:'}</b>
+      ${tied(stage.goal)}</p>`;
   }
 
   #stageMenu(): TemplateResult {
@@ -159,14 +176,28 @@ class FigureView<Setup, Result> implements ControllingView {
       if (early) this.#early = undefined;
       this.#enter(early ?? this.#startOf(stage));
     }
+    this.#followQuestion(stage !== undefined);
+  }
+
+  /** A prediction shows the start of its stage, and its answer shows the last example. */
+  #followQuestion(isInLesson: boolean): void {
+    const { phase, step } = this.app.guide;
+    const isAsking = isInLesson && phase === 'asked';
+    if (isAsking === this.#isAsking || phase === 'entering') return;
+    this.#isAsking = isAsking;
+    if (!isInLesson || !step?.ask) return;
+    const { start, examples } = this.#current;
+    this.#enter({ ...this.#state, setup: { ...start, ...(!isAsking && examples.at(-1)) } });
   }
 
   #parse(given: unknown): State<Setup> {
     const { stages, schema } = this.figure;
     const outer = z.object({ stage: whole(0, stages.length - 1), setup: z.optional(z.unknown()) });
     const { stage = 0, setup } = outer.safeParse(given).data ?? {};
-    const parsed = schema.safeParse(setup);
-    if (parsed.success) return { stage, setup: parsed.data };
+    const { start, varies } = stages[stage] ?? stages[0];
+    const { data } = schema.safeParse(setup);
+    const varied = Object.fromEntries(varies.map((field) => [field, data?.[field]]));
+    if (data && isSame(data, { ...start, ...varied })) return { stage, setup: data };
     // This runs during a render, which must not request another one.
     queueMicrotask(() => this.app.ui.say(INVALID));
     return this.#startOf(stage);
@@ -220,7 +251,7 @@ class FigureView<Setup, Result> implements ControllingView {
       for (let done: State<Setup> | undefined; done !== this.#state; ) {
         done = this.#state;
         const trial = trialsOn(this.app.session);
-        const result = await this.figure.run(trial, done.setup, this.#drawn?.result);
+        const result = await this.figure.run(trial, done.setup);
         this.#drawn = { ...done, result };
         this.app.ui.changed();
       }

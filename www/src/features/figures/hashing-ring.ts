@@ -11,6 +11,8 @@ const RADIUS = 86;
 const DISC = 13;
 /** Two discs that are closer than this cover each other's letters. */
 const DISC_TURNS = 0.036;
+/** A shorter arrow would lie under the key's mark. */
+const ARROW_TURNS = 0.018;
 /** Keys stand outside the ring in three rows, so that neighbours stay apart. */
 const keyRadius = (index: number): number => RADIUS + DISC + 5 + (index % 3) * 5.5;
 
@@ -34,11 +36,12 @@ function typedKey({ typed, ranges }: Hashing): SVGTemplateResult | typeof nothin
   if (!typed || !owner) return nothing;
   const end = owner.to + (owner.to < typed.angle ? 1 : 0);
   const outside = RADIUS + DISC + 9;
-  return svg`<g class="typed"><path class="way" d=${arc(typed.angle, end, outside)} />
-    <path d="M2 0l-8 -4.5v9z" transform="rotate(${end * DEGREES}) translate(0 ${-outside})" />
+  const arrow = svg`<path class="way" d=${arc(typed.angle, end, outside)} />
+    <path d="M2 0l-8 -4.5v9z" transform="rotate(${end * DEGREES}) translate(0 ${-outside})" />`;
+  return svg`<g class="typed">${end - typed.angle > ARROW_TURNS ? arrow : nothing}
     <path class="way" d="M${pt(polar(typed.angle, RADIUS))}L${pt(polar(typed.angle, outside))}" />
     <path class="mark" d="M0 -9l7 9l-7 9l-7 -9z"
-      transform="rotate(${typed.angle * DEGREES}) translate(0 ${-RADIUS})" /></g>`;
+      transform="rotate(${typed.angle * DEGREES}) translate(0 ${-outside})" /></g>`;
 }
 
 /** The first hexadecimal digits of the hash values at each quarter of the ring. */
@@ -90,7 +93,7 @@ export function hashingRing(
       ({ from, to, node }) => svg`<path class="span ${tintOf(node)}" d=${arc(from, to, RADIUS)} />`,
     )}
     ${drop ? keyDots(result) : nothing} ${hasKey ? scale() : nothing}
-    ${hasDiscs ? discs(result) : nothing}
     ${hasKey ? typedKey(result) : nothing}
+    ${hasDiscs ? discs(result) : nothing}
     ${drop && setup.joinsAt === null ? waitingNode() : nothing}</svg>`;
 }

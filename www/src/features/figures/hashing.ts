@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { CART } from '../../state/content/scenarios';
 import { count, figure } from '../../state/text';
 import { tintOf } from '../../ui/tint';
-import { type Scene, viewOf } from './figure';
+import { type Figure, type Scene, viewOf } from './figure';
 import styles from './hashing.css?inline';
 import { hashingRing } from './hashing-ring';
 import {
@@ -18,7 +18,7 @@ import {
   type Owners,
   runHashing,
 } from './hashing-trial';
-import { nameOf, slider, tag } from './parts';
+import { nameOf, slider, tag, upTo } from './parts';
 import { whole } from './schema';
 
 type Shown = Scene<HashingSetup, Hashing>;
@@ -99,6 +99,10 @@ const JOIN: Part = {
 
 /** A full bar is this fraction of the ring. */
 const BAR_MAX = 0.4;
+const EVEN = 1.5;
+
+const spreadOf = (shares: readonly number[]): string =>
+  (Math.max(...shares) / Math.min(...shares)).toFixed(1);
 
 const TOKENS: Part = {
   panel: ({ shares }) => html`<div class="shares"><h2>Share of the ring</h2>
@@ -107,8 +111,7 @@ const TOKENS: Part = {
         .style=${`width:${Math.min(1, share / BAR_MAX) * 100}%`}></i></span>${percent(share)}</li>`,
     )}</ul><small>Dashed: an equal share</small></div>`,
   caption({ shares, ranges }) {
-    const ratio = (Math.max(...shares) / Math.min(...shares)).toFixed(1);
-    return html`<b>The largest share is ${ratio} times the smallest.</b>
+    return html`<b>The largest share is ${spreadOf(shares)} times the smallest.</b>
       Every node must know all ${figure(ranges.length)} tokens.`;
   },
   control: ({ setup: { tokens }, change }) =>
@@ -133,32 +136,41 @@ function picture(scene: Shown): TemplateResult {
 
 const START: HashingSetup = { key: CART, joinsAt: null, tokens: null };
 
-export const view = viewOf<HashingSetup, Hashing>({
+export const FIGURE: Figure<HashingSetup, Hashing> = {
   id: 'hashing',
   name: 'Consistent hashing',
   styles,
   schema: z.object({
     key: z.string().check(z.maxLength(KEY_LENGTH_MAX)),
     joinsAt: z.nullable(whole(0, DEGREES - 1)),
-    tokens: z.nullable(whole(1, 2 ** DOUBLINGS)),
+    tokens: z.nullable(z.literal(upTo(DOUBLINGS + 1).map((doublings) => 2 ** doublings))),
   }),
   stages: [
     {
       name: 'Hash a key',
       prompt: 'Type a key. Its hash is a position on the ring.',
       start: START,
-      examples: [{ key: 'cart:anna' }, { key: 'cart:bob' }, { key: CART }],
+      varies: ['key'],
+      goal: 'find a key that A does not own.',
+      isReached: ({ typed }) => typed !== null && typed.node > 0,
+      examples: [{ key: 'cart:anna' }, { key: 'cart:bob' }],
     },
     {
       name: 'Add a node',
       prompt: `Drop ${NEWCOMER} onto the ring, and see which keys change owner.`,
       start: START,
+      varies: ['joinsAt'],
+      goal: `let ${NEWCOMER} take over some keys.`,
+      isReached: ({ keys }) => keys.some(({ ring }) => hasMoved(ring)),
       examples: [{ joinsAt: 100 }, { joinsAt: 335 }],
     },
     {
       name: 'Add tokens',
-      prompt: 'Give each node more random positions, called tokens.',
+      prompt: 'The nodes have drawn new random positions, called tokens. Give each node more.',
       start: { ...START, tokens: 1 },
+      varies: ['tokens'],
+      goal: `no share above ${EVEN} times the smallest.`,
+      isReached: ({ shares }) => Number(spreadOf(shares)) <= EVEN,
       examples: [{ tokens: 16 }, { tokens: 256 }],
     },
   ],
@@ -166,4 +178,6 @@ export const view = viewOf<HashingSetup, Hashing>({
   picture,
   caption: (scene) => partOf(scene).caption(scene.result),
   controls: (scene) => partOf(scene).control(scene),
-});
+};
+
+export const view = viewOf(FIGURE);

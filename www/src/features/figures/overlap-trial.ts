@@ -2,19 +2,20 @@
 
 import { CART } from '../../state/content/scenarios';
 import { valueText } from '../../state/text';
+import { nameOf, upTo } from './parts';
 import type { RunTrial } from './trial';
 
-export const REPLICAS = ['A', 'B', 'C'];
 export const FAILED = 'C';
 export const FALLBACK = 'D';
 export const OLD = 'milk';
 export const NEW = 'milk, eggs';
 
 export interface OverlapSetup {
+  n: number;
   /** The W nodes that acknowledge the write, and the R that answer the read. */
   writers: readonly string[];
   readers: readonly string[];
-  /** Whether C is down during the write. It is back for the read. */
+  /** Whether C is down during the write. It is back for the read. This needs N = 3. */
   hasFailure: boolean;
 }
 
@@ -23,39 +24,36 @@ export interface Overlap extends OverlapSetup {
   stored: Record<string, string>;
   value: string;
   isStale: boolean;
-  /** For each setup that has been run, whether its read was stale. */
-  tried: ReadonlyMap<string, boolean>;
 }
 
-/** The first N healthy nodes of the preference list. */
-export const writeTargets = (hasFailure: boolean): string[] =>
-  REPLICAS.map((node) => (hasFailure && node === FAILED ? FALLBACK : node));
+export const replicasOf = (n: number): string[] => upTo(n).map(nameOf);
 
-/** Setups that differ only in their picks have the same kind. */
-export const kindOf = ({ writers, readers, hasFailure }: OverlapSetup): string =>
-  `${writers.length} ${readers.length} ${hasFailure}:`;
+/** The first N healthy nodes of the preference list. */
+export const writeTargets = ({ n, hasFailure }: OverlapSetup): string[] =>
+  replicasOf(n).map((node) => (hasFailure && node === FAILED ? FALLBACK : node));
 
 /** By this time every node suspects a node that crashed at the start. */
-const WRITE_MS = 15_000;
-const READ_MS = WRITE_MS + 40;
-/** The run ends before a coordinator gives up on a delayed message. */
-const END_MS = READ_MS + 40;
+const SUSPECTED_MS = 15_000;
 
-function scenarioOf({ writers, readers, hasFailure }: OverlapSetup) {
+function scenarioOf({ n, writers, readers, hasFailure }: OverlapSetup) {
+  const nodes = hasFailure ? n + 1 : n;
+  const write_ms = hasFailure ? SUSPECTED_MS : 200;
+  const read_ms = write_ms + 40;
   const [writer] = writers.toSorted();
   // A node that has just restarted may still be suspected, but it always asks itself.
   const reader = readers.includes(FAILED) ? FAILED : readers[0];
   const delay = (at_ms: number, from: unknown, quorum: readonly string[], kinds: string[]) =>
-    [...REPLICAS, FALLBACK]
+    replicasOf(nodes)
       .filter((to) => !quorum.includes(to))
       .flatMap((to) => kinds.map((kind) => ({ at_ms, message: { from, to, kind, do: 'hold' } })));
   const outage = [
     { at_ms: 200, crash: { node: FAILED } },
-    { at_ms: WRITE_MS + 20, restart: { node: FAILED } },
+    { at_ms: write_ms + 20, restart: { node: FAILED } },
   ];
   return {
     config: {
-      nodes: 4,
+      nodes,
+      n,
       partitioning: { strategy: 1, tokens_per_node: 1 },
       w: writers.length,
       r: readers.length,
@@ -68,20 +66,17 @@ function scenarioOf({ writers, readers, hasFailure }: OverlapSetup) {
     script: [
       { at_ms: 100, put: { as: 'old', key: CART, value: OLD, via: 'A' } },
       ...(hasFailure ? outage : []),
-      { at_ms: WRITE_MS, put: { as: 'new', key: CART, value: NEW, context: 'old', via: writer } },
-      ...delay(WRITE_MS + 2, writer, writers, ['put', 'hint']),
-      { at_ms: READ_MS, get: { as: 'read', key: CART, via: reader } },
-      ...delay(READ_MS + 2, reader, readers, ['get']),
+      { at_ms: write_ms, put: { as: 'new', key: CART, value: NEW, context: 'old', via: writer } },
+      ...delay(write_ms + 2, writer, writers, ['put', 'hint']),
+      { at_ms: read_ms, get: { as: 'read', key: CART, via: reader } },
+      ...delay(read_ms + 2, reader, readers, ['get']),
     ],
-    until_ms: END_MS,
+    // The run ends before a coordinator gives up on a delayed message.
+    until_ms: read_ms + 40,
   };
 }
 
-export async function runOverlap(
-  trial: RunTrial,
-  setup: OverlapSetup,
-  previous?: Overlap,
-): Promise<Overlap> {
+export async function runOverlap(trial: RunTrial, setup: OverlapSetup): Promise<Overlap> {
   const [write, read, { holders }, { nodes }] = await trial(scenarioOf(setup), [
     ['op', 'new'],
     ['op', 'read'],
@@ -96,7 +91,6 @@ export async function runOverlap(
     valueText(versions[0]?.value),
   ]);
   const isStale = read.stale ?? false;
-  const tried = new Map(previous?.tried).set(`${kindOf(setup)}${writers} ${readers}`, isStale);
   const value = valueText(read.versions[0]?.value);
-  return { ...setup, writers, readers, stored: Object.fromEntries(stored), value, isStale, tried };
+  return { ...setup, writers, readers, stored: Object.fromEntries(stored), value, isStale };
 }

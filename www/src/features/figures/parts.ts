@@ -1,7 +1,9 @@
 /** Controls and marks that several figures use. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import type { Clock } from '../../engine/types';
+import { clockText } from '../../state/text';
 import { tintOf } from '../../ui/tint';
 
 interface Slider {
@@ -19,6 +21,41 @@ export function slider({ name, text, value, range, set }: Slider): TemplateResul
     <input type="range" aria-label=${name} aria-valuetext=${text} min=${range[0]} max=${range[1]}
       .value=${live(String(value))} @input=${moved} /></label>`;
 }
+
+interface Action {
+  /** A disabled button keeps the keyboard's focus. */
+  isDisabled?: boolean;
+  isPrimary?: boolean;
+  /** Its accessible name, if its content is not enough. */
+  label?: string;
+}
+
+export const action = (
+  content: unknown,
+  act: () => void,
+  { isDisabled = false, isPrimary = false, label }: Action = {},
+): TemplateResult =>
+  html`<button class=${isPrimary ? 'go' : 'btn'} aria-disabled=${isDisabled}
+    aria-label=${label ?? nothing} @click=${() => isDisabled || act()}>${content}</button>`;
+
+/** A large number with its name. */
+export const reading = (value: unknown, name: string): TemplateResult =>
+  html`<p class="figure-reading"><b>${value}</b> <span>${name}</span></p>`;
+
+/** The labels of an axis that runs from 0 to `end`. */
+export function axis(end: number, step: number, text: (value: number) => unknown = String) {
+  const values = upTo(Math.floor(end / step) + 1).map((i) => i * step);
+  return html`<div class="figure-axis" aria-hidden="true">${values.map(
+    (value) => html`<span .style=${`left:${(value / end) * 100}%`}>${text(value)}</span>`,
+  )}</div>`;
+}
+
+/** Returns 0, 1 and so on, without `length` itself. */
+export const upTo = (length: number): number[] => Array.from({ length }, (_, i) => i);
+
+/** Returns a vector clock such as "[A:2, B:1]". */
+export const bracketed = (clock: Clock): string =>
+  `[${clockText(clock).replaceAll(' ', ',\u00a0')}]`;
 
 /** The nodes of a figure are named A, B, C and so on. */
 export const nameOf = (node: number): string => String.fromCharCode(65 + node);

@@ -1,11 +1,10 @@
-/** Runs a thousand writes on a ring with one slow node, and measures how long each takes. */
+/** Runs ten thousand writes on three replicas, of which one is slow, and measures each write. */
 
-import { nameOf } from './parts';
+import { upTo } from './parts';
 import type { RunTrial } from './trial';
 
-export const NODES = 12;
 export const SLOW = 'C';
-export const WRITES = 1000;
+export const WRITES = 10_000;
 
 export interface TailSetup {
   /** How many times slower than the others the slow node is. */
@@ -13,63 +12,78 @@ export interface TailSetup {
   w: number;
 }
 
-export interface Percentiles {
+export interface Latencies {
+  /** In the order in which the writes were sent. */
+  all_ms: number[];
   median_ms: number;
+  mean_ms: number;
   p999_ms: number;
 }
 
-export interface Tail extends Percentiles {
+export interface Tail extends Latencies {
   setup: TailSetup;
-  /** In the order in which they were sent. */
-  writes: { latency_ms: number; hasSlowReplica: boolean }[];
-  /** The same ring with no slow node, and W = 2. */
-  usual: Percentiles;
+  /** The same writes with no slow node, and W = 2. */
+  usual: Latencies;
 }
 
 export const USUAL: TailSetup = { factor: 1, w: 2 };
 
+/** With some seeds, the 99.9th percentile is the same at two positions of the slider. */
+const SEED = 'tail-2';
 const APART_MS = 20;
-/** Most messages take about 2 ms, and a few much longer. */
-const DELAY = [{ p: 1, pareto: { xm: 1.5, alpha: 2.2 } }];
+const NEVER_MS = 3_600_000;
+/** Most acknowledgements take about 2 ms, and one in eight is held up. */
+const DELAY = [
+  { p: 0.875, pareto: { xm: 1.5, alpha: 3 } },
+  { p: 0.125, exponential: { lambda: 0.02 } },
+];
+/**
+ * Nothing else is random, so a write draws the same delays in every setup. Sampling noise
+ * therefore cannot make a slower node or a larger W look faster.
+ */
 const CONFIG = {
-  nodes: NODES,
-  partitioning: { strategy: 3, partitions: 96 },
-  disk_latency_ms: [2, 6],
-  network: { put_ms: DELAY, put_answer_ms: DELAY },
-  // No fallback node replaces the slow one, and nobody comes to suspect it.
-  replica_timeout_ms: 1000,
-  request_timeout_ms: 2000,
+  nodes: 3,
+  partitioning: { strategy: 1, tokens_per_node: 1 },
+  disk_latency_ms: [2, 2],
+  network: { latency_ms: [1, 1], put_answer_ms: DELAY },
+  gossip_interval_ms: NEVER_MS,
   anti_entropy: false,
+  // Nobody gives up on the slow node.
+  failure_detection: 'local',
+  replica_timeout_ms: 10_000,
+  request_timeout_ms: 20_000,
 };
-const KEYS = Array.from({ length: 200 }, (_, i) => `cart:${i + 1}`);
+
+/** A run is long enough to notice, and the controls have few positions. */
+const measured = new Map<string, Latencies>();
 
 /** Returns the smallest latency that this fraction of the sorted latencies does not exceed. */
 const percentile = (sorted: readonly number[], fraction: number): number =>
   sorted[Math.ceil(sorted.length * fraction) - 1] ?? 0;
 
-export async function runTail(trial: RunTrial, setup: TailSetup, previous?: Tail): Promise<Tail> {
-  const config = { ...CONFIG, w: setup.w };
-  const questions = KEYS.map((key) => ['key', key] as const);
-  const placed = await trial({ config, until_ms: 1 }, questions);
-  const replicas = placed.map(({ walk }) =>
-    walk.filter(({ place }) => place && place <= 3).map(({ node }) => nameOf(node)),
-  );
-  const puts = Array.from({ length: WRITES }, (_, i) => {
-    // As in §5, the client picks a replica that responds quickly to coordinate the write.
-    const via = replicas[i % KEYS.length]?.find((node) => node !== SLOW);
-    const put = { as: `w${i}`, key: KEYS[i % KEYS.length], value: 'milk', via };
-    return { at_ms: APART_MS * (i + 1), put };
-  });
-  const script = [{ at_ms: 0, slow: { node: SLOW, factor: setup.factor } }, ...puts];
-  const until_ms = APART_MS * WRITES + CONFIG.request_timeout_ms;
-  const [{ ops }] = await trial({ config, script, until_ms }, [['state']]);
-  const writes = puts.map(({ put }, i) => ({
-    latency_ms: ops[put.as]?.latency_ms ?? CONFIG.request_timeout_ms,
-    hasSlowReplica: replicas[i % KEYS.length]?.includes(SLOW) ?? false,
+async function measure(trial: RunTrial, { factor, w }: TailSetup): Promise<Latencies> {
+  const known = measured.get(`${factor} ${w}`);
+  if (known) return known;
+  const puts = upTo(WRITES).map((i) => ({
+    at_ms: APART_MS * (i + 1),
+    put: { as: `w${i}`, key: `cart:${i % 200}`, value: 'milk', via: 'A' },
   }));
-  const sorted = writes.map(({ latency_ms }) => latency_ms).sort((a, b) => a - b);
-  const percentiles = { median_ms: percentile(sorted, 0.5), p999_ms: percentile(sorted, 0.999) };
-  const isUsual = setup.factor === USUAL.factor && setup.w === USUAL.w;
-  const usual = isUsual ? percentiles : (previous ?? (await runTail(trial, USUAL))).usual;
-  return { setup, writes, usual, ...percentiles };
+  const script = [{ at_ms: 0, slow: { node: SLOW, factor } }, ...puts];
+  const until_ms = APART_MS * WRITES + CONFIG.request_timeout_ms;
+  const scenario = { seed: SEED, config: { ...CONFIG, w }, script, until_ms };
+  const [{ ops }] = await trial(scenario, [['state']], { isReplay: true });
+  const all_ms = puts.map(({ put }) => ops[put.as]?.latency_ms ?? CONFIG.request_timeout_ms);
+  const sorted = all_ms.toSorted((a, b) => a - b);
+  const latencies = {
+    all_ms,
+    median_ms: percentile(sorted, 0.5),
+    mean_ms: all_ms.reduce((sum, ms) => sum + ms) / WRITES,
+    p999_ms: percentile(sorted, 0.999),
+  };
+  measured.set(`${factor} ${w}`, latencies);
+  return latencies;
+}
+
+export async function runTail(trial: RunTrial, setup: TailSetup): Promise<Tail> {
+  return { setup, usual: await measure(trial, USUAL), ...(await measure(trial, setup)) };
 }

@@ -1,9 +1,11 @@
 /** How a figure asks the engine: it runs a scenario to its end, apart from the page's own run. */
 
 import type { Sim } from '../../../pkg/dynamo_playground.js';
-import type { Question } from '../../engine/protocol';
+import type { TrialQuestion as Question } from '../../engine/protocol';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
+
+export type Script = { at_ms: number; [command: string]: unknown }[];
 
 type Answers<Questions extends readonly Question[]> = {
   -readonly [I in keyof Questions]: Questions[I] extends Question
@@ -15,6 +17,8 @@ type Answers<Questions extends readonly Question[]> = {
 export type RunTrial = <const Questions extends readonly Question[]>(
   scenario: ScenarioJson,
   questions: Questions,
+  /** A replay is faster, but has no log. */
+  options?: { isReplay: boolean },
 ) => Promise<Answers<Questions>>;
 
 /** With this seed and one token each, the nodes stand where the lessons show them. */
@@ -22,7 +26,7 @@ const SEED = 'teal-15941';
 
 export const trialsOn =
   (session: App['session']): RunTrial =>
-  (scenario, questions) => {
+  (scenario, questions, options) => {
     const text = JSON.stringify({ version: 1, seed: SEED, ...scenario });
-    return session.ask('trial', { scenario: text, questions }) as Promise<never>;
+    return session.ask('trial', { scenario: text, questions, ...options }) as Promise<never>;
   };

@@ -3,24 +3,21 @@
 // @ts-expect-error The page has no types for Node, on which this test runs.
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { beforeAll, expect, test } from 'vitest';
-import { openApp } from '../../state/test-engine';
-import { COORDINATORS, runClocks, type Write } from './clocks-trial';
+import { expect, test } from 'vitest';
+import { LESSONS } from '../../state/content/lessons';
+import { SHOP, withPlacement } from '../../state/shop';
+import { FIGURE as CLOCKS } from './clocks';
+import { CLIENTS, COORDINATORS, ITEMS, type Move } from './clocks-trial';
 import { runHashing } from './hashing-trial';
-import { resized, toggled } from './overlap';
-import { NEW, OLD, runOverlap } from './overlap-trial';
-import { runTail } from './tail-trial';
-import { type RunTrial, trialsOn } from './trial';
-
-let app: Awaited<ReturnType<typeof openApp>>;
-let trial: RunTrial;
-beforeAll(async () => {
-  app = await openApp();
-  trial = trialsOn(app.session);
-});
+import { FIGURE as OVERLAP, resized, toggled } from './overlap';
+import { NEW, OLD } from './overlap-trial';
+import { upTo } from './parts';
+import { app, show, trial } from './test-support';
 
 const subsetsOf = (nodes: string) =>
-  [1, 2, 3, 4, 5, 6, 7].map((bits) => [...nodes].filter((_, i) => bits & (1 << i)));
+  upTo(2 ** nodes.length)
+    .slice(1)
+    .map((bits) => [...nodes].filter((_, i) => bits & (1 << i)));
 
 test('a trial leaves the page’s own run alone, also if its scenario is invalid', async () => {
   const before = await app.session.ask('digest', {});
@@ -29,23 +26,42 @@ test('a trial leaves the page’s own run alone, also if its scenario is invalid
   expect(await app.session.ask('digest', {})).toBe(before);
 });
 
-test.each([false, true])(
-  'a read is stale if the quorums are disjoint (failure: %s)',
-  async (hasFailure) => {
+test.each([
+  ['AB', 'AB'],
+  ['ABC', 'ABC'],
+  ['ABD', 'ABC'],
+  ['ABCD', 'ABCD'],
+  ['ABCDE', 'ABCDE'],
+])(
+  'a write to %s is missed by a read from %s if the quorums are disjoint',
+  async (targets, replicas) => {
+    const [n, isSloppy] = [replicas.length, targets !== replicas];
     let missedDespiteRule = 0;
-    for (const writers of subsetsOf(hasFailure ? 'ABD' : 'ABC')) {
-      for (const readers of subsetsOf('ABC')) {
-        const result = await runOverlap(trial, { writers, readers, hasFailure });
+    for (const writers of subsetsOf(targets)) {
+      for (const readers of subsetsOf(replicas)) {
+        const setup = { n, writers, readers, hasMissed: true };
+        const { result, caption, isReached } = await show(OVERLAP, Number(isSloppy), setup);
         const isStale = !writers.some((node) => readers.includes(node));
         expect(result).toMatchObject({ writers, readers, isStale, value: isStale ? OLD : NEW });
         const updated = Object.keys(result.stored).filter((node) => result.stored[node] === NEW);
         expect(updated.sort()).toEqual(writers);
-        if (isStale && writers.length + readers.length > 3) missedDespiteRule++;
+        const sum = writers.length + readers.length;
+        expect(caption).toContain(`R + W = ${sum}, ${sum <= n ? 'not ' : ''}more than N = ${n}`);
+        expect(caption.includes('Stale read')).toBe(isStale);
+        expect(caption.includes('must share')).toBe(sum > n && !isSloppy);
+        expect(isReached).toBe(sum > n && isStale === isSloppy);
+        if (isStale && sum > n) missedDespiteRule++;
       }
     }
-    expect(missedDespiteRule > 0).toBe(hasFailure);
+    expect(missedDespiteRule > 0).toBe(isSloppy);
   },
+  60_000,
 );
+
+test('the overlap figure counts each pair of quorums once', async () => {
+  const { caption } = await show(OVERLAP, 0, { n: 4, tried: ['A A', 'A C', 'B B'] });
+  expect(caption).toContain('tried 3 of 16 pairs, and 1 missed');
+});
 
 test('a quorum keeps its size, and has distinct candidates, whatever is clicked', () => {
   const candidates = ['A', 'B', 'D'];
@@ -65,36 +81,63 @@ test('a quorum keeps its size, and has distinct candidates, whatever is clicked'
 });
 
 test('every clock is its context’s maximum, with the coordinator’s next counter', async () => {
-  const move = fc.tuple(fc.constantFrom(...COORDINATORS), fc.nat());
-  const check = async (moves: [string, number][]) => {
-    const writes: Write[] = [{ via: 'A', context: '' }];
-    const clocks: Record<string, Record<string, number>> = { D1: { A: 1 } };
-    const seen: Record<string, string[]> = { D1: [] };
-    let result = await runClocks(trial, writes);
-    for (const [via, choice] of moves) {
-      const { id, names } = result.contexts[choice % result.contexts.length] ?? result.latest;
-      const stored = result.latest.names;
-      const name = `D${writes.push({ via, context: id })}`;
-      const clock: Record<string, number> = {};
-      for (const [node, counter] of names.flatMap((one) => Object.entries(clocks[one] ?? {}))) {
+  const move = fc.record({
+    client: fc.constantFrom(...CLIENTS),
+    via: fc.constantFrom(null, ...COORDINATORS),
+  });
+  type Model = { name: string; clock: Record<string, number>; cart: string[] };
+  const check = async (later: Move[]) => {
+    const moves: Move[] = [{ client: 'Ann', via: 'A' }, ...later];
+    const known: Record<string, Model[]> = {};
+    const made: (Model & { via: string; lost: string[] })[] = [];
+    let stored: Model[] = [];
+    for (const { client, via } of moves) {
+      if (!via) {
+        known[client] = stored;
+        continue;
+      }
+      const read = known[client] ?? [];
+      const clock: Model['clock'] = {};
+      for (const [node, counter] of read.flatMap((one) => Object.entries(one.clock))) {
         clock[node] = Math.max(clock[node] ?? 0, counter);
       }
-      clock[via] = writes.filter((write) => write.via === via).length;
-      clocks[name] = clock;
-      seen[name] = names.flatMap((one) => [one, ...(seen[one] ?? [])]);
-      const isAhead = (one: string) =>
-        Object.entries(clocks[one] ?? {}).some(([node, counter]) => counter > (clock[node] ?? 0));
-      result = await runClocks(trial, writes);
-      const lost = stored.filter((one) => !isAhead(one) && !seen[name]?.includes(one));
-      expect(result.versions.at(-1)).toMatchObject({ name, read: names, lost });
-      expect(result.versions.at(-1)?.clock).toEqual(clock);
-      expect(result.latest.names).toEqual([...stored.filter(isAhead), name]);
+      clock[via] = 1 + made.filter((one) => one.via === via).length;
+      const cart = ITEMS.filter(
+        (item, i) => i === made.length || read.some((one) => one.cart.includes(item)),
+      );
+      const isAhead = (one: Model) =>
+        Object.entries(one.clock).some(([node, counter]) => counter > (clock[node] ?? 0));
+      const lost = stored.filter(
+        (one) => !isAhead(one) && one.cart.some((item) => !cart.includes(item)),
+      );
+      const version = {
+        name: `D${made.length + 1}`,
+        via,
+        clock,
+        cart,
+        lost: lost.map(({ name }) => name),
+      };
+      made.push(version);
+      known[client] = [version];
+      stored = [...stored.filter(isAhead), version];
     }
+    const { result, isReached } = await show(CLOCKS, 1, { moves });
+    expect(result.versions).toMatchObject(made);
+    expect(result.versions.map(({ clock }) => clock)).toEqual(made.map(({ clock }) => clock));
+    expect(result.latest).toEqual(stored.map(({ name }) => name));
+    expect(isReached).toBe(stored.length > 1);
   };
-  await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 6 }), check), {
+  await fc.assert(fc.asyncProperty(fc.array(move, { minLength: 3, maxLength: 6 }), check), {
     seed: 1,
-    numRuns: 40,
+    numRuns: 30,
   });
+}, 60_000);
+
+test('overwriting a sibling is no merge', async () => {
+  const moves: Move[] = [...(CLOCKS.stages[2]?.start.moves ?? []), { client: 'Ann', via: 'C' }];
+  const { result, caption, isReached } = await show(CLOCKS, 2, { moves });
+  expect([result.latest, isReached]).toEqual([['D5'], false]);
+  expect(caption).toContain('D4 is lost');
 });
 
 const md5 = (key: string) => createHash('md5').update(key).digest('hex');
@@ -138,19 +181,16 @@ test('more tokens even out the shares', async () => {
   expect(spreads.at(-1)).toBeLessThan(1.25);
 });
 
-test('a slow replica moves the tail and not the median, and most if writes wait for it', async () => {
-  const [bypassed, awaited] = [
-    await runTail(trial, { factor: 6, w: 2 }),
-    await runTail(trial, { factor: 6, w: 3 }),
-  ];
-  const { usual } = bypassed;
-  for (const { writes, median_ms, p999_ms } of [bypassed, awaited]) {
-    const above = (ms: number) => writes.filter(({ latency_ms }) => latency_ms > ms).length;
-    expect([writes.length, above(median_ms), above(p999_ms)]).toEqual([1000, 500, 1]);
-    expect(median_ms).toBeLessThan(1.5 * usual.median_ms);
-  }
-  expect(bypassed.p999_ms).toBeGreaterThan(1.5 * usual.p999_ms);
-  expect(awaited.p999_ms).toBeGreaterThan(3 * bypassed.p999_ms);
-  const slowest = awaited.writes.toSorted((a, b) => b.latency_ms - a.latency_ms).slice(0, 100);
-  expect(slowest.filter(({ hasSlowReplica }) => hasSlowReplica).length).toBeGreaterThan(95);
-}, 60_000);
+test('lesson 9 quotes how many sets of three disks hold all replicas of a cart in the shop', async () => {
+  const carts = upTo(120).map((i) => ['key', `cart-${i}`] as const);
+  const fatalSets = async (isVirtual: boolean) => {
+    const config = withPlacement(SHOP.config ?? {}, isVirtual);
+    const keys = await trial({ ...SHOP, config, until_ms: 400 }, carts);
+    expect(keys.map(({ holders }) => holders.length)).toEqual(carts.map(() => 3));
+    expect(keys.every(({ alive }) => alive.length > 0)).toBe(true);
+    return new Set(keys.map(({ holders }) => `${holders.map(({ node }) => node).sort()}`)).size;
+  };
+  const step = JSON.stringify(LESSONS[8]?.scenario.guide?.[3]);
+  expect(step).toContain(`"${await fatalSets(false)} of ${(12 * 11 * 10) / 6}"`);
+  expect(step).toContain(`"${await fatalSets(true)} do,`);
+});

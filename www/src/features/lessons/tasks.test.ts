@@ -70,7 +70,6 @@ const TASKS: Record<number, [clicks: string, solution: string, isRight: Judge]> 
   7: ['', 'put Ann A;put Bob B;get Bob', (it) => reads(it).at(-1) === 'sold to Ann|sold to Bob'],
   8: ['', 'get A cart:52', (it) => oks(it, 'get').some(({ key }) => key === 'cart:52')],
   9: ['AB', 'leave B', (it) => made(it, /leave B/) && !made(it, /leave A/)],
-  10: ['', 'join Y A;join Z E', (it) => made(it, /join Y/) && made(it, /join Z/)],
   11: ['C', 'cut C;put Ann;put Ann', (it) => made(it, /cut.*put/) && !made(it, /crash/)],
   12: [
     'AE',
@@ -98,7 +97,9 @@ function* sequences(moves: readonly Move[], length: number): Generator<Move[]> {
   }
 }
 
-test.each(LESSONS)('the task of lesson $number cannot mislead', { timeout: 0 }, async (lesson) => {
+const TASKED = LESSONS.filter(({ scenario }) => scenario.guide?.some((step) => step.do));
+
+test.each(TASKED)('the task of lesson $number cannot mislead', { timeout: 0 }, async (lesson) => {
   const reader = await TaskReader.open(lesson);
   onTestFinished(() => reader.stop());
   const [clicks = '', shown = '', isRight = () => false] = TASKS[lesson.number] ?? [];

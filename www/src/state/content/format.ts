@@ -130,7 +130,15 @@ const ASK_MIN = 0.25;
 const TASK_MIN = 2;
 const FIGURE_MIN = 0.75;
 /** The views that the reader works by hand. */
-export const FIGURES: readonly unknown[] = ['hashing', 'overlap', 'clocks', 'tail'];
+export const FIGURES: readonly unknown[] = [
+  'hashing',
+  'overlap',
+  'clocks',
+  'difference',
+  'gossip',
+  'detector',
+  'tail',
+];
 export const wordsOf = (text: string): number => plain(text).split(/\s+/).length;
 
 /** About how long a person takes for it. */

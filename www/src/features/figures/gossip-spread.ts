@@ -1,0 +1,75 @@
+/** The later stages of the gossip figure: who told whom, beside a curve of how many know. */
+
+import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+import { polar, pt } from '../../ui/ring/geometry';
+import type { Faults, Spread } from './gossip-trial';
+import { axis, nameOf, reading, upTo } from './parts';
+
+const RADIUS = 104;
+const LETTERS = 26;
+/** More than the largest ring needs, so that the axis gives no prediction away. */
+const ROUNDS_SHOWN = 8;
+
+/** A large ring has dots in several rows, and no letters. */
+function placeOf(node: number, nodes: number) {
+  const rows = Math.ceil(nodes / 50);
+  return polar(
+    (Math.floor(node / rows) * rows + rows / 2) / nodes,
+    RADIUS + (nodes > LETTERS ? 8 : 0) - (node % rows) * 10.5,
+  );
+}
+
+const discRadius = (nodes: number): number => (nodes > LETTERS ? 4.2 : 13);
+
+/** An arrow bends towards the centre, so that it passes no other node. */
+function arrow(from: number, to: number, nodes: number, isLatest: boolean): SVGTemplateResult {
+  const inner = nodes > LETTERS ? RADIUS + 12 - Math.ceil(nodes / 50) * 10.5 : RADIUS - 14;
+  const [start, end] = [(from + 0.5) / nodes, (to + 0.5) / nodes];
+  const at = (turn: number, radius: number) => pt(polar(turn, radius));
+  const path = `M${at(start, inner)}C${at(start, inner / 2)} ${at(end, inner / 2)} ${at(end, inner - 2)}`;
+  const tip = svg`<path class="arrowhead" d="M0 0l-4 9h8z"
+    transform="rotate(${end * 360}) translate(0 ${-inner})" />`;
+  return svg`<g class="telling ${isLatest ? 'latest' : ''}"><path d=${path} />
+    ${nodes > LETTERS ? nothing : tip}</g>`;
+}
+
+function ring({ nodes, informed, counts }: Spread, { isDown, isSplit }: Faults): TemplateResult {
+  const knowing = new Set(informed.map(({ node }) => node));
+  const disc = (node: number) => {
+    const isDead = isDown && node === 0;
+    const look = isDead ? 'killed' : knowing.has(node) ? 'knowing' : '';
+    return svg`<g class="gossiper ${look}" transform="translate(${pt(placeOf(node, nodes))})">
+      <circle r=${discRadius(nodes)} />${isDead ? svg`<path d="M-11 11L11 -11" />` : nothing}
+      ${nodes > LETTERS ? nothing : svg`<text y="5.5">${nameOf(node)}</text>`}</g>`;
+  };
+  const label = nodes > LETTERS ? `${knowing.size} nodes` : [...knowing].map(nameOf).join(', ');
+  return html`<svg viewBox="-120 -120 240 240" role="img" aria-label="Who knows: ${label}">
+    ${informed.map(({ node, from, round }) =>
+      from === undefined ? nothing : arrow(from, node, nodes, round === counts.length - 1),
+    )}
+    ${isSplit ? svg`<path class="divide" d="M0 -120V120" />` : nothing}
+    ${upTo(nodes).map(disc)}</svg>`;
+}
+
+function curve({ nodes, counts }: Spread, usual?: Spread): TemplateResult {
+  const end = Math.max(ROUNDS_SHOWN, counts.length - 1);
+  const [x, y] = [(round: number) => (round / end) * 100, (n: number) => 100 - (n / nodes) * 100];
+  const line = (all: number[]) => `M${all.map((n, round) => `${x(round)} ${y(n)}`).join('L')}`;
+  const hasRoom = (n: number, round: number) => (counts[round + 1] ?? Infinity) - n > nodes / 25;
+  const point = (n: number, round: number) =>
+    html`<span .style=${`left:${x(round)}%;top:${y(n)}%`}>${hasRoom(n, round) ? n : ''}</span>`;
+  return html`<div class="figure-plot" role="img"
+      aria-label="Nodes that know, round by round: ${counts.join(', ')}">
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      ${usual ? svg`<path class="compared" d=${line(usual.counts)} />` : nothing}
+      <path d=${line(counts)} /></svg>${counts.map(point)}</div>
+    ${axis(end, end > ROUNDS_SHOWN ? 2 : 1)}`;
+}
+
+/** `usual` is a run to compare with. */
+export function spreadPicture(spread: Spread, faults: Faults, usual?: Spread): TemplateResult {
+  const dashed = usual?.nodes === spread.nodes ? 'no faults' : `${usual?.nodes} nodes`;
+  return html`<div class="epidemic ${spread.nodes > LETTERS ? 'many-nodes' : ''}">${ring(spread, faults)}<div>
+    ${reading(spread.informed.length, `of ${spread.nodes} nodes know`)} ${curve(spread, usual)}
+    <p class="figure-legend">Rounds of 1 s${usual ? `. Dashed: ${dashed}` : ''}</p></div></div>`;
+}
