@@ -49,6 +49,8 @@ function discard({ world, oracle }, machine) {
   oracle.stop(machine);
   oracle.onDiscarded(machine, world.abandoned.has(machine.name));
   world.discard(machine);
+  // It may have joined again across a partition, which the node that was asked could not know.
+  if (machine.removal?.wasRemoved) world.mayBeForgotten.add(machine.name);
   // Restoring every node to an earlier membership would mean removing this one again.
   for (const other of world.machines) other.backup = undefined;
 }
@@ -105,12 +107,13 @@ function forceForgottenRemovals(world) {
 function remove(run, machine, via, isForced) {
   const { world, oracle } = run;
   const { host, thread } = via;
+  const wasRemoved = isRemoved(machine, via);
   const onResult = ({ refusal, abandoned }) => {
     world.log(`removal of ${machine.name}: ${refusal ?? JSON.stringify(abandoned ?? 'accepted')}`);
     oracle.count(refusal ? 'removal refused' : isForced ? 'forced removal' : 'removal');
     if (abandoned) oracle.count('partitions abandoned');
     for (const name of abandoned?.nodes ?? []) world.abandoned.add(name);
-    if (!refusal) machine.removal = { via };
+    if (!refusal) machine.removal = { via, wasRemoved };
   };
   machine.wasAskedToLeave = true;
   const removal = thread.run(() => host.operator.remove(machine.id, isForced));

@@ -41,7 +41,7 @@ export class World {
   removals = [];
   /** The nodes whose partitions a forced removal said that it abandons. */
   abandoned = new Set();
-  /** The nodes whose folders were deleted, and those of them after which a disk was lost. */
+  /** The nodes whose folders were deleted, and those of them that the ring may list again. */
   discarded = [];
   mayBeForgotten = new Set();
   /** How many names have been given out. */
