@@ -16,7 +16,8 @@ const QUICK = FIGURES.filter((id) => id !== 'tail');
 
 async function open(id: unknown, state?: unknown, guide: object = {}) {
   const figure = await load(id);
-  const ui = Object.assign(new UiState(), { view: figure.id });
+  const ui = new UiState();
+  ui.showView(figure.id);
   ui.asked[figure.id] = state;
   const runs = vi.spyOn(ui, 'guard');
   const view = viewOf(figure)({ ...app, ui, guide } as unknown as App, {} as HTMLElement);

@@ -36,7 +36,7 @@ test('a buffered copy is told from a durable one, before and after a power failu
 });
 
 test('a suspicion shows on the card of the node that has it', async () => {
-  expect(cards(await endOf(11, 2))).toMatchObject({ A: '? suspects C', B: 'believes C is up' });
+  expect(cards(await endOf(11, 4))).toMatchObject({ A: '? suspects C', B: 'believes C is up' });
 });
 
 test.each([
