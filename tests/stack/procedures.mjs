@@ -58,7 +58,7 @@ function discard({ world, oracle }, machine) {
 /** Does what only an operator can after disks are lost, or servers have gone. */
 export function attend({ world, oracle }) {
   // The tab's link names a server that has moved or is gone.
-  if (world.tab.supervisors.size > 0 && world.tab.via !== world.link.via) {
+  if (!world.mustServe && world.tab.supervisors.size > 0 && world.tab.via !== world.link.via) {
     oracle.stopTab();
     world.reloadTab();
   }

@@ -100,7 +100,9 @@ export async function runCase(given, script = async () => {}) {
     }
     await mergeNamedKeys(world, oracle, members);
     if (stopAsking) await checkRecovery({ world, oracle }, members);
+    world.mustServe = true;
     await checkService(world, oracle, members);
+    world.mustServe = false;
     // Random tokens are not balanced.
     if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
     oracle.check();

@@ -37,6 +37,8 @@ export class World {
   /** Called for each new machine. */
   onMachine = () => {};
   page = null;
+  /** While every request must succeed, the operator does not reload the tab. */
+  mustServe = false;
   /** The results of the removals that were requested. */
   removals = [];
   /** The nodes whose partitions a forced removal said that it abandons. */
