@@ -25,3 +25,13 @@ test('a seek that is under way is not undone', async () => {
   await Promise.all([app.session.seek(5000), mirror.look()]);
   expect((await app.session.ask('state', {})).now_ms).toBe(5000);
 });
+
+test.each(['entering', 'playing'] as const)('a step that is %s is not moved', async (phase) => {
+  const app = await openApp();
+  app.guide.phase = phase;
+  const mirror = new Mirror(app, () => {});
+  mirror.stop();
+  await mirror.look();
+  await mirror.look();
+  expect(app.run.frame.now).toBe(0);
+});

@@ -107,6 +107,8 @@ export class Mirror {
     const app = this.#app;
     // This move would end a story, and undo a seek that is under way.
     if (app.ui.stories?.isOpen || app.session.isSeeking) return;
+    // It would also rewind a step that is running to its end.
+    if (app.guide.phase === 'entering' || app.guide.phase === 'playing') return;
     const before = app.run.frame.now;
     await app.playback.goTo(before + NEXT_MS);
     const { now } = app.run.frame;

@@ -149,6 +149,7 @@ class ParticipantPanel implements Classroom {
       (!isPrivate || slide) && 'follows',
       step && 'in-lesson',
       step && !step.hasPicture && 'no-picture',
+      step?.question && !step.explanation && 'unanswered',
       slide?.figure && 'with-figure',
       this.#isFollowOnly && 'follow-only',
     ];
