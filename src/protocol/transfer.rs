@@ -28,14 +28,32 @@ use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::store::Records;
 use crate::protocol::message::Chunk;
+pub use duties::duties;
 pub(crate) use duties::duties_with_records;
-pub use duties::{Duty, Then, duties};
 
 /// How many rounds a node waits before it offers refused records again.
 const RETRY_ROUNDS: u8 = 4;
 
 /// What goes where.
 pub type Route = (PartitionId, NodeId);
+
+/// What a node has to do for one of the places of a partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Duty {
+    pub partition: PartitionId,
+    /// Who must have every record that is here, before anything changes.
+    pub receivers: Vec<NodeId>,
+    pub then: Then,
+}
+
+/// What comes after.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Then {
+    /// The place of `from` passes to `to`; none stands for a place that nobody keeps.
+    Pass { from: Option<NodeId>, to: Option<NodeId> },
+    /// The records here are forgotten: this node is no home of theirs.
+    Forget,
+}
 
 /// The transfers under way, to others and from them.
 #[derive(Clone, Debug, Default)]

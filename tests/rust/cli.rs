@@ -387,9 +387,11 @@ fn a_failed_allocation_exits_2_with_advice() {
 fn a_long_run_reports_progress_without_a_terminal() {
     let mut command = command(&["run", "tests/fixtures/limits/very-long.json"]);
     let mut child = command.stderr(Stdio::piped()).spawn().expect("the binary runs");
-    let line = BufReader::new(child.stderr.take().expect("it is piped")).lines().next();
+    let lines = BufReader::new(child.stderr.take().expect("it is piped")).lines();
+    // On a busy machine, the first lines appear while the ring is still being built.
+    let line = lines.map_while(Result::ok).take(30).find(|line| !line.ends_with(" s: starting"));
     child.kill().and_then(|()| child.wait()).expect("it ends");
-    let line = line.expect("a line").expect("text");
+    let line = line.expect("a line shows the run's time");
     assert!(line.starts_with("running for ") && line.contains(" of 36000000 ms, "), "{line}");
 }
 

@@ -1,25 +1,8 @@
 //! Decides which node sends a partition to which, when its replicas change (§4.9).
 
+use super::{Duty, Then};
 use crate::base::id::{NodeId, PartitionId};
 use crate::data::ring::Ring;
-
-/// What a node has to do for one of the places of a partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Duty {
-    pub partition: PartitionId,
-    /// Who must have every record that is here, before anything changes.
-    pub receivers: Vec<NodeId>,
-    pub then: Then,
-}
-
-/// What comes after.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Then {
-    /// The place of `from` passes to `to`; none stands for a place that nobody keeps.
-    Pass { from: Option<NodeId>, to: Option<NodeId> },
-    /// The records here are forgotten: this node is no home of theirs.
-    Forget,
-}
 
 /// What this node has to do for the partition, so that its homes become those that the tokens say.
 /// Each home that goes is followed by one that comes, in order; what is left over on either side
