@@ -2,26 +2,17 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
+import { freePort } from '../../../tools/lib/ports.mjs';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const START_MS = 60_000;
 
-export function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.on('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const address = probe.address();
-      probe.close(() => resolve(typeof address === 'object' ? (address?.port ?? 0) : 0));
-    });
-  });
-}
+export { freePort };
 
 /** Programs, and a folder for what they keep; both are gone after `end`. */
 export class Machine {

@@ -1,23 +1,13 @@
 // A ring's clients, as curl would be one.
 
 import assert from 'node:assert/strict';
-import { createServer } from 'node:net';
 import { assertDescribed } from './described.mjs';
 import { until } from './programs.mjs';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
 const REQUEST_MS = 15_000;
 
-export function freePort() {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.on('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const { port } = probe.address();
-      probe.close(() => resolve(port));
-    });
-  });
-}
+export { freePort } from '../../../tools/lib/ports.mjs';
 
 /** One node, asked over HTTP. `url` ends in `/rings/RING`. Each answer has to be as described. */
 export class Client {
