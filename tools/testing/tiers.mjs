@@ -44,6 +44,7 @@ export const TIERS = {
       'www/src/features/lessons/tasks.test.ts',
       'www/src/features/puzzles/puzzles.test.ts',
       'www/src/features/stories/',
+      'www/src/shell/navigation/',
       'www/src/state/lesson-runner.test.ts',
       'www/src/state/open-guide.test.ts',
     ],
@@ -105,6 +106,7 @@ export const TIERS = {
       spec('views/sequence'),
       spec('views/tables', 'the tables are opened by keyboard'),
       spec('views/versions'),
+      spec('walker/walker'),
     ],
     // Firefox repeats the tests of features in which browsers differ.
     firefox: [spec('explore/golden'), spec('real-rings/tabs-kept')],

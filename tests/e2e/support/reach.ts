@@ -2,13 +2,14 @@
 
 import type { Page } from '@playwright/test';
 
-export const outOfReach = (page: Page): Promise<string[]> => page.evaluate(unreachableControls);
+export const outOfReach = (page: Page, within = '*'): Promise<string[]> =>
+  page.evaluate(unreachableControls, within);
 
 /**
  * Lists the controls that cannot be pressed, are cut off, or have no room for their text. It runs
  * in the browser, so it uses nothing from outside its body.
  */
-export async function unreachableControls(): Promise<string[]> {
+export async function unreachableControls(within = '*'): Promise<string[]> {
   const host = document.querySelector('dynamo-playground');
   const root = host?.shadowRoot;
   if (!host || !root) throw new Error('there is no page');
@@ -22,12 +23,14 @@ export async function unreachableControls(): Promise<string[]> {
   /** Scrolls as people can: what is hidden beyond an edge that does not scroll stays there. */
   const reveal = (it: Element, outer: readonly Element[]) => {
     for (const one of outer) {
-      const { overflowX, overflowY, scrollPaddingLeft } = getComputedStyle(one);
+      const { overflowX, overflowY, scrollPaddingLeft, scrollPaddingBottom } =
+        getComputedStyle(one);
       const [box, edge] = [it.getBoundingClientRect(), one.getBoundingClientRect()];
       const past = (low: number, high: number) => (low < 0 ? low : Math.max(0, high));
       const left = edge.left + (Number.parseFloat(scrollPaddingLeft) || 0);
+      const bottom = edge.bottom - (Number.parseFloat(scrollPaddingBottom) || 0);
       if (/auto|scroll/.test(overflowY))
-        one.scrollTop += past(box.top - edge.top, box.bottom - edge.bottom);
+        one.scrollTop += past(box.top - edge.top, box.bottom - bottom);
       if (/auto|scroll/.test(overflowX))
         one.scrollLeft += past(box.left - left, box.right - edge.right);
     }
@@ -47,7 +50,8 @@ export async function unreachableControls(): Promise<string[]> {
   const wrong: string[] = [];
   const find = 'button, input, select, textarea, summary, [role=slider], .node, .key';
   for (const control of root.querySelectorAll<HTMLElement>(find)) {
-    if (!control.checkVisibility({ visibilityProperty: true })) continue;
+    if (!control.checkVisibility({ visibilityProperty: true }) || !control.closest(within))
+      continue;
     const sign = control.querySelector('.disc, .dia');
     const outer = around(control);
     reveal(control, outer);
@@ -62,7 +66,7 @@ export async function unreachableControls(): Promise<string[]> {
     const over = cutOff(box, outer);
     if (over > 1.5) say(`${over.toFixed(0)} px cut off`);
     else if (other !== undefined) say(`covered by ${other?.outerHTML.slice(0, 60)}`);
-    const isWritten = control.matches('button, input:not([type=range])');
+    const isWritten = control.matches('button, input:not([type=range], [readonly])');
     if (isWritten && control.scrollWidth > control.clientWidth + 1) say('its words have no room');
   }
   return [...new Set(wrong)];
