@@ -45,13 +45,13 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
   if (ui.room?.title) return nothing;
   const { page, subject } = ui.place;
   const isExploring = !page && !isLearn(app) && subject.kind !== 'lesson';
-  const view = isExploring && subject.kind === 'shop' ? '' : undefined;
+  const ring = isExploring && subject.kind === 'shop' && { view: '', draft: null };
   return html`<button class="quiet to-course" aria-haspopup="dialog"
       aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring)}
       aria-label="Course: lessons, puzzles and the lab"
       @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
     <button class="quiet" aria-current=${current(isExploring)}
-      @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', view })}>Explore</button>
+      @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
     ${ui.isWhole && !ui.room ? placeLink(host, 'live', 'Live ring') : nothing}`;
 }
 
