@@ -53,7 +53,8 @@ test('every folder of the page has a place in the layers', () => {
   const folders = readdirSync(inRoot('www/src'), { recursive: true }).map((path) =>
     posix.dirname(path.replaceAll('\\', '/')),
   );
-  const isKnown = (folder) => FOLDERS.includes(folder) || /^(\.|features(\/[^/]+)?)$/.test(folder);
+  const isKnown = (folder) =>
+    FOLDERS.includes(folder) || /^(\.|features(\/[^/]+)?|shell\/navigation)$/.test(folder);
   assert.deepEqual(
     folders.filter((folder) => !isKnown(folder)),
     [],

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { face, viewButton } from '../support/page';
 
 const samples = JSON.parse(
   readFileSync(
@@ -36,3 +37,12 @@ test('puzzle scores and the draft of the lab open', async ({ page }) => {
   await page.goto('/?lab=cart');
   await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('Zoë’s draft');
 });
+
+for (const commit of ['68ead2fd', 'bcff4fa6']) {
+  test(`the shop that ${commit} stored resumes at its time and view`, async ({ page }) => {
+    await visit(page, commit, '/?explore');
+    await expect(viewButton(page)).toContainText('Membership');
+    const state = await face(page, (it) => it.state());
+    expect(state).toMatchObject({ now_ms: 12_000, nodes: { E: { state: 'crashed' } } });
+  });
+}

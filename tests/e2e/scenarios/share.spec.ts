@@ -62,16 +62,17 @@ test('what is opened after a link is not what the address leads to any more', as
   await expect(page).not.toHaveURL(/#run/);
 });
 
-test('a link that is not whole is refused in a sentence, and the page’s own ring runs', async ({
+test('a link that is not whole is refused in a sentence, and the tab keeps its run', async ({
   page,
 }) => {
   await story(page);
   const link = await linkOf(page);
+  const digest = await face(page, (it) => it.digest());
   await page.goto('about:blank');
   await page.goto(link.slice(0, -20));
   await expect(page.getByRole('alert')).toContainText('damaged: it was truncated');
   await expect(page.getByRole('button', { name: /^Node A,/ })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  expect(await face(page, (it) => it.digest())).toBe(digest);
   // Put into the very same tab, the whole one is opened.
   await page.evaluate((whole) => location.assign(whole), link);
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();

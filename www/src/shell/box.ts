@@ -21,6 +21,8 @@ export class ViewBox {
   #staying = new Map<ViewRow, View>();
   /** The row that `#view` is of, or is to be of once it has been loaded. */
   #row: ViewRow | null = null;
+  #loaded: ViewRow | null = null;
+  #requests = 0;
   /** Where whoever leaves a view that was asked for comes back to. */
   #before = '';
   #removeStyles = () => {};
@@ -30,6 +32,10 @@ export class ViewBox {
     this.#host = host;
     app.playback.drawers.add((realMs) => this.#view?.draw?.(realMs));
     app.ui.questions = () => this.#view?.questions?.() ?? {};
+  }
+
+  get isLoading(): boolean {
+    return this.#chosen() !== this.#loaded;
   }
 
   menu(): TemplateResult {
@@ -81,7 +87,7 @@ export class ViewBox {
   /** Stops the open view at once, so that it does not see the run of the next place. */
   close(): void {
     if (!this.#stays) this.#close();
-    [this.#row, this.#before] = [null, ''];
+    [this.#row, this.#loaded, this.#before] = [null, null, ''];
   }
 
   #close(): void {
@@ -106,10 +112,11 @@ export class ViewBox {
   async #open(row: ViewRow): Promise<void> {
     if (this.#row && !this.#row.isAskedFor) this.#before = this.#row.id;
     this.#row = row;
+    const request = ++this.#requests;
     try {
       const { view: make } = await row.load();
-      // Somebody may have chosen another one meanwhile.
-      if (row !== this.#row) return;
+      // Somebody may have chosen another one meanwhile, and then this one again.
+      if (row !== this.#row || request !== this.#requests) return;
       this.#close();
       this.#view = this.#staying.get(row) ?? make(this.#app, this.#host);
       this.#stays = row.stays ?? false;
@@ -120,5 +127,6 @@ export class ViewBox {
     } catch {
       this.#app.ui.say(notLoaded(`The view “${row.name}”`));
     }
+    this.#loaded = row;
   }
 }

@@ -51,8 +51,7 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
     else {
       // Only what is new: who asks for a scenario has done with the lesson.
       const news = Object.entries(this.#attributes()).filter(([name]) => changed.has(name));
-      const view = changed.has('scenario') ? this.view : null;
-      if (news.length > 0) this.show({ view, ...Object.fromEntries(news) });
+      if (news.length > 0) this.show(Object.fromEntries(news));
     }
   }
 }

@@ -53,7 +53,7 @@ export class Layout {
     const isCovered = app.ui.place.page !== null;
     const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;
     return html`${pages.template(() => [pageHeader(parts), keys])}
-    <div ?inert=${isCovered} aria-busy=${parts.router.isBusy}
+    <div ?inert=${isCovered} aria-busy=${parts.router.isBusy || views.isLoading}
       class="app ${learn ? 'learn' : this.#isShop ? 'shop' : ''} ${fatal ? 'stopped' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}

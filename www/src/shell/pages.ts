@@ -45,7 +45,8 @@ export class Pages {
     if (!ui.place.page) return;
     this.stop();
     ui.adjust({ page: null });
-    this.parts.focusAfterRender('button:is(.scenario, .to-course)');
+    const isEditing = ui.place.draft !== null;
+    this.parts.focusAfterRender(isEditing ? '.cm-content' : 'button:is(.scenario, .to-course)');
   }
 
   stop(): void {

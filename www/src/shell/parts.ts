@@ -122,6 +122,7 @@ export class Parts {
       closePanels: () => {
         this.areKeysShown = false;
         this.panels.close();
+        this.tools.closeForm();
       },
       closeView: () => this.views.close(),
       loadPage: (page) => this.pages.load(page),

@@ -225,7 +225,12 @@ export class DynamoPlayground extends LitElement {
     const { ui } = this.#parts.app;
     const to = destinationOf(params);
     if (isLayoutName(params.layout)) ui.chosenLayout = params.layout;
-    ui.guard(ui.go({ ...to, isFresh: true }).then(() => checkParams(params)));
+    const finish = () => {
+      // The attribute `view` outlasts a scenario, unless the new one's guide chooses a view.
+      if (params.scenario && !ui.view) ui.showView(this.getAttribute('view') ?? '');
+      checkParams(params);
+    };
+    ui.guard(ui.go({ ...to, isFresh: true }).then(finish));
   }
 
   protected override updated(_changed: Map<PropertyKey, unknown>): void {

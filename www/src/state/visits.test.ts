@@ -7,7 +7,14 @@ const SHOP: Subject = { kind: 'shop' };
 const visit = (subject: Subject, id: string, size = 0) =>
   ({
     ...{ subject, layout: 'learn', view: '', draft: null, asked: {} },
-    run: { id, name: '', scenario: 'x'.repeat(size), given: 0, at_ms: 0, reading: subject.id && {} },
+    run: {
+      id,
+      name: '',
+      scenario: 'x'.repeat(size),
+      given: 0,
+      at_ms: 0,
+      reading: subject.id && {},
+    },
   }) as Visit;
 
 const storeOf = (text = '') => ({

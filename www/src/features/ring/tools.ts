@@ -78,6 +78,10 @@ export class Tools {
     this.app.ui.changed();
   };
 
+  closeForm(): void {
+    this.#show(null);
+  }
+
   #show(wanted: Form | null): void {
     for (const [name, form] of Object.entries(this.#forms)) form.isOpen = name === wanted;
     this.app.ui.changed();

@@ -49,10 +49,13 @@ export class Address {
     const path = location.pathname + this.#query();
     const shown = JSON.stringify([entry, path, this.#hash && run.kept.length]);
     if (shown === this.#written) return;
+    // An address that has failed to open stays, so that a reload tries it again.
+    const hasFailed = this.#linked === undefined && ui.notice !== '';
     this.#linked ??= shown;
+    const url = path + (shown === this.#linked ? this.#hash : '');
     const how = this.#entryKey === null || this.#entryKey === this.#key ? 'replace' : 'push';
     try {
-      history[`${how}State`](entry, '', path + (shown === this.#linked ? this.#hash : ''));
+      if (!hasFailed) history[`${how}State`](entry, '', url);
     } catch {
       // A sandboxed frame may not change its address.
     }

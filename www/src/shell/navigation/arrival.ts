@@ -39,7 +39,8 @@ export function destinationAt(app: App, visits: Visits, params: Params, entry: E
     entry.subject ?? to.subject ?? subjectOfView(to.view) ?? defaultSubject(app, visits, to);
   if (!entry.subject || to.page) return { ...to, subject, run, step };
   // The page wrote this address, so whatever it does not name was closed.
-  const view = to.view ?? (step === undefined ? '' : undefined);
+  const choosesView = step !== undefined || subject.kind === 'puzzle';
+  const view = to.view ?? (choosesView ? undefined : '');
   return { ...to, subject, run, step, view, draft: to.draft ?? null };
 }
 

@@ -27,7 +27,10 @@ async function openTab(stored = new Map<string, string>()) {
   const app = await openApp();
   const { ui, run, guide } = app;
   ui.chosenLayout = 'learn';
-  const store = { getItem: (key: string) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
+  const store = {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: stored.set.bind(stored),
+  };
   const surface = {
     closePanels() {},
     closeView() {},
@@ -62,25 +65,32 @@ test('a place opens as in a new tab, and later as it was left, whatever came bet
     await tab.go({ subject });
     atFirst.set(subject, tab.shown());
   }
-  const move = fc.record({ subject: fc.constantFrom(...SUBJECTS), acts: fc.boolean(), reloads: fc.boolean() });
-  const property = fc.asyncProperty(fc.array(move, { minLength: 8, maxLength: 10 }), async (moves) => {
-    let tab = await openTab();
-    const left = new Map(atFirst);
-    for (const [i, { subject, acts, reloads }] of moves.entries()) {
-      await tab.go({ subject, layout: subject.kind === 'six-nodes' ? 'explore' : undefined });
-      expect(tab.shown()).toEqual(left.get(subject));
-      const { guide, actions, ui } = tab.app;
-      if (acts) {
-        ui.asked.note = i;
-        if (guide.isLesson) await (guide.at < 1 && clickOn(tab.app));
-        else await actions.command({ put: { key: 'k', value: `v${i}`, via: 'A' } });
-        if (subject === SHOP) ui.showView('merkle');
-      }
-      left.set(subject, tab.shown());
-      if (reloads) tab = await tab.reload();
-      expect(tab.shown()).toEqual(left.get(subject));
-    }
+  const move = fc.record({
+    subject: fc.constantFrom(...SUBJECTS),
+    acts: fc.boolean(),
+    reloads: fc.boolean(),
   });
+  const property = fc.asyncProperty(
+    fc.array(move, { minLength: 8, maxLength: 10 }),
+    async (moves) => {
+      let tab = await openTab();
+      const left = new Map(atFirst);
+      for (const [i, { subject, acts, reloads }] of moves.entries()) {
+        await tab.go({ subject, layout: subject.kind === 'six-nodes' ? 'explore' : undefined });
+        expect(tab.shown()).toEqual(left.get(subject));
+        const { guide, actions, ui } = tab.app;
+        if (acts) {
+          ui.asked.note = i;
+          if (guide.isLesson) await (guide.at < 1 && clickOn(tab.app));
+          else await actions.command({ put: { key: 'k', value: `v${i}`, via: 'A' } });
+          if (subject === SHOP) ui.showView('merkle');
+        }
+        left.set(subject, tab.shown());
+        if (reloads) tab = await tab.reload();
+        expect(tab.shown()).toEqual(left.get(subject));
+      }
+    },
+  );
   await fc.assert(property, { numRuns: 8, seed: 93 });
 }, 120_000);
 
@@ -99,9 +109,16 @@ test('time stands behind a page, and runs on only if it ran before', async () =>
   const { app, go } = await openTab();
   const playsAfter = async (to: Destination) => go(to).then(() => app.playback.player.playing);
   const course: Destination = { page: { kind: 'course' } };
-  expect([await playsAfter({ subject: SHOP }), await playsAfter(course), await playsAfter({})]).toEqual([true, false, true]);
+  expect([
+    await playsAfter({ subject: SHOP }),
+    await playsAfter(course),
+    await playsAfter({}),
+  ]).toEqual([true, false, true]);
   await go(course);
-  expect([await playsAfter({ subject: { kind: 'first-minute' } }), await playsAfter({ subject: SHOP })]).toEqual([false, true]);
+  expect([
+    await playsAfter({ subject: { kind: 'first-minute' } }),
+    await playsAfter({ subject: SHOP }),
+  ]).toEqual([false, true]);
   await app.playback.pause();
   expect([await playsAfter(course), await playsAfter({})]).toEqual([false, false]);
 });

@@ -84,7 +84,7 @@ export class Router {
 
   /** Stores all places for a reload. */
   save = (): void => {
-    this.visits.save(this.#queue.isBusy ? null : this.#visit());
+    this.visits.save(this.#queue.isBusy ? this.#before : this.#visit());
     this.app.past.runs.save();
   };
 
@@ -132,7 +132,10 @@ export class Router {
     if (to.subject || to.load) this.#known = this.#identity;
     const open = resumed?.draft ?? ui.place.draft;
     await this.#showDraft(to.draft === null ? null : to.draft || (open ?? to.draft ?? null));
-    if (resumed?.story && !ui.view) await (await this.surface.loadStories()).reopen(resumed.story);
+    if (!resumed?.story) return;
+    const { view } = ui;
+    await (await this.surface.loadStories()).reopen(resumed.story);
+    ui.showView(view);
   }
 
   async #showDraft(draft: string | null): Promise<void> {
