@@ -105,7 +105,7 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
     ${versions.map((one, i) =>
       card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.includes(one.name)),
     )}</svg>
-    <p class="figure-legend">Filled: the counter that the write increased. Dashed: superseded.</p>`;
+    <p class="figure-legend">Filled: the coordinating node’s counter. Dashed: superseded.</p>`;
 }
 
 function origin({ name, client, via, clock, context }: MadeVersion): string {

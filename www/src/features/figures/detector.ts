@@ -71,7 +71,7 @@ function lane(name: string, watch: Watch, setup: DetectorSetup, isDead: boolean)
 function picture({ result: { setup, pausing, dead, delay } }: Shown): TemplateResult {
   const mistakes = pausing.suspicions.length;
   const legend = !setup.isLocal
-    ? 'Dot: a heartbeat reaches A. Slope: the silence since then.'
+    ? 'Dot: a heartbeat reaches A. Height: the silence since then.'
     : 'Dot: A’s request is answered. Cross: it times out.';
   return html`<div class="watched">
     <div class="figure-readings">
@@ -91,7 +91,7 @@ function caption({ result: { setup, pausing, delay } }: Shown): TemplateResult {
         More traffic finds a failure sooner, and mistakes more pauses for failures.`;
   }
   if (mistakes > 0) {
-    return html`<b>A mistakes ${count(mistakes, 'pause')} for ${mistakes > 1 ? 'crashes' : 'a crash'}.</b>
+    return html`<b>Node A mistakes ${count(mistakes, 'pause')} for ${mistakes > 1 ? 'crashes' : 'a crash'}.</b>
       It checks once a second whether a silence exceeds the timeout. Until B resumes, B and C look the same.`;
   }
   return html`<b>No false suspicion, but A trusts the dead C for ${delay?.toFixed(1)}&nbsp;s.</b>
@@ -129,7 +129,7 @@ export const FIGURE: Figure<DetectorSetup, Detection> = {
   stages: [
     {
       name: 'Heartbeats',
-      prompt: 'As in Explore, A suspects a node whose heartbeats stop. Set the timeout.',
+      prompt: 'As in Explore, node A suspects a node whose heartbeats stop. Set the timeout.',
       start: { isLocal: false, timeout: 3, interval: null },
       varies: ['timeout'],
       goal: 'detect C soonest, and always trust B.',

@@ -56,8 +56,13 @@ function curve({ nodes, counts }: Spread, usual?: Spread): TemplateResult {
   const [x, y] = [(round: number) => (round / end) * 100, (n: number) => 100 - (n / nodes) * 100];
   const line = (all: number[]) => `M${all.map((n, round) => `${x(round)} ${y(n)}`).join('L')}`;
   const hasRoom = (n: number, round: number) => (counts[round + 1] ?? Infinity) - n > nodes / 25;
+  // A count just short of all would otherwise look complete.
+  const isLabelled = (n: number, round: number) =>
+    n === nodes
+      ? hasRoom(counts[round - 1] ?? 0, round - 1)
+      : hasRoom(n, round) || counts[round + 1] === nodes;
   const point = (n: number, round: number) =>
-    html`<span .style=${`left:${x(round)}%;top:${y(n)}%`}>${hasRoom(n, round) ? n : ''}</span>`;
+    html`<span .style=${`left:${x(round)}%;top:${y(n)}%`}>${isLabelled(n, round) ? n : ''}</span>`;
   return html`<div class="figure-plot" role="img"
       aria-label="Nodes that know, round by round: ${counts.join(', ')}">
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">

@@ -104,7 +104,7 @@ function sizeCaption({ spread, usual }: Gossip): TemplateResult {
   const took = `${spread.nodes} nodes take ${roundsOf(spread)} rounds`;
   if (spread.nodes === SMALL) return html`<b>${took}.</b> How many will ${LARGE} take?`;
   return html`<b>${took}, and ${SMALL} take ${roundsOf(usual)}.</b> Each round multiplies the nodes
-    that know, until few are left. So the time grows with the logarithm of the size.`;
+    that know, until nearly all do. So the time grows with the logarithm of the size.`;
 }
 
 function exchangeControls({ setup: { pairs }, change }: Shown): TemplateResult {

@@ -84,7 +84,7 @@ const JOIN: Part = {
         ? `No key lies in ${NEWCOMER}’s short range, so none moves.`
         : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
     const needless = keys.filter(({ modulo }) => hasMoved(modulo) && modulo[1] < NODES).length;
-    return html`<b>${onRing}</b> Hash mod n ignores positions, and also moves ${needless} keys
+    return html`<b>${onRing}</b> Hash mod n ignores positions, so ${needless} of its moves are
       between old nodes.`;
   },
   control: ({ setup: { joinsAt }, change }) =>

@@ -60,7 +60,11 @@ function caption({ result }: Shown): TemplateResult {
     rounded(from) === rounded(to)
       ? `stays at ${rounded(to)}`
       : `goes from ${Math.round(from)} to ${rounded(to)}`;
-  return html`Compared with W&nbsp;=&nbsp;${USUAL.w} and no slow node, the mean
+  const subject =
+    setup.w === USUAL.w
+      ? `${SLOW} matters only when B is late too. The mean`
+      : `Compared with W\u00a0=\u00a0${USUAL.w} and no slow node, the mean`;
+  return html`${subject}
     ${change(usual.mean_ms, mean_ms)}.
     <b>The 99.9th percentile ${change(usual.p999_ms, p999_ms)}.</b>`;
 }
