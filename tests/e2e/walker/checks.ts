@@ -52,7 +52,8 @@ export class Checks {
       workers: () => this.#hasStoppedOtherPlaces(sight),
     };
     const skipped = process.env.WALK_SKIP?.split(',') ?? [];
-    for (const [name, check] of Object.entries(checks)) if (!skipped.includes(name)) await check();
+    for (const [name, check] of Object.entries(checks))
+      if (!skipped.includes(name)) await test.step(name, async () => check());
     expect(this.#errors, 'page errors').toEqual([]);
     this.#confirmed.add(text);
     return sight;
@@ -119,7 +120,7 @@ export class Checks {
     if (/^history/.test(move)) {
       // Another entry of the same run may have taken it further.
       const known = [...this.#byEntry.values()].filter((one) => one.place === place);
-      for (const field of ['run', 'step', 'view'] as const) {
+      for (const field of ['run', 'step', 'view', 'layout'] as const) {
         const isKnown = known.some((one) => differing(one, sight, [field]).length === 0);
         expect(isKnown, `${place} was left with the ${field} ${sight[field]}`).toBe(true);
       }

@@ -17,7 +17,7 @@ export interface Sight {
   title: string;
 }
 
-/** The step of a guide that the editor or another tab of a phone hides. */
+/** Stands for what the editor, or another tab on a phone, hides. */
 export const UNSEEN = 'unseen';
 
 /** Runs in the browser. Throws while the page is loading something. */
@@ -67,6 +67,7 @@ async function read(): Promise<Sight> {
   const isList = text('.stage h2') === 'Puzzles';
   const isAlone = figure && !step && run.title.startsWith('A cart in six');
   const layout = text('.lesson.wall') ? 'lecture' : text('.app.learn') ? 'learn' : 'explore';
+  const isBehindTab = !text('.edh') && text('[role=tab][aria-selected=false]') === 'Guide';
   return {
     ...blank,
     place: isList ? 'puzzles: list' : isAlone ? `figure: ${figure}` : `run: ${run.title}`,
@@ -75,6 +76,7 @@ async function read(): Promise<Sight> {
     view: figure ?? (text('.views summary b') || (view.classList[0] ?? '')),
     detail: text('.step-figure .finding') || (text('.story-caption') && 'a story'),
     run: JSON.stringify([run.seed, run.config, run.script]),
+    ...(isBehindTab && location.search.includes('editor') && { layout: 'unseen', notes: 'unseen' }),
   };
 }
 

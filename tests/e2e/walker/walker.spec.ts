@@ -64,6 +64,12 @@ for (let seed = first; seed <= last; seed++) {
         await Promise.all([page.close(), fresh.close()]);
       }
     });
-    await fc.assert(property, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
+    await fc.assert(property, {
+      seed,
+      numRuns: 1,
+      unbiased: true,
+      endOnFailure: !shrinks,
+      includeErrorInReport: true,
+    });
   });
 }

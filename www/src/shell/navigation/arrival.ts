@@ -1,7 +1,7 @@
 /** Opens the first place of a page or an element. */
 
 import type { App } from '../../state/app';
-import type { Destination, Subject } from '../../state/place';
+import type { Destination, LayoutName, Subject } from '../../state/place';
 import { sourceOf } from '../../state/runs';
 import type { Visits } from '../../state/visits';
 import { checkParams, destinationOf, type Params, subjectOfView } from './parameters';
@@ -11,6 +11,7 @@ import { subjectOf } from './subjects';
 /** What a history entry stores besides its address. Those of 0.6.0 and earlier have no subject. */
 export interface Entry {
   subject?: Subject;
+  layout?: LayoutName;
   run?: string;
   /** The step of a guide, counted from 0. */
   step?: number;
@@ -41,7 +42,8 @@ export function destinationAt(app: App, visits: Visits, params: Params, entry: E
   // The page wrote this address, so whatever it does not name was closed.
   const choosesView = step !== undefined || subject.kind === 'puzzle';
   const view = to.view ?? (choosesView ? undefined : '');
-  return { ...to, subject, run, step, view, draft: to.draft ?? null };
+  const layout = to.layout ?? entry.layout;
+  return { ...to, subject, layout, run, step, view, draft: to.draft ?? null };
 }
 
 /** Releases up to 0.6.0 stored only the open run. Returns its subject, if there is one. */
