@@ -59,10 +59,10 @@ export class Checks {
     return sight;
   }
 
-  async #matchesFreshLoad({ place }: Sight): Promise<void> {
+  async #matchesFreshLoad(sight: Sight): Promise<void> {
     const { page, fresh } = this;
     // Each visit to the live ring is a fresh load, and its journals cannot be copied.
-    if (place.startsWith('live')) return;
+    if (sight.place.startsWith('live')) return;
     await transition(page, 'pagehide');
     await fresh.evaluate(
       ({ local, session }) => {
@@ -74,8 +74,9 @@ export class Checks {
     );
     await fresh.goto(page.url());
     const differences = async () => {
-      const [walked, loaded] = await Promise.all([sightOf(page), sightOf(fresh)]);
-      return differing(walked, loaded);
+      const loaded = await sightOf(fresh);
+      // A running guide may have moved on meanwhile.
+      return differing(sight, loaded).length ? differing(await sightOf(page), loaded) : [];
     };
     await expect
       .poll(differences, { message: `a fresh load of ${page.url()}`, timeout: 30_000 })

@@ -14,10 +14,12 @@ const COMMANDS_MAX = 40;
 const [first = 1, last = first] = (process.env.WALKS ?? '1..2').split('..').map(Number);
 const shrinks = Boolean(process.env.WALK_SHRINK);
 
-// Without a graphics card, emulating one is slower than drawing in software.
+/** Pages live too briefly here to gain from a GPU, a spare process or optimised WebAssembly. */
+const FLAGS = ['--disable-gpu', '--renderer-process-limit=1', '--js-flags=--liftoff-only'];
+
 test.use({
   launchOptions: async ({ launchOptions }, use) =>
-    use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--disable-gpu'] }),
+    use({ ...launchOptions, args: [...(launchOptions.args ?? []), ...FLAGS] }),
 });
 
 for (let seed = first; seed <= last; seed++) {
@@ -35,7 +37,7 @@ for (let seed = first; seed <= last; seed++) {
     };
     const commands = fc.commands(COMMANDS, { maxCommands: COMMANDS_MAX, size: 'max' });
     const property = fc.asyncProperty(commands, async (drawn) => {
-      const [page, fresh] = await Promise.all([open(80), open(500)]);
+      const [page, fresh] = await Promise.all([open(120), open(500)]);
       const checks = new Checks(page, fresh);
       const [moves, seen] = [[] as string[], new Set<string>()];
       const moved = async (name: string) => {

@@ -55,6 +55,7 @@ class Futures implements View {
   #moments: readonly Moment[] = [];
   #known: Known = new Map();
   #isLooking = false;
+  #isStopped = false;
   #trouble = '';
   #chosen = 0;
   #drawing: Ref<SVGSVGElement> = createRef();
@@ -79,6 +80,7 @@ class Futures implements View {
   }
 
   stop(): void {
+    this.#isStopped = true;
     clearTimeout(this.#timer);
     this.#pool.cancel();
     this.#size.disconnect();
@@ -115,7 +117,7 @@ class Futures implements View {
     this.#chosen = 0;
     const asked = askedFrom(here, plan);
     const firsts = Array.from({ length: RUNS / AT_ONCE }, (_, i) => 1 + i * AT_ONCE);
-    const isOther = () => this.#here !== here;
+    const isOther = () => this.#isStopped || this.#here !== here;
     const trouble = await this.#pool.run(firsts, async (engine, first) => {
       const holds = await engine.call('futures', { ...asked, first, count: AT_ONCE });
       if (isOther()) return;

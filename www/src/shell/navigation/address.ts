@@ -45,7 +45,8 @@ export class Address {
     // Without a run, the address must stay as it is for another attempt.
     if (!isCurrent || this.router.isBusy || !run.kept || location.hash !== this.#hash) return;
     const step = guide.isLesson ? guide.at : undefined;
-    const entry: Entry = { subject: ui.place.subject, layout: ui.layout, run: past.id, step };
+    const { subject, layout, view } = ui.place;
+    const entry: Entry = { subject, layout, view, run: past.id, step };
     const path = location.pathname + this.#query();
     const shown = JSON.stringify([entry, path, this.#hash && run.kept.length]);
     if (shown === this.#written) return;

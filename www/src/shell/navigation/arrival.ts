@@ -12,6 +12,7 @@ import { subjectOf } from './subjects';
 export interface Entry {
   subject?: Subject;
   layout?: LayoutName;
+  view?: string;
   run?: string;
   /** The step of a guide, counted from 0. */
   step?: number;
@@ -39,11 +40,12 @@ export function destinationAt(app: App, visits: Visits, params: Params, entry: E
   const subject =
     entry.subject ?? to.subject ?? subjectOfView(to.view) ?? defaultSubject(app, visits, to);
   if (!entry.subject || to.page) return { ...to, subject, run, step };
-  // The page wrote this address, so whatever it does not name was closed.
-  const choosesView = step !== undefined || subject.kind === 'puzzle';
-  const view = to.view ?? (choosesView ? undefined : '');
-  const layout = to.layout ?? entry.layout;
-  return { ...to, subject, layout, run, step, view, draft: to.draft ?? null };
+  // If another entry has taken the guide further, the later step's view stays.
+  const latestStep =
+    app.past.id === run ? app.guide.at : visits.find(subject, run)?.run.reading?.at;
+  const view = step === undefined || step === latestStep ? entry.view : undefined;
+  // The page wrote this address, so an editor that it does not name was closed.
+  return { ...to, ...entry, view, draft: to.draft ?? null };
 }
 
 /** Releases up to 0.6.0 stored only the open run. Returns its subject, if there is one. */
