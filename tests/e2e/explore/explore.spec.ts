@@ -13,14 +13,18 @@ for (const [width, height] of [
   [1000, 700],
   [390, 844],
 ] as const) {
-  test(`at ${width} pixels Explore opens with at most 25 controls`, async ({ page }) => {
+  test(`at ${width} pixels Explore opens with few controls`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const address of ['/?explore', SIX_NODES]) {
       await Playground.open(page, address);
-      await expect(page.getByTestId('status')).toBeAttached();
+      const isBehindTab = address === SIX_NODES && width < 720;
+      const ready = isBehindTab ? page.getByRole('form') : page.getByTestId('status');
+      await expect(ready).toBeAttached();
       // The rows of the legend and of the things to try are read as text.
       const rows = await controlsIn(page, '.states, .things').count();
-      expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(25);
+      // A phone adds its tabs to the request form.
+      const limit = isBehindTab ? 27 : 25;
+      expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(limit);
       await expect(controlsIn(page, '.view')).toHaveCount(0);
     }
   });

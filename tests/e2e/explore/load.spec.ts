@@ -93,10 +93,12 @@ test('a load stands in the timeline, and what it was not served is asked about b
   await failed.first().getByRole('button', { name: /^Why/ }).press('Enter');
   const why = page.getByRole('list', { name: 'Why' }).getByRole('listitem');
   await expect(why.filter({ hasText: /B crashed|C crashed/ }).first()).toBeVisible();
-  await expect(why.last()).toContainText(/^[\d.]+ The (write to|read of) key-\d+ was rejected/);
-  const name = (await failed.first().getByRole('button').first().textContent()) ?? '';
-  await failed.first().getByRole('button', { name, exact: true }).press('Enter');
-  await expect(page.getByRole('tabpanel', { name: 'Request' })).toContainText(name);
+  await expect(why.nth(-2)).toContainText(/^[\d.]+ The (write to|read of) key-\d+ was rejected/);
+  await expect(why.last()).toContainText('The cause: the scenario killed B and C at 0.5 s.');
+  const [key = 'a key'] = /key-\d+/.exec(await why.nth(-2).innerText()) ?? [];
+  await failed.first().getByRole('button').first().press('Enter');
+  const request = page.getByRole('tabpanel', { name: 'Request' });
+  await expect(request).toContainText(RegExp(`A failed (get|put)\\s+${key}\\s`));
 });
 
 test('hints for many nodes stand in one stack that counts both', async ({ page }) => {

@@ -83,7 +83,7 @@ const DAMAGE = `
     const { instance, module } = await real(...args);
     const { exports } = instance;
     let commands = 0;
-    const sim_command = (pointer, ...rest) => {
+    const sim_commands = (pointer, ...rest) => {
       const words = new Uint32Array(exports.memory.buffer, pointer, 1024);
       if (++commands === 2) {
         for (let i = 2; i < words.length; i++) {
@@ -92,9 +92,9 @@ const DAMAGE = `
           if (words[i] === 6 && hasRoom && isPlace) words[i] = 0;
         }
       }
-      return exports.sim_command(pointer, ...rest);
+      return exports.sim_commands(pointer, ...rest);
     };
-    return { instance: { exports: { ...exports, sim_command } }, module };
+    return { instance: { exports: { ...exports, sim_commands } }, module };
   };
 }
 `;

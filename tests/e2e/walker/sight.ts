@@ -67,7 +67,7 @@ async function read(): Promise<Sight> {
   const isList = text('.stage h2') === 'Puzzles';
   const isAlone = figure && !step && run.title.startsWith('A cart in six');
   const layout = text('.lesson.wall') ? 'lecture' : text('.app.learn') ? 'learn' : 'explore';
-  const isBehindTab = !text('.edh') && text('[role=tab][aria-selected=false]') === 'Guide';
+  const isBehindTab = !text('.edh') && text('#sheet-guide[aria-selected=false], .folded') !== '';
   return {
     ...blank,
     place: isList ? 'puzzles: list' : isAlone ? `figure: ${figure}` : `run: ${run.title}`,
