@@ -126,9 +126,13 @@ export class Live {
     await this.press(`Kill ${victim}`);
     await this.press('Add eggs');
     await expect(this.main).toHaveText(`Restart ${victim}`, SLOW);
-    const [, holder = ''] = /: (\w+) stores a hinted/.exec(await this.caption.innerText()) ?? [];
+    // If a fallback node responds late, the next one gets a hint too.
+    const [, named = ''] = /: (.+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
+    const holders = named.split(/, | and /);
+    const [holder = ''] = holders;
+    const hints = Object.fromEntries(holders.map((name) => [name, `hint for ${victim}`]));
     const both = 'milk, eggs';
-    await this.expectCopies({ [first]: both, [second]: both, [holder]: `hint for ${victim}` });
+    await this.expectCopies({ [first]: both, [second]: both, ...hints });
     await expect(this.label(holder)).toHaveAccessibleName(/; milk, eggs$/);
     await expect(this.label(victim)).toHaveAccessibleName(/killed, stale.*; milk$/);
     await check('hint', holder);
