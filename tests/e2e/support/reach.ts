@@ -67,7 +67,10 @@ export async function unreachableControls(within = '*'): Promise<string[]> {
     if (over > 1.5) say(`${over.toFixed(0)} px cut off`);
     else if (other !== undefined) say(`covered by ${other?.outerHTML.slice(0, 60)}`);
     const isWritten = control.matches('button, input:not([type=range], [readonly])');
-    if (isWritten && control.scrollWidth > control.clientWidth + 1) say('its words have no room');
+    // The title of an earlier run can have any length, and ends in an ellipsis.
+    const mayBeCut = control.matches('.elsewhere button');
+    if (isWritten && !mayBeCut && control.scrollWidth > control.clientWidth + 1)
+      say('its words have no room');
   }
   return [...new Set(wrong)];
 }

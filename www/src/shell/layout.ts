@@ -50,10 +50,11 @@ export class Layout {
           after: nothing,
         }
       : this.#explore(preferences);
+    const isBusy = parts.router.isBusy || views.isLoading || Boolean(app.ui.stories?.isSearching);
     const isCovered = app.ui.place.page !== null;
     const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;
     return html`${pages.template(() => [pageHeader(parts), keys])}
-    <div ?inert=${isCovered} aria-busy=${parts.router.isBusy || views.isLoading}
+    <div ?inert=${isCovered} aria-busy=${isBusy}
       class="app ${learn ? 'learn' : this.#isShop ? 'shop' : ''} ${fatal ? 'stopped' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${before}

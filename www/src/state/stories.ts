@@ -14,6 +14,7 @@ export interface Explanation {
 
 export interface Stories {
   readonly isOpen: boolean;
+  readonly isSearching: boolean;
   /** The caption of the open story's step. */
   readonly text: string | undefined;
   /** The count that the open story is an example of. */

@@ -75,6 +75,10 @@ export class Storyteller implements Stories {
     return this.player.story !== null;
   }
 
+  get isSearching(): boolean {
+    return this.#search !== null;
+  }
+
   get story(): Showing | null {
     return this.player.story;
   }
@@ -183,6 +187,7 @@ export class Storyteller implements Stories {
     const before = this.player.home ?? this.#search?.home;
     const search = { home: before ?? { isPlaying: playback.player.playing, view, selection } };
     this.#search = search;
+    ui.changed();
     try {
       if (!known) await this.player.leave({ isPlaying: false });
       await playback.hold();
@@ -201,6 +206,7 @@ export class Storyteller implements Stories {
       if (!(error instanceof Cancelled)) throw error;
     } finally {
       if (search === this.#search) this.#search = null;
+      ui.changed();
     }
   }
 
