@@ -196,3 +196,17 @@ test('a sleep of an hour adds no burst of time', async ({ page }) => {
   await expect.poll(() => now(page)).toBeGreaterThan(before + 300);
   expect(await now(page)).toBeLessThan(60_000);
 });
+
+test('the ring follows the window after a figure and Back', async ({ page }) => {
+  await page.goto('/?explore');
+  const ring = page.locator('.view > svg.ring');
+  await expect(ring).toBeVisible();
+  await page.getByRole('button', { name: /^Course/ }).click();
+  await page.getByRole('button', { name: /^Find the difference/ }).click();
+  await expect(page.locator('.finding')).toBeVisible();
+  await page.evaluate(() => history.go(-2));
+  await expect(ring).toBeVisible();
+  await page.setViewportSize({ width: 1280, height: 600 });
+  const excess = (svg: SVGSVGElement) => Math.abs(svg.viewBox.baseVal.height - svg.clientHeight);
+  await expect.poll(() => ring.evaluate(excess)).toBeLessThan(2);
+});

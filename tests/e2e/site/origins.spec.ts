@@ -69,7 +69,7 @@ for (const path of ['/element', '/sandbox', '/strict-sandbox']) {
       );
     expect(await hasWorker()).toBe(path !== '/strict-sandbox');
     await choose(ring, /^Compare/);
-    await expect(ring.getByText(/\d+ (request )?of \d+/).first()).toBeVisible({ timeout: 60_000 });
+    await expect(ring.getByText(/The runs are identical up to/)).toBeVisible({ timeout: 60_000 });
     await expect(ring.getByRole('alert')).toHaveCount(0);
   });
 }

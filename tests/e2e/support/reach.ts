@@ -3,16 +3,15 @@
 import type { Page } from '@playwright/test';
 
 export const outOfReach = (page: Page, within = '*'): Promise<string[]> =>
-  page.evaluate(unreachableControls, within);
+  page.locator('dynamo-playground').first().evaluate(unreachableControls, within);
 
 /**
  * Lists the controls that cannot be pressed, are cut off, or have no room for their text. It runs
  * in the browser, so it uses nothing from outside its body.
  */
-export async function unreachableControls(within = '*'): Promise<string[]> {
-  const host = document.querySelector('dynamo-playground');
-  const root = host?.shadowRoot;
-  if (!host || !root) throw new Error('there is no page');
+export async function unreachableControls(host: Element, within = '*'): Promise<string[]> {
+  const root = host.shadowRoot;
+  if (!root) throw new Error('there is no page');
   // The new size is measured in one frame and drawn in the next.
   for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
 

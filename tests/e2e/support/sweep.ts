@@ -87,7 +87,7 @@ function toolsOf(checks: typeof CHECKS, faults: string[]) {
 
     /** Records the controls that cannot be pressed at the present size. */
     async checkControls(state: string): Promise<void> {
-      faults.push(...(await checks.unreachableControls()).map((fault) => `${state}: ${fault}`));
+      faults.push(...(await checks.unreachableControls(host)).map((fault) => `${state}: ${fault}`));
     },
   };
 }

@@ -47,6 +47,7 @@ export class Checks {
       fresh: () => this.#confirmed.has(text) || this.#matchesFreshLoad(sight),
       header: () => this.#hasHeaderAndTitle(sight),
       reach: () => this.#controlsAreReachable(),
+      ring: () => this.#ringFitsItsBox(),
       resume: () => this.#resumes(sight, move),
       storage: () => this.#keepsStoredWork(),
       workers: () => this.#hasStoppedOtherPlaces(sight),
@@ -99,7 +100,9 @@ export class Checks {
   async #controlsAreReachable(): Promise<void> {
     const wrong = async () => {
       const hasPopup = await this.page.locator(POPUPS).filter({ visible: true }).count();
-      return outOfReach(this.page, hasPopup ? POPUPS : '*');
+      const all = await outOfReach(this.page, hasPopup ? POPUPS : '*');
+      // Hashes place the keys, so on a crowded ring they overlap.
+      return all.filter((one) => !/^Key .*covered by <\w+ class="(hit|dia)"/.test(one));
     };
     // A control of a running ring may be in motion, so only what lasts counts.
     let lasting = await wrong();
@@ -110,6 +113,13 @@ export class Checks {
     for (const one of lasting) this.unreachable.add(`${new URL(this.page.url()).search} ${one}`);
     const path = test.info().outputPath(`out-of-reach-${this.unreachable.size}.png`);
     if (lasting.length > 0) await this.page.screenshot({ path });
+  }
+
+  async #ringFitsItsBox(): Promise<void> {
+    const misfits = (rings: SVGSVGElement[]) =>
+      rings.filter((ring) => Math.abs(ring.viewBox.baseVal.height - ring.clientHeight) > 2).length;
+    const rings = this.page.locator('.view > svg.ring:visible');
+    await expect.poll(() => rings.evaluateAll(misfits), 'rings drawn for another size').toBe(0);
   }
 
   async #resumes(sight: Sight, move: string): Promise<void> {

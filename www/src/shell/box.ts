@@ -45,7 +45,8 @@ export class ViewBox {
   /** The elements of a view that stays are kept too, and put back as they were. */
   template(): unknown {
     const view = this.#view;
-    if (!view) return nothing;
+    // Leaving `cache` would discard the ring's canvas, on which its painter goes on drawing.
+    if (!view) return cache(nothing);
     const template = view.template();
     return cache(this.#stays ? template : html`${keyed(view, template)}`);
   }

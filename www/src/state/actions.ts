@@ -74,7 +74,7 @@ export class Actions {
     if (this.#pendingLoad) {
       this.app.ui.emit('queued');
       await this.#pendingLoad;
-    }
+    } else if (!run.kept) await session.settled();
     // A story only visits the past, so the command belongs to the moment at which it was opened.
     if (this.app.ui.stories?.isOpen) await this.app.ui.stories.leave();
     playback.beats.interrupt();

@@ -19,6 +19,8 @@ export class NodeMenu {
    */
   #labels = new Set<string>();
   #needsFocus = false;
+  /** On a phone, selecting a node can unfold the sheet, which shrinks the view. */
+  #viewSize = '';
 
   constructor(
     private readonly app: Pick<App, 'run' | 'ui'>,
@@ -36,8 +38,9 @@ export class NodeMenu {
   /** Places the menu beside its node, towards the centre, and inside the view. */
   rendered(view: HTMLElement, g: Geometry): void {
     const menu = view.querySelector<HTMLElement>('.node-menu');
-    if (!menu || !this.#needsFocus) return;
-    this.#needsFocus = false;
+    const size = `${g.width} ${g.height}`;
+    if (!menu || (!this.#needsFocus && size === this.#viewSize)) return;
+    this.#viewSize = size;
     const { x, y } = nodeAt(g, this.#node);
     const { offsetWidth: width, offsetHeight: height } = menu;
     const within = (at: number, size: number, room: number) =>
@@ -45,7 +48,8 @@ export class NodeMenu {
     const gap = g.disc + 10;
     menu.style.left = within(x > 1 ? x - gap - width : x + gap, width, g.width);
     menu.style.top = within(y - 24, height, g.height);
-    menu.querySelector<HTMLElement>('button')?.focus();
+    if (this.#needsFocus) menu.querySelector<HTMLElement>('button')?.focus();
+    this.#needsFocus = false;
   }
 
   template(): TemplateResult | typeof nothing {
