@@ -89,7 +89,7 @@ function roundCaption(result: Gossip): TemplateResult {
   if (isComplete(spread)) {
     const why = hadFault(setup)
       ? `Without faults it takes ${roundsOf(usual)}. No exchange is essential: a later one carries the same news.`
-      : `A told only ${spread.informed.filter(({ from }) => from === 0).length} of them itself. Every node that knew passed it on.`;
+      : `A told only ${spread.informed.filter(({ from }) => from === 0).length} of them itself. The rest heard it from other nodes.`;
     return html`<b>All ${spread.nodes} nodes know after ${count(round, 'round')}.</b> ${why}`;
   }
   const learned = spread.informed.filter((one) => one.round === round).length;
