@@ -52,7 +52,7 @@ async function read(): Promise<Sight> {
   }
   const run = JSON.parse(await Reflect.get(host, 'playground').scenario());
   const isBusy = root.querySelector(':is(.app, .menu, .step-figure, .puzzle)[aria-busy=true]');
-  if (isBusy || all('p').some((one) => one.innerText === 'Loading…'))
+  if (isBusy || all('p').some((one) => /^(Loading|Working|Generating.*)…$/.test(one.innerText)))
     throw new Error(`busy: ${isBusy?.className}`);
   const page = text('#menu-title, .cover-head h1');
   if (page) {

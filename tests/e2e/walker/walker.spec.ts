@@ -11,7 +11,7 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 const COMMANDS_MAX = 40;
 
-const [first = 1, last = first] = (process.env.WALKS ?? '1..2').split('..').map(Number);
+const [first = 1, last = first] = (process.env.WALKS ?? '3..4').split('..').map(Number);
 const shrinks = Boolean(process.env.WALK_SHRINK);
 
 /** Pages live too briefly here to gain from a GPU, a spare process or optimised WebAssembly. */
