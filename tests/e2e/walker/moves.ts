@@ -121,6 +121,14 @@ const MOVES: Record<string, [number, Move]> = {
   lesson: [3, (walk, pick) => openFromMap(walk, '.units .offer', pick)],
   beyond: [5, (walk, pick) => openFromMap(walk, '.beyond :is(.offer, a)', pick)],
   gallery: [1, (walk, pick) => openFromMap(walk, '.topics .offer', pick)],
+  glance: [
+    4,
+    async (walk, pick) => {
+      await openFromMap(walk, '.offer', pick);
+      await traverse(walk, -1);
+      await traverse(walk, -1);
+    },
+  ],
   kill: [2, kill],
   type: [1, type],
   view: [

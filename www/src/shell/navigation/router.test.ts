@@ -139,13 +139,28 @@ test('Back returns to the run and the view of its entry, although a newer run ex
   const { app, router, go, shown } = await openTab();
   await go({ subject: SHOP });
   await app.actions.command({ crash: { node: 'A' } });
-  const [before, entry] = [shown(), { subject: SHOP, run: app.past.id }];
+  const [before, entry] = [shown(), { subject: SHOP, view: '', run: app.past.id }];
   await go({ view: 'compare', draft: '' });
   await go({ subject: SHOP, isFresh: true });
   expect(shown().script).not.toBe(before.script);
   await go(toLesson(6));
   await go(destinationAt(app, router.visits, { explore: '' }, entry));
   expect(shown()).toEqual(before);
+});
+
+test('Back from a tool returns to a lesson’s layout and view, but not to an earlier step’s', async () => {
+  const { app, router, go, shown } = await openTab();
+  await go(toLesson(1));
+  const before = shown();
+  const { subject, layout, view, step } = before;
+  const entry = { subject, layout, view, step, run: app.past.id };
+  const back = () => go(destinationAt(app, router.visits, { lesson: '1' }, entry));
+  await go({ layout: 'explore', view: 'futures' });
+  await back();
+  expect(shown()).toEqual(before);
+  await app.guide.next();
+  await back();
+  expect(shown()).toMatchObject({ step: 1, view: 'hashing' });
 });
 
 test('a script that loads a run leaves the lesson and its figure, and the lesson resumes', async () => {
