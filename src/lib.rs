@@ -5,7 +5,7 @@
 //! | [run a scenario](#run-a-scenario) | [`Scenario`], [`World`], [`Report`], [`verdict`], and [`Timeline`] to rewind |
 //! | [drive a node](#drive-a-node) with your own network, disk and clock | [`Node`], [`Input`], [`Outbox`] |
 //! | [place a key](#place-a-key) | [`Key`], [`Ring`] |
-//! | run a real node with the wire format and a journal | [`Host`] |
+//! | [run a real node](#run-a-real-node) with the wire format and a journal | [`Host`], [`Start`], [`Profile`] |
 //!
 //! # Run a scenario
 //!
@@ -70,6 +70,46 @@
 //! assert_eq!(replicas, [3, 0, 1].map(NodeId));
 //! ```
 //!
+//! # Run a real node
+//!
+//! A [`Host`] adds the wire format and a journal to a node. The caller provides the sockets, the
+//! file and the clock. Start from the settings of [`Profile::Production`].
+//!
+//! ```
+//! use dynamo_playground::*;
+//!
+//! let start = Start {
+//!     ring: "shop".into(),
+//!     secret: Secret::from_hex("00112233445566778899aabbccddeeff").unwrap(),
+//!     name: "A".into(),
+//!     address: String::new(),
+//!     config: Config { n: 1, r: 1, w: 1, ..Profile::Production.config() }.into(),
+//!     partitioning: Partitioning::Equal { partitions: 64 },
+//!     founding: Founding::Found,
+//!     kept_bytes_max: 256 << 20,
+//! };
+//! let now = Now { monotonic: Instant::ZERO, wall: WallTime(1) };
+//! let mut journal = Vec::new();
+//! let mut host = Host::open(start.clone(), &journal, now, 1)?;
+//!
+//! let content = Content { value: b"milk".as_slice().into(), ..Content::default() }.into();
+//! let put = Put { key: Key::new(b"cart"), content, context: Clock::default(), reader: None, w: None };
+//! host.request(now, Op::Put(put.into()));
+//!
+//! // The reply leaves only when the write is durable.
+//! assert!(host.take_ready().replies.is_empty());
+//! while let Some(Append { batch, bytes, replace }) = host.next_append() {
+//!     if replace { journal = bytes } else { journal.extend(bytes) }
+//!     host.durable(batch);
+//! }
+//! assert!(matches!(*host.take_ready().replies[0].reply, Reply::Put { .. }));
+//!
+//! // The key survives a restart. Every start needs a new random seed.
+//! let restarted = Host::open(start, &journal, now, 2)?;
+//! assert_eq!(restarted.view().store().len(), 1);
+//! # Ok::<(), BadStart>(())
+//! ```
+//!
 //! # Features
 //!
 //! `world`, `peer` and `swarm` select the JavaScript bindings, and have no effect on
@@ -107,16 +147,109 @@ pub use self::{
     base::blob::Key,
     base::id::{ClientId, NodeId},
     base::time::{Instant, Now, Span, WallTime},
+    data::partitioning::Partitioning,
     data::ring::Ring,
-    data::version::{Clock, Content, Version},
+    data::version::{Clock, Content, Context, Record, Siblings, Version, Versioning},
     data::view::View,
-    host::Host,
+    host::{
+        Append, BadStart, Conflict, FailureCause, Founding, Host, Leaving, Refused, RemovalError,
+        Start,
+    },
     node::Node,
-    protocol::config::Config,
-    protocol::message::{Input, Message, Op, Outbox, Put, Recovered, Reply},
+    protocol::config::{Config, FailureDetection, Limits, QuorumRule},
+    protocol::message::{
+        ClientReply, Failure, FailureReason, Input, Message, Op, Outbox, Put, Recovered, Reply,
+        Stored, Write,
+    },
+    protocol::profile::Profile,
     sim::op::Outcome,
     sim::report::{Report, verdict},
     sim::scenario::{BadInput, Scenario},
+    sim::setup::Setup,
     sim::timeline::Timeline,
     sim::world::World,
+    wire::{Hello, Secret},
 };
+
+/// The other types that appear in the signatures of this crate.
+pub mod types {
+    #[doc(inline)]
+    pub use crate::{
+        base::blob::Position,
+        base::hashed::{Hashed, Spot, Spread},
+        base::histogram::Histogram,
+        base::id::{PartitionId, RequestId},
+        base::map::{Map, Slot},
+        base::pool::{FreeList, Pooled, Recycle},
+        base::rng::{Probability, Rng},
+        base::time::CoarseInstant,
+        data::merkle::LeafSet,
+        data::partitioning::{Ends, Range},
+        data::plan::{Move, Weight},
+        data::ring::{Settled, Tokens, Walk, Zones},
+        data::roster::Roster,
+        data::store::{Found, HintStore, Hints, Records, Store},
+        data::version::{Actor, Causality, Dot, Entry, Value},
+        data::view::{BadView, Change, Entries, Home, Member, Status, Token},
+        host::{Counts, Page, ScanError, ScanQuery},
+        node::NodeView,
+        node::tables::NodeTable,
+        protocol::config::ConfigError,
+        protocol::message::{
+            Admin, Asks, Beat, Beats, Branch, BranchHash, Branches, BurialStep, Chunk, Compared,
+            Different, Durability, Hashes, Identity, Keys, Newcomer, Notice, Origin, Replica,
+            Replication, Suspicion, Wanted,
+        },
+        settings::json::Json,
+        sim::command::{Action, Entry as ScriptEntry},
+        sim::counters::Counters,
+        sim::disk::Health,
+        sim::expect::{Ending, Figure, Predicate, Since, WhichOp},
+        sim::kind::MessageKind,
+        sim::latency::{Law, Mixture, Part},
+        sim::load::stats::LoadStats,
+        sim::load::{LoadPlan, Pace},
+        sim::log::{Hop, Log, LogEvent, Staleness, What},
+        sim::machine::MachineState,
+        sim::network::{Cut, Loss, Network, NetworkChange},
+        sim::numbering::Numbering,
+        sim::op::{Acknowledged, OpKind, OpRecord},
+        sim::oracle::{Broken, Check, CheckClass},
+        sim::report::Verdict,
+        sim::schedule::Envelope,
+        sim::setup::{Beginning, Coordination, NodeSetup},
+        sim::timeline::StepKind,
+        sim::why::{About, Sentence, Why},
+        sim::world::{Expected, LostMessage, TableSize},
+        wire::journal::BadJournal,
+        wire::{DecodeError, RingId},
+    };
+
+    /// The commands of a scenario's script.
+    pub mod commands {
+        #[doc(inline)]
+        pub use crate::sim::verbs::{
+            Change, Command, Kind, Named,
+            acts::Acts,
+            backup::Backup,
+            chance::Chance,
+            clog::Clog,
+            crash::{Crash, DiskFate},
+            cut::Cut,
+            delete::Delete,
+            disk::Disk,
+            get::GetCommand,
+            heal::Heal,
+            join::JoinCommand,
+            leave::Leave,
+            message::{HandWord, OneMessage},
+            pause::Pause,
+            put::PutCommand,
+            restart::Restart,
+            resume::Resume,
+            skew::Skew,
+            slow::Slow,
+            workload::Workload,
+        };
+    }
+}

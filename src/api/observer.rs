@@ -56,6 +56,29 @@ api! {
         /// The members that are not suspected, but have not responded since this node started.
         pub unheard: Vec<String>,
         pub journal_damage: Option<JournalDamage>,
+        pub conflicts: Vec<Conflict>,
+        /// Whether the node refuses requests because of those conflicts.
+        pub is_cut_off: bool,
+    }
+
+    /// A node that cannot connect to this one, because its settings or its release differ.
+    pub struct Conflict {
+        pub id: u32,
+        pub name: String,
+        pub reason: String,
+    }
+
+    /// The decision about a member's removal.
+    pub struct RemovalResult {
+        pub node: u32,
+        pub refusal: Option<String>,
+    }
+
+    /// Why replicas did not store a write.
+    #[serde(tag = "kind", rename_all = "kebab-case")]
+    pub enum WriteRefusal<'a> {
+        FullDisks { nodes: Vec<String> },
+        RefusedKey { key: Bytes<'a>, nodes: Vec<String> },
     }
 
     /// What the nodes of a ring refuse to store, as far as one of them knows.

@@ -122,6 +122,8 @@ api! {
         pub lost_ms: Option<f64>,
         /// When the response was counted, or when a forwarded write arrived.
         pub answered_ms: Option<f64>,
+        /// When a response without a version arrived. It may be counted later, or never.
+        pub empty_ms: Option<f64>,
         pub is_refused: bool,
         /// The node's response to a read.
         pub versions: Vec<u32>,

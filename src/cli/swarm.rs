@@ -11,9 +11,10 @@ use std::time::Instant as RealInstant;
 
 use clap::Args;
 use dynamo_playground::base::time::Instant;
+use dynamo_playground::protocol::profile::Profile;
 use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::swarm::summary::Summary;
-use dynamo_playground::sim::swarm::verdict::tried;
+use dynamo_playground::sim::swarm::verdict::tried_in;
 use dynamo_playground::sim::swarm::{draw, judge, shrink};
 use dynamo_playground::sim::words;
 use dynamo_playground::sim::world::World;
@@ -29,6 +30,9 @@ pub struct SwarmArguments {
     /// The range of seeds, from A up to but not including B.
     #[arg(long, value_name = "A..B", default_value = "0..100", value_parser = seeds)]
     seeds: Range<u64>,
+    /// The rules that the nodes follow: paper or production.
+    #[arg(long, default_value = "paper", value_parser = profile)]
+    profile: Profile,
     /// The number of parallel runs [default: one per processor].
     #[arg(long)]
     jobs: Option<NonZeroUsize>,
@@ -51,6 +55,9 @@ pub struct ReplayArguments {
     /// A swarm seed, or a scenario file such as those in `tests/fixtures/seeds`.
     #[arg(value_name = "SEED | FILE.json")]
     of: String,
+    /// The profile of a seed's nodes: paper or production. A file names its own.
+    #[arg(long, default_value = "paper", value_parser = profile)]
+    profile: Profile,
     /// Print every event, including messages and timers.
     #[arg(long)]
     all: bool,
@@ -63,6 +70,14 @@ pub struct ReplayArguments {
     /// Shrink the scenario, and print the smallest one found that violates the same invariant.
     #[arg(long, conflicts_with_all = ["all", "until_break", "scenario"])]
     shrink: bool,
+}
+
+fn profile(text: &str) -> Result<Profile, &'static str> {
+    match text {
+        "paper" => Ok(Profile::Paper),
+        "production" => Ok(Profile::Production),
+        _ => Err("expected paper or production"),
+    }
 }
 
 fn seeds(text: &str) -> Result<Range<u64>, String> {
@@ -78,12 +93,13 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
 
 #[expect(clippy::disallowed_methods, reason = "how fast it went is for people; no world sees it")]
 pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
-    let SwarmArguments { seeds, jobs, events, seconds, paranoid, json } = arguments;
+    let SwarmArguments { seeds, profile, jobs, events, seconds, paranoid, json } = arguments;
     let jobs = jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     let (next, summary) = (AtomicU64::new(seeds.start), Mutex::new(Summary::default()));
     let started = RealInstant::now();
     let count = seeds.end - seeds.start;
     let progress = Progress::new(count);
+    let flag = if *profile == Profile::Production { " --profile production" } else { "" };
     let work = || {
         loop {
             let is_late = seconds.is_some_and(|most| started.elapsed().as_secs() >= most);
@@ -93,13 +109,15 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
             }
             let done = seed - seeds.start;
             progress.set(done, format!("seed {} of {count}", done + 1));
-            let (verdict, world) = tried(seed, *events, *paranoid);
+            let (verdict, world) = tried_in(*profile, seed, *events, *paranoid);
             if let Some(broken) = &verdict.broken {
                 progress.say(&format!("seed {seed} violates {}: {}", broken.check, broken.why));
                 progress.say(&format!("  settings: {}", draw::knobs(seed)));
                 progress.say(&format!("  faults: {}", verdict.classes.join(", ")));
-                progress
-                    .say(&format!("  reproduce with: {} replay {seed} --until-break", program()));
+                progress.say(&format!(
+                    "  reproduce with: {} replay {seed}{flag} --until-break",
+                    program()
+                ));
             }
             let mut summary = summary.lock().expect("no run holds it when it panics");
             summary.add(verdict);
@@ -124,7 +142,7 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
 
 pub fn replay(arguments: &ReplayArguments) -> ExitCode {
     let (name, text) = match arguments.of.parse() {
-        Ok(seed) => (format!("seed {seed}"), Ok(draw::text(seed))),
+        Ok(seed) => (format!("seed {seed}"), Ok(draw::text_in(arguments.profile, seed))),
         Err(_) => (arguments.of.clone(), read(Path::new(&arguments.of))),
     };
     let read = text.and_then(|text| Scenario::parse(&text).map(|scenario| (text, scenario)));

@@ -22,9 +22,12 @@ const SEGMENTS: usize = 128;
 const SWEEPS_MAX: usize = 32;
 
 /// Returns whether [`plan`] applies. With N members or fewer, each stores every partition.
+/// Weights and zones, which only simulated rings have, make the load uneven on purpose.
 pub(crate) fn applies(view: &View) -> bool {
+    let mut pairs = view.joined().zip(view.joined().skip(1));
     (view.n() + 1..=view.entries().tokens.len()).contains(&view.joined().count())
         && view.ring().is_known()
+        && pairs.all(|(one, next)| one.weight == next.weight && one.zone == next.zone)
 }
 
 /// Returns whether the load will be balanced once all transfers have ended.

@@ -1,7 +1,7 @@
 //! The host itself: what comes in is decoded and handed to the node; what the node wants is
 //! encoded, made durable, and handed out.
 
-mod arrival;
+pub(super) mod conflicts;
 mod disk;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod forced_removal;
@@ -13,8 +13,9 @@ mod operator;
 pub(super) mod probe;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod refusals;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-pub(crate) mod removal;
+pub(super) mod removal;
+mod removal_checks;
+pub(super) mod requests;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod scrub;
 mod settings;
@@ -23,8 +24,9 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-use crate::base::id::{ClientId, NodeId};
-use crate::base::time::{Instant, Now, Span};
+use self::conflicts::Conflict;
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
@@ -37,9 +39,9 @@ use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView, PartialChunk};
+use crate::protocol::config::Config;
 use crate::protocol::message::{
-    Admin, ClientReply, Failure, FailureReason, Input, Message, Notice, Op, Origin, Outbox,
-    Recovered, Reply, Write,
+    Admin, ClientReply, Input, Message, Notice, Origin, Outbox, Recovered, Write,
 };
 use crate::wire::probe::Repairs;
 use crate::wire::refusal::RefusalMessage;
@@ -75,9 +77,11 @@ pub struct Host {
     actors: ActorNumbers,
     scans: Scans,
     removals: removal::Removals,
+    removal_checks: removal_checks::RemovalChecks,
+    conflicts: conflicts::Conflicts,
+    requests: requests::Requests,
     forced: forced_removal::ForcedRemovals,
     membership: membership::OwnMembership,
-    arrival: arrival::Arrival,
     reports: refusals::Reports,
     /// Differs from start to start.
     incarnation: u64,
@@ -138,11 +142,12 @@ impl std::error::Error for Refused {}
 
 /// Notices kept for eyes.
 const NOTICES_MAX: usize = 512;
-/// The one client of a host is its driver; each operation is a request of its own.
-const DRIVER: ClientId = ClientId(0);
 
 impl Host {
     /// A node with what its journal holds. `seed` must differ from start to start.
+    ///
+    /// The node follows the production profile's rules with any settings. Take those from
+    /// [`Profile::config`](crate::Profile::config), because the paper's defaults can lose writes.
     pub fn open(start: Start, journal: &[u8], now: Now, seed: u64) -> Result<Host, BadStart> {
         Host::open_with_founders(start, journal, now, seed, &[])
     }
@@ -179,11 +184,9 @@ impl Host {
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
-        let mut node = Node::new(me, start.config.clone(), recovered, seed);
-        node.balance_replicas();
-        node.keep_partitions();
-        node.stop_pacing();
-        node.control_flow();
+        let config = Rc::new(Config { is_patient: true, ..Config::clone(&start.config) });
+        let mut node = Node::new(me, config, recovered, seed);
+        node.set_full_nodes(&[]);
         let mut host = Host {
             me,
             ring,
@@ -206,9 +209,11 @@ impl Host {
             actors,
             scans: Scans::new(seed as u32),
             removals: removal::Removals::new(seed as u32),
+            removal_checks: removal_checks::RemovalChecks::default(),
+            conflicts: conflicts::Conflicts::default(),
+            requests: requests::Requests::default(),
             forced: forced_removal::ForcedRemovals::new(seed as u32),
             membership: membership::OwnMembership::default(),
-            arrival: arrival::Arrival::default(),
             reports: refusals::Reports::default(),
             incarnation: seed,
             repairs: Repairs::default(),
@@ -239,9 +244,21 @@ impl Host {
 
     /// What the other side sent first: who it is, when it may come in.
     pub fn greet(&mut self, bytes: &[u8]) -> Result<Hello, Refused> {
-        let verdict = self.judge(bytes);
-        self.counts.unwelcome += u64::from(verdict.is_err());
-        verdict
+        self.greet_with_conflict(bytes).map_err(|(refused, _)| refused)
+    }
+
+    /// Like [`Host::greet`], and returns the conflict behind a refusal.
+    pub(crate) fn greet_with_conflict(
+        &mut self,
+        bytes: &[u8],
+    ) -> Result<Hello, (Refused, Option<Conflict>)> {
+        self.judge(bytes).inspect(|hello| self.conflicts.end(hello.node)).map_err(|refused| {
+            self.counts.unwelcome += 1;
+            let conflict = self
+                .conflict(bytes)
+                .map(|(Hello { node, name, .. }, reason)| Conflict { node, name, reason });
+            (refused, conflict.inspect(|conflict| self.conflicts.add(conflict.clone())))
+        })
     }
 
     fn judge(&self, bytes: &[u8]) -> Result<Hello, Refused> {
@@ -304,9 +321,6 @@ impl Host {
                     Ok(message) if header.from != self.me => {
                         self.counts.taken += 1;
                         self.note_sender(header.from);
-                        if message.is_answer() {
-                            self.arrival.on_response(header.from);
-                        }
                         if let Message::View { view, .. } = &message {
                             self.on_surveyed_view(now, header.from, view);
                         }
@@ -317,37 +331,8 @@ impl Host {
             }
             rest = after;
         }
+        self.finish_removal_checks(now);
         self.finish_forced_removals(now);
-    }
-
-    /// A client's operation. Its reply comes out under the number given back.
-    pub fn request(&mut self, now: Now, op: Op) -> u64 {
-        self.request_within(now, op, Span::ZERO)
-    }
-
-    /// Like [`Host::request`]. The node waits for `timeout`, if that exceeds the ring's.
-    pub(crate) fn request_within(&mut self, now: Now, op: Op, timeout: Span) -> u64 {
-        let request = self.next_request;
-        self.next_request += 1;
-        if self.commit.is_full() {
-            let reason = FailureReason::Overloaded;
-            let reply = Reply::Failed(Failure { reason, needed: 0, reached: 0 }).into();
-            let mut leaving = Leaving::default();
-            leaving.replies.push(ClientReply { client: DRIVER, request, reply });
-            self.commit.answer(leaving);
-        } else {
-            if timeout > self.start.config.request_timeout {
-                let origin = Origin::Client { client: DRIVER, request };
-                self.node.extend_deadline(origin, now.monotonic + timeout);
-            }
-            self.give(now, Input::Request { client: DRIVER, request, op });
-        }
-        request
-    }
-
-    /// Returns the replicas that may have the key of a read that has just timed out.
-    pub(crate) fn silent_replicas(&self, request: u64) -> &[NodeId] {
-        self.node.silent_replicas(Origin::Client { client: DRIVER, request })
     }
 
     /// The moment that [`Host::next_wakeup`] named has come.
@@ -356,12 +341,9 @@ impl Host {
             self.give(now, Input::Wakeup);
             self.resend_removal_messages(now.monotonic);
             self.survey_former_members(now);
+            self.finish_removal_checks(now);
             self.finish_forced_removals(now);
         }
-    }
-
-    pub fn take_ready(&mut self) -> Leaving {
-        self.commit.take_ready()
     }
 
     pub fn next_wakeup(&self) -> Option<Instant> {
@@ -409,6 +391,7 @@ impl Host {
     }
 
     fn give(&mut self, now: Now, input: Input) {
+        self.expire_conflicts(now);
         self.update_fullness(now);
         self.share_full_nodes();
         self.handle(now, input);
@@ -416,7 +399,6 @@ impl Host {
         self.bound_floors(now);
         self.publish_settings(now);
         self.publish_refusals(now.monotonic);
-        self.introduce(now);
     }
 
     /// Each deleted key leaves a floor. They would fill the node in the end, and no delete helps.

@@ -31,7 +31,9 @@ pub(crate) mod trace;
 
 pub use crate::wire::journal;
 pub use commit::{Append, Leaving, packed};
-pub(crate) use live::removal::RemovalError;
+pub use live::conflicts::Conflict;
+pub use live::removal::RemovalError;
+pub use live::requests::FailureCause;
 pub use live::{Counts, Host, Refused};
 pub use scan::{PAGE_KEYS_MAX, Page, ScanError, ScanQuery};
 pub use start::{BadStart, Founding, Start};

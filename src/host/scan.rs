@@ -132,8 +132,11 @@ impl Scans {
         &mut self,
         now: Instant,
         node: NodeView<'_>,
+        is_wanted: &dyn Fn(u32) -> bool,
     ) -> Option<(u32, Result<Page, ScanError>)> {
-        let is_over = |_: &u32, scan: &mut Scan| scan.waiting.is_empty() || scan.deadline <= now;
+        let is_over = |id: &u32, scan: &mut Scan| {
+            is_wanted(*id) && (scan.waiting.is_empty() || scan.deadline <= now)
+        };
         let (id, scan) = self.running.extract_if(.., is_over).next()?;
         Some((id, scan.check_coverage(node).map(|skipped| scan.merge(skipped))))
     }

@@ -3,16 +3,17 @@
 mod founding;
 mod observer;
 mod removal;
+mod requests;
 
 use std::rc::Rc;
 
-use super::{Founding, Host, RemovalError, Start};
+use super::{FailureCause, Founding, Host, RemovalError, Start};
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Now, Span, WallTime};
 use crate::data::partitioning::Partitioning;
-use crate::protocol::config::Config;
 use crate::protocol::message::Reply;
+use crate::protocol::profile::Profile;
 use crate::wire::{self, Secret};
 
 struct Ring {
@@ -20,6 +21,7 @@ struct Ring {
     hosts: Vec<Option<Host>>,
     in_flight: Vec<(Instant, NodeId, Vec<u8>)>,
     replies: Vec<Reply>,
+    causes: Vec<FailureCause>,
     removals: Vec<Result<(), RemovalError>>,
     now: Instant,
     rng: Rng,
@@ -41,7 +43,7 @@ fn options(at: usize, founding: Founding) -> Start {
         secret: Secret::from_hex(&"0f".repeat(16)).expect("32 hex digits"),
         name: NAMES[at].into(),
         address: String::new(),
-        config: Rc::new(Config { safe_recovery: true, ..Config::default() }),
+        config: Rc::new(Profile::Production.config()),
         partitioning: Partitioning::Equal { partitions: 16 },
         founding,
         kept_bytes_max: 1 << 20,
@@ -55,6 +57,7 @@ impl Ring {
             hosts: NAMES.iter().map(|_| None).collect(),
             in_flight: Vec::new(),
             replies: Vec::new(),
+            causes: Vec::new(),
             removals: Vec::new(),
             now: Instant::from_ms_f64(1.0),
             rng: Rng::from_u64(seed),
@@ -93,12 +96,14 @@ impl Ring {
                 let due: Vec<_> = self.in_flight.extract_if(.., is_due).collect();
                 due.iter().for_each(|(.., frame)| host.receive(now, frame));
                 host.wake(now);
-                self.removals.extend(std::iter::from_fn(|| host.next_removal(now)));
+                self.removals.extend(std::iter::from_fn(|| Some(host.next_removal(now)?.1)));
                 while let Some(append) = host.next_append() {
                     host.durable(append.batch);
                 }
                 let leaving = host.take_ready();
                 self.replies.extend(leaving.replies.iter().map(|reply| (*reply.reply).clone()));
+                let causes = leaving.replies.iter().filter_map(|it| host.failure_cause(it.request));
+                self.causes.extend(causes.cloned());
                 for (to, frame) in leaving.frames {
                     if self.blocked.contains(&(host.id(), to)) || self.rng.index(100) < self.loss {
                         continue;

@@ -2,6 +2,7 @@
 //! types.
 
 pub mod beliefs;
+mod failures;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod health;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]

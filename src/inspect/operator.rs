@@ -7,6 +7,7 @@ use crate::base::id::NodeId;
 use crate::data::view::{Member, Status};
 use crate::describe::notice::Names;
 use crate::host::{Page, RemovalError, ScanError};
+use crate::inspect::failures::{cannot_connect, cut_off};
 use crate::inspect::peer::PeerView;
 
 impl PeerView<'_> {
@@ -62,7 +63,13 @@ impl PeerView<'_> {
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn removal_error(&self, error: RemovalError) -> String {
         let (r, w) = (self.config().r, self.config().w);
-        match error {
+        let refusal = match error {
+            RemovalError::NotJoined => return "the node has not joined the ring yet".into(),
+            RemovalError::LastMember => return "it is the last member of the ring".into(),
+            RemovalError::NoReplica(down) => {
+                self.scan_error(&ScanError::NoReplica(down))
+                    + ", or force the removal and lose those keys"
+            }
             RemovalError::BelowQuorum => format!(
                 "too few nodes would remain for R = {r} and W = {w}. Add a node first, or force \
                  the removal"
@@ -76,8 +83,13 @@ impl PeerView<'_> {
                  removal",
                 self.name(node)
             ),
-            RemovalError::NotAMember => self.scan_error(&ScanError::NotAMember),
-            RemovalError::Busy => "the node is running too many removals; try again".into(),
+            RemovalError::NotAMember => return self.scan_error(&ScanError::NotAMember),
+            RemovalError::Busy => return "the node is running too many removals; try again".into(),
+        };
+        // Nodes that run, but cannot connect, are no reason to use force.
+        match &self.host.conflicting_members()[..] {
+            [] => refusal,
+            conflicts => format!("{}, so {refusal}", cannot_connect(conflicts)),
         }
     }
 
@@ -87,6 +99,9 @@ impl PeerView<'_> {
             Membership::Joining => Some("the node has not joined the ring yet".into()),
             Membership::Leaving | Membership::Removed => {
                 Some("the node was removed from the ring".into())
+            }
+            Membership::Member if self.host.is_cut_off() => {
+                Some(cut_off(&self.host.conflicting_members()))
             }
             Membership::Member if reachable < r.max(w) => {
                 let problem =

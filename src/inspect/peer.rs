@@ -261,15 +261,18 @@ impl<'h> PeerView<'h> {
                     ..base
                 }
             }
-            Reply::Failed(failure) => api::Reply {
-                outcome: ReplyKind::Failed,
-                reason: Some(reason(failure.reason)),
-                error: Some(of_failure(failure, self.config()) + &self.doubt(reply.request)),
-                definite: Some(failure.is_definite()),
-                needed: Some(failure.needed),
-                reached: Some(failure.reached),
-                ..base
-            },
+            Reply::Failed(failure) => self.explained(
+                reply.request,
+                api::Reply {
+                    outcome: ReplyKind::Failed,
+                    reason: Some(reason(failure.reason)),
+                    error: Some(of_failure(failure, self.config()) + &self.doubt(reply.request)),
+                    definite: Some(failure.is_definite()),
+                    needed: Some(failure.needed),
+                    reached: Some(failure.reached),
+                    ..base
+                },
+            ),
             Reply::View(_) => api::Reply { outcome: ReplyKind::View, ..base },
         }
     }

@@ -6,7 +6,7 @@ use crate::base::blob::Position;
 use crate::base::id::NodeId;
 use crate::data::ring::Ring;
 use crate::sim::json::object;
-use crate::sim::plan::with_shares;
+use crate::sim::plan::planned_view;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::World;
 
@@ -21,7 +21,7 @@ pub fn placement(timeline: &Timeline) -> Option<api::PlacementComparison> {
     let via = members.iter().find(|&&node| world.view(node).is_some())?;
     let join = vec![("name", "newcomer".into()), ("via", world.setup().name(*via).into())];
     let command = serde_json::to_string(&object(vec![("join", object(join))])).ok()?;
-    let after = with_shares(timeline.after_change(&command).ok()?.truth());
+    let after = planned_view(&timeline.after_change(&command).ok()?);
     let newcomer = after.joined().map(|member| member.node).find(|node| !members.contains(node))?;
 
     let mut positions = stored_positions(world, &members);

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::api::Bytes;
 use crate::api::observer::{
-    Abandoned, FullNode, PartitioningSetting, RefusedKey, RingRefusals, RingSettings,
-    StatusDetails, Stranded, StrandedNode,
+    Abandoned, Conflict, FullNode, PartitioningSetting, RefusedKey, RingRefusals, RingSettings,
+    StatusDetails, Stranded, StrandedNode, WriteRefusal,
 };
 use crate::base::id::NodeId;
 use crate::data::partitioning::Partitioning;
 use crate::describe::notice::Names;
+use crate::host::FailureCause;
 use crate::inspect::peer::PeerView;
 use crate::wire::{self, FORMAT_VERSION};
 
@@ -33,7 +34,24 @@ impl PeerView<'_> {
             stranded: self.stranded(),
             unheard: self.names(&self.host.unheard()),
             journal_damage: self.host.journal_damage(),
+            conflicts: self.conflicts(),
+            is_cut_off: self.host.is_cut_off(),
         }
+    }
+
+    pub(crate) fn conflicts(&self) -> Vec<Conflict> {
+        let all = self.host.conflicts().cloned();
+        all.map(|one| Conflict { id: one.node.0, name: one.name, reason: one.reason }).collect()
+    }
+
+    pub(crate) fn write_refusal(&self, request: u64) -> Option<WriteRefusal<'_>> {
+        Some(match self.host.failure_cause(request)? {
+            FailureCause::FullDisks(nodes) => WriteRefusal::FullDisks { nodes: self.names(nodes) },
+            FailureCause::RefusedKey(key, nodes) => {
+                WriteRefusal::RefusedKey { key: Bytes(key.bytes()), nodes: self.names(nodes) }
+            }
+            _ => return None,
+        })
     }
 
     pub(crate) fn refusals(&self) -> RingRefusals<'_> {

@@ -209,8 +209,13 @@ fn walk(
 
 pub fn holders<'w>(world: &'w World, key: &Key, partition: PartitionId) -> Vec<Holder<'w>> {
     let mut holders = Vec::new();
-    for (place, node) in (1..).zip(world.ring().distinct_nodes(partition)) {
-        let place = (place <= world.ring().homes(partition).len()).then_some(place);
+    let listed: Vec<NodeId> = world.ring().distinct_nodes(partition).collect();
+    let replicas = world.ring().homes(partition).len().min(listed.len());
+    // A removed node is in no preference list, but its disk may still have the key.
+    let mut unlisted: Vec<Option<NodeId>> = world.nodes().map(Some).collect();
+    listed.iter().for_each(|node| unlisted[node.index()] = None);
+    for (place, node) in (1..).zip(listed.into_iter().chain(unlisted.into_iter().flatten())) {
+        let place = (place <= replicas).then_some(place);
         let holder = |hint_for, siblings: &'w Siblings| Holder { node, place, hint_for, siblings };
         let replica = world.replicas(node).into_iter().find(|&(held, _)| held == key);
         if let Some((_, siblings)) = replica {
@@ -531,6 +536,18 @@ mod tests {
         let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
         world.run_to(world.setup().until, u64::MAX);
         world
+    }
+
+    #[test]
+    fn a_copy_on_the_disk_of_a_removed_node_is_listed() {
+        let text = r#"{ "version": 1, "config": { "nodes": 3 }, "until_ms": 20000, "script": [
+            { "at_ms": 100, "put": { "key": "k", "value": "a" } },
+            { "at_ms": 500, "crash": { "node": "C" } },
+            { "at_ms": 600, "leave": { "node": "C" } }] }"#;
+        let mut world = World::new(Scenario::parse(text).expect("a good scenario").setup());
+        world.run_to_end();
+        assert!(!world.ring().is_moving());
+        assert_eq!(key(&world, "k").holders.len(), 3);
     }
 
     #[test]

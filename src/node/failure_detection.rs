@@ -12,6 +12,7 @@ use crate::base::id::{NodeId, RequestId};
 use crate::base::time::Instant;
 use crate::node::Node;
 use crate::protocol::message::{Message, Notice, Outbox, Suspicion};
+use crate::protocol::profile::Rule;
 
 impl Node {
     pub(super) fn is_suspected(&self, node: NodeId) -> bool {
@@ -26,7 +27,7 @@ impl Node {
         let Some(row) = self.membership.roster().index_of(node) else { return };
         // Busy is not dead: who has said anything since will answer this too.
         let is_busy = self.detector.unheard(row, now) < self.silence_allowed(now, node);
-        if self.config.is_patient && is_busy {
+        if self.config.follows(Rule::TrustBusyNodes) && is_busy {
             return;
         }
         if self.detector.on_silence(row, now) {
@@ -69,6 +70,7 @@ impl Node {
     /// Trusts a member again that responds to one of this node's requests.
     #[inline]
     pub(super) fn on_response(&mut self, now: Instant, node: NodeId, row: usize, out: &mut Outbox) {
+        self.arrival.on_response(node);
         if self.detector.on_answer(row, now) {
             out.notice(|| Notice::Trusts { node });
         }

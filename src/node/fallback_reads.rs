@@ -1,4 +1,4 @@
-//! Keeps slow replicas of a real ring from turning a stored key into "not found" (D33).
+//! Keeps slow replicas from turning a stored key into "not found" (D33).
 //!
 //! ```text
 //!   coordinator      slow replica     fallback node
@@ -20,6 +20,7 @@ use crate::node::Node;
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::message::{Origin, Outbox};
+use crate::protocol::profile::Rule;
 
 /// The most failed reads whose causes are remembered: as many as a host has pending requests.
 const FAILURES_MAX: usize = 1_024;
@@ -40,7 +41,8 @@ impl Node {
     /// Postpones a node's "not found" if it is a fallback node and a primary replica may still
     /// return the key. Returns whether it did.
     pub(super) fn postpone_not_found(&mut self, sequence: u32, node: NodeId) -> bool {
-        self.config.is_patient && self.read_op(sequence).is_some_and(|op| op.postpone(node))
+        self.config.follows(Rule::AwaitSlowReplicas)
+            && self.read_op(sequence).is_some_and(|op| op.postpone(node))
     }
 
     /// Counts the postponed responses, if no primary replica can make a difference any more.
@@ -51,7 +53,9 @@ impl Node {
         sequence: u32,
         out: &mut Outbox,
     ) {
-        if self.config.is_patient && self.read_op(sequence).is_some_and(|op| !op.may_find_key()) {
+        if self.config.follows(Rule::AwaitSlowReplicas)
+            && self.read_op(sequence).is_some_and(|op| !op.may_find_key())
+        {
             self.count_postponed(now, sequence, out);
         }
     }
@@ -65,7 +69,7 @@ impl Node {
 
     /// Remembers the replicas that kept a read from deciding whether its key exists.
     pub(super) fn note_silent_replicas(&mut self, origin: Origin, op: &GetOp) {
-        if self.config.is_patient && op.may_find_key() {
+        if self.config.follows(Rule::AwaitSlowReplicas) && op.may_find_key() {
             let failures = &mut self.slow_reads.failures;
             failures.truncate(FAILURES_MAX - 1);
             failures.push_front((origin, op.tally.awaited_primaries().collect()));

@@ -17,8 +17,10 @@ use crate::protocol::message::{Message, Outbox};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flow {
-    /// See [`Node::control_flow`].
+    /// The paper's profile uses fixed timeouts, until the node finds that it resends hints in vain.
     pub is_on: bool,
+    /// Whether a host tells the node which members are full.
+    pub knows_full_nodes: bool,
     pub links: Links,
     pub intake: Intake,
     /// The position of the task that is first to use a window, so that none starves.
@@ -26,14 +28,9 @@ pub(super) struct Flow {
 }
 
 impl Node {
-    /// Turns flow control on. A real node starts with it. A simulated node uses fixed timeouts,
-    /// which are easier to follow, until it finds that it resends hints in vain.
-    pub(crate) fn control_flow(&mut self) {
-        self.flow.is_on = true;
-    }
-
     /// Tells the node which members report that they are full. It may be one of them.
     pub(crate) fn set_full_nodes(&mut self, full: &[NodeId]) {
+        self.flow.knows_full_nodes = true;
         for &node in full {
             self.flow.links.to(node);
         }
@@ -101,7 +98,7 @@ impl Node {
             // Simulated nodes do not report that they are full, so any refusal may mean that.
             link.on_refused(
                 now,
-                sample.bytes.max(if self.is_paced { REFUSED_BYTES_MIN } else { 0 }),
+                sample.bytes.max(if self.flow.knows_full_nodes { 0 } else { REFUSED_BYTES_MIN }),
             );
         }
         while kind == Kind::Probe

@@ -26,6 +26,7 @@ use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{Message, Notice, Origin, Outbox, Reply};
+use crate::protocol::profile::Rule;
 
 impl Node {
     /// Any node may coordinate a read (§6.4), so none is forwarded.
@@ -78,7 +79,7 @@ impl Node {
     }
 
     /// Answers a coordinator's read.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn on_fetch(
         &self,
         from: NodeId,
@@ -128,7 +129,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
-        if self.config.is_patient
+        if self.config.follows(Rule::TrustBusyNodes)
             && let Some(record) = &siblings
         {
             self.note_response_size(now, sequence, from, record);

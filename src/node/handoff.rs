@@ -20,6 +20,7 @@ use crate::node::stamp::highest_counter;
 use crate::protocol::flow::{Kind, Source, StepId};
 use crate::protocol::handoff::{Handoff, Turn};
 use crate::protocol::message::{Asks, Durability, Message, Notice, Outbox, Write};
+use crate::protocol::profile::Rule;
 
 /// The state of hinted handoff, apart from the hints themselves.
 #[derive(Clone, Debug, Default)]
@@ -75,7 +76,8 @@ impl Node {
     pub(super) fn handoff_round(&mut self, now: Instant) {
         self.handoff.refused.retain(|key, ()| self.hints.of_key(key).next().is_some());
         // A client may have merged the key, or room may have become free.
-        self.is_replanning |= self.handoff.has_stray_hints && !self.is_paced;
+        self.is_replanning |=
+            self.handoff.has_stray_hints && self.config.follows(Rule::RetryStrayHints);
         let is_never = is_planted(Fault::HintNeverHandedOver);
         if !self.config.hinted_handoff || self.hints.is_empty() || is_never {
             return;
@@ -86,9 +88,9 @@ impl Node {
         let HintedHandoff { deliveries, refused, .. } = &mut self.handoff;
         let may_retry = |node| self.flow.links.may_retry(now, node);
         let is_due = |node, key: &Key| may_retry(node) || !refused.contains_key(key);
-        match self.is_paced {
-            true => deliveries.on_scan(&self.hints, |to| is_back(to) && may_retry(to), batch_max),
-            false => deliveries.on_rotating_scan(&self.hints, is_back, batch_max, &is_due),
+        match self.config.follows(Rule::RotateHintScan) {
+            false => deliveries.on_scan(&self.hints, |to| is_back(to) && may_retry(to), batch_max),
+            true => deliveries.on_rotating_scan(&self.hints, is_back, batch_max, &is_due),
         }
     }
 
@@ -168,14 +170,14 @@ impl Node {
         let batch_max = self.config.limits.handoff_batch_max;
         self.handoff.refusals = if accepted { 0 } else { self.handoff.refusals.saturating_add(1) };
         if was_repeated || self.handoff.refusals > batch_max {
-            self.control_flow();
+            self.flow.is_on = true;
         }
-        if !self.is_paced && accepted {
+        if accepted && self.config.follows(Rule::DrainHints) {
             let HintedHandoff { deliveries, refused, .. } = &mut self.handoff;
             let may_retry = self.flow.links.may_retry(now, target);
             let is_due = |_, key: &Key| may_retry || !refused.contains_key(key);
             deliveries.pick_more(&self.hints, target, batch_max, &is_due);
-        } else if !self.is_paced {
+        } else if !accepted && self.config.follows(Rule::SetAsideRefusedHints) {
             self.handoff.refused.insert(key.clone(), ());
         }
         let Some(held) = self.hints.get(target, &key) else { return };

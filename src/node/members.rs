@@ -8,10 +8,12 @@ use crate::base::time::Instant;
 use crate::data::view::{BadView, Status, View};
 use crate::node::Node;
 use crate::node::quorum::{answer, refuse};
+use crate::protocol::config::Config;
 use crate::protocol::membership::{Planner, Told, with_address};
 use crate::protocol::message::{
     Admin, Asks, FailureReason, Message, Newcomer, Notice, Origin, Outbox, Reply, Write,
 };
+use crate::protocol::profile::Rule;
 
 /// The node's own join or leave, while it is in progress.
 #[derive(Clone, Debug, Default)]
@@ -20,14 +22,21 @@ pub(super) struct Members {
     joining: Option<(NodeId, Rc<Newcomer>)>,
     /// The digest of a view that another is known to share.
     pub told: Option<u64>,
+    /// The digest of the last view whose tokens needed no repair.
+    balanced: Option<u64>,
+}
+
+impl Config {
+    /// Returns how nodes with these settings assign tokens.
+    pub(crate) fn planner(&self) -> Planner {
+        match self.follows(Rule::BalanceReplicas) {
+            true => Planner::BY_REPLICAS,
+            false => Planner::BY_TOKENS,
+        }
+    }
 }
 
 impl Node {
-    /// Makes the node balance replicas instead of tokens, as the nodes of a real ring do (D10).
-    pub(crate) fn balance_replicas(&mut self) {
-        self.planner = Planner::BY_REPLICAS;
-    }
-
     pub(super) fn on_admin(&mut self, now: Instant, admin: Admin, out: &mut Outbox) {
         match admin {
             Admin::Join(newcomer) => self.admit(now, &newcomer, out),
@@ -45,7 +54,7 @@ impl Node {
                 let view = self.membership.view().clone();
                 let has_others = view.joined().any(|other| other.node != node);
                 if view.has_joined(node) && has_others {
-                    let after = self.planner.with_leave(&view, node, self.now_told());
+                    let after = self.config.planner().with_leave(&view, node, self.now_told());
                     self.decide(now, after, out);
                 }
             }
@@ -54,6 +63,9 @@ impl Node {
 
     /// Says again that this node wants to belong to the ring, while it does not.
     pub(super) fn ask_to_join(&mut self, out: &mut Outbox) {
+        if self.members.joining.is_none() {
+            return;
+        }
         let view = self.membership.view();
         // The founder of an unused ring gives it up once another ring has admitted the node.
         if self.config.safe_recovery
@@ -111,7 +123,7 @@ impl Node {
             && self.seeds.iter().all(|&seed| seed == self.id)
             && newcomer.node == self.id;
         let founds = knows_nobody && !view.ring().is_known();
-        let after = self.planner.with_join(&view, newcomer, founds, self.now_told());
+        let after = self.config.planner().with_join(&view, newcomer, founds, self.now_told());
         self.decide(now, after, out);
     }
 
@@ -176,7 +188,7 @@ impl Node {
         let view = self.membership.view().clone();
         if view.has_joined(self.id) && view.ring().is_known() && view.ring().tokens_of(self.id) == 0
         {
-            let after = self.planner.with_share(&view, self.id);
+            let after = self.config.planner().with_share(&view, self.id);
             self.decide(now, after, out);
         }
     }
@@ -184,14 +196,17 @@ impl Node {
     /// Reassigns tokens that have no member as owner, or that load the members unevenly. The first
     /// member that is believed up does this. If two nodes do, their views merge.
     pub(super) fn repair_tokens(&mut self, now: Instant, out: &mut Outbox) {
-        if !self.planner.needs_repair(self.membership.view()) {
+        let view = self.membership.view();
+        if self.members.balanced == Some(view.digest()) || !self.config.planner().needs_repair(view)
+        {
+            self.members.balanced = Some(view.digest());
             return;
         }
         let view = self.membership.view().clone();
         let is_up = |&node: &NodeId| node == self.id || !self.is_suspected(node);
         let mut members = view.joined().map(|member| member.node);
         if members.find(is_up) == Some(self.id) {
-            let after = self.planner.repaired(&view, self.id);
+            let after = self.config.planner().repaired(&view, self.id);
             self.decide(now, after, out);
         }
     }

@@ -27,6 +27,7 @@ use crate::protocol::message::{
     Asks, ClientReply, Durability, Failure, FailureReason, Message, Notice, Origin, Outbox,
     Replica, Reply,
 };
+use crate::protocol::profile::Rule;
 use crate::protocol::trips::Trips;
 
 /// For each of its N copies a put asks so many nodes at most. Where all are too busy, each stand-in
@@ -58,7 +59,7 @@ impl Node {
     }
 
     /// Returns the first N nodes of the preference list that this node believes to be up (§4.6).
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn quorum(&self, partition: PartitionId, need: u32, uses_fallbacks: bool) -> Quorum {
         let is_suspected = |node| self.is_suspected(node);
         let replicas = first_healthy(self.ring(), partition, uses_fallbacks, is_suspected);
@@ -86,6 +87,7 @@ impl Node {
     }
 
     /// Who keeps each of a partition's N places now.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn places(&self, partition: PartitionId) -> Places {
         self.membership.view().places(partition).iter().map(|home| home.node).collect()
     }
@@ -116,8 +118,8 @@ impl Node {
 
     /// How long a node that is asked has before another is asked in its place.
     pub(super) fn patience(&self, node: NodeId) -> Span {
-        let Config { replica_timeout, request_timeout, is_patient, .. } = *self.config;
-        if !is_patient {
+        let Config { replica_timeout, request_timeout, .. } = *self.config;
+        if !self.config.follows(Rule::AdaptTimeouts) {
             return replica_timeout;
         }
         self.trips.patience(node, replica_timeout, Span(request_timeout.0 / 2))
@@ -167,7 +169,7 @@ impl Node {
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(op) = &running.kind else { return };
         if !op.tally.is_refused_by_all() {
-            if !self.is_paced {
+            if self.config.follows(Rule::FailHopelessPuts) {
                 self.fail_if_short(now, sequence, out);
             }
             return;
@@ -387,7 +389,7 @@ pub(super) fn watch_trip(
     deadline: Instant,
     now: Instant,
 ) {
-    if config.is_patient && replica.stands_in_for.is_none() {
+    if config.follows(Rule::AdaptTimeouts) && replica.stands_in_for.is_none() {
         trips.on_answer(replica.node, (now + config.request_timeout) - deadline);
     }
 }

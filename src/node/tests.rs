@@ -20,6 +20,8 @@ mod pending;
 mod recovery;
 mod roles;
 #[cfg(not(target_arch = "wasm32"))]
+mod rules;
+#[cfg(not(target_arch = "wasm32"))]
 mod word;
 
 const A: NodeId = NodeId(0);

@@ -15,6 +15,7 @@ use crate::protocol::flow::{Kind, Link, StepId};
 use crate::protocol::message::{
     Asks, Chunk, Durability, Message, Notice, Outbox, Write, chunk_bytes,
 };
+use crate::protocol::profile::Rule;
 use crate::protocol::transfer::{
     Bounds, Duty, Route, Step, Then, Transfers, duties, duties_with_records,
 };
@@ -27,17 +28,9 @@ pub(super) struct Moving {
     pub duties: Vec<Duty>,
     /// A home that has left and was asked whether it is up, and until when it may answer.
     pub asked_leaver: Option<(NodeId, Instant)>,
-    /// See [`Node::keep_partitions`].
-    keeps_partitions: bool,
 }
 
 impl Node {
-    /// Makes the node pass a replica's place on only with a complete copy of the partition, as the
-    /// nodes of a real ring do. Without such a copy, a removal waits.
-    pub(crate) fn keep_partitions(&mut self) {
-        self.moving.keeps_partitions = true;
-    }
-
     /// Passes the places of these nodes in these partitions on, without their records.
     pub(crate) fn abandon(
         &mut self,
@@ -140,10 +133,10 @@ impl Node {
         let is_down = |node| self.is_suspected(node);
         let is_lost = |node| self.is_lost(node);
         let mut all = Vec::new();
-        let keeps_partitions = self.moving.keeps_partitions;
-        // A node that is refilling may lack records, which its successor would not know.
-        if ring.is_moving() && !(keeps_partitions && self.view().is_refilling()) {
-            let plan = if keeps_partitions { duties_with_records } else { duties };
+        let waits = self.config.follows(Rule::RefillBeforeTransfer) && self.view().is_refilling();
+        if ring.is_moving() && !waits {
+            let needs_records = self.config.follows(Rule::NeverStartPartitionsEmpty);
+            let plan = if needs_records { duties_with_records } else { duties };
             for partition in ring.partitions() {
                 all.extend(plan(ring, partition, self.id, &is_down, &is_lost));
             }
@@ -317,7 +310,8 @@ impl Node {
         let hints = self.hints.targets().filter(|&(target, _)| has_room(target));
         let hints = hints.flat_map(|(_, records)| records.keys());
         let mut hints = hints.filter(|key| !self.handoff.refused.contains_key(key));
-        let may_wait = self.config.hinted_handoff || !self.moving.keeps_partitions;
+        let may_wait =
+            self.config.hinted_handoff || !self.config.follows(Rule::IgnoreUndeliverableHints);
         let has_hints =
             may_wait && hints.any(|key| Some(ring.partition_of(key.position())) == ours);
         let stays = |ours| ring.targets(ours).contains(&from);
@@ -357,7 +351,9 @@ impl Node {
             }
         }
         if accepted && !refused.is_empty() {
-            self.refusals.partial_chunk = Some(PartialChunk { sender: from, request, refused });
+            if self.config.follows(Rule::TransferAroundRefusedKeys) {
+                self.refusals.partial_chunk = Some(PartialChunk { sender: from, request, refused });
+            }
             accepted = false;
         }
         if !is_planted(Fault::ChunkNotAwaited) {

@@ -14,6 +14,7 @@ use crate::node::Node;
 use crate::protocol::admission::Admission;
 use crate::protocol::message::{Identity, Suspicion};
 
+/// Read-only access to a node's state.
 #[derive(Clone, Copy)]
 pub struct NodeView<'n> {
     node: &'n Node,
@@ -121,11 +122,13 @@ impl<'n> NodeView<'n> {
     }
 
     /// What background work may take (§6.5).
+    #[doc(hidden)]
     pub fn admission(&self) -> &'n Admission {
         &self.node.admission
     }
 
     /// The trees that it has made, as far as they were brought up to date.
+    #[doc(hidden)]
     pub fn trees(&self) -> &'n Trees {
         &self.node.anti_entropy.trees
     }

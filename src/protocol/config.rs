@@ -50,11 +50,8 @@ pub struct Config {
     pub request_timeout: Span,
     /// After this a silent replica, or a silent forward, is replaced by the next node.
     pub replica_timeout: Span,
-    /// Whether it is more than that for a node that takes longer, as measured, and whether a node
-    /// that was heard of within `request_timeout` is taken for busy, not for failed. Real nodes
-    /// are so; a simulated one takes two silences for a failure (§4.8.3).
-    ///
-    /// A read then also waits for slow replicas before it reports a missing key (D33).
+    /// Whether the node follows the rules of [`Profile::Production`](crate::Profile::Production),
+    /// which include patience with slow replicas. A [`Host`](crate::Host) always does.
     pub is_patient: bool,
     /// A heartbeat unchanged for longer is stale. Only in [`FailureDetection::Gossip`].
     pub suspect_after: Span,

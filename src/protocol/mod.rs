@@ -14,6 +14,7 @@ pub mod handoff;
 pub mod membership;
 pub mod message;
 pub(crate) mod modes;
+pub mod profile;
 pub mod reaping;
 pub mod transfer;
 pub mod trips;

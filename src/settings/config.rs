@@ -2,14 +2,18 @@
 
 use super::bad_input::BadInput;
 use super::config_form::{
-    ConfigForm, DetectionWord, PARTITIONS_MAX, QuorumWord, ReadRepairForm, VersioningWord,
+    ConfigForm, DetectionWord, PARTITIONS_MAX, ProfileWord, QuorumWord, ReadRepairForm,
+    VersioningWord,
 };
+use super::form::read;
+use super::json::Json;
 use super::scalar::thousandths;
 use super::terms::Interval;
 use crate::base::time::Span;
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, FailureDetection, QuorumRule};
+use crate::protocol::profile::Profile;
 
 const PARTITIONS_MIN: u64 = 64;
 /// "Q >> N and Q >> S*T" (§6.2): so many partitions to a node, where the limit allows it.
@@ -22,7 +26,25 @@ pub fn config(
     nodes: usize,
     salt: u64,
 ) -> Result<(Config, Partitioning), BadInput> {
-    let default = Config::default();
+    config_with(Profile::Paper, form, nodes, salt)
+}
+
+/// Returns the profile that a valid `config` names. The released [`ConfigForm`] has no such field.
+pub(crate) fn named_profile(config: &Json) -> Option<Profile> {
+    Some(match read(config.get("profile")?).ok()? {
+        ProfileWord::Paper => Profile::Paper,
+        ProfileWord::Production => Profile::Production,
+    })
+}
+
+/// Like [`config`], with the rules and defaults of `profile`.
+pub(crate) fn config_with(
+    profile: Profile,
+    form: &ConfigForm,
+    nodes: usize,
+    salt: u64,
+) -> Result<(Config, Partitioning), BadInput> {
+    let default = profile.config();
     let n = form.n.map_or(default.n.min(nodes), |n| n.0 as usize);
     if n > nodes {
         let allowed = format!("at most the number of nodes, {nodes}");
@@ -47,13 +69,16 @@ pub fn config(
             Some(VersioningWord::RecordClock) => Versioning::RecordClock,
             Some(VersioningWord::Dotted) => Versioning::Dotted,
             Some(VersioningWord::LastWriteWins) => Versioning::LastWriteWins,
-            Some(VersioningWord::VectorClock) | None => Versioning::VectorClock,
+            Some(VersioningWord::VectorClock) => Versioning::VectorClock,
+            None => default.versioning,
         },
         clock_entries_max: form
             .clock_entries_max
             .map_or(default.clock_entries_max, |max| max.0 as usize),
         // A put that is forwarded twice leaves siblings, which no read repair removes (D32).
-        forward_puts: form.forward_puts.unwrap_or(!form.is_repair_blocking()),
+        forward_puts: form
+            .forward_puts
+            .unwrap_or(default.forward_puts && !form.is_repair_blocking()),
         safe_recovery: form.safe_recovery.unwrap_or(default.safe_recovery),
         failure_detection: match form.failure_detection {
             Some(DetectionWord::Local) => FailureDetection::Local,
@@ -64,7 +89,6 @@ pub fn config(
         anti_entropy_interval: span(form.anti_entropy_interval_ms, default.anti_entropy_interval),
         request_timeout: span(form.request_timeout_ms, default.request_timeout),
         replica_timeout: span(form.replica_timeout_ms, default.replica_timeout),
-        // Only a real node has trips to measure.
         is_patient: default.is_patient,
         suspect_after: span(form.suspect_after_ms, default.suspect_after),
         reap_after: span(form.reap_after_ms, default.reap_after),

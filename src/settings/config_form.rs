@@ -19,6 +19,7 @@ const QUEUE_MAX: u64 = 1_000_000;
 pub const WRITE_BUFFER_MAX: u64 = 100_000;
 
 words!(CoordinationWord { Server = "server", Client = "client" });
+words!(ProfileWord { Paper = "paper", Production = "production" });
 words!(QuorumWord { Sloppy = "sloppy", Strict = "strict", Primaries = "primaries" });
 words!(DetectionWord { Gossip = "gossip", Local = "local" });
 words!(VersioningWord {
@@ -59,12 +60,12 @@ object! {
         /// 10,000.
         client_poll_ms: Option<Interval> = default,
         /// If true, a node that is not a replica of the key forwards a put to one that is. If
-        /// false, it coordinates the put itself. Default: true in simulated rings, false in real
-        /// ones and with blocking read repair.
+        /// false, it coordinates the put itself. Default: true, but false in the production
+        /// profile and with blocking read repair.
         forward_puts: Option<bool> = default,
         /// True: a node never reuses a counter after its disk is restored from a backup, and does
-        /// not count toward "not found" while it refills a lost disk. Default: false in simulated
-        /// rings, true in real ones.
+        /// not count toward "not found" while it refills a lost disk. Default: true only in the
+        /// production profile.
         safe_recovery: Option<bool> = default,
         /// "gossip" (default): heartbeats spread by gossip. "local": a node relies only on its own
         /// requests, as in the paper (§4.8.3).
@@ -118,6 +119,10 @@ object! {
         /// are rejected. Default: 10,000.
         queue_max: Option<Whole<1, QUEUE_MAX>> = default,
         network: Option<NetworkForm> = default,
+    } + {
+        /// The rules that the nodes follow. "paper" (default): the paper's. "production": those of
+        /// real rings, with their defaults for `versioning`, `forward_puts` and `safe_recovery`.
+        profile: ProfileWord,
     }
 }
 

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::api::Entries;
 
+/// A JSON value whose objects keep the order of their fields.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Json {
     Null,

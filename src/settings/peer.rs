@@ -1,10 +1,6 @@
 //! The options of one node of a real ring: names, secret, address, and the scenario's own `config`
 //! where it applies, so that a ring of tabs is configured in the words of a simulated one.
-//!
-//! Three defaults differ from a simulated ring's, as people keep real data here. `versioning` is
-//! `dotted`: with plain clocks one of two concurrent puts through one node is lost. `forward_puts`
-//! is off: a put that is passed on and whose answer is late is passed on again, and becomes two
-//! versions. `safe_recovery` is on: real storage is sometimes restored from a backup.
+//! Its profile is always [`Profile::Production`].
 
 use super::bad_input::BadInput;
 use super::config_form::{ConfigForm, QuorumWord, ReadRepairForm, VersioningWord};
@@ -17,6 +13,7 @@ use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
 use crate::protocol::message::Replication;
 use crate::protocol::modes::{Modes, ReadRepair};
+use crate::protocol::profile::{KEPT_BYTES_MAX, KEPT_BYTES_PER_GRAVE, Profile};
 
 /// What a node of a real ring is given. Names and secret are checked by who uses them.
 #[derive(Clone, Debug)]
@@ -47,9 +44,6 @@ object! {
     }
 }
 
-/// What a node may keep where nothing is said.
-const KEPT_MIB_MAX: usize = 256;
-
 /// Settings that only a simulated world has.
 const SIMULATED: [&str; 10] = [
     "nodes",
@@ -63,11 +57,6 @@ const SIMULATED: [&str; 10] = [
     "coordination",
     "client_poll_ms",
 ];
-
-/// A real ring must forget tombstones as fast as its clients delete.
-const DUE_MAX: usize = 2_048;
-/// Every member keeps every grave, so they may take only a small part of its room.
-const KEPT_BYTES_PER_GRAVE: usize = 512;
 
 impl PeerOptions {
     pub fn parse(json: &str) -> Result<PeerOptions, BadInput> {
@@ -97,9 +86,11 @@ impl PeerOptions {
                 "only settings of real rings; remove it",
             ));
         }
+        if json.get("config").and_then(config::named_profile) == Some(Profile::Paper) {
+            let allowed = "only \"production\" in a real ring";
+            return Err(BadInput::new("config.profile", "\"paper\"", allowed));
+        }
         default_to(modes, &mut form.config);
-        form.config.forward_puts.get_or_insert(false);
-        form.config.safe_recovery.get_or_insert(true);
         if let Some(stored) = stored {
             // A lower N must be refused as such by the host, not here as an R that is too high.
             let n = form.config.n.get_or_insert(Whole(stored.n.into())).0;
@@ -107,10 +98,9 @@ impl PeerOptions {
             form.config.w.get_or_insert(Whole(n.min(stored.w.into())));
         }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
-        let (mut config, partitioning) = config::config(&form.config, N_MAX, salt)?;
-        config.is_patient = true;
-        let kept_bytes_max = form.kept_mib_max.map_or(KEPT_MIB_MAX, |max| max.0 as usize) << 20;
-        config.limits.due_max = DUE_MAX;
+        let (mut config, partitioning) =
+            config::config_with(Profile::Production, &form.config, N_MAX, salt)?;
+        let kept_bytes_max = form.kept_mib_max.map_or(KEPT_BYTES_MAX, |max| (max.0 as usize) << 20);
         config.limits.graves_max = kept_bytes_max / KEPT_BYTES_PER_GRAVE;
         let is_repair_blocking = form.config.is_repair_blocking();
         let PeerForm { ring, secret, name, address, found, .. } = form;
@@ -158,6 +148,14 @@ mod tests {
         let json =
             format!(r#"{{ "ring": "demo", "secret": "…", "name": "A", "config": {config} }}"#);
         PeerOptions::parse(&json).map_err(|refused| refused.to_string())
+    }
+
+    #[test]
+    fn a_real_node_has_the_production_profile_and_no_other() {
+        for config in ["{}", r#"{ "profile": "production" }"#] {
+            assert_eq!(parse(config).unwrap().config, Profile::Production.config());
+        }
+        assert!(parse(r#"{ "profile": "paper" }"#).unwrap_err().starts_with("config.profile"));
     }
 
     #[test]

@@ -6,6 +6,7 @@ use crate::base::time::Instant;
 use crate::sim::expect::Predicate;
 use crate::sim::verbs::Command;
 
+/// A command or an expectation of a script, with its time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     pub at: Instant,

@@ -7,6 +7,7 @@ use crate::sim::counters::Counters;
 use crate::sim::grammar::questions::STATUS_COUNTER;
 use crate::sim::op::OpKind;
 
+/// A condition on the state of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Predicate {
     All(Vec<Predicate>),

@@ -12,6 +12,7 @@ use crate::base::time::Span;
 /// One after another, each with its share of the draws.
 pub type Mixture = Rc<[Part]>;
 
+/// One component of a latency distribution.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Part {
     /// Its share and that of all before it.

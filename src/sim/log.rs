@@ -14,6 +14,7 @@ use crate::sim::kind::MessageKind;
 use crate::sim::network::Loss;
 use crate::sim::verbs::Command;
 
+/// An event of a run, with its time and its cause.
 #[derive(Debug)]
 pub struct LogEvent {
     pub id: u64,
@@ -22,6 +23,7 @@ pub struct LogEvent {
     pub what: What,
 }
 
+/// The kind and the details of a logged event.
 #[derive(Debug)]
 pub enum What {
     Sent(Hop),

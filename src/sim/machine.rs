@@ -39,6 +39,7 @@ pub struct Machine {
     pub skew_nanoseconds: i64,
 }
 
+/// Whether a simulated machine is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineState {
     Up,

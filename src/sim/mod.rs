@@ -31,7 +31,7 @@ pub mod load;
 pub mod log;
 pub mod machine;
 pub mod network;
-mod numbering;
+pub(crate) mod numbering;
 pub mod op;
 pub mod oracle;
 pub mod plan;

@@ -6,6 +6,7 @@ use crate::base::time::{Instant, Span};
 use crate::protocol::message::Message;
 use crate::sim::latency::{self, Mixture};
 
+/// The latencies and fault rates of the simulated network.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Network {
     /// One-way, uniform between the two, drawn for each message.
@@ -234,6 +235,7 @@ impl Links {
         self.now = Network { loss, duplicate, corrupt, ..self.usual.clone() };
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn draw_latency(&mut self, message: &Message, slowness: f64) -> Span {
         let drawn = self.now.draw(leg(message), &mut self.rng);
         if slowness == 1.0 { drawn } else { stretched(drawn, slowness) }

@@ -9,6 +9,7 @@ pub use crate::describe::failure::of_failure;
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 
+/// A client's operation, and its outcome so far.
 #[derive(Clone, Debug)]
 pub struct OpRecord {
     pub name: String,
@@ -113,6 +114,7 @@ impl OpRecord {
     }
 }
 
+/// The kind of a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OpKind {
     Put,
@@ -132,6 +134,7 @@ impl OpKind {
     }
 }
 
+/// How a client operation has ended, if it has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// No answer yet.
@@ -143,6 +146,7 @@ pub enum Outcome {
     Timeout(String),
 }
 
+/// A replica's response that a coordinator has counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acknowledged {
     pub replica: Replica,

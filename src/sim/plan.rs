@@ -10,7 +10,7 @@ use crate::api;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::map::Map;
 use crate::data::view::View;
-use crate::protocol::membership::with_share;
+use crate::protocol::membership::Planner;
 use crate::sim::json::Json;
 use crate::sim::world::World;
 
@@ -37,7 +37,7 @@ impl Plan {
     /// What changes between two worlds, the second being the first after one command.
     pub fn between(before: &World, after: &World) -> Plan {
         let old = before.truth();
-        let new = with_shares(after.truth());
+        let new = planned_view(after);
         let (old_ring, new_ring) = (old.ring(), new.ring());
         let mut plan = Plan { digest: old.digest(), moves: Vec::new() };
         for partition in new_ring.partitions() {
@@ -108,9 +108,36 @@ impl Plan {
 
 /// Who joined knowing only itself takes its share as soon as it hears of the token map.
 pub fn with_shares(view: &Rc<View>) -> Rc<View> {
+    with_shares_by(Planner::BY_TOKENS, view)
+}
+
+/// Like [`with_shares`], with the planner that this world's nodes use.
+pub(crate) fn planned_view(world: &World) -> Rc<View> {
+    with_shares_by(world.setup().config.planner(), world.truth())
+}
+
+fn with_shares_by(planner: Planner, view: &Rc<View>) -> Rc<View> {
     let ring = view.ring();
     let is_poor = |node: &NodeId| ring.is_known() && ring.tokens_of(*node) == 0;
     let poor = view.joined().map(|member| member.node).find(is_poor);
-    let richer = poor.and_then(|node| with_share(view, node).ok());
+    let richer = poor.and_then(|node| planner.with_share(view, node).ok());
     richer.map_or_else(|| view.clone(), Rc::new)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::time::Instant;
+    use crate::sim::scenario::Scenario;
+
+    #[test]
+    fn the_preview_of_a_join_comes_true_in_the_production_profile() {
+        let text = r#"{ "version": 1, "config": { "profile": "production" }, "until_ms": 9000,
+            "script": [{ "at_ms": 100, "join": { "name": "G" } }] }"#;
+        let mut world = World::new(Scenario::parse(text).unwrap().setup());
+        world.run_to(Instant::from_ms_f64(100.0), u64::MAX);
+        let preview = planned_view(&world);
+        world.run_to_end();
+        assert_eq!(preview.ring().token_owners(), world.ring().token_owners());
+    }
 }

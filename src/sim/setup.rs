@@ -5,16 +5,19 @@ use std::rc::Rc;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
+use crate::data::balance;
 use crate::data::partitioning::Partitioning;
 use crate::data::ring::deal;
 use crate::data::view::{Member, View};
 use crate::protocol::config::Config;
+use crate::protocol::profile::Rule;
 use crate::sim::command::Entry;
 use crate::sim::grammar::scalar::thousandths;
 use crate::sim::network::Network;
 pub use crate::sim::numbering::Numbering;
 use crate::sim::verbs::Named;
 
+/// Everything that a world starts from: its nodes, settings and script.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub title: String,
@@ -66,6 +69,7 @@ impl Setup {
     }
 }
 
+/// One node of a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeSetup {
     pub name: String,
@@ -107,7 +111,7 @@ pub enum Beginning {
 
 impl Setup {
     /// What the members know in the beginning. Its token map depends on seed, nodes and
-    /// partitioning alone, so another quorum or another script moves no key.
+    /// partitioning (in production also on N), so another quorum or another script moves no key.
     pub fn view(&self) -> View {
         let member = |(node, setup): (NodeId, &NodeSetup)| Member {
             weight: thousandths(setup.weight),
@@ -116,15 +120,26 @@ impl Setup {
             address: self.address(node),
             ..Member::ordinary(node)
         };
-        let owners = match self.partitioning {
+        let mut owners = match self.partitioning {
             Partitioning::Equal { partitions } => {
                 let mut rng = Rng::stream(&self.seed, "placement");
                 deal(&self.weights(), partitions as usize, &mut rng)
             }
             _ => Vec::new(),
         };
-        let members = self.founders().map(member).collect();
-        View::founded(self.partitioning, members, &owners, self.config.n)
+        let found = |owners: &[_]| {
+            let members = self.founders().map(member).collect();
+            View::founded(self.partitioning, members, owners, self.config.n)
+        };
+        let view = found(&owners);
+        if !self.config.follows(Rule::BalanceReplicas) || balance::is_balanced(&view) {
+            return view;
+        }
+        // Otherwise the nodes would begin the run by moving these tokens.
+        for change in balance::plan(&view) {
+            owners[change.partition.0 as usize] = Some(change.to);
+        }
+        found(&owners)
     }
 
     /// A simulated node's address is empty, or lists its given tokens.

@@ -50,6 +50,7 @@ pub struct Why {
     pub is_cut_short: bool,
 }
 
+/// One step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
     pub event: u64,

@@ -121,23 +121,33 @@ impl Peer {
 
     /// The other side's first message: its number. Throws when it may not come in; until it has
     /// been greeted, nothing else that it sends may be handed on. What is thrown is named `Oneself`
-    /// when the other side says that it is this very node, and `OtherSettings` when those differ.
-    /// If a node of this ring has other settings or another release, the error's `cause` is
-    /// `[id, name]` of that node.
+    /// when the other side says that it is this very node, and `OtherSettings` or `OtherRelease`
+    /// when those differ.
     pub fn greet(&mut self, hello: &[u8]) -> Result<u32, js_sys::Error> {
-        self.host.greet(hello).map(|hello| hello.node.0).map_err(|refused| {
-            let error = js_sys::Error::new(&refused.to_string());
-            if let Some((other, reason)) = self.host.conflict(hello) {
-                error.set_message(&reason);
-                error.set_cause(&Array::of2(&other.node.0.into(), &other.name.into()));
-            }
+        self.host.expire_conflicts(clock::now());
+        let verdict = self.host.greet_with_conflict(hello);
+        verdict.map(|hello| hello.node.0).map_err(|(refused, conflict)| {
+            let error = js_sys::Error::new(&conflict.map_or(refused.to_string(), |it| it.reason));
             match refused {
                 Refused::Oneself => error.set_name("Oneself"),
                 Refused::OtherSettings => error.set_name("OtherSettings"),
+                Refused::OtherRelease => error.set_name("OtherRelease"),
                 _ => {}
             }
             error
         })
+    }
+
+    /// A member has rejected this node's hello over its settings or its release.
+    #[wasm_bindgen(js_name = onConflict)]
+    pub fn on_conflict(&mut self, node: u32, reason: &str) {
+        self.host.on_conflict(clock::now(), NodeId(node), reason);
+    }
+
+    /// Names the nodes whose links are held up by a large packet.
+    #[wasm_bindgen(js_name = setCongested)]
+    pub fn set_congested(&mut self, nodes: &[u32]) {
+        self.host.set_congested(nodes.iter().copied().map(NodeId).collect());
     }
 
     /// There is a new link to this greeted node.

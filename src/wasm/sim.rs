@@ -16,7 +16,7 @@ use crate::sim::scenario::{Scenario, bytes, place};
 use crate::sim::timeline::{StepKind, Timeline, beats};
 use crate::sim::why::About;
 use crate::sim::world::World;
-use crate::sim::world::answer::evaluate;
+use crate::sim::world::answer::holds;
 use crate::wasm::{frame, said, to_js};
 
 mod health;
@@ -129,7 +129,7 @@ impl Sim {
     /// Whether a predicate is so now.
     pub fn holds(&self, question: &str) -> Result<bool, JsError> {
         let question = self.timeline.scenario().goal(question, &self.since).map_err(said)?;
-        Ok(evaluate(&question, self.world()).0)
+        Ok(holds(&question, self.world()))
     }
 
     /// One `event`, `message` or gossip `round` on. False when nothing is left to happen.

@@ -10,6 +10,7 @@ const MAGIC: [u8; 4] = *b"DYNH";
 const FIXED_BYTES: usize = 4 + 2 + 16 + 4 + 8 + 16 + 1 + 2;
 pub const HELLO_BYTES_MAX: usize = FIXED_BYTES + NODE_NAME_MAX + ADDRESS_BYTES_MAX;
 
+/// The first message on a link: who the sender is, and which ring it belongs to.
 #[derive(Clone, Debug)]
 pub struct Hello {
     pub ring: RingId,

@@ -142,7 +142,7 @@ export async function measure() {
     { what: 'frames a second', value: fps, least: 30 },
     { what: 'virtual time, relative to real time', value: speed, least: 0.98 },
     { what: 'health of 100 nodes and 10,000 keys, ms', value: health, most: FRAME_MS / 5 },
-    { what: 'table of five designs, s', value: table / 1000, most: 2 },
+    { what: 'table of designs, s', value: table / 1000, most: 2 },
     { what: 'with its sentence, s', value: sentence / 1000 },
     { what: 'slowest of six stories in minute 1, s', value: first / 1000, most: 1 },
     { what: 'slowest of six stories in minute 90, s', value: last / 1000, most: 1 },

@@ -310,6 +310,11 @@ fn a_swarm_tells_what_it_played_and_a_seed_is_replayed_from_its_own_scenario() {
     let summary = json(&played);
     assert_eq!((summary["runs"].as_u64(), summary["broken"].as_array()), (Some(3), Some(&vec![])));
     assert!(summary["counters"]["crashes"].as_u64() > Some(0), "{summary}");
+    assert_released(&summary, "events seconds requests_judged", Value::is_number);
+    assert_released(&summary, "commands classes counters armed marks", Value::is_object);
+    assert_released(&summary, "complaints", Value::is_array);
+    let production = run(&["replay", "2", "--scenario", "--profile", "production"]);
+    assert_eq!(json(&production)["config"]["profile"], "production");
     let scenario = run(&["replay", "2", "--scenario"]);
     let again = run_text(out(&scenario), &["run", "-"]);
     assert_eq!(again.status.code(), Some(0), "{}", err(&again));
@@ -320,6 +325,13 @@ fn a_swarm_tells_what_it_played_and_a_seed_is_replayed_from_its_own_scenario() {
         let refused = run(&["swarm", "--seeds", seeds]);
         assert_eq!(refused.status.code(), Some(2), "{seeds}");
         assert!(err(&refused).contains("A..B"), "{}", err(&refused));
+    }
+}
+
+/// Guards the outputs that only the native command has. `tests/package/interfaces` has the others.
+fn assert_released(output: &Value, fields: &str, has_type: fn(&Value) -> bool) {
+    for field in fields.split(' ') {
+        assert!(has_type(&output[field]), "the released field {field} has changed: {output}");
     }
 }
 
@@ -347,6 +359,8 @@ fn the_bench_measures_real_rings_and_refuses_what_is_none() {
     for name in ["messages", "ns_per_message", "ops_per_second", "virtual_per_real"] {
         assert!(store[name].as_f64().is_some_and(|number| number > 0.0), "{name}: {store}");
     }
+    assert_released(store, "messages_per_second operations messages_per_op keys", Value::is_number);
+    assert_released(store, "digest", Value::is_string);
     let output = run(&["bench", "--workload", "w1", "--nodes", "0"]);
     assert_eq!((output.status.code(), out(&output)), (Some(2), ""));
     assert!(err(&output).contains("config.nodes: found 0, allowed"), "{}", err(&output));

@@ -39,30 +39,26 @@ async function swarm(args) {
   const place = readPlace();
   while (place.next < to) {
     const seeds = `${place.next}..${Math.min(place.next + STEP, to)}`;
-    const { out, err } = capture(inRoot('target/soak/dynamo-playground'), [
-      'swarm',
-      '--json',
-      '--seeds',
-      seeds,
-      '--events',
-      `${EVENTS}`,
-    ]);
-    add(place, parsed(out, `seeds ${seeds} failed to run: ${err}`), commit);
+    for (const profile of ['paper', 'production']) {
+      const flags = ['--json', '--seeds', seeds, '--events', `${EVENTS}`, '--profile', profile];
+      const { out, err } = capture(inRoot('target/soak/dynamo-playground'), ['swarm', ...flags]);
+      add(place, parsed(out, `seeds ${seeds} failed to run: ${err}`), { commit, profile });
+    }
+    place.next = Math.min(place.next + STEP, to);
     savePlace(place);
     const { next, events, breaks } = place;
     console.log(`seeds up to ${next}: ${events} events, violations: ${breaks.length}`);
   }
-  for (const { seed, check, why, commit } of place.breaks) {
-    console.log(`✕ seed ${seed} violated ${check} (at ${commit}): ${why}`);
+  for (const { seed, check, why, commit, profile = 'paper' } of place.breaks) {
+    console.log(`✕ seed ${seed} violated ${check} (${profile}, at ${commit}): ${why}`);
   }
   for (const complaint of place.complaints) console.log(`✕ ${complaint}`);
   return place.breaks.length + place.complaints.length > 0 ? 1 : 0;
 }
 
-function add(place, played, commit) {
-  place.next += played.runs;
+function add(place, played, origin) {
   place.events += played.events;
-  place.breaks.push(...played.broken.map((one) => ({ ...one, commit })));
+  place.breaks.push(...played.broken.map((one) => ({ ...one, ...origin })));
   place.complaints.push(...played.complaints);
 }
 

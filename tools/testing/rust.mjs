@@ -125,13 +125,16 @@ export async function saboteurs(args) {
 }
 
 /**
- * Runs the swarm on new seeds, derived from the current time.
+ * Runs the swarm in both profiles on new seeds, derived from the current time.
  * @param {string[]} args
  */
-export function swarm(args) {
+export async function swarm(args) {
   const first = Math.floor(Date.now() / 1000) * 1000;
   const seeds = `${first}..${first + 1_000_000}`;
   console.log(`Running new seeds from ${first} for ${SWARM_SECONDS} seconds`);
-  const limits = ['--seconds', `${SWARM_SECONDS}`, '--events', `${SWARM_EVENTS}`];
-  return status('cargo', ['run', '--', 'swarm', '--seeds', seeds, ...limits, ...args]);
+  const limits = ['--seconds', `${SWARM_SECONDS / 2}`, '--events', `${SWARM_EVENTS}`];
+  const command = ['run', '--', 'swarm', '--seeds', seeds, ...limits, ...args, '--profile'];
+  return (
+    (await status('cargo', [...command, 'paper'])) || status('cargo', [...command, 'production'])
+  );
 }

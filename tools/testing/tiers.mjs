@@ -145,6 +145,7 @@ export const TIERS = {
       'tests/edge/broken-objects.test.mjs',
       'tests/edge/clients.test.mjs',
       'tests/edge/offline.test.mjs',
+      'tests/edge/profile.test.mjs',
       'tests/edge/secrets.test.mjs',
       'tests/edge/stress.test.mjs',
       'tests/edge/tls.test.mjs',

@@ -3,18 +3,21 @@
 import type {
   Abandoned,
   CheckRound,
+  Conflict,
   FrameCounts,
   NodeReport,
   NodeView,
   PeerRing,
   Pumped,
   Receipt,
+  RemovalResult,
   RingCheck,
   RingRefusals,
   RingSettings,
   RingStatus,
   ScanPage,
   StatusDetails,
+  WriteRefusal,
 } from './generated/api.ts';
 
 export type {
@@ -78,12 +81,17 @@ export interface Peer {
   hello(): Uint8Array;
   /**
    * The other side's first message: its node id. Throws a sentence when it may not come in, named
-   * `Oneself` when it says that it is this very node. If a node of this ring has other settings or
-   * another release, the error's `cause` is `[id, name]` of that node.
+   * `Oneself` when it says that it is this very node, and `OtherSettings` or `OtherRelease`
+   * when those differ.
    */
   greet(bytes: Uint8Array): number;
   /** Tells a node to which there is a new link that this one is up, and what it refuses. */
   linked(node: number): void;
+  /** A member has rejected this node's hello over its settings or its release. */
+  onConflict(node: number, reason: string): void;
+  conflicts(): Conflict[];
+  /** Names the nodes whose links are held up by a large packet. */
+  setCongested(nodes: Uint32Array): void;
   admits(secret: string): boolean;
   receive(bytes: Uint8Array): void;
   /** Gives the request's number. 0 for `w` or `r`: the ring's. Throws a sentence when refused. */
@@ -108,17 +116,19 @@ export interface Peer {
   setFormerMembers(names: string[]): void;
   /** Makes the node join again whenever another node removes it. */
   resistRemoval(): void;
-  /** Like `leave`, but takes turns with other nodes, and refuses if R or W could not be met. */
+  /** Returns why not even `leave` can remove this member. */
+  checkRemoval(node: number): string | undefined;
+  /** Like `leave`, but takes turns with other nodes, and refuses to lose keys or a quorum. */
   remove(node: number): void;
-  /** The result of the oldest `remove`, once decided: why it was refused, or an empty text. */
-  nextRemoval(): string | undefined;
+  nextRemovalResult(): RemovalResult | null;
   status(): RingStatus;
   statusDetails(): StatusDetails;
   /** Returns the full nodes and the refused keys of the whole ring. */
   refusals(): RingRefusals;
   /** Returns a number that changes whenever the result of `refusals` does. */
   refusalRevision(): number;
-  replicasOf(key: Uint8Array): ArrayLike<number>;
+  /** Returns why replicas refused a write whose failure the last `pump` delivered. */
+  writeRefusal(request: number): WriteRefusal | null;
   /** Returns the id under which `nextPage` delivers the result. */
   scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
   nextPage(): ScanPage | null;

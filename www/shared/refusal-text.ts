@@ -1,5 +1,7 @@
 /** How logs, commands and errors describe full disks, and keys that replicas cannot merge. */
 
+import { listed } from './prose.ts';
+
 /** A key whose siblings together exceed the limits of a record. */
 export interface RefusedKey {
   /** As text. Bytes that are not UTF-8 are replaced. */
@@ -9,8 +11,6 @@ export interface RefusedKey {
   /** The nodes that refuse some of its versions. */
   nodes: string[];
 }
-
-const listed = (names: string[]): string => new Intl.ListFormat('en-GB').format(names);
 
 export function fullText(names: string[]): string {
   const [disks, are] = names.length === 1 ? ['disk', 'is'] : ['disks', 'are'];

@@ -1,9 +1,9 @@
 /** How logs, commands and the page describe the partitions that a removal waits for or gives up. */
 
 import type { Abandoned, Stranded } from './generated/api.ts';
+import { counted, listed } from './prose.ts';
 
-const partitionsOf = (count: number): string => `${count} partition${count === 1 ? '' : 's'}`;
-const listed = (names: string[]): string => new Intl.ListFormat('en-GB').format(names);
+const partitionsOf = (count: number): string => counted(count, 'partition');
 
 export function strandedText({ nodes, partitions }: Stranded): string {
   const verbs = nodes.length === 1 ? 'is down, and holds' : 'are down, and hold';

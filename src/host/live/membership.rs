@@ -33,6 +33,19 @@ struct Survey {
 }
 
 impl Host {
+    /// Greets a node to which there is a new link, without waiting for a gossip round.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn on_linked(&mut self, now: Now, node: NodeId) {
+        self.node.introduce(node, &mut self.outbox);
+        self.empty_outbox(now);
+        self.exchange_reports(node);
+    }
+
+    /// See [`crate::Node::unheard`].
+    pub(crate) fn unheard(&self) -> Vec<NodeId> {
+        self.node.unheard()
+    }
+
     /// Asks to be taken into the ring through a node that can be reached, until it is a member.
     /// A founder that is still alone and stores nothing asks once, and gives up its own ring.
     pub fn join(&mut self, now: Now, via: NodeId) {

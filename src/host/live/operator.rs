@@ -60,7 +60,8 @@ impl Host {
 
     /// Returns the id and the result of a scan that has finished.
     pub fn next_page(&mut self, now: Now) -> Option<(u32, Result<Page, ScanError>)> {
-        self.scans.take_finished(now.monotonic, self.node.view())
+        let is_listing = |id| !self.removal_checks.has_scan(id);
+        self.scans.take_finished(now.monotonic, self.node.view(), &is_listing)
     }
 
     pub(super) fn on_scan_message(&mut self, from: NodeId, message: ScanMessage) {

@@ -20,7 +20,7 @@ use crate::protocol::message::{Asks, Input, Message};
 use crate::wire::removal::RemovalMessage;
 
 /// The most removals that one host has in progress.
-const REMOVALS_MAX: usize = 16;
+pub(super) const REMOVALS_MAX: usize = 16;
 /// The most other hosts whose removals one host remembers.
 const HOSTS_MAX: usize = 1_024;
 /// How long a member has to respond. Deadlines are checked whenever the node wakes.
@@ -31,15 +31,22 @@ const TURN_TIMEOUT: Span = Span::from_ms(10_000);
 const RESEND_INTERVAL: Span = Span::from_ms(250);
 
 /// Why a member was not removed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RemovalError {
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RemovalError {
+    /// The host has not joined a ring yet.
+    NotJoined,
+    /// No other member would remain.
+    LastMember,
+    /// These members did not respond, and some keys have no other complete replica.
+    NoReplica(Vec<NodeId>),
     /// Fewer than R or W members would remain.
     BelowQuorum,
     /// Half of the members, or more, did not respond.
     NoMajority { responded: usize, members: usize },
     /// This host began a removal of its own, and did not finish it in time.
     WaitsFor(NodeId),
-    /// The host has not joined a ring, or has left it.
+    /// The host has left the ring.
     NotAMember,
     /// Too many removals are in progress.
     Busy,
@@ -70,6 +77,11 @@ impl Removals {
         Removals { round: first_round, ..Removals::default() }
     }
 
+    /// Returns the members that are to be removed, in order.
+    pub fn queued(&self) -> impl Iterator<Item = NodeId> {
+        self.queue.iter().map(|&(node, _)| node)
+    }
+
     fn add_rivals(&mut self, hosts: impl IntoIterator<Item = NodeId>) {
         let room = HOSTS_MAX.saturating_sub(self.rivals.len());
         self.rivals.extend(hosts.into_iter().take(room));
@@ -77,14 +89,11 @@ impl Removals {
 }
 
 impl Host {
-    /// Begins to remove a member, provided that R and W members remain. [`Host::next_removal`]
+    /// Begins to remove a member, provided that R and W members remain. [`Host::next_decision`]
     /// delivers the result.
-    pub(crate) fn remove(&mut self, now: Now, node: NodeId) -> Result<(), RemovalError> {
+    pub(crate) fn queue_removal(&mut self, now: Now, node: NodeId) -> Result<(), RemovalError> {
         if !self.is_member() {
             return Err(RemovalError::NotAMember);
-        }
-        if self.removals.queue.len() >= REMOVALS_MAX {
-            return Err(RemovalError::Busy);
         }
         self.removals.queue.push((node, now.monotonic + TURN_TIMEOUT));
         if self.removals.queue.len() == 1 {
@@ -95,7 +104,7 @@ impl Host {
     }
 
     /// Decides the oldest removal if it is this host's turn, and returns the result.
-    pub(crate) fn next_removal(&mut self, now: Now) -> Option<Result<(), RemovalError>> {
+    pub(crate) fn next_decision(&mut self, now: Now) -> Option<Result<(), RemovalError>> {
         let &(node, deadline) = self.removals.queue.first()?;
         let silent = self.silent_hosts();
         let is_awaited = |host: &NodeId| !self.view().is_suspected(*host);

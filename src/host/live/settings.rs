@@ -54,7 +54,6 @@ impl Host {
     }
 
     /// Returns the hello of a node of this ring that cannot work with this one, and the reason.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn conflict(&self, bytes: &[u8]) -> Option<(Hello, String)> {
         let version = match Hello::decode(bytes) {
             Err(DecodeError::OtherVersion { found }) => found,

@@ -7,7 +7,7 @@ use crate::wire::removal::RemovalMessage;
 
 fn remove(ring: &mut Ring, via: usize, node: usize) {
     let now = ring.clock();
-    ring.host(via).remove(now, id(node)).expect("the removal begins");
+    ring.host(via).queue_removal(now, id(node)).expect("the removal begins");
 }
 
 /// Returns the node that goes first, and the node that goes last.
@@ -24,7 +24,7 @@ fn concurrent_removals_through_any_nodes_leave_exactly_a_quorum() {
         let mut begun = 0;
         for node in 0..5 {
             let (via, now) = (ring.rng.index(5), ring.clock());
-            begun += usize::from(ring.host(via).remove(now, id(node)).is_ok());
+            begun += usize::from(ring.host(via).queue_removal(now, id(node)).is_ok());
             let pause = ring.rng.index(if seed % 2 == 0 { 2 } else { 15 });
             ring.run(pause as u64);
         }
@@ -97,7 +97,7 @@ fn removals_keep_a_quorum_whichever_frames_are_lost() {
             ring.blocked = cut.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
             for _ in 0..3 {
                 let (via, node, now) = (ring.rng.index(count), ring.rng.index(count), ring.clock());
-                ring.host(via).remove(now, id(node)).ok();
+                ring.host(via).queue_removal(now, id(node)).ok();
             }
             let pause = ring.rng.index(4_000);
             ring.run(pause as u64);
@@ -225,7 +225,7 @@ fn a_grant_or_deferral_counts_only_in_its_own_round() {
         let expected = match (is_grant, age) {
             (true, 0) => Ok(()),
             (false, 0) => Err(RemovalError::WaitsFor(id(others.other))),
-            _ => alone,
+            _ => alone.clone(),
         };
         assert_eq!(others.ring.removals, [expected]);
     }

@@ -42,7 +42,7 @@ fn a_late_acknowledgement_deletes_the_hint_that_was_sent_but_never_a_newer_one()
 #[test]
 fn a_hint_is_sent_again_only_when_a_probe_has_overtaken_it() {
     let mut bench = Bench::of(A);
-    bench.node.control_flow();
+    bench.node.flow.is_on = true;
     store_hint(&mut bench, 1);
     let [handoffs, probes] = sent(&mut bench, 8_000);
     assert_eq!(handoffs.len(), 1);

@@ -206,8 +206,7 @@ fn a_refilling_node_answers_as_a_fallback_but_not_as_a_replica() {
 #[test]
 fn only_the_first_member_that_is_up_balances_an_uneven_ring() {
     for (node, ms, balances) in [(A, 2_000, true), (B, 2_000, false), (B, 13_000, true)] {
-        let mut bench = Bench::of(node);
-        bench.node.balance_replicas();
+        let mut bench = Bench::with(node, crate::protocol::profile::Profile::Production.config());
         let mut entries = bench.node.view().membership().entries().clone();
         let other = entries.tokens.iter_mut().find(|token| token.owner == E).unwrap();
         *other = Token { version: other.version + 1, owner: D };

@@ -16,6 +16,7 @@ pub type Replicas = SmallVec<[Replica; 4]>;
 /// past the homes. Fewer than N when there are not so many healthy. Nobody stands in who is about
 /// to become a home itself: its hint and its own copy would be two copies on one disk. Without
 /// stand-ins the list is the healthy homes.
+#[cfg_attr(not(target_arch = "wasm32"), inline(always))]
 pub fn first_healthy(
     ring: &Ring,
     partition: PartitionId,

@@ -22,9 +22,11 @@ pub struct BranchHash {
     pub hash: u64,
 }
 
+/// The hashes of Merkle tree branches that one message carries.
 pub type Hashes = Vec<BranchHash>;
 recycle!(Hashes, hashes => hashes.clear());
 
+/// The Merkle tree branches that one message names.
 pub type Branches = Vec<Branch>;
 recycle!(Branches, branches => branches.clear());
 

@@ -19,10 +19,12 @@ const RECENT_MAX: usize = 2_000;
 /// Reads that found so many versions, or more, are counted together.
 pub const VERSIONS_TOLD: usize = 4;
 
+/// The counts and latencies of all workloads.
 #[derive(Clone, Debug, Default)]
 pub struct LoadStats {
     pub reads: Histogram,
     pub writes: Histogram,
+    #[doc(hidden)]
     pub course: Course,
     pub refused: u64,
     pub timed_out: u64,
@@ -30,6 +32,7 @@ pub struct LoadStats {
     pub dropped: u64,
     /// Reads that found one version, two, three, and more.
     pub versions: [u64; VERSIONS_TOLD],
+    #[doc(hidden)]
     pub carts: Map<Key, CartWatch>,
     /// Reads right after a write of the same client that found neither what it wrote nor a version
     /// that covers it.
@@ -93,6 +96,7 @@ impl LoadStats {
         self.recent.iter().rev().map(|record| &**record)
     }
 
+    #[doc(hidden)]
     pub fn view(&self, now: Instant) -> Option<api::LoadView> {
         self.period.map(|_| api::LoadView {
             reads: Summary::of(&self.reads).view(),

@@ -6,6 +6,7 @@
 use crate::base::id::NodeId;
 use crate::base::time::Span;
 use crate::protocol::config::Config;
+use crate::protocol::profile::Rule;
 
 /// How many unreachable nodes a request must be able to pass. With N = 1, a put asks four at most.
 const DETOURS_MAX: usize = 3;
@@ -94,6 +95,10 @@ impl Situation {
         let is_detour =
             |node: &&NodeId| !self.reachable.contains(node) && !self.suspected.contains(node);
         let mut detours = primaries.iter().filter(is_detour).count();
+        // A fallback node's "not found" does not count while a primary may have the key (D33).
+        if self.is_read && detours > 0 && config.follows(Rule::AwaitSlowReplicas) {
+            return 0;
+        }
         // A primary that is up may be refilling, and no fallback node is asked in its place (D30).
         let may_refill = |node: &&NodeId| {
             self.is_read && config.safe_recovery && is_detour(node) && !self.down.contains(node)
@@ -101,7 +106,7 @@ impl Situation {
         let vacancies = primaries.len()
             - common(primaries, &self.reachable)
             - primaries.iter().filter(may_refill).count();
-        let patience = match config.is_patient {
+        let patience = match config.follows(Rule::AdaptTimeouts) {
             true => config.replica_timeout.0.max(config.request_timeout.0 / 2),
             false => config.replica_timeout.0,
         };

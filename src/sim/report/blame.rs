@@ -7,7 +7,7 @@ use crate::base::time::Instant;
 use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
 use crate::sim::setup::Setup;
-use crate::sim::world::answer::evaluate;
+use crate::sim::world::answer::holds;
 use crate::sim::world::{Expected, World};
 
 /// Longer runs are not played again: the answer would take as long as the run.
@@ -55,7 +55,7 @@ fn find_last_good_steps(questions: &mut [Question], setup: &Rc<Setup>, stride: u
     let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     loop {
         for question in questions.iter_mut().filter(|question| world.now() <= question.before) {
-            if evaluate(question.predicate, &world).0 {
+            if holds(question.predicate, &world) {
                 question.good = Some(step);
             }
         }
@@ -82,7 +82,7 @@ impl<'s> Question<'s> {
             if world.run_to(self.before, 1) {
                 break;
             }
-            match evaluate(self.predicate, &world).0 {
+            match holds(self.predicate, &world) {
                 true => broke = None,
                 false => broke = broke.or(Some((event, world.now()))),
             }

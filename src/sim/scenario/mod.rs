@@ -21,6 +21,7 @@ use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::view::TOKENS_MAX;
+use crate::settings::config::{config_with, named_profile};
 pub use crate::settings::peer;
 use crate::settings::text;
 use crate::sim::command::Entry;
@@ -260,7 +261,8 @@ fn build(form: &ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     let seed = form.seed.as_ref().map_or(String::new(), |seed| seed.0.clone());
     let salt = Rng::stream(&seed, "tokens").next_u64();
     let numbering = tokens::numbering(&form.config, &nodes)?;
-    let (config, partitioning) = settings::config(&form.config, nodes.len(), salt)?;
+    let profile = json.get("config").and_then(named_profile).unwrap_or_default();
+    let (config, partitioning) = config_with(profile, &form.config, nodes.len(), salt)?;
     let n = config.n;
     let mut setup = Setup {
         title: form.title.as_ref().map_or(String::new(), |title| title.0.clone()),

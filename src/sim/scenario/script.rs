@@ -54,7 +54,7 @@ fn placed<const LO: usize, const HI: usize>(
 
 /// The action of an entry that holds exactly one.
 pub fn action(entry: &EntryForm, resolver: &Resolver<'_>) -> Result<Action, BadInput> {
-    let verb = entry.exactly_one()?;
+    let verb = entry.action_name()?;
     let found = match &entry.expect {
         Some(form) => predicates::resolve(form, resolver.names, resolver.ops)
             .map(|predicate| Action::Expect(Rc::new(predicate))),
@@ -65,23 +65,27 @@ pub fn action(entry: &EntryForm, resolver: &Resolver<'_>) -> Result<Action, BadI
 
 /// Refuses more loads than there may be, or loads whose clients have too much to remember.
 pub fn few_loads<'e>(script: impl Iterator<Item = &'e Entry>) -> Result<(), BadInput> {
-    let (mut loads, mut contexts) = (0, 0);
+    let (mut loads, mut contexts, mut is_shop) = (0, 0, false);
     for entry in script {
         if let Action::Command(command) = &entry.action
             && let Command::Workload(Workload(plan)) = &**command
         {
             loads += 1;
+            is_shop = plan.is_shop();
             contexts += u64::from(plan.clients) * u64::from(plan.keys);
         }
     }
+    let (verb, all) =
+        if is_shop { ("shop", "shops and workloads") } else { ("workload", "workloads") };
     if loads > LOADS_MAX {
         let allowed = format!("up to {LOADS_MAX} in a script");
-        return Err(BadInput::new("workload", format!("{loads} workloads"), allowed));
+        return Err(BadInput::new(verb, format!("{loads} {all}"), allowed));
     }
     if contexts > CONTEXTS_MAX {
-        let found = format!("clients × keys = {contexts}");
-        let allowed = format!("up to {CONTEXTS_MAX}, summed over all workloads");
-        return Err(BadInput::new("workload", found, allowed));
+        let product = if is_shop { "shoppers × carts" } else { "clients × keys" };
+        let found = format!("{product} = {contexts}");
+        let allowed = format!("up to {CONTEXTS_MAX}, summed over all {all}");
+        return Err(BadInput::new(verb, found, allowed));
     }
     Ok(())
 }

@@ -267,7 +267,13 @@ fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
     for (index, Entry { at, action }) in setup.script.iter().enumerate() {
         let Action::Command(command) = action else { continue };
         let found = match &**command {
-            Command::Workload(Workload(load)) if *at + load.lasts > from => "a workload that ends",
+            Command::Workload(Workload(load)) if *at + load.lasts > from => {
+                if load.is_shop() {
+                    "a shop that is open"
+                } else {
+                    "a workload that ends"
+                }
+            }
             Command::Join(_) if *at >= from => "a join",
             Command::Leave(_) if *at >= from => "a leave",
             _ => continue,

@@ -12,6 +12,7 @@ use crate::data::merkle::root_of;
 use crate::data::version::Record;
 use crate::protocol::config::Config;
 use crate::protocol::message::{Input, Message};
+use crate::protocol::profile::Rule::NeverStartPartitionsEmpty;
 use crate::sim::machine::MachineState;
 use crate::sim::op::{OpRecord, Outcome};
 use crate::sim::oracle::{CheckClass, Rule};
@@ -281,7 +282,23 @@ fn is_ring_known(world: &World) -> bool {
         let views = world.nodes().filter_map(|node| world.view(node));
         views.into_iter().any(|view| !view.membership().has_joined(gone))
     };
-    world.nodes().filter(is_gone).all(is_known)
+    world.nodes().filter(is_gone).all(is_known) && !needs_forced_removal(world)
+}
+
+/// Returns whether lost or restored disks have made all members forget that a departed node passed
+/// a partition on, which has no other complete replica. Only a host can force that removal (D9).
+fn needs_forced_removal(world: &World) -> bool {
+    let counters = world.counters();
+    let is_gone = |node: &NodeId| world.machine_state(*node) == MachineState::Left;
+    let is_refilling = |node: &NodeId| world.view(*node).is_some_and(|it| it.is_refilling());
+    let is_stranded = |homes: &[NodeId]| {
+        homes.iter().any(is_gone) && homes.iter().all(|it| is_gone(it) || is_refilling(it))
+    };
+    let members = world.nodes().filter_map(|node| world.view(node)).filter(|it| it.is_member());
+    let mut rings = members.map(|view| view.ring());
+    world.setup().config.follows(NeverStartPartitionsEmpty)
+        && counters.disks_lost + counters.disks_rolled_back > 0
+        && rings.all(|ring| ring.partitions().any(|it| is_stranded(ring.homes(it))))
 }
 
 /// Whether there was time for each member to compare with each other, one after another, twice.

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::protocol::profile::Profile;
 use crate::sim::counters::Counters;
 use crate::sim::oracle::RULES;
+use crate::sim::scenario::Scenario;
 use crate::sim::swarm::draw;
 use crate::sim::swarm::judge::{self, Broken, END_CHECKS};
 use crate::sim::swarm::marks::{Reached, watch};
@@ -37,8 +39,19 @@ pub fn try_seed(seed: u64, events_max: u64, is_paranoid: bool) -> Verdict {
 
 /// As [`try_seed`], with the world as it stands then.
 pub fn tried(seed: u64, events_max: u64, is_paranoid: bool) -> (Verdict, World) {
-    let text = draw::text(seed);
-    let mut world = World::new(draw::scenario(seed).setup());
+    tried_in(Profile::Paper, seed, events_max, is_paranoid)
+}
+
+/// Like [`tried`], with nodes of this profile.
+pub fn tried_in(
+    profile: Profile,
+    seed: u64,
+    events_max: u64,
+    is_paranoid: bool,
+) -> (Verdict, World) {
+    let text = draw::text_in(profile, seed);
+    let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
+    let mut world = World::new(scenario.setup());
     if is_paranoid {
         world = world.paranoid();
     }

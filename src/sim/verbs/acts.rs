@@ -14,6 +14,7 @@ use crate::sim::verbs::join::JoinCommand;
 use crate::sim::verbs::message::OneMessage;
 use crate::sim::verbs::put::PutCommand;
 
+/// What a command can do to a world.
 pub trait Acts {
     /// Members come, or one goes: what the checks promise from here on depends on it.
     fn see_members_change(&mut self, leaver: Option<NodeId>);

@@ -5,6 +5,7 @@ use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Named, NodeOnly, Verb};
 
+/// A script's `backup` command.
 #[derive(Debug, PartialEq)]
 pub struct Backup {
     pub node: NodeId,

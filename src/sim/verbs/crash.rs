@@ -33,6 +33,7 @@ object! {
     }
 }
 
+/// A script's `crash` command.
 #[derive(Debug, PartialEq)]
 pub struct Crash {
     pub node: NodeId,

@@ -20,6 +20,7 @@ object! {
     }
 }
 
+/// A script's `disk` command.
 #[derive(Debug, PartialEq)]
 pub struct Disk {
     pub node: NodeId,

@@ -30,6 +30,7 @@ object! {
     }
 }
 
+/// A script's `get` command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GetCommand {
     pub name: String,

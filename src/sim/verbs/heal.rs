@@ -7,6 +7,7 @@ use crate::sim::grammar::questions::Nothing;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
+/// A script's `heal` command.
 #[derive(Debug, PartialEq)]
 pub struct Heal;
 

@@ -40,6 +40,7 @@ object! {
     }
 }
 
+/// A script's `message` command.
 #[derive(Debug, PartialEq)]
 pub struct OneMessage {
     pub from: NodeId,

@@ -135,8 +135,16 @@ macro_rules! verbs {
         impl EntryForm {
             /// What the entry asks for. Refuses one that asks for nothing, or for two things.
             pub fn exactly_one(&self) -> Result<&'static str, BadInput> {
+                self.action_name().map(|name| if name == "shop" { "workload" } else { name })
+            }
+
+            /// Like [`EntryForm::exactly_one`], but returns the name in the JSON, not the field's.
+            pub(crate) fn action_name(&self) -> Result<&'static str, BadInput> {
+                let is_shop = self.workload.as_deref().is_some_and(shop::is_shop);
+                let is_given = |name, is_set| is_set && !(is_shop && name == "workload");
                 bad_input::exactly_one("action", &[
-                    $((stringify!($verb), self.$verb.is_some()),)+
+                    $((stringify!($verb), is_given(stringify!($verb), self.$verb.is_some())),)+
+                    ("shop", is_shop),
                     ("expect", self.expect.is_some()),
                 ])
             }

@@ -5,6 +5,7 @@ use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Change, Named, NodeOnly, Verb};
 
+/// A script's `pause` command.
 #[derive(Debug, PartialEq)]
 pub struct Pause {
     pub node: NodeId,

@@ -45,6 +45,7 @@ object! {
     }
 }
 
+/// A script's `put` command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PutCommand {
     /// What the script calls this operation (`as`).

@@ -6,6 +6,7 @@ use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::crash::CRASHED;
 use crate::sim::verbs::{Acts, Change, Named, NodeOnly, Verb};
 
+/// A script's `restart` command.
 #[derive(Debug, PartialEq)]
 pub struct Restart {
     pub node: NodeId,

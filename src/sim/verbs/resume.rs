@@ -6,6 +6,7 @@ use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::pause::PAUSED;
 use crate::sim::verbs::{Acts, Change, Named, NodeOnly, Verb};
 
+/// A script's `resume` command.
 #[derive(Debug, PartialEq)]
 pub struct Resume {
     pub node: NodeId,

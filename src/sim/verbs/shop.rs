@@ -40,3 +40,8 @@ pub(super) fn store(shop: ShopForm, into: &mut Option<Box<WorkloadForm>>) -> Res
     }));
     Ok(())
 }
+
+/// Returns whether [`store`] has made this workload.
+pub(super) fn is_shop(form: &WorkloadForm) -> bool {
+    form.value_bytes.is_some_and(|bytes| bytes.0 == u64::from(SHOP_VALUE_BYTES))
+}

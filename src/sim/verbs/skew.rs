@@ -20,6 +20,7 @@ object! {
     }
 }
 
+/// A script's `skew` command.
 #[derive(Debug, PartialEq)]
 pub struct Skew {
     pub node: NodeId,

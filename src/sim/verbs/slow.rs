@@ -18,6 +18,7 @@ object! {
     }
 }
 
+/// A script's `slow` command.
 #[derive(Debug, PartialEq)]
 pub struct Slow {
     pub node: NodeId,

@@ -53,6 +53,7 @@ object! {
     }
 }
 
+/// A script's `workload` command.
 #[derive(Debug, PartialEq)]
 pub struct Workload(pub Rc<LoadPlan>);
 

@@ -23,6 +23,26 @@ impl Since {
     }
 }
 
+/// Returns whether the predicate holds now. Unlike [`evaluate`], it lists no hints, so it is cheap
+/// enough to call after every event.
+pub(crate) fn holds(predicate: &Predicate, world: &World) -> bool {
+    if predicate.nodes().iter().any(|node| node.index() >= world.node_count()) {
+        return false;
+    }
+    match predicate {
+        Predicate::All(parts) => parts.iter().all(|part| holds(part, world)),
+        Predicate::Any(parts) => parts.iter().any(|part| holds(part, world)),
+        Predicate::Not(inner) => undecided(inner, world).is_none() && !holds(inner, world),
+        Predicate::Hints { holder, target, count } => {
+            let holders = nodes(world).filter(|&node| holder.is_none_or(|it| it == node));
+            let stores = holders.flat_map(|node| world.hint_store(node).targets());
+            let wanted = stores.filter(|&(node, _)| target.is_none_or(|it| it == node));
+            wanted.map(|(_, hints)| hints.len() as u64).sum::<u64>() == *count
+        }
+        _ => evaluate(predicate, world).0,
+    }
+}
+
 /// Whether it holds now, and why, with what was found.
 pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
     let is_absent = |node: &NodeId| node.index() >= world.node_count();

@@ -113,6 +113,7 @@ impl World {
     }
 
     /// Messages that wait for somebody to let them go.
+    #[doc(hidden)]
     pub fn held(&self) -> &[Held] {
         &self.held
     }
@@ -125,6 +126,7 @@ impl World {
     }
 
     /// Commands that found nothing to do.
+    #[doc(hidden)]
     pub fn idle(&self) -> &[Idle] {
         &self.seen.idle
     }

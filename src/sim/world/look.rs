@@ -140,6 +140,7 @@ impl World {
         (0..self.machines.len() as u32).map(NodeId)
     }
 
+    #[doc(hidden)]
     pub fn machine(&self, node: NodeId) -> &Machine {
         &self.machines[node.index()]
     }
@@ -294,6 +295,7 @@ impl World {
     }
 
     /// What nodes did, as far as somebody looked.
+    #[doc(hidden)]
     pub fn conduct(&self) -> &Conduct {
         self.seen.oracle.conduct()
     }

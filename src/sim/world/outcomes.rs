@@ -63,6 +63,7 @@ impl World {
         self.loads.all.iter().any(|load| load.plan.is_cart && load.keys.contains(key))
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn observe_read(&mut self, request: u64, key: &Key) {
         if let Some(due) = self.seen.oracle().and_then(|oracle| oracle.owed().snapshot(key)) {
             self.seen.requests.pending.insert(request, Pending::Read(due));
@@ -97,6 +98,7 @@ impl World {
     }
 
     /// Counts a finished request. Returns whether it is a read that lacks a due write.
+    #[inline]
     pub(super) fn observe_end(
         &mut self,
         request: u64,
@@ -104,9 +106,16 @@ impl World {
         began: Instant,
         reply: Option<&Reply>,
     ) -> bool {
-        if self.seen.is_blind {
-            return false;
-        }
+        !self.seen.is_blind && self.count_outcome(request, kind, began, reply)
+    }
+
+    fn count_outcome(
+        &mut self,
+        request: u64,
+        kind: OpKind,
+        began: Instant,
+        reply: Option<&Reply>,
+    ) -> bool {
         let pending = self.seen.requests.pending.remove(&request);
         let (mut is_stale, mut is_after_loss) = (false, false);
         let outcome = match reply {

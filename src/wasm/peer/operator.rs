@@ -3,6 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
+use crate::api::observer::RemovalResult;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::host::ScanQuery;
@@ -44,8 +45,26 @@ impl Peer {
     /// Returns the replicas of a key.
     #[wasm_bindgen(js_name = replicasOf)]
     pub fn replicas_of(&self, key: &[u8]) -> Vec<u32> {
-        let ring = self.host.view().ring();
-        ring.homes(ring.partition_of(Key::new(key).position())).iter().map(|node| node.0).collect()
+        self.host.replicas_of(&Key::new(key)).iter().map(|node| node.0).collect()
+    }
+
+    /// Returns the nodes that cannot connect to this one.
+    #[wasm_bindgen(unchecked_return_type = "Conflict[]")]
+    pub fn conflicts(&self) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).conflicts())
+    }
+
+    /// Returns why replicas refused a write whose failure the last `pump` delivered.
+    #[wasm_bindgen(js_name = writeRefusal, unchecked_return_type = "WriteRefusal | null")]
+    pub fn write_refusal(&self, request: f64) -> Result<JsValue, JsError> {
+        to_js(&PeerView::new(&self.host).write_refusal(request as u64))
+    }
+
+    /// Returns why not even `leave` can remove this member.
+    #[wasm_bindgen(js_name = checkRemoval)]
+    pub fn check_removal(&self, node: u32) -> Option<String> {
+        let error = self.host.check_removal(NodeId(node)).err()?;
+        Some(PeerView::new(&self.host).removal_error(error))
     }
 
     /// Returns whether it is still open what `leave` of this member gives up.
@@ -76,17 +95,25 @@ impl Peer {
         id.map_err(|error| said(PeerView::new(&self.host).scan_error(&error)))
     }
 
-    /// Begins to remove a member, provided that R and W members remain after all concurrent
-    /// removals. `nextRemoval` delivers the results in the order of the calls.
+    /// Begins to remove a member, if that is safe. `nextRemovalResult` delivers the result.
     pub fn remove(&mut self, node: u32) -> Result<(), JsError> {
         let begun = self.host.remove(clock::now(), NodeId(node));
         begun.map_err(|error| said(PeerView::new(&self.host).removal_error(error)))
     }
 
-    /// Returns the result of a removal that has been decided: why it was refused, or an empty text.
+    /// Returns the result of a removal that has been decided.
+    #[wasm_bindgen(js_name = nextRemovalResult, unchecked_return_type = "RemovalResult | null")]
+    pub fn next_removal_result(&mut self) -> Result<JsValue, JsError> {
+        to_js(&self.host.next_removal(clock::now()).map(|(node, result)| RemovalResult {
+            node: node.0,
+            refusal: result.err().map(|error| PeerView::new(&self.host).removal_error(error)),
+        }))
+    }
+
+    /// Like `nextRemovalResult`, for released programs: why it was refused, or an empty text.
     #[wasm_bindgen(js_name = nextRemoval)]
     pub fn next_removal(&mut self) -> Option<String> {
-        let refusal = self.host.next_removal(clock::now())?.err();
+        let refusal = self.host.next_removal(clock::now())?.1.err();
         Some(refusal.map_or(String::new(), |error| PeerView::new(&self.host).removal_error(error)))
     }
 

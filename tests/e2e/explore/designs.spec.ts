@@ -123,7 +123,7 @@ test('the lesson on quorums ends with the table, which another page can embed', 
   const lesson = lessonNumber(4);
   const reader = await Reader.open(page, lesson.title);
   await animations(page, 'skip');
-  const offer = reader.panel.getByRole('button', { name: /^Compare five designs/ });
+  const offer = reader.panel.getByRole('button', { name: /^Compare six designs/ });
   const onward = reader.panel.getByRole('button', {
     name: /^(Next|Skip.*|.*Not sure.*)$/,
     disabled: false,

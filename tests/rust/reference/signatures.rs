@@ -3,10 +3,13 @@
 //! Both APIs are listed from rustdoc's output, one fact per line. A released line may not go.
 //! cargo-semver-checks does not compare the types of parameters, results or fields.
 
+mod front;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
@@ -31,7 +34,11 @@ fn released_sources() -> PathBuf {
     folder
 }
 
-fn listing(sources: &Path) -> BTreeSet<String> {
+/// Rustdoc's output for the release and for today. Both are built in one folder, so in turn.
+static APIS: LazyLock<[Value; 2]> =
+    LazyLock::new(|| [documented(&released_sources()), documented(&root())]);
+
+fn documented(sources: &Path) -> Value {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR"));
     let path = target.join("doc/dynamo_playground.json");
     // Both versions write this file, and Cargo documents the crate again if it is missing.
@@ -41,11 +48,31 @@ fn listing(sources: &Path) -> BTreeSet<String> {
     // The JSON format is unstable, but `rust-toolchain.toml` pins the compiler.
     rustdoc.arg("--target-dir").arg(target).env("RUSTC_BOOTSTRAP", "1").current_dir(sources);
     run(rustdoc.args(["--", "--document-hidden-items"]), "");
+    serde_json::from_slice(&fs::read(path).unwrap()).unwrap()
+}
+
+/// Returns the id and the name of each item at the crate's root.
+fn root_items(json: &Value) -> impl Iterator<Item = (&Value, &Value)> {
+    let ids = json["index"][json["root"].to_string()]["inner"]["module"]["items"].as_array();
+    ids.expect("the root is a module").iter().map(|id| {
+        let item = &json["index"][id.to_string()];
+        (id, &item["inner"].get("use").unwrap_or(item)["name"])
+    })
+}
+
+/// Lists what the released names at the root lead to. A type is printed under its shortest path,
+/// so a new export would look like a change to every signature that has it.
+fn listing(whole: &Value) -> BTreeSet<String> {
+    let is_released = |name| root_items(&APIS[0]).any(|(_, released)| released == name);
+    let ids = root_items(whole).filter(|&(_, name)| is_released(name)).map(|(id, _)| id.clone());
+    let mut json = whole.clone();
+    json["index"][whole["root"].to_string()]["inner"]["module"]["items"] = ids.collect();
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("listed.json");
+    fs::write(&path, json.to_string()).expect("the target folder is writable");
 
     let api = public_api::Builder::from_rustdoc_json(&path).omit_blanket_impls(true).build();
     let api = api.expect("public-api reads this compiler's JSON");
     let signatures = api.items().map(|item| item.to_string().replace("dynamo_playground::", ""));
-    let json: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
     let items = json["index"].as_object().expect("rustdoc lists its items").values();
     // A type may gain an auto trait, so lines such as `impl !Send for T` are not promised.
     let promised = signatures.filter(|line| !line.contains(" !core::"));
@@ -78,11 +105,16 @@ fn closed_list(json: &Value, item: &Value) -> Option<String> {
 
 #[test]
 fn everything_that_was_released_is_still_there() {
-    let (released, current) = (listing(&released_sources()), listing(&root()));
+    let [released, current] = APIS.each_ref().map(listing);
     assert!(released.len() > 5_000, "only {} lines were listed", released.len());
     let lost: Vec<_> = released.difference(&current).collect();
     assert!(
         lost.is_empty(),
         "this change breaks programs written for {RELEASED_COMMIT}: {lost:#?}"
     );
+}
+
+#[test]
+fn every_type_in_the_documented_signatures_is_exported_and_documented() {
+    assert_eq!(front::gaps(&APIS[1]), BTreeSet::new(), "see the exports in src/lib.rs");
 }

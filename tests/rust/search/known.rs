@@ -134,3 +134,19 @@ fn other_ring_sizes_follow_the_arithmetic() {
         check(&[(&words, Some(nodes - 2))]);
     }
 }
+
+/// The prototype had no profiles. A miss now takes all three disks, where the paper's takes two, and
+/// a put that is not forwarded makes one version. A sloppy quorum still misses hinted writes.
+#[test]
+fn the_production_profile_needs_more_faults() {
+    for (words, expected) in [
+        ("fresh 3 strict r2w2 wipe 3", Some(3)),
+        ("fresh 3 strict r2w2 drop+wipe 2", None),
+        ("fresh 5 sloppy r2w2 crash 3", Some(2)),
+        ("fresh 5 strict r2w2 drop+crash 2", None),
+        ("single 5 sloppy r2w2 drop 3", None),
+        ("kept 5 sloppy r2w2 drop+crash 2", None),
+    ] {
+        check(&[(&format!(r#"{words} profile="production""#), expected)]);
+    }
+}

@@ -20,11 +20,12 @@ use std::path::Path;
 use std::sync::OnceLock;
 use std::thread;
 
+use dynamo_playground::Profile;
 use dynamo_playground::base::time::Instant;
 use dynamo_playground::data::version::Versioning;
 use dynamo_playground::sim::oracle::{Check, CheckClass};
 use dynamo_playground::sim::scenario::Scenario;
-use dynamo_playground::sim::swarm::verdict::{Verdict, tried};
+use dynamo_playground::sim::swarm::verdict::{Verdict, tried, tried_in};
 use dynamo_playground::sim::swarm::{draw, judge};
 use dynamo_playground::sim::world::World;
 
@@ -82,6 +83,15 @@ fn no_run_breaks_what_it_promises() {
     for Run { verdict, .. } in runs() {
         assert_eq!(verdict.broken, None, "seed {}", verdict.seed);
     }
+}
+
+#[test]
+fn no_run_of_the_production_profile_breaks_what_it_promises() {
+    spread(0..40, |seed| {
+        let (verdict, world) = tried_in(Profile::Production, seed, u64::MAX, false);
+        assert_eq!(Profile::of(&world.setup().config), Profile::Production);
+        assert_eq!(verdict.broken, None, "seed {seed}");
+    });
 }
 
 #[test]

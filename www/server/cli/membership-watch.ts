@@ -1,7 +1,6 @@
 /** Logs what a node's operator must know about its membership. */
 
 import type { RingStatus } from '../../shared/generated/api.ts';
-import { cutOff } from '../../shared/host/conflicts.ts';
 import type { Status } from '../../shared/host/operator.ts';
 import type { PeerHost } from '../../shared/host/peerhost.ts';
 import type { NodeFlags } from './flags.ts';
@@ -45,8 +44,7 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
 /** Says which node or address this node's join, or the ring's transfers, are waiting for. */
 function stallOf(status: Status, isConnected: boolean): string | null {
   if (status.membership !== 'joining') {
-    const reason = cutOff(status.conflicts, status);
-    if (reason) return reason;
+    if (status.is_cut_off) return status.problem;
     const waiting = waitingForDown(status);
     return waiting && `transfers are ${waiting}`;
   }

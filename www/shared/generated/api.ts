@@ -144,6 +144,15 @@ export interface Comparison {
     parted?: Divergence;
 }
 
+/**
+ * A node that cannot connect to this one, because its settings or its release differ.
+ */
+export interface Conflict {
+    id: number;
+    name: string;
+    reason: string;
+}
+
 export interface Counterexample {
     /**
      * The node that each request is sent to, as one sentence.
@@ -1331,6 +1340,14 @@ export interface RefusedKey {
 }
 
 /**
+ * The decision about a member's removal.
+ */
+export interface RemovalResult {
+    node: number;
+    refusal: string | null;
+}
+
+/**
  * The response to a client's request.
  */
 export interface Reply {
@@ -1796,6 +1813,11 @@ export interface StatusDetails {
      */
     unheard: string[];
     journal_damage: JournalDamage | null;
+    conflicts: Conflict[];
+    /**
+     * Whether the node refuses requests because of those conflicts.
+     */
+    is_cut_off: boolean;
 }
 
 export interface StoredHint {
@@ -1880,6 +1902,10 @@ export interface TracedCall {
      * When the response was counted, or when a forwarded write arrived.
      */
     answered_ms: number | null;
+    /**
+     * When a response without a version arrived. It may be counted later, or never.
+     */
+    empty_ms: number | null;
     is_refused: boolean;
     /**
      * The node's response to a read.
@@ -2195,3 +2221,8 @@ export interface WriteCounts {
 }
 
 export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unknown";
+
+/**
+ * Why replicas did not store a write.
+ */
+export type WriteRefusal = { kind: "full-disks"; nodes: string[] } | { kind: "refused-key"; key: Bytes; nodes: string[] };

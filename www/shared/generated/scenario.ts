@@ -113,14 +113,14 @@ export interface ConfigForm {
   client_poll_ms?: number | null;
   /**
    * If true, a node that is not a replica of the key forwards a put to one that is. If
-   * false, it coordinates the put itself. Default: true in simulated rings, false in real
-   * ones and with blocking read repair.
+   * false, it coordinates the put itself. Default: true, but false in the production
+   * profile and with blocking read repair.
    */
   forward_puts?: boolean | null;
   /**
    * True: a node never reuses a counter after its disk is restored from a backup, and does
-   * not count toward "not found" while it refills a lost disk. Default: false in simulated
-   * rings, true in real ones.
+   * not count toward "not found" while it refills a lost disk. Default: true only in the
+   * production profile.
    */
   safe_recovery?: boolean | null;
   /**
@@ -218,6 +218,11 @@ export interface ConfigForm {
    */
   queue_max?: number | null;
   network?: NetworkForm | null;
+  /**
+   * The rules that the nodes follow. "paper" (default): the paper's. "production": those of
+   * real rings, with their defaults for `versioning`, `forward_puts` and `safe_recovery`.
+   */
+  profile?: 'paper' | 'production' | null;
 }
 export interface NodeForm {
   /**

@@ -11,12 +11,10 @@ import type { Peer } from '../peer.ts';
 import { abandonedText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { Checks, type ChecksHost } from './checks.ts';
-import { amongMembers, type Conflict, cutOff, describe } from './conflicts.ts';
 import type { RefusalStatus, Refusals } from './refusals.ts';
 
 /** What `GET /rings/RING/members` returns. */
 export interface Status extends RingStatus, StatusDetails, RefusalStatus {
-  conflicts: Conflict[];
   /** Why the ring refuses this node, while it has not joined. */
   join_error: string | null;
 }
@@ -32,7 +30,6 @@ export interface OperatorHost extends ChecksHost {
   log(line: string): void;
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
-  conflicts(): Conflict[];
   refusals: Refusals;
   /** The reason that a seed has recently given for refusing this node. */
   joinError(): string | null;
@@ -46,7 +43,7 @@ export class Operator {
   /** The node limits the number of scans. */
   readonly #scans = new Map<number, Pending<ScanPage>>();
   /** Oldest first. The node limits their number too. */
-  readonly #removals: Pending<string | null>[] = [];
+  readonly #removals: (Pending<Removal> & { node: number })[] = [];
   /** By member. Concurrent calls for one member share their result. */
   readonly #forced = new Map<number, Pending<Removal> & { result: Promise<Removal> }>();
 
@@ -65,15 +62,14 @@ export class Operator {
 
   status(): Status {
     const { call, seeds, refusals, stall } = this.#host;
-    const conflicts = this.#host.conflicts();
     const own = call((peer) => ({
       ...peer.status(),
       ...peer.statusDetails(),
       ...refusals.status(peer),
     }));
-    const status = { ...own, conflicts, join_error: null };
+    const status = { ...own, join_error: null };
     if (own.membership === 'member') {
-      return { ...status, problem: stall() ?? cutOff(conflicts, own) ?? own.problem };
+      return { ...status, problem: stall() ?? own.problem };
     }
     if (own.membership !== 'joining' || seeds.length === 0) return status;
     const join_error = this.#host.joinError();
@@ -82,28 +78,11 @@ export class Operator {
     return { ...status, problem, join_error, waiting_for: seeds };
   }
 
-  /**
-   * Begins to remove a member. Unless that is forced, every key needs a replica that responds, a
-   * majority of the members must respond, and R and W members must remain. The page and HTTP share
-   * this rule. Force also applies to a node that is leaving already.
-   */
+  /** Begins to remove a member. Force also applies to a node that is leaving already. */
   async remove(node: number, isForced: boolean): Promise<Removal> {
-    const status = this.status();
-    if (status.membership === 'joining') return { refusal: 'the node has not joined the ring yet' };
-    const members = status.members.filter(({ membership }) => membership === 'member');
-    const isMember = members.some(({ id }) => id === node);
-    if (isMember && members.length === 1) return { refusal: 'it is the last member of the ring' };
-    if (isForced) return this.#force(node);
-    if (!isMember) return {};
-    // A scan asks every node now; the failure detector takes seconds to notice a crash.
-    const { error, lacks_replica } = await this.scan(undefined, 1, true);
-    const refusal = lacks_replica
-      ? `${error}, or force the removal and lose those keys`
-      : await this.#removeInTurn(node);
-    if (!refusal) return {};
-    // Nodes that run, but cannot connect, are no reason to use force.
-    const conflicts = amongMembers(status.conflicts, status);
-    return { refusal: conflicts.length > 0 ? `${describe(conflicts)}, so ${refusal}` : refusal };
+    if (!isForced) return this.#removeSafely(node);
+    const refusal = this.#host.call((peer) => peer.checkRemoval(node));
+    return refusal ? { refusal } : this.#force(node);
   }
 
   #force(node: number): Promise<Removal> {
@@ -118,10 +97,10 @@ export class Operator {
     return result;
   }
 
-  async #removeInTurn(node: number): Promise<string | null> {
+  async #removeSafely(node: number): Promise<Removal> {
     try {
       this.#host.call((peer) => peer.remove(node));
-      return new Promise((resolve, reject) => this.#removals.push({ resolve, reject }));
+      return new Promise((resolve, reject) => this.#removals.push({ node, resolve, reject }));
     } catch (error) {
       throw isTrap(error) ? error : this.#host.unavailable((error as Error).message);
     }
@@ -140,10 +119,12 @@ export class Operator {
   collect(peer: Peer): void {
     this.checks.release(peer);
     while (this.#removals.length > 0) {
-      const refusal = peer.nextRemoval();
-      if (refusal === undefined) break;
+      const result = peer.nextRemovalResult();
+      if (!result) break;
+      const at = this.#removals.findIndex(({ node }) => node === result.node);
+      const [call] = this.#removals.splice(at, 1);
       // Another turn stores the decision and reports its end to the other hosts.
-      this.#host.call(() => this.#removals.shift()?.resolve(refusal || null));
+      this.#host.call(() => call?.resolve(result.refusal ? { refusal: result.refusal } : {}));
     }
     this.#collectForced(peer);
     while (this.#scans.size > 0) {

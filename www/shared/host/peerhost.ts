@@ -3,19 +3,17 @@
  * client requests into promises, and restarts the node from its journal after a failure or a kill.
  */
 
-import type { Target } from '../links/dialler.ts';
+import { REDIAL_MS_MAX, type Target } from '../links/dialler.ts';
 import { checkObserverHello } from '../links/envelope.ts';
 import { type Connect, type LinkOwner, Links } from '../links/links.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
 import { isTrap } from '../trap.ts';
-import { checkedRead } from './absence.ts';
-import { Conflicts, cutOff, isConflict, REFUSAL_MS } from './conflicts.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
 import { OutageLog } from './outages.ts';
-import { Refusals } from './refusals.ts';
+import { Refusals, withAdvice } from './refusals.ts';
 import { failed, REQUESTS_MAX, Requests } from './requests.ts';
 import { type JournalReader, Scrubber } from './scrubber.ts';
 import { viewOf } from './view.ts';
@@ -66,6 +64,8 @@ const STALL_MS = 5_000;
 const AGAIN_MS = 1_000;
 /** Who is refused tries again for ever; what is new of that is told, so often at most. */
 const TOLD_MAX = 100;
+/** A seed that runs refuses this node again within this time. */
+const REFUSAL_MS = 3 * REDIAL_MS_MAX;
 const SEED_MS = 3_000;
 
 export class PeerHost {
@@ -96,7 +96,6 @@ export class PeerHost {
   #restarting: Promise<void> = Promise.resolve();
   #restartTimer: ReturnType<typeof setTimeout> | null = null;
   readonly #told = new Set<string>();
-  readonly #conflicts = new Conflicts();
   #lastRejection = { reason: '', until: 0 };
 
   private constructor(options: HostOptions) {
@@ -109,7 +108,6 @@ export class PeerHost {
       unavailable: this.#unavailable,
       log: options.log,
       seeds: options.targets.map(({ name }) => name),
-      conflicts: () => this.#conflicts.all,
       refusals: this.#refusals,
       stall: () => this.#stall(),
       sendProbe: (...probe) => this.#agent.sendProbe(...probe),
@@ -135,18 +133,17 @@ export class PeerHost {
       isReady: () => this.#peer !== null,
       node: () => this.id,
       hello: () => this.#living().hello(),
-      greet: (bytes) => this.#greet(bytes),
+      greet: (bytes) => this.#call((peer) => peer.greet(bytes)),
       route: (packet) => packets.route(packet),
       sender: (packet) => packets.sender(packet),
       receive: (packet) => this.#call((peer) => peer.receive(packet)),
       greetObserver: (hello) => checkObserverHello(hello, secret),
       envelope: (bytes, link) => this.#agent.receive(bytes, link),
       linked: (node) => {
-        this.#conflicts.onLinked(node);
         if (this.#peer) this.#call((peer) => peer.linked(node));
         if (this.#seeds().includes(node)) this.join(node);
       },
-      alien: (address, reason) => this.#onRejected(address, reason),
+      alien: (...rejection) => this.#onRejected(...rejection),
       taken: () => {
         if (this.#isStopped) return;
         if (onTaken) onTaken();
@@ -155,25 +152,11 @@ export class PeerHost {
     };
   }
 
-  #greet(hello: Uint8Array): number {
-    try {
-      return this.#call((peer) => peer.greet(hello));
-    } catch (error) {
-      const { cause, message: reason } = error as Error;
-      if (Array.isArray(cause)) {
-        this.#conflicts.add({ id: cause[0], name: cause[1], reason }, { isOwnWording: true });
-      }
-      throw error;
-    }
-  }
-
   /** Whoever is at an address that this node has dialled does not accept it. */
-  #onRejected(address: string, reason: string): void {
+  #onRejected(address: string, reason: string, isConflict = false): void {
     this.#lastRejection = { reason, until: Date.now() + REFUSAL_MS };
     const member = this.#dials?.find((dial) => dial.address === address);
-    if (member && isConflict(reason)) {
-      this.#conflicts.add({ id: member.node, name: member.name, reason }, { isOwnWording: false });
-    }
+    if (member && isConflict) this.#call((peer) => peer.onConflict(member.node, reason));
     const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
     // Each attempt within a browser has a channel of its own, whose number means nothing.
     const other = address.startsWith('channel:') ? 'a node in this browser' : address;
@@ -197,9 +180,8 @@ export class PeerHost {
       faults: this.#faults,
       id: () => this.id,
       running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
-      conflicts: () => this.#conflicts.all,
-      request: async (submit, key, isWrite) =>
-        isWrite ? this.#write(key, submit, 0) : this.#read(key, submit),
+      conflicts: () => this.#peer?.conflicts() ?? [],
+      request: (submit, isWrite) => (isWrite ? this.#request(submit, 0) : this.#read(submit, 0)),
       probe: (probe) => this.operator.checks.respond(probe),
       remove: async (node, isForced) => {
         if (this.#options.classRole === 'participant' && node !== this.id) {
@@ -250,19 +232,18 @@ export class PeerHost {
 
   put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
     const text = JSON.stringify(metadata);
-    return this.#write(
-      key,
+    return this.#request(
       (peer) => peer.put(key, value, text, how.context, how.w, how.timeoutMs),
       how.timeoutMs,
     );
   }
 
   delete(key: Uint8Array, { context, w, timeoutMs }: RequestOptions) {
-    return this.#write(key, (peer) => peer.delete(key, context, w, timeoutMs), timeoutMs);
+    return this.#request((peer) => peer.delete(key, context, w, timeoutMs), timeoutMs);
   }
 
   get(key: Uint8Array, { r, timeoutMs }: RequestOptions) {
-    return this.#read(key, (peer) => peer.get(key, r, timeoutMs), r, timeoutMs);
+    return this.#read((peer) => peer.get(key, r, timeoutMs), timeoutMs);
   }
 
   view(): object {
@@ -364,7 +345,7 @@ export class PeerHost {
       seeds: () => this.#seeds(),
       joinRetryMs: AGAIN_MS,
       defer,
-      onReply: (reply) => this.#requests.settle(reply),
+      onReply: (reply) => this.#requests.settle(withAdvice(peer, reply)),
       afterTurn: () => {
         const isMember = peer.isMember();
         // A node that has founded its ring again may then find the old one, which does not list it.
@@ -434,16 +415,11 @@ export class PeerHost {
     return this.#refusal() ?? this.#requests.wait(this.#call(submit), timeoutMs);
   }
 
-  #read(key: Uint8Array, submit: (peer: Peer) => number, r = 0, timeoutMs = 0) {
-    return checkedRead(
-      { key, r, send: () => this.#request(submit, timeoutMs) },
-      { peer: () => this.#peer, conflicts: this.#conflicts, congested: this.links.congested() },
-    );
-  }
-
-  async #write(key: Uint8Array, submit: (peer: Peer) => number, timeoutMs: number) {
-    const reply = await this.#request(submit, timeoutMs);
-    return this.#peer ? this.#refusals.explain(this.#peer, key, reply) : reply;
+  #read(submit: (peer: Peer) => number, timeoutMs: number): Promise<Reply> {
+    return this.#request((peer) => {
+      peer.setCongested(Uint32Array.from(this.links.congested()));
+      return submit(peer);
+    }, timeoutMs);
   }
 
   /** Describes a stalled append. All output of the node waits for it, even the replies to reads. */
@@ -458,9 +434,7 @@ export class PeerHost {
       const state = this.#isJoining ? 'has not joined the ring yet' : 'was removed from the ring';
       return failed(0, `the node ${state}`, true);
     }
-    const conflicts = this.#conflicts.all;
-    const reason =
-      this.#stall() ?? (conflicts.length > 0 && cutOff(conflicts, this.#peer.status()));
+    const reason = this.#stall();
     if (reason) return failed(0, reason, true);
     if (this.#requests.size < REQUESTS_MAX) return null;
     return failed(0, `the node is busy with ${REQUESTS_MAX} requests`, true);

@@ -1,4 +1,4 @@
-/** Follows the ring's full disks and refused keys, logs them, and explains failed writes by them. */
+/** Follows the ring's full disks and refused keys, logs them, and describes the writes that they fail. */
 
 import type { FullNode } from '../generated/api.ts';
 import type { Peer, Reply } from '../peer.ts';
@@ -39,12 +39,7 @@ export class Refusals {
     this.#logDisks(full, peer.node());
     this.#full = full;
     this.#hasMore = has_more;
-    const decoder = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
-    this.#keys = keys.map(({ key, nodes }) => ({
-      key: decoder.decode(key),
-      path: keyPath(key),
-      nodes,
-    }));
+    this.#keys = keys.map(readable);
     this.#logKeys(peer);
   }
 
@@ -55,24 +50,6 @@ export class Refusals {
       refused_keys: this.#keys,
       has_more_refused_keys: this.#hasMore,
     };
-  }
-
-  /** Names the cause of a write's failure, if replicas of its key are known to refuse it. */
-  explain(peer: Peer, key: Uint8Array, reply: Reply): Reply {
-    if (reply.reason !== 'timeout' && reply.reason !== 'disk full') return reply;
-    this.update(peer);
-    const isOwn = ({ id }: FullNode) => id === peer.node();
-    if (reply.definite && this.#full.some(isOwn)) return reply;
-    const replicas = Array.from(peer.replicasOf(key));
-    const full = namesOf(this.#full.filter((one) => isOwn(one) || replicas.includes(one.id)));
-    const outcome = reply.definite ? 'no replica' : 'too few replicas';
-    const failure = (cause: string) => `${outcome} stored the write: ${cause}`;
-    if (full.length > 0) return { ...reply, reason: 'disk full', error: failure(fullText(full)) };
-    const path = keyPath(key);
-    const refused = this.#keys.find((one) => one.path === path);
-    if (!refused) return reply;
-    const cause = `${refusedText(refused)}. ${mergeAdvice(peer.status(), path)}`;
-    return { ...reply, reason: 'too many siblings', error: failure(cause) };
   }
 
   #logDisks(full: FullNode[], own: number): void {
@@ -96,3 +73,20 @@ export class Refusals {
 }
 
 const namesOf = (nodes: FullNode[]): string[] => nodes.map(({ name }) => name).sort();
+
+function readable({ key, nodes }: { key: Uint8Array; nodes: string[] }): RefusedKey {
+  const decoder = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
+  return { key: decoder.decode(key), path: keyPath(key), nodes };
+}
+
+/** Adds advice to a reply that has just been pumped, if replicas have refused its write. */
+export function withAdvice(peer: Peer, reply: Reply): Reply {
+  const refusal = reply.outcome === 'failed' && peer.writeRefusal(reply.request);
+  if (!refusal) return reply;
+  const cause =
+    refusal.kind === 'full-disks'
+      ? fullText(refusal.nodes)
+      : `${refusedText(readable(refusal))}. ${mergeAdvice(peer.status(), keyPath(refusal.key))}`;
+  const outcome = reply.definite ? 'no replica' : 'too few replicas';
+  return { ...reply, error: `${outcome} stored the write: ${cause}` };
+}

@@ -41,7 +41,10 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     get: vi.fn(() => ++requests),
     scan: vi.fn(() => 7),
     nextPage: vi.fn(),
-    nextRemoval: vi.fn(),
+    nextRemovalResult: vi.fn(),
+    checkRemoval: vi.fn(),
+    setCongested: vi.fn(),
+    conflicts: () => [],
     remove: vi.fn(),
     leave: vi.fn(),
     isForcing: vi.fn(),
@@ -254,42 +257,30 @@ test('a node that has not joined names its seeds', async () => {
 const THREE = { members: [member(1), member(2), member(3, 'leaving')] };
 
 test.each([
-  [{ ...THREE, membership: 'joining' }, 2, 'the node has not joined the ring yet', []],
-  [THREE, 3, undefined, [[3]]],
-  [THREE, 2, undefined, [[2]]],
-  [{ members: [member(1), member(3, 'leaving')] }, 1, 'it is the last member of the ring', []],
-])('forced removal %#', async (status, node, refusal, calls) => {
-  const { host, peer } = await started(status);
-  expect(await host.operator.remove(node, true)).toEqual({ refusal });
+  [undefined, [[2]]],
+  ['it is the last member of the ring', []],
+])('a forced removal with the refusal %j', async (refusal, calls) => {
+  const { host, peer } = await started(THREE, {}, { checkRemoval: () => refusal });
+  expect(await host.operator.remove(2, true)).toEqual({ refusal });
   expect(peer.leave.mock.calls).toEqual(calls);
 });
 
-test.each([
-  [{ lacks_replica: true, error: 'down' }, '', 'down, or force the removal and lose those keys'],
-  [{}, 'no majority', 'no majority'],
-  [{}, '', undefined],
-])('a removal waits for a scan with %j, and the decision %j', async (page, decision, refusal) => {
+test('each removal gets its own result, in whichever order they are decided', async () => {
   const { host, peer } = await started(THREE);
-  const removal = host.operator.remove(2, false);
-  expect(peer.scan.mock.calls).toEqual([[undefined, 1, true]]);
-  for (const [method, result] of [
-    [peer.nextPage, { id: 7, ...page }],
-    [peer.nextRemoval, decision],
-  ] as const) {
-    await pass(0);
-    expect(host.isBusy()).toBe(method === peer.nextPage || !('error' in page));
-    method.mockReturnValueOnce(result);
-    host.operator.status();
-  }
-  expect([await removal, host.isBusy()]).toEqual([{ refusal }, false]);
+  const removals = Promise.all([2, 3].map((node) => host.operator.remove(node, false)));
+  await pass(0);
+  expect(host.isBusy()).toBe(true);
+  peer.nextRemovalResult.mockReturnValueOnce({ node: 3, refusal: null });
+  peer.nextRemovalResult.mockReturnValueOnce({ node: 2, refusal: 'no majority' });
+  host.operator.status();
+  expect([await removals, host.isBusy()]).toEqual([[{ refusal: 'no majority' }, {}], false]);
 });
 
 test('a call that the node refuses makes it unavailable', async () => {
   const unavailable = (reason: string) => new Error(`503: ${reason}`);
   const { host, peer } = await started(THREE, { unavailable });
   peer.scan.mockImplementationOnce(throwing(new Error('many scans')));
-  await expect(host.operator.remove(2, false)).rejects.toThrow('503: many scans');
-  peer.nextPage.mockReturnValueOnce({ id: 7 });
+  await expect(host.operator.scan(undefined, 1, true)).rejects.toThrow('503: many scans');
   peer.remove.mockImplementationOnce(throwing(new Error('many removals')));
   await expect(host.operator.remove(2, false)).rejects.toThrow('503: many removals');
 });

@@ -10,7 +10,7 @@ import { isEnvelope, isObserverHello, welcome } from './envelope.ts';
 import { answerOf, isOfLife, isOlder, isQuestion, lifeIn, QUESTION } from './life.ts';
 import { CLOSE, Link, PACKET_BYTES_MAX, type Wire } from './link.ts';
 import { type Partition, separates } from './partition.ts';
-import { encodeRejection, throwIfRejection } from './rejection.ts';
+import { encodeRejection, isConflict, throwIfRejection } from './rejection.ts';
 
 /** The node that the links belong to. */
 export interface LinkOwner {
@@ -31,7 +31,7 @@ export interface LinkOwner {
   /** There is a new link to `node`. */
   linked(node: number): void;
   /** Whoever is at an address that was dialled does not belong to this ring. */
-  alien(address: string, why: string): void;
+  alien(address: string, why: string, isConflict?: boolean): void;
   /** Another process has this node's name, and was here first. */
   taken(): void;
 }
@@ -280,10 +280,11 @@ export class Links {
       }
       link.claim = this.#owner.greet(bytes);
     } catch (thrown) {
-      const { name, message } = thrown as Error;
+      const error = thrown as Error;
+      const { name, message } = error;
       if (name !== ONESELF) {
-        if (link.target) this.#owner.alien(link.target.address, message);
-        else link.wire.send(encodeRejection(message));
+        if (link.target) this.#owner.alien(link.target.address, message, isConflict(error));
+        else link.wire.send(encodeRejection(error));
         this.#refuse(link, CLOSE.refused, message);
         return;
       }

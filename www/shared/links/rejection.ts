@@ -6,14 +6,26 @@
 /** No hello, packet or liveness message starts with this byte. */
 const TAG = 2;
 const BYTES_MAX = 512;
+/** Follows the reason of a conflict. Releases up to 0.6.0 show it as a space. */
+const CONFLICT = 1;
+/** Those releases mark no conflict, and their reasons begin like this. */
+const RELEASED_CONFLICT = /^(the settings differ|the partitioning differs|incompatible release)/;
 
-export function encodeRejection(reason: string): Uint8Array {
-  return Uint8Array.of(TAG, ...new TextEncoder().encode(reason));
+/** Returns whether a handshake failed because the nodes' settings or releases differ. */
+export const isConflict = ({ name }: Error): boolean =>
+  name === 'OtherSettings' || name === 'OtherRelease' || name === 'Conflict';
+
+export function encodeRejection(error: Error): Uint8Array {
+  const mark = isConflict(error) ? [CONFLICT] : [];
+  return Uint8Array.of(TAG, ...new TextEncoder().encode(error.message), ...mark);
 }
 
 /** Throws the server's reason if the first message on a socket is a rejection. */
 export function throwIfRejection(message: Uint8Array): void {
   if (message[0] !== TAG) return;
-  const reason = new TextDecoder().decode(message.subarray(1, BYTES_MAX));
-  throw new Error(reason.replace(/\p{Cc}/gu, ' '));
+  const isMarked = message.at(-1) === CONFLICT;
+  const text = message.subarray(1, Math.min(BYTES_MAX, message.length - Number(isMarked)));
+  const error = new Error(new TextDecoder().decode(text).replace(/\p{Cc}/gu, ' '));
+  if (isMarked || RELEASED_CONFLICT.test(error.message)) error.name = 'Conflict';
+  throw error;
 }

@@ -44,7 +44,7 @@ export class Observer {
         greet: readWelcome,
         envelope: (bytes) => this.#calls.onResult(bytes),
         linked: onLink,
-        alien: onRefusal,
+        alien: (address, reason) => onRefusal(address, reason),
       },
       connect,
     );

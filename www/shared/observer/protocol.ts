@@ -2,13 +2,13 @@
 
 import type {
   Abandoned,
+  Conflict,
   JournalDamage,
   NodeReport,
   Outcome,
   Receipt,
   Version,
 } from '../generated/api.ts';
-import type { Conflict } from '../host/conflicts.ts';
 import type { Partition } from '../links/partition.ts';
 import type { Arguments } from './commands.ts';
 

@@ -1,14 +1,6 @@
 /** Small pieces of English for questions and explanations. */
 
-/** For example "A, B and C". */
-export const listed = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
-
-/** Chooses a word by the number of its subjects. */
-export const plural = (count: number, one: string, many = `${one}s`): string =>
-  count === 1 ? one : many;
-
-export const counted = (count: number, one: string): string => `${count} ${plural(count, one)}`;
+export { counted, listed, plural } from '../prose.ts';
 
 /** Returns A, B, C and so on, as the simulator names its nodes. */
 export const letters = (count: number): string[] => [...'ABCDEFGHIJ'.slice(0, count)];

@@ -5,6 +5,7 @@ import { MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/proto
 import type { Report } from '../engine/report';
 import type { LogEvent, OpView } from '../engine/types';
 import { opening, type ScenarioJson } from './content/scenarios';
+import { versioningOf } from './profile';
 import { reused } from './same';
 import type { Versioning } from './versions';
 
@@ -73,7 +74,7 @@ export class RunStore {
   }
 
   get versioning(): Versioning {
-    return (this.source.config?.versioning as Versioning | undefined) ?? 'vector-clock';
+    return versioningOf(this.source.config);
   }
 
   /** The exercise's own numbers, if the ring is scaled. */

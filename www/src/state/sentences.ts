@@ -1,6 +1,7 @@
 /** Puts the narrator's statements and actions into words. */
 
 import type { Runtime } from '../../shared/observer/protocol';
+import { listed } from '../../shared/prose.ts';
 import type { Action, Hint, RequestStatement, Statement } from './statements';
 import { count, duration, shortened } from './text';
 
@@ -13,7 +14,7 @@ const REASON_CHARS_MAX = 160;
 export function listOf(names: readonly string[]): string {
   const others = names.length - (NAMES_MAX - 1);
   const shown = others > 1 ? [...names.slice(0, NAMES_MAX - 1), `${others} others`] : names;
-  return new Intl.ListFormat('en-GB').format(shown);
+  return listed(shown);
 }
 
 /** Returns the names with the verb that agrees with them. */

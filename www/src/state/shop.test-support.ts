@@ -23,6 +23,7 @@ export function randomSettings(rng: Rng): Config {
     hinted_handoff: isOn(),
     anti_entropy: isOn(),
     write_buffer: rng.pick([0, 0, 50]),
+    profile: rng.pick(['paper', 'production']),
   };
 }
 

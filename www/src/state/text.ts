@@ -28,8 +28,7 @@ export const clockText = (clock: Clock): string =>
     .map(([node, counter]) => `${node}:${counter}`)
     .join(' ');
 
-export const count = (n: number, one: string, many = `${one}s`): string =>
-  `${n} ${n === 1 ? one : many}`;
+export { counted as count } from '../../shared/prose.ts';
 
 /** A large number, as people read it. */
 export const figure = (n: number): string => n.toLocaleString('en');

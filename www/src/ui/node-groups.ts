@@ -1,13 +1,12 @@
 /** Names several nodes in a sentence, and the sides of a network partition. */
 
+import { listed } from '../../shared/prose.ts';
 import type { Cut } from '../engine/types';
 
 /** A sentence counts the nodes if it would have to list more than these. */
 export const NAMES_MAX = 5;
 const RANGE_MIN = 4;
 const SIDES_MAX = 4;
-
-const AND = new Intl.ListFormat('en-GB');
 
 /** Replaces consecutive letters by a range, such as "A to F". */
 function withRanges(names: readonly string[]): readonly string[] {
@@ -25,7 +24,7 @@ function withRanges(names: readonly string[]): readonly string[] {
 export function groupOf(names: readonly string[], members?: number): string {
   if (names.length === members && members > 2) return `all ${members} nodes`;
   const parts = withRanges(names);
-  return parts.length > NAMES_MAX ? `${names.length} nodes` : AND.format(parts);
+  return parts.length > NAMES_MAX ? `${names.length} nodes` : listed(parts);
 }
 
 /** Returns the nodes as the subject of a sentence, followed by the predicate that agrees. */

@@ -1,5 +1,6 @@
 /** Puts the outcomes of requests into words, for simulated and live rings. */
 
+import { plural } from '../../shared/prose.ts';
 import type { LatencyPercentiles, Outcomes } from '../engine/types';
 import { answeredReads, failedRequests, latencyText } from '../state/outcomes';
 import type { Entry } from '../state/shop';
@@ -23,8 +24,6 @@ export interface OutcomeWords {
   others: OutcomeRow[];
   latencies: string[];
 }
-
-const plural = (n: number, noun: string): string => (n === 1 ? noun : `${noun}s`);
 
 /** Returns what to call a command that restarts the counts. */
 function nameOf(entry: Entry): string {

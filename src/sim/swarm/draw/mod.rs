@@ -11,6 +11,7 @@ mod settings;
 use serde_json::{Value, json};
 
 use crate::base::rng::Rng;
+use crate::protocol::profile::Profile;
 use crate::sim::scenario::Scenario;
 use faults::{CLASSES, DRAWN_ONE_IN};
 use settings::network;
@@ -33,6 +34,16 @@ pub fn scenario(seed: u64) -> Scenario {
 /// The same, as it would be written into a file.
 pub fn text(seed: u64) -> String {
     text_with(seed, &classes(seed))
+}
+
+/// Returns the seed's scenario for nodes of this profile. Clients and faults are the same in all.
+pub fn text_in(profile: Profile, seed: u64) -> String {
+    if profile == Profile::Paper {
+        return text(seed);
+    }
+    let mut scenario: Value = serde_json::from_str(&text(seed)).unwrap_or_default();
+    scenario["config"]["profile"] = "production".into();
+    scenario.to_string()
 }
 
 /// The settings that a seed draws, told in a line: its nodes are counted.

@@ -8,6 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::rng::Probability;
 use crate::base::time::Instant;
 use crate::data::store::HintStore;
+use crate::protocol::profile::Rule;
 use crate::sim::disk::Health;
 use crate::sim::network::Cut;
 use crate::sim::world::World;
@@ -53,10 +54,14 @@ impl World {
         let has_work = is_lacking || is_leaving || has_hints || ring.is_moving();
         if !has_work {
             outstanding.refused.clear();
-        } else if !config.hinted_handoff && outstanding.need_handoff == 0 {
+        } else if !config.hinted_handoff
+            && outstanding.need_handoff == 0
+            && !config.follows(Rule::IgnoreUndeliverableHints)
+        {
             outstanding.need_handoff = self.blocking_hints() as u32;
         }
-        let status = if is_offline { HealthStatus::Degraded } else { outstanding.status(has_work) };
+        let is_stuck = is_offline || self.is_removal_stuck();
+        let status = if is_stuck { HealthStatus::Degraded } else { outstanding.status(has_work) };
         let (keys, discarded) = (census.impaired_counts(), census.lost_writes.discarded);
         RingHealth { status, keys, hints, discarded, outstanding }
     }
@@ -68,7 +73,16 @@ impl World {
             || *self.links.now() != self.setup.network
     }
 
-    /// Counts the hints that hold up a transfer. A simulated node accepts no partition from a node
+    /// Returns whether a removal waits, because some partition has only removed replicas that are down.
+    fn is_removal_stuck(&self) -> bool {
+        let ring = self.ring();
+        let is_stranded = |it| !ring.homes(it).iter().any(|&node| self.is_participant(node));
+        self.setup.config.follows(Rule::NeverStartPartitionsEmpty)
+            && ring.is_moving()
+            && ring.partitions().any(is_stranded)
+    }
+
+    /// Counts the hints that hold up a transfer. The paper's node accepts no partition from a node
     /// that gives it up while it stores a hint in that partition.
     fn blocking_hints(&self) -> usize {
         let ring = self.ring();

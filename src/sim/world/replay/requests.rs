@@ -84,14 +84,22 @@ impl Requests {
                 &What::Noticed { node, notice: Notice::Acknowledged { request, replica } } => {
                     let Some(entry) = self.served(step.world, node, request) else { continue };
                     let TracedRequest { calls, is_read, .. } = &mut entry.request;
-                    let call = call(calls, (node, replica.node), step.at_ms);
+                    // The coordinator may count its own "not found" long after it has looked.
+                    let is_own = *is_read && replica.node == node;
+                    let is_late = is_own && calls.iter().any(|it| it.sent_ms < step.at_ms);
+                    let sent_ms = if is_late { calls[0].sent_ms } else { step.at_ms };
+                    let call = call(calls, (node, replica.node), sent_ms);
                     call.answered_ms.get_or_insert(step.at_ms);
                     call.fallback_for = fallback_for(replica.node, replica.stands_in_for);
-                    if *is_read
-                        && replica.node == node
-                        && let Some(own) = stored(node)
-                    {
+                    if is_own && let Some(own) = stored(node) {
                         call.versions = versions.numbers(own.versions());
+                    }
+                }
+                &What::Noticed { node, notice: Notice::Replaced { request, by, .. } } => {
+                    let Some(entry) = self.served(step.world, node, request) else { continue };
+                    if entry.request.is_read && by.node == node {
+                        let own = call(&mut entry.request.calls, (node, node), step.at_ms);
+                        own.empty_ms = stored(node).is_none().then_some(step.at_ms);
                     }
                 }
                 _ => {}
@@ -162,6 +170,10 @@ impl Requests {
                 if call.answered_ms.is_none() {
                     call.versions = versions.numbers(record.versions());
                 }
+            }
+            Message::Fetched { request, siblings: None } | Message::Refilling { request } => {
+                let calls = &mut self.served(world, to, *request)?.request.calls;
+                call(calls, (to, from), at_ms).empty_ms.get_or_insert(at_ms);
             }
             Message::Stored { request, refused: Some(_) } | Message::NotHome { request, .. } => {
                 let calls = &mut self.served(world, to, *request)?.request.calls;

@@ -47,15 +47,15 @@ export class Handshakes {
     } else if (hello.length > PACKET_BYTES_MAX) {
       this.#refuse(socket, CLOSE.tooLong, 'the packet is too long');
     } else {
-      const reason = this.#rejectionOf(hello);
-      if (reason === null) return true;
-      socket.wire.send(encodeRejection(reason));
-      this.#refuse(socket, CLOSE.refused, reason);
+      const error = this.#rejectionOf(hello);
+      if (error === null) return true;
+      socket.wire.send(encodeRejection(error));
+      this.#refuse(socket, CLOSE.refused, error.message);
     }
     return false;
   }
 
-  #rejectionOf(hello: Uint8Array): string | null {
+  #rejectionOf(hello: Uint8Array): Error | null {
     const options = { ring: this.#env.RING, secret: secret(this.#env), name: 'checker' };
     try {
       if (isObserverHello(hello)) checkObserverHello(hello, options.secret);
@@ -71,8 +71,8 @@ export class Handshakes {
       }
       // `greet` checks the name and the settings after the secret. Only the real node can judge
       // them, because its settings may come from its journal.
-      const { name, message } = error as Error;
-      return name === 'Oneself' || name === 'OtherSettings' ? null : message;
+      const { name } = error as Error;
+      return name === 'Oneself' || name === 'OtherSettings' ? null : (error as Error);
     }
   }
 

@@ -213,7 +213,7 @@ export class NodeObject extends DurableObject<Env> {
       this.#startForClient().then(
         (host) => this.#admit(socket, host),
         (error: Error) => {
-          socket.wire.send(encodeRejection(error.message));
+          socket.wire.send(encodeRejection(error));
           socket.wire.close(CLOSE.later, 'the node failed to start');
         },
       );

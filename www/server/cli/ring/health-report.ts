@@ -1,6 +1,7 @@
 /** Puts the result of a health check into words, for `ring health`. */
 
 import type { NodeCheck, RingCheck } from '../../../shared/generated/api.ts';
+import { listed } from '../../../shared/prose.ts';
 import { fullText } from '../../../shared/refusal-text.ts';
 import { damageLine } from './damage.ts';
 import { count } from './progress.ts';
@@ -8,7 +9,6 @@ import { table } from './table.ts';
 
 export type Health = RingCheck & { ring: string };
 
-const listed = (names: string[]): string => new Intl.ListFormat('en-GB').format(names);
 const figure = (number: number): string => number.toLocaleString('en');
 const some = (parts: (string | false | null)[]): string[] => parts.flatMap((part) => part || []);
 

@@ -1,5 +1,7 @@
 /** Progress on standard error: one line that updates in a terminal, or a line a second in a log. */
 
+import { plural } from '../../../shared/prose.ts';
+
 export class Progress {
   #shownAt = performance.now();
 
@@ -18,7 +20,7 @@ export class Progress {
 
 /** Formats a number with its noun: "1 key", "2,000 keys". */
 export function count(number: number, noun: string): string {
-  return `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+  return `${number.toLocaleString('en')} ${plural(number, noun)}`;
 }
 
 export function percent(share: number): string {

@@ -55,6 +55,7 @@ const STATUS = {
     { tokens_per_node: 'integer', partitions: 'integer' },
   ),
   wire_version: 'integer',
+  is_cut_off: 'boolean',
   conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
   members: { type: 'array', items: MEMBER },
   reachable_replicas: 'integer',

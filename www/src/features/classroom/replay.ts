@@ -5,8 +5,6 @@ import type { Ring } from '../../engine/types';
 import { PRESENTER } from './link';
 import type { Recorder, Request } from './recorder';
 
-/** Where a real node's defaults differ from the simulator's (src/settings/peer.rs). */
-const REAL_DEFAULTS = { versioning: 'dotted', forward_puts: false, safe_recovery: true };
 /** The longest that a simulated request takes: with every node up, and with its timeout. */
 const REQUEST_MS = { healthy: 100, degraded: 1100 };
 /** Time after the last command for hinted handoff and repair. */
@@ -33,7 +31,7 @@ export function replayOf(recorder: Recorder, { n, r, w, quorum }: Settings, code
     version: 1,
     title: `Class ${code}: a replay on a simulated network`,
     seed: `class-${code}`,
-    config: { nodes, n: atMost(n), r: atMost(r), w: atMost(w), quorum, ...REAL_DEFAULTS },
+    config: { nodes, n: atMost(n), r: atMost(r), w: atMost(w), quorum, profile: 'production' },
     script,
     until_ms: Number(script.at(-1)?.at_ms) + SETTLE_MS,
   };

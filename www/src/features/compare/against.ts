@@ -2,6 +2,7 @@
 
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { versioningOf } from '../../state/profile';
 import type { KeptRun } from '../../state/runs';
 import { hasWorkload } from '../../state/shop';
 import { ADDED_MAX, type Design, designsOf, isSameDesign } from './designs';
@@ -31,13 +32,10 @@ export interface Against {
 const OWN = 'own';
 
 /** Of these a ring has one, and each other one is a run to be held against it. */
-const WORDS: readonly { name: string; is: string; all: readonly string[] }[] = [
-  { name: 'quorum', is: 'sloppy', all: ['sloppy', 'strict', 'primaries'] },
-  {
-    name: 'versioning',
-    is: 'vector-clock',
-    all: ['vector-clock', 'record-clock', 'dotted', 'last-write-wins'],
-  },
+const WORDS: readonly { name: string; all: readonly string[] }[] = [
+  { name: 'quorum', all: ['sloppy', 'strict', 'primaries'] },
+  { name: 'versioning', all: ['vector-clock', 'record-clock', 'dotted', 'last-write-wins'] },
+  { name: 'profile', all: ['paper', 'production'] },
 ];
 const FLAGS: readonly [string, string][] = [
   ['hinted_handoff', 'hinted handoff'],
@@ -76,8 +74,8 @@ export function choicesOf(app: Deps): Against[] {
     names,
     config: { [name]: value },
   });
-  const words = WORDS.flatMap(({ name, is, all }) => {
-    const now = String(config[name] ?? is);
+  const words = WORDS.flatMap(({ name, all }) => {
+    const now = name === 'versioning' ? versioningOf(config) : String(config[name] ?? all[0]);
     const others = all.filter((word) => word !== now);
     return others.map((word) => one(name, word, [now, word]));
   });

@@ -193,11 +193,14 @@ test('whatever the settings, one row is this run, and the five keep their meanin
   for (const own of [
     {},
     { quorum: 'strict' },
+    { profile: 'production' },
     ...Array.from({ length: 300 }, () => randomSettings(rng)),
   ]) {
     const designs = designsOf(own, []);
     expect(designs.filter(({ isThisRun }) => isThisRun).map(({ config }) => config)).toEqual([{}]);
-    const meanings = designs.slice(-5).map(({ config }) => {
+    const profile = (own as Config).profile === 'production' ? 'paper' : 'production';
+    expect(designs.at(-1)?.config).toEqual({ profile });
+    const meanings = designs.slice(-6, -1).map(({ config }) => {
       const { n = 3, r = 2, w = 2, quorum = 'sloppy', versioning }: Config = { ...own, ...config };
       return `${n}${r}${w} ${quorum}${versioning === 'last-write-wins' ? ' lww' : ''}`;
     });

@@ -1,5 +1,6 @@
-/** The rows of the table: five well-known designs, this run's, and those that the user has added. */
+/** The rows of the table: five well-known designs, this run's, its other profile, and the user's. */
 
+import { isProduction, versioningOf } from '../../state/profile';
 import { type Config, DEFAULT_DESIGN } from '../../state/shop';
 
 export interface Design {
@@ -25,7 +26,10 @@ const STANDARD: readonly [id: string, name: string, config: Config][] = [
   [LAST_WRITE_WINS, 'Last write wins', { versioning: LAST_WRITE_WINS, clock_entries_max: null }],
 ];
 
-const setting = (config: Config, name: string): unknown => config[name] ?? DEFAULT_DESIGN[name];
+const DEFAULTS: Config = { ...DEFAULT_DESIGN, profile: 'paper' };
+
+const setting = (config: Config, name: string): unknown =>
+  name === 'versioning' ? versioningOf(config) : (config[name] ?? DEFAULTS[name]);
 
 export const isSameDesign = (one: Config, other: Config): boolean =>
   Object.keys({ ...one, ...other }).every(
@@ -46,6 +50,14 @@ function detailOf(config: Config, changes: Config = {}): string {
   const others = Object.entries(changes).filter(([name]) => !(name in DEFAULT_DESIGN));
   const parts = [`N ${n}, R ${r}, W ${w}`, quorum, changes.versioning, settingsText(others)];
   return parts.filter(Boolean).join(', ');
+}
+
+/** Returns this run under the profile that it does not have. */
+function otherProfile(own: Config): Design {
+  const [id, name, detail] = isProduction(own)
+    ? ['paper', 'Paper', 'the paper’s rules']
+    : ['production', 'Production', 'the rules of live rings'];
+  return { id, name, detail, config: { profile: id }, isThisRun: false };
 }
 
 /** Exactly one of the rows is this run. All rows keep the settings that they do not name. */
@@ -72,7 +84,7 @@ export function designsOf(own: Config, added: readonly Config[]): Design[] {
     isThisRun: false,
     added: i,
   }));
-  return [...designs, ...users];
+  return [...designs, otherProfile(own), ...users];
 }
 
 /** Returns the two rows that the table's sentence is about. */

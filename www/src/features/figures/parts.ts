@@ -65,7 +65,4 @@ export const tintFor = (name: string): string => tintOf(name.charCodeAt(0) - 65)
 export const tag = (name: string): TemplateResult =>
   html`<span class="node-tag ${tintFor(name)}">${name}</span>`;
 
-const LIST = new Intl.ListFormat('en-GB');
-
-/** Returns a list such as "A, B and C". */
-export const listed = (items: readonly string[]): string => LIST.format(items);
+export { listed } from '../../../shared/prose.ts';

@@ -2,6 +2,7 @@
 
 import type { Fault } from '../../engine/types';
 import { hasLeft } from '../../state/members';
+import { isProduction } from '../../state/profile';
 import type { RunView } from '../../state/run-store';
 import { entriesSoFar, nounOf } from '../../state/shop';
 import type { Situation } from '../../ui/health-words';
@@ -42,6 +43,7 @@ export function situationOf(run: RunView): Situation | null {
     n: ring.n,
     noun: nounOf(run),
     entries: entriesSoFar(run),
+    isProduction: isProduction(run.source.config),
     hasHandoff: run.source.config?.hinted_handoff !== false,
     running: running.map(({ index }) => index),
     sides: sidesOf(ring.cuts, indices).map((side) => side.map(name)),

@@ -1,6 +1,7 @@
 /** Draws each client's requests as intervals, above what each replica stored. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
+import { listed } from '../../../shared/prose.ts';
 import type { HistoryState } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { seconds } from '../../state/text';
@@ -96,7 +97,7 @@ function quorums(run: RunView, highlight: Highlight): TemplateResult[] {
   return reads(highlight).map(([{ request, visits }, look]) => {
     const names = visits.map(({ node }) => run.nodeName(node)).sort();
     return html`<span class="quorum"><i class="visit ${look}"></i>${request.client ?? 'A client'}
-      read from ${new Intl.ListFormat('en-GB').format(names)}</span>`;
+      read from ${listed(names)}</span>`;
   });
 }
 

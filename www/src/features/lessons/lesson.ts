@@ -101,7 +101,7 @@ function offers(app: Deps): TemplateResult | typeof nothing {
   const shop = html`<button class="btn" @click=${ui.link({ subject: { kind: 'shop' }, view: '' })}
     >Explore: kill a node in a busy shop</button>`;
   const designs = html`<button class="btn" @click=${() => ui.guard(compareUnderPartition(app))}
-    >Compare five designs in a partition</button>`;
+    >Compare six designs in a partition</button>`;
   return html`<div class="offers">${LESSONS_WITH_SHOP.includes(number) ? shop : nothing}
     ${LESSONS_WITH_DESIGNS.includes(number) ? designs : nothing}
     ${number === LESSON_WITH_LAB ? lab : nothing}

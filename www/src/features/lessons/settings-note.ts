@@ -30,6 +30,7 @@ function nodes(value: unknown): string {
 }
 
 const PHRASES: Record<string, (value: unknown) => string> = {
+  profile: (name) => `${name || 'paper'} profile`,
   n: (n) => `N = ${n}`,
   r: (r) => `R = ${r}`,
   w: (w) => `W = ${w}`,

@@ -1,5 +1,6 @@
 /** The settings that a defence can change. */
 
+import { isProduction } from '../../state/profile';
 import type { Question } from './question';
 
 export type Value = string | number | boolean;
@@ -29,7 +30,8 @@ export function settingsOf({ config = {}, search }: Question): Setting[] {
   const quorums = [...new Set(['sloppy', 'strict', `${config.quorum ?? 'sloppy'}`])];
   const buffer = Number(config.write_buffer ?? 0);
   const isAboutForwarding = search.claim === 'single' || search.claim === 'writable';
-  const forwarding = setting('forward_puts', 'Write forwarding', true, onOff(true, false));
+  const forwards = !isProduction(config);
+  const forwarding = setting('forward_puts', 'Write forwarding', forwards, onOff(true, false));
   const repair = setting('read_repair', 'Read repair', true, [
     [true, 'after the reply'],
     ['blocking', 'blocking'],

@@ -75,6 +75,12 @@ export const GROUPS: Record<string, Field[]> = {
       },
     }),
   ],
+  Rules: [
+    field('profile', 'profile', {
+      preset: 'paper',
+      labels: { paper: 'paper: as published', production: 'production: as in live rings' },
+    }),
+  ],
   Clients: [
     field('coordination', 'routing', {
       preset: 'server',
@@ -101,7 +107,6 @@ export const GROUPS: Record<string, Field[]> = {
   ],
   Versions: [
     field('versioning', 'versioning', {
-      preset: 'vector-clock',
       labels: {
         'vector-clock': 'a vector clock per version',
         'record-clock': 'a vector clock per record',

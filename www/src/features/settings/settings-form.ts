@@ -10,7 +10,7 @@ import { hasWorkload, replay } from '../../state/shop';
 import { count, errorText } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { type Draft, type Field, GROUPS, type Path } from './fields';
-import { type Config, draftOf, type Refusal, refusalOf, scenarioOf } from './settings';
+import { type Config, draftOf, edited, type Refusal, refusalOf, scenarioOf } from './settings';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'playback'>;
 
@@ -143,7 +143,7 @@ export class SettingsForm {
   }
 
   #set(path: Path, value: string): void {
-    this.#draft[path] = value;
+    this.#draft = edited(this.#draft, path, value);
     this.#changed();
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FIELDS } from './fields';
-import { draftOf, refusalOf, scenarioOf } from './settings';
+import { draftOf, edited, refusalOf, scenarioOf } from './settings';
 
 const SCENARIO = {
   version: 1,
@@ -127,4 +127,13 @@ test('types, choices and bounds come from the schema, in the units of the form',
     'strict',
     'primaries',
   ]);
+});
+
+test('the production profile brings dotted versions, unless others were chosen', () => {
+  const chosen = (config: Record<string, string>, profile: string) =>
+    scenarioOf({ config }, edited(draftOf({ config }, {}), 'profile', profile), true).config;
+  expect(chosen({}, 'production')).toMatchObject({ profile: 'production', versioning: 'dotted' });
+  expect(chosen({ versioning: 'record-clock' }, 'production')?.versioning).toBe('record-clock');
+  expect(chosen({ profile: 'production' }, 'paper')).not.toHaveProperty('profile');
+  expect(draftOf({ config: { profile: 'production' } }, {}).versioning).toBe('dotted');
 });

@@ -4,6 +4,7 @@
  */
 
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { isProduction, versioningOf } from '../../state/profile';
 import { type Entry, nodeCount, ONE_TOKEN_MAX, SHOP, withPlacement } from '../../state/shop';
 import { typedNumber } from '../../state/typed-number';
 import { type Draft, FIELDS, type Field, type Path } from './fields';
@@ -37,12 +38,23 @@ export function draftOf(scenario: ScenarioJson, inForce: Draft): Draft {
     const value = read(config, path) ?? preset ?? inForce[path] ?? '';
     draft[path] = String(typeof value === 'number' ? value / scale : value);
   }
+  draft.versioning = versioningOf(config);
   if (Array.isArray(config.nodes)) draft.nodes = String(config.nodes.length);
   // The shop's tokens are evenly spaced, so they can be computed for any number of nodes.
   const hash_space = scenario.title === SHOP.title ? 'even' : 'given';
   if (config.hash_space) Object.assign(draft, { hash_space, 'partitioning.strategy': '' });
   const gossip = config.suspect_phi === undefined ? 'stale' : 'phi';
   return { ...draft, detector: config.failure_detection === 'local' ? 'local' : gossip };
+}
+
+/** Returns the draft with one value changed. A profile replaces the paper's versioning by its own. */
+export function edited(draft: Draft, path: Path, value: string): Draft {
+  const follows = path === 'profile' && draft.versioning === versioningOf();
+  return {
+    ...draft,
+    [path]: value,
+    ...(follows && { versioning: versioningOf({ profile: value }) }),
+  };
 }
 
 /** Text that is not a number is passed on unchanged, for the engine to validate. */
@@ -61,6 +73,7 @@ export function scenarioOf(scenario: ScenarioJson, draft: Draft, script: boolean
     write(config, field.path, field.when(draft) ? parse(field, draft[field.path]) : undefined);
   }
   write(config, 'failure_detection', draft.detector === 'local' ? 'local' : undefined);
+  if (!isProduction(config)) delete config.profile;
   // Nodes keep their names, weights and zones unless their number changes.
   if (Array.isArray(nodes) && (nodes.length === config.nodes || draft.hash_space === 'given'))
     config.nodes = nodes;

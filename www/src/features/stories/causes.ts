@@ -185,5 +185,10 @@ export function ofFailure(facts: Facts, request: TracedRequest): Cause[] {
       ...ofShortRing(facts, started_ms),
     ],
     handlers.flatMap((node) => obstacles(actions, [via, node], [started_ms, end])),
+    // A replica may answer a read, and then not acknowledge its blocking repair.
+    (request.is_read ? asked : []).flatMap(({ node }) => [
+      ...affecting(actions, ['full-disk'], [node, node], [started_ms, end]),
+      ...obstacles(actions, [via, node], [started_ms, end]),
+    ]),
   );
 }

@@ -17,6 +17,7 @@ const DESIGNS = [
   { r: 1, w: 1 },
   { r: 1, w: 3, quorum: 'strict' },
   { versioning: 'last-write-wins' },
+  { profile: 'production' },
 ];
 const FAULTS = {
   'one kill': [kill('E')],

@@ -292,6 +292,7 @@ export class Oracle {
       '^@ (?:do|does|has|have) not (?:respond|answered)',
       (nodes) => nodesIn(nodes).every((node) => this.#has(`sends ${node} a `)),
     ],
+    ['^@ finds? nothing, which does not count', (nodes) => !nodesIn(nodes).every(this.#isDown)],
     [
       '^@ ha\\w+ received it only',
       (nodes) => nodesIn(nodes).every((node) => this.#holders(node).length > 0),

@@ -12,6 +12,10 @@ const nodesOf = (calls: readonly TracedCall[]): number[] => calls.map(({ node })
 const answeredBy = ({ calls }: TracedRequest, at_ms: number): TracedCall[] =>
   calls.filter(({ answered_ms }) => (answered_ms ?? Infinity) <= at_ms);
 
+/** Returns whether a response had arrived by some time, whether or not it was counted. */
+export const hasResponded = ({ empty_ms, answered_ms }: TracedCall, at_ms: number): boolean =>
+  (empty_ms ?? answered_ms ?? Infinity) <= at_ms;
+
 const quorumName = ({ is_read, need }: TracedRequest): string => `${is_read ? 'R' : 'W'} = ${need}`;
 
 /** Returns the responses up to a time that count toward the quorum. */
@@ -86,14 +90,15 @@ function resultOf(facts: Facts, request: TracedRequest): string {
   const took = endOf(request) - started_ms;
   if (outcome === 'failed') {
     const answered = nodesOf(answeredBy(request, endOf(request)));
-    const silent = nodesOf(
-      request.calls.filter(
-        (call) =>
-          call.sent_ms < endOf(request) && !call.is_refused && !answered.includes(call.node),
-      ),
+    const uncounted = request.calls.filter(
+      (call) => call.sent_ms < endOf(request) && !call.is_refused && !answered.includes(call.node),
     );
+    const empty = nodesOf(uncounted.filter((call) => hasResponded(call, endOf(request))));
+    const silent = nodesOf(uncounted).filter((node) => !empty.includes(node));
     return sentences(
       silent.length > 0 && `${subject(silent, 'does', 'do')} not respond.`,
+      empty.length > 0 &&
+        `${subject(empty, 'finds', 'find')} nothing, which does not count while a replica may have a copy.`,
       `The ${is_read ? 'read' : 'write'} fails ${took ? `after ${duration(took)}` : 'at once'}: ${error.replace('only 0', 'no')}.`,
     );
   }
@@ -142,7 +147,7 @@ function rounds(facts: Facts, request: TracedRequest): [number, string][] {
     if (at_ms === first)
       return [at_ms, suspects ? `${suspects} It ${acts}.` : `${names(handler)} ${acts}.`];
     const silent = nodesOf(
-      calls.filter((call) => call.sent_ms < at_ms && (call.answered_ms ?? Infinity) > at_ms),
+      calls.filter((call) => call.sent_ms < at_ms && !hasResponded(call, at_ms)),
     );
     const lack = `has no ${request.is_read ? 'answer' : 'acknowledgement'} from ${names(...silent)}, so it`;
     return [

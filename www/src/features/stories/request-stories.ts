@@ -1,10 +1,11 @@
 /** The story of a request, for each outcome that it can have. */
 
 import type { TracedRequest } from '../../engine/types';
+import { isProduction } from '../../state/profile';
 import { shortened } from '../../state/text';
 import { ofFailure, ofMiss, ofOutage } from './causes';
 import { endOf, type Facts } from './facts';
-import { pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
+import { hasResponded, pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
 import { type Step, type Story, step } from './story';
 import { REASONS } from './strips';
 import {
@@ -39,11 +40,12 @@ function ruleOfMiss(facts: Facts, read: TracedRequest, version: number): string 
     const awaited = read.calls.flatMap(({ node }) =>
       replicas.includes(node) && !read.quorum.includes(node) ? node : [],
     );
-    const isDifferent = read.versions.length === 0 && awaited.length > 0;
+    const isDifferent =
+      !isProduction(facts.moment.config) && read.versions.length === 0 && awaited.length > 0;
     return sentences(
       'A sloppy quorum counts the answers of fallback nodes toward R, although they may never have seen the write.',
       isDifferent &&
-        `That is the paper’s rule; a live ring would wait for ${wordsOf(facts).names(...awaited)} first.`,
+        `That is the paper’s rule; the production profile would wait for ${wordsOf(facts).names(...awaited)} first.`,
     );
   }
   if (write && write.need + read.need <= n) {
@@ -67,7 +69,9 @@ export function staleRead(
   const holders = facts.holdersOf(version, end);
   const late = holders.filter((node) => read.quorum.includes(node));
   const down = holders.filter((node) => ofOutage(facts, node, end).length > 0);
-  const underWay = read.calls.flatMap(({ node, lost_ms }) => (lost_ms === null ? node : []));
+  const underWay = read.calls.flatMap((call) =>
+    call.lost_ms === null && !hasResponded(call, end) ? call.node : [],
+  );
   const slow = holders.filter(
     (node) => underWay.includes(node) && ![...late, ...down].includes(node),
   );

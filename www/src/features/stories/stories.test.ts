@@ -80,7 +80,22 @@ test(
   async () => {
     const { finder } = await shopAfter({}, 1000, kill('E'), kill('F'), kill('K'), 12_000);
     expect(textOf(await (await finder()).example('missing'))).toMatch(
-      /a live ring would wait for [DG] first.\nThe cause: you killed E and F at 1.0 s.$/,
+      /the production profile would wait for [DG] first.\nThe cause: you killed E and F at 1.0 s.$/,
+    );
+  },
+  SLOW,
+);
+
+test(
+  'in production two kills hide no cart, and a miss after a third is not blamed on the paper',
+  async () => {
+    const shop = await shopAfter({ profile: 'production' }, 1000, kill('E'), kill('F'), 12_000);
+    expect(await (await shop.finder()).example('missing')).toBeNull();
+    await shop.run(kill('G'), 20_000);
+    const failure = textOf(await (await shop.finder()).example('failed'));
+    expect(failure).toMatch(/\n[EFG, and]+ do(es)? not respond. .* nothing, which does not count/);
+    expect(textOf(await (await shop.finder()).example('missing'))).toMatch(
+      /may never have seen the write.\nThe cause/,
     );
   },
   SLOW,

@@ -1,5 +1,6 @@
 /** The phrases that all stories share: lists of nodes, the contents of carts, and causes. */
 
+import { listed } from '../../../shared/prose.ts';
 import type { TracedRequest } from '../../engine/types';
 import { shortened } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
@@ -12,7 +13,7 @@ const NAMES_MAX = 12;
 export function list(items: readonly string[]): string {
   const shown =
     items.length > NAMES_MAX ? [...items.slice(0, 5), `${items.length - 5} others`] : items;
-  return new Intl.ListFormat('en-GB').format(shown);
+  return listed(shown);
 }
 
 export const sentences = (...parts: (string | false | undefined)[]): string =>

@@ -1,0 +1,68 @@
+//! A node that has just started introduces itself to the other members, so that they stop
+//! suspecting it. Until one responds, a host's status does not count it as reachable.
+
+use crate::base::id::NodeId;
+use crate::base::time::{Instant, Span};
+use crate::node::Node;
+use crate::protocol::message::Outbox;
+
+/// The time between two rounds of introductions.
+const INTERVAL: Span = Span::from_ms(1_000);
+const NEVER: Instant = Instant(u64::MAX);
+
+#[derive(Clone, Debug)]
+pub(super) struct Arrival {
+    /// The members that have not responded since the first round.
+    unheard: Vec<NodeId>,
+    /// Zero before the first round.
+    next_round: Instant,
+}
+
+impl Arrival {
+    pub fn new(greets: bool) -> Arrival {
+        Arrival { unheard: Vec::new(), next_round: if greets { Instant::ZERO } else { NEVER } }
+    }
+
+    #[inline]
+    pub fn on_response(&mut self, from: NodeId) {
+        if !self.unheard.is_empty() {
+            self.unheard.retain(|&node| node != from);
+        }
+    }
+}
+
+impl Node {
+    /// Tells a new node that all members know that it is up, as at the start of a simulation.
+    pub(crate) fn skip_greetings(&mut self) {
+        self.arrival = Arrival::new(false);
+    }
+
+    /// Returns the members that are not suspected, but have not responded since the start.
+    pub(crate) fn unheard(&self) -> Vec<NodeId> {
+        self.arrival.unheard.iter().copied().filter(|&node| !self.is_suspected(node)).collect()
+    }
+
+    #[inline]
+    pub(super) fn greet_if_due(&mut self, now: Instant, out: &mut Outbox) {
+        if now >= self.arrival.next_round {
+            self.greet(now, out);
+        }
+    }
+
+    /// Repeats the introductions that were lost. Failure detection probes the suspected members.
+    #[cold]
+    fn greet(&mut self, now: Instant, out: &mut Outbox) {
+        let view = self.membership.view();
+        if !view.has_joined(self.id) {
+            return;
+        }
+        if self.arrival.next_round == Instant::ZERO {
+            let members = view.roster().nodes().iter().copied();
+            self.arrival.unheard = members.filter(|&node| node != self.id).collect();
+        }
+        self.arrival.next_round = now + INTERVAL;
+        for node in self.unheard() {
+            self.introduce(node, out);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+//! Each rule of the production profile has an effect, which ends when it alone is switched off.
+
+use super::*;
+use crate::data::view::Token;
+use crate::protocol::flow::{Kind, StepId};
+use crate::protocol::profile::{Profile, SWITCHED_OFF};
+
+const E: NodeId = NodeId(4);
+
+/// Makes a test of each function. The `match` fails to compile if a rule has none.
+macro_rules! effects {
+    ($($rule:ident: fn $name:ident() $effect:block)+) => {
+        const _: fn(Rule) = |rule| match rule {
+            // The simulator applies this one, so `sim::world::tests` checks it.
+            Rule::RefillEmptyDisk $(| Rule::$rule)+ => {}
+        };
+        $(#[test]
+        fn $name() {
+            let effects = [Some(Rule::$rule), None].map(|rule| {
+                SWITCHED_OFF.set(rule);
+                $effect
+            });
+            assert_eq!(effects, [false, true]);
+        })+
+    };
+}
+
+fn production(id: NodeId, change: fn(&mut Config)) -> Bench {
+    let mut config = Config { anti_entropy: false, ..Profile::Production.config() };
+    change(&mut config);
+    Bench::with(id, config)
+}
+
+fn version(writer: u32) -> Record {
+    let version = Version::new(Clock::new([(stranger(writer), 1)]), Content::default().into());
+    Siblings::record_under(Versioning::Dotted, version)
+}
+
+/// Returns D with two hints for C, which it sends one at a time.
+fn with_hints() -> Bench {
+    let mut bench = production(D, |config| config.limits.handoff_batch_max = 1);
+    for key in (0u8..).map(|byte| Key::new(&[byte])) {
+        let ring = bench.node.ring();
+        if ring.homes(ring.partition_of(key.position())) == [A, B, C] {
+            assert!(bench.node.store_hint(C, &key, &version(1), &mut bench.out));
+        }
+        if bench.node.hints.len() == 2 {
+            break;
+        }
+    }
+    bench
+}
+
+fn handoffs(sent: &[(NodeId, Message)]) -> Vec<(RequestId, Key)> {
+    let handoff = |(_, message): &(_, Message)| match message {
+        Message::Handoff { request, key, .. } => Some((*request, key.clone())),
+        _ => None,
+    };
+    sent.iter().filter_map(handoff).collect()
+}
+
+/// Waits for the next handoff, responds to it, and returns its key.
+fn answer_handoff(bench: &mut Bench, accepted: bool) -> Key {
+    let (request, key) = (0..500).find_map(|_| handoffs(&bench.pass(10)).pop()).unwrap();
+    bench.receive(C, Message::HandedOver { request, accepted });
+    key
+}
+
+/// Returns whether D accepts the partition of A, B and C when B leaves.
+fn accepts_offer(bench: &mut Bench) -> bool {
+    bench.input(Input::Admin(Admin::Leave { node: B }));
+    let ring = bench.node.ring();
+    let range = ring.range(ring.partition_of(key_at(A).position()));
+    bench.receive(B, Message::Offer { request: RequestId::default(), range, records: 1 });
+    bench.out.sends.iter().any(|(_, it)| matches!(it, Message::Confirm { accepted: true, .. }))
+}
+
+/// Returns a node whose clients have waited so long that it throttles its background work.
+fn throttled() -> Bench {
+    let mut bench = production(A, |_| {});
+    for ms in 0..=1_000 {
+        bench.now = Instant::ZERO + Span::from_ms(ms);
+        bench.node.admission.on_answer(bench.now, Span::from_ms(900));
+    }
+    bench.input(Input::Wakeup);
+    assert!(!bench.node.admission.is_open());
+    bench
+}
+
+effects! {
+    AdaptTimeouts: fn a_slow_replica_gets_more_time() {
+        let mut bench = production(A, |_| {});
+        bench.put(1, &key_at(A));
+        let request = bench.stores()[0].2;
+        bench.pass(90);
+        bench.receive(B, Message::Stored { request, refused: None });
+        bench.node.patience(B) > Span::from_ms(100)
+    }
+
+    TrustBusyNodes: fn a_node_that_has_just_responded_may_miss_requests() {
+        let mut bench = production(A, |_| {});
+        bench.receive(B, Message::Repaired { request: RequestId::default() });
+        for request in 1..4 {
+            bench.put(request, &key_at(A));
+            bench.pass(150);
+        }
+        !bench.node.is_suspected(B)
+    }
+
+    AwaitSlowReplicas: fn fallback_nodes_alone_do_not_report_a_key_as_missing() {
+        let mut bench = production(A, |_| {});
+        let op = Op::Get { key: key_at(B), r: Some(1) };
+        bench.input(Input::Request { client: ClientId(0), request: 1, op });
+        bench.now += Span::from_ms(100);
+        bench.input(Input::Wakeup);
+        bench.out.replies.is_empty()
+    }
+
+    FailHopelessPuts: fn a_put_fails_when_the_last_replica_has_refused_it() {
+        let mut bench = production(A, |_| {});
+        bench.put(1, &key_at(A));
+        for (from, _, request) in bench.stores() {
+            let refused = Some(FailureReason::TooManySiblings);
+            bench.receive(from, Message::Stored { request, refused });
+        }
+        failure(&bench.out.replies) == Some(FailureReason::Timeout)
+    }
+
+    GreetMembers: fn a_node_greets_the_members_until_they_respond() {
+        let mut bench = production(A, |_| {});
+        bench.receive(B, Message::Repaired { request: RequestId::default() });
+        let sent = bench.pass(1_999);
+        let probes = sent.iter().filter(|(_, message)| matches!(message, Message::Probe { .. }));
+        probes.map(|&(to, _)| to).eq([C, D, E])
+    }
+
+    RotateHintScan: fn a_refused_hint_does_not_starve_the_next() {
+        let mut bench = with_hints();
+        answer_handoff(&mut bench, false) != answer_handoff(&mut bench, false)
+    }
+
+    DrainHints: fn the_next_hint_follows_an_accepted_one_at_once() {
+        let mut bench = with_hints();
+        answer_handoff(&mut bench, true);
+        handoffs(&bench.out.sends).len() == 1
+    }
+
+    SetAsideRefusedHints: fn refused_hints_block_no_transfer() {
+        let mut bench = with_hints();
+        (0..2).for_each(|_| _ = answer_handoff(&mut bench, false));
+        accepts_offer(&mut bench)
+    }
+
+    RetryStrayHints: fn a_stray_hint_is_stored_once_its_key_has_room() {
+        let (mut bench, key) = (production(A, |_| {}), key_at(A));
+        bench.node.set_limits(1, 9, 9);
+        assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
+        assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
+        bench.input(Input::Wakeup);
+        bench.node.set_limits(2, 9, 9);
+        bench.pass(1_000);
+        bench.node.hints.get(D, &key).is_none()
+    }
+
+    IgnoreUndeliverableHints: fn without_handoff_hints_block_no_transfer() {
+        let mut bench = production(D, |config| config.hinted_handoff = false);
+        assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
+        accepts_offer(&mut bench)
+    }
+
+    NeverStartPartitionsEmpty: fn the_last_node_does_not_take_over_what_only_dead_ones_have() {
+        let mut bench = production(D, |_| {});
+        bench.pass(12_000);
+        [A, B, C, E].into_iter().for_each(|node| bench.input(Input::Admin(Admin::Leave { node })));
+        bench.pass(12_000);
+        !bench.node.is_home_of(&key_at(A))
+    }
+
+    RefillBeforeTransfer: fn a_refilling_node_offers_no_partition() {
+        let mut bench = production(A, |_| {});
+        bench.node.begin_refill(&mut bench.out);
+        bench.input(Input::Admin(Admin::Leave { node: A }));
+        !bench.out.sends.iter().any(|(_, message)| matches!(message, Message::Offer { .. }))
+    }
+
+    TransferAroundRefusedKeys: fn a_receiver_names_the_keys_that_it_cannot_merge() {
+        let (mut bench, key) = (production(D, |_| {}), key_at(A));
+        assert!(accepts_offer(&mut bench));
+        bench.node.set_limits(1, 9, 9);
+        let range = bench.node.ring().range(bench.node.ring().partition_of(key.position()));
+        for writer in [1, 2] {
+            let records = Rc::new(vec![(key.clone(), version(writer))]);
+            bench.receive(B, Message::Transfer { request: RequestId::default(), range, records });
+        }
+        bench.node.take_partial_chunk().is_some_and(|chunk| chunk.refused == [key])
+    }
+
+    BalanceReplicas: fn an_uneven_ring_is_balanced() {
+        let mut bench = production(A, |_| {});
+        bench.pass(2_000);
+        let mut entries = bench.node.view().membership().entries().clone();
+        let token = entries.tokens.iter_mut().find(|token| token.owner == E).unwrap();
+        *token = Token { version: token.version + 1, owner: D };
+        let view = View::of(entries).unwrap().into();
+        bench.receive(C, Message::View { view, asks: Asks::Nothing });
+        bench.pass(2_000);
+        bench.node.ring().tokens_of(E) == 1
+    }
+
+    ControlFlow: fn a_timeout_alone_resends_no_hint() {
+        handoffs(&with_hints().pass(2_500)).len() == 1
+    }
+
+    UnthrottleWhenIdle: fn an_idle_node_stops_throttling() {
+        let mut bench = throttled();
+        bench.pass(2_000);
+        bench.node.admission.is_open()
+    }
+
+    UnthrottleSaturatedLinks: fn a_saturated_link_ends_the_throttling() {
+        let mut bench = throttled();
+        bench.node.on_step_sent(bench.now, B, StepId { kind: Kind::Handoff, sequence: 7 }, 1 << 16);
+        bench.now += Span::from_ms(500);
+        bench.receive(B, Message::HandedOver { request: bench.node.request_id(7), accepted: true });
+        bench.node.admission.is_open()
+    }
+}

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { encodeRejection, throwIfRejection } from './rejection';
+
+test.each([
+  ['OtherSettings', 'any words', 'Conflict'],
+  ['OtherRelease', 'any words', 'Conflict'],
+  ['Error', 'the secret does not match', 'Error'],
+  // As release 0.6.0 sends it.
+  ['Error', 'the settings differ: w is 2 on A, but 3 on E', 'Conflict'],
+])('a rejection for %s (%s) arrives as %s', (sent, message, name) => {
+  const receive = () => throwIfRejection(encodeRejection({ name: sent, message }));
+  expect(receive).toThrow(expect.objectContaining({ name, message }));
+});
