@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { inRoot, root } from '../../tools/lib/paths.mjs';
 import { apiTests } from './api.mjs';
 import { gradescopeTests } from './gradescope.mjs';
+import { interfaceTests } from './interfaces/index.mjs';
 import { labTests } from './lab.mjs';
 import { progressTests } from './progress.mjs';
 import { ENV, installed, place, playsTheStory, run } from './support.mjs';
@@ -68,6 +69,7 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
 });
 
 apiTests(join(place, 'file'), run);
+interfaceTests(join(place, 'file/node_modules/dynamo-playground'));
 
 const PROGRAM = join(place, 'file/node_modules/dynamo-playground/lib/command.mjs');
 const TOO_LARGE = inRoot('tests/fixtures/limits/too-large.json');

@@ -1,0 +1,95 @@
+// The package may only add to the declarations, `--json` outputs and OpenAPI of the last release.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { inRoot, root } from '../../../tools/lib/paths.mjs';
+import { NO_GRACE } from '../../edge/support/members.mjs';
+import { folder, Program } from '../../edge/support/programs.mjs';
+import { Client, freePort, SECRET } from '../../edge/support/ring.mjs';
+import { declarationFacts, declarationsOf } from './declarations.mjs';
+import { openApiFacts, shapeFacts } from './json.mjs';
+
+const RELEASED = inRoot('tests/fixtures/released/interfaces-68ead2f.txt.gz');
+const SCENARIO = 'tests/package/interfaces/scenario.json';
+const COMMANDS = [
+  `run ${SCENARIO}`,
+  `futures ${SCENARIO} --from-ms=100 --at-ms=200 --runs=2 --ask={"converged":{}}`,
+  'search www/content/puzzles/07-the-coordinator.json',
+  'experiment gossip --nodes=30',
+  'experiment partitioning --rings=1',
+  'lab cart tests/fixtures/lab/two-sets.js --timeout=600',
+];
+const RING_COMMANDS = ['status', 'health', 'keys', 'stress --seconds=1 --clients=1'];
+
+/** Returns the sorted facts of the package in a folder. */
+async function factsOf(t, installed) {
+  const program = join(installed, 'lib/command.mjs');
+  const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: NO_GRACE };
+  const output = (line) => {
+    const args = [program, ...line.split(' '), '--json'];
+    const { stdout, stderr } = spawnSync(process.execPath, args, {
+      cwd: root,
+      env,
+      encoding: 'utf8',
+    });
+    assert.ok(stdout, `${line}: ${stderr}`);
+    return [...shapeFacts(`${/^([a-z]+ )+/.exec(line)[0]}--json`, JSON.parse(stdout))];
+  };
+  const address = `127.0.0.1:${await freePort()}`;
+  const flags = `node --ring r --name A --listen ${address} --n 1 --r 1 --w 1 --data`.split(' ');
+  await new Program(t, process.execPath, [program, ...flags, folder(t)], env).said(/Node A at/);
+  assert.equal((await new Client(`http://${address}/rings/r`).put('k', 'v')).status, 204);
+  const facts = [
+    ...openApiFacts('OpenAPI', await (await fetch(`http://${address}/openapi.json`)).json()),
+    ...RING_COMMANDS.flatMap((line) => output(`ring ${line} --url http://${address}`)),
+    ...COMMANDS.flatMap(output),
+    ...declarationsOf(installed),
+  ];
+  return [...new Set(facts)].sort();
+}
+
+/** `RECORD_INTERFACES=FILE` saves the facts of the `installed` package, for a new release. */
+export function interfaceTests(installed) {
+  test('the declarations, --json outputs and OpenAPI have all that was released', async (t) => {
+    const [facts, file] = [await factsOf(t, installed), process.env.RECORD_INTERFACES];
+    if (file) writeFileSync(file, gzipSync(facts.join('\n')), { flag: 'wx' });
+    const released = String(gunzipSync(readFileSync(RELEASED))).split('\n');
+    assert.ok(released.length > 2_000, `only ${released.length} facts were released`);
+    const current = new Set(facts);
+    assert.deepEqual(
+      released.filter((fact) => !current.has(fact)),
+      [],
+    );
+  });
+
+  test('a declaration loses a fact by a break, and none by an addition', () => {
+    const source = `interface Out { a: string; b?: 'x' | 'y' } interface Options { c?: number }
+      interface Unused { d: 1 } export declare function f(o: Options): Out;`;
+    const facts = (text) => declarationFacts({ 'a.d.ts': text }, { '.': 'a.d.ts' });
+    for (const [old, changed, isCompatible] of [
+      ['a: string', 'a: string; e: 1', true],
+      ["'y'", "'y' | 'z'", true],
+      ['c?: number', 'c?: number | string; e?: 1', true],
+      ['o: Options', 'o: Options, p?: 1', true],
+      ['d: 1', '', true],
+      ['a: string', 'a?: string', false],
+      ['a: string', 'a: string | null', false],
+      [" | 'y'", '', false],
+      ['c?: number', '', false],
+      ['c?: number', 'c?: number; e: 1', false],
+      ['o: Options', 'o: Options, p: 1', false],
+      ['export ', '', false],
+    ]) {
+      const after = facts(source.replace(old, changed));
+      assert.equal(
+        facts(source).every((fact) => after.includes(fact)),
+        isCompatible,
+        `${old} → ${changed}`,
+      );
+    }
+  });
+}
