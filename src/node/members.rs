@@ -168,6 +168,7 @@ impl Node {
         if asks == Asks::Receipt || asks == Asks::News && is_news {
             out.send(from, Message::View { view: mine.clone(), asks: Asks::Nothing });
         }
+        self.on_sender_view(from, theirs);
         self.on_receipt(from, theirs, out);
     }
 

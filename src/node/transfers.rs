@@ -28,6 +28,8 @@ pub(super) struct Moving {
     pub duties: Vec<Duty>,
     /// A home that has left and was asked whether it is up, and until when it may answer.
     pub asked_leaver: Option<(NodeId, Instant)>,
+    /// The nodes that may have passed the only replica of a partition to this one.
+    pub accepted_from: Vec<NodeId>,
 }
 
 impl Node {
@@ -57,6 +59,7 @@ impl Node {
         self.moving.transfers.resume(&|to| self.flow.links.may_retry(now, to));
         self.tell(self.moving.transfers.passed().iter().map(|&(_, to)| to).collect(), out);
         self.ask_a_leaver(now, out);
+        self.ask_senders(out);
         self.plan_transfers(now, out);
         self.settle(now, out);
     }
@@ -92,6 +95,7 @@ impl Node {
     pub(super) fn plan_transfers(&mut self, now: Instant, out: &mut Outbox) {
         if self.is_replanning {
             self.redirect_hints(out);
+            self.forget_finished_senders();
             self.is_replanning = false;
         }
         let (ring, id) = (self.membership.view().ring(), self.id);
@@ -103,6 +107,7 @@ impl Node {
         self.moving.transfers.want(routes.collect());
         let is_quiet = !self.ring().is_moving()
             && duties.is_empty()
+            && !self.awaits_senders()
             && self.moving.transfers.passed().is_empty();
         if is_quiet {
             self.timers.transfer = None;
@@ -309,11 +314,12 @@ impl Node {
         let has_room = |target| !self.flow.links.get(target).is_some_and(Link::is_full);
         let hints = self.hints.targets().filter(|&(target, _)| has_room(target));
         let hints = hints.flat_map(|(_, records)| records.keys());
-        let mut hints = hints.filter(|key| !self.handoff.refused.contains_key(key));
+        let hints = hints.filter(|key| !self.handoff.refused.contains_key(key));
         let may_wait =
             self.config.hinted_handoff || !self.config.follows(Rule::IgnoreUndeliverableHints);
         let has_hints =
-            may_wait && hints.any(|key| Some(ring.partition_of(key.position())) == ours);
+            hints.map(|key| ring.partition_of(key.position())).any(|it| Some(it) == ours)
+                && may_wait;
         let stays = |ours| ring.targets(ours).contains(&from);
         let is_home = ours.is_some_and(|ours| ring.is_home(ours, self.id));
         let accepted = ours
@@ -321,6 +327,7 @@ impl Node {
             .is_some_and(|ours| self.moving.transfers.accept(from, ours, is_home, max));
         if let Some(ours) = ours.filter(|_| accepted) {
             self.moving.transfers.on_given_back(ours, from);
+            self.note_accepted(ours, from);
         }
         out.send(from, Message::Confirm { request, accepted });
         if !is_ours {

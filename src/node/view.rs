@@ -78,6 +78,7 @@ impl<'n> NodeView<'n> {
         self.node.membership.own_row().is_none()
             && self.store().is_empty()
             && self.hints().is_empty()
+            && !self.node.awaits_senders()
             && self.membership().member(self.node.id).is_some()
             && self.node.members.told == Some(self.membership().digest())
     }

@@ -45,6 +45,9 @@ pub(crate) enum Rule {
     IgnoreUndeliverableHints,
     /// Only a replica passes a partition on. An empty one would report stored keys as missing (D9).
     NeverStartPartitionsEmpty,
+    /// A leaving node that has accepted a partition's only replica runs until the sender knows of
+    /// the leave, because the partition may already be its own (D9).
+    AwaitAcceptedPartitions,
     /// A refilling node passes no partition on. Its successor would not know what it lacks (D9).
     RefillBeforeTransfer,
     /// A transfer goes around a key with too many siblings, so that one key blocks no join (D7).

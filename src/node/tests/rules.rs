@@ -11,8 +11,8 @@ const E: NodeId = NodeId(4);
 macro_rules! effects {
     ($($rule:ident: fn $name:ident() $effect:block)+) => {
         const _: fn(Rule) = |rule| match rule {
-            // The simulator applies this one, so `sim::world::tests` checks it.
-            Rule::RefillEmptyDisk $(| Rule::$rule)+ => {}
+            // These need a whole ring, so `sim::world::tests` checks them.
+            Rule::RefillEmptyDisk | Rule::AwaitAcceptedPartitions $(| Rule::$rule)+ => {}
         };
         $(#[test]
         fn $name() {

@@ -6,6 +6,7 @@ use crate::api::health::HealthStatus;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::protocol::profile::{Profile, Rule, SWITCHED_OFF};
+use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 
@@ -69,4 +70,23 @@ fn a_transfer_goes_around_a_key_that_its_receiver_refuses() {
     world.run_to_end();
     assert!(!world.ring().is_moving());
     assert_eq!(world.replicas(NodeId(0)).len(), 1, "the sender keeps the refused key");
+}
+
+#[test]
+fn a_leaving_node_strands_no_partition_that_it_has_accepted() {
+    // The network partition begins at every moment of A's transfers to B.
+    let finishes = |cut_ms: u32| {
+        let script = json!([
+            { "at_ms": 100, "leave": { "node": "A" } },
+            { "at_ms": cut_ms, "cut": { "from": ["A"], "to": ["B", "C"], "one_way": true } },
+            { "at_ms": 1_000, "leave": { "node": "B" } },
+            { "at_ms": 20_000, "heal": {} },
+        ]);
+        let world = world(json!({ "nodes": 3, "n": 1 }), script, 60e3);
+        !world.ring().is_moving() && world.machine_state(NodeId(1)) == MachineState::Left
+    };
+    for rule in [Some(Rule::AwaitAcceptedPartitions), None] {
+        SWITCHED_OFF.set(rule);
+        assert_eq!((100..400).step_by(3).all(finishes), rule.is_none(), "without {rule:?}");
+    }
 }
