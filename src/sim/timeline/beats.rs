@@ -52,6 +52,8 @@ const REPEAT: Span = Span::from_ms(3_000);
 const SLICE_EVENTS: u64 = 2_000;
 /// A look ahead plays no more than this.
 const EVENTS_MAX: u64 = 400_000;
+/// A step gathers repeats over at most this many events. Under load they may never end.
+const REPEAT_EVENTS_MAX: u64 = 10_000;
 /// Requests that overlap are one beat, up to so many.
 const REQUESTS_MAX: usize = 8;
 
@@ -244,6 +246,8 @@ impl Ahead {
 
     /// A fault, a change of belief, or anything else that happens at once, with its repeats.
     fn change(mut self, present: &World, opening: u64, topic: Topic) -> Option<Beat> {
+        self.world.log_mut().forget_nothing();
+        self.last_event = self.last_event.min(self.world.events() + REPEAT_EVENTS_MAX);
         let at = self.event(opening).at;
         let messages = self.messages_behind(opening);
         let mut events = vec![opening];
@@ -421,6 +425,23 @@ mod tests {
         again.seek(Instant::ZERO);
         assert_eq!(told(&mut straight), told(&mut again));
         assert_eq!(straight.world().digest(), again.world().digest());
+    }
+
+    #[test]
+    fn a_step_ends_although_its_repeats_outlast_the_log() {
+        let mut timeline = timeline(
+            r#"{ "at_ms": 0, "shop": { "carts": 120, "requests_per_second": 100 } },
+            { "at_ms": 1000, "cut": { "from": ["A", "B", "C"], "to": ["D", "E", "F"] } }"#,
+        );
+        timeline.advance(Instant::ZERO + Span::from_ms(15_000), u64::MAX);
+        let mut longest = 0;
+        for _ in 0..5 {
+            let step = next(timeline.world()).expect("the shoppers go on");
+            assert!(step.events.iter().all(|&id| step.ahead.log().get(id).is_some()));
+            longest = longest.max(step.ahead.events() - timeline.world().events());
+            timeline.advance(step.to, u64::MAX);
+        }
+        assert!((REPEAT_EVENTS_MAX..2 * REPEAT_EVENTS_MAX).contains(&longest), "{longest}");
     }
 
     #[test]

@@ -55,6 +55,7 @@ export class Checks {
     const skipped = process.env.WALK_SKIP?.split(',') ?? [];
     for (const [name, check] of Object.entries(checks))
       if (!skipped.includes(name)) await test.step(name, async () => check());
+    expect(await page.getByText(/^\s*The engine stopped/).count(), 'engine panics').toBe(0);
     expect(this.#errors, 'page errors').toEqual([]);
     this.#confirmed.add(text);
     return sight;
