@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
+import { isProduction } from '../state/profile';
 import type { RunView } from '../state/run-store';
 import { isShop } from '../state/shop';
 import { current, header, placeLink } from '../ui/header';
@@ -76,6 +77,7 @@ function modesOf({ snap, source, versioning }: RunView): string {
   const off = Object.entries(REPAIRS).filter(([name]) => source.config?.[name] === false);
   const repairs = off.length > 1 ? `${off.length} repairs` : off[0]?.[1];
   const modes = [snap?.ring.quorum, versioning === 'last-write-wins' && 'last write wins'];
+  if (isProduction(source.config)) modes.push('production');
   return [...modes, repairs && `${repairs} off`].filter(Boolean).join(', ');
 }
 
