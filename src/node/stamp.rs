@@ -108,7 +108,8 @@ impl Node {
         }
         let has_room = self.floors.len() < self.config.limits.floors_max;
         if has_room || self.floors.contains_key(key) {
-            let floor = self.floors.or_insert_with(key.clone(), u64::default);
+            // A key's own floor replaces the common one, so it must not start lower.
+            let floor = self.floors.or_insert_with(key.clone(), || self.identity.counter_floor);
             *floor = (*floor).max(counter);
             out.writes.push(Write::Floor { key: key.clone(), counter: *floor });
         } else if counter > self.identity.counter_floor {
