@@ -1,4 +1,4 @@
-// Explore: an animation of a recovery, and a labelled screenshot.
+// Explore: an animation of a recovery, the table of designs, and a labelled screenshot.
 
 import { label, saveGif, savePng } from './save.mjs';
 
@@ -8,6 +8,7 @@ const START_MS = 3000;
 
 export async function record(browser, url) {
   await recovery(await openShop(browser, url, 640));
+  await designs(await openShop(browser, url, 720));
   await labelled(await openShop(browser, url, 720));
 }
 
@@ -57,6 +58,19 @@ async function recovery(page) {
   while ((await page.getByTestId('status').innerText()) !== 'Recovered') await pass(FRAME_MS);
   await capture(4000);
   await saveGif(frames, 'recovery');
+  await page.close();
+}
+
+async function designs(page) {
+  const press = (name) => page.getByRole('button', { name, exact: true }).click();
+  await page.getByText(/^Things to try/).click();
+  await press('Split the ring');
+  await press('Split it in half');
+  await seek(page, START_MS + 20_000);
+  await press('Compare designs');
+  const table = page.locator('.designs[aria-busy=false]');
+  await table.getByText(/fewer failed requests/).waitFor();
+  await savePng(page, 'designs', { clip: await table.boundingBox() });
   await page.close();
 }
 

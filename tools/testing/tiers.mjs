@@ -94,6 +94,7 @@ export const TIERS = {
       spec('scenarios/own', 'a file is dropped'),
       spec('scenarios/share', 'whoever opens the link'),
       spec('scenarios/share', 'a link of an earlier release opens'),
+      spec('site/demonstration'),
       spec('site/embed', 'three elements and a frame'),
       spec('site/face'),
       spec('site/webkit'),

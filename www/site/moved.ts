@@ -28,6 +28,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'd19-an-observer-checks-the-vector-clocks':
       'deviations.html#d19-a-checker-verifies-the-vector-clocks',
   },
+  'embedding.html': { 'supported-browsers': 'testing.html#supported-browsers' },
   'index.html': {
     'learn-and-teach': 'contents.html#learn-and-teach',
     simulate: 'contents.html#simulate',
@@ -48,6 +49,17 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
   'page.html': { 'the-lesson-runner': 'page.html#layers', views: 'contributing.html#add-a-part' },
   'performance.html': {
     instructions: 'performance.html#the-standard-workloads',
+    search: 'performance.html#growth-with-nodes-and-keys',
+    'the-linearizability-check': 'performance.html#growth-with-nodes-and-keys',
+    'the-live-ring': 'performance.html#a-real-ring',
+    'the-health-check': 'performance.html#a-real-ring',
+    'export-and-import': 'performance.html#a-real-ring',
+    'a-class': 'performance.html#a-real-ring',
+    'frames-of-the-page': 'performance.html#the-page',
+    'the-shop': 'performance.html#the-page',
+    'the-page-at-rest': 'performance.html#the-page',
+    'enter-a-problem': 'performance.html#the-page',
+    'load-time': 'performance.html#the-page',
     'an-hour-of-faults': 'testing.html#soak-tests',
   },
   'practice.html': { 'adding-a-kind': 'practice.html#questions' },

@@ -15,6 +15,8 @@ const NAMED_PAGES: Record<string, string> = {
 };
 /** Code, which is matched only to be skipped, or the target of a link. */
 const CODE_OR_LINK = /```[\s\S]*?```|`[^`]*`|\]\(([^)\s#:]+)(#[^)\s]*)?\)/g;
+/** In the repository, links into the playground lead to `npm start`. On a site they stay on it. */
+const LOCAL_PLAYGROUND = /^(\[\w+\]: )http:\/\/127\.0\.0\.1:5173\//gm;
 
 export const readText = (path: string): string =>
   readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n');
@@ -44,7 +46,7 @@ export function relink(page: string, text: string): { markdown: string; targets:
     targets.push(target);
     return `](${publishedAs(target)}${isPage(target) ? anchor : ''})`;
   });
-  return { markdown, targets };
+  return { markdown: markdown.replace(LOCAL_PLAYGROUND, '$1../'), targets };
 }
 
 /** A Markdown page that shows a source file, or lists a folder. */

@@ -11,8 +11,7 @@ pub const DOMINANCE: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.4",
     says: "a write supersedes only versions that its client had seen",
-    promised: "with `dotted`, until a disk is rolled back without `safe_recovery`; otherwise \
-         violations are only counted",
+    promised: "with `dotted`, until a disk is rolled back without `safe_recovery`",
 };
 
 pub const SIBLINGS: Rule = Rule {
@@ -20,8 +19,7 @@ pub const SIBLINGS: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.4",
     says: "a write supersedes every version that its client had seen",
-    promised: "with `dotted`, until a disk is rolled back or a context is pruned; otherwise \
-        violations are only counted",
+    promised: "with `dotted`, until a disk is rolled back or a context is pruned",
 };
 
 /// A backup or a pruned context can bring a superseded version back as a sibling.

@@ -13,10 +13,8 @@ pub const RULE: Rule = Rule {
     class: CheckClass::Always,
     paper: "§4.5",
     says: "if R + W > N, a read sees every write that was acknowledged before it began",
-    promised: "with a `strict` or `primaries` quorum, as long as acknowledged writes survive. Not \
-         after a node replaces a lost replica (D9), or after the loss of a disk that recorded \
-         partition moves. Not for a write that was followed by the loss of a disk or write \
-         buffer, or for a key whose vector clock has lost a version",
+    promised: "with a `strict` or `primaries` quorum, as long as acknowledged writes survive; see \
+        [Exceptions](#exceptions)",
 };
 
 /// A get that was answered.

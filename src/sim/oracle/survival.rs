@@ -11,10 +11,7 @@ pub const RULE: Rule = Rule {
     class: CheckClass::Always,
     paper: "§2.3",
     says: "every acknowledged version, or a version that supersedes it, is on some disk",
-    promised: "with `vector-clock` and `dotted`; with `record-clock`, until a clock is truncated. \
-        Not after a disk is rolled back, except with `dotted` and `safe_recovery`. Not for a \
-        write if enough disks or write buffers were later lost or rolled back to destroy all its \
-        replicas",
+    promised: "except with `last-write-wins`; see [Exceptions](#exceptions)",
 };
 
 /// Whether anything is promised. The greatest stamp promises nothing to the other writes; a

@@ -73,9 +73,8 @@ pub const END_CHECKS: &[EndCheck] = &[
             "operations-succeed-again",
             "§2.3",
             "every read and write sent to a member succeeds",
-            "from 45 seconds after a heal. There must be enough members for R and W, links and \
-             disks must be fast enough for `request_timeout_ms`, every departure must be known \
-             to some node, and no record may be full. Not with `suspect_phi`",
+            "from 45 seconds after a heal, if the ring can settle, has R and W members, and has \
+             links and disks fast enough for `request_timeout_ms`. Not with `suspect_phi`",
         ),
         is_armed: |world| asked_again(world).next().is_some() && can_agree(world),
         judge: operations_succeed_again,
@@ -116,8 +115,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "suspicions-end",
             "§4.8.3",
             "no node suspects a node that is up",
-            "65 seconds after a heal, if every departure is known to some node. Not with \
-             `suspect_phi`, which allows false positives by design",
+            "once settled, even with full records. Not with `suspect_phi`, which errs by design",
         ),
         is_armed: |world| {
             let is_by_chance = world.setup().config.suspect_phi.is_some();
@@ -130,8 +128,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "hints-go-home",
             "§4.6",
             "no node holds a hint",
-            "65 seconds after a heal, with `hinted_handoff`, if every departure is known to some \
-             node and no record is full",
+            "once settled, with `hinted_handoff`",
         ),
         is_armed: |world| {
             let has_hints = world.counters().hints_stored > 0;
@@ -145,8 +142,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "§4.8.1",
             "all members agree on the ring, no partition is moving, and departed nodes have \
              stopped",
-            "65 seconds after a heal, if every departure is known to some node and no record is \
-             full",
+            "once settled",
         ),
         is_armed: can_agree,
         judge: all_know_the_same_ring,
@@ -156,8 +152,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "records-are-at-home",
             "§4.9",
             "every record is stored on its replicas and nowhere else",
-            "65 seconds after a heal, if partitions have moved, every departure is known to some \
-             node and no record is full",
+            "once settled, if partitions have moved",
         ),
         is_armed: |world| world.counters().homes_passed > 0 && can_agree(world),
         judge: records_are_at_home,
@@ -167,8 +162,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "replicas-agree",
             "§4.7",
             "all replicas of a key hold the same record",
-            "65 seconds after a heal, with `anti_entropy`, once every pair of members has had \
-             time to compare, if every departure is known to some node and no record is full",
+            "once settled, with `anti_entropy`, if all members have had time to compare",
         ),
         is_armed: |world| all_have_compared(world) && can_agree(world),
         judge: World::convergence,
@@ -208,11 +202,8 @@ pub const END_CHECKS: &[EndCheck] = &[
             "one-writer-is-linearizable",
             "§4.5",
             "the requests for a key are linearizable",
-            "with blocking read repair, a `strict` or `primaries` quorum and R + W > N, without \
-             `forward_puts`, a write buffer or a truncated vector clock. Each write must have the \
-             previous write's context and be sent once, and none may be a delete. Until a disk \
-             is lost or rolled back, or a node joins or leaves; with `last-write-wins`, until a \
-             wall clock is skewed",
+            "with blocking read repair, a `strict` or `primaries` quorum and R + W > N; see \
+             [Exceptions](#exceptions)",
         ),
         is_armed: linearizable::is_armed,
         judge: linearizable::judge,

@@ -4,24 +4,20 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use dynamo_playground::sim::oracle::{CheckClass, RULES, Rule};
+use dynamo_playground::sim::oracle::{RULES, Rule};
 use dynamo_playground::sim::swarm::judge::END_CHECKS;
 
 const BEGIN: &str = "<!-- invariants: made by INVARIANTS=write cargo test --test simulation -->\n";
 const END: &str = "<!-- invariants end -->\n";
 
 fn table() -> String {
-    let mut text =
-        String::from("| invariant | § | what holds | when it is promised |\n|---|---|---|---|\n");
-    let end_rules = END_CHECKS.iter().map(|check| check.rule);
-    for rule in RULES.iter().copied().chain(end_rules) {
-        let Rule { name, class, paper, says, promised } = rule;
-        let class = match class {
-            CheckClass::Always => "",
-            CheckClass::Eventually => " (in the end)",
-            CheckClass::NotPromised => " (counted)",
-        };
-        let _ = writeln!(text, "| `{name}`{class} | {paper} | {says} | {promised} |");
+    let end_rules = END_CHECKS.iter().map(|check| check.rule).collect::<Vec<_>>();
+    let mut text = String::new();
+    for (when, rules) in [("throughout", &RULES[..]), ("at the end", &end_rules[..])] {
+        let _ = writeln!(text, "\n| checked {when} | § | what holds | when |\n|---|---|---|---|");
+        for Rule { name, paper, says, promised, .. } in rules {
+            let _ = writeln!(text, "| `{name}` | {paper} | {says} | {promised} |");
+        }
     }
     text
 }
