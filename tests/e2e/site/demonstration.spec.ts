@@ -27,8 +27,10 @@ test('the kill costs nothing, and its recovery leads on to the partition', async
   expect(await counts(page, 'failed', 'stale', 'missing')).toEqual([0, 0, 0]);
   await expect(ring.button('Restart E')).toBeVisible();
   await follow(page, 'The hints are handed off', /Recovered\s+in \d\.\d s.*\d hints delivered/s);
-  await ring.button('Next thing to try').click();
-  await expect(ring.button('Split it in half')).toBeVisible();
+  await ring.button('Partition…').click();
+  for (const name of 'ABCDEF') await ring.button(`Side of node ${name}`).click();
+  await ring.button('Partition').click();
+  await expect(page.locator('.health')).toContainText('A to F are cut off from G to L');
 });
 
 test('the partition makes about half of the reads stale', async ({ page }) => {
