@@ -202,8 +202,10 @@ test('the ring follows the window after a figure and Back', async ({ page }) => 
   const ring = page.locator('.view > svg.ring');
   await expect(ring).toBeVisible();
   await page.getByRole('button', { name: /^Course/ }).click();
+  await expect(page).toHaveURL(/course/);
   await page.getByRole('button', { name: /^Find the difference/ }).click();
   await expect(page.locator('.finding')).toBeVisible();
+  await expect(page).toHaveURL(/view=difference/);
   await page.evaluate(() => history.go(-2));
   await expect(ring).toBeVisible();
   await page.setViewportSize({ width: 1280, height: 600 });

@@ -77,5 +77,8 @@ for (const first of ['the first minute', 'the shop']) {
     await face(page, (playground) => playground.ready);
     await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
     await expect(page).toHaveURL('/?lesson=1');
+    await page.goBack();
+    await expect(page).toHaveURL(first === 'the shop' ? '/?explore' : '/');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeHidden();
   });
 }

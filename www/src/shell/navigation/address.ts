@@ -54,9 +54,11 @@ export class Address {
     const hasFailed = this.#linked === undefined && ui.notice !== '';
     this.#linked ??= shown;
     const url = path + (shown === this.#linked ? this.#hash : '');
-    const how = this.#entryKey === null || this.#entryKey === this.#key ? 'replace' : 'push';
+    // A place that the user has left before it opened keeps its entry too.
+    const leftEarly = this.router.wasInterrupted && path !== location.pathname + location.search;
+    const isNew = this.#entryKey === null ? leftEarly : this.#entryKey !== this.#key;
     try {
-      if (!hasFailed) history[`${how}State`](entry, '', url);
+      if (!hasFailed) history[isNew ? 'pushState' : 'replaceState'](entry, '', url);
     } catch {
       // A sandboxed frame may not change its address.
     }
@@ -89,5 +91,6 @@ export class Address {
     const to = destinationAt(app, router.visits, paramsIn(location.search), state ?? {});
     [this.#entryKey, this.#written] = [null, ''];
     app.ui.guard(router.go(to.page ? { page: to.page } : to));
+    router.wasInterrupted = false;
   };
 }

@@ -28,6 +28,8 @@ const isFinished = ({ run: { reading } }: Visit): boolean =>
   reading?.phase === 'over' && reading.at + 1 === reading.scenario.guide?.length;
 
 export class Router {
+  /** Set when a destination is chosen while another is still opening. Back and Forward clear it. */
+  wasInterrupted = false;
   readonly #queue = new CommandQueue();
   #latest: Destination = {};
   #pending = 0;
@@ -64,6 +66,7 @@ export class Router {
     const { ui } = this.app;
     const { page, ...stage } = to;
     this.#latest = to;
+    this.wasInterrupted ||= this.isBusy;
     this.#pending += 1;
     this.surface.closePanels();
     if (to.run !== undefined) this.#queue.clear();
