@@ -90,6 +90,20 @@ async function checkCompare(page: Page, scenario: { config: object }) {
   );
 }
 
+/** A run with a workload has the table of designs, which counts only from its first fault. */
+async function checkDesigns(page: Page, load: Json) {
+  await showView(page, 'Compare');
+  await expect(page.locator('.designs[aria-busy=false]')).toBeVisible(LONG);
+  const cell = page
+    .getByRole('row', { name: /this run/i })
+    .locator('td')
+    .nth(1);
+  const [, reads = ''] = /of ([\d,]+)/.exec(await cell.innerText()) ?? [];
+  const share = Number(reads.replaceAll(',', '')) / load.reads.count;
+  expect(share).toBeGreaterThan(0);
+  expect(share).toBeLessThanOrEqual(1);
+}
+
 async function checkFutures(page: Page, scenario: object, from_ms: number, at_ms: number) {
   await showView(page, 'Futures');
   await expect(region(page, 'Futures').getByRole('status')).toHaveText(/^400 futures/, LONG);
@@ -137,7 +151,7 @@ for (const { id, scenario: guided } of SCENARIOS.filter(isChosen)) {
     expect(await face(page, (playground) => playground.digest())).toBe(result.digest);
     await checkViews(page, scenario, result);
     await checkSearch(page, scenario);
-    await checkCompare(page, scenario);
+    await (result.load ? checkDesigns(page, result.load) : checkCompare(page, scenario));
 
     await showView(page, 'Ring');
     const last_ms = result.expects.at(-1).at_ms;
