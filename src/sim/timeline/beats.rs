@@ -429,19 +429,23 @@ mod tests {
 
     #[test]
     fn a_step_ends_although_its_repeats_outlast_the_log() {
-        let mut timeline = timeline(
-            r#"{ "at_ms": 0, "shop": { "carts": 120, "requests_per_second": 100 } },
-            { "at_ms": 1000, "cut": { "from": ["A", "B", "C"], "to": ["D", "E", "F"] } }"#,
-        );
-        timeline.advance(Instant::ZERO + Span::from_ms(15_000), u64::MAX);
-        let mut longest = 0;
-        for _ in 0..5 {
-            let step = next(timeline.world()).expect("the shoppers go on");
-            assert!(step.events.iter().all(|&id| step.ahead.log().get(id).is_some()));
-            longest = longest.max(step.ahead.events() - timeline.world().events());
-            timeline.advance(step.to, u64::MAX);
+        let shop = Scenario::parse(include_str!("../../../www/content/shop.json")).unwrap();
+        let mut timeline = Timeline::new(shop);
+        let cut = r#"{ "cut": { "from": ["A", "B", "C", "D", "E", "F"],
+            "to": ["G", "H", "I", "J", "K", "L"] } }"#;
+        for (ms, command) in [
+            (10_000, r#"{ "crash": { "node": "E" } }"#),
+            (25_000, r#"{ "restart": { "node": "E" } }"#),
+            (30_000, cut),
+        ] {
+            timeline.advance(Instant::ZERO + Span::from_ms(ms), u64::MAX);
+            timeline.command(command).unwrap();
         }
-        assert!((REPEAT_EVENTS_MAX..2 * REPEAT_EVENTS_MAX).contains(&longest), "{longest}");
+        timeline.advance(Instant::ZERO + Span::from_ms(50_000), u64::MAX);
+        let step = next(timeline.world()).expect("the shoppers go on");
+        assert!(step.events.iter().all(|&id| step.ahead.log().get(id).is_some()));
+        let events = step.ahead.events() - timeline.world().events();
+        assert!((REPEAT_EVENTS_MAX..2 * REPEAT_EVENTS_MAX).contains(&events), "{events}");
     }
 
     #[test]

@@ -13,7 +13,7 @@ const END: &str = "<!-- invariants end -->\n";
 fn table() -> String {
     let end_rules = END_CHECKS.iter().map(|check| check.rule).collect::<Vec<_>>();
     let mut text = String::new();
-    for (when, rules) in [("throughout", &RULES[..]), ("at the end", &end_rules[..])] {
+    for (when, rules) in [("throughout", RULES), ("at the end", &end_rules[..])] {
         let _ = writeln!(text, "\n| checked {when} | § | what holds | when |\n|---|---|---|---|");
         for Rule { name, paper, says, promised, .. } in rules {
             let _ = writeln!(text, "| `{name}` | {paper} | {says} | {promised} |");
