@@ -139,6 +139,8 @@ test('a ring keeps the settings of Start over, and new nodes take them', async (
   await page.reload();
   const settings = 'N = 2, R = 2, W = 1, last write wins, strict quorum';
   await expect(page.getByText(settings)).toBeVisible(SLOW);
+  // The health panel moves the button when it appears.
+  await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
   await page.getByRole('button', { name: 'Add a worker' }).click();
   await expect(live.node('G')).toBeVisible(SLOW);
   const tab = await Tab.open(context, await new Tab(page).invitation());
