@@ -36,7 +36,7 @@ test('the kill costs nothing, and its recovery leads on to the partition', async
 test('the partition makes about half of the reads stale', async ({ page }) => {
   await follow(page, 'about half of the reads are stale', /Degraded\s+for 20.0 s/);
   const all = await counts(page, 'failed', 'stale', 'missing', 'current', 'siblings');
-  const [failed, stale, missing, current, siblings] = all;
+  const [failed, stale = 0, missing = 0, current = 0, siblings = 0] = all;
   expect(failed).toBe(0);
   expect((stale + missing) / (stale + missing + current + siblings)).toBeCloseTo(0.5, 1);
 });
