@@ -4,13 +4,13 @@ import { expect, type Page, test } from '@playwright/test';
 import { face, Playground, preferExplore } from '../support/page';
 
 /** Opens the page without its engine, and returns the function that lets the engine load. */
-async function openWithoutEngine(page: Page): Promise<() => void> {
+async function openWithoutEngine(page: Page, address = '/'): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
   await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
-  await page.goto('/', { waitUntil: 'commit' });
+  await page.goto(address, { waitUntil: 'commit' });
   return release;
 }
 
@@ -44,6 +44,23 @@ test('a lesson that is chosen early opens in place of the first minute', async (
   release();
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
   await expect(page).toHaveURL('/?lesson=1');
+});
+
+test('Explore says that it is loading, and describes no other run meanwhile', async ({ page }) => {
+  const release = await openWithoutEngine(page, '/?explore');
+  for (const [width, part] of [
+    [1400, 'aside.guide'],
+    [900, 'aside.strip'],
+    [390, '[role=tablist]'],
+  ] as const) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect(page.locator(part).first()).toBeVisible();
+    await expect(page.getByText('Loading…')).toBeInViewport();
+    await expect(page.locator('.app')).not.toContainText(/six (places|nodes)/);
+  }
+  release();
+  await expect(page.getByTestId('sentence')).toContainText('Shoppers send');
+  await expect(page.getByText('Loading…')).toBeHidden();
 });
 
 /** Lets the engine open the first run, and holds back all calls from its first snapshot on. */

@@ -11,6 +11,7 @@ import { sign } from '../ui/sign';
 import { expectationsOf } from './expected';
 
 export function guide(app: App & WithSpeaker, name: string, withChecks: boolean): TemplateResult {
+  if (!app.run.snap) return html``;
   const { isLesson, isOpen, isList } = app.guide;
   // A lesson asks what will happen: what is known beforehand stays away from it.
   return html`${isLesson || (isOpen && isList) ? guidePanel(app) : watched(app, name)}
@@ -46,8 +47,10 @@ function expected(app: App): TemplateResult | typeof nothing {
 }
 
 /** The one line of a folded guide. */
-export const lineNow = (app: App): string =>
-  app.guide.isOpen ? lineOf(app.guide) : (app.run.source.title ?? 'A scenario');
+export function lineNow({ run, guide }: App): string {
+  if (!run.snap) return '';
+  return guide.isOpen ? lineOf(guide) : (run.source.title ?? 'A scenario');
+}
 
 /** The guide folded to one line; the rest is a drawer. */
 export function strip(

@@ -32,7 +32,8 @@ export class Menu {
 
   /** The short name of the open scenario. */
   name(): string {
-    return splitTitle(this.parts.app.run.source.title ?? '')[0];
+    const { snap, source } = this.parts.app.run;
+    return snap ? splitTitle(source.title ?? '')[0] : '';
   }
 
   /** Explore's button, which names the open scenario. */

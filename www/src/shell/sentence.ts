@@ -20,7 +20,8 @@ export function sentence(
   isTold: boolean,
   instead = '',
 ): TemplateResult {
-  const { snap, isScripted } = app.run;
+  const { snap, isScripted, fatal } = app.run;
+  if (!snap && !fatal) return html`<p class="say">Loading…</p>`;
   // A phone's guide is a tab away: until something is put the sentence says what comes next.
   const isAway = isPhone && !isScripted && !snap?.ops.length;
   const next = isAway ? toDo(app.guide).half : '';
