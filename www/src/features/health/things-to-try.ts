@@ -23,6 +23,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
 export class ThingsToTry {
   /** What each finished task has shown. It outlasts the run. */
   readonly #results: Map<Task, string>;
+  /** The tasks whose result the run shows at present. */
+  readonly #shown = new Set<Task>();
   /** The task that the user has chosen, or has finished last. */
   #current = TASKS[0] as Task;
 
@@ -32,8 +34,10 @@ export class ThingsToTry {
   }
 
   observe(situation: Situation): void {
+    this.#shown.clear();
     for (const task of TASKS) {
       const result = task.result(situation, this.app.run.source.config ?? {});
+      if (result) this.#shown.add(task);
       if (!result || result === this.#results.get(task)) continue;
       if (!this.#results.has(task)) this.#current = task;
       this.#results.set(task, result);
@@ -58,7 +62,7 @@ export class ThingsToTry {
     const config = app.run.source.config ?? {};
     const isVirtual = !config.hash_space;
     const toggle = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
-    const [result, offer] = [this.#results.get(task), this.#offer()];
+    const [result, offer] = [this.#resultOf(task), this.#offer()];
     return html`<section class="things" aria-label="Things to try" tabindex="-1">
       <details><summary>Things to try, ${TASKS.indexOf(task) + 1} of ${TASKS.length}</summary>
         <ol>${TASKS.map((one) => html`<li><button @click=${this.#handler(() => this.#show(one))}>${this.#title(one)}</button></li>`)}</ol>
@@ -72,6 +76,13 @@ export class ThingsToTry {
       <p class=${result ? 'result' : ''}>${result ?? task.steps}</p>
       ${offer ? html`<button class="btn" @click=${this.#handler(offer.act)}>${offer.label}</button>` : nothing}
     </section>`;
+  }
+
+  /** Marks a result of another run or moment, which can contradict the counts beside it. */
+  #resultOf(task: Task): string | undefined {
+    const result = this.#results.get(task);
+    if (!result || this.#shown.has(task)) return result;
+    return `Earlier, ${result.charAt(0).toLowerCase()}${result.slice(1)}`;
   }
 
   #title(task: Task): TemplateResult {
