@@ -36,7 +36,9 @@ function check(pattern, isKnown, select = (text) => text) {
 const prose = (text) => text.replace(BLOCKS, '').replace(/\s+/g, ' ');
 
 test('every label in bold is a whole text of the page', () => {
-  const source = sourceOf('www/src', 'www/content').replace(/\s+/g, ' ');
+  const source = sourceOf('www/src', 'www/content')
+    .replace(/\s+/g, ' ')
+    .replace(/ class="[\w -]*"/g, '');
   const has = (text, ends) =>
     ['>', '> ', "'", '`', '"'].some((start) =>
       ends.some((end) => source.includes(start + text + end)),

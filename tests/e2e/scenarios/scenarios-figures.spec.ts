@@ -3,12 +3,17 @@
  * all; `E2E_SCENARIOS=all` runs every one.
  */
 
+import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Page, test } from '@playwright/test';
+import { initSync, Sim } from '../../../www/pkg/dynamo_playground.js';
 import { questionOf } from '../../../www/src/features/puzzles/own-ring';
 import { duration } from '../../../www/src/state/text';
 import { face, Playground, showView } from '../support/page';
 import { commandLine, type Json, SCENARIOS } from '../support/scenarios';
+
+const WASM = new URL('../../../www/pkg/dynamo_playground_bg.wasm', import.meta.url);
+initSync({ module: readFileSync(WASM) });
 
 const SAMPLE = ['story', 'two-of-three-down', 'long-tail', 'refused', 'ninety-nine-dotted'];
 const LONG = { timeout: 300_000 };
@@ -90,18 +95,27 @@ async function checkCompare(page: Page, scenario: { config: object }) {
   );
 }
 
-/** A run with a workload has the table of designs, which counts only from its first fault. */
-async function checkDesigns(page: Page, load: Json) {
+/** Counts the answered reads from the first fault until 10 seconds after the recovery. */
+function readsAroundFault(scenario: Json): number {
+  const sim = new Sim(JSON.stringify(scenario));
+  const answeredBy = (ms: number) => {
+    sim.seek(ms);
+    const { current, siblings, stale, missing } = sim.outcomes().reads;
+    return current + siblings + stale + missing;
+  };
+  sim.monitorHealth();
+  sim.seek(scenario.until_ms);
+  const { began_ms, ended_ms } = sim.healthReport().incident as Json;
+  return answeredBy(ended_ms + 10_000) - answeredBy(began_ms);
+}
+
+/** A run with a workload has the table of designs. */
+async function checkDesigns(page: Page, scenario: Json) {
   await showView(page, 'Compare');
   await expect(page.locator('.designs[aria-busy=false]')).toBeVisible(LONG);
-  const cell = page
-    .getByRole('row', { name: /this run/i })
-    .locator('td')
-    .nth(1);
-  const [, reads = ''] = /of ([\d,]+)/.exec(await cell.innerText()) ?? [];
-  const share = Number(reads.replaceAll(',', '')) / load.reads.count;
-  expect(share).toBeGreaterThan(0);
-  expect(share).toBeLessThanOrEqual(1);
+  const cells = page.getByRole('row', { name: /this run/i }).locator('td');
+  const [, reads = ''] = /of ([\d,]+)/.exec(await cells.nth(1).innerText()) ?? [];
+  expect(Number(reads.replaceAll(',', ''))).toBe(readsAroundFault(scenario));
 }
 
 async function checkFutures(page: Page, scenario: object, from_ms: number, at_ms: number) {
@@ -151,7 +165,7 @@ for (const { id, scenario: guided } of SCENARIOS.filter(isChosen)) {
     expect(await face(page, (playground) => playground.digest())).toBe(result.digest);
     await checkViews(page, scenario, result);
     await checkSearch(page, scenario);
-    await (result.load ? checkDesigns(page, result.load) : checkCompare(page, scenario));
+    await (result.load ? checkDesigns : checkCompare)(page, scenario);
 
     await showView(page, 'Ring');
     const last_ms = result.expects.at(-1).at_ms;
