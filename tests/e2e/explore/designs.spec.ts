@@ -115,10 +115,10 @@ test('the next thing to try replays the partition under a majority', async ({ pa
   await ring.button('Next thing to try').click();
   await ring.button('Replay with a majority').click();
   await expect(things).toContainText(/\d+% of requests failed, but no read was stale/, SLOW);
-  await expect(things).not.toContainText('Earlier');
+  await expect(things).not.toContainText('Last result');
   await page.getByText('Things to try, 3 of 5').click();
   await things.getByRole('button', { name: /^Split the ring/ }).click();
-  await expect(things).toContainText(/Earlier, no request failed, but \d+% of reads were stale/);
+  await expect(things).toContainText(/Last result: no request failed, but \d+% of reads/);
 });
 
 test('the lesson on quorums ends with the table, which another page can embed', async ({

@@ -82,7 +82,7 @@ export class ThingsToTry {
   #resultOf(task: Task): string | undefined {
     const result = this.#results.get(task);
     if (!result || this.#shown.has(task)) return result;
-    return `Earlier, ${result.charAt(0).toLowerCase()}${result.slice(1)}`;
+    return `Last result: ${result.charAt(0).toLowerCase()}${result.slice(1)}`;
   }
 
   #title(task: Task): TemplateResult {
