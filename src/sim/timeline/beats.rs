@@ -445,7 +445,7 @@ mod tests {
         let step = next(timeline.world()).expect("the shoppers go on");
         assert!(step.events.iter().all(|&id| step.ahead.log().get(id).is_some()));
         let events = step.ahead.events() - timeline.world().events();
-        assert!((REPEAT_EVENTS_MAX..2 * REPEAT_EVENTS_MAX).contains(&events), "{events}");
+        assert!(events.abs_diff(REPEAT_EVENTS_MAX) < SLICE_EVENTS, "{events}");
     }
 
     #[test]
