@@ -445,7 +445,8 @@ mod tests {
         let step = next(timeline.world()).expect("the shoppers go on");
         assert!(step.events.iter().all(|&id| step.ahead.log().get(id).is_some()));
         let events = step.ahead.events() - timeline.world().events();
-        assert!(events.abs_diff(REPEAT_EVENTS_MAX) < SLICE_EVENTS, "{events}");
+        let expected = REPEAT_EVENTS_MAX..REPEAT_EVENTS_MAX + SLICE_EVENTS;
+        assert!(expected.contains(&events), "{events}");
     }
 
     #[test]
