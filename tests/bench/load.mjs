@@ -8,7 +8,7 @@ import { StaticHost } from './static-host.mjs';
 
 const BITS_PER_SECOND = 1_600_000;
 const ROUND_TRIP_MS = 150;
-const HOSTS = [
+export const HOSTS = [
   { encoding: 'br', priorities: true },
   { encoding: 'gzip', priorities: false },
 ];
@@ -36,7 +36,8 @@ export function complaints(rows) {
   });
 }
 
-async function measureHost(kind, runs, site) {
+/** Serves a built site over the slow link, and starts a browser that can visit it. */
+export async function openSite(kind, site) {
   const host = await new StaticHost().start(kind.encoding, site);
   const link = new SlowLink(BITS_PER_SECOND, kind.priorities);
   host.admit = () => sleep(ROUND_TRIP_MS);
@@ -48,6 +49,11 @@ async function measureHost(kind, runs, site) {
     link.bytes = 0;
     return act(page, host, link).finally(() => page.close());
   };
+  return { visit, close: () => browser.close().finally(() => host.close()) };
+}
+
+async function measureHost(kind, runs, site) {
+  const { visit, close } = await openSite(kind, site);
   const visits = { allow: [], block: [] };
   try {
     // This also warms up the browser.
@@ -58,8 +64,7 @@ async function measureHost(kind, runs, site) {
       }
     }
   } finally {
-    await browser.close();
-    host.close();
+    await close();
   }
   return Object.entries(visits).map(([mode, all]) => {
     const median = (key) => all.map((one) => one[key]).sort((a, b) => a - b)[runs >> 1];
@@ -76,7 +81,7 @@ async function timeOf(page, selector) {
   return (await page.waitForFunction(shown, selector, { timeout: 90_000 })).jsonValue();
 }
 
-async function firstClick(page, { url }, link) {
+export async function firstClick(page, { url }, link) {
   await page.goto(url, { waitUntil: 'commit' });
   const ring_ms = await timeOf(page, '[aria-label^="Node A,"]');
   // The click comes before the engine has loaded, and must not be lost.

@@ -37,6 +37,7 @@ const BENCHMARKS = {
   page: { needs: [ensureWasm], key: 'page' },
   article: { needs: [ensurePage], key: 'article' },
   load: { needs: [ensurePage], flags: ['runs', 'site'], key: 'load' },
+  'first-click': { needs: [ensurePage], flags: ['runs', 'baseline'] },
 };
 
 /** @param {string[]} args */
