@@ -38,6 +38,11 @@ test('a link of an earlier release opens; only digests of one version are compar
   expect(isOther(run, link.digest)).toBe(true);
 });
 
+test('a link of release 0.8.0 keeps its subject', async () => {
+  const sample = '{"scenario":{"version":1},"subject":{"kind":"lesson","id":"2"},"at_ms":0}';
+  expect((await readRun(await packed(sample))).subject).toEqual({ kind: 'lesson', id: '2' });
+});
+
 test('a lesson of forty commands takes less than 2,000 characters', async () => {
   const script = Array.from({ length: 40 }, (_, i) => ({
     at_ms: 1000 * i + 137.25,
