@@ -9,7 +9,7 @@ const SLOW = { timeout: 60_000 };
 const TRADE = /Dynamo had fewer failed changes .* but more stale reads/;
 
 const view = (page: Page) => page.getByRole('region', { name: 'Compare' });
-const sentence = (page: Page) => view(page).locator('[data-announce]');
+const sentence = (page: Page) => view(page).locator('[data-announce]:not(.unseen)');
 const cells = (page: Page, name: RegExp) =>
   view(page).getByRole('row', { name }).locator('td:not(.row-actions)');
 const overflow = (box: Locator) => box.evaluate((it) => it.scrollHeight - it.clientHeight);

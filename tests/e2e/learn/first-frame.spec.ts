@@ -62,7 +62,7 @@ test('Explore says that it is loading, and describes no other run meanwhile', as
     await expect(page.locator('.app')).not.toContainText(/six (places|nodes)/);
   }
   release();
-  await expect(page.getByTestId('sentence')).toContainText('Shoppers send');
+  await expect(page.getByTestId('sentence')).toContainText('Each dot is a cart');
   await expect(page.getByText('Loading…')).toBeHidden();
 });
 

@@ -52,7 +52,7 @@ for (const hand of HANDS) {
       await sees('All 20 nodes know after 4 rounds', true);
       await press('Next');
       await sees('How many will 200 take?', false);
-      await expect(page.getByRole('slider')).toBeHidden();
+      await expect(page.locator('.step-figure').getByRole('slider')).toBeHidden();
       await press(/About 40/);
       await sees('200 nodes take 6 rounds', true);
       await press('Next', 'Kill A', 'Next round');

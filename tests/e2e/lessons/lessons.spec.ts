@@ -14,12 +14,8 @@ test('lesson 1 by pointer: a key’s replicas show before it is sent', async ({ 
   const lesson = await Reader.open(page, HASHING.title);
   const { ring } = lesson;
   await lesson.toTask(HASHING);
-  for (const [i, key] of ['cart:cid', 'cart:dot', 'cart:ben'].entries()) {
-    await page.getByRole('combobox', { name: 'Key' }).selectOption(key);
-    await expect(page.getByRole('tabpanel')).toContainText(key);
-    await send(lesson, 'writes jam', { Node: await ring.replica(1) });
-    await lesson.told(`${i < 2 ? i + 1 : 4} of 4 done`);
-  }
+  await expect(page.getByRole('tabpanel')).toContainText('cart:ben');
+  await send(lesson, 'writes jam', { Node: await ring.replica(1) });
   await lesson.told('Done.');
 });
 

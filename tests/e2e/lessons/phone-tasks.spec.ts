@@ -23,6 +23,11 @@ test.describe('on a phone', () => {
         if (step.ask ?? step.quiz) await notSure.tap();
         await reader.nextButton.and(page.locator('[aria-disabled=false]')).tap();
       }
+      const task = reader.panel.getByText(plain(guide[at]?.do?.task ?? '')).first();
+      await expect(task).toBeInViewport({ ratio: 1 });
+      // The picture keeps its size, so the controls of a long task are below the fold.
+      await task.hover();
+      await page.mouse.wheel(0, PHONE.height);
       await expect(reader.ring.button('Skip')).toBeInViewport({ ratio: 1 });
       await ACTS[file.slice(0, 2)]?.(reader);
       await reader.told(`Done. ${plain(guide[at]?.do?.done ?? '')}`);

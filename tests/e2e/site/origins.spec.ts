@@ -59,7 +59,9 @@ for (const path of ['/element', '/sandbox', '/strict-sandbox']) {
     await ring.getByRole('button', { name: 'Send' }).click();
     await expect(ring.getByRole('list', { name: 'Responses' })).toContainText('p1');
     await choose(ring, /^Futures/);
-    await expect(ring.getByText(/^400 futures from/)).toBeVisible({ timeout: 90_000 });
+    await expect(ring.locator('.note').getByText(/^400 futures from/)).toBeVisible({
+      timeout: 90_000,
+    });
     // Only a policy forces the experiments onto the page's thread.
     const hasWorker = () =>
       ring.evaluate(() =>
