@@ -5,6 +5,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { STARTER } from '../../../www/shared/lab/source';
 import { violations } from '../support/accessible';
 import { unfoldTools } from '../support/page';
+import { shownText } from '../support/text';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 /** A check may take long on a busy machine. */
@@ -117,7 +118,7 @@ test('the menu opens a saved draft, accessibly on a phone @emulated', async ({ p
   await button(page, 'Watch it').last().click();
   await expect(page.getByRole('main', { name: /^Random histories/ })).toBeVisible();
   await expect(page.locator('.lab-wrong')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByText(/^After your/)).toBeInViewport({ ratio: 1 });
+  await expect(shownText(page, /^After your/)).toBeInViewport({ ratio: 1 });
   expect(await violations(page)).toEqual([]);
   await button(page, 'Close the lab').click();
   await expect(page.getByRole('button', { name: /^Course/ })).toBeFocused();

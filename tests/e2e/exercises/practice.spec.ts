@@ -10,6 +10,7 @@ import { violations } from '../support/accessible';
 import { expectLegibleOnBoth, PHONE } from '../support/drawing';
 import { animations, unfoldTools } from '../support/page';
 import { savedBy } from '../support/saved';
+import { shownText } from '../support/text';
 
 const file = (path: string) => readFileSync(new URL(path, import.meta.url));
 initSync({ module: file('../../../www/pkg/dynamo_playground_bg.wasm') });
@@ -39,7 +40,7 @@ test('a set of twenty is done by keyboard alone, and resumes after a reload', as
   await page.goto(`/?practice=${setName(SET)}`);
   for (const [number, { parts, scenario }] of QUESTIONS.entries()) {
     if (number === 15) await page.reload();
-    await expect(page.getByText(`Question ${number + 1} of 20`)).toBeVisible();
+    await expect(shownText(page, `Question ${number + 1} of 20`)).toBeVisible();
     await expect(heading(page, scenario.title ?? '')).toBeFocused();
     if (number >= KINDS.length) await shoot(page, `question-${number}`);
     for (const part of parts) {
@@ -71,7 +72,7 @@ test('a set of twenty is done by clicks on a phone, and passes axe', async ({ pa
   await button(page, 'Check').click();
   await expect(page.getByRole('alert').first()).toHaveText(/Give an answer|Enter a number/);
   for (const [number, { parts }] of QUESTIONS.entries()) {
-    await expect(page.getByText(`Question ${number + 1} of 20`)).toBeVisible();
+    await expect(shownText(page, `Question ${number + 1} of 20`)).toBeVisible();
     for (const part of parts) {
       const group = page.getByRole('group', { name: part.label });
       for (const name of responseTo(part, number)) {
@@ -136,7 +137,7 @@ test('Watch it draws crossing arrows, a long arrow and close nodes truthfully', 
   await page.goto(`/?practice=${setName(set)}`);
   for (const [i, draw] of drawsOf(set).slice(0, 15).entries()) {
     const question = makeQuestion(Sim, draw);
-    await expect(page.getByText(`Question ${i + 1} of 30`)).toBeVisible();
+    await expect(shownText(page, `Question ${i + 1} of 30`)).toBeVisible();
     await answerCorrectly(page, question);
     if ([1, 9, 15].includes(i + 1)) await watch(page, question, `week7-${i + 1}`);
     await button(page, 'Next question').click();
@@ -160,7 +161,7 @@ test('practice loads on demand, has an address, and explains a bad link', async 
   await page.goBack();
   await expect(heading(page, 'A Merkle tree descent')).toBeVisible();
   await page.goto('/?practice=a.5.other');
-  await expect(page.getByText('“other” is not a kind of question')).toBeVisible();
+  await expect(shownText(page, '“other” is not a kind of question')).toBeVisible();
 });
 
 test('a question keeps its place through a reload, Back and a link', async ({ page, context }) => {
@@ -179,16 +180,16 @@ test('a question keeps its place through a reload, Back and a link', async ({ pa
   await button(page, 'Watch it').click();
   await expect(page).toHaveURL(`${address}&watch`);
   await page.goBack();
-  await expect(page.getByText('You answered 99 pairs')).toBeVisible();
+  await expect(shownText(page, 'You answered 99 pairs')).toBeVisible();
   await button(page, 'Next question').click();
   await expect(button(page, 'Check')).toBeVisible();
   await page.goBack();
-  await expect(page.getByText('You answered 99 pairs')).toBeVisible();
+  await expect(shownText(page, 'You answered 99 pairs')).toBeVisible();
   const other = await context.newPage();
   await other.goto(address);
   expect(await other.locator('.practice').getByRole('table').innerText()).toBe(leaves);
   await other.goto('/?practice=a.5.merkle&question=6');
-  await expect(other.getByText('question: found 6, allowed 1 to 5')).toBeVisible();
+  await expect(shownText(other, 'question: found 6, allowed 1 to 5')).toBeVisible();
 });
 
 test('a second tab shows the first answer and its score', async ({ page, context }) => {

@@ -3,6 +3,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { animations, Playground, stallExperiments, unfoldTools } from '../support/page';
+import { shownText } from '../support/text';
 
 const SEARCH = { timeout: 30_000 };
 
@@ -94,7 +95,7 @@ test('a puzzle without a solution hides its answer until the learner commits to 
   await button(page, 'Possible').click();
   await expect(page.getByText('Not quite: it is impossible.').first()).toBeVisible(SEARCH);
   await button(page, 'All puzzles').click();
-  await expect(page.getByText(/^0 of \d+ solved/)).toBeVisible();
+  await expect(shownText(page, /^0 of \d+ solved/)).toBeVisible();
 
   await button(page, /The strict quorum/).click();
   await idle(page);
@@ -104,7 +105,7 @@ test('a puzzle without a solution hides its answer until the learner commits to 
   await button(page, 'Next puzzle').click();
   await expect(page.getByRole('heading', { name: 'A read goes back' })).toBeVisible();
   await button(page, 'All puzzles').click();
-  await expect(page.getByText(/^1 of \d+ solved/)).toBeVisible();
+  await expect(shownText(page, /^1 of \d+ solved/)).toBeVisible();
 });
 
 test('delays make a read go back, and blocking read repair defends the ring', async ({ page }) => {
@@ -137,7 +138,7 @@ test('Show me steps through the search’s solution by keyboard, without a score
   await expect(status).toContainText('The search’s result.');
   await expect(button(page, 'Let me try').first()).toBeFocused();
   await button(page, 'All puzzles').click();
-  await expect(page.getByText(/^0 of \d+ solved/)).toBeVisible();
+  await expect(shownText(page, /^0 of \d+ solved/)).toBeVisible();
 });
 
 async function openSearch(page: Page, nodes: number): Promise<void> {

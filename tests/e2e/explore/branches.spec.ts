@@ -3,6 +3,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { face, newSeed, Playground } from '../support/page';
 import { STORY } from '../support/runs';
+import { shownText } from '../support/text';
 
 /** Played to its end, and then somebody kills D in its past. Answers the old future's digest. */
 async function parted(page: Page): Promise<string> {
@@ -82,7 +83,7 @@ test('who was a node of a real ring meanwhile finds every future again', async (
   await page.evaluate(() => {
     location.hash = `ring=teal.${'0'.repeat(32)}`;
   });
-  await expect(page.getByText(/This tab is node A of/)).toBeVisible();
+  await expect(shownText(page, /This tab is node A of/)).toBeVisible();
   // Playwright waits for a load, which a step within a page is not in every browser.
   await page.evaluate(() => history.back());
   await isDown(page);

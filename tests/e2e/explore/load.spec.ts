@@ -2,6 +2,7 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { type Face, Playground } from '../support/page';
+import { shownText } from '../support/text';
 
 const RING = {
   version: 1,
@@ -87,7 +88,7 @@ test('a load stands in the timeline, and what it was not served is asked about b
   await expect(bar).toHaveCount(0);
   await seek(page, 4000);
   await expect(bar).toBeVisible();
-  await expect(page.getByText('B, C crashed')).toBeVisible();
+  await expect(shownText(page, 'B, C crashed')).toBeVisible();
   const failed = page.getByRole('list', { name: 'Failed requests' }).getByRole('listitem');
   await expect(failed).toHaveCount(5);
   await failed.first().getByRole('button', { name: /^Why/ }).press('Enter');

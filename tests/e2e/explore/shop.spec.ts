@@ -3,6 +3,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { face, Playground, unfoldTools } from '../support/page';
+import { shownText } from '../support/text';
 import { wordsOnScreen } from '../support/words';
 
 const status = (page: Page) => page.getByTestId('status');
@@ -84,7 +85,7 @@ test('by keyboard, a screen reader hears each fault, its cost and the recovery',
     await page.keyboard.press(key);
   }
   await hears(/Degraded\..* E is down\./);
-  await expect(page.getByText(/^\d+ hints waiting/)).toBeVisible();
+  await expect(shownText(page, /^\d+ hints waiting/)).toBeVisible();
   for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
   await hears(/Recovered\./);
   await page.locator('summary', { hasText: 'East' }).focus();
@@ -151,7 +152,7 @@ test('the same fault is replayed under another setting', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'Health' })).toContainText(/no hints.*E is down/s);
   await ring.button('Timeline').click();
   await ring.button('A busy shop, eider-7').click();
-  await expect(page.getByText(/^\d+ hints waiting/)).toBeVisible();
+  await expect(shownText(page, /^\d+ hints waiting/)).toBeVisible();
 });
 
 test('a click picks a node for a partition, and its menu reconnects it alone', async ({ page }) => {

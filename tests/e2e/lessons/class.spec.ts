@@ -5,6 +5,7 @@ import { type Browser, expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';
 import { animations, face, Playground, preferExplore } from '../support/page';
+import { shownText } from '../support/text';
 
 const LESSON = /dies at checkout/;
 /** A class begins with several pages at once, and a small machine takes its time. */
@@ -61,7 +62,7 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await expect(form.getByRole('alert')).toHaveText('A class code has six digits.');
   await form.getByRole('textbox').fill(await page.locator('.wayin .code').innerText());
   await first.keyboard.press('Enter');
-  await expect(first.getByText('You are K1.')).toBeVisible(soon);
+  await expect(shownText(first, 'You are K1.')).toBeVisible(soon);
 
   // On to the question of the second step.
   await page.keyboard.press('PageDown');
@@ -77,13 +78,13 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   expect(await violations(first), 'the phone').toEqual([]);
 
   await Promise.all([page.reload(), first.reload()]);
-  await expect(page.getByText('1 of 1 voted')).toBeVisible(soon);
+  await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
   await expect(answers.getByRole('button', { pressed: true })).toContainText('Two', soon);
 
   // The clicker hides the code before it does anything else.
   await page.keyboard.press('PageDown');
   await expect(page.locator('.wayin')).toBeHidden();
-  await expect(page.getByText('1 of 1 voted')).toBeVisible();
+  await expect(shownText(page, '1 of 1 voted')).toBeVisible();
 
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');
@@ -110,7 +111,7 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await first.getByRole('button', { name: 'Back to the class' }).click();
   await agree([page, first]);
   await first.reload();
-  await expect(first.getByText('You are K1.')).toBeVisible(soon);
+  await expect(shownText(first, 'You are K1.')).toBeVisible(soon);
   await expect(result).toContainText('Your answer was right.');
   await agree([page, first]);
 
@@ -135,14 +136,14 @@ test(
     await phone.goto(link);
     await expect(phone.locator('.finding')).toContainText('20 nodes', soon);
     await phone.getByRole('button', { name: 'About 6' }).click();
-    await expect(phone.getByText('Your vote was counted').first()).toBeVisible(soon);
+    await expect(shownText(phone, 'Your vote was counted').first()).toBeVisible(soon);
     await page.close();
     const again = await context.newPage();
     await again.goto(url);
     await again.getByRole('button', { name: 'Resume class' }).click();
-    await expect(again.getByText('1 of 1 voted')).toBeVisible(soon);
+    await expect(shownText(again, '1 of 1 voted')).toBeVisible(soon);
     await again.getByRole('slider', { name: 'Step' }).press('End');
-    await expect(phone.getByText('What is the purpose of seed nodes?').first()).toBeVisible(soon);
+    await expect(shownText(phone, 'What is the purpose of seed nodes?').first()).toBeVisible(soon);
     await expect(again.getByRole('button', { name: 'Download votes' })).toBeAttached();
   },
 );
@@ -171,13 +172,13 @@ test('a phone follows a figure, and tries it', phones, async ({ page, browser })
   }).toPass(soon);
   await expect(finding(phone)).toHaveText(own);
   await button(phone, 'Back to the class').click();
-  await expect(phone.getByText('Step 2 of')).toBeVisible();
+  await expect(shownText(phone, 'Step 2 of')).toBeVisible();
   await expect(finding(phone)).toHaveText((await finding(page).textContent()) ?? '', soon);
 
   page.once('dialog', (dialog) => dialog.dismiss());
   await button(page, 'End class').click();
   await button(page, 'Lock devices').click();
-  await expect(phone.getByText('The presenter has locked all devices.').first()).toBeVisible(soon);
+  await expect(shownText(phone, 'The presenter has locked all devices.').first()).toBeVisible(soon);
   page.once('dialog', (dialog) => dialog.accept());
   await button(page, 'End class').click();
   await expect(phone.getByRole('alert')).toHaveText('The class has ended.', soon);
@@ -200,7 +201,7 @@ test(
     await slow.goto(link, { waitUntil: 'commit' });
     await expect(page.getByRole('button', { name: 'K1, connected' })).toBeVisible(soon);
     letCome();
-    await expect(slow.getByText('You are K1.')).toBeVisible(soon);
+    await expect(shownText(slow, 'You are K1.')).toBeVisible(soon);
 
     // Sent out, it does not come back when it is loaded again.
     await page.getByRole('button', { name: 'K1, connected' }).click();
@@ -218,20 +219,20 @@ test(
   async ({ page, browser }) => {
     const link = await openWall(page);
     const phone = await openPhone(browser, link);
-    await expect(phone.getByText('You are K1.')).toBeVisible(soon);
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
     await page.getByRole('button', { name: 'Form a ring' }).click();
-    await expect(phone.getByText('This tab is node K1 of')).toBeVisible(soon);
+    await expect(shownText(phone, 'This tab is node K1 of')).toBeVisible(soon);
     await expect(page.getByTestId('caption')).toContainText('A ring of 2 devices.', soon);
     expect(await violations(page)).toEqual([]);
 
     await phone.getByRole('button', { name: 'bread' }).click();
     // Not refused: the shelf waits until the ring has formed.
-    await expect(page.getByText('K1 added bread to cart:ann', { exact: true })).toBeVisible(soon);
+    await expect(shownText(page, 'K1 added bread to cart:ann', { exact: true })).toBeVisible(soon);
     // What nobody took from the shelf waits until the teacher looks.
     await phone.getByText('Send a request…').click();
     await phone.getByLabel('Value', { exact: true }).fill('<b>x</b>');
     await phone.getByRole('button', { name: 'Put', exact: true }).click();
-    await expect(page.getByText('K1 put (8 characters) into cart:ann')).toBeVisible(soon);
+    await expect(shownText(page, 'K1 put (8 characters) into cart:ann')).toBeVisible(soon);
     const replica = page.locator('.label.stored[data-of="K1"]');
     await expect(replica).toHaveAccessibleName(/\(8 characters\)/, soon);
     // The form has not read the cart, so its put replaces nothing.
@@ -240,16 +241,16 @@ test(
     await phone.getByRole('button', { name: 'tea' }).click();
     const cart = page.getByRole('region', { name: 'Cart' });
     await expect(cart).toHaveText('In the cart: bread, tea, (8 characters)', soon);
-    await expect(page.getByText('K1 added tea to cart:ann')).toBeVisible(soon);
+    await expect(shownText(page, 'K1 added tea to cart:ann')).toBeVisible(soon);
     await expect(page.locator('.app')).not.toContainText('<b>');
     await page.reload();
     await page.getByRole('button', { name: 'Show typed text' }).click();
-    await expect(page.getByText('K1 put <b>x</b> into cart:ann')).toBeVisible();
+    await expect(shownText(page, 'K1 put <b>x</b> into cart:ann')).toBeVisible();
     await expect(replica).toHaveAccessibleName(/<b>x<\/b>/, soon);
 
     // Who comes late is a node too.
     const late = await openPhone(browser, link);
-    await expect(late.getByText('This tab is node K2 of')).toBeVisible(soon);
+    await expect(shownText(late, 'This tab is node K2 of')).toBeVisible(soon);
 
     const removal = face(phone, (it) => it.command({ leave: { node: 'W' } }));
     await expect(removal).rejects.toThrow('can remove only its own node');
@@ -262,7 +263,7 @@ test(
       expect(script.filter((line: object) => 'put' in line)).toHaveLength(3);
       expect(script.findLast((line: object) => 'put' in line).put.context).toBe('K1-g2');
     }).toPass(soon);
-    await expect(phone.getByText('You are K1.')).toBeVisible(soon);
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
     await agree([page, phone]);
   },
 );
@@ -273,7 +274,7 @@ test(
   async ({ suspend, page, phone, browser }) => {
     const link = await openWall(page);
     await phone.goto(insecure(link));
-    await expect(phone.getByText('You are K1.')).toBeVisible(soon);
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
     expect(await phone.evaluate(() => 'locks' in navigator)).toBe(false);
     const other = await openPhone(browser, link);
     await page.getByRole('button', { name: 'Form a ring' }).click();
@@ -293,7 +294,7 @@ test(
     for (const one of [page, phone]) await transition(one, 'pageshow');
     await expect(page.getByRole('button', { name: /^Node \w+, up/ })).toHaveCount(3, soon);
     await phone.getByRole('button', { name: 'milk' }).click();
-    await expect(page.getByText('K1 added milk to cart:ann', { exact: true })).toBeVisible(soon);
+    await expect(shownText(page, 'K1 added milk to cart:ann', { exact: true })).toBeVisible(soon);
     await expect(page.getByRole('region', { name: 'Cart' })).toContainText('bread, milk', soon);
   },
 );
@@ -304,7 +305,7 @@ test(
   async ({ page, browser }) => {
     const phone = await openPhone(browser, await openWall(page));
     await phone.setViewportSize({ width: 390, height: 664 });
-    await expect(phone.getByText('You are K1.')).toBeVisible(soon);
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
     await page.keyboard.press('q');
     const ring = new Playground(page);
     await ring.button('End presenting').press('Enter');
@@ -322,7 +323,7 @@ test(
     await agree([page, phone]);
     await ring.button('Done').click();
     await ring.button('Compare with Majority').click();
-    await expect(phone.getByText('a comparison of designs').first()).toBeVisible(soon);
+    await expect(shownText(phone, 'a comparison of designs').first()).toBeVisible(soon);
     await ring.button('Back to the ring').click();
     await ring.button('Reconnect East').click();
     await page.getByRole('slider', { name: 'Traffic' }).press('End');

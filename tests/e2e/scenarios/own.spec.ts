@@ -3,6 +3,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { face, Playground } from '../support/page';
+import { shownText } from '../support/text';
 
 /** As somebody types it, and a word processor saves it. */
 const BY_HAND = `// For Monday
@@ -115,7 +116,7 @@ test('the editor completes, explains, marks a failed expect and records actions'
   const runs = () => face(page, (face) => face.scenario());
   await expect.poll(runs).toContain('My scenario');
   await face(page, (face) => face.pause().then(() => face.seek(2000)));
-  await expect(page.getByText('The ring runs this text')).toBeVisible();
+  await expect(shownText(page, 'The ring runs this text')).toBeVisible();
 
   await ring.node('A').click();
   await page.getByRole('button', { name: 'Kill A' }).click();

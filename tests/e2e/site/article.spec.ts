@@ -5,6 +5,7 @@ import { violations } from '../support/accessible';
 import { LOW_PHONE } from '../support/drawing';
 import { animations } from '../support/page';
 import { phoneFaults } from '../support/phone';
+import { shownText } from '../support/text';
 
 const ARTICLE = 'manual/how-dynamo-works.html';
 const SLOW = { timeout: 90_000 };
@@ -120,7 +121,7 @@ test('a term is defined in place, and an anchor or a search opens its fold', asy
   await expect(page.getByRole('note')).toContainText('fallback node');
   expect(await violations(page, { tags: ['wcag2a', 'wcag2aa', 'wcag22aa'] })).toEqual([]);
   await page.goto(`${ARTICLE}#replication`);
-  await expect(page.getByText('The walk skips')).toBeInViewport();
+  await expect(shownText(page, 'The walk skips')).toBeInViewport();
 
   await page.getByRole('searchbox').fill('What is a <b>Lamport</b> clock?');
   await page.keyboard.press('Enter');

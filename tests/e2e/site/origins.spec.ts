@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, type Locator, test } from '@playwright/test';
 import { serveSite } from '../../../www/server/adapters/node/site';
 import type { DynamoPlaygroundElement } from '../../../www/src/shell/public';
+import { shownText } from '../support/text';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 const RUN = '{ "version": 1, "title": "Mine", "config": { "nodes": 4 }, "until_ms": 60000 }';
@@ -59,7 +60,7 @@ for (const path of ['/element', '/sandbox', '/strict-sandbox']) {
     await ring.getByRole('button', { name: 'Send' }).click();
     await expect(ring.getByRole('list', { name: 'Responses' })).toContainText('p1');
     await choose(ring, /^Futures/);
-    await expect(ring.locator('.note').getByText(/^400 futures from/)).toBeVisible({
+    await expect(shownText(ring, /^400 futures from/)).toBeVisible({
       timeout: 90_000,
     });
     // Only a policy forces the experiments onto the page's thread.
@@ -71,7 +72,7 @@ for (const path of ['/element', '/sandbox', '/strict-sandbox']) {
       );
     expect(await hasWorker()).toBe(path !== '/strict-sandbox');
     await choose(ring, /^Compare/);
-    await expect(ring.getByText(/The runs are identical up to/)).toBeVisible({ timeout: 60_000 });
+    await expect(shownText(ring, /The runs are identical up to/)).toBeVisible({ timeout: 60_000 });
     await expect(ring.getByRole('alert')).toHaveCount(0);
   });
 }
