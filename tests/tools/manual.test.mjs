@@ -73,7 +73,10 @@ test('every script, part of the tests, benchmark and soak exists', () => {
   const { scripts } = JSON.parse(read('package.json'));
   check(/npm run (?:-s )?([\w:]+)/g, (name) => name in scripts);
   check(/npm test -- ([a-z][\w-]*)(?![\w/-])/g, (name) => name in SUITES || name in SELECTIONS);
-  check(/npm run bench -- ([a-z]+)/g, (name) => existsSync(inRoot(`tests/bench/${name}.mjs`)));
+  const isBenchmark = (name) =>
+    existsSync(inRoot(`tests/bench/${name}.mjs`)) &&
+    RegExp(`^  '?${name}'?: `, 'm').test(read('tools/tasks/bench.mjs'));
+  check(/npm run bench -- ([a-z][a-z-]*)/g, isBenchmark);
   const [soaks] = /const SOAKS = .*/.exec(read('tools/tasks/soak.mjs'));
   check(/npm run soak -- ([a-z]+)/g, (name) => RegExp(`\\b${name}\\b`).test(soaks));
 });
