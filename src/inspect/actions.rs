@@ -14,7 +14,7 @@ const NEWEST_MAX: usize = 1_000;
 pub fn actions(timeline: &Timeline, until: Instant) -> Vec<RunAction> {
     let (scenario, spec) = (timeline.scenario(), timeline.scenario().spec());
     let past = &spec.script[..spec.script.partition_point(|step| step.at <= until)];
-    let all = actions::of(&spec, past);
+    let all = actions::of(&spec.base, past);
     let changes: Vec<Action> = all.iter().filter(|it| it.changes_membership()).cloned().collect();
     let first = all.len().saturating_sub(NEWEST_MAX);
     let traffic = all.iter().rposition(|it| it.kind == ActionKind::Traffic);

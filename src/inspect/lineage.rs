@@ -84,7 +84,7 @@ fn covers(
     new: usize,
     old: usize,
 ) -> bool {
-    let versioning = world.spec().config.versioning;
+    let versioning = world.spec().base.config.versioning;
     let ((op, version), (_, other)) = (made[new], made[old]);
     if versioning != Versioning::RecordClock {
         return versioning.compare(version, other) == Causality::After;

@@ -61,7 +61,7 @@ fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest
     }
     // A request that is refused in front of a machine's queue has needed no replica.
     let is_refused_entry =
-        world.spec().service > Span::ZERO && record.finished == Some(record.started);
+        world.spec().base.service > Span::ZERO && record.finished == Some(record.started);
     if outcome == RequestOutcome::Failed && !is_refused_entry {
         let all = world.ring().homes(world.ring().partition_of(record.key.position()));
         unreached = all.iter().map(|replica| replica.0).collect();

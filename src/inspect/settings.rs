@@ -9,8 +9,8 @@ use crate::sim::setup::Coordination;
 use crate::sim::spec::Spec;
 
 pub(crate) fn settings(spec: &Spec) -> RunSettings {
-    let config = &spec.config;
-    let (coordination, client_poll_ms) = match spec.coordination {
+    let config = &spec.base.config;
+    let (coordination, client_poll_ms) = match spec.base.coordination {
         Coordination::Server => ("server", None),
         Coordination::Client { poll } => ("client", Some(poll.as_ms_f64())),
     };
@@ -38,7 +38,7 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
             FailureDetection::Gossip => "gossip",
             FailureDetection::Local => "local",
         },
-        read_repair: match spec.is_repair_blocking {
+        read_repair: match spec.base.is_repair_blocking {
             true => FlagOrWord::Word("blocking"),
             false => FlagOrWord::Flag(config.read_repair),
         },
@@ -57,8 +57,8 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
         durable_replica: config.durable_replica,
         admission_control: config.admission_control,
         admission_p99_ms: config.admission_p99.as_ms_f64(),
-        service_ms: spec.service.as_ms_f64(),
-        queue_max: spec.queue_max,
+        service_ms: spec.base.service.as_ms_f64(),
+        queue_max: spec.base.queue_max,
         load_shedding: spec.load_shedding,
     }
 }

@@ -113,7 +113,7 @@ pub fn with_shares(view: &Rc<View>) -> Rc<View> {
 
 /// Like [`with_shares`], with the planner that this world's nodes use.
 pub(crate) fn planned_view(world: &World) -> Rc<View> {
-    with_shares_by(world.spec().config.planner(), world.truth())
+    with_shares_by(world.spec().base.config.planner(), world.truth())
 }
 
 fn with_shares_by(planner: Planner, view: &Rc<View>) -> Rc<View> {

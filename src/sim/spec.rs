@@ -3,10 +3,10 @@
 //! The public [`Setup`] and [`Entry`] are exhaustive, so they hold only the scenario format of
 //! release 0.7. A spec converts from them, and back to them if it uses nothing newer.
 
-use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
+use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::sim::command::{Action, Entry};
 use crate::sim::expect::Predicate;
@@ -16,8 +16,8 @@ use crate::sim::verbs::{AnyCommand, Command};
 /// A run's nodes, settings and script. A setting that [`Setup`] lacks is a field here.
 #[derive(Debug)]
 pub(crate) struct Spec {
-    /// The nodes and the released settings. Its own script is empty.
-    base: Setup,
+    /// The nodes and the released settings. Its own script is empty, so never ask it about commands.
+    pub base: Setup,
     /// In the order of time. Steps with the same time keep the order of the JSON.
     pub script: Vec<Step>,
     pub load_shedding: bool,
@@ -52,9 +52,13 @@ impl Spec {
         Spec { base, script, load_shedding: false, setup: OnceLock::new() }
     }
 
+    pub fn name(&self, node: NodeId) -> &str {
+        self.base.name(node)
+    }
+
     /// Returns the same ring with another script. The run lasts at least until its last step.
     pub fn with_script(&self, script: Vec<Step>) -> Rc<Spec> {
-        let until = script.last().map_or(self.until, |last| last.at.max(self.until));
+        let until = script.last().map_or(self.base.until, |last| last.at.max(self.base.until));
         let base = Setup { until, ..self.base.clone() };
         Rc::new(Spec { base, script, load_shedding: self.load_shedding, setup: OnceLock::new() })
     }
@@ -99,14 +103,6 @@ impl Spec {
         let same = script.iter().zip(&other.script).take_while(|(one, two)| one == two).count();
         let next = [script.get(same), other.script.get(same)].into_iter().flatten();
         next.fold(base.parts_from(&other.base), |earliest, step| earliest.min(step.at))
-    }
-}
-
-impl Deref for Spec {
-    type Target = Setup;
-
-    fn deref(&self) -> &Setup {
-        &self.base
     }
 }
 

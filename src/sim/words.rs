@@ -24,13 +24,13 @@ impl Names for World {
     }
 
     fn config(&self) -> &Config {
-        &self.spec().config
+        &self.spec().base.config
     }
 }
 
 pub fn tell(world: &World, event: &LogEvent) -> Told {
     if let Some(command) = world.log().command(event) {
-        let text = command.tell(&***world.spec());
+        let text = command.tell(&world.spec().base);
         return Told { node: command.node(), ..Told::notable(EventKind::Fault, text) };
     }
     let name = |node: &NodeId| world.spec().name(*node);

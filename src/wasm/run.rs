@@ -37,7 +37,7 @@ impl Run {
 
     /// Plays so many events at most; true at the end.
     pub fn play(&mut self, events: u32) -> bool {
-        let until = self.world.spec().until;
+        let until = self.world.spec().base.until;
         self.world.run_to(until, u64::from(events))
     }
 

@@ -102,7 +102,7 @@ impl<'w> Report<'w> {
         let replicas = world.replicas(node).into_iter();
         let keys =
             replicas.map(|(key, held)| (key.bytes(), describe::versions(world, held.versions())));
-        let has_phi = self.has_beliefs && world.spec().config.suspect_phi.is_some();
+        let has_phi = self.has_beliefs && world.spec().base.config.suspect_phi.is_some();
         let view = api::WorldNode {
             state: world.machine_state(node).into(),
             keys: Entries::by_key(keys),
@@ -111,7 +111,8 @@ impl<'w> Report<'w> {
             suspects: self.has_beliefs.then(|| self.in_order_of_names(&world.suspects(node))),
             partitions: self.tokens_of(node),
             merkle_root: Some(format!("{:016x}", world.merkle_root(node))),
-            queue: (world.spec().service > Span::ZERO).then(|| world.machine(node).inbox.len()),
+            queue: (world.spec().base.service > Span::ZERO)
+                .then(|| world.machine(node).inbox.len()),
             phi: has_phi.then(|| describe::phis(world, node)),
         };
         (self.name(node), view)

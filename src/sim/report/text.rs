@@ -60,7 +60,7 @@ fn is_broken(check: &Check) -> bool {
 
 /// Describes how far a run is.
 pub fn progress(world: &World) -> String {
-    let [now, until] = [world.now(), world.spec().until].map(|at| at.as_ms_f64() as u64);
+    let [now, until] = [world.now(), world.spec().base.until].map(|at| at.as_ms_f64() as u64);
     format!("{now} of {until} ms, {} events", world.events())
 }
 
@@ -88,14 +88,14 @@ macro_rules! line {
 
 fn head(out: &mut String, world: &World) {
     let setup = world.spec();
-    if !setup.title.is_empty() {
-        line!(out, "{}\n", setup.title);
+    if !setup.base.title.is_empty() {
+        line!(out, "{}\n", setup.base.title);
     }
-    let config = &setup.config;
+    let config = &setup.base.config;
     line!(
         out,
         "seed {:?} · {} nodes · N={} R={} W={} · {} partitions{}",
-        setup.seed,
+        setup.base.seed,
         world.node_count(),
         config.n,
         config.r,

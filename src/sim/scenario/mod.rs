@@ -123,7 +123,7 @@ impl Scenario {
 
     /// Returns when the run ends.
     pub fn until(&self) -> Instant {
-        self.spec.until
+        self.spec.base.until
     }
 
     /// The path of an entry of the setup's script in the JSON, such as `script[3]`.
@@ -257,11 +257,11 @@ impl Scenario {
     }
 
     fn resolve(&self, form: &AnyEntryForm, at: Instant) -> Result<(Step, Named), BadInput> {
-        let view = self.spec.view();
+        let view = self.spec.base.view();
         let ring = view.ring();
-        let n = self.spec.config.n;
+        let n = self.spec.base.config.n;
         let mut ops = self.ops.clone();
-        let mut placement = Placement::new(ring, &self.names, self.spec.numbering.as_ref());
+        let mut placement = Placement::new(ring, &self.names, self.spec.base.numbering.as_ref());
         let mut named = None;
         if let Some(key) = script::key_of(form, &self.names, &mut placement, n)? {
             let Some((verb, request)) = form.request() else {

@@ -90,9 +90,9 @@ fn crashes(
 ) {
     let setup = question.spec();
     // Otherwise a flush or a queue can change a node without an event in the log.
-    let changes_only_at_events = setup.config.write_buffer == 0
-        && setup.disk_latency.1 == Span::ZERO
-        && setup.service == Span::ZERO;
+    let changes_only_at_events = setup.base.config.write_buffer == 0
+        && setup.base.disk_latency.1 == Span::ZERO
+        && setup.base.service == Span::ZERO;
     // A wipe restarts the node, which sets its timers, so its exact time always matters.
     let can_merge = question.is_pruned && changes_only_at_events && kind == FaultKind::Crash;
     let mut add = |at: Instant, timing: Timing| {

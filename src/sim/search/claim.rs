@@ -31,7 +31,7 @@ pub struct Judgement {
 /// A claim about replies is settled when the last request ends; the others at `until_ms`.
 pub fn finish(question: &Question, world: &mut World) -> Instant {
     const EVENTS_PER_CHECK: u64 = 4;
-    let until = question.spec().until;
+    let until = question.spec().base.until;
     if !question.ends_with_requests() {
         world.run_to(until, u64::MAX);
         return until;
@@ -108,7 +108,7 @@ fn tests(word: ClaimWord, op: &OpRecord, world: &World) -> bool {
 fn entry_stays_up(op: &OpRecord, world: &World) -> bool {
     let Some(via) = op.via else { return false };
     let (mut is_crashed, mut is_paused, mut has_started) = (false, false, false);
-    let end = op.finished.unwrap_or(world.spec().until);
+    let end = op.finished.unwrap_or(world.spec().base.until);
     for entry in world.spec().script.iter().take_while(|entry| entry.at <= end) {
         let Some(command) = entry.released() else { continue };
         has_started |= request_of(entry).is_some_and(|(name, _)| name == op.name);

@@ -42,7 +42,7 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
     let describe = |fault: &Fault| api::SearchFault {
         kind: fault.kind().word(),
         at_ms: fault.at.as_ms_f64(),
-        text: sentence(setup, fault),
+        text: sentence(&setup.base, fault),
     };
     let faults: Vec<_> = plan.faults.iter().map(describe).collect();
     let requests = routes(question, &world);
@@ -54,7 +54,7 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
         fields.retain(|name, _| name != "search" && name != "note");
     }
     // An expect comes before the events of its instant, so a reply at `until_ms` needs a later one.
-    let replay = [setup.until, setup.until + Span(1)].into_iter().find_map(|end| {
+    let replay = [setup.base.until, setup.base.until + Span(1)].into_iter().find_map(|end| {
         scenario["script"] = script(question, plan, &violation, end);
         scenario["until_ms"] = end.as_ms_f64().into();
         let mut replay =
@@ -71,7 +71,8 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
 fn script(question: &Question, plan: &Plan, violation: &Violation, end: Instant) -> Value {
     let setup = question.spec();
     let commands = plan.commands(question).into_iter();
-    let mut lines: Vec<_> = commands.map(|(at, command)| (at, line(setup, at, &command))).collect();
+    let mut lines: Vec<_> =
+        commands.map(|(at, command)| (at, line(&setup.base, at, &command))).collect();
     let written = question.json["script"].as_array().into_iter().flatten();
     for (entry, written) in plan.routed.iter().zip(written) {
         let mut line = written.clone();
@@ -128,7 +129,7 @@ fn guide(
 }
 
 fn violation(question: &Question, world: &World) -> Violation {
-    let until = question.spec().until;
+    let until = question.spec().base.until;
     let word = match &question.claim {
         Claim::Predicate(predicate) => {
             let why = world.expects().last().map_or("", |expected| &expected.why);

@@ -180,7 +180,10 @@ impl Plan {
     }
 
     fn fault_commands(&self, question: &Question) -> Vec<(Instant, Command)> {
-        self.faults.iter().flat_map(|fault| fault.commands(question.spec().nodes.len())).collect()
+        self.faults
+            .iter()
+            .flat_map(|fault| fault.commands(question.spec().base.nodes.len()))
+            .collect()
     }
 
     /// Runs the plan to learn when its last request ends, and delivers the delayed messages then.
@@ -197,7 +200,7 @@ impl Plan {
         let mut world = question.start.clone();
         world.set_spec(self.setup_with(question, self.fault_commands(question)));
         question.run_requests(&mut world, 1);
-        let end = question.end_of_requests(&world).filter(|&end| end < question.spec().until);
+        let end = question.end_of_requests(&world).filter(|&end| end < question.spec().base.until);
         let deliver = |message: InFlight| {
             let is_alike = |it: &&Envelope| {
                 (it.from, it.to, MessageKind::of(&it.message))

@@ -71,7 +71,7 @@ impl Question {
         let form: SearchForm = form::read(&Json::of(&search)).map_err(blame)?;
         let kinds = kinds(&form).map_err(blame)?;
         let runs_max = runs_max(options)?;
-        let until = scenario.spec().until;
+        let until = scenario.spec().base.until;
         let from = start_time(&form, &scenario.spec()).map_err(blame)?;
         check_bounds(&scenario, from)?;
         let claim = match form.claim.unwrap_or_default() {
@@ -136,7 +136,7 @@ impl Question {
 
     /// Runs, in steps of `events`, until the last request has ended or the run has. Returns when.
     pub fn run_requests(&self, world: &mut World, events: u64) -> Instant {
-        let until = self.spec().until;
+        let until = self.spec().base.until;
         if let Some(&last) = self.requests.last() {
             world.run_to(self.spec().script[last].at, u64::MAX);
         }
@@ -249,8 +249,8 @@ fn start_time(form: &SearchForm, setup: &Spec) -> Result<Instant, BadInput> {
         return Ok(Instant(first.saturating_sub(Span::from_ms(1).0)));
     };
     let from = Instant::from_ms_f64(from_ms.0);
-    if from > setup.until {
-        let allowed = format!("a number from 0 to {} (until_ms)", setup.until);
+    if from > setup.base.until {
+        let allowed = format!("a number from 0 to {} (until_ms)", setup.base.until);
         return Err(BadInput::new("from_ms", plain(from_ms.0), allowed));
     }
     Ok(from)
@@ -258,8 +258,8 @@ fn start_time(form: &SearchForm, setup: &Spec) -> Result<Instant, BadInput> {
 
 fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
     let setup = scenario.spec();
-    if setup.nodes.len() > NODES_MAX {
-        let found = format!("{} nodes", setup.nodes.len());
+    if setup.base.nodes.len() > NODES_MAX {
+        let found = format!("{} nodes", setup.base.nodes.len());
         return Err(BadInput::new("config.nodes", found, format!("up to {NODES_MAX} in a search")));
     }
     for (index, step @ Step { at, .. }) in setup.script.iter().enumerate() {
@@ -286,12 +286,12 @@ fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
         let allowed = format!("up to {REQUESTS_MAX}; put the others before search.from_ms");
         return Err(BadInput::new("script", found, allowed));
     }
-    if setup.until > from + WINDOW_MAX {
+    if setup.base.until > from + WINDOW_MAX {
         let allowed = format!(
             "up to {}, which is {WINDOW_MAX} ms after the search starts (search.from_ms)",
             from + WINDOW_MAX
         );
-        return Err(BadInput::new("until_ms", setup.until.to_string(), allowed));
+        return Err(BadInput::new("until_ms", setup.base.until.to_string(), allowed));
     }
     Ok(())
 }

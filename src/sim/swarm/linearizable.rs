@@ -44,19 +44,19 @@ fn histories(world: &World) -> impl Iterator<Item = (&Key, Vec<Request>)> {
 }
 
 fn has_settings(world: &World) -> bool {
-    let (setup, config) = (world.spec(), &world.spec().config);
-    setup.is_repair_blocking
+    let (setup, config) = (world.spec(), &world.spec().base.config);
+    setup.base.is_repair_blocking
         && !config.quorum.counts_stand_ins()
         && config.r + config.w > config.n
         && !config.forward_puts
         && config.write_buffer == 0
         && world.counters().clocks_cut == 0
-        && setup.nodes.iter().all(|node| node.begins != Beginning::Outsider)
+        && setup.base.nodes.iter().all(|node| node.begins != Beginning::Outsider)
 }
 
 /// Returns when the run first loses a disk, changes its members, or skews a clock that it trusts.
 fn end_of_guarantee(world: &World) -> Instant {
-    let trusts_clocks = world.spec().config.versioning == Versioning::LastWriteWins;
+    let trusts_clocks = world.spec().base.config.versioning == Versioning::LastWriteWins;
     let ends = |command: &Command| match command {
         Command::Crash(crash) => matches!(crash.disk, DiskFate::Lose | DiskFate::Old),
         Command::Join(_) | Command::Leave(_) => true,
@@ -70,7 +70,7 @@ fn end_of_guarantee(world: &World) -> Instant {
 /// requests must use the ring's own R and W.
 fn has_single_writer(world: &World, key: &Key) -> bool {
     let mut previous = None;
-    let is_sent_once = world.spec().coordination == Coordination::Server;
+    let is_sent_once = world.spec().base.coordination == Coordination::Server;
     world.end_of_workloads(key).is_none()
         && commands(world).all(|(_, command)| match command {
             Command::Get(get) => get.key != *key || get.r.is_none(),

@@ -112,7 +112,7 @@ impl Ahead {
             began: present.now(),
             first,
             next: first,
-            until: setup.until.min(present.now().max(script_end) + REST),
+            until: setup.base.until.min(present.now().max(script_end) + REST),
             last_event: present.events() + EVENTS_MAX,
         }
     }

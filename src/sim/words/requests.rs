@@ -64,7 +64,7 @@ fn read(request: &dyn Display, op: &OpRecord) -> String {
 /// Mentions a fallback node only if its acknowledgement was one of the W that formed the quorum.
 fn write(world: &World, request: &dyn Display, op: &OpRecord) -> String {
     let name = |node: NodeId| world.spec().name(node).to_owned();
-    let quorum = op.quorum(world.spec().config.quorum);
+    let quorum = op.quorum(world.spec().base.config.quorum);
     let (fallbacks, replicas): (Vec<_>, Vec<_>) =
         quorum.iter().filter_map(|one| Some((name(one.node), name(one.stands_in_for?)))).unzip();
     if fallbacks.is_empty() {

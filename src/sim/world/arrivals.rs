@@ -65,6 +65,7 @@ impl World {
         if !self.setup.load_shedding && self.choices.balancers.away(load).is_none() {
             return shop::FILL_INTERVAL;
         }
-        Span(self.setup.service.0 * FILL_INPUTS / self.node_count() as u64).max(shop::FILL_INTERVAL)
+        Span(self.setup.base.service.0 * FILL_INPUTS / self.node_count() as u64)
+            .max(shop::FILL_INTERVAL)
     }
 }

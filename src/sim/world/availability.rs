@@ -51,8 +51,11 @@ impl World {
 
     /// Starts to follow a request, just before its first node receives it.
     pub(super) fn follow_request(&mut self, op: usize, via: NodeId, is_chosen: bool) {
-        let may_ask_another = is_chosen && self.setup.coordination != Coordination::Server;
-        if !IS_ENABLED || self.seen.is_blind || may_ask_another || self.setup.service != Span::ZERO
+        let may_ask_another = is_chosen && self.setup.base.coordination != Coordination::Server;
+        if !IS_ENABLED
+            || self.seen.is_blind
+            || may_ask_another
+            || self.setup.base.service != Span::ZERO
         {
             return;
         }
@@ -69,7 +72,7 @@ impl World {
         let situation = Situation {
             is_read: record.kind == OpKind::Get,
             need: record.need as usize,
-            is_repair_blocking: self.setup.is_repair_blocking,
+            is_repair_blocking: self.setup.base.is_repair_blocking,
             suspected: all().filter(|&node| view.is_suspected(node)).collect(),
             reachable: all().filter(|&node| !view.is_suspected(node)).collect(),
             down: all().collect(),
@@ -110,8 +113,9 @@ impl World {
 
         let network = self.links.now();
         // A node may wait for the flush that is under way, and then for its own.
-        let hop = network.latency.1.0 + network.between_zones.0 + 2 * self.setup.disk_latency.1.0;
-        let round_trips = path.len() + usize::from(*is_read && self.setup.is_repair_blocking);
+        let hop =
+            network.latency.1.0 + network.between_zones.0 + 2 * self.setup.base.disk_latency.1.0;
+        let round_trips = path.len() + usize::from(*is_read && self.setup.base.is_repair_blocking);
         let transit = Span(hop * (2 * round_trips as u64 + 1));
         let is_stable =
             agrees(coordinator) && self.fallbacks(coordinator, key) == situation.fallbacks;
@@ -127,7 +131,7 @@ impl World {
         machine.is_up()
             && machine.slowness <= 1.0
             && machine.disk.health == Health::Well
-            && !machine.disk.is_flushing_at(self.now + self.setup.disk_latency.1)
+            && !machine.disk.is_flushing_at(self.now + self.setup.base.disk_latency.1)
             && self.view(node).is_some_and(|view| view.is_member())
     }
 
@@ -191,7 +195,7 @@ impl World {
         if !self.sample(&mut request) {
             return;
         }
-        let (record, config) = (&self.seen.ops[op], &self.setup.config);
+        let (record, config) = (&self.seen.ops[op], &self.setup.base.config);
         let situation = &request.situation;
         let (is_kept, expected) = if situation.must_succeed(config) {
             (record.outcome == Outcome::Ok, "enough nodes were reachable")
@@ -201,7 +205,7 @@ impl World {
             && situation.is_hopeless(config)
         {
             // Even a refusal waits for the coordinator's earlier writes.
-            let is_prompt = (self.now - record.started).0 <= 2 * self.setup.disk_latency.1.0;
+            let is_prompt = (self.now - record.started).0 <= 2 * self.setup.base.disk_latency.1.0;
             let is_refused = matches!(record.outcome, Outcome::Refused(_));
             (is_refused && is_prompt, "its coordinator knew that too few nodes were up")
         } else {

@@ -111,18 +111,18 @@ impl World {
                 && !machine.knows(node)
                 && !self.links.is_cut(node, other)
         };
-        node.index() >= self.setup.present() && self.open_nodes().any(is_unaware)
+        node.index() >= self.setup.base.present() && self.open_nodes().any(is_unaware)
     }
 
     fn pools(&self) -> Pools {
         let mut zones: Vec<&str> = Vec::new();
         let mut zone_of = Vec::new();
-        for node in &self.setup.nodes[..self.node_count()] {
+        for node in &self.setup.base.nodes[..self.node_count()] {
             let known = zones.iter().position(|&zone| zone == node.zone);
             zone_of.push(known.unwrap_or(zones.len()));
             zones.extend(known.is_none().then_some(node.zone.as_str()));
         }
-        let homes = zone_of[..self.setup.present()].iter().max().map_or(1, |last| last + 1);
+        let homes = zone_of[..self.setup.base.present()].iter().max().map_or(1, |last| last + 1);
         let mut by_zone = vec![Vec::new(); zones.len()];
         for node in self.open_nodes() {
             let zone = zone_of[node.index()];

@@ -26,7 +26,7 @@ impl World {
         if command.released.as_ref().is_some_and(|it| it.is_request()) {
             return self.apply(command, 0);
         }
-        let did = self.seen.log.add_command(self.now, command, &**self.setup);
+        let did = self.seen.log.add_command(self.now, command, &self.setup.base);
         self.monitor_command(command);
         self.apply(command, did);
         if self.has_open_requests() {
@@ -54,13 +54,13 @@ impl World {
     }
 
     pub(super) fn newcomer(&self, join: &JoinCommand) -> Rc<Newcomer> {
-        let setup = &self.setup.nodes[join.node.index()];
+        let setup = &self.setup.base.nodes[join.node.index()];
         Rc::new(Newcomer {
             node: join.node,
             weight: join.weight,
             zone: setup.zone.as_str().into(),
             name: setup.name.as_str().into(),
-            address: self.setup.address(join.node),
+            address: self.setup.base.address(join.node),
         })
     }
 }
@@ -118,7 +118,7 @@ impl Acts for World {
     }
 
     fn draw_anew(&mut self, word: &str) {
-        let chance = format!("{}\0{word}\0{}", self.setup.seed, self.now.0);
+        let chance = format!("{}\0{word}\0{}", self.setup.base.seed, self.now.0);
         let stream = |purpose: &str| Rng::stream(&chance, purpose);
         self.links.draw_anew(stream("network"), stream("damage"));
         self.client_rng = stream("clients");
@@ -175,8 +175,8 @@ impl Acts for World {
             self.machines.push(Machine::new());
         }
         // A new seed is known to whoever starts from here on.
-        if self.setup.nodes[node.index()].seed_node && !self.seeds.contains(&node) {
-            self.seeds = self.setup.seeds(self.machines.len());
+        if self.setup.base.nodes[node.index()].seed_node && !self.seeds.contains(&node) {
+            self.seeds = self.setup.base.seeds(self.machines.len());
         }
         if matches!(self.machine_state(node), MachineState::Crashed | MachineState::Left) {
             self.boot(node);

@@ -188,7 +188,7 @@ impl World {
         if !self.seen.log.is_kept() {
             return self.note(None, || What::Asked { op: number });
         }
-        let config = &self.setup.config;
+        let config = &self.setup.base.config;
         let (key, need, value) = match op {
             Op::Get { key, .. } => (key, config.r, None),
             Op::Put(put) => (&put.key, config.w, Some(put.content.value.to_vec())),
@@ -220,7 +220,7 @@ impl World {
 
     /// One nanosecond past the time bound, so that the node's own word on it comes first.
     fn patience_of(&self, started: Instant) -> Instant {
-        started + self.setup.config.request_timeout + Span(1)
+        started + self.setup.base.config.request_timeout + Span(1)
     }
 
     /// The clients that have waited long enough give up.
@@ -254,7 +254,7 @@ impl World {
         }
         let outcome = match &*reply.reply {
             Reply::Failed(failure) => {
-                let why = of_failure(failure, &self.setup.config);
+                let why = of_failure(failure, &self.setup.base.config);
                 match failure.is_definite() {
                     true => Outcome::Refused(why),
                     false => Outcome::Timeout(why),
@@ -355,7 +355,7 @@ impl World {
                     let watch = stats.carts.or_insert_with(key.clone(), Default::default);
                     watch.on_done(change, flight.started, self.now);
                 }
-                let w = self.setup.config.w;
+                let w = self.setup.base.config.w;
                 let record = self.seen.load.record(number as usize);
                 let copies = record.map_or(w, |record| record.copies(*coordinator));
                 self.see_acknowledged(&key, flight.started, version, copies);
@@ -369,7 +369,7 @@ impl World {
                     let is_there = siblings.as_ref().is_some_and(|found| found.survives(own));
                     stats.own_writes_missed += u64::from(!is_there);
                 }
-                let (r, siblings) = (self.setup.config.r, siblings.as_ref());
+                let (r, siblings) = (self.setup.base.config.r, siblings.as_ref());
                 self.see_got(&key, flight.started, r, siblings, context);
                 if is_cart { self.see_cart(flight, versions, is_stale) } else { Vec::new() }
             }

@@ -51,7 +51,7 @@ impl World {
 
     /// Returns the settings of the nodes.
     pub fn config(&self) -> &Config {
-        &self.setup.config
+        &self.setup.base.config
     }
 
     /// Returns the name that the scenario gives to a node.
@@ -274,7 +274,7 @@ impl World {
     /// What a message takes longer because it goes to another zone.
     pub(super) fn distance(&self, from: NodeId, to: NodeId) -> Span {
         let distance = self.links.now().between_zones;
-        let zone = |node: NodeId| &self.setup.nodes[node.index()].zone;
+        let zone = |node: NodeId| &self.setup.base.nodes[node.index()].zone;
         if distance != Span::ZERO && zone(from) != zone(to) { distance } else { Span::ZERO }
     }
 

@@ -122,7 +122,7 @@ impl World {
         let (mut is_stale, mut is_after_loss, mut is_plain) = (false, false, false);
         let outcome = match reply {
             Some(reply @ Reply::Got { siblings, context }) => {
-                let (key, versioning) = (&context.key, self.setup.config.versioning);
+                let (key, versioning) = (&context.key, self.setup.base.config.versioning);
                 let newest = self.seen.oracle.owed().of_key(key);
                 let writes = match &pending {
                     // A write stays due although another has superseded it during the read.

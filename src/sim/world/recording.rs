@@ -118,7 +118,7 @@ impl World {
         const TIMEOUTS: usize = 3;
         let loads = self.loads.all.iter().filter(|load| load.keys.contains(key));
         let end = loads.map(|load| load.ends).max()?;
-        Some((0..TIMEOUTS).fold(end, |end, _| end + self.setup.config.request_timeout))
+        Some((0..TIMEOUTS).fold(end, |end, _| end + self.setup.base.config.request_timeout))
     }
 
     /// Returns a recording that reaches `to`. Clones of this world share and extend it.

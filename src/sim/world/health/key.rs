@@ -120,7 +120,7 @@ impl<'w> Assessor<'w> {
 impl Subject<'_, '_> {
     fn health(&self) -> Option<KeyHealth> {
         let world = self.assessor.world;
-        let (replicas, n) = (world.replicas_of(self.key), world.setup.config.n);
+        let (replicas, n) = (world.replicas_of(self.key), world.setup.base.config.n);
         let all = world.seen.oracle.owed().of_key(self.key).iter().map(|write| &write.version);
         let mut writes: SmallVec<[&Version; 4]> = all.collect();
         let has = |node: NodeId, writes: &[&Version], with_hints: bool| {
@@ -196,7 +196,7 @@ impl Subject<'_, '_> {
     /// Returns why a running replica will not receive a write that a running node stores.
     fn obstacle(&self, replica: NodeId, write: &Version) -> Option<Obstacle> {
         let world = self.assessor.world;
-        let (config, ring) = (&world.setup.config, world.ring());
+        let (config, ring) = (&world.setup.base.config, world.ring());
         let partition = ring.partition_of(self.key.position());
         let compares = config.anti_entropy || world.view(replica)?.is_refilling();
         if compares && config.hinted_handoff

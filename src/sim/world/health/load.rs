@@ -74,7 +74,7 @@ impl LoadMeter {
     }
 
     pub(super) fn on_tick(&mut self, world: &World, tick: Instant, health: &RingHealth) {
-        if world.setup.service == Span::ZERO {
+        if world.setup.base.service == Span::ZERO {
             return;
         }
         let outstanding = &health.outstanding;
@@ -128,7 +128,7 @@ impl Assessment<'_> {
     pub fn load(&self) -> Option<RingLoad> {
         let meter = &self.monitor.load;
         let busy = |node: NodeId| meter.busy.get(node.index()).map_or(0.0, |busy| busy.mean);
-        (self.world.setup.service > Span::ZERO).then(|| RingLoad {
+        (self.world.setup.base.service > Span::ZERO).then(|| RingLoad {
             busy: self.world.nodes().map(busy).collect(),
             overloaded_since_ms: meter.overloaded_since.map(Instant::as_ms_f64),
             sizes: meter.sizes.clone(),

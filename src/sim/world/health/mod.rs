@@ -226,11 +226,11 @@ impl World {
         let Some(monitor) = &mut self.seen.monitor else { return };
         // A fault that is repeated at the instant of a heal has never ended.
         let is_new = || {
-            let so_far = || actions::of(&self.setup, &self.setup.script[..self.next_action]);
+            let so_far = || actions::of(&self.setup.base, &self.setup.script[..self.next_action]);
             self.seen.healed_at != Some(self.now)
                 || so_far().last().is_some_and(|action| action.step + 1 == self.next_action)
         };
-        let is_fault = actions::disturbs(&self.setup, command) && is_new();
+        let is_fault = actions::disturbs(&self.setup.base, command) && is_new();
         let released = command.released.as_deref();
         let is_traffic = matches!(command.added.as_deref(), Some(Added::Traffic(_)));
         if is_traffic || matches!(released, Some(Command::Workload(_))) {
@@ -316,7 +316,7 @@ impl World {
     /// Returns whether every acknowledged write of the key is known to exist, or to have been
     /// superseded by a client that saw it. Last write wins cannot tell.
     pub(super) fn has_kept_all_writes(&self, key: &Key) -> bool {
-        self.setup.config.versioning != Versioning::LastWriteWins
+        self.setup.base.config.versioning != Versioning::LastWriteWins
             && self.seen.counters.false_dominance == 0
             && !self.has_lost_write(key)
             && !self.seen.oracle.owed().of_key(key).is_empty()

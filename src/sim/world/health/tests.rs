@@ -54,7 +54,7 @@ fn recount(world: &World, key: &Key, writes: &[&Version]) -> KeyState {
     };
     let running = || world.nodes().filter(|&node| world.machine(node).is_up());
     let replicas = world.ring().homes(world.ring().partition_of(key.position()));
-    let n = world.spec().config.n;
+    let n = world.spec().base.config.n;
     if writes.iter().any(|write| !world.nodes().any(|node| holds(node, write, true))) {
         KeyState::Lost
     } else if writes.iter().any(|write| !running().any(|node| holds(node, write, true))) {

@@ -52,7 +52,7 @@ fn is_acknowledged(request: &OpRecord) -> bool {
 /// Returns the due writes that a read lacks.
 fn lacking<'r>(world: &World, all: &[&'r OpRecord], read: &OpRecord) -> Vec<&'r Version> {
     let includes = |new: &Version, old: &Version| {
-        let order = world.spec().config.versioning.compare(new, old);
+        let order = world.spec().base.config.versioning.compare(new, old);
         new.dot == old.dot || matches!(order, Causality::Equal | Causality::After)
     };
     let writes = all.iter().filter(|it| is_acknowledged(it) && it.key == read.key);

@@ -64,7 +64,7 @@ impl Findings {
 /// Some faults, such as a wrong clock, and a rush that the ring absorbs begin no incident.
 fn has_disturbing_action(world: &World, from: Instant) -> bool {
     let script = &world.setup.script[..world.next_action];
-    let all = actions::of(&world.setup, script);
+    let all = actions::of(&world.setup.base, script);
     let rate_of =
         |it: &Action| Some(actions::shoppers_after(&script[..=it.step])?.requests_per_second);
     let is_recent = |action: &Action| {
