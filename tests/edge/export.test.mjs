@@ -24,13 +24,15 @@ async function emptyNode(t) {
   return one.client;
 }
 
-test('the export of release 0.7.0 is imported whole', async (t) => {
-  const client = await emptyNode(t);
-  const file = inRoot('tests/fixtures/released/edge/export-f505fc1.jsonl');
-  await ring(client, ['import', file]);
-  const { stdout } = await ring(client, ['export']);
-  assert.deepEqual(sortedLines(stdout), sortedLines(readFileSync(file, 'utf8')));
-});
+for (const commit of ['f505fc1', '31ccc51']) {
+  test(`the export of ${commit} is imported whole`, async (t) => {
+    const client = await emptyNode(t);
+    const file = inRoot(`tests/fixtures/released/edge/export-${commit}.jsonl`);
+    await ring(client, ['import', file]);
+    const { stdout } = await ring(client, ['export']);
+    assert.deepEqual(sortedLines(stdout), sortedLines(readFileSync(file, 'utf8')));
+  });
+}
 
 test('an import can be repeated in any encoding, and exports as it was', async (t) => {
   const client = await emptyNode(t);

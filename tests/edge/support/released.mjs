@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { inRoot, root } from '../../../tools/lib/paths.mjs';
 
-const RELEASED_COMMIT = 'f505fc1a';
+const RELEASED_COMMIT = '31ccc51a';
 
 /** Returns the program's path. The first call takes minutes, and later ones reuse its result. */
 export function releasedProgram() {

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 
-const RELEASE = 'f505fc1';
+const RELEASE = '31ccc51';
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */
 export function assertReleased(name, facts, { atLeast }) {

@@ -28,10 +28,13 @@ fn kept_start(name: &str, config: &str) -> Start {
 
 #[test]
 fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
-    [".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89", "68ead2f", "format-2", "f505fc1"]
-        .map(kept_in)
-        .into_iter()
-        .for_each(assert_whole);
+    [
+        ".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89", "68ead2f", "format-2",
+        "f505fc1", "31ccc51",
+    ]
+    .map(kept_in)
+    .into_iter()
+    .for_each(assert_whole);
 }
 
 fn assert_whole(mut ring: Loopback) {

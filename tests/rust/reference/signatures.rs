@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "f505fc1a";
+const RELEASED_COMMIT: &str = "31ccc51a";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
