@@ -119,6 +119,7 @@
 // Released programs use these paths, but a new program needs only the items below.
 #[doc(hidden)]
 pub mod api;
+mod balancer;
 #[doc(hidden)]
 pub mod base;
 #[doc(hidden)]
@@ -126,6 +127,7 @@ pub mod data;
 mod describe;
 #[doc(hidden)]
 pub mod host;
+mod incidents;
 #[doc(hidden)]
 pub mod inspect;
 #[doc(hidden)]

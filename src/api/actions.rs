@@ -3,7 +3,7 @@
 use super::Quorum;
 
 api! {
-    #[derive(Copy, PartialEq, Eq)]
+    #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum ActionKind {
         /// A crash that keeps the disk.
@@ -39,6 +39,7 @@ api! {
     }
 
     /// The effect of a command other than a request. A command without an effect has none.
+    #[derive(serde::Deserialize)]
     pub struct RunAction {
         pub kind: ActionKind,
         /// Its node, or one side of the links that it affects. Empty if it affects the whole ring.
@@ -49,7 +50,7 @@ api! {
         /// Absent while the end is unknown. Equal to `from_ms` for an action without a duration.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub to_ms: Option<f64>,
-        /// If a fault lasts, but its node was removed: when the fault stopped mattering to the ring.
+        /// If the node was removed during its fault: when the fault stopped mattering to the ring.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub removed_ms: Option<f64>,
         /// Whether the user issued it. Otherwise it came with the scenario.
@@ -63,6 +64,7 @@ api! {
     }
 
     /// The fields of a `shop` command.
+    #[derive(serde::Deserialize)]
     pub struct ShopSettings {
         pub carts: u32,
         pub requests_per_second: u32,

@@ -7,6 +7,8 @@ api! {
         pub busy: Vec<f64>,
         /// Set while more than a few requests fail at nodes whose queues are slow or full.
         pub overloaded_since_ms: Option<f64>,
+        /// The share of the requests that clients asked for, as in [`SizeResult`], that was served.
+        pub served_share: f64,
         /// Since the traffic last changed, in the order of time.
         pub sizes: Vec<SizeResult>,
     }
@@ -17,7 +19,8 @@ api! {
         pub nodes: u32,
         pub for_ms: f64,
         pub served: u32,
-        pub failed: u32,
+        /// Includes the write that a shopper did not send, because the read before it had failed.
+        pub asked: u32,
     }
 
     /// The replicas of keys that the latest joins and removals give to other nodes.

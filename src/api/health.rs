@@ -2,7 +2,7 @@
 
 use super::Value;
 use super::capacity::{Rebalancing, RingLoad};
-use super::outcomes::{OutcomeCounts, Outcomes};
+use super::outcomes::{OutcomeCounts, Outcomes, StaleTrend};
 
 api! {
     #[derive(Copy, Default, PartialEq, Eq)]
@@ -81,9 +81,10 @@ api! {
         pub moving: u32,
     }
 
-    /// The time from a fault until the ring is healthy again.
+    /// The ring's way back to health. Each incident that disturbs the ring begins a new one.
     #[derive(Default, PartialEq)]
-    pub struct Incident {
+    pub struct RingRecovery {
+        /// When the ring was first found unwell.
         pub began_ms: f64,
         /// When the last fault ended. Null while one lasts.
         pub recovery_ms: Option<f64>,
@@ -143,7 +144,7 @@ api! {
     pub struct HealthReport {
         pub health: RingHealth,
         /// The latest one, which may have ended.
-        pub incident: Option<Incident>,
+        pub recovery: Option<RingRecovery>,
         pub hints: Vec<HintGroup>,
         pub suspicions: Vec<Suspecting>,
         /// The newest writes that were lost with a disk or a write buffer, one for each key.
@@ -156,8 +157,10 @@ api! {
         pub ranges: Vec<KeyCounts>,
         /// The positions of the keys that have siblings, as fractions of the circle.
         pub siblings: Vec<f64>,
-        /// Since the latest fault, join, removal or change of traffic.
+        /// Since the latest incident began. A read is also stale here if the versioning hides that.
         pub outcomes: Outcomes,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub stale_trend: Option<StaleTrend>,
         /// Present if the machines have a service time.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub load: Option<RingLoad>,

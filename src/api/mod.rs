@@ -25,6 +25,8 @@ mod experiments;
 pub(crate) mod health;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod history;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod incidents;
 mod keys;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod news;

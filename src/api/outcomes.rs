@@ -51,12 +51,29 @@ api! {
         pub changes: WriteCounts,
         /// The stale and missing reads that lack only lost writes, so that no repair can help.
         pub reads_after_loss: u32,
+        /// The reads that lack a due write which the writers of their versions never saw, and which
+        /// some node still stores. Unlike `reads`, this judges every versioning alike.
+        pub reads_lacking_stored_write: u32,
         /// The items that were in a cart again after their checkout or removal.
         pub items_returned: u32,
         /// The acknowledged writes that were lost with disks, or discarded by the versioning.
         pub writes_lost: u32,
         pub read_latency: Option<LatencyPercentiles>,
         pub write_latency: Option<LatencyPercentiles>,
+    }
+
+    /// The stale reads in the first 20 seconds after the latest action, and in the latest 20.
+    pub struct StaleTrend {
+        pub first: StaleShare,
+        pub latest: StaleShare,
+    }
+
+    #[derive(Copy, Default)]
+    pub struct StaleShare {
+        /// As in [`Outcomes::reads_lacking_stored_write`].
+        pub stale: u32,
+        /// The reads that were answered.
+        pub reads: u32,
     }
 
     /// The outcome of a read on a real ring.

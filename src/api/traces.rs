@@ -129,6 +129,9 @@ api! {
         pub versions: Vec<u32>,
         /// The due writes that a read lacks.
         pub lacks: Vec<u32>,
+        /// A stored version that no writer of the read's versions saw. It is a due write, or descends
+        /// from one, although the versioning may take it for superseded.
+        pub unseen: Option<u32>,
         pub returned: Vec<ReturnedItem>,
     }
 
@@ -176,7 +179,8 @@ api! {
         ReadRepair,
         AntiEntropy,
         Transfer,
-        /// A client has read siblings through the node, and sends the merged value.
+        /// A client has read siblings, and sends the merged value through the node `to`. The node `from`
+        /// has answered that read.
         Merge,
     }
 

@@ -48,7 +48,7 @@ pub fn report(world: &World) -> HealthReport {
         })
     });
     HealthReport {
-        incident: assessment.incident().cloned(),
+        recovery: assessment.recovery().cloned(),
         hints: hints.take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
         lost: assessment.losses().map(|(key, (write, at))| lost_write(key, write, *at)).collect(),
@@ -59,7 +59,8 @@ pub fn report(world: &World) -> HealthReport {
         keys,
         ranges,
         siblings: assessment.keys_with_siblings().iter().map(Key::turn).collect(),
-        outcomes: assessment.outcomes_since_fault(),
+        outcomes: assessment.outcomes_of_incident(),
+        stale_trend: assessment.stale_trend(),
         load: assessment.load(),
         rebalancing: assessment.rebalancing(),
         health: assessment.health,

@@ -13,10 +13,10 @@ const SLOTS: usize = 2;
 const WIDTHS: [Span; 3] = [Span::from_ms(400), Span::from_ms(1_100), Span::from_ms(900)];
 
 /// Returns a finished request's index in [`WIDTHS`], and the time from which it is of that kind.
-fn kind_of(record: &OpRecord) -> Option<(usize, Instant)> {
+fn kind_of(world: &World, record: &OpRecord) -> Option<(usize, Instant)> {
     let finished = record.finished?;
     let hint = record.acknowledged.iter().find(|it| it.replica.stands_in_for.is_some());
-    Some(match (record.result(), hint) {
+    Some(match (world.outcome_of(record), hint) {
         (RequestOutcome::Current, Some(hint)) if record.kind != OpKind::Get => {
             (1, finished.max(hint.at))
         }
@@ -29,7 +29,7 @@ pub fn sample(world: &World) -> Vec<SampledRequest> {
     let now = world.now();
     let mut chosen = [[None::<(Instant, &OpRecord)>; SLOTS]; WIDTHS.len()];
     for record in world.load().newest() {
-        let Some((kind, at)) = kind_of(record) else { continue };
+        let Some((kind, at)) = kind_of(world, record) else { continue };
         let slots_ago = now.0 / WIDTHS[kind].0 - at.0 / WIDTHS[kind].0;
         if let Some(slot) = chosen[kind].get_mut(slots_ago as usize)
             && slot.is_none_or(|(first, _)| at <= first)
@@ -48,7 +48,7 @@ pub fn sample(world: &World) -> Vec<SampledRequest> {
 }
 
 fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest> {
-    let (node, outcome) = (record.coordinator.or(record.via)?, record.result());
+    let (node, outcome) = (record.coordinator.or(record.via)?, world.outcome_of(record));
     let (mut replicas, mut fallbacks, mut unreached) = (Vec::new(), Vec::new(), Vec::new());
     for response in record.acknowledged.iter().filter(|it| it.to == node).map(|it| it.replica) {
         match response.stands_in_for {

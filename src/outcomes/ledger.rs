@@ -60,15 +60,20 @@ impl Ledger {
         self.tally.add(Finished { is_read, is_change, outcome, latency, is_after_loss: false });
     }
 
-    pub fn on_read(&mut self, cart: usize, response: Response) -> JudgedRead {
+    /// `unseen` has the values of the stored writes that the read lacks, and that no writer has read.
+    pub fn on_read(&mut self, cart: usize, response: Response, unseen: Vec<String>) -> JudgedRead {
         let Response { began, latency, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
         let mut lacking = due.iter().filter(|(write, _)| !versioning.has_seen(&context, write));
         let value =
             |(write, _): &(Version, _)| String::from_utf8_lossy(&write.content.value).into();
-        let lacks: Vec<String> = lacking.clone().map(value).collect();
+        let mut lacks: Vec<String> = lacking.clone().map(value).collect();
+        let is_behind = !lacks.is_empty();
+        let is_after_loss = is_behind && unseen.is_empty() && lacking.all(|&(_, is_lost)| is_lost);
+        if !is_behind {
+            lacks = unseen;
+        }
         let is_stale = !lacks.is_empty();
-        let is_after_loss = is_stale && lacking.all(|&(_, is_lost)| is_lost);
         let outcome = RequestOutcome::of_read(is_stale, versions.len());
         self.tally.add(Finished {
             is_read: true,
@@ -78,7 +83,7 @@ impl Ledger {
             is_after_loss,
         });
         *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
-        let items = if is_stale { Vec::new() } else { history.take_returned(read, began) };
+        let items = if is_behind { Vec::new() } else { history.take_returned(read, began) };
         self.anomalies.items_returned += items.len() as u64;
         let values = || versions.iter().map(|(_, value)| value.as_bytes());
         let returned = items.iter().map(|(item, _)| item.name_in(values())).collect();

@@ -4,3 +4,4 @@ pub mod cart_history;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub mod ledger;
 pub mod tally;
+pub mod trend;

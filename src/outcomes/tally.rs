@@ -22,6 +22,16 @@ pub struct Anomalies {
     pub writes_lost: u64,
 }
 
+impl Finished {
+    pub fn is_stale(&self) -> bool {
+        matches!(self.outcome, RequestOutcome::Stale | RequestOutcome::Missing)
+    }
+
+    pub fn lacks_stored_write(&self) -> bool {
+        self.is_stale() && !self.is_after_loss
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
     counts: Outcomes,
@@ -34,10 +44,6 @@ impl Tally {
     pub fn starting(at: Instant, earlier: Anomalies) -> Tally {
         let counts = Outcomes { from_ms: at.as_ms_f64(), ..Outcomes::default() };
         Tally { counts, earlier, ..Tally::default() }
-    }
-
-    pub fn started_ms(&self) -> f64 {
-        self.counts.from_ms
     }
 
     /// Returns the counts of requests, without latencies and anomalies.
@@ -56,6 +62,7 @@ impl Tally {
         self.counts.changes.failed += u32::from(is_change && has_failed);
         self.counts.changes.acknowledged += u32::from(is_change && !has_failed && !is_read);
         self.counts.reads_after_loss += u32::from(is_after_loss);
+        self.counts.reads_lacking_stored_write += u32::from(request.lacks_stored_write());
         if !has_failed {
             (if is_read { &mut self.reads } else { &mut self.writes }).add(latency);
         }

@@ -1,11 +1,11 @@
 //! The one interpreter of scripts: what each command has done, to which nodes, and until when.
 
-use crate::api::actions::{ActionKind, ShopSettings};
+use crate::api::actions::{ActionKind, RunAction, ShopSettings};
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::sim::disk::Health;
 use crate::sim::setup::Setup;
-use crate::sim::spec::Step;
+use crate::sim::spec::{Spec, Step};
 use crate::sim::verbs::crash::{CRASHED, DiskFate};
 use crate::sim::verbs::message::HandWord;
 use crate::sim::verbs::reconnect::is_same_set;
@@ -35,6 +35,49 @@ pub(crate) fn of(ring: &Setup, script: &[Step]) -> Vec<Action> {
     history.actions
 }
 
+/// Describes the actions of a script's first steps. `has_stayed` says whether a node is still a
+/// member although it was to leave at some time, and `is_own` whether the user issued a step.
+pub(crate) fn describe(
+    spec: &Spec,
+    steps: usize,
+    has_stayed: &dyn Fn(NodeId, Instant) -> bool,
+    is_own: &dyn Fn(usize) -> bool,
+) -> Vec<RunAction> {
+    let all = of(&spec.base, &spec.script[..steps]);
+    let changes: Vec<Action> = all.iter().filter(|it| it.changes_membership()).cloned().collect();
+    let names = |nodes: &[NodeId]| nodes.iter().map(|&node| spec.name(node).into()).collect();
+    let describe = |action: Action| RunAction {
+        kind: action.kind,
+        nodes: names(&action.nodes),
+        others: names(&action.others),
+        from_ms: action.from.as_ms_f64(),
+        to_ms: action.to.map(Instant::as_ms_f64),
+        removed_ms: removal(&action, &changes, has_stayed).map(Instant::as_ms_f64),
+        is_own: is_own(action.step),
+        fault: action.fault.map(|(_, label)| label),
+        shop: shoppers_after(&spec.script[..=action.step]),
+    };
+    all.into_iter().map(describe).collect()
+}
+
+/// Returns when the node of a fault was removed, if it was no member when the fault ended.
+fn removal(
+    fault: &Action,
+    changes: &[Action],
+    has_stayed: &dyn Fn(NodeId, Instant) -> bool,
+) -> Option<Instant> {
+    let (Some(_), &[node], []) = (&fault.fault, &fault.nodes[..], &fault.others[..]) else {
+        return None;
+    };
+    let mut own = changes.iter().filter(|change| change.nodes == [node]);
+    let last = own.clone().rfind(|change| fault.to.is_none_or(|to| change.from < to))?;
+    let was_refused = match own.find(|change| change.step > last.step) {
+        Some(next) => next.kind == ActionKind::Leave,
+        None => has_stayed(node, last.from),
+    };
+    (last.kind == ActionKind::Leave && !was_refused).then_some(fault.from.max(last.from))
+}
+
 /// Returns whether a command would begin a fault or a change of membership in a healthy ring.
 pub(crate) fn disturbs(ring: &Setup, command: &AnyCommand) -> bool {
     let mut history = History::default();
@@ -43,7 +86,7 @@ pub(crate) fn disturbs(ring: &Setup, command: &AnyCommand) -> bool {
 }
 
 /// Returns the shoppers' settings after the last step of a script, if that step changes them.
-pub(crate) fn shoppers_after(script: &[Step]) -> Option<ShopSettings> {
+fn shoppers_after(script: &[Step]) -> Option<ShopSettings> {
     let last = script.last()?.command()?;
     let Some(Added::Traffic(traffic)) = last.added.as_deref() else { return shop::settings(last) };
     let shop = script.iter().rev().find_map(|step| shop::settings(step.command()?))?;

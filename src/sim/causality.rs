@@ -5,6 +5,7 @@
 //! lost that nobody had replaced, or stays beside one that replaced it. Nodes never see this.
 
 use crate::base::blob::Key;
+use crate::base::time::Instant;
 use crate::data::version::{Clock, Dot, Siblings, Version};
 use crate::protocol::message::{Stored, Write};
 use crate::sim::followed::Followed;
@@ -12,7 +13,7 @@ use crate::sim::followed::Followed;
 /// Versions of one key that are followed. When there are more, the oldest is forgotten, and
 /// nothing is said any more about it and about what comes after it unseen.
 const VERSIONS_MAX: usize = 256;
-/// Keys that are followed, each with up to 23 KiB.
+/// Keys that are followed, each with up to 25 KiB.
 pub const KEYS_MAX: usize = 4_096;
 
 /// Some of a key's versions, by their slots.
@@ -58,6 +59,32 @@ struct Known {
     is_lost: bool,
     /// Those of its past that were seen beside it.
     beside: Slots,
+    /// When its client heard that it was written. [`NEVER`] until then.
+    acknowledged_at: Instant,
+}
+
+const NEVER: Instant = Instant(u64::MAX);
+
+/// The acknowledged writes of a key that the writers of some versions never saw.
+pub(crate) struct Unseen<'m> {
+    made: &'m Made,
+    slots: Slots,
+}
+
+impl Unseen<'_> {
+    pub fn is_empty(&self) -> bool {
+        self.slots == [0; 4]
+    }
+
+    pub fn contains(&self, dot: Dot) -> bool {
+        self.made.slot_of(dot).is_some_and(|slot| has(&self.slots, slot))
+    }
+
+    /// Returns whether one of them is in the true past of a version.
+    pub fn precedes(&self, dot: Dot) -> bool {
+        let past = self.made.slot_of(dot).map(|slot| &self.made.versions[slot].past);
+        past.is_some_and(|past| past.iter().zip(&self.slots).any(|(one, other)| one & other != 0))
+    }
 }
 
 /// What a client had been shown when it asked for a put.
@@ -93,6 +120,41 @@ impl Causality {
         (descends || !new.is_vague).then_some(descends)
     }
 
+    pub(crate) fn on_acknowledged(&mut self, key: &Key, dot: Dot, at: Instant) {
+        if let Some(made) = self.keys.get_mut(key)
+            && let Some(slot) = made.slot_of(dot)
+        {
+            made.versions[slot].acknowledged_at = at;
+        }
+    }
+
+    /// Returns the writes that were acknowledged before `began`, and are neither among `found` nor
+    /// in their true past. Returns nothing if that past is not known.
+    pub(crate) fn unseen(
+        &self,
+        key: &Key,
+        found: &[Version],
+        began: Instant,
+    ) -> Option<Unseen<'_>> {
+        let made = self.keys.get(key)?;
+        let mut seen: Slots = [0; 4];
+        for version in found {
+            let slot = made.slot_of(version.dot).filter(|&slot| !made.versions[slot].is_vague)?;
+            seen.iter_mut().zip(&made.versions[slot].past).for_each(|(all, past)| *all |= past);
+            set(&mut seen, slot);
+        }
+        let mut slots = [0; 4];
+        for (word, versions) in made.versions.chunks(64).enumerate() {
+            let mut others = !seen[word];
+            while let Some(known) = versions.get(others.trailing_zeros() as usize) {
+                let bit = 1 << others.trailing_zeros();
+                slots[word] |= if known.acknowledged_at < began { bit } else { 0 };
+                others &= !bit;
+            }
+        }
+        Some(Unseen { made, slots })
+    }
+
     /// Returns the bytes of each key's versions.
     pub(crate) fn sizes(&self) -> impl Iterator<Item = usize> {
         self.keys.iter().map(|(_, made)| made.versions.capacity() * size_of::<Known>())
@@ -108,7 +170,14 @@ impl Causality {
     /// slot.
     pub fn on_made(&mut self, key: &Key, dot: Dot, shown: Shown<'_>) {
         let made = self.keys.follow(key);
-        let mut new = Known { dot, past: [0; 4], is_vague: false, is_lost: false, beside: [0; 4] };
+        let mut new = Known {
+            dot,
+            past: [0; 4],
+            is_vague: false,
+            is_lost: false,
+            beside: [0; 4],
+            acknowledged_at: NEVER,
+        };
         match shown {
             Shown::Nothing => {}
             Shown::Unknown => new.is_vague = true,

@@ -7,6 +7,7 @@ mod check;
 mod observer;
 mod operator;
 mod outcomes;
+mod shop;
 
 use std::rc::Rc;
 

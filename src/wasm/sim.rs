@@ -335,6 +335,13 @@ impl Sim {
         to_js(&actions::actions(&self.timeline, until))
     }
 
+    /// Returns the incidents up to `until_ms`, by default up to now.
+    #[wasm_bindgen(unchecked_return_type = "Incident[]")]
+    pub fn incidents(&self, until_ms: Option<f64>) -> Result<JsValue, JsError> {
+        let until = until_ms.map_or(self.world().now(), Instant::from_ms_f64);
+        to_js(&actions::incidents(&self.timeline, until))
+    }
+
     #[wasm_bindgen(unchecked_return_type = "RunSettings")]
     pub fn settings(&self) -> Result<JsValue, JsError> {
         to_js(&settings::settings(self.world().spec()))

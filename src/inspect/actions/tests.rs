@@ -2,9 +2,12 @@ use serde_json::{Value, json};
 
 use super::*;
 use crate::api::EventKind;
+use crate::base::id::NodeId;
 use crate::base::rng::Rng;
+use crate::protocol::profile::Profile;
 use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;
+use crate::sim::swarm::draw;
 use crate::sim::why::About;
 use crate::sim::words;
 
@@ -150,4 +153,37 @@ fn cuts_and_dead_nodes_match_a_model_in_the_world_and_in_its_actions() {
             assert_eq!(crashes as u64, world.counters().crashes, "seed {seed}");
         }
     }
+}
+
+#[test]
+fn a_removal_ends_an_incident_for_good_although_the_node_joins_again() {
+    let timeline = run(&[
+        (1, erase("E")),
+        (10, json!({ "leave": { "node": "E" } })),
+        (30, isolate("A")),
+        (40, json!({ "reconnect": {} })),
+        (60, json!({ "join": { "name": "E", "via": "A" } })),
+    ]);
+    let periods = incidents(&timeline, ms(100)).into_iter().map(|it| (it.from_ms, it.to_ms));
+    assert!(periods.eq([(1.0, Some(10.0)), (30.0, Some(40.0)), (60.0, Some(60.0))]));
+}
+
+#[test]
+fn the_counts_and_the_recovery_begin_with_the_latest_incident_in_hostile_runs() {
+    let mut begun = 0;
+    for seed in (0..12).chain([37]) {
+        let scenario = Scenario::from_json(&draw::json(Profile::Paper, seed)).unwrap();
+        let mut timeline = Timeline::new(scenario);
+        timeline.monitor_health();
+        for second in (2..=26).step_by(4) {
+            timeline.seek(ms(1_000 * second));
+            let health = timeline.world().health();
+            let latest = incidents(&timeline, timeline.world().now()).pop();
+            let from_ms = latest.map_or(0.0, |incident| incident.from_ms);
+            assert_eq!(health.outcomes_of_incident().from_ms, from_ms, "seed {seed}");
+            assert!(health.recovery().is_none_or(|it| it.began_ms >= from_ms), "seed {seed}");
+            begun += u32::from(from_ms > 0.0);
+        }
+    }
+    assert!(begun > 40, "{begun}");
 }

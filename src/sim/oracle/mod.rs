@@ -22,7 +22,7 @@ use crate::base::time::Instant;
 use crate::data::version::{Clock, Dot, Siblings, Version};
 use crate::protocol::config::Config;
 use crate::protocol::message::{Stored, Write};
-use crate::sim::causality::{Shown, Wrongs};
+use crate::sim::causality::{Shown, Unseen, Wrongs};
 use crate::sim::disk::Disk;
 use antichain::Antichain;
 use conduct::Conduct;
@@ -209,12 +209,23 @@ impl Oracle {
     ) {
         let new = Acknowledged { version: version.clone(), asked_at, at: moment.at, copies: w };
         self.owed.on_acknowledged(key, new);
+        self.pasts.truth.on_acknowledged(key, version.dot, moment.at);
         self.dots.on_dot(moment, &self.past, key, version);
     }
 
     /// Returns whether the client that wrote `new` knew `old`, unless that is forgotten.
     pub(crate) fn descends(&self, key: &Key, new: Dot, old: Dot) -> Option<bool> {
         self.pasts.truth.descends(key, new, old)
+    }
+
+    /// Returns the writes acknowledged before `began` that the writers of `found` never saw.
+    pub(crate) fn unseen(
+        &self,
+        key: &Key,
+        found: &[Version],
+        began: Instant,
+    ) -> Option<Unseen<'_>> {
+        self.pasts.truth.unseen(key, found, began)
     }
 
     pub(crate) fn versions_made(&self) -> u64 {

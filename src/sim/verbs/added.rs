@@ -16,8 +16,8 @@ use crate::sim::json::Json;
 pub(crate) trait AddedVerb: Sized {
     type Form;
 
-    /// Its path in a script entry, for errors.
-    const PATH: &'static str;
+    /// Returns its path in a script entry, for errors.
+    fn path(&self) -> &'static str;
 
     /// Resolves its names. Returns `None` if a released command has none of its new fields.
     fn read(form: &Self::Form, script: &Resolver<'_>) -> Result<Option<Self>, BadInput>;
@@ -40,6 +40,9 @@ pub(crate) trait AddedActs: Acts {
 
     /// Gives each cart of the shop that has just started a home zone.
     fn place_shoppers(&mut self, away: Probability);
+
+    /// Lets the shop that has just started fill its carts without waiting for the machines.
+    fn prefill_carts(&mut self);
 
     /// Sets the mean time between two visits to the latest shop. `None` stops the visits.
     fn set_traffic(&mut self, mean: Option<Span>);
@@ -136,7 +139,7 @@ macro_rules! added {
 
         impl Added {
             pub fn path(&self) -> &'static str {
-                match self { $(Added::$kind(_) => <$type>::PATH),* }
+                match self { $(Added::$kind(it) => it.path()),* }
             }
 
             pub fn act(&self, world: &mut impl AddedActs) {

@@ -261,7 +261,7 @@ verbs! {
     }
     // Released commands that have gained fields.
     extended {
-        shop => Away(shop::Away),
+        shop => ShopOptions(shop::ShopOptions),
     }
 }
 

@@ -36,7 +36,9 @@ pub(crate) fn is_same_set(one: &[NodeId], other: &[NodeId]) -> bool {
 impl AddedVerb for Reconnect {
     type Form = ReconnectForm;
 
-    const PATH: &'static str = "reconnect";
+    fn path(&self) -> &'static str {
+        "reconnect"
+    }
 
     fn read(form: &ReconnectForm, script: &Resolver<'_>) -> Result<Option<Reconnect>, BadInput> {
         if form.nodes.as_ref().is_some_and(Vec::is_empty) {

@@ -29,28 +29,43 @@ object! {
         /// Gives each cart a home zone. This share of its visits comes through another zone, as from
         /// a second device. If omitted, each request goes to a random node.
         away: Option<Fraction> = default,
+        /// Fills the carts at once: machines need no service time until every cart has an item.
+        prefill: Option<bool> = default,
     }
 }
 
-/// The field `away`.
+/// The fields `away` and `prefill`.
 #[derive(Debug, PartialEq)]
-pub(crate) struct Away(f64);
+pub(crate) struct ShopOptions {
+    away: Option<f64>,
+    prefill: bool,
+}
 
-impl AddedVerb for Away {
+impl AddedVerb for ShopOptions {
     type Form = ShopForm;
 
-    const PATH: &'static str = "shop.away";
+    fn path(&self) -> &'static str {
+        if self.away.is_some() { "shop.away" } else { "shop.prefill" }
+    }
 
-    fn read(form: &ShopForm, _: &Resolver<'_>) -> Result<Option<Away>, BadInput> {
-        Ok(form.away.map(|share| Away(share.0)))
+    fn read(form: &ShopForm, _: &Resolver<'_>) -> Result<Option<ShopOptions>, BadInput> {
+        let (away, prefill) = (form.away.map(|share| share.0), form.prefill == Some(true));
+        Ok((away.is_some() || prefill).then_some(ShopOptions { away, prefill }))
     }
 
     fn act(&self, world: &mut impl AddedActs) {
-        world.place_shoppers(Probability::from_f64(self.0));
+        if let Some(share) = self.away {
+            world.place_shoppers(Probability::from_f64(share));
+        }
+        if self.prefill {
+            world.prefill_carts();
+        }
     }
 
     fn tell(&self, _: &impl Named) -> String {
-        "Each cart has a home zone.".into()
+        let homes = self.away.map(|_| "Each cart has a home zone.");
+        let fill = self.prefill.then_some("The carts are filled at once.");
+        homes.into_iter().chain(fill).collect::<Vec<_>>().join(" ")
     }
 }
 
@@ -86,7 +101,7 @@ pub(crate) fn settings(command: &AnyCommand) -> Option<ShopSettings> {
     };
     let requests_per_second = libm::round(rate * REQUESTS_PER_VISIT) as u32;
     let away = match command.added.as_deref() {
-        Some(&Added::Away(Away(share))) => Some(share),
+        Some(Added::ShopOptions(options)) => options.away,
         _ => None,
     };
     plan.is_shop().then_some(ShopSettings { carts: plan.keys, requests_per_second, away })

@@ -25,7 +25,9 @@ pub(crate) struct Traffic {
 impl AddedVerb for Traffic {
     type Form = TrafficForm;
 
-    const PATH: &'static str = "traffic";
+    fn path(&self) -> &'static str {
+        "traffic"
+    }
 
     fn read(form: &TrafficForm, _: &Resolver<'_>) -> Result<Option<Traffic>, BadInput> {
         Ok(Some(Traffic { requests_per_second: form.requests_per_second.0 as u32 }))

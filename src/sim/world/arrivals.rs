@@ -60,8 +60,18 @@ impl World {
         self.changed_shop.is_some_and(|it| it.load == load && it.next.is_none())
     }
 
+    /// Call it when a cart has its first visit. It schedules the next one.
+    pub(super) fn schedule_fill(&mut self, load: usize) {
+        if let Some(until) = &mut self.prefill_until {
+            // A read and a write fit into this time on any network that the timeout suits.
+            *until = self.now + self.setup.base.config.replica_timeout;
+            return self.schedule_arrival(load, shop::FILL_INTERVAL);
+        }
+        self.schedule_arrival(load, self.fill_interval(load));
+    }
+
     /// Returns the time between a shop's first writes. A shop of release 0.7 ignores the capacity.
-    pub(super) fn fill_interval(&self, load: usize) -> Span {
+    fn fill_interval(&self, load: usize) -> Span {
         if !self.setup.load_shedding && self.choices.balancers.away(load).is_none() {
             return shop::FILL_INTERVAL;
         }

@@ -1,12 +1,11 @@
-//! Routes the visits of a shop with `away`: first to a zone, then to one of that zone's nodes.
-//!
-//! A visit stays with its node, so no shopper crosses a partition between a read and a write.
+//! Connects the load balancers of a shop with `away` to the simulated machines.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 use std::rc::Rc;
 
+use crate::balancer::{Candidate, Pools, pick};
 use crate::base::id::NodeId;
 use crate::base::rng::{Probability, Rng};
 use crate::sim::world::World;
@@ -17,14 +16,6 @@ pub(super) struct Balancers {
     away: Vec<(usize, Probability)>,
     /// Computed when a visit needs them.
     pools: Option<Rc<Pools>>,
-}
-
-#[derive(Debug, PartialEq)]
-struct Pools {
-    /// The nodes that each zone's load balancer may pick. Zones are in the order of their nodes.
-    by_zone: Vec<Vec<NodeId>>,
-    /// The number of zones at the start. Only those are homes, so that a join moves no shopper.
-    homes: usize,
 }
 
 impl Balancers {
@@ -40,24 +31,6 @@ impl Balancers {
     pub fn invalidate(&mut self) {
         self.pools = None;
     }
-}
-
-impl Pools {
-    /// Returns the pool of the cart's home zone, or of another that has a node. May be empty.
-    fn for_visit(&self, cart: u32, is_away: bool, rng: &mut Rng) -> &[NodeId] {
-        let home = cart as usize % self.homes;
-        if !is_away && !self.by_zone[home].is_empty() {
-            return &self.by_zone[home];
-        }
-        let others =
-            (0..self.by_zone.len()).filter(|&it| it != home && !self.by_zone[it].is_empty());
-        &self.by_zone[pick(others, rng).unwrap_or(home)]
-    }
-}
-
-fn pick<T>(mut choices: impl Iterator<Item = T> + Clone, rng: &mut Rng) -> Option<T> {
-    let count = choices.clone().count();
-    choices.nth(rng.index(count.max(1)))
 }
 
 impl World {
@@ -115,25 +88,14 @@ impl World {
     }
 
     fn pools(&self) -> Pools {
-        let mut zones: Vec<&str> = Vec::new();
-        let mut zone_of = Vec::new();
-        for node in &self.setup.base.nodes[..self.node_count()] {
-            let known = zones.iter().position(|&zone| zone == node.zone);
-            zone_of.push(known.unwrap_or(zones.len()));
-            zones.extend(known.is_none().then_some(node.zone.as_str()));
-        }
-        let homes = zone_of[..self.setup.base.present()].iter().max().map_or(1, |last| last + 1);
-        let mut by_zone = vec![Vec::new(); zones.len()];
-        for node in self.open_nodes() {
-            let zone = zone_of[node.index()];
-            let others = || self.truth().joined().map(|it| it.node).filter(|&other| other != node);
-            // Isolating a zone's only node cuts off that zone, which keeps its shoppers.
-            let is_isolated = others().all(|other| self.links.is_cut(node, other))
-                && others().any(|other| zone_of[other.index()] == zone);
-            if !is_isolated && !self.is_joining(node) {
-                by_zone[zone].push(node);
-            }
-        }
-        Pools { by_zone, homes }
+        let present = self.setup.base.present();
+        let mut nodes = Vec::from_iter(self.nodes().map(|node| Candidate {
+            zone: &self.setup.base.nodes[node.index()].zone,
+            is_founder: node.index() < present,
+            is_member: self.truth().has_joined(node),
+            is_ready: false,
+        }));
+        self.open_nodes().for_each(|node| nodes[node.index()].is_ready = !self.is_joining(node));
+        Pools::new(&nodes, &|one, other| self.links.is_cut(one, other))
     }
 }

@@ -77,6 +77,10 @@ impl AddedActs for World {
         self.choices.balancers.place(self.loads.all.len() - 1, away);
     }
 
+    fn prefill_carts(&mut self) {
+        self.prefill_until = Some(self.now);
+    }
+
     fn set_traffic(&mut self, mean: Option<Span>) {
         self.change_traffic(mean);
     }
@@ -225,6 +229,9 @@ impl Acts for World {
     }
 
     fn begin_load(&mut self, plan: Rc<LoadPlan>) {
+        if plan.is_shop() {
+            self.prefill_until = None;
+        }
         self.start_load(plan);
     }
 

@@ -68,7 +68,7 @@ impl World {
             return;
         }
         if let Some(cart) = self.loads.open_cart(index) {
-            self.schedule_arrival(index, self.fill_interval(index));
+            self.schedule_fill(index);
             let node = self.node_for_visit(index, client, cart);
             let sender = Sender { load: index, client, node };
             return self.load_asks(sender, cart, OpKind::Get, Errand::ToChange, None);

@@ -14,9 +14,11 @@ use crate::data::version::{Causality, Dot, Version};
 use crate::outcomes::cart_history::{CartHistory, Edit, Items};
 use crate::outcomes::tally::Finished;
 use crate::protocol::message::Reply;
-use crate::sim::op::OpKind;
+use crate::sim::op::{OpKind, OpRecord};
 use crate::sim::oracle::owed::Acknowledged;
 use crate::sim::world::World;
+use crate::sim::world::health::Monitor;
+use crate::sim::world::staleness::{self, Staleness};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
@@ -154,13 +156,56 @@ impl World {
             _ => RequestOutcome::Failed,
         };
         self.seen.counters.stale_reads += u64::from(is_stale);
-        if let Some(monitor) = &mut self.seen.monitor {
+        if self.seen.monitor.is_some() {
             let (is_read, latency) = (kind == OpKind::Get, self.now - began);
-            monitor.on_request(Finished { is_read, is_change, outcome, latency, is_after_loss });
-            if is_plain && !is_after_loss {
-                monitor.on_plain_stale_read();
-            }
+            let by_versioning = Finished { is_read, is_change, outcome, latency, is_after_loss };
+            self.monitor_request((request, began), by_versioning, reply, is_plain);
         }
         is_stale
+    }
+
+    /// Judges a request again, by what its key's writers had seen, and counts both verdicts.
+    fn monitor_request(
+        &mut self,
+        (request, began): (u64, Instant),
+        by_versioning: Finished,
+        reply: Option<&Reply>,
+        is_plain: bool,
+    ) {
+        let (mut by_history, mut unseen) = (by_versioning, None);
+        // The context of a deleted key does not say which tombstones it descends from.
+        if let Some(reply @ Reply::Got { siblings, context }) = reply
+            && (siblings.is_some() || context.clock.is_empty() && by_versioning.is_stale())
+        {
+            match staleness::of_read(self, &context.key, siblings.as_ref(), began) {
+                Staleness::Unknown => {}
+                Staleness::None => by_history.is_after_loss = by_versioning.is_stale(),
+                Staleness::Lacks(version) => {
+                    by_history.outcome = RequestOutcome::of_read(true, reply.versions().len());
+                    by_history.is_after_loss = false;
+                    unseen = Some((context.key.clone(), version.clone()));
+                }
+            }
+        }
+        let Some(monitor) = &mut self.seen.monitor else { return };
+        monitor.on_request(self.now, by_versioning, by_history);
+        if is_plain && !by_history.is_after_loss {
+            monitor.requests.on_plain_stale_read();
+        }
+        if let Some((key, version)) = unseen {
+            if !by_versioning.is_stale() {
+                monitor.requests.on_hidden_stale_read(key, began);
+            }
+            monitor.tap.iter_mut().for_each(|tap| tap.unseen.push((request, version.clone())));
+        }
+    }
+
+    /// Returns a finished request's outcome. A recent read is also stale if the versioning hides that.
+    pub(crate) fn outcome_of(&self, request: &OpRecord) -> RequestOutcome {
+        let is_hidden = |monitor: &Monitor| monitor.requests.is_hidden_stale_read(request);
+        match self.seen.monitor.as_deref().is_some_and(is_hidden) {
+            true => RequestOutcome::Stale,
+            false => request.result(),
+        }
     }
 }

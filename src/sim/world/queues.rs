@@ -49,6 +49,9 @@ impl World {
     }
 
     pub(super) fn service_time(&self, id: NodeId) -> Span {
+        if self.prefill_until.is_some_and(|until| self.now < until) {
+            return Span::ZERO;
+        }
         Span((self.setup.base.service.0 as f64 * self.machines[id.index()].slowness) as u64)
     }
 

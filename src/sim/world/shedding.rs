@@ -89,6 +89,7 @@ impl World {
         let (inbox, config) = (&mut self.machines[id.index()].inbox, &self.setup.base.config);
         let arrivals = &mut self.shedders[id.index()].arrivals;
         arrivals.pop_front();
+        debug_assert_eq!(arrivals.len(), inbox.len());
         while let Some((waiting, &arrived)) = inbox.front().zip(arrivals.front()) {
             let timeout = match &waiting.input {
                 Input::Request { .. } => config.request_timeout,

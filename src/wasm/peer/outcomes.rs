@@ -53,6 +53,7 @@ impl OutcomeLedger {
     }
 
     /// Records a successful request. `clocks` and `values` describe the versions in its response.
+    /// `unseen` has the values of the stored writes that a read lacks, and that no writer has read.
     #[wasm_bindgen(js_name = onSuccess, unchecked_return_type = "JudgedRead | null")]
     #[allow(clippy::too_many_arguments, reason = "JavaScript passes plain values")]
     pub fn on_success(
@@ -64,6 +65,7 @@ impl OutcomeLedger {
         context: &str,
         clocks: Vec<String>,
         values: Vec<String>,
+        unseen: Vec<String>,
     ) -> Result<JsValue, JsError> {
         let Some(cart) = self.cart(key) else { return Ok(JsValue::NULL) };
         let [began, ended] = [began_ms, ended_ms].map(Instant::from_ms_f64);
@@ -76,7 +78,7 @@ impl OutcomeLedger {
         let versions = clocks.into_iter().zip(values).map(named).collect();
         let response = Response { began, latency: ended - began, versioning, context, versions };
         if is_read {
-            return to_js(&self.ledger.on_read(cart, response));
+            return to_js(&self.ledger.on_read(cart, response, unseen));
         }
         self.ledger.on_write(cart, response);
         Ok(JsValue::NULL)

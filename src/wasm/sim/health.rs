@@ -37,6 +37,13 @@ impl Sim {
         to_js(&self.world().health().outcomes())
     }
 
+    /// Like `outcomes`, but a read is also stale if the versioning hides that, as in `healthReport`.
+    #[wasm_bindgen(js_name = outcomesByHistory, unchecked_return_type = "Outcomes")]
+    pub fn outcomes_by_history(&mut self) -> Result<JsValue, JsError> {
+        self.timeline.monitor_from_start();
+        to_js(&self.world().health().outcomes_by_history())
+    }
+
     #[wasm_bindgen(js_name = resetOutcomes)]
     pub fn reset_outcomes(&mut self) {
         self.timeline.reset_outcomes();
@@ -48,7 +55,7 @@ impl Sim {
         to_js(&requests::sample(self.world()))
     }
 
-    /// Like `health`, with each key, the hints, the losses and the latest incident.
+    /// Like `health`, with each key, the hints, the losses and the latest recovery.
     #[wasm_bindgen(js_name = healthReport, unchecked_return_type = "HealthReport")]
     pub fn health_report(&self) -> Result<JsValue, JsError> {
         to_js(&health::report(self.world()))

@@ -3,7 +3,6 @@
 use wasm_bindgen::prelude::*;
 
 use super::Sim;
-use crate::api::outcomes::RequestOutcome;
 use crate::api::traces::RecoveryTrace;
 use crate::base::blob::Key;
 use crate::base::time::Instant;
@@ -39,18 +38,13 @@ impl Replay {
 impl Sim {
     /// Searches for the request that raised a count to `ordinal`, by default for the latest.
     #[wasm_bindgen(js_name = findExample)]
-    pub fn find_example(&self, count: &str, ordinal: Option<u32>) -> Option<Replay> {
-        let wanted = match count {
-            "current" => Wanted::Outcome(RequestOutcome::Current),
-            "siblings" => Wanted::Outcome(RequestOutcome::Siblings),
-            "stale" => Wanted::Outcome(RequestOutcome::Stale),
-            "missing" => Wanted::Outcome(RequestOutcome::Missing),
-            "failed" => Wanted::Outcome(RequestOutcome::Failed),
-            "stale_or_missing" => Wanted::StaleOrMissing,
-            "after_loss" => Wanted::AfterLoss,
-            "returned" => Wanted::ReturnedItem,
-            _ => return None,
-        };
+    pub fn find_example(
+        &self,
+        count: &str,
+        ordinal: Option<u32>,
+        is_by_versioning: bool,
+    ) -> Option<Replay> {
+        let wanted = Wanted::named(count, is_by_versioning)?;
         self.timeline.find_example(wanted, ordinal).map(Replay)
     }
 

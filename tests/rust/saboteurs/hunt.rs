@@ -6,6 +6,7 @@ use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::sync::Once;
 
+use dynamo_playground::Profile;
 use dynamo_playground::base::sabotage::{Fault, with};
 use dynamo_playground::sim::report;
 use dynamo_playground::sim::scenario::Scenario;
@@ -45,8 +46,10 @@ pub fn broken(fault: Option<Fault>, seed: u64) -> Option<String> {
     // Only a paranoid world reads its torn journals.
     let is_paranoid = fault == Some(Fault::TornRecordAccepted);
     let run = || {
-        let world = play(&draw::scenario(seed), EVENTS_MAX, is_paranoid);
-        let is_over = world.now() >= world.setup().until;
+        let scenario = Scenario::from_json(&draw::json(Profile::Paper, seed));
+        let scenario = scenario.expect("what is drawn is valid");
+        let world = play(&scenario, EVENTS_MAX, is_paranoid);
+        let is_over = world.now() >= scenario.until();
         let broken = if is_over { judge::broken(&world) } else { judge::broken_meanwhile(&world) };
         broken.map(|broken| broken.check.to_owned())
     };

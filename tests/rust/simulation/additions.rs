@@ -91,6 +91,31 @@ fn the_swarm_draws_both_forms_of_reconnect() {
     let all: String = (0..40).map(|seed| draw::json(Profile::Paper, seed)).collect();
     assert!(all.contains(r#""reconnect":{}"#) && all.contains(r#""reconnect":{"nodes""#));
     assert!(all.contains(r#""load_shedding":true"#) && all.contains(r#""traffic""#));
+    assert!((0..200).any(|seed| draw::json(Profile::Paper, seed).contains(r#""prefill":true"#)));
+}
+
+#[test]
+fn a_turn_to_a_run_that_differs_only_in_an_added_word_equals_a_fresh_run() {
+    let rush = include_str!("../../fixtures/rush.json");
+    let others = [
+        rush.replace(r#""load_shedding": true"#, r#""load_shedding": false"#),
+        rush.replace(r#""away": 0.1"#, r#""away": 0.1, "prefill": true"#),
+    ];
+    let middle = Instant::from_ms_f64(5_000.0);
+    let digest_of = |timeline: &mut Timeline| {
+        timeline.seek(middle);
+        timeline.world().digest()
+    };
+    for other in &others {
+        let pair = [rush, other].map(|text| Scenario::from_json(text).unwrap());
+        let mut timelines = pair.clone().map(Timeline::new);
+        let fresh = timelines.each_mut().map(digest_of);
+        assert_ne!(fresh[0], fresh[1]);
+        for (from, timeline) in timelines.iter_mut().enumerate() {
+            timeline.turn_to(pair[1 - from].clone());
+            assert_eq!(digest_of(timeline), fresh[1 - from]);
+        }
+    }
 }
 
 #[test]
@@ -98,6 +123,7 @@ fn the_samples_of_the_added_words_keep_their_digests() {
     for (text, digest) in [
         (include_str!("../../fixtures/data-centres.json"), "d89094b23d8c2789"),
         (include_str!("../../fixtures/rush.json"), "ef321bbc41d195ee"),
+        (include_str!("../../fixtures/prefill.json"), "46fbef8b5060f3ad"),
     ] {
         let scenario = Scenario::from_json(text).unwrap();
         let mut world = World::from_scenario(&scenario).paranoid();

@@ -1,9 +1,9 @@
 //! Captions name the client, and credit only the nodes that formed the quorum.
 
+use dynamo_playground::protocol::config::QuorumRule;
 use dynamo_playground::sim::log::What;
 use dynamo_playground::sim::op::{OpKind, Outcome};
 use dynamo_playground::sim::scenario::Scenario;
-use dynamo_playground::sim::swarm::draw;
 use dynamo_playground::sim::words::tell;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
@@ -77,11 +77,18 @@ fn a_strict_quorum_never_credits_a_fallback_node() {
 fn every_acknowledged_write_of_a_hostile_run_has_a_quorum_of_exactly_w() {
     let mut writes = 0;
     for seed in 0..20 {
-        let mut world = World::new(draw::scenario(seed).setup());
-        world.run_to(world.setup().until, u64::MAX);
+        let scenario = crate::drawn(seed);
+        let json: Value = serde_json::from_str(&scenario.to_json()).unwrap();
+        let rule = match json["config"]["quorum"].as_str() {
+            Some("strict") => QuorumRule::Strict,
+            Some("primaries") => QuorumRule::Primaries,
+            _ => QuorumRule::Sloppy,
+        };
+        let mut world = World::from_scenario(&scenario);
+        world.run_to_end();
         for op in world.ops().iter().filter(|op| op.kind != OpKind::Get) {
             if op.outcome == Outcome::Ok {
-                let quorum = op.quorum(world.setup().config.quorum);
+                let quorum = op.quorum(rule);
                 assert_eq!(quorum.len(), op.need as usize, "seed {seed}: {op:?}");
                 writes += 1;
             }

@@ -158,15 +158,21 @@ fn no_seed_that_ever_broke_something_breaks_it_again() {
     assert!(played > 0);
 }
 
+/// Returns the swarm's scenario for a seed, with every command and setting, in either profile.
+fn drawn(seed: u64) -> Scenario {
+    let profile = if seed % 3 == 2 { Profile::Production } else { Profile::Paper };
+    Scenario::from_json(&draw::json(profile, seed)).expect("what is drawn is valid")
+}
+
 #[test]
 fn a_clone_in_the_middle_goes_on_to_the_same_digest() {
     for seed in 0..40 {
-        let setup = draw::scenario(seed).setup();
-        let mut straight = World::without_log(setup.clone());
-        straight.run_to(Instant(setup.until.0 / 3), u64::MAX);
+        let mut straight = World::from_scenario_without_log(&drawn(seed));
+        // The faults, and any rush, are in full swing.
+        straight.run_to(Instant::from_ms_f64(500.0 * seed as f64 + 4_000.0), u64::MAX);
         let mut resumed = straight.clone();
-        straight.run_to(setup.until, u64::MAX);
-        resumed.run_to(setup.until, u64::MAX);
+        straight.run_to_end();
+        resumed.run_to_end();
         assert_eq!(straight.digest(), resumed.digest(), "seed {seed}");
     }
 }

@@ -6,7 +6,6 @@ use dynamo_playground::base::time::Instant;
 use dynamo_playground::protocol::message::Notice;
 use dynamo_playground::sim::log::What;
 use dynamo_playground::sim::scenario::Scenario;
-use dynamo_playground::sim::swarm::draw;
 use dynamo_playground::sim::why::{About, SENTENCES_MAX, why};
 use dynamo_playground::sim::world::World;
 
@@ -145,8 +144,8 @@ fn repairs_are_told_from_what_was_missed() {
 #[test]
 fn causes_go_back_to_an_act_a_request_or_a_timer_in_hostile_runs() {
     for seed in 0..20 {
-        let mut world = World::new(draw::scenario(seed).setup().clone());
-        world.run_to(world.setup().until, u64::MAX);
+        let mut world = World::from_scenario(&crate::drawn(seed));
+        world.run_to_end();
         let oldest = world.log().since(0).next().map_or(0, |event| event.id);
         for event in world.log().since(0) {
             let begins = matches!(

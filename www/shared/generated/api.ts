@@ -360,7 +360,7 @@ export interface HealthReport {
     /**
      * The latest one, which may have ended.
      */
-    incident: Incident | null;
+    recovery: RingRecovery | null;
     hints: HintGroup[];
     suspicions: Suspecting[];
     /**
@@ -384,9 +384,10 @@ export interface HealthReport {
      */
     siblings: number[];
     /**
-     * Since the latest fault, join, removal or change of traffic.
+     * Since the latest incident began. A read is also stale here if the versioning hides that.
      */
     outcomes: Outcomes;
+    stale_trend?: StaleTrend;
     /**
      * Present if the machines have a service time.
      */
@@ -592,25 +593,20 @@ export interface IgnoredCommand {
 }
 
 /**
- * The time from a fault until the ring is healthy again.
+ * Faults, rushes, joins and removals that overlap in time.
  */
 export interface Incident {
-    began_ms: number;
+    from_ms: number;
     /**
-     * When the last fault ended. Null while one lasts.
+     * Absent while one of them lasts.
      */
-    recovery_ms: number | null;
+    to_ms?: number;
     /**
-     * When the members' views last came to agree. Null if they have not differed.
+     * Its faults, joins, removals and lost disks, in the order in which they began. A node's
+     * fault ends with the node's removal.
      */
-    agreed_ms: number | null;
-    ended_ms: number | null;
-    hints_delivered: number;
-    /**
-     * The records that have moved to a new replica after a join or a removal.
-     */
-    transferred: number;
-    restored: Restored;
+    causes: RunAction[];
+    rushes: Rush[];
 }
 
 export interface Invariant {
@@ -1185,6 +1181,11 @@ export interface Outcomes {
      */
     reads_after_loss: number;
     /**
+     * The reads that lack a due write which the writers of their versions never saw, and which
+     * some node still stores. Unlike `reads`, this judges every versioning alike.
+     */
+    reads_lacking_stored_write: number;
+    /**
      * The items that were in a cart again after their checkout or removal.
      */
     items_returned: number;
@@ -1618,6 +1619,10 @@ export interface RingLoad {
      */
     overloaded_since_ms: number | null;
     /**
+     * The share of the requests that clients asked for, as in [`SizeResult`], that was served.
+     */
+    served_share: number;
+    /**
      * Since the traffic last changed, in the order of time.
      */
     sizes: SizeResult[];
@@ -1640,6 +1645,31 @@ export interface RingNode {
      * A real node's id.
      */
     id?: number;
+}
+
+/**
+ * The ring's way back to health. Each incident that disturbs the ring begins a new one.
+ */
+export interface RingRecovery {
+    /**
+     * When the ring was first found unwell.
+     */
+    began_ms: number;
+    /**
+     * When the last fault ended. Null while one lasts.
+     */
+    recovery_ms: number | null;
+    /**
+     * When the members' views last came to agree. Null if they have not differed.
+     */
+    agreed_ms: number | null;
+    ended_ms: number | null;
+    hints_delivered: number;
+    /**
+     * The records that have moved to a new replica after a join or a removal.
+     */
+    transferred: number;
+    restored: Restored;
 }
 
 /**
@@ -1724,7 +1754,7 @@ export interface RunAction {
      */
     to_ms?: number;
     /**
-     * If a fault lasts, but its node was removed: when the fault stopped mattering to the ring.
+     * If the node was removed during its fault: when the fault stopped mattering to the ring.
      */
     removed_ms?: number;
     /**
@@ -1784,6 +1814,29 @@ export interface RunSettings {
     service_ms: number;
     queue_max: number;
     load_shedding: boolean;
+}
+
+/**
+ * A time during which the traffic stays above the shop's usual rate, however often it changes.
+ */
+export interface Rush {
+    from_ms: number;
+    /**
+     * Absent while it lasts.
+     */
+    to_ms?: number;
+    /**
+     * The highest rate, in requests a second.
+     */
+    peak: number;
+    /**
+     * The first rate of the shop that was not zero.
+     */
+    usual: number;
+    /**
+     * Whether the user began it. Otherwise it came with the scenario.
+     */
+    is_own: boolean;
 }
 
 /**
@@ -1940,7 +1993,10 @@ export interface SizeResult {
     nodes: number;
     for_ms: number;
     served: number;
-    failed: number;
+    /**
+     * Includes the write that a shopper did not send, because the read before it had failed.
+     */
+    asked: number;
 }
 
 export type SkipReason = "already-listed" | "same-zone";
@@ -1976,6 +2032,25 @@ export interface StalePlayed {
     gets: [number, number][];
     get_ms: number[];
     put_ms: number[];
+}
+
+export interface StaleShare {
+    /**
+     * As in [`Outcomes::reads_lacking_stored_write`].
+     */
+    stale: number;
+    /**
+     * The reads that were answered.
+     */
+    reads: number;
+}
+
+/**
+ * The stale reads in the first 20 seconds after the latest action, and in the latest 20.
+ */
+export interface StaleTrend {
+    first: StaleShare;
+    latest: StaleShare;
 }
 
 /**
@@ -2185,6 +2260,11 @@ export interface TracedRequest {
      * The due writes that a read lacks.
      */
     lacks: number[];
+    /**
+     * A stored version that no writer of the read's versions saw. It is a due write, or descends
+     * from one, although the versioning may take it for superseded.
+     */
+    unseen: number | null;
     returned: ReturnedItem[];
 }
 

@@ -30,8 +30,8 @@ fn rush(seed: u64) -> Value {
         node["zone"] = zone(index).into();
     }
     let traffic = |at_ms: u64, rate: u64| json!({ "at_ms": at_ms, "traffic": { "requests_per_second": rate } });
-    let shop =
-        json!({ "carts": 20 + rng.below(100), "requests_per_second": rng.below(20), "away": 0.1 });
+    let shop = json!({ "carts": 20 + rng.below(100), "requests_per_second": rng.below(20), "away": 0.1,
+        "prefill": is(&mut stream(seed, "prefill"), 2) });
     let mut added = vec![json!({ "at_ms": 0, "shop": shop }), traffic(FAULTS_UNTIL_MS, 0)];
     for index in 0..1 + rng.index(3) {
         let at_ms = rng.below(FAULTS_UNTIL_MS - 3_000);

@@ -148,3 +148,19 @@ fn every_design_gets_the_same_visits() {
     };
     assert!(visits(json!({})) == visits(json!({ "n": 1, "quorum": "strict" })));
 }
+
+#[test]
+fn shoppers_keep_their_homes_when_traffic_restarts_a_stopped_shop() {
+    let stop = json!({ "shop": { "carts": CARTS, "requests_per_second": 0, "away": 0 } });
+    let restart = json!({ "traffic": { "requests_per_second": 30 } });
+    let nodes =
+        Vec::from_iter((0..3).map(|i| json!({ "name": names(1 << i)[0], "zone": i.to_string() })));
+    let script = [(0, stop), (FAULT_MS, restart)].map(|(at_ms, mut entry)| {
+        entry["at_ms"] = at_ms.into();
+        entry
+    });
+    let text =
+        json!({ "version": 1, "config": { "nodes": nodes }, "script": script, "until_ms": 9_000 });
+    let all = requests(World::from_scenario(&Scenario::from_json(&text.to_string()).unwrap()));
+    assert!(all.len() > 100 && all.iter().all(|op| op.via.unwrap().0 == home_of(op)));
+}

@@ -1,11 +1,11 @@
-//! Records the course of a ring's health: its latest incident, its losses, and a time series.
+//! Records the course of a ring's health: its latest recovery, its losses, and a time series.
 
 use std::rc::Rc;
 
 use super::census::{Census, Mechanism};
 use super::tick_after;
 use crate::api::health::{
-    HealthSample, HealthSeries, HealthStatus, Incident, Restored, RingHealth,
+    HealthSample, HealthSeries, HealthStatus, Restored, RingHealth, RingRecovery,
 };
 use crate::api::outcomes::RequestOutcome;
 use crate::base::blob::Key;
@@ -18,21 +18,21 @@ use crate::sim::world::World;
 /// The interval of one sample.
 const SAMPLE: Span = Span::from_ms(500);
 const CHUNK_SAMPLES: usize = 256;
-/// A relapse within this time, without a new fault, continues the incident that has just ended.
+/// A relapse within this time, without a new fault, continues the recovery that has just ended.
 const RELAPSE: Span = Span::from_ms(15_000);
 /// The most keys whose losses are remembered.
 const LOSSES_MAX: usize = 1_000;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
-    pub incident: Option<Incident>,
+    pub recovery: Option<RingRecovery>,
     /// For each key, the latest write that was lost, and when.
     pub losses: Rc<Map<Key, (Version, Instant)>>,
     pub series: Series,
-    /// The totals when the incident began.
-    at_incident: Totals,
+    /// The totals when the recovery began.
+    at_start: Totals,
     sample: HealthSample,
-    /// Until when the incident that has ended may continue.
+    /// Until when the recovery that has ended may continue.
     relapses_until: Option<Instant>,
 }
 
@@ -61,11 +61,15 @@ impl History {
         self.sample.requests.add(outcome);
     }
 
+    pub fn on_incident(&mut self) {
+        self.recovery = None;
+    }
+
     pub fn on_command(&mut self) {
         self.relapses_until = None;
     }
 
-    /// Records the health at `at`. An incident that ends now is dated `tick`, the next check.
+    /// Records the health at `at`. A recovery that ends now is dated `tick`, the next check.
     pub fn observe(
         &mut self,
         world: &World,
@@ -85,30 +89,31 @@ impl History {
             || world.is_impaired()
             || is_overloaded;
         let is_over = health.status == HealthStatus::Healthy && !has_fault;
-        if self.incident.as_ref().is_none_or(|incident| incident.ended_ms.is_some()) {
+        if self.recovery.as_ref().is_none_or(|recovery| recovery.ended_ms.is_some()) {
             if is_over {
                 return;
             }
             if self.relapses_until.is_none_or(|until| at > until) {
-                self.incident = Some(Incident { began_ms: at.as_ms_f64(), ..Incident::default() });
-                self.at_incident = totals;
+                self.recovery =
+                    Some(RingRecovery { began_ms: at.as_ms_f64(), ..RingRecovery::default() });
+                self.at_start = totals;
             }
         }
-        let Some(incident) = &mut self.incident else { return };
-        incident.hints_delivered = totals.hints_delivered - self.at_incident.hints_delivered;
-        incident.transferred = totals.transferred - self.at_incident.transferred;
-        incident.ended_ms = is_over.then(|| tick.as_ms_f64());
+        let Some(recovery) = &mut self.recovery else { return };
+        recovery.hints_delivered = totals.hints_delivered - self.at_start.hints_delivered;
+        recovery.transferred = totals.transferred - self.at_start.transferred;
+        recovery.ended_ms = is_over.then(|| tick.as_ms_f64());
         self.relapses_until = is_over.then(|| tick + RELAPSE);
         if has_fault {
-            (incident.recovery_ms, incident.agreed_ms) = (None, None);
-            incident.restored = Restored::default();
+            (recovery.recovery_ms, recovery.agreed_ms) = (None, None);
+            recovery.restored = Restored::default();
             return;
         }
-        incident.recovery_ms.get_or_insert(at.as_ms_f64());
+        recovery.recovery_ms.get_or_insert(at.as_ms_f64());
         if health.outstanding.suspicious + health.outstanding.stale_views > 0 {
-            incident.agreed_ms = Some(tick_after(at).as_ms_f64());
+            recovery.agreed_ms = Some(tick_after(at).as_ms_f64());
         }
-        let counts = &mut incident.restored;
+        let counts = &mut recovery.restored;
         for mechanism in restored {
             *match mechanism {
                 Mechanism::Restart => &mut counts.restart,

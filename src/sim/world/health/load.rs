@@ -3,8 +3,10 @@
 use super::{Assessment, TICK};
 use crate::api::capacity::{Rebalancing, RingLoad, SizeResult};
 use crate::api::health::RingHealth;
+use crate::api::outcomes::RequestOutcome;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
+use crate::outcomes::tally::Finished;
 use crate::sim::world::World;
 
 /// The weight of the latest tick in a moving average.
@@ -39,6 +41,8 @@ pub(in crate::sim::world) struct LoadMeter {
     busy: Vec<Average>,
     served: Average,
     failed: Average,
+    /// The writes that shoppers did not send, because their reads had failed.
+    unsent: Average,
     /// The failures at nodes whose queues were slow or full.
     turned_away: Average,
     turned_away_at: Instant,
@@ -56,7 +60,9 @@ impl LoadMeter {
         self.busy[node.index()].current += time.0 as f64 / TICK.0 as f64;
     }
 
-    pub(super) fn on_request(&mut self, has_failed: bool) {
+    pub(super) fn on_request(&mut self, request: Finished) {
+        let has_failed = request.outcome == RequestOutcome::Failed;
+        self.unsent.current += f64::from(has_failed && request.is_read && request.is_change);
         (if has_failed { &mut self.failed } else { &mut self.served }).current += 1.0;
     }
 
@@ -87,7 +93,8 @@ impl LoadMeter {
             (self.turned_away.mean, self.has_new_traffic) = (0.0, false);
         }
         self.busy.iter_mut().for_each(|busy| busy.roll(1.0));
-        for average in [&mut self.served, &mut self.failed, &mut self.turned_away] {
+        for average in [&mut self.served, &mut self.failed, &mut self.unsent, &mut self.turned_away]
+        {
             average.roll(f64::MAX);
         }
         let is_overloaded = self.turned_away.mean > self.threshold(self.is_overloaded().into());
@@ -96,11 +103,11 @@ impl LoadMeter {
 
     fn count_toward(&mut self, nodes: u32) {
         let known = self.sizes.iter().position(|size| size.nodes == nodes);
-        let empty = SizeResult { nodes, for_ms: 0.0, served: 0, failed: 0 };
+        let empty = SizeResult { nodes, for_ms: 0.0, served: 0, asked: 0 };
         let mut size = known.map_or(empty, |index| self.sizes.remove(index));
         size.for_ms += TICK.as_ms_f64();
         size.served += self.served.current as u32;
-        size.failed += self.failed.current as u32;
+        size.asked += (self.served.current + self.failed.current + self.unsent.current) as u32;
         if self.sizes.len() == SIZES_MAX {
             self.sizes.remove(0);
         }
@@ -128,9 +135,11 @@ impl Assessment<'_> {
     pub fn load(&self) -> Option<RingLoad> {
         let meter = &self.monitor.load;
         let busy = |node: NodeId| meter.busy.get(node.index()).map_or(0.0, |busy| busy.mean);
+        let asked = meter.served.mean + meter.failed.mean + meter.unsent.mean;
         (self.world.setup.base.service > Span::ZERO).then(|| RingLoad {
             busy: self.world.nodes().map(busy).collect(),
             overloaded_since_ms: meter.overloaded_since.map(Instant::as_ms_f64),
+            served_share: if asked > 0.0 { meter.served.mean / asked } else { 1.0 },
             sizes: meter.sizes.clone(),
         })
     }

@@ -13,6 +13,7 @@ mod key;
 mod load;
 mod lost_writes;
 mod news;
+mod requests;
 mod status;
 mod tap;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -20,24 +21,28 @@ pub(super) mod tests;
 
 use std::rc::Rc;
 
-use crate::api::health::{Incident, KeyState, RingHealth};
-use crate::api::outcomes::{OutcomeCounts, Outcomes, RequestOutcome};
+use crate::api::actions::RunAction;
+use crate::api::health::{KeyState, RingHealth, RingRecovery};
+use crate::api::outcomes::{Outcomes, StaleTrend};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Version, Versioning};
 use crate::data::view::View;
-use crate::outcomes::tally::{Anomalies, Finished, Tally};
+use crate::incidents::{self, TOGETHER_MS};
+use crate::outcomes::tally::{Anomalies, Finished};
 use crate::protocol::message::{Input, Message, Outbox, Write};
 use crate::sim::actions;
 use crate::sim::counters::Counters;
 use crate::sim::log::Log;
+use crate::sim::spec::Spec;
 use crate::sim::verbs::{Added, AnyCommand, Command};
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
 use history::History;
 pub(crate) use history::Series;
+use requests::Requests;
 pub(super) use tap::{Handled, Tap};
 
 /// The interval between two checks.
@@ -49,10 +54,9 @@ pub(super) struct Monitor {
     history: History,
     /// Whether it has seen the run from its start.
     is_complete: bool,
-    total: Tally,
-    since_fault: Tally,
-    /// The counts of reads after each of the latest stale ones that simply returned an older version.
-    pub plain_stale_reads: [Option<OutcomeCounts>; 4],
+    pub requests: Requests,
+    /// When the latest cause of the latest incident began.
+    disturbed_ms: Option<f64>,
     pub load: load::LoadMeter,
     news: news::NewsTable,
     /// The view before the latest joins and removals whose transfers overlap.
@@ -85,14 +89,12 @@ impl Mechanism {
 impl Monitor {
     fn starting(world: &World) -> Monitor {
         let items_returned = world.counters().items_returned;
-        let tally = Tally::starting(world.now, Anomalies { items_returned, writes_lost: 0 });
         Monitor {
             census: Census::default(),
             history: History::starting(world),
             is_complete: world.events == 0 && world.next_action == 0,
-            total: tally.clone(),
-            since_fault: tally,
-            plain_stale_reads: [None; 4],
+            requests: Requests::starting(world.now, Anomalies { items_returned, writes_lost: 0 }),
+            disturbed_ms: None,
             load: load::LoadMeter::default(),
             news: news::NewsTable::default(),
             before_rebalancing: None,
@@ -125,21 +127,15 @@ impl Monitor {
         }
     }
 
-    /// Returns the counts of all requests so far.
-    pub(super) fn requests(&self) -> &Outcomes {
-        self.total.requests()
-    }
-
-    pub(super) fn on_request(&mut self, request: Finished) {
-        self.total.add(request);
-        self.since_fault.add(request);
-        self.history.on_request(request.outcome);
-        self.load.on_request(request.outcome == RequestOutcome::Failed);
-    }
-
-    pub(super) fn on_plain_stale_read(&mut self) {
-        self.plain_stale_reads.rotate_right(1);
-        self.plain_stale_reads[0] = Some(self.requests().reads);
+    pub(super) fn on_request(
+        &mut self,
+        at: Instant,
+        by_versioning: Finished,
+        by_history: Finished,
+    ) {
+        self.requests.add(at, by_versioning, by_history);
+        self.history.on_request(by_history.outcome);
+        self.load.on_request(by_history);
     }
 
     fn anomalies(&self, counters: &Counters) -> Anomalies {
@@ -166,6 +162,22 @@ impl Monitor {
 
     pub(super) fn on_change(&mut self, key: &Key) {
         self.census.on_change(key);
+    }
+
+    /// Starts new counts and a new recovery if the latest command has begun an incident.
+    fn follow_incidents(&mut self, world: &World) {
+        let now_ms = world.now.as_ms_f64();
+        // This spares a script that kills a thousand nodes at once a thousand interpretations.
+        if self.disturbed_ms.is_some_and(|ms| now_ms < ms + TOGETHER_MS) {
+            return;
+        }
+        let actions = world.actions_of(&world.setup, world.next_action, &|_| false);
+        let Some(latest) = incidents::of(&actions).pop() else { return };
+        self.disturbed_ms = latest.causes.last().map(|cause| cause.from_ms);
+        if latest.from_ms == now_ms {
+            self.requests.on_incident(world.now, self.anomalies(world.counters()));
+            self.history.on_incident();
+        }
     }
 
     fn check(&mut self, world: &World, at: Instant, tick: Instant) -> RingHealth {
@@ -217,23 +229,28 @@ impl World {
     /// Makes [`Assessment::outcomes`] count from now on.
     pub(crate) fn reset_outcomes(&mut self) {
         if let Some(monitor) = &mut self.seen.monitor {
-            monitor.total = Tally::starting(self.now, monitor.anomalies(&self.seen.counters));
+            monitor.requests.reset(self.now, monitor.anomalies(&self.seen.counters));
         }
+    }
+
+    /// Returns the actions of a script's first steps. `is_own` says whether the user issued a step.
+    pub(crate) fn actions_of(
+        &self,
+        spec: &Spec,
+        steps: usize,
+        is_own: &dyn Fn(usize) -> bool,
+    ) -> Vec<RunAction> {
+        let has_stayed = |node, at| at <= self.now && self.truth().has_joined(node);
+        actions::describe(spec, steps, &has_stayed, is_own)
     }
 
     /// Call it before a command takes effect.
     pub(super) fn monitor_command(&mut self, command: &AnyCommand) {
-        let Some(monitor) = &mut self.seen.monitor else { return };
-        // A fault that is repeated at the instant of a heal has never ended.
-        let is_new = || {
-            let so_far = || actions::of(&self.setup.base, &self.setup.script[..self.next_action]);
-            self.seen.healed_at != Some(self.now)
-                || so_far().last().is_some_and(|action| action.step + 1 == self.next_action)
-        };
-        let is_fault = actions::disturbs(&self.setup.base, command) && is_new();
+        let Some(mut monitor) = self.seen.monitor.take() else { return };
         let released = command.released.as_deref();
-        let is_traffic = matches!(command.added.as_deref(), Some(Added::Traffic(_)));
-        if is_traffic || matches!(released, Some(Command::Workload(_))) {
+        let is_traffic = matches!(command.added.as_deref(), Some(Added::Traffic(_)))
+            || matches!(released, Some(Command::Workload(_)));
+        if is_traffic {
             monitor.load.on_traffic();
         }
         let truth = &self.seen.truth;
@@ -242,12 +259,11 @@ impl World {
         {
             monitor.before_rebalancing = Some(truth.clone());
         }
-        // Faults that are made during one pause count together.
-        if (is_fault || is_traffic)
-            && self.now.as_ms_f64() >= monitor.since_fault.started_ms() + 1.0
-        {
-            monitor.since_fault = Tally::starting(self.now, monitor.anomalies(&self.seen.counters));
+        monitor.requests.restart_trend(self.now);
+        if is_traffic || actions::disturbs(&self.setup.base, command) {
+            monitor.follow_incidents(self);
         }
+        self.seen.monitor = Some(monitor);
     }
 
     /// Returns the current health. Unless the world is monitored, this examines every key.
@@ -304,9 +320,10 @@ impl World {
         }
     }
 
-    pub(super) fn has_incident(&self) -> bool {
-        let incident = self.seen.monitor.as_ref().and_then(|it| it.history.incident.as_ref());
-        incident.is_some_and(|incident| incident.ended_ms.is_none())
+    /// Returns whether the ring has yet to become healthy again.
+    pub(super) fn is_unwell(&self) -> bool {
+        let recovery = self.seen.monitor.as_ref().and_then(|it| it.history.recovery.as_ref());
+        recovery.is_some_and(|recovery| recovery.ended_ms.is_none())
     }
 
     pub(super) fn has_lost_write(&self, key: &Key) -> bool {
@@ -329,12 +346,27 @@ impl World {
 }
 
 impl Assessment<'_> {
+    /// Returns the outcomes of all requests, with reads as the versioning judges them.
     pub fn outcomes(&self) -> Outcomes {
-        self.monitor.total.outcomes(self.monitor.anomalies(self.world.counters()))
+        self.monitor.requests.by_versioning(self.outcomes_by_history())
     }
 
-    pub fn outcomes_since_fault(&self) -> Outcomes {
-        self.monitor.since_fault.outcomes(self.monitor.anomalies(self.world.counters()))
+    /// Like [`Self::outcomes`], but a read is also stale if the versioning hides that.
+    pub fn outcomes_by_history(&self) -> Outcomes {
+        self.monitor.requests.total.outcomes(self.anomalies())
+    }
+
+    /// Like [`Self::outcomes_by_history`], since the latest incident began.
+    pub fn outcomes_of_incident(&self) -> Outcomes {
+        self.monitor.requests.since_incident.outcomes(self.anomalies())
+    }
+
+    pub fn stale_trend(&self) -> Option<StaleTrend> {
+        self.monitor.requests.trend.trend()
+    }
+
+    fn anomalies(&self) -> Anomalies {
+        self.monitor.anomalies(self.world.counters())
     }
 
     pub fn keys_with_siblings(&self) -> &[Key] {
@@ -355,8 +387,8 @@ impl Assessment<'_> {
         })
     }
 
-    pub fn incident(&self) -> Option<&Incident> {
-        self.monitor.history.incident.as_ref()
+    pub fn recovery(&self) -> Option<&RingRecovery> {
+        self.monitor.history.recovery.as_ref()
     }
 
     pub fn losses(&self) -> impl Iterator<Item = (&Key, &(Version, Instant))> {

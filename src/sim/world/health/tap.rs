@@ -16,6 +16,8 @@ pub(in crate::sim::world) struct Tap {
     pub news: Vec<Learning>,
     /// The number of a stale read, and a due write that it lacks.
     pub lacking: Vec<(u64, Version)>,
+    /// The number of a read, and a stored version that the writers of its versions never saw.
+    pub unseen: Vec<(u64, Version)>,
     /// Each with the time at which the read that found it began.
     pub returned: Vec<(Instant, ReturnedItem)>,
 }
@@ -59,6 +61,7 @@ impl Tap {
         self.handled.clear();
         self.news.clear();
         self.lacking.clear();
+        self.unseen.clear();
         self.returned.clear();
     }
 }

@@ -163,7 +163,7 @@ fn without_a_fault_the_ring_is_healthy_after_every_event() {
                 world.now()
             );
         }
-        assert_eq!(world.health().incident(), None, "seed {seed}");
+        assert_eq!(world.health().recovery(), None, "seed {seed}");
     }
 }
 
@@ -182,9 +182,9 @@ fn monitoring_changes_no_digest_and_queries_change_no_history() {
         }
         let [_, straight, rewound] = [&mut plain, &mut straight, &mut rewound].map(|timeline| {
             timeline.seek(at(40_000));
-            let incident = timeline.world().health().incident().cloned();
+            let recovery = timeline.world().health().recovery().cloned();
             let series = timeline.health_series().between(at(0), at(39_000), 100);
-            (timeline.world().digest(), incident, series)
+            (timeline.world().digest(), recovery, series)
         });
         assert_eq!(straight, rewound, "seed {seed}");
         assert_eq!(straight.0, plain.world().digest(), "seed {seed}");
@@ -224,7 +224,7 @@ fn a_key_is_not_replicated_before_the_write_that_restores_it_has_arrived() {
 }
 
 #[test]
-fn an_incident_counts_its_hints_and_credits_each_key_to_one_mechanism() {
+fn a_recovery_counts_its_hints_and_credits_each_key_to_one_mechanism() {
     for disk in ["keep", "lose"] {
         let stop = json!({ "at_ms": 5_000, "shop": { "carts": 40, "requests_per_second": 0 } });
         let mut world = shop(json!({}), &[&outage(disk)[..], &[stop]].concat());
@@ -232,11 +232,11 @@ fn an_incident_counts_its_hints_and_credits_each_key_to_one_mechanism() {
         let keys = world.health().health.keys;
         assert_eq!(keys.replicated + keys.hinted + keys.under_replicated, 40);
         world.run_to(at(100_000), u64::MAX);
-        let incident = world.health().incident().cloned().expect("there was one");
-        assert_eq!((incident.began_ms, incident.recovery_ms), (2_000.0, Some(6_000.0)));
-        assert!(incident.ended_ms > Some(6_000.0));
-        assert_eq!(incident.hints_delivered, world.counters().hints_delivered);
-        let restored = incident.restored;
+        let recovery = world.health().recovery().cloned().expect("there was one");
+        assert_eq!((recovery.began_ms, recovery.recovery_ms), (2_000.0, Some(6_000.0)));
+        assert!(recovery.ended_ms > Some(6_000.0));
+        assert_eq!(recovery.hints_delivered, world.counters().hints_delivered);
+        let restored = recovery.restored;
         let unwritten = if disk == "keep" { restored.restart } else { restored.anti_entropy };
         assert_eq!(restored.handoff + unwritten, keys.hinted + keys.under_replicated, "{disk}");
         assert!(restored.handoff > 0 && unwritten >= keys.under_replicated, "{restored:?}");

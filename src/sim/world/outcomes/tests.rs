@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::api::outcomes::Outcomes;
 use crate::base::time::Instant;
-use crate::data::version::{Causality, Dot, Version};
+use crate::data::version::{Causality, Dot, Version, Versioning};
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::scenario::Scenario;
 use crate::sim::timeline::Timeline;
@@ -211,8 +211,11 @@ fn lost_writes_and_returned_items_equal_a_recount_and_a_new_fault_restarts_the_c
     for seed in seeds().step_by(7) {
         let mut world = recording(&troubled_shop(seed));
         world.run_to(at(59_000), u64::MAX);
-        let (first, split) = (world.health().outcomes(), world.health().outcomes_since_fault());
-        assert_counts(&world, &split, at(3_000), &format!("seed {seed}"));
+        let (first, split) = (world.health().outcomes(), world.health().outcomes_of_incident());
+        // This ledger takes the versioning's word for what a writer has seen.
+        if world.spec().base.config.versioning == Versioning::Dotted {
+            assert_counts(&world, &split, at(3_000), &format!("seed {seed}"));
+        }
         let recount = (count_lost(&world), count_returned(&world), 0);
         assert_eq!(
             (first.writes_lost, first.items_returned, first.reads_after_loss),
@@ -227,7 +230,7 @@ fn lost_writes_and_returned_items_equal_a_recount_and_a_new_fault_restarts_the_c
         assert!(world.health().keys_with_siblings().iter().eq(siblings), "seed {seed}");
 
         world.run_to(at(119_000), u64::MAX);
-        let (lost, second) = (count_lost(&world), world.health().outcomes_since_fault());
+        let (lost, second) = (count_lost(&world), world.health().outcomes_of_incident());
         assert!(lost > first.writes_lost, "seed {seed}");
         assert_eq!(
             (second.writes_lost, second.items_returned),
@@ -237,7 +240,7 @@ fn lost_writes_and_returned_items_equal_a_recount_and_a_new_fault_restarts_the_c
 
         // The ring has recovered, so only the loss can make a read stale.
         world.run_to(at(130_000), u64::MAX);
-        let last = world.health().outcomes_since_fault();
+        let last = world.health().outcomes_of_incident();
         assert_counts(&world, &last, at(60_000), &format!("seed {seed}"));
         assert!(last.reads_after_loss > 0 && last.writes_lost >= second.writes_lost, "seed {seed}");
         assert_eq!(last.reads_after_loss, last.reads.stale + last.reads.missing, "seed {seed}");
@@ -267,5 +270,63 @@ fn a_write_is_not_lost_if_a_client_or_a_backup_brings_it_back() {
             world.health().outcomes().writes_lost
         });
         assert_eq!(lost, [0, 1, finally], "{script:?}");
+    }
+}
+
+/// The oracle notes what all disks store whenever a read ends, and follows what each shopper read.
+#[test]
+fn the_reads_that_lack_a_stored_write_equal_a_recount_under_every_versioning() {
+    for seed in 0..3 {
+        let mut scenario = troubled_shop(seed);
+        // The disks are lost while shoppers still come, and while the partition lasts.
+        let script = scenario["script"].as_array_mut().expect("it has a script");
+        script.extend(
+            ["A", "B", "C"]
+                .map(|node| json!({ "at_ms": 15_000, "crash": { "node": node, "disk": "lose" } })),
+        );
+        let (mut world, mut stored) = (recording(&scenario), BTreeMap::new());
+        let mut answered = 0;
+        while world.do_next(at(27_000)) {
+            if std::mem::replace(&mut answered, world.counters().gets_answered) == answered {
+                continue;
+            }
+            for read in world.load().newest().filter(|it| it.finished == Some(world.now())) {
+                let disks = world.machines.iter().map(|machine| &machine.disk);
+                let records =
+                    disks.flat_map(|it| it.copies_of(&read.key).chain(it.pending_of(&read.key)));
+                let dots: Vec<Dot> =
+                    records.flat_map(|it| it.versions()).map(|it| it.dot).collect();
+                stored.insert(read.asked, dots);
+            }
+        }
+        let all = requests(&world);
+        let mut pasts: BTreeMap<_, BTreeSet<Dot>> = BTreeMap::new();
+        let past_of = |pasts: &BTreeMap<_, BTreeSet<Dot>>, read: &OpRecord, dots: &[Dot]| {
+            let known = dots.iter().filter_map(|&dot| pasts.get(&(read.key.clone(), dot)));
+            known.flatten().chain(dots).copied().collect::<BTreeSet<Dot>>()
+        };
+        let dots_of = |request: &OpRecord| Vec::from_iter(request.versions.iter().map(|it| it.dot));
+        for write in all.iter().filter(|it| is_acknowledged(it)) {
+            let past = past_of(&pasts, write, &dots_of(source(&all, write)));
+            pasts.insert((write.key.clone(), write.versions[0].dot), past);
+        }
+        let is_stale = |read: &&&OpRecord| {
+            let seen = past_of(&pasts, read, &dots_of(read));
+            let existing = past_of(&pasts, read, &stored[&read.asked]);
+            let writes = all.iter().filter(|it| is_acknowledged(it) && it.key == read.key);
+            let mut due = writes.filter(|it| it.finished < Some(read.started));
+            due.any(|it| {
+                !seen.contains(&it.versions[0].dot) && existing.contains(&it.versions[0].dot)
+            })
+        };
+        let reads = all.iter().filter(|it| it.kind == OpKind::Get && it.outcome == Outcome::Ok);
+        let expected = reads.filter(is_stale).count() as u32;
+        let (released, shown) = (world.health().outcomes(), world.health().outcomes_by_history());
+        assert_eq!(released.reads_lacking_stored_write, expected, "seed {seed}");
+        assert_eq!(shown.reads.stale + shown.reads.missing - shown.reads_after_loss, expected);
+        assert!(expected > 50 && shown.reads_after_loss > 0, "seed {seed}: {shown:?}");
+        assert_counts(&world, &released, Instant::ZERO, &format!("seed {seed}"));
+        let hidden = released.reads.current - shown.reads.current;
+        assert_eq!(hidden > 10, seed == 1, "only last write wins hides many: {hidden}");
     }
 }

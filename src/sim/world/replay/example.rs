@@ -9,49 +9,82 @@ use crate::sim::world::World;
 
 /// A count of which an example is wanted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Wanted {
+pub(crate) struct Wanted {
+    count: Count,
+    /// Whether the versioning judges the reads, as it does for the links of release 0.8.
+    is_by_versioning: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Count {
     /// Reads with this outcome. Failures include writes.
     Outcome(RequestOutcome),
+    /// Unless the versioning judges them, only those that lack a stored write.
     StaleOrMissing,
     AfterLoss,
     ReturnedItem,
 }
 
 impl Wanted {
+    pub fn named(count: &str, is_by_versioning: bool) -> Option<Wanted> {
+        let count = match count {
+            "current" => Count::Outcome(RequestOutcome::Current),
+            "siblings" => Count::Outcome(RequestOutcome::Siblings),
+            "stale" => Count::Outcome(RequestOutcome::Stale),
+            "missing" => Count::Outcome(RequestOutcome::Missing),
+            "failed" => Count::Outcome(RequestOutcome::Failed),
+            "stale_or_missing" => Count::StaleOrMissing,
+            "after_loss" => Count::AfterLoss,
+            "returned" => Count::ReturnedItem,
+            _ => return None,
+        };
+        Some(Wanted { count, is_by_versioning })
+    }
+
     /// Returns the count since the world has been monitored.
     pub fn count(self, world: &World) -> u32 {
         let Some(monitor) = &world.seen.monitor else { return 0 };
-        let (all, reads) = (monitor.requests(), monitor.requests().reads);
-        match self {
-            Wanted::Outcome(RequestOutcome::Current) => reads.current,
-            Wanted::Outcome(RequestOutcome::Siblings) => reads.siblings,
-            Wanted::Outcome(RequestOutcome::Stale) => reads.stale,
-            Wanted::Outcome(RequestOutcome::Missing) => reads.missing,
-            Wanted::Outcome(RequestOutcome::Failed) => reads.failed + all.writes.failed,
-            Wanted::StaleOrMissing => reads.stale + reads.missing,
-            Wanted::AfterLoss => all.reads_after_loss,
-            Wanted::ReturnedItem => world.counters().items_returned as u32,
+        let mut all = monitor.requests.total.requests().clone();
+        if self.is_by_versioning {
+            all = monitor.requests.by_versioning(all);
+        }
+        let reads = all.reads;
+        match self.count {
+            Count::Outcome(RequestOutcome::Current) => reads.current,
+            Count::Outcome(RequestOutcome::Siblings) => reads.siblings,
+            Count::Outcome(RequestOutcome::Stale) => reads.stale,
+            Count::Outcome(RequestOutcome::Missing) => reads.missing,
+            Count::Outcome(RequestOutcome::Failed) => reads.failed + all.writes.failed,
+            Count::StaleOrMissing if self.is_by_versioning => reads.stale + reads.missing,
+            Count::StaleOrMissing => all.reads_lacking_stored_write,
+            Count::AfterLoss => all.reads_after_loss,
+            Count::ReturnedItem => world.counters().items_returned as u32,
         }
     }
 
     /// Returns the ordinals of some examples that are easy to follow, the latest first.
     fn plain(self, world: &World) -> Vec<u32> {
-        let counts = world.seen.monitor.iter().flat_map(|it| it.plain_stale_reads).flatten();
-        match self {
-            Wanted::Outcome(RequestOutcome::Stale) => counts.map(|it| it.stale).collect(),
-            Wanted::StaleOrMissing => counts.map(|it| it.stale + it.missing).collect(),
+        let monitor = world.seen.monitor.iter().filter(|_| !self.is_by_versioning);
+        let counts = monitor.flat_map(|it| it.requests.plain_stale_reads).flatten();
+        match self.count {
+            Count::Outcome(RequestOutcome::Stale) => counts.map(|it| it.with_version).collect(),
+            Count::StaleOrMissing => counts.map(|it| it.lacking_stored_write).collect(),
             _ => Vec::new(),
         }
     }
 
     /// Tells the request that has raised the count from others that finished in the same event.
-    fn fits(self, request: &OpRecord) -> bool {
-        let (is_read, outcome) = (request.kind == OpKind::Get, request.result());
-        match self {
-            Wanted::Outcome(RequestOutcome::Failed) => outcome == RequestOutcome::Failed,
-            Wanted::Outcome(wanted) => is_read && outcome == wanted,
-            Wanted::StaleOrMissing | Wanted::AfterLoss => request.is_stale,
-            Wanted::ReturnedItem => is_read && outcome != RequestOutcome::Failed,
+    fn fits(self, world: &World, request: &OpRecord) -> bool {
+        let outcome =
+            if self.is_by_versioning { request.result() } else { world.outcome_of(request) };
+        let is_read = request.kind == OpKind::Get;
+        match self.count {
+            Count::Outcome(RequestOutcome::Failed) => outcome == RequestOutcome::Failed,
+            Count::Outcome(wanted) => is_read && outcome == wanted,
+            Count::StaleOrMissing | Count::AfterLoss => {
+                matches!(outcome, RequestOutcome::Stale | RequestOutcome::Missing)
+            }
+            Count::ReturnedItem => is_read && outcome != RequestOutcome::Failed,
         }
     }
 }
@@ -88,7 +121,7 @@ impl ExampleSearch {
         self.found = events.iter().find_map(|event| {
             let (op, request) = match (&event.what, &self.goal) {
                 (&What::Answered { op }, Goal::Count { wanted, .. }) if self.is_over => {
-                    (op, world.record(op).filter(|request| wanted.fits(request))?)
+                    (op, world.record(op).filter(|request| wanted.fits(world, request))?)
                 }
                 (&What::Asked { op }, Goal::AffectedWrite) => {
                     (op, world.record(op).filter(|request| is_affected_write(world, request))?)

@@ -1,11 +1,11 @@
 //! Establishes what a story may rule out, from the state of the world during a trace.
 
 use super::step::Step;
-use crate::api::actions::ActionKind;
+use crate::api::actions::{ActionKind, RunAction};
 use crate::api::traces::{Finding, TracedRequest};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
-use crate::sim::actions::{self, Action};
+use crate::incidents;
 use crate::sim::log::What;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::world::World;
@@ -21,7 +21,7 @@ pub(super) struct Findings {
 
 impl Findings {
     pub fn record(&mut self, &Step { world, ref events, .. }: &Step<'_>, key: &Key) {
-        self.is_disturbed |= world.has_incident();
+        self.is_disturbed |= world.is_unwell();
         let is_complete = |read: &OpRecord| {
             (read.kind, &read.key, &read.outcome) == (OpKind::Get, key, &Outcome::Ok)
                 && !read.is_stale
@@ -36,7 +36,7 @@ impl Findings {
     /// Call it when the trace, which began at `from`, has reached the world's present.
     pub fn end(&mut self, world: &World, from: Instant, key: &Key) {
         self.is_disturbed = self.is_disturbed
-            || world.has_incident()
+            || world.is_unwell()
             || world.has_lost_write(key)
             || has_disturbing_action(world, from);
     }
@@ -61,17 +61,12 @@ impl Findings {
     }
 }
 
-/// Some faults, such as a wrong clock, and a rush that the ring absorbs begin no incident.
+/// Some faults, such as a wrong clock, and a rush that the ring absorbs leave the ring healthy.
 fn has_disturbing_action(world: &World, from: Instant) -> bool {
-    let script = &world.setup.script[..world.next_action];
-    let all = actions::of(&world.setup.base, script);
-    let rate_of =
-        |it: &Action| Some(actions::shoppers_after(&script[..=it.step])?.requests_per_second);
-    let is_recent = |action: &Action| {
-        action.to.is_none_or(|to| to >= from)
-            && !matches!(action.kind, ActionKind::Shop | ActionKind::Workload)
-    };
-    let latest = all.iter().rfind(|it| matches!(it.kind, ActionKind::Shop | ActionKind::Traffic));
-    let changed = latest.filter(|it| it.kind == ActionKind::Traffic).and_then(rate_of);
-    changed > all.iter().find_map(rate_of) || all.iter().any(is_recent)
+    let actions = world.actions_of(&world.setup, world.next_action, &|_| false);
+    let is_recent = |to_ms: Option<f64>| to_ms.is_none_or(|ms| ms >= from.as_ms_f64());
+    let disturbs =
+        |action: &&RunAction| action.shop.is_none() && action.kind != ActionKind::Workload;
+    actions.iter().filter(disturbs).any(|action| is_recent(action.to_ms))
+        || incidents::of(&actions).last().is_some_and(|incident| is_recent(incident.to_ms))
 }

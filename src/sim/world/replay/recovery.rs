@@ -30,7 +30,9 @@ pub(super) fn record(trace: &mut RecoveryTrace, step: &Step<'_>) {
                     && (write.kind, &write.key) == (OpKind::Put, &read.key)
                     && let Some(via) = write.via
                 {
-                    add(RecoveryWork::Merge, &write.key, via, via);
+                    let mut others = read.acknowledged.iter().map(|it| it.replica.node);
+                    let sender = others.find(|&node| node != via).unwrap_or(via);
+                    add(RecoveryWork::Merge, &write.key, sender, via);
                 }
             }
             _ => {}

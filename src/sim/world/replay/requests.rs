@@ -201,13 +201,15 @@ impl Requests {
         let (world, request) = (step.world, &mut self.entry(op)?.request);
         let record: &OpRecord = world.record(op)?;
         request.finished_ms = Some(step.at_ms);
-        request.outcome = Some(record.result());
+        request.outcome = Some(world.outcome_of(record));
         request.via = record.via.map(|via| via.0);
         request.versions = versions.numbers(&record.versions);
         let quorum = record.quorum(world.setup.base.config.quorum);
         request.quorum = quorum.iter().map(|replica| replica.node.0).collect();
         let lacking = step.tap.lacking.iter().filter(|(read, _)| *read == op as u64);
         request.lacks = lacking.map(|(_, write)| versions.number(write)).collect();
+        let unseen = step.tap.unseen.iter().find(|(read, _)| *read == op as u64);
+        request.unseen = unseen.map(|(_, version)| versions.number(version));
         let returned = step.tap.returned.iter().filter(|(began, _)| *began == record.started);
         request.returned = returned.map(|(_, item)| item.clone()).collect();
         if let Outcome::Refused(error) | Outcome::Timeout(error) = &record.outcome {

@@ -88,3 +88,40 @@ fn machines_are_as_busy_as_their_inputs_and_service_time_imply() {
     let expected = (world.counters().messages_delivered - delivered + asked) as f64 * 0.008;
     assert!((busy / expected - 1.0).abs() < 0.03, "{busy} s of work, not {expected}");
 }
+
+#[test]
+fn the_requests_after_a_crash_do_not_inherit_the_age_of_those_that_it_has_destroyed() {
+    let get = |ms| json!({ "at_ms": ms, "get": { "key": "k" } });
+    let mut script = Vec::from_iter([1_000; 5].into_iter().chain([5_000; 5]).map(get));
+    script.push(json!({ "at_ms": 1_005, "crash": { "node": "A" } }));
+    script.push(json!({ "at_ms": 4_000, "restart": { "node": "A" } }));
+    let config = json!({ "nodes": 1, "service_ms": 10, "load_shedding": true });
+    let text = json!({ "version": 1, "config": config, "script": script, "until_ms": 7_000 });
+    let mut world = World::from_scenario(&Scenario::from_json(&text.to_string()).unwrap());
+    world.run_to_end();
+    let served = world.ops().iter().filter(|op| op.outcome == Outcome::Ok);
+    assert_eq!(served.map(|op| op.started).collect::<Vec<_>>(), [at(5_000); 5]);
+}
+
+#[test]
+fn the_requests_asked_for_are_the_traffic_although_failed_reads_send_no_write() {
+    let mut world = shop_with(json!({}), &[traffic(3_000, 560)]);
+    let (served, failed) = requests(&mut world, 3_000, 18_000);
+    let load = world.health().load().unwrap();
+    let [size] = load.sizes[..] else { panic!("{:?}", load.sizes) };
+    assert_eq!(u64::from(size.served), served);
+    assert!(served + failed < 15 * 500 && size.asked.abs_diff(15 * 560) < 300, "{size:?}");
+    assert!((load.served_share - served as f64 / (15.0 * 560.0)).abs() < 0.05, "{load:?}");
+}
+
+#[test]
+fn a_prefilled_shop_opens_without_a_failure_whatever_its_n_and_then_needs_service_time() {
+    for n in [1, 3, 6, 9] {
+        let mut world = shop_with(json!({ "n": n, "r": n / 2 + 1, "w": n / 2 + 1 }), &[]);
+        let (served, failed) = requests(&mut world, 0, 1_000);
+        assert!(served >= 240 && failed == 0, "N = {n}: {served}, {failed}");
+        assert!((40..90).contains(&requests(&mut world, 1_000, 3_000).0), "N = {n}");
+        assert_eq!(world.health().keys().count(), 120);
+        assert!(world.health().load().unwrap().busy.iter().all(|&busy| busy > 0.0), "N = {n}");
+    }
+}

@@ -1,0 +1,54 @@
+//! What the shop of a live ring shares with the simulated one: incidents and load balancers.
+
+use wasm_bindgen::prelude::*;
+
+use crate::api::actions::RunAction;
+use crate::balancer::{Candidate, Pools, pick};
+use crate::base::id::NodeId;
+use crate::base::rng::{Probability, Rng};
+use crate::incidents;
+use crate::wasm::{said, to_js};
+
+/// Returns the incidents of some actions, which must be in the order of time.
+#[wasm_bindgen(js_name = incidentsOf, unchecked_return_type = "Incident[]")]
+pub fn incidents_of(
+    #[wasm_bindgen(unchecked_param_type = "readonly RunAction[]")] actions: JsValue,
+) -> Result<JsValue, JsError> {
+    let actions: Vec<RunAction> = serde_wasm_bindgen::from_value(actions).map_err(said)?;
+    to_js(&incidents::of(&actions))
+}
+
+#[derive(serde::Deserialize)]
+struct Member {
+    zone: String,
+    is_ready: bool,
+    /// Its side of a network partition, unless it reaches both.
+    side: Option<u8>,
+}
+
+/// Returns the index of the member that a visit to a cart uses, unless no member is ready. The
+/// share `away` of all visits goes through another zone than the cart's own.
+#[wasm_bindgen(js_name = nodeForVisit)]
+pub fn node_for_visit(
+    #[wasm_bindgen(
+        unchecked_param_type = "{ zone: string; is_ready: boolean; side: number | null }[]"
+    )]
+    members: JsValue,
+    cart: u32,
+    away: f64,
+    seed: u32,
+) -> Result<Option<u32>, JsError> {
+    let members: Vec<Member> = serde_wasm_bindgen::from_value(members).map_err(said)?;
+    let nodes = Vec::from_iter(members.iter().map(|Member { zone, is_ready, .. }| Candidate {
+        zone,
+        is_founder: true,
+        is_member: true,
+        is_ready: *is_ready,
+    }));
+    let is_cut = |one: NodeId, other: NodeId| {
+        members[one.index()].side.zip(members[other.index()].side).is_some_and(|(a, b)| a != b)
+    };
+    let (pools, rng) = (Pools::new(&nodes, &is_cut), &mut Rng::from_u64(seed.into()));
+    let pool = pools.for_visit(cart, rng.chance(Probability::from_f64(away)), rng);
+    Ok(pick(pool.iter(), rng).map(|node| node.0))
+}
