@@ -13,6 +13,7 @@ const BELOW_FEATURES = [
   'engine',
   'engine/peer',
   'state/content',
+  'state/shop',
   'state/guide',
   'state',
   'ui',

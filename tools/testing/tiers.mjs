@@ -44,6 +44,7 @@ export const TIERS = {
       'www/src/features/history/oracle.test.ts',
       'www/src/features/lessons/tasks.test.ts',
       'www/src/features/puzzles/puzzles.test.ts',
+      'www/src/features/shop/conclusions.test.ts',
       'www/src/features/shop/rush.test.ts',
       'www/src/features/shop/tasks.test.ts',
       'www/src/features/stories/',
@@ -154,7 +155,9 @@ export const TIERS = {
     seeds: [
       'tests/screen/',
       'www/shared/practice/paste/random-rings.test.ts',
+      'www/src/features/shop/conclusions.test.ts',
       'www/src/features/shop/rush.test.ts',
+      'www/src/features/stories/blame.test.ts',
       'www/src/features/stories/examples.test.ts',
     ],
     www: ['www/src/features/figures/tail.test.ts'],

@@ -2,6 +2,7 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
+import { expectLegible, LOW_PHONE } from '../support/drawing';
 import { face, Playground } from '../support/page';
 import { wordsOnScreen } from '../support/words';
 
@@ -105,4 +106,17 @@ test('a cart shows its history and its cause', async ({ page }) => {
   await page.getByRole('button', { name: 'Why? is a copy in a hint' }).click();
   await page.getByRole('button', { name: /The cause: you killed E/ }).click();
   await expect(page.locator('.story-caption')).toContainText('The cause: you killed E');
+});
+
+test('on a low phone, the last picture of a write keeps its cards apart', async ({ page }) => {
+  await page.setViewportSize(LOW_PHONE);
+  const ring = await pausedShop(page);
+  await ring.button('Kill E').click();
+  await ring.advance(12_000);
+  await page.getByRole('tab', { name: 'Health' }).click();
+  await ring.button('Follow one write').click();
+  await page.locator('.story-next').waitFor();
+  for (let step = 0; step < 12; step++) await page.keyboard.press('PageDown');
+  await expect(page.locator('.hint-offer')).toBeVisible();
+  await expectLegible(page, 'one-write');
 });

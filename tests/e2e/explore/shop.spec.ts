@@ -165,6 +165,10 @@ test('a click picks a node for a partition, and its menu reconnects it alone', a
   await ring.act('H', 'Isolate');
   await ring.act('A', 'Reconnect A');
   await expect(ring.sentence).toContainText('E is down. H is cut off from the other nodes.');
+  await page.getByRole('button', { name: /^Add (a )?node/ }).click();
+  await ring.button('Join').click();
+  await expect(page.locator('#join-plan')).toContainText('End the network partition first');
+  await expect(page.locator('.zone-node')).toHaveCount(12);
 });
 
 test('every step of the things to try has few words, large enough for a class', async ({
@@ -187,7 +191,8 @@ test('every step of the things to try has few words, large enough for a class', 
     const isTable = label.startsWith('Compare');
     if (isTable) await page.locator('.designs[aria-busy=false]').waitFor();
     // A recovery has words of its own while it lasts.
-    for (const ms of isTable || label === next ? [0] : [500, 12_000]) {
+    const waits = [500, 12_000, ...(/^(Cut|Restart)/.test(label) ? [45_000] : [])];
+    for (const ms of isTable || label === next ? [0] : waits) {
       await ring.advance(ms);
       const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
       expect.soft(count, label).toBeLessThanOrEqual(isTable ? 200 : 120);
@@ -206,7 +211,12 @@ test('by keyboard, the traffic overloads the ring, and nodes come and go', async
   await ring.advance(8000);
   await expect(status(page)).toHaveText('Overloaded');
   await expect(page.getByRole('button', { name: /^Node .*, (9\d|100)% busy/ })).toHaveCount(12);
-  await expect(page.locator('.rush-legend')).toContainText(/served 2[0-3]\d\/s/);
+  const [, served] =
+    /served (3\d|4[0-2])%/.exec(await page.locator('.rush-legend').innerText()) ?? [];
+  await expect(page.locator('.ring .centre')).toHaveAccessibleName(
+    `${served}% served of 560 requests a second`,
+  );
+  await expect(ring.sentence).toContainText(`Requests served: ${served}%.`);
   await ring.button('Add 3 nodes').press('Enter');
   await expect(page.locator('.zone-node')).toHaveCount(15);
   await ring.advance(10_000);

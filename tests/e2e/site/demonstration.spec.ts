@@ -76,7 +76,7 @@ test('the table shows what Majority and last write wins give up', async ({ page 
 test('three more nodes serve more of the rush, and gossip has spread the news', async ({
   page,
 }) => {
-  await follow(page, 'fifteen serve nine in ten', /80% .* by 12 nodes, 90% .* by 15/);
+  await follow(page, 'fifteen serve about 85%', /7[3-7]% by 12 nodes, 8[3-7]% by 15/);
   await new Playground(page).button('Gossip').click();
   await page.locator('.story-next').click();
   await expect(page.locator('.story-caption')).toContainText(/By gossip, . tells/);

@@ -12,6 +12,7 @@ import type {
   Growth,
   HealthReport,
   HealthSeries,
+  Incident,
   KeyView,
   LoadAct,
   LogEvent,
@@ -48,9 +49,10 @@ export interface Moved {
   scenario?: string;
   /** So many lines of its script came with it. */
   given?: number;
-  /** With `scenario`: its settings, and the actions of its whole script. */
+  /** With `scenario`: its settings, and the actions and incidents of its whole script. */
   settings?: RunSettings;
   actions?: RunAction[];
+  incidents?: Incident[];
 }
 
 /** Readers of the engine that change nothing. */
@@ -108,7 +110,9 @@ export interface Snapshot {
   marksTo: number;
   /** The run's actions up to now, in the order of time. */
   actions: RunAction[];
-  /** Those that began a fault. */
+  /** The latest one, which may have ended. */
+  incident?: Incident;
+  /** The faults of all incidents. */
   faults: RunAction[];
   /** The loads begun up to now, in the order of time. */
   loads: LoadAct[];
@@ -156,7 +160,7 @@ export interface SimCalls {
   /** A replay keeps no log and no checkpoints. */
   load: { in: { scenario: string; isReplay?: boolean }; out: Moved };
   read: { in: { question: Question }; out: unknown };
-  /** Makes the reader `outcomes` count from now on. */
+  /** Makes the readers of outcomes count from now on. */
   resetOutcomes: { in: Record<never, never>; out: undefined };
   /** The text of a file, whatever people's programs saved it as. */
   decode: { in: { name: string; bytes: Uint8Array }; out: string };

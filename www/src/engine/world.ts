@@ -5,7 +5,7 @@
 
 import init, { type Replay, Sim } from '../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../pkg/frame.js';
-import { faultsOf } from './actions';
+import { faultsIn } from './actions';
 import { KeyNames } from './key-names';
 import { latestNews } from './news';
 import {
@@ -98,6 +98,7 @@ const script = () => ({
   given: world().given(),
   settings: world().settings(),
   actions: world().actions(world().frame()[FrameHead.Until]),
+  incidents: world().incidents(world().frame()[FrameHead.Until]),
 });
 
 function tick(to: number, until = ''): Moved {
@@ -173,7 +174,7 @@ function snapshot(ask: Ask): Snapshot {
     spots[key] = { angle: view.angle, partition: view.partition, first: list[0] ?? -1, list };
   }
   const state = ring.nodes.length > MEMBERS_MAX ? w.glance() : w.state();
-  const actions = w.actions();
+  const [actions, incidents] = [w.actions(), w.incidents()];
   return {
     revision: head[FrameHead.Revision] ?? 0,
     now: head[FrameHead.Now] ?? 0,
@@ -185,7 +186,8 @@ function snapshot(ask: Ask): Snapshot {
     marks: w.marks(ask.marksFrom, MARKS_AT_ONCE),
     marksTo: next,
     actions,
-    faults: faultsOf(actions),
+    incident: incidents.at(-1),
+    faults: faultsIn(incidents),
     news: latestNews(w, { ring, actions, state, now: head[FrameHead.Now] ?? 0 }),
     loads: own.loads.filter(isPast),
     failed: state.load ? w.failedLoadOps() : [],

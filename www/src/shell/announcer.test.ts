@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { Statements } from './announcer';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Announcer, Statements } from './announcer';
 
 /** Shows one text every half second, and returns all that was spoken. `click` is an action. */
 function hear(texts: string[], isRunning = false): string[] {
@@ -38,4 +38,23 @@ test('a running caption speaks each new sentence, and never a new count', () => 
 test('a text that returns is spoken again, and a definition without its paragraph', () => {
   const texts = ['Correct.', 'A ring.', 'A ring. ring: a circle.', 'Correct.'];
   expect(hear(texts)).toEqual(['Correct.', 'A ring.', 'ring: a circle.', 'Correct.']);
+});
+
+test.each([
+  { isPage: true, hasFocus: false, heard: ['C crashed.'] },
+  { isPage: false, hasFocus: true, heard: ['C crashed.'] },
+  { isPage: false, hasFocus: false, heard: [] },
+])('an embedded element speaks only while it has the focus: %o', ({ isPage, hasFocus, heard }) => {
+  const spoken: string[] = [];
+  const replaceChildren = ({ textContent }) => spoken.push(textContent);
+  vi.stubGlobal('document', { createElement: () => ({ dataset: {}, replaceChildren }) });
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+  const host = Object.assign(new EventTarget(), {
+    hasAttribute: () => isPage,
+    shadowRoot: { activeElement: hasFocus, querySelector() {}, querySelectorAll: () => [] },
+  });
+  new Announcer(host).say('C crashed.');
+  vi.runAllTimers();
+  expect(spoken).toEqual(heard);
 });

@@ -18,7 +18,7 @@ import { canLearn } from '../state/layout';
 import type { Destination } from '../state/place';
 import { goToRing } from '../state/ring-address';
 import { knownRings } from '../state/rings';
-import { SHOP } from '../state/shop';
+import { SHOP } from '../state/shop/scenario';
 import type { UiState } from '../state/ui-state';
 import { GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { MenuPage } from './menu';

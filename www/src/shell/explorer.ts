@@ -54,7 +54,7 @@ export class LazyExplorer {
   async #load(): Promise<Stories> {
     const [{ Explorer, styles }, shop, stories] = await Promise.all([
       import('../features/health/explorer'),
-      import('../features/shop/panels'),
+      import('./simulated-shop'),
       import('../features/stories/stories'),
     ]);
     const { app, host, announce } = this;
@@ -65,7 +65,7 @@ export class LazyExplorer {
     app.ui.stories = storyteller;
     this.storyMode = stories.storyMode(app, storyteller);
     this.#explorer = new Explorer(app, host.renderRoot);
-    this.#shopPanels = new shop.ShopPanels(app, announce);
+    this.#shopPanels = shop.simulatedShop(app, announce);
     await this.app.session.pull();
     return storyteller;
   }

@@ -6,7 +6,7 @@
 import type { BeatView } from '../engine/types';
 import type { Stores } from './app';
 import { Course, legsOf } from './course';
-import { isShop } from './shop';
+import { isShop } from './shop/scenario';
 import { foremost } from './telling';
 
 const NOTHING_TO_COME = 'Nothing more happens until you act.';

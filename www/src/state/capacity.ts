@@ -1,18 +1,16 @@
 /** When the shop shows how busy its machines are. */
 
-import { usualTraffic } from '../engine/actions';
 import type { RunView } from './run-store';
-import { shoppersOf } from './shop';
+import { lastingRush, shoppersOf } from './shop/traffic';
 
 /** Above this share, queues begin to matter. */
 const NOTABLE = 0.7;
 
-/** Returns each node's busy share, if the traffic is raised or some node is nearly saturated. */
-export function notableLoad({ snap, actions }: RunView): readonly number[] | undefined {
+/** Returns each node's busy share, during a rush or if some node is nearly saturated. */
+export function notableLoad({ snap, actions, incident }: RunView): readonly number[] | undefined {
   const [busy, shop] = [snap?.health?.load?.busy, shoppersOf(actions)];
   if (!busy || !shop) return undefined;
-  const isRaised = shop.requests_per_second > usualTraffic(actions);
-  return isRaised || busy.some((share) => share > NOTABLE) ? busy : undefined;
+  return lastingRush(incident) || busy.some((share) => share > NOTABLE) ? busy : undefined;
 }
 
 /** Returns a running node's busy share in steps of 5%, if the shop shows it. */

@@ -5,7 +5,7 @@ import type { KeyState, WorldState } from '../engine/types';
 import type { App } from './app';
 import { CART } from './content/scenarios';
 import type { RunView } from './run-store';
-import { isShop } from './shop';
+import { isShop } from './shop/scenario';
 import { nameOf } from './versions';
 
 type Deps = Pick<App, 'run' | 'ui'>;
@@ -31,16 +31,14 @@ export const cartCount = (run: RunView): number =>
 export function affectedCarts(run: RunView): Map<string, number> {
   const ranks = new Map<string, number>();
   const { health: report, state, failed = [] } = run.snap ?? {};
-  if (!report?.incident || !state) return ranks;
-  const { began_ms } = report.incident;
+  if (!report || !run.incident || !state) return ranks;
+  const began_ms = run.incident.from_ms;
   const isDuring = ({ at_ms }: { at_ms: number }) => at_ms >= began_ms;
   const raise = (key: unknown, rank: number) => {
     if (typeof key === 'string' && rank > (ranks.get(key) ?? 0)) ranks.set(key, rank);
   };
   // The report lists no keys of a large ring, and knows nothing of those that have recovered.
-  const nodes = run.actions
-    .filter(({ kind, fault, from_ms }) => from_ms >= began_ms && (fault || kind === 'join'))
-    .map(nodeOf);
+  const nodes = run.incident.causes.filter(({ kind }) => kind !== 'leave').map(nodeOf);
   for (const node of new Set(nodes)) {
     for (const key in state.nodes[node]?.keys) raise(key, RANK.touched);
   }
@@ -109,7 +107,7 @@ export class CartChoice {
     if (run.marksFrom === 0) return ui.selection.key || 'cart-0';
     const { key } = ui.selection;
     if (this.#source !== run.source || (key && key !== this.#key)) {
-      const [last, fault_ms] = [lastShown.get(run.source), run.snap?.health?.outcomes.from_ms];
+      const [last, fault_ms] = [lastShown.get(run.source), run.incident?.causes.at(-1)?.from_ms];
       this.#key = key || bestCart(run, last?.fault_ms === fault_ms ? last?.key : '');
       this.#source = run.source;
       lastShown.set(run.source, { key: this.#key, fault_ms });

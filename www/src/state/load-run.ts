@@ -5,7 +5,7 @@ import type { Stores } from './app';
 import { firstKey, type ScenarioJson } from './content/scenarios';
 import { isSameSubject, OWN, type Subject } from './content/subject';
 import { NOTHING } from './selection';
-import { isShop } from './shop';
+import { isShop } from './shop/scenario';
 
 /** Returns the subject of a scenario from a file, the editor or a script, whatever its title. */
 export const subjectOfOwn = (source: ScenarioJson): Subject =>

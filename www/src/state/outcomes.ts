@@ -17,9 +17,9 @@ export const failedRequests = ({ reads, writes }: Outcomes): Share => ({
   whole: sumOf(reads) + writes.acknowledged + writes.failed,
 });
 
-/** Includes the reads that found nothing although a write was due. */
+/** The reads that lack a write which some node still stores. A lost write counts once, as a loss. */
 export const staleReads = (outcomes: Outcomes): Share => ({
-  part: outcomes.reads.stale + outcomes.reads.missing,
+  part: outcomes.reads_lacking_stored_write,
   whole: answeredReads(outcomes),
 });
 
@@ -48,8 +48,8 @@ export const failedChanges = ({ changes }: Outcomes): Share => ({
   whole: changes.failed + changes.acknowledged,
 });
 
-/** Leaves out the reads that lack only lost writes, so that a loss counts once, as a loss. */
-export function repairableStaleReads(outcomes: Outcomes): Share {
-  const { part, whole } = staleReads(outcomes);
-  return { part: part - outcomes.reads_after_loss, whole };
+/** A shopper whose read fails sends no write, but has asked for it. */
+export function servedRequests(outcomes: Outcomes): Share {
+  const { part, whole } = failedRequests(outcomes);
+  return { part: whole - part, whole: whole + outcomes.changes.failed - outcomes.writes.failed };
 }

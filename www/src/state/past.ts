@@ -9,7 +9,8 @@ import { type Branches, branchesOf, lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
 import type { Reading } from './guide/reading';
 import { type KeptRun, Runs } from './runs';
-import { changedSettings, isShop } from './shop';
+import { changedSettings } from './settings';
+import { isShop } from './shop/scenario';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
 

@@ -1,6 +1,7 @@
 /** For unit tests: the shop on the real simulator, paused. */
 
-import { type Config, openShop } from './shop';
+import type { Config } from './shop/scenario';
+import { openShop } from './shop-runs';
 import { openApp } from './test-engine';
 
 export async function pausedShop(settings: Config = {}) {

@@ -8,7 +8,7 @@ import { Player } from './player';
 import { CALM_MS, restMs } from './rest';
 import type { RunStore } from './run-store';
 import type { Session } from './session';
-import { isShop } from './shop';
+import { isShop } from './shop/scenario';
 import { telling } from './telling';
 import type { UiState } from './ui-state';
 

@@ -3,7 +3,7 @@
 import { FrameView, LOST_KIND } from '../engine/frame';
 import { MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/protocol';
 import type { Report } from '../engine/report';
-import type { LogEvent, OpView, RunAction, RunSettings } from '../engine/types';
+import type { Incident, LogEvent, OpView, RunAction, RunSettings } from '../engine/types';
 import { opening, type ScenarioJson } from './content/scenarios';
 import { OWN, type Subject } from './content/subject';
 import { reused } from './same';
@@ -36,6 +36,8 @@ export class RunStore {
   given = 0;
   /** The actions of the whole script, including those that are still to come. */
   scheduled: readonly RunAction[] = [];
+  /** The incidents of the whole script. */
+  incidents: readonly Incident[] = [];
   #settings?: RunSettings;
   /** Whether the user or a script has done anything yet. */
   acted = false;
@@ -57,6 +59,7 @@ export class RunStore {
     this.kept = moved.scenario ?? this.kept;
     this.given = moved.given ?? this.given;
     this.scheduled = moved.actions ?? this.scheduled;
+    this.incidents = moved.incidents ?? this.incidents;
     this.#settings = moved.settings ?? this.#settings;
     if (frame.nextEvent < this.marksFrom) {
       // Time was rewound: drop the events that now lie in the future.
@@ -89,6 +92,11 @@ export class RunStore {
   /** The actions so far, in the order of time. */
   get actions(): readonly RunAction[] {
     return this.snap?.actions ?? [];
+  }
+
+  /** The latest incident so far, which may have ended. */
+  get incident(): Incident | undefined {
+    return this.snap?.incident;
   }
 
   get versioning(): Versioning {

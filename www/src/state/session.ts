@@ -7,7 +7,7 @@ import { type Deed, reportOf } from '../engine/report';
 import { CART } from './content/scenarios';
 import { Emitter } from './emitter';
 import type { RunStore } from './run-store';
-import { isShop } from './shop';
+import { isShop } from './shop/scenario';
 import type { UiState } from './ui-state';
 import { aboutOf } from './why';
 

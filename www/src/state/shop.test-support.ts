@@ -2,7 +2,7 @@
 
 import type { Rng } from '../../shared/rng.ts';
 import type { Snapshot } from '../engine/protocol';
-import { type Config, SHOP, withPlacement } from './shop';
+import { type Config, SHOP, withPlacement } from './shop/scenario';
 
 export const kill = (node: string, disk = 'keep') => ({ crash: { node, disk } });
 export const restart = (node: string) => ({ restart: { node } });
@@ -25,16 +25,21 @@ export function randomSettings(rng: Rng): Config {
     anti_entropy: isOn(),
     write_buffer: rng.pick([0, 0, 50]),
     profile: rng.pick(['paper', 'production']),
+    load_shedding: isOn(),
   };
 }
 
 export const EAST_CUT_OFF = { cut: { from: [...'CFIL'], to: [...'ABDEGHJK'] } };
 
-export function randomCommand(rng: Rng, { state }: Snapshot): object {
+export function randomCommand(rng: Rng, { state, ring }: Snapshot): object {
   const names = Object.keys(state.nodes);
   const [node = 'A', ...others] = rng.shuffled(names);
   const down = names.find((name) => state.nodes[name]?.state === 'crashed') ?? node;
+  // The oracles know the names up to N.
+  const name = [...'MN'].find((one) => !names.includes(one));
+  const join = { name, zone: rng.pick(ring.nodes)?.zone, via: node };
   return rng.pick([
+    ...[traffic(rng.pick([0, 30, 70, 210]) ?? 0), name ? { join } : traffic(30)],
     ...[kill(node), kill(node, 'lose'), restart(down), restart(down), { heal: {} }, { heal: {} }],
     ...[{ reconnect: {} }, { reconnect: { nodes: [node] } }],
     ...[{ cut: { from: [node], to: others } }, { leave: { node } }, { pause: { node } }],

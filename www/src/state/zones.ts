@@ -3,17 +3,12 @@
 import type { Command } from '../engine/actions';
 import type { Ring } from '../engine/types';
 import { hasLeft } from './members';
+import { zoneNames } from './shop/scenario';
 
 export interface Zone {
   name: string;
   /** The names of its members. */
   nodes: string[];
-}
-
-/** Returns the zones in the order of their nodes; none unless there are several, all with names. */
-export function zoneNames(nodes: readonly { zone?: string | null }[]): string[] {
-  const names = [...new Set(nodes.map(({ zone }) => zone ?? ''))];
-  return names.length > 1 && !names.includes('') ? names : [];
 }
 
 /** Leaves out the nodes that were removed, and zones that have no other. */
@@ -47,3 +42,7 @@ export function reconnections({ cuts, nodes }: Ring, zone: string): Command[] {
       : [];
   return cuts.flatMap(({ from, to }) => [...around(from, to), ...around(to, from)]);
 }
+
+/** Says why the page adds no node now, or returns ''. A cut separates only the nodes that it lists. */
+export const joinObstacle = ({ cuts }: Ring): string =>
+  cuts.length > 0 ? 'End the network partition first: a new node would connect its sides.' : '';

@@ -5,7 +5,7 @@ import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import type { App } from '../state/app';
 import { affectedCarts, BY_NUMBER, cartCount } from '../state/cart-choice';
-import { isShop } from '../state/shop';
+import { isShop } from '../state/shop/scenario';
 
 export { default as cartBarStyles } from './cart-bar.css?inline';
 
@@ -35,6 +35,6 @@ export function withCartBar(
   const next = html`<button class="btn" @click=${showNext}>Next affected cart</button>`;
   return html`<div class="cart-view"><div class="cart-bar">
       <select aria-label="Cart" @change=${choose}>${guard([length, key, `${own}`], options)}</select>
-      ${run.snap?.health?.incident ? next : nothing} <span class="cart-controls">${controls}</span></div>
+      ${run.incident ? next : nothing} <span class="cart-controls">${controls}</span></div>
     <div class="cart-body">${view}</div></div>`;
 }

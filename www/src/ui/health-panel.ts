@@ -99,7 +99,7 @@ const button = ({ label, act }: Offer): TemplateResult =>
   html`<button class="btn" @click=${act}>${label}</button>`;
 
 const mechanisms = ({ situation, progress }: PanelContent): TemplateResult | typeof nothing =>
-  situation.report.incident && progress.length > 0
+  situation.report.recovery && progress.length > 0
     ? html`<ul class="mechanisms" aria-label="Progress">${progress.map(bar)}</ul>`
     : nothing;
 

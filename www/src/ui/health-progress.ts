@@ -82,7 +82,7 @@ function detection(situation: Situation, news: News | null): Progress {
   const suspicions = situation.report.suspicions.filter(({ node }) =>
     situation.running.includes(node),
   );
-  const { health, incident } = situation.report;
+  const { health, recovery } = situation.report;
   const row = (text: string, done: number, detail?: string) => ({
     name: 'Detection',
     text,
@@ -90,7 +90,7 @@ function detection(situation: Situation, news: News | null): Progress {
     detail,
   });
   if (health.status === 'healthy' && situation.impairments.length === 0) {
-    const { agreed_ms, recovery_ms } = incident ?? {};
+    const { agreed_ms, recovery_ms } = recovery ?? {};
     if (!agreed_ms || typeof recovery_ms !== 'number') return row('all views agree', 1);
     return row(`all views agreed after ${elapsed(agreed_ms - recovery_ms)}`, 1);
   }
@@ -139,7 +139,7 @@ function detection(situation: Situation, news: News | null): Progress {
 
 export function handoff({ report, hasHandoff }: Situation): Progress {
   const { hints, status } = report.health;
-  const delivered = report.incident?.hints_delivered ?? 0;
+  const delivered = report.recovery?.hints_delivered ?? 0;
   const row = (text: string, done: number) => ({ name: 'Hinted handoff', text, done });
   if (!hasHandoff) return row(hints ? `off: ${count(hints, 'hint')} undelivered` : 'off', 0);
   if (status === 'degraded' || status === 'unknown')
@@ -168,7 +168,7 @@ export function transfers({ report: { rebalancing } }: Situation): Progress[] {
 export function repair(situation: Situation): Progress {
   const { report, noun, hasHandoff, live } = situation;
   const { keys, status, outstanding } = report.health;
-  const { restored, transferred = 0 } = report.incident ?? {};
+  const { restored, transferred = 0 } = report.recovery ?? {};
   const sources = SOURCES.flatMap(([field, words]) =>
     restored?.[field] ? { keys: restored[field], words } : [],
   );

@@ -4,10 +4,12 @@ import { nodeOf, nodesOf } from '../engine/actions';
 import type { ActionKind, RunAction } from '../engine/types';
 import { hasLeft } from '../state/members';
 import type { RunView } from '../state/run-store';
-import { nounOf, shoppersOf } from '../state/shop';
+import { nounOf } from '../state/shop/scenario';
+import { shoppersOf } from '../state/shop/traffic';
 import { zonesOf } from '../state/zones';
-import type { Situation } from './health-words';
 import { clause, sidesOf } from './node-groups';
+import type { ShopSituation } from './shop-ring';
+import { zoneTints } from './tint';
 
 const NETWORK_FAULTS: readonly ActionKind[] = ['latency', 'loss', 'duplicates', 'damage'];
 
@@ -26,7 +28,7 @@ function impairmentsOf(faults: readonly RunAction[], members: number): string[] 
   ].filter(Boolean);
 }
 
-export function situationOf(run: RunView): Situation | null {
+export function situationOf(run: RunView): ShopSituation | null {
   if (!run.snap?.health) return null;
   const { health: report, ring, state, now } = run.snap;
   const members = ring.nodes.filter(({ name }) => !hasLeft(ring, name));
@@ -42,6 +44,11 @@ export function situationOf(run: RunView): Situation | null {
     n: ring.n,
     noun: nounOf(run),
     actions: run.actions,
+    incident: run.incident,
+    ring,
+    crashed: ring.nodes.flatMap(({ name }) => (state.nodes[name]?.state === 'crashed' ? name : [])),
+    settings: run.settings,
+    tints: zoneTints(run.snap),
     isProduction: run.settings.profile === 'production',
     hasHandoff: run.settings.hinted_handoff,
     running: running.map(({ index }) => index),

@@ -3,7 +3,7 @@
 import type { App } from '../state/app';
 import { busyPercent } from '../state/capacity';
 import { hasLeft } from '../state/members';
-import { isShop } from '../state/shop';
+import { isShop } from '../state/shop/scenario';
 import { count } from '../state/text';
 
 type Deps = Pick<App, 'run'>;

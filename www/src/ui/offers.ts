@@ -1,6 +1,6 @@
 /** The health panel's offers of a story. */
 
-import { shoppersOf } from '../state/shop';
+import { shoppersOf } from '../state/shop/traffic';
 import type { UiState } from '../state/ui-state';
 import type { Offer } from './health-panel';
 import { headline, type Situation } from './health-words';

@@ -9,8 +9,8 @@ import {
   latencyText,
   percent,
   readsWithSiblings,
-  repairableStaleReads,
   type Share,
+  staleReads,
   wholeMs,
 } from '../state/outcomes';
 import type { ExampleKind } from '../state/stories';
@@ -38,6 +38,8 @@ export interface OutcomeWords {
   period: string;
   /** Only a shop has them. They then stand in front of the counts below. */
   figures: KeyFigure[];
+  /** Stands below the figures. */
+  remark?: string;
   summary: string;
   /** What the answered reads returned. */
   reads: OutcomeRow[];
@@ -47,7 +49,7 @@ export interface OutcomeWords {
   notes: string[];
 }
 
-/** What to call an action that restarts the counts. */
+/** What to call the first cause of an incident. */
 const NAMES: Partial<Record<ActionKind, string>> = {
   kill: 'kill',
   restore: 'kill',
@@ -55,18 +57,31 @@ const NAMES: Partial<Record<ActionKind, string>> = {
   cut: 'partition',
   join: 'join',
   leave: 'removal',
-  traffic: 'change of traffic',
 };
 
 /** Returns since when a report's outcomes are counted. */
-export function periodOf({ report, actions, now, live }: Situation): string {
+export function periodOf({ report, incident, now, live }: Situation): string {
   const { from_ms } = report.outcomes;
   if (from_ms === 0) return 'since the start';
-  const names = actions
-    .filter((one) => Math.abs(one.from_ms - from_ms) < 1e-3)
-    .map(({ kind }) => NAMES[kind]);
+  const [cause, rush] = [incident?.causes[0], incident?.rushes[0]];
+  const isRush = rush !== undefined && rush.from_ms === incident?.from_ms;
   const time = live ? `${elapsed(Math.max(0, now - from_ms))} ago` : `at ${elapsed(from_ms)}`;
-  return `since the ${names.find(Boolean) ?? 'fault'} ${time}`;
+  return `since the ${isRush ? 'rush' : ((cause && NAMES[cause.kind]) ?? 'fault')} ${time}`;
+}
+
+/** From this share of stale reads or siblings on, among this many reads, they need an explanation. */
+const MANY = { share: 0.05, reads: 100 };
+
+/** Explains many stale reads or siblings, if the shop's carts have had a request a minute or more. */
+export function busyCartsRemark(shops: readonly ShopSettings[], all: readonly Outcomes[]): string {
+  const shop = shops.findLast(({ carts, requests_per_second: rate }) => 60 * rate >= carts);
+  const hasMany = all
+    .flatMap((outcomes) => [staleReads(outcomes), readsWithSiblings(outcomes)])
+    .some(({ part, whole }) => whole >= MANY.reads && part >= MANY.share * whole);
+  if (!shop || !hasMany) return '';
+  const carts = shop.carts === 1 ? 'This cart is' : `These ${figure(shop.carts)} carts are`;
+  // §6.3: 99.94% of the cart service's requests saw exactly one version.
+  return `${carts} far busier than Amazon’s, which had 0.06% siblings.`;
 }
 
 const latency = (what: string, times: LatencyPercentiles | null): string[] =>
@@ -99,7 +114,7 @@ function figuresOf(outcomes: Outcomes): KeyFigure[] {
       : [];
   return [
     share('failed', 'failed', failedChanges(outcomes), 'cart changes failed'),
-    share('stale', 'stale_or_missing', repairableStaleReads(outcomes), 'stale reads'),
+    share('stale', 'stale_or_missing', staleReads(outcomes), 'stale reads'),
     share('siblings', 'siblings', readsWithSiblings(outcomes), 'reads with siblings'),
     {
       mark: 'latency',
@@ -165,5 +180,5 @@ export function modelSentence(shop: ShopSettings | undefined, zones: number): st
     return 'Each request can go to any node, on either side of a partition.';
   if (zones === 0) return 'Each visit uses one node, on either side of a partition.';
   if (shop.away === 0) return 'Shoppers stay in their home data centre.';
-  return `Shoppers use their home data centre; ${percent({ part: shop.away, whole: 1 })} of visits use another.`;
+  return `${percent({ part: 1 - shop.away, whole: 1 })} of visits use their home data centre.`;
 }

@@ -4,10 +4,10 @@ import type { Command } from '../engine/actions';
 import type { RingHealth } from '../engine/types';
 import type { App } from '../state/app';
 import { hasLeft } from '../state/members';
-import { replay, shoppersOf, withPlacement } from '../state/shop';
+import { shoppersOf } from '../state/shop/traffic';
+import { replay } from '../state/shop-runs';
 import { asZones, reconnections, zonesOf } from '../state/zones';
 import type { Offer } from './health-panel';
-import { isOverloaded, type Situation } from './health-words';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback' | 'guide'>;
 
@@ -71,15 +71,4 @@ export function offersFor(app: Deps, { status, outstanding }: RingHealth): Offer
     offers.push(command('Restart the removed nodes', ...removed.map(({ name }) => revival(name))));
   }
   return offers;
-}
-
-/** With one token, a new node takes keys from one node only. Virtual nodes relieve all (§4.2). */
-export function placementOffer(app: Deps, situation: Situation): Offer[] {
-  const { run, ui } = app;
-  const { config = {} } = run.source;
-  const { rebalancing, health } = situation.report;
-  const isUneven = config.hash_space && rebalancing && isOverloaded(situation);
-  if (!isUneven || health.status === 'degraded' || ui.room?.title) return [];
-  const act = () => ui.guard(replay(app, withPlacement(config, true)));
-  return [{ label: 'Try virtual nodes', act }];
 }

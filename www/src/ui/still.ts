@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../state/app';
-import { isShop } from '../state/shop';
+import { isShop } from '../state/shop/scenario';
 import { elapsed } from './health-words';
 
 export class Still<T> {
@@ -19,7 +19,7 @@ export class Still<T> {
     const { snap, epoch } = this.app.run;
     const { status, outstanding } = snap?.health?.health ?? {};
     // Under a lossy network, short recoveries begin and end all the time.
-    const phase = [status === 'degraded', outstanding?.down, snap?.health?.incident?.ended_ms];
+    const phase = [status === 'degraded', outstanding?.down, snap?.health?.recovery?.ended_ms];
     // The user's own request shows its effect at once.
     const [own] = snap?.ops ?? [];
     const subject = `${about} ${epoch} ${phase} ${own?.id} ${own?.got} ${own?.outcome}`;

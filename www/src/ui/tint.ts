@@ -1,6 +1,6 @@
 import type { Snapshot } from '../engine/protocol';
-import { shoppersOf } from '../state/shop';
-import { zoneNames } from '../state/zones';
+import { zoneNames } from '../state/shop/scenario';
+import { shoppersOf } from '../state/shop/traffic';
 
 /** In a larger ring, colours no longer tell nodes apart, and labels have no room. */
 export const SMALL_RING = 12;

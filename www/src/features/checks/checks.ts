@@ -6,7 +6,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { Invariant } from '../../engine/types';
 import type { App } from '../../state/app';
-import { hasWorkload } from '../../state/shop';
+import { hasWorkload } from '../../state/shop/traffic';
 import type { ExampleKind } from '../../state/stories';
 import { foremost } from '../../state/telling';
 import { valueText } from '../../state/text';
@@ -67,8 +67,8 @@ function rowOf(app: Deps, one: Invariant, wounded: boolean): Row {
 
 /** The engine arms such a check only on `heal`, but a restart can end the last fault too. */
 function armedByRecovery({ run }: Deps, one: Invariant): Invariant {
-  const { health, incident } = run.snap?.health ?? {};
-  const since = health?.status === 'degraded' ? undefined : incident?.recovery_ms;
+  const { health, recovery } = run.snap?.health ?? {};
+  const since = health?.status === 'degraded' ? undefined : recovery?.recovery_ms;
   if (one.class !== 'eventually' || typeof since !== 'number') return one;
   // Under load, replicas always differ in the writes that are in flight.
   return { ...one, armed_since_ms: since, ok: one.ok || health?.status === 'healthy' };

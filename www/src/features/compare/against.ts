@@ -3,7 +3,7 @@
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { KeptRun } from '../../state/runs';
-import { hasWorkload } from '../../state/shop';
+import { hasWorkload } from '../../state/shop/traffic';
 import { ADDED_MAX, type Design, designsOf, isSameDesign, otherProfile } from './designs';
 
 type Deps = Pick<App, 'run' | 'ui' | 'past'>;

@@ -2,15 +2,16 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { RunView } from '../../state/run-store';
-import { shoppersOf } from '../../state/shop';
-import { zoneNames } from '../../state/zones';
-import { modelSentence } from '../../ui/outcomes-words';
+import { zoneNames } from '../../state/shop/scenario';
+import { shoppersOf } from '../../state/shop/traffic';
+import { busyCartsRemark, modelSentence } from '../../ui/outcomes-words';
+import type { Trial } from './replay';
 
 const METHOD = [
   'Of N replicas, a read waits for R and a write for W. A sloppy quorum lets fallback nodes answer for unreachable replicas; a strict one does not.',
   'A change reads a cart and then writes it, and fails if either step does.',
   'Stale reads and siblings are shares of the answered reads. A design can look good there, and in latency, by failing more: with no acknowledged write, nothing can be stale.',
-  'A stale read misses a write that was acknowledged before it began. Once lost, a write causes no further stale reads. Under last write wins, a read with a newer timestamp is fresh even if it misses a concurrent write. That write is then lost, even with exact clocks.',
+  'A stale read misses a write that was acknowledged before it began, and that some node still stores. A later timestamp does not count as having seen it. When last write wins discards that write, it counts as lost instead, even with exact clocks.',
   'Every design has the same machines, so one that sends fewer messages serves more of a rush. A rush that still lasts ends with the counted period.',
   'Without a lost disk, only conflict resolution can lose a write. Siblings are merged by union, so an undone checkout counts under items back.',
   'Every design keeps this run’s settings for hinted handoff, read repair and anti-entropy.',
@@ -25,12 +26,21 @@ const WITH_ZONES = [
   'During a partition, a sloppy quorum can be faster than usual, because fallback nodes are nearer than the replicas that they replace. A write may then be in one data centre only.',
 ];
 
-export function assumptions({ scheduled, snap }: RunView): TemplateResult {
+export function assumptions(
+  { scheduled, snap }: RunView,
+  trials: readonly Trial[],
+  isRush: boolean,
+): TemplateResult {
   const shop = shoppersOf(scheduled);
   const zones = zoneNames(snap?.ring.nodes ?? []).length;
   const lines = [...METHOD, ...(zones > 0 && shop?.away !== undefined ? WITH_ZONES : [])];
-  return html`<div class="replayed footnote"><p>${shop && modelSentence(shop, zones)} Retrying
-      beyond their own side could help Majority; none do. Latency covers only successes, and fallback nodes can lower it. A majority quorum is not consensus: a failed
+  const remark = busyCartsRemark(
+    scheduled.flatMap((action) => action.shop ?? []),
+    trials.map(({ during }) => during),
+  );
+  const routing = `${shop ? modelSentence(shop, zones) : ''} Retrying beyond their own side could help Majority; none do.`;
+  return html`<div class="replayed footnote"><p>${remark} ${isRush ? '' : routing}
+      Latency covers only successes. A majority quorum is not consensus: a failed
       write can still take effect. No row suits a bank account.</p>
     <details><summary>Method and assumptions</summary>
       <ul>${lines.map((line) => html`<li>${line}</li>`)}</ul></details></div>`;

@@ -5,7 +5,7 @@
 
 import { nothing, type TemplateResult } from 'lit';
 import type { Question } from '../../engine/protocol';
-import { hasWorkload } from '../../state/shop';
+import { hasWorkload } from '../../state/shop/traffic';
 import type { View } from '../../ui/view';
 import { wordsOf } from './against';
 import pairStyles from './compare.css?inline';

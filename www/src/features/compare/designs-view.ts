@@ -3,20 +3,21 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { isCrash } from '../../engine/actions';
-import { failedChanges, failedRequests, repairableStaleReads } from '../../state/outcomes';
+import { failedChanges, failedRequests, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
-import { compareUnderPartition, isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
+import { compareUnderPartition } from '../../state/shop-runs';
 import { count } from '../../state/text';
 import { type Zone, zonesOf } from '../../state/zones';
 import { elapsed } from '../../ui/health-words';
 import { alone, ask, otherOf, tableOf, wordsOf } from './against';
 import { assumptions } from './assumptions';
 import { type Design, featuredOf } from './designs';
-import { incidentAt, incidentsOf, planOf } from './incidents';
-import { columnsOf, type Metric } from './metrics';
+import { columnsOf, type Metric, SERVED } from './metrics';
+import { type Disturbances, incidentAt } from './plan';
 import type { Trial } from './replay';
 import type { Deps, Rings } from './rings';
-import { type Contender, costsOf, faultsText, planText, time, tradeOff } from './sentences';
+import { type Contender, causesText, costsOf, planText, time, tradeOff } from './sentences';
 import { designTable, type TableRow } from './table';
 import { SEEDS, Trials } from './trials';
 
@@ -25,6 +26,14 @@ type Row = Omit<TableRow, 'result'> & { scenario: string };
 /** The clock may run on a little while it is being stopped. */
 const GROWTH_MS = 500;
 const LAG_MAX_MS = 5000;
+
+/** A partition decides the outcome even during a rush. */
+const isRush = (incident?: Disturbances): boolean =>
+  Boolean(incident?.rushes.length) && !incident?.causes.some(({ kind }) => kind === 'cut');
+
+/** An outage shows what replicas are for, and a rush what they cost. */
+const isAboutReplicas = (incident?: Disturbances): boolean =>
+  isRush(incident) || Boolean(incident?.causes.every(isCrash));
 
 /** What the clients of one ring have seen up to the playhead. */
 function runningCounts({ snap }: RunView, now: number): TemplateResult {
@@ -38,7 +47,7 @@ function runningCounts({ snap }: RunView, now: number): TemplateResult {
       : count(failedRequests(outcomes).part, 'failed request');
   return html`<p class="so-far">${elapsed(outcomes.from_ms)} to now:
     ${failures},
-    ${count(repairableStaleReads(outcomes).part, 'stale read')}</p>`;
+    ${count(staleReads(outcomes).part, 'stale read')}</p>`;
 }
 
 export class DesignsView {
@@ -81,19 +90,16 @@ export class DesignsView {
       actions: this.#actions(design),
     });
     const designs = tableOf(app);
-    const scope = { reached_ms: this.#reached_ms, until_ms: Infinity, incident: this.#incident };
-    const { faults } = planOf(app.run.scheduled, scope);
-    const isOutage = faults.length > 0 && faults.every(isCrash);
-    const { plan, table, verdict } = this.#compare(
+    const { plan, table, verdict, results } = this.#compare(
       designs.map(rowOf),
-      featuredOf(designs, isOutage).map(rowOf),
+      featuredOf(designs, isAboutReplicas(app.run.incidents[this.#incident])).map(rowOf),
     );
     return html`<div class="designs-head"><h2>One incident, ${designs.length} designs</h2> ${this.#incidentChoice()}
         <button class="btn" aria-haspopup="dialog" @click=${() => app.ui.emit('settings')}
           >Add your own design…</button>
         <button class="btn" @click=${() => app.ui.showView('')}>Back to the ring</button></div>
       ${plan} ${table}
-      ${verdict} ${assumptions(app.run)}`;
+      ${verdict} ${assumptions(app.run, results, isRush(app.run.incidents[this.#incident]))}`;
   }
 
   get #zones(): Zone[] {
@@ -107,22 +113,18 @@ export class DesignsView {
 
   /** The index of the incident that is compared. */
   get #incident(): number {
-    return incidentAt(this.app.run.scheduled, wordsOf(this.app).incident_ms ?? this.#reached_ms);
+    return incidentAt(this.app.run.incidents, wordsOf(this.app).incident_ms ?? this.#reached_ms);
   }
 
   #incidentChoice(): TemplateResult | typeof nothing {
     const { app } = this;
-    const [incidents, chosen, zones] = [
-      incidentsOf(app.run.scheduled),
-      this.#incident,
-      this.#zones,
-    ];
+    const [{ incidents }, chosen, zones] = [app.run, this.#incident, this.#zones];
     if (incidents.length < 2) return nothing;
     const choose = ({ target }: Event) =>
       ask(app, '', undefined, Number((target as HTMLSelectElement).value));
     return html`<select aria-label="Incident" @change=${choose}>${incidents.map(
-      (faults, i) => html`<option value=${faults[0].from_ms} .selected=${i === chosen}
-        >${time(faults[0].from_ms)}: ${faultsText(faults, zones)}</option>`,
+      (incident, i) => html`<option value=${incident.from_ms} .selected=${i === chosen}
+        >${time(incident.from_ms)}: ${causesText(incident, zones)}</option>`,
     )}</select>`;
   }
 
@@ -173,8 +175,15 @@ export class DesignsView {
       .map(({ scenario }) => resultOf(scenario))
       .filter((it) => typeof it === 'object');
     const hasCarts = isShop(run) || results.some(({ during }) => failedChanges(during).whole > 0);
-    const columns = columnsOf(hasCarts, isCustom ? results : []);
+    const columns = columnsOf(
+      hasCarts,
+      isCustom ? results : [],
+      isRush(run.incidents[this.#incident]),
+    );
     return {
+      results: rows
+        .map(({ scenario }) => resultOf(scenario))
+        .filter((it) => typeof it === 'object'),
       plan: html`<p class="replayed">${trials.plan && planText(trials.plan, own, this.#zones)}</p>`,
       table: designTable(
         rows.map((row) => ({ ...row, result: resultOf(row.scenario) })),
@@ -191,7 +200,9 @@ export class DesignsView {
     const incident = scripts.length === 1 ? this.#incident : undefined;
     const old = this.#trials;
     const hasGrown =
-      old?.plan?.heals && reached_ms > Math.max(old.scope.reached_ms, old.plan.end_ms) + GROWTH_MS;
+      old?.plan &&
+      (old.plan.heals || old.plan.calmTraffic !== null) &&
+      reached_ms > Math.max(old.scope.reached_ms, old.plan.end_ms) + GROWTH_MS;
     const isSame = old?.scripts.join() === scripts.join() && old.scope.incident === incident;
     if (isSame && (!hasGrown || playback.player.playing)) return old;
     this.stop();
@@ -229,8 +240,13 @@ export class DesignsView {
     });
     if (!one || !other)
       return [`${featured.map(({ name }) => name).join(' and ')} cannot both run here.`];
+    if (other.name === 'One copy' && costsOf(one, other, columns).includes(SERVED)) {
+      return [
+        `${tradeOff(one, other, columns)} One copy sends fewer messages, but survives no failure.`,
+      ];
+    }
     const isTie = costsOf(one, other, columns).length + costsOf(other, one, columns).length === 0;
-    const hasPartition = trials.plan?.faults.some(({ kind }) => kind === 'cut');
+    const hasPartition = trials.plan?.causes.some(({ kind }) => kind === 'cut');
     if (!isTie || hasPartition || !isShop(app.run) || app.ui.room)
       return [tradeOff(one, other, columns)];
     const split = () => app.ui.guard(compareUnderPartition(app));

@@ -7,7 +7,7 @@ import { Engine } from '../../engine/client';
 import { Here } from '../../engine/here';
 import type { Snapshot } from '../../engine/protocol';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { type Config, SHOP } from '../../state/shop';
+import { type Config, SHOP } from '../../state/shop/scenario';
 import {
   EAST_CUT_OFF,
   HALVES,
@@ -21,8 +21,8 @@ import {
 import { openApp } from '../../state/test-engine';
 import { againstOf, otherOf } from './against';
 import { type Design, designsOf, featuredOf } from './designs';
-import { incidentAt, type Plan } from './incidents';
-import { columnsOf, RECOVERY } from './metrics';
+import { columnsOf, RECOVERY, SERVED } from './metrics';
+import { incidentAt, type Plan } from './plan';
 import type { Trial } from './replay';
 import { type Contender, planText, tradeOff } from './sentences';
 import { SEEDS, Trials } from './trials';
@@ -52,7 +52,7 @@ async function compare(
   added: Config[] = [],
   chosen_ms = reached_ms,
 ) {
-  const incident = incidentAt(new Sim(kept).actions(reached_ms), chosen_ms);
+  const incident = incidentAt(new Sim(kept).incidents(reached_ms), chosen_ms);
   const { trials, running } = start(kept, reached_ms, incident);
   const designs = designsOf(JSON.parse(kept).config, added);
   const jobs = (design: Design) =>
@@ -82,24 +82,23 @@ function recount(kept: string, { config }: Design, plan: Required<Plan>, seed?: 
   sim.monitorHealth();
   const countsAt = (ms: number) => {
     sim.seek(Math.max(0, ms));
-    const { changes, reads, reads_after_loss, writes_lost } = sim.outcomes();
-    const { stale_reads, gets_answered, items_returned } = sim.state().counters;
+    const { changes, reads, reads_lacking_stored_write, writes_lost } = sim.outcomesByHistory();
+    const { gets_answered, items_returned } = sim.state().counters;
     return {
       ...changes,
       siblings: reads.siblings,
       writes_lost,
       gets_answered,
       items_returned,
-      stale: stale_reads - reads_after_loss,
+      stale: reads_lacking_stored_write,
     };
   };
-  const [first, from, end] = [plan.first_ms - 1e-5, plan.from_ms - 1e-5, plan.end_ms - 1e-6].map(
-    countsAt,
-  );
+  const [from, end] = [plan.from_ms - 1e-5, plan.end_ms - 1e-6].map(countsAt);
   if (plan.heals) sim.command('{ "heal": {} }');
+  if (plan.calmTraffic) sim.command(JSON.stringify(traffic(plan.calmTraffic)));
   const last = countsAt(plan.to_ms);
   sim.free();
-  const [during, inAll] = [(name) => end[name] - from[name], (name) => last[name] - first[name]];
+  const [during, inAll] = [(name) => end[name] - from[name], (name) => last[name] - from[name]];
   return {
     'failed changes': [during('failed'), during('failed') + during('acknowledged')],
     'stale reads': [during('stale'), during('gets_answered')],
@@ -171,13 +170,12 @@ test('each incident has the panel’s counts, whatever came before and after it'
   );
   const sim = new Sim(kept);
   sim.monitorHealth();
-  for (const [first_ms, from_ms, end_ms, heals] of [
-    [1000, 1000, 12_000, true],
-    [1000, 12_000, 15_000, false],
-    [18_000, 18_000, 30_000, true],
+  for (const [from_ms, end_ms, heals] of [
+    [1000, 15_000, false],
+    [18_000, 30_000, true],
   ]) {
     const { pair, plan } = await compare(kept, 30_000, [], from_ms);
-    expect(plan).toMatchObject({ first_ms, from_ms, end_ms, heals });
+    expect(plan).toMatchObject({ from_ms, end_ms, heals });
     sim.seek(end_ms - 1e-6);
     const [{ during, recovery_ms }] = pair[0].trials;
     expect({ ...during, from_ms }).toEqual(sim.healthReport().outcomes);
@@ -229,7 +227,7 @@ test('a design without repair has the slower recovery', async () => {
 test('a removal ends a kill, and a design that cannot run says why', async () => {
   const kept = shopWith(at(1, kill('E')), at(2, { leave: { node: 'E' } }));
   const { pair, text } = await compare(kept, 90_000, [{ r: 9 }]);
-  expect(text).toMatch(/^Counted 2\.0 s to 12\.0 s: E down; removal of E\. .* from 1\.0 s/);
+  expect(text).toMatch(/^Counted 1\.0 s to 12\.0 s: E down; removal of E\./);
   expect(pair[0].trials[0]).toMatch(/^config\.r: found 9/);
 });
 
@@ -289,6 +287,53 @@ test('a rush is an incident, which agrees with the panel and ends with its perio
   sim.monitorHealth();
   sim.seek(16_000);
   expect(own.during.changes).toEqual(sim.healthReport().outcomes.changes);
-  expect(planText(trials.plan, own)).toMatch(/^Counted 6.0 s to 16.0 s: 280 requests a second\./);
+  expect(planText(trials.plan, own)).toMatch(
+    /^Counted 6.0 s to 16.0 s: up to 280 requests a second\./,
+  );
   expect(own.recovery_ms).toBeLessThan(5000);
+}, 120_000);
+
+test('a rush that ends stop by stop is counted whole, by what was served', async () => {
+  const stops = [210, 140, 70, 30].map((rate, i) => at(13 + 0.25 * i, traffic(rate)));
+  const kept = shopWith(at(3, traffic(280)), ...stops);
+  const { trials } = start(kept, 20_000);
+  const single = otherOf(kept, kept, featuredOf(designsOf(SHOP.config, []), true)[1]);
+  await trials.request([{ scenario: single, seed: 0 }]);
+  expect(trials.plan).toMatchObject({ from_ms: 3000, end_ms: 13_750, calmTraffic: null });
+  const [dynamo, oneCopy] = [kept, single].map((scenario) => ({
+    name: scenario === kept ? 'Dynamo' : 'One copy',
+    trials: [trials.resultOf({ scenario, seed: 0 })],
+  }));
+  const [served, asked] = SERVED.cellOf(dynamo.trials[0]).detail.replaceAll(',', '').split(' of ');
+  expect(asked / (10 * 280 + 0.25 * (210 + 140 + 70))).toBeCloseTo(1, 1);
+  expect(tradeOff(dynamo, oneCopy, columnsOf(true, [], true))).toContain(
+    `fewer requests served (${Math.round((100 * served) / asked)}% against 100%)`,
+  );
+}, 120_000);
+
+test('a short kill during a long partition leaves the whole partition counted', async () => {
+  const kept = shopWith(at(3, EAST_CUT_OFF), at(20, kill('E')), at(20.3, restart('E')));
+  const { text } = await compare(kept, 25_000);
+  expect(text).toMatch(/^Counted 3\.0 s to 25\.0 s: C, F, I and L cut off; E down, then healed/);
+});
+
+test('during a cut, Dynamo and last write wins have as many stale reads', () => {
+  const [dynamo, timestamps] = ['dotted', 'last-write-wins'].map((versioning) => {
+    const shares = [1, 2, 3, 4, 5].map((seed) => {
+      const scenario = JSON.parse(shopWith(at(3, EAST_CUT_OFF)));
+      const config = { ...scenario.config, versioning };
+      const sim = Sim.withoutHistory(JSON.stringify({ ...scenario, seed, config }));
+      sim.monitorHealth();
+      const cells = [23_000, 183_000].map((ms) => {
+        sim.seek(ms);
+        return METRICS[1].cellOf({ during: sim.healthReport().outcomes }).value;
+      });
+      sim.free();
+      return cells;
+    });
+    return [0, 1].map((i) => shares.reduce((sum, cells) => sum + cells[i] / 5, 0));
+  });
+  if (process.env.ALL_SEEDS) console.log({ dynamo, timestamps });
+  expect(dynamo[1]).toBeGreaterThan(2 * dynamo[0]);
+  for (const i of [0, 1]) expect(Math.abs(dynamo[i] - timestamps[i])).toBeLessThan(0.05);
 }, 120_000);

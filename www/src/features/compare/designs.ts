@@ -1,7 +1,7 @@
 /** The rows of the table: six well-known designs, this run's, and the user's. */
 
 import { withDefaults } from '../../state/settings';
-import type { Config } from '../../state/shop';
+import type { Config } from '../../state/shop/scenario';
 
 export interface Design {
   id: string;
@@ -89,11 +89,11 @@ export function designsOf(own: Config, added: readonly Config[]): Design[] {
   return [...designs, ...users];
 }
 
-/** Returns the two rows that the table's sentence is about. An outage shows what replicas are for. */
-export function featuredOf(designs: readonly Design[], isOutage = false): [Design, Design] {
+/** Returns the two rows that the table's sentence is about. With `isAboutReplicas`, they differ in N. */
+export function featuredOf(designs: readonly Design[], isAboutReplicas = false): [Design, Design] {
   const byId = (wanted: string) => designs.find(({ id }) => id === wanted) as Design;
   const own = designs.find(({ isThisRun }) => isThisRun) as Design;
   const newest = designs.findLast(({ added }) => added !== undefined);
-  const rival = isOutage ? 'one-copy' : 'majority';
+  const rival = isAboutReplicas ? 'one-copy' : 'majority';
   return newest ? [newest, own] : [own, byId(own.id === 'dynamo' ? rival : 'dynamo')];
 }

@@ -6,8 +6,9 @@ import {
   failedChanges,
   failedRequests,
   percent,
-  repairableStaleReads,
   type Share,
+  servedRequests,
+  staleReads,
   sumOf,
   wholeMs,
 } from '../../state/outcomes';
@@ -23,6 +24,8 @@ export interface Cell {
   detail: string;
   /** The same figure for reads. */
   note?: string;
+  /** The length of its bar, from 0 to 1, if that is not given by the value. */
+  fill?: number;
 }
 
 export interface Metric {
@@ -122,6 +125,26 @@ const FAILED_REQUESTS: Metric = {
   ...failures('failed requests', failedRequests),
 };
 
+/** The measure of a rush. Its value is the share that was not served. */
+export const SERVED: Metric = {
+  title: 'Served',
+  meaning: 'requests',
+  look: 'saw-current',
+  less: 'more requests served',
+  more: 'fewer requests served',
+  noise: 0.02,
+  scale: 0.4,
+  cellOf({ during }) {
+    const served = servedRequests(during);
+    return {
+      value: 1 - served.part / served.whole,
+      fill: served.part / served.whole,
+      text: percent(served),
+      detail: `${figure(served.part)} of ${figure(served.whole)}`,
+    };
+  },
+};
+
 export const RECOVERY: Metric = {
   title: 'Recovery',
   meaning: 'after the last fault',
@@ -142,7 +165,7 @@ const ANOMALIES: readonly Metric[] = [
     title: 'Stale reads',
     meaning: 'missed a write',
     look: 'saw-stale',
-    ...share('stale reads', ({ during }) => repairableStaleReads(during)),
+    ...share('stale reads', ({ during }) => staleReads(during)),
   },
   {
     title: 'Siblings',
@@ -177,10 +200,14 @@ const LATENCIES: readonly Metric[] = [
 ];
 
 /** The recovery time has a column only if it differs among `custom`, whose repair may differ. */
-export function columnsOf(hasCarts: boolean, custom: readonly Trial[] = []): readonly Metric[] {
+export function columnsOf(
+  hasCarts: boolean,
+  custom: readonly Trial[] = [],
+  isRush = false,
+): readonly Metric[] {
   const differs = custom.some((one) => custom.some((other) => isClearlyMore(RECOVERY, one, other)));
   return [
-    hasCarts ? FAILED_CHANGES : FAILED_REQUESTS,
+    isRush ? SERVED : hasCarts ? FAILED_CHANGES : FAILED_REQUESTS,
     ...ANOMALIES,
     ...(hasCarts ? [RETURNED] : []),
     ...LATENCIES,

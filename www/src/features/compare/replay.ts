@@ -4,10 +4,10 @@ import type { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
 import type { Engine } from '../../engine/client';
 import type { Reader } from '../../engine/protocol';
-import type { Outcomes, RunAction } from '../../engine/types';
+import type { Incident, Outcomes, RunAction } from '../../engine/types';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { answeredReads, type Share } from '../../state/outcomes';
-import { type Plan, planOf, type Scope } from './incidents';
+import { readsWithSiblings, type Share } from '../../state/outcomes';
+import { type Plan, planOf, type Scope } from './plan';
 
 export const AFTER_RECOVERY_MS = 10_000;
 export const RECOVERY_MAX_MS = 120_000;
@@ -40,15 +40,19 @@ export async function planFor(
   scenarios: readonly ScenarioJson[],
   scope: Omit<Scope, 'until_ms'>,
 ): Promise<Plan> {
-  const each: RunAction[][] = [];
+  const runs: { actions: RunAction[]; incidents: Incident[] }[] = [];
   let until_ms = 0;
   for (const scenario of scenarios) {
-    const { frame, actions = [] } = await load(engine, scenario);
+    const { frame, actions = [], incidents = [] } = await load(engine, scenario);
     until_ms = frame[FrameHead.Until] ?? 0;
-    each.push(actions);
+    runs.push({ actions, incidents });
   }
-  const { faults } = planOf(each[0] ?? [], { ...scope, until_ms });
-  return { ...planOf(each.flat(), { ...scope, until_ms }), faults };
+  const all = {
+    actions: runs.flatMap((run) => run.actions),
+    incidents: runs.flatMap((run) => run.incidents),
+  };
+  const { causes, rushes } = planOf(runs[0] ?? all, { ...scope, until_ms });
+  return { ...planOf(all, { ...scope, until_ms }), causes, rushes };
 }
 
 /** Runs in short slices, so that it blocks no thread. `onProgress` gets a number from 0 to 1. */
@@ -58,7 +62,7 @@ export async function replay(
   plan: Plan,
   onProgress: (done: number) => void,
 ): Promise<Trial> {
-  const { first_ms, from_ms, end_ms, next_ms, until_ms } = plan;
+  const { from_ms, end_ms, next_ms, until_ms } = plan;
   const limit_ms = Math.min(until_ms, end_ms + RECOVERY_MAX_MS);
   let now = 0;
   const advance = async (to: number) => {
@@ -71,8 +75,8 @@ export async function replay(
   const recover = async (deadline: number): Promise<number | null> => {
     while (now < deadline - NANOSECOND_MS) {
       await advance(Math.min(deadline, Math.max(now, end_ms) + POLL_MS));
-      const { incident } = await read(engine, 'healthReport');
-      if (incident?.ended_ms !== null) return Math.max(end_ms, incident?.ended_ms ?? 0);
+      const { recovery } = await read(engine, 'healthReport');
+      if (recovery?.ended_ms !== null) return Math.max(end_ms, recovery?.ended_ms ?? 0);
     }
     return null;
   };
@@ -85,33 +89,23 @@ export async function replay(
     ({ at_ms, expect }) => at_ms < next_ms - NANOSECOND_MS / 2 && !expect,
   );
   await load(engine, { ...scenario, script: [...script, ...heal, ...calm] });
-  const countUntil = async (ms: number): Promise<Outcomes> => {
-    await engine.call('resetOutcomes', {});
-    await advance(ms);
-    return read(engine, 'outcomes');
-  };
-  await advance(first_ms - 2 * NANOSECOND_MS);
-  const before = await countUntil(from_ms - 2 * NANOSECOND_MS);
-  const during = await countUntil(end_ms);
+  await advance(from_ms - 2 * NANOSECOND_MS);
+  await engine.call('resetOutcomes', {});
+  await advance(end_ms);
+  const during = await read(engine, 'outcomesByHistory');
   let healthy_ms = await recover(Math.min(limit_ms, plan.to_ms ?? limit_ms));
   const to_ms =
     plan.to_ms ??
     (healthy_ms === null ? limit_ms : Math.min(until_ms, healthy_ms + AFTER_RECOVERY_MS));
   await advance(to_ms);
-  const after = await read(engine, 'outcomes');
+  const after = await read(engine, 'outcomesByHistory');
   healthy_ms ??= await recover(limit_ms);
   const recovery_ms = (healthy_ms ?? limit_ms) - end_ms;
-  const siblings = {
-    part: before.reads.siblings + after.reads.siblings,
-    whole: answeredReads(before) + answeredReads(after),
-  };
-  const writesLost = before.writes_lost + after.writes_lost;
-  const itemsReturned = before.items_returned + after.items_returned;
   return {
     during,
-    siblings,
-    writesLost,
-    itemsReturned,
+    siblings: readsWithSiblings(after),
+    writesLost: after.writes_lost,
+    itemsReturned: after.items_returned,
     to_ms,
     recovery_ms,
     hasRecovered: healthy_ms !== null,

@@ -8,8 +8,8 @@ import { count } from '../../state/text';
 import { asZones, type Zone } from '../../state/zones';
 import { elapsed, listOf } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
-import type { Plan } from './incidents';
 import { isClearlyMore, type Metric } from './metrics';
+import type { Disturbances, Plan } from './plan';
 import type { Trial } from './replay';
 
 export interface Contender {
@@ -23,15 +23,19 @@ const FAULTS_NAMED = 4;
 /** Rounds away the nanoseconds by which a command follows the time on the clock. */
 export const time = (ms: number): string => elapsed(Math.round(ms));
 
-const kindOf = (action: RunAction): string =>
-  action.fault && isCrash(action) ? 'crashed' : action.kind;
+/** A crash that loses a disk has two phrases. */
+const kindsOf = (cause: RunAction): string[] =>
+  cause.fault && isCrash(cause)
+    ? ['crashed', ...(cause.kind === 'kill' ? [] : [cause.kind])]
+    : [cause.kind];
 
-/** Names some faults. Those of one kind share a phrase. */
-export function faultsText(faults: readonly RunAction[], zones: readonly Zone[] = []): string {
-  const phrases = [...new Set(faults.map(kindOf))].flatMap((kind) => {
-    const group = faults.filter((fault) => kindOf(fault) === kind);
-    const named = (nodes: string[]) =>
-      (nodes.length > 1 && listOf(asZones(zones, nodes))) || groupOf(nodes);
+/** Names what has disturbed the ring. Causes of one kind share a phrase. */
+export function causesText({ causes, rushes }: Disturbances, zones: readonly Zone[] = []): string {
+  const peak = Math.max(...rushes.map((rush) => rush.peak));
+  const named = (nodes: string[]) =>
+    (nodes.length > 1 && listOf(asZones(zones, nodes))) || groupOf(nodes);
+  const others = [...new Set(causes.flatMap(kindsOf))].flatMap((kind) => {
+    const group = causes.filter((cause) => kindsOf(cause).includes(kind));
     const nodes = named([...new Set(group.map(nodeOf))]);
     const texts: Record<string, string | string[]> = {
       cut: group.map(
@@ -39,11 +43,14 @@ export function faultsText(faults: readonly RunAction[], zones: readonly Zone[] 
       ),
       crashed: `${nodes} down`,
       erase: `disk loss on ${nodes}`,
+      restore: `old backup on ${nodes}`,
       join: `join of ${nodes}`,
       leave: `removal of ${nodes}`,
     };
     return texts[kind] ?? group.map(({ fault = '' }) => fault);
   });
+  const rush = rushes.length > 0 ? [`up to ${count(peak, 'request')} a second`] : [];
+  const phrases = [...new Set([...rush, ...others])];
   return (
     phrases.length > FAULTS_NAMED ? [...phrases.slice(0, FAULTS_NAMED), 'and more'] : phrases
   ).join('; ');
@@ -51,15 +58,14 @@ export function faultsText(faults: readonly RunAction[], zones: readonly Zone[] 
 
 /** `own` is the replay of this run. */
 export function planText(plan: Required<Plan>, own: Trial, zones: readonly Zone[] = []): string {
-  const { faults, first_ms, from_ms, end_ms, to_ms, heals } = plan;
-  const period = `${time(from_ms)} to ${time(end_ms)}`;
-  if (faults.length === 0) return `This run has no fault yet. Counted from ${period}.`;
+  const { from_ms, end_ms, to_ms, heals } = plan;
+  const [period, causes] = [`${time(from_ms)} to ${time(end_ms)}`, causesText(plan, zones)];
+  if (!causes) return `This run has no fault yet. Counted from ${period}.`;
   const { whole } = failedChanges(own.during);
   const sample = whole ? ` Sample: ${count(whole, 'change')}.` : '';
-  const longer = `${first_ms < from_ms ? `from ${time(first_ms)} ` : ''}until ${time(to_ms)}`;
   return (
-    `Counted ${period}: ${faultsText(faults, zones)}${heals ? ', then healed' : ''}. ` +
-    `Siblings, items and losses count ${longer}, ${own.hasRecovered ? 'after' : 'without a full'} recovery.${sample}`
+    `Counted ${period}: ${causes}${heals ? ', then healed' : ''}. ` +
+    `Siblings, items and losses count until ${time(to_ms)}, ${own.hasRecovered ? 'after' : 'without a full'} recovery.${sample}`
   );
 }
 

@@ -1,7 +1,7 @@
 /** The table of designs. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Metric } from './metrics';
+import type { Cell, Metric } from './metrics';
 import type { Trial } from './replay';
 
 export interface TableRow {
@@ -14,12 +14,13 @@ export interface TableRow {
 }
 
 function cell(metric: Metric, trial: Trial | undefined, all: readonly Trial[]): TemplateResult {
-  const { value, text, detail, note } = trial
+  const { value, text, detail, note, fill }: Cell = trial
     ? metric.cellOf(trial)
     : { value: 0, text: '…', detail: '' };
   const most = Math.max(metric.scale, ...all.map((other) => metric.cellOf(other).value || 0));
-  const width = value > 0 ? `max(3px, ${((100 * value) / most).toFixed(1)}%)` : '0';
-  return html`<td class="${metric.look} ${value > 0 ? '' : 'is-zero'}" title=${detail || nothing}><b>${text}</b>
+  const length = fill ?? value / most;
+  const width = length > 0 ? `max(3px, ${(100 * length).toFixed(1)}%)` : '0';
+  return html`<td class="${metric.look} ${length > 0 ? '' : 'is-zero'}" title=${detail || nothing}><b>${text}</b>
     <small>${note}</small><i .style=${`width:${width}`}></i></td>`;
 }
 

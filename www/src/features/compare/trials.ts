@@ -4,7 +4,7 @@ import { Engine } from '../../engine/client';
 import { Pool } from '../../engine/pool';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { errorText } from '../../state/text';
-import type { Plan, Scope } from './incidents';
+import type { Plan, Scope } from './plan';
 import { planFor, replay, type Trial } from './replay';
 
 /** Seed 0 is the run's own. The others only check a difference before the page names it. */

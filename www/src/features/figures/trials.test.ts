@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
-import { SHOP, withPlacement } from '../../state/shop';
+import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { FIGURE as CLOCKS } from './clocks';
 import { CLIENTS, COORDINATORS, ITEMS, type Move } from './clocks-trial';
 import { runHashing } from './hashing-trial';

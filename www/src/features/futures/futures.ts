@@ -10,7 +10,7 @@ import type { App } from '../../state/app';
 import { lineName } from '../../state/branches';
 import { CartChoice } from '../../state/cart-choice';
 import { CART } from '../../state/content/scenarios';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { duration, seconds } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
 import styles from './futures.css?inline';

@@ -3,7 +3,7 @@
 import { nothing, type TemplateResult } from 'lit';
 import { changesMembership } from '../../engine/actions';
 import type { App } from '../../state/app';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { briefPanel, panel } from '../../ui/health-panel';
 import {
   awareness,
@@ -17,8 +17,8 @@ import { situationOf } from '../../ui/health-situation';
 import { actionsOfIncident, isOverloaded, type Situation } from '../../ui/health-words';
 import { keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
-import { outcomeWords, periodOf } from '../../ui/outcomes-words';
-import { offersFor, placementOffer } from '../../ui/repairs';
+import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
+import { offersFor } from '../../ui/repairs';
 
 export { default as styles } from '../../ui/health-panel.css?inline';
 
@@ -52,11 +52,7 @@ export class Explorer {
     };
     return isCompact
       ? panel(content)
-      : briefPanel(content, [
-          ...writeOffer(ui, situation),
-          ...replay,
-          ...placementOffer(this.app, situation),
-        ]);
+      : briefPanel(content, [...writeOffer(ui, situation), ...replay]);
   }
 
   #progress(situation: Situation): Progress[] {
@@ -80,7 +76,10 @@ export class Explorer {
     const situation = situationOf(run);
     if (!situation) return undefined;
     const { stories } = ui;
-    const words = outcomeWords(situation.report.outcomes, periodOf(situation), isShop(run));
+    const { outcomes } = situation.report;
+    const shops = situation.actions.flatMap(({ shop }) => shop ?? []);
+    const remark = busyCartsRemark(shops, [outcomes]);
+    const words = { ...outcomeWords(outcomes, periodOf(situation), isShop(run)), remark };
     const examples: Examples = {
       show: (kind, count) => stories && ui.guard(stories.showExample(kind, count)),
     };

@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
 import type { Snapshot } from '../../engine/protocol';
 import { percent } from '../../state/outcomes';
-import { type Config, openShop, replay, SHOP, withPlacement } from '../../state/shop';
+import { type Config, SHOP, withPlacement } from '../../state/shop/scenario';
 import { kill, randomCommand, randomSettings, restart, STOP } from '../../state/shop.test-support';
+import { openShop, replay } from '../../state/shop-runs';
 import { openApp } from '../../state/test-engine';
 import { awareness, handoff, repair } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
@@ -62,7 +63,7 @@ test.each([{}, { anti_entropy: false, read_repair: false }])(
       const late = (app.run.frame.now - restarted) / 1000 - Number(minutes) * 60 - Number(seconds);
       expect(late > -0.11 && late < 1.01, `${late} s`).toBe(true);
       const copied = Number(/^(\d+) carts copied$/.exec(repair(situation()).text)?.[1]);
-      const handedOff = situation().report.incident?.restored.handoff ?? 0;
+      const handedOff = situation().report.recovery?.restored.handoff ?? 0;
       // A node that still suspects the replica may leave another hint for a restored cart.
       expect([0, 1, 2]).toContain(copied + handedOff - hinted - under_replicated);
     }
@@ -132,8 +133,9 @@ test('virtual nodes spread the hints of the same kill, and a join survives both 
 test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', async (seed) => {
   const rng = new Rng(`health ${seed}`);
   const { app, situation, pass, act, offers } = await shop();
-  await app.actions.load({ ...SHOP, config: randomSettings(rng) });
-  let atFault = app.run.snap as Snapshot;
+  const settings = randomSettings(rng);
+  await app.actions.load({ ...SHOP, config: settings });
+  const snaps = [app.run.snap as Snapshot];
   for (let round = 0; round < 12; round++) {
     await pass(rng.pick([100, 700, 3000, 20_000]) ?? 0);
     const snap = app.run.snap as Snapshot;
@@ -159,16 +161,21 @@ test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', asy
         expect(members.filter(([, { keys }]) => key in keys).length).toBeGreaterThanOrEqual(now.n);
       }
     }
-    checkOutcomes(now, atFault, snap);
+    snaps.push(snap);
+    const began_ms = app.run.incident?.from_ms ?? 0;
+    checkOutcomes(now, snaps.findLast((one) => one.now <= began_ms) as Snapshot, snap, settings);
     const command = randomCommand(rng, snap);
-    if (!('restart' in command || 'heal' in command || 'reconnect' in command))
-      atFault = app.run.snap as Snapshot;
     await act(command);
   }
 });
 
 /** Recomputes the figures of “What shoppers saw” from the run's counters. */
-function checkOutcomes(situation: Situation, atFault: Snapshot, snap: Snapshot) {
+function checkOutcomes(
+  situation: Situation,
+  atFault: Snapshot,
+  snap: Snapshot,
+  { versioning }: Config,
+) {
   const since = (name: string) =>
     (snap.state.counters[name] ?? Number.NaN) - (atFault.state.counters[name] ?? Number.NaN);
   const { outcomes } = situation.report;
@@ -184,9 +191,12 @@ function checkOutcomes(situation: Situation, atFault: Snapshot, snap: Snapshot) 
   const reads = since('gets_answered');
   expect(text).toContain(`\n${failed} of ${failed + reads + since('puts_acknowledged')} request`);
   expect(
-    [shown('reads? answered'), stale, shown('the current') + shown('siblings'), shown('bought')],
+    [shown('reads? answered'), shown('the current') + shown('siblings'), shown('bought')],
     text,
-  ).toEqual([reads, since('stale_reads'), reads - stale, since('items_returned')]);
+  ).toEqual([reads, reads - stale, since('items_returned')]);
+  // The counter takes the versioning's word for what a writer has seen, and only dots are exact.
+  const hidden = stale - since('stale_reads');
+  expect(versioning === 'dotted' ? hidden === 0 : hidden >= 0, text).toBe(true);
   expect(shown('acknowledged')).toBe(since('puts_acknowledged'));
   expect(text).toContain(
     `\n${percent({ part: stale - shown('lacked only'), whole: reads })} stale reads`,

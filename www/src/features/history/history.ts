@@ -8,7 +8,7 @@ import type { History } from '../../engine/types';
 import type { App } from '../../state/app';
 import { BY_NUMBER, CartChoice } from '../../state/cart-choice';
 import { isLearn } from '../../state/layout';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { figure } from '../../state/text';
 import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { Still } from '../../ui/still';

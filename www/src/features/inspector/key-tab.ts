@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { KeyState, KeyView, OpView, Version } from '../../engine/types';
 import type { App } from '../../state/app';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { clockText, count } from '../../state/text';
 import { history, type Versioning } from '../../state/versions';
 import { cards, covered, disagreement, marked } from '../../ui/cards';

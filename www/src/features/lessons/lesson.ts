@@ -7,7 +7,7 @@ import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, LECTURE, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
-import { compareUnderPartition, openRush } from '../../state/shop';
+import { compareUnderPartition, openRush } from '../../state/shop-runs';
 import { handOver } from '../../state/tab-memory';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';

@@ -49,12 +49,7 @@ export class Client {
     const context = this.#contextOf(request.context);
     const seen = this.requests.find(({ id }) => id === request.context)?.versions ?? [];
     const put = { key, value: value ?? '', client };
-    const acknowledge =
-      kind === 'put' &&
-      this.#ledger?.onPut(
-        put,
-        seen.map((one) => one.value),
-      );
+    const acknowledge = kind === 'put' && this.#ledger?.onPut(put, seen);
     if (kind === 'delete') this.#ledger?.onDelete(key);
     const op: OpView = {
       ...request,
@@ -76,7 +71,7 @@ export class Client {
       .then(({ context: returned = '', ...response }) => {
         Object.assign(op, response, { latency_ms: performance.now() - op.started_ms });
         this.#contexts.set(op, returned);
-        if (acknowledge && returned) acknowledge(returned);
+        if (acknowledge && returned) acknowledge(returned, response.versions[0]);
       });
     return { op, done };
   }

@@ -5,10 +5,11 @@ import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/obse
 import type { Reports } from '../../engine/peer/reports';
 import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
 import type { Situation } from '../../ui/health-words';
-import { Incidents } from './incidents';
+import { ObservedActions, sidesOf } from './actions';
 import type { Ledger } from './ledger';
-import { type Member, partitionOf } from './members';
+import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
+import { RecoveryMeter } from './recovery-meter';
 
 export interface HealthOptions {
   reports: Reports;
@@ -31,7 +32,8 @@ const PAUSE_FACTOR = { watched: 3, usual: 10 };
 const VALID_MS = 15_000;
 
 export class LiveHealth {
-  readonly incidents = new Incidents();
+  readonly #actions = new ObservedActions();
+  readonly #meter = new RecoveryMeter();
   readonly #options: HealthOptions;
   #members: readonly Member[] = [];
   #last: { result: RingCheck; picture: CheckPicture; startedAt: number } | null = null;
@@ -55,10 +57,14 @@ export class LiveHealth {
   /** The first call starts the checks. */
   onMembers(members: readonly Member[]): void {
     this.#members = members;
-    const hasChanged = this.incidents.onMembers(members);
-    if (hasChanged) this.#options.outcomes.countFrom(this.incidents.faultAt);
+    const [actions, now] = [this.#actions, performance.now()];
+    const hasChanged = actions.onMembers(members, now);
+    if (hasChanged && actions.incident?.from_ms === now) {
+      this.#options.outcomes.countFrom(now);
+      this.#meter.onIncident();
+    }
     const health = hasChanged && this.#health();
-    if (health) this.incidents.onHealth(health, this.incidents.changedAt);
+    if (health) this.#meter.onHealth(health, now, now);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
     if (hasChanged || hasWoken || this.#state === 'new') this.hurry();
   }
@@ -88,7 +94,7 @@ export class LiveHealth {
     }));
     return {
       health,
-      incident: structuredClone(this.incidents.incident),
+      recovery: structuredClone(this.#meter.recovery),
       hints: hints.filter(({ holder, target }) => holder >= 0 && target >= 0),
       suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
       lost: [...ledger.lost.values()],
@@ -103,10 +109,6 @@ export class LiveHealth {
   situation(): Situation | null {
     const [report, members, last] = [this.report(), this.#members, this.#last];
     if (!report || !last) return null;
-    const sides = partitionOf(members)?.sides ?? [];
-    const groups = sides.map((side) =>
-      members.flatMap(({ id, name }) => (side.includes(id) ? name : [])),
-    );
     const { n, problem, is_exact, offline_partitions } = last.result;
     const silent = members.flatMap(({ name, state }) => (state === 'unknown' ? name : []));
     return {
@@ -114,10 +116,11 @@ export class LiveHealth {
       now: performance.now(),
       n,
       noun: 'key',
-      actions: this.incidents.actions,
+      actions: this.#actions.all,
+      incident: this.#actions.incident,
       hasHandoff: last.picture.has_handoff,
       running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
-      sides: groups.filter((names) => names.length > 0),
+      sides: sidesOf(members),
       impairments: [],
       name: (node) => members[node]?.name ?? '',
       live: {
@@ -134,14 +137,12 @@ export class LiveHealth {
     if (!this.#last) return null;
     const { result, startedAt } = this.#last;
     const members = this.#members;
-    const isCurrent = startedAt >= this.incidents.changedAt;
+    const isCurrent = startedAt >= this.#actions.changedAt;
     const isDown = ({ name, state }: Member) =>
       state === 'killed' ||
       (result.outstanding.down.includes(name) && (isCurrent || state !== 'up'));
     const down = members.filter(isDown).map(({ name }) => name);
-    const sides = partitionOf(members)?.sides ?? [];
-    const is_partitioned =
-      sides.filter((side) => members.some(({ id }) => side.includes(id))).length > 1;
+    const is_partitioned = sidesOf(members).length > 1;
     const isKnown = members.every(({ state }) => state === 'up') && !this.#failure;
     let status = isCurrent ? result.status : 'recovering';
     const validMs = VALID_MS + (this.#isIdle ? IDLE_MS : 0);
@@ -170,7 +171,7 @@ export class LiveHealth {
     await this.#check(startedAt);
     if (this.#state !== 'checking') return;
     const health = this.#health();
-    if (health) this.incidents.onHealth(health, performance.now());
+    if (health) this.#meter.onHealth(health, performance.now(), this.#actions.changedAt);
     const isWatched = isOverview() || health?.status === 'recovering';
     const usual = isWatched ? WATCHED_MS : reports.isQuiet ? QUIET_MS : USUAL_MS;
     const factor = PAUSE_FACTOR[isWatched ? 'watched' : 'usual'];
@@ -207,7 +208,7 @@ export class LiveHealth {
       for (const [i, { write, mayBeLost }] of writes.entries()) {
         ledger.onFate(write, picture.fates[i] ?? 'unknown', { mayBeLost, mayDiscard });
       }
-      this.incidents.onRepairs(picture.repairs);
+      this.#meter.onRepairs(picture.repairs);
       this.#last = { result, picture, startedAt };
     } finally {
       check.free();

@@ -1,12 +1,14 @@
 /** The writes whose acknowledgements this page has seen, and which of them no longer exist. */
 
-import type { LostWrite, WriteFate } from '../../engine/types';
+import type { LostWrite, Version, WriteFate } from '../../engine/types';
 
 export interface Write {
   key: string;
   value: string;
   client?: string;
   context: string;
+  /** Tells it from another write of the same value, where the versioning allows that. */
+  clock?: string;
   acknowledgedAt: number;
   /** Whether a later put of this page has read it, and so may supersede it. */
   isRead: boolean;
@@ -21,6 +23,12 @@ export interface LedgerListener {
   onDelete(key: string): void;
 }
 
+/** What a client was shown of a version. */
+type Shown = Pick<Version, 'value'> & Partial<Pick<Version, 'clock'>>;
+
+const isAmong = ({ value, clock }: Write, versions: readonly Shown[]): boolean =>
+  versions.some((it) => it.value === value && (!clock || clock === JSON.stringify(it.clock)));
+
 const KEYS_MAX = 300;
 const WRITES_PER_KEY_MAX = 8;
 const LOSSES_MAX = 200;
@@ -34,19 +42,29 @@ export class Ledger {
   /** In the order of their keys' latest writes. */
   readonly #writes = new Map<string, Write[]>();
 
-  constructor(private readonly listener?: LedgerListener) {}
+  /** `hasStableClocks` says whether a version keeps the clock that its put has returned. */
+  constructor(
+    private readonly listener?: LedgerListener,
+    private readonly hasStableClocks = () => false,
+  ) {}
 
   get writes(): Write[] {
     return [...this.#writes.values()].flat();
   }
 
-  /** Notes a put of a client that has read `seen`. Call the result with the put's new context. */
-  onPut(put: Pick<Write, 'key' | 'value' | 'client'>, seen: readonly unknown[]) {
+  /** Returns the writes of a key that are still stored, that a read lacks, and that no put has read. */
+  unseen(key: string, found: readonly Shown[]): Write[] {
+    return (this.#writes.get(key) ?? []).filter((write) => !write.isRead && !isAmong(write, found));
+  }
+
+  /** Notes a put of a client that has read `seen`. Call the result with the put's response. */
+  onPut(put: Pick<Write, 'key' | 'value' | 'client'>, seen: readonly Shown[]) {
     const { key } = put;
     const earlier = this.#writes.get(key) ?? [];
-    const read = earlier.filter(({ value }) => seen.includes(value));
+    const read = earlier.filter((write) => isAmong(write, seen));
     for (const write of earlier) write[read.includes(write) ? 'isRead' : 'hasRival'] = true;
-    return (context: string): void => {
+    return (context: string, made?: Shown): void => {
+      const clock = this.hasStableClocks() ? JSON.stringify(made?.clock) : undefined;
       const rivals = (this.#writes.get(key) ?? []).filter((write) => !read.includes(write));
       for (const rival of rivals) rival.hasRival = true;
       const state = {
@@ -57,7 +75,7 @@ export class Ledger {
       this.#writes.delete(key);
       this.#writes.set(key, [
         ...rivals.slice(0, WRITES_PER_KEY_MAX - 1),
-        { ...put, context, ...state },
+        { ...put, context, clock, ...state },
       ]);
       const [oldest = ''] = this.#writes.keys();
       if (this.#writes.size > KEYS_MAX) this.#writes.delete(oldest);

@@ -15,7 +15,6 @@ export class LiveOutcomes {
   hasRequests = false;
   readonly examples = new RecentExamples();
   #opened: OutcomeLedger | undefined;
-  #from_ms = 0;
 
   /** `versioning` is asked for once the ring has reported. */
   constructor(private readonly versioning: () => string) {}
@@ -33,20 +32,19 @@ export class LiveOutcomes {
     return this.#ledger.hasSiblings(key);
   }
 
-  /** Restarts the counts at a new fault. */
+  /** Restarts the counts at a new incident. */
   countFrom(ms: number): void {
-    if (ms > this.#from_ms) {
-      this.#ledger.countFrom(ms);
-      this.examples.clear();
-    }
-    this.#from_ms = ms;
+    this.#ledger.countFrom(ms);
+    this.examples.clear();
   }
 
+  /** `unseen` has the stored writes that a read lacks, and that no writer has read. */
   onResponse(
     { op, key, value }: ClientRequest,
     began_ms: number,
     response: ClientResponse,
     isChange: boolean,
+    unseen: readonly Write[],
   ): void {
     this.hasRequests = true;
     if (response.outcome !== 'ok') {
@@ -65,6 +63,8 @@ export class LiveOutcomes {
       context,
       clocks,
       values,
+      // Dotted versions know exactly what their writers saw, including those of other pages.
+      this.versioning() === 'dotted' ? [] : unseen.map((write) => write.value),
     );
     if (read) this.examples.onRead(key, values, read);
   }

@@ -5,10 +5,10 @@ import { type Offer, panel } from '../../ui/health-panel';
 import { awareness, handoff, repair } from '../../ui/health-progress';
 import { caption, headline, reason, type Situation } from '../../ui/health-words';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
-import { outcomeWords, periodOf } from '../../ui/outcomes-words';
+import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import type { Commands } from './commands';
 import type { LiveRing } from './ring';
-import { LIMIT_MINUTES, REQUESTS_PER_SECOND } from './shoppers';
+import { CARTS, LIMIT_MINUTES, REQUESTS_PER_SECOND } from './shoppers';
 
 export interface Step {
   label: string;
@@ -105,8 +105,13 @@ export function shoppersPanel(
   const isHere = place === (ring.ui.isWide ? 'column' : 'panel') && ring.isOverview;
   const situation = isHere && ring.outcomes.hasRequests && ring.health?.situation();
   if (!situation) return nothing;
+  const { outcomes } = situation.report;
+  const shop = { carts: CARTS, requests_per_second: REQUESTS_PER_SECOND };
   const content = outcomesPanel(
-    outcomeWords(situation.report.outcomes, periodOf(situation), true),
+    {
+      ...outcomeWords(outcomes, periodOf(situation), true),
+      remark: busyCartsRemark([shop], [outcomes]),
+    },
     examplesOf(ring),
   );
   return place === 'panel'

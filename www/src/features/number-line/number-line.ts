@@ -7,7 +7,7 @@ import { notesOf } from '../../../shared/practice/numbered-ring.ts';
 import { listed } from '../../../shared/practice/words.ts';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { lookOf } from '../../ui/names';
 import { numberLine } from '../../ui/number-line';

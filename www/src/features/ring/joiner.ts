@@ -7,6 +7,7 @@ import type { App } from '../../state/app';
 import { Planner } from '../../state/planner';
 import { numberForEngine } from '../../state/typed-number';
 import { typedPosition } from '../../state/typed-position';
+import { joinObstacle } from '../../state/zones';
 import { planned } from '../../ui/moves';
 import { freeName } from '../../ui/names';
 
@@ -80,10 +81,11 @@ export class Joiner {
       autocomplete="off" @input=${this.#take((v) => (this.#position = v))} /></label>`;
   }
 
-  /** Returns the new node's token, if it is given, or why the typed position cannot be used. */
+  /** Returns the new node's token, if it is given, or why the node cannot join. */
   #tokens(): { tokens?: number[]; error?: string } {
     const { snap, labels } = this.#app.run;
     const text = this.#position.trim();
+    if (snap && joinObstacle(snap.ring)) return { error: joinObstacle(snap.ring) };
     if (!snap || !this.#isNumbered) return {};
     // The middle of a range on a scaled ring has no number to show.
     if (!text) return labels ? { error: 'Enter the position of its token.' } : {};

@@ -7,7 +7,7 @@ import type { Hop, Sequence } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
 import { requestName } from '../../state/request-names';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';

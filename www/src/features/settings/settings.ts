@@ -13,7 +13,7 @@ import {
   ONE_TOKEN_MAX,
   SHOP,
   withPlacement,
-} from '../../state/shop';
+} from '../../state/shop/scenario';
 import { typedNumber } from '../../state/typed-number';
 import { type Draft, FIELDS, type Field, type Path } from './fields';
 

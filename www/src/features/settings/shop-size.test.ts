@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { SHOP } from '../../state/shop';
+import { SHOP } from '../../state/shop/scenario';
 import { draftOf, refusalOf, scenarioOf } from './settings';
 
 test('the shop takes any number of nodes, and nearly all of them store a cart', async () => {

@@ -2,34 +2,26 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
-import type { Snapshot } from '../../engine/protocol';
-import type { App } from '../../state/app';
-import {
-  nodeCount,
-  ONE_TOKEN_MAX,
-  openShop,
-  replay,
-  shoppersOf,
-  withPlacement,
-} from '../../state/shop';
+import { shoppersOf } from '../../state/shop/traffic';
 import { asZones, cutOff, reconnections, type Zone } from '../../state/zones';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
-import type { Situation } from '../../ui/health-words';
 import type { Widgets } from '../../ui/mode';
 import { modelSentence } from '../../ui/outcomes-words';
-import { tintOf, zoneTints } from '../../ui/tint';
+import type { ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { tintOf } from '../../ui/tint';
 
-type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
+/** The page's own parts of "More actions". */
+export type Tools = Pick<Widgets, 'tools' | 'checks' | 'closeToolForm'>;
 
 /** A card counts its nodes if it has more than these. */
 const DISCS_MAX = 8;
 
 /** Returns the two entries of a data centre's menu: one for its network, and one for its power. */
 export function zoneActions(
-  { ring, state }: Snapshot,
+  { ring, crashed }: ShopSituation,
   { name, nodes }: Zone,
 ): [string, Command[]][] {
-  const running = nodes.filter((node) => state.nodes[node]?.state !== 'crashed');
+  const running = nodes.filter((node) => !crashed.includes(node));
   const reconnect = reconnections(ring, name);
   return [
     reconnect.length > 0 ? ['Reconnect', reconnect] : ['Cut off', [cutOff(ring.nodes, name)]],
@@ -39,8 +31,7 @@ export function zoneActions(
   ];
 }
 
-function card({ run, actions }: Deps, situation: Situation, zone: Zone): TemplateResult {
-  const snap = run.snap as Snapshot;
+function card(ring: ShopRing, situation: ShopSituation, zone: Zone): TemplateResult {
   const { name, nodes } = zone;
   const down = new Set(situation.report.health.outstanding.down);
   const up = nodes.filter((node) => !down.has(node)).length;
@@ -52,42 +43,40 @@ function card({ run, actions }: Deps, situation: Situation, zone: Zone): Templat
   const disc = (node: string) =>
     html`<span translate="no" class="zone-node ${down.has(node) ? 'is-dead' : ''}">${node}</span> `;
   const entry = ([label, commands]: [string, Command[]]) =>
-    html`<button class="btn" aria-label="${label} ${name}" @click=${() => actions.actAtOnce(commands)}
+    html`<button class="btn" aria-label="${label} ${name}" @click=${() => ring.act(commands)}
       >${label}</button>`;
-  return html`<li class="${tintOf(run.nodeIndex(nodes[0] ?? ''), zoneTints(snap))} ${isCutOff ? 'is-cut-off' : ''}">
+  const first = situation.ring.nodes.findIndex((node) => node.name === nodes[0]);
+  return html`<li class="${tintOf(first, situation.tints)} ${isCutOff ? 'is-cut-off' : ''}">
     <details class="zone-card ${trouble ? 'has-fault' : ''}" @focusout=${closeOnBlur} @keydown=${keys}>
       <summary><b>${name}</b><i class="caret"></i> <em>${trouble}</em>
         <span class="zone-nodes">${nodes.length > DISCS_MAX ? `${up} of ${nodes.length} up` : nodes.map(disc)}</span></summary>
-      <div class="zone-menu" tabindex="-1" @click=${close}>${zoneActions(snap, zone).map(entry)}</div>
+      <div class="zone-menu" tabindex="-1" @click=${close}>${zoneActions(situation, zone).map(entry)}</div>
     </details></li>`;
 }
 
-function rareActions(app: Deps, widgets: Widgets): TemplateResult {
-  const config = app.run.source.config ?? {};
-  const isVirtual = !config.hash_space;
-  const switchPlacement = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
+function rareActions(ring: ShopRing, widgets: Tools): TemplateResult {
+  const placement = ring.can.switchPlacement?.();
+  const title = 'Replay this run with the other placement (§4.2)';
   const closeForm = ({ target }: Event) =>
     (target as HTMLDetailsElement).open || widgets.closeToolForm();
   return html`<details class="rare-actions" @toggle=${closeForm}><summary>More actions</summary>
     ${widgets.tools(['cut', 'add', 'request', 'heal'])}
     <div class="button-row">
-      <button class="btn" title="Replay this run with the other placement (§4.2)"
-        ?disabled=${nodeCount(config) > ONE_TOKEN_MAX} @click=${switchPlacement}
-        >${isVirtual ? 'Use one token per node' : 'Use virtual nodes'}</button>
-      <button class="btn" @click=${() => app.ui.guard(openShop(app))}>Start over</button></div>
+      ${placement && html`<button class="btn" title=${title} @click=${placement.act}>${placement.label}</button>`}
+      <button class="btn" @click=${() => ring.startOver()}>Start over</button></div>
     ${widgets.checks()}</details>`;
 }
 
 export function causes(
-  app: Deps,
-  situation: Situation,
-  widgets: Widgets,
+  ring: ShopRing,
+  situation: ShopSituation,
+  widgets: Tools,
   capacity: TemplateResult,
 ): TemplateResult {
   const { zones = [], actions } = situation;
   return html`<section class="causes" aria-label="Causes">
     <h2>${zones.length > 0 ? 'Data centres' : 'One data centre'}</h2>
-    ${zones.length > 0 ? html`<ul class="zone-list">${zones.map((zone) => card(app, situation, zone))}</ul>` : nothing}
+    ${zones.length > 0 ? html`<ul class="zone-list">${zones.map((zone) => card(ring, situation, zone))}</ul>` : nothing}
     <p class="shop-model">${modelSentence(shoppersOf(actions), zones.length)}</p>
-    ${capacity} ${rareActions(app, widgets)}</section>`;
+    ${capacity} ${rareActions(ring, widgets)}</section>`;
 }

@@ -1,9 +1,9 @@
-/** The shop as a mode: when it applies, its speed, and its keys. */
+/** The simulated shop as a mode: when it applies, its speed, and its keys. */
 
 import type { LitElement } from 'lit';
 import type { App } from '../../state/app';
 import type { Clicker } from '../../state/keys';
-import { isShop, REAL_TIME } from '../../state/shop';
+import { isShop, REAL_TIME } from '../../state/shop/scenario';
 import { pressNext } from '../../state/ways';
 import type { Mode, Screen, Widgets } from '../../ui/mode';
 import { reveal } from '../../ui/reveal';
@@ -40,7 +40,15 @@ export class ShopMode implements Mode {
   }
 
   screen(widgets: Widgets): Screen {
-    return shopScreen(this.app, widgets, this.panels());
+    const { isPhone, width, room, selection, why, view } = this.app.ui;
+    const surroundings = {
+      ...{ isPhone, width },
+      isComparing: view === 'compare',
+      isInspecting: selection.tab !== 'ring' || Boolean(why) || selection.message >= 0,
+      hasTour: this.app.guide.isOpen,
+      classroom: { hasPanel: Boolean(room?.guide), hasTitle: Boolean(room?.title) },
+    };
+    return shopScreen(surroundings, widgets, this.panels());
   }
 
   clicker(): Clicker {

@@ -2,42 +2,40 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { failedChanges } from '../../state/outcomes';
-import { compareDesigns, isShop } from '../../state/shop';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { statusCard } from '../../ui/health-panel';
-import { situationOf } from '../../ui/health-situation';
 import { headline, type Situation } from '../../ui/health-words';
-import type { Widgets } from '../../ui/mode';
+import type { ShopPage, ShopRing } from '../../ui/shop-ring';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import { CapacityControls } from './capacity-controls';
-import { causes } from './causes';
-import { tasksFor } from './tasks';
-import { type Deps, ThingsToTry } from './things-to-try';
+import { causes, type Tools } from './causes';
+import { ThingsToTry } from './things-to-try';
 import { costText } from './words';
 
 export { default as styles } from './panels.css?inline';
 
 export class ShopPanels {
-  readonly #things: ThingsToTry;
+  readonly things: ThingsToTry;
   readonly #capacity: CapacityControls;
   #announced = '';
 
-  /** `announce` passes a sentence to screen readers. */
   constructor(
-    private readonly app: Deps,
-    private readonly announce: (sentence: string) => void,
+    private readonly ring: ShopRing,
+    private readonly page: ShopPage,
   ) {
-    this.#things = new ThingsToTry(app);
-    this.#capacity = new CapacityControls(app);
-    app.session.on('pulled', () => this.#observe());
+    this.things = new ThingsToTry(ring, page);
+    this.#capacity = new CapacityControls(ring, page);
   }
 
-  /** A screen reader hears each change of status, and at the end of a fault what it has cost. */
-  #observe(): void {
-    const situation = situationOf(this.app.run);
-    if (!situation || !isShop(this.app.run) || this.app.ui.stories?.isOpen) return;
-    this.#things.observe(situation);
+  /**
+   * Call it whenever the ring has reported. A screen reader hears each change of status, and at the
+   * end of a fault what it has cost.
+   */
+  observe(): void {
+    const situation = this.ring.situation();
+    if (!situation) return;
+    this.things.observe(situation);
     const { word, loss } = headline(situation);
     const status = [word, loss && 'with a loss'].filter(Boolean).join(', ');
     if (status === this.#announced) return;
@@ -47,27 +45,25 @@ export class ShopPanels {
       word !== 'Degraded' &&
       failedChanges(outcomes).whole > 0;
     this.#announced = status;
-    this.announce(hasCost ? `${costText(outcomes)} ${status}.` : `${status}.`);
+    this.page.announce(hasCost ? `${costText(outcomes)} ${status}.` : `${status}.`);
   }
 
-  compareButton(): TemplateResult {
-    const { ui } = this.app;
-    const openTable = async () => {
-      await ui.stories?.leave();
-      compareDesigns(ui);
-    };
-    return html`<button class="btn to-designs" @click=${() => ui.guard(openTable())}
-      >Compare designs</button>`;
+  compareButton(): TemplateResult | undefined {
+    const { compare } = this.ring.can;
+    return (
+      compare &&
+      html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
+    );
   }
 
   status(): TemplateResult | null {
-    const situation = situationOf(this.app.run);
+    const situation = this.ring.situation();
     return situation && statusCard(situation, 'brief');
   }
 
-  causes(widgets: Widgets): TemplateResult | null {
-    const situation = situationOf(this.app.run);
-    return situation && causes(this.app, situation, widgets, this.#capacity.template());
+  causes(tools: Tools): TemplateResult | null {
+    const situation = this.ring.situation();
+    return situation && causes(this.ring, situation, tools, this.#capacity.template(situation));
   }
 
   /**
@@ -75,23 +71,21 @@ export class ShopPanels {
    * replaces the menu of tasks.
    */
   caption(aside?: TemplateResult): TemplateResult | null {
-    const { run, ui } = this.app;
-    const situation = situationOf(run);
-    if (!situation || !run.snap) return null;
-    const { text, offer, waiting = 'Recovering…' } = this.#things.prompt(situation, run.snap.ring);
+    const situation = this.ring.situation();
+    if (!situation) return null;
+    const { text, offer, waiting = 'Recovering…' } = this.things.prompt(situation);
     // The second click of a double click would undo the first.
     const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
     const controls = html`${aside ?? this.#taskMenu(situation)}
       <button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
         @click=${press}>${offer?.label ?? waiting}</button>`;
-    // A participant of a class only watches.
     return html`<section class="shop-caption" aria-label="Things to try" tabindex="-1">
-      <p data-testid="sentence" data-announce="running">${statement(text)}</p> ${ui.room?.title ? nothing : controls}</section>`;
+      <p data-testid="sentence" data-announce="running">${statement(text)}</p> ${this.page.isWatching() ? nothing : controls}</section>`;
   }
 
   #taskMenu(situation: Situation): TemplateResult {
-    const things = this.#things;
-    const [tasks, current] = [tasksFor(situation), things.current(situation)];
+    const { things } = this;
+    const [tasks, current] = [things.tasks(situation), things.current(situation)];
     const entry = (title: string) => {
       const [task, result] = [tasks.find((one) => one.title === title), things.results.get(title)];
       return html`<button ?disabled=${!task} aria-current=${task === current}

@@ -2,9 +2,12 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
+import { servedRequests } from '../../state/outcomes';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { RUSH, replay, SHOP, withPlacement } from '../../state/shop';
+import { RUSH, SHOP, withPlacement } from '../../state/shop/scenario';
+import { servedShare } from '../../state/shop/traffic';
 import { EAST_CUT_OFF, kill, traffic } from '../../state/shop.test-support';
+import { replay } from '../../state/shop-runs';
 import { awareness } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
 import { headline } from '../../ui/health-words';
@@ -19,7 +22,13 @@ beforeAll(() => pausedShop().then(() => {}));
 
 /** Runs phases of `[command, seconds to settle, seconds to count]`. Returns means over the seeds. */
 function measure(profile, phases) {
-  const means = phases.map(() => ({ served: 0, failures: 0, failedChanges: 0, inputs: 0 }));
+  const means = phases.map(() => ({
+    served: 0,
+    share: 0,
+    failures: 0,
+    failedChanges: 0,
+    inputs: 0,
+  }));
   for (let seed = 0; seed < SEEDS; seed++) {
     const config = { ...SHOP.config, profile };
     const sim = Sim.withoutHistory(JSON.stringify({ ...SHOP, seed: `rush-${seed}`, config }));
@@ -32,15 +41,15 @@ function measure(profile, phases) {
     };
     pass(3);
     expect(sim.healthReport()).toMatchObject({
-      incident: null,
+      recovery: null,
       health: { keys: { replicated: 120 } },
     });
     for (const [i, [command, settling, seconds]] of phases.entries()) {
       const shop = {
         ring: sim.ring(),
-        state: sim.glance(),
+        running: sim.ring().nodes.map(({ index }) => index),
         actions: [],
-        health: sim.healthReport(),
+        report: sim.healthReport(),
       };
       const commands = command === growth ? growth(shop).commands : [command];
       sim.commands(commands.map((one) => JSON.stringify(one)));
@@ -51,6 +60,8 @@ function measure(profile, phases) {
       const served =
         reads.current + reads.siblings + reads.stale + reads.missing + writes.acknowledged;
       means[i].served += served / seconds / SEEDS;
+      const { part, whole } = servedRequests(sim.outcomes());
+      means[i].share += part / whole / SEEDS;
       means[i].failures += reads.failed + writes.failed;
       means[i].failedChanges += changes.failed / (changes.failed + changes.acknowledged) / SEEDS;
       means[i].inputs += (1 + messages / served) / SEEDS;
@@ -95,7 +106,7 @@ describe.each(['paper', 'production'])('in the profile %s', (profile) => {
 
   test('a node that is three times slower lengthens the tail, and hardly the median', async () => {
     const { app, play } = await pausedShop({ profile });
-    await play(30_000, traffic(30));
+    await play(30_000);
     const usual = app.run.snap.health.outcomes.write_latency;
     await play(30_000, { slow: { node: 'E', factor: 3 } });
     const { write_latency: slow, changes } = app.run.snap.health.outcomes;
@@ -119,17 +130,21 @@ test('the result agrees with the counts of requests, and with what the new nodes
   const [{ run }, situation] = [app, () => situationOf(app.run)];
   await play(10_000, traffic(RUSH));
   expect(headline(situation()).word).toBe('Overloaded');
-  const { reads, writes } = run.snap.health.outcomes;
-  const all = [...Object.values(reads), ...Object.values(writes)].reduce((a, b) => a + b);
-  const served = all - reads.failed - writes.failed;
-  await play(500, ...growth(run.snap).commands);
+  const { reads, writes, changes } = run.snap.health.outcomes;
+  const served = Object.values(reads).reduce((a, b) => a + b) - reads.failed + writes.acknowledged;
+  // Each visit asks for a read, and a change also for a write.
+  const asked = served - writes.acknowledged + reads.failed + changes.failed + changes.acknowledged;
+  expect(asked / 10 / RUSH).toBeCloseTo(1, 1);
+  expect(servedShare(run.snap.health, run.incident)).toBeCloseTo(served / asked, 2);
+  expect(servedRequests(run.snap.health.outcomes)).toEqual({ part: served, whole: asked });
+  await play(500, ...growth(situation()).commands);
   expect(scalingResult(situation())).toBe('');
   await play(15_000);
   const stored = [...'MNO'].flatMap((node) => Object.keys(run.snap.state.nodes[node].keys));
-  const first = `${Math.round((100 * served) / all)}% (${Math.round(served / 10)}/s) by 12 nodes`;
+  const first = `${Math.round((100 * served) / asked)}% by 12 nodes`;
   expect(scalingResult(situation())).toContain(first);
   expect(scalingResult(situation())).toContain(
-    `by 15. The last join moved ${stored.length} of 360`,
+    `${Math.round(100 * servedShare(run.snap.health, run.incident))}% by 15. The last join moved ${stored.length} of 360`,
   );
   expect(awareness(situation(), run.snap.news)).toMatchObject({ name: 'Gossip', done: 1 });
   await play(4000, traffic(30));
@@ -142,27 +157,25 @@ test('nodes are added beside the fullest, removed, added again, and replayed', a
   const carts = (node) => Object.keys(app.run.snap.state.nodes[node].keys).length;
   const fullest = zones().map((nodes) => Math.max(...nodes.map(carts)));
   const before = zones().map((nodes) => nodes.map((node) => [node, carts(node)]));
-  expect(shrinkage(app.run.snap).commands).toEqual([]);
-  await play(15_000, ...growth(app.run.snap).commands);
+  expect(shrinkage(situationOf(app.run)).commands).toEqual([]);
+  await play(15_000, ...growth(situationOf(app.run)).commands);
   expect(before.flat().flatMap(([node, had]) => (carts(node) < had ? had : []))).toEqual(fullest);
-  await play(15_000, ...shrinkage(app.run.snap).commands);
+  await play(15_000, ...shrinkage(situationOf(app.run)).commands);
   expect(zones().map((nodes) => nodes.map((node) => [node, carts(node)]))).toEqual(before);
-  await play(15_000, ...growth(app.run.snap).commands);
+  await play(15_000, ...growth(situationOf(app.run)).commands);
   expect(zones().map((nodes) => nodes.join(''))).toEqual(['ADGJM', 'BEHKN', 'CFILO']);
   for (const isVirtual of [true, false]) await replay(app, withPlacement(SHOP.config, isVirtual));
   await app.playback.pause();
   await play(100, EAST_CUT_OFF);
-  expect(growth(app.run.snap).obstacle).toContain('partition');
+  expect(growth(situationOf(app.run)).obstacle).toContain('partition');
 });
 
 test('with the traffic off, heartbeats reveal a kill, and the bar is not called gossip', async () => {
   const { app, play } = await pausedShop({ anti_entropy: false });
   await play(1000, traffic(0));
   await play(20_000, kill('E'));
-  const [situation, { snap, settings }] = [situationOf(app.run), app.run];
-  expect(sentenceOf(situation, snap.ring, settings)).toContain(
-    '11 nodes noticed: gossip brought no',
-  );
+  const [situation, { snap }] = [situationOf(app.run), app.run];
+  expect(sentenceOf(situation)).toContain('11 nodes noticed: gossip brought no');
   expect(awareness(situation, snap.news)).toMatchObject({
     name: 'Detection',
     text: '11 of 11 suspect E',

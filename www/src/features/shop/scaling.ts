@@ -1,11 +1,12 @@
 /** The commands that add a node to each data centre, and that remove such nodes again. */
 
 import type { Command } from '../../engine/actions';
-import type { Snapshot } from '../../engine/protocol';
 import type { RingNode } from '../../engine/types';
 import { hasLeft } from '../../state/members';
 import { count } from '../../state/text';
+import { joinObstacle } from '../../state/zones';
 import { freeName } from '../../ui/names';
+import type { ShopSituation } from '../../ui/shop-ring';
 
 export interface Scaling {
   label: string;
@@ -14,7 +15,7 @@ export interface Scaling {
   obstacle: string;
 }
 
-type Shop = Pick<Snapshot, 'ring' | 'state' | 'actions' | 'health'>;
+type Shop = Pick<ShopSituation, 'ring' | 'running' | 'actions' | 'report'>;
 
 /** Enough for twice a rush. */
 const ADDED_MAX = 36;
@@ -34,12 +35,12 @@ function groupsOf({ ring, actions }: Shop) {
  * Among the widest ranges, finds the one with the most carts. Returns its node, and a free position
  * in its middle. A zone has one replica of each cart, so only its own tokens bound the ranges.
  */
-function busiestRange({ ring, health }: Shop, members: readonly RingNode[], taken: Set<number>) {
+function busiestRange({ ring, report }: Shop, members: readonly RingNode[], taken: Set<number>) {
   if (!ring.hash_space) return undefined;
   const { low, high, start } = ring.hash_space;
   const size = high - low + 1;
   const wrap = (distance: number) => ((distance % size) + size) % size;
-  const carts = (health?.keys ?? []).map(({ angle }) => low + (angle - start) * size);
+  const carts = report.keys.map(({ angle }) => low + (angle - start) * size);
   const ends = members
     .flatMap((node) => (node.tokens ?? []).map((end) => ({ node, end })))
     .sort((one, other) => one.end - other.end);
@@ -56,13 +57,13 @@ function busiestRange({ ring, health }: Shop, members: readonly RingNode[], take
 }
 
 export function growth(shop: Shop): Scaling {
-  const { ring, state } = shop;
+  const { ring } = shop;
   const groups = groupsOf(shop).filter(({ members }) => members.length > 0);
   const names = ring.nodes.map(({ name }) => name);
   const taken = new Set(ring.nodes.flatMap(({ tokens = [] }) => tokens));
   const commands = groups.map(({ zone, members, removed: [former] }): Command => {
     const range = busiestRange(shop, members, taken);
-    const running = members.filter(({ name }) => state.nodes[name]?.state === 'up');
+    const running = members.filter(({ index }) => shop.running.includes(index));
     // The node that gives carts up is to hear of the join like any other.
     const via = (running.findLast((node) => node !== range?.node) ?? running[0])?.name;
     // A removed node keeps its place in the picture, so it is the first to return.
@@ -73,7 +74,7 @@ export function growth(shop: Shop): Scaling {
     return { join: { name, via, zone: zone || undefined, tokens: range && [range.token] } };
   });
   const obstacle =
-    (ring.cuts.length > 0 && 'End the network partition first: a new node would bridge it.') ||
+    joinObstacle(ring) ||
     (commands.some(({ join }) => !join?.via) && 'Restart a node in each data centre first.') ||
     (groups.flatMap(({ added }) => added).length >= ADDED_MAX &&
       `This button adds up to ${ADDED_MAX} nodes. The settings allow a larger ring.`) ||

@@ -1,7 +1,6 @@
 /** Arranges the shop: causes on the left, effects on the right, and one sentence below. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { App } from '../../state/app';
 import { detailsColumn, guideColumn, type Screen, standardTabs, type Widgets } from '../../ui/mode';
 import type { ShopPanels } from './panels';
 
@@ -24,25 +23,34 @@ function skipLinks(): TemplateResult {
   )}</nav>`;
 }
 
+/** What decides the arrangement. */
+export interface Surroundings {
+  isPhone: boolean;
+  width: number;
+  /** Whether the table of designs covers the ring and its controls. */
+  isComparing: boolean;
+  /** Whether something is selected for the inspector. */
+  isInspecting: boolean;
+  hasTour: boolean;
+  /** A class's part in the left column: its presenter has a panel, and a participant a title. */
+  classroom: { hasPanel: boolean; hasTitle: boolean };
+}
+
 export function shopScreen(
-  app: Pick<App, 'ui' | 'guide'>,
+  { isPhone, width, isComparing, isInspecting, hasTour, classroom }: Surroundings,
   widgets: Widgets,
   panels: ShopPanels | null,
 ): Screen {
-  const { isPhone, width, room, selection, why, view } = app.ui;
   const health = () => widgets.health({ isCompact: false });
   const outcomes = () => widgets.outcomes(panels?.compareButton());
   const causes = () => panels?.causes(widgets);
   const caption = () => (widgets.isEditing ? widgets.sentence() : panels?.caption());
-  const tour = () => (app.guide.isOpen ? widgets.scenarioGuide({ withChecks: false }) : nothing);
+  const tour = () => (hasTour ? widgets.scenarioGuide({ withChecks: false }) : nothing);
   /** Whether the editor, a class or a tour has the left column, and with it a grid of its own. */
-  const isGuided = widgets.isEditing || Boolean(room?.guide) || app.guide.isOpen;
+  const isGuided = widgets.isEditing || classroom.hasPanel || hasTour;
   const common: Screen = {
     look: 'shop',
-    header: () => [
-      view === 'compare' ? nothing : skipLinks(),
-      widgets.header({ offersLearn: false }),
-    ],
+    header: () => [isComparing ? nothing : skipLinks(), widgets.header({ offersLearn: false })],
     timeline: () => widgets.timeline({ isBrief: true }),
   };
 
@@ -69,12 +77,11 @@ export function shopScreen(
 
   const guide = () => widgets.guide(() => html`${tour()} ${causes()}`);
   const isWide = width >= THREE_COLUMNS_PX;
-  const isInspecting = selection.tab !== 'ring' || why || selection.message >= 0;
   return {
     ...common,
     ...(isGuided ? { caption } : { footer: caption }),
     guide: () =>
-      isWide || room?.title || widgets.isEditing
+      isWide || classroom.hasTitle || widgets.isEditing
         ? guideColumn(guide())
         : widgets.foldedGuide(guide, 'Data centres and other actions'),
     controls: () => (widgets.hasRequestForm ? widgets.requestForm() : nothing),

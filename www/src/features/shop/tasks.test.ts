@@ -2,27 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { SHOP, withPlacement } from '../../state/shop';
+import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, HALVES, kill } from '../../state/shop.test-support';
-import { situationOf } from '../../ui/health-situation';
 import { zoneActions } from './causes';
+import { QUIET_PAGE, openedShop as shop } from './test-support';
 import { ThingsToTry } from './things-to-try';
 import { costText } from './words';
-
-async function shop(settings = {}) {
-  const { app, play } = await pausedShop(settings);
-  const things = new ThingsToTry(app);
-  const situation = () => situationOf(app.run);
-  app.session.on('pulled', () => things.observe(situation()));
-  const prompt = () => things.prompt(situation(), app.run.snap.ring);
-  const press = async (label, ms = 0) => {
-    expect(prompt().offer?.label).toBe(label);
-    await prompt().offer.act();
-    await play(ms);
-    await app.session.pull();
-  };
-  return { app, play, situation, prompt, press, done: () => [...things.results.keys()] };
-}
 
 test('the main button alone leads through all six things', async () => {
   const { app, situation, prompt, press, done } = await shop();
@@ -96,9 +81,9 @@ test('the sentence says why a partition within data centres is worse', async () 
 });
 
 test('a data centre’s menu ends its own faults, and no others', async () => {
-  const { app, play, situation } = await shop();
+  const { play, situation } = await shop();
   const choose = (zone, label) =>
-    play(100, ...new Map(zoneActions(app.run.snap, situation().zones[zone])).get(label));
+    play(100, ...new Map(zoneActions(situation(), situation().zones[zone])).get(label));
   await play(100, kill('E'));
   await choose(0, 'Cut off');
   await choose(2, 'Cut off');
@@ -108,4 +93,14 @@ test('a data centre’s menu ends its own faults, and no others', async () => {
   await choose(2, 'Switch on');
   expect(situation().report.health.outstanding.down).toEqual(['E']);
   expect(situation().sides).toEqual([[...'ADGJ'], [...'BCEFHIKL']]);
+});
+
+test('a ring without a clock, a table and a traffic control is offered none of them', async () => {
+  const { ring, play, situation } = await shop();
+  const things = new ThingsToTry({ ...ring, can: {} }, QUIET_PAGE);
+  expect(things.tasks(situation()).map(({ title }) => title)).not.toContain('Serve a holiday rush');
+  await play(5000, EAST_CUT_OFF);
+  expect(things.prompt(situation()).offer.label).toBe('Reconnect East');
+  await play(100, { reconnect: {} });
+  expect(things.prompt(situation()).offer).toBeUndefined();
 });

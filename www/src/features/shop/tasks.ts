@@ -1,31 +1,33 @@
 /** The things to try in the shop. Each is ticked by what a run shows, and keeps its result. */
 
-import { type Command, CRASHES, nodesOf, rushesOf } from '../../engine/actions';
-import type { KeyView, Ring } from '../../engine/types';
+import { type Command, isCrash, nodesOf } from '../../engine/actions';
+import type { RunAction } from '../../engine/types';
 import { failedChanges } from '../../state/outcomes';
-import { RUSH } from '../../state/shop';
+import { RUSH } from '../../state/shop/scenario';
+import { isUnderLoad } from '../../state/shop/traffic';
 import { count } from '../../state/text';
 import { asZones, cutOff, type Zone } from '../../state/zones';
 import {
-  actionsOfIncident,
   duringIncident,
   elapsed,
   hasLostDisk,
+  isOverloaded,
   type Situation,
 } from '../../ui/health-words';
-import { isRush, scalingResult } from './rush-words';
+import type { Abilities, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { scalingResult } from './rush-words';
 import { costText } from './words';
 
 export interface Invitation {
   text: string;
   label: string;
-  commands(ring: Ring, firstCart: KeyView): Command[];
+  commands(ring: ShopRing): Command[] | Promise<Command[]>;
 }
 
 export interface Task {
   /** Ticks are stored by it, so a task that changes its meaning needs a new title. */
   title: string;
-  invitation(situation: Situation): Invitation;
+  invitation(situation: ShopSituation): Invitation;
   /** Whether the latest incident is this task's. */
   isBegun(situation: Situation): boolean;
   /** Once it has begun: returns what the run has shown, or '' if the task is not done. */
@@ -35,19 +37,26 @@ export interface Task {
 /** Fewer cart changes than these give no meaningful share. */
 const CHANGES_MIN = 30;
 
-const crashed = (situation: Situation): string[] =>
-  nodesOf(actionsOfIncident(situation), ...CRASHES);
+/** Returns the latest incident's causes if they all pass a test, and no rush is mixed in. */
+function only({ incident }: Situation, test: (cause: RunAction) => boolean): RunAction[] {
+  return incident?.rushes.length === 0 && incident.causes.every(test) ? incident.causes : [];
+}
 
-const cutsOf = (situation: Situation) =>
-  actionsOfIncident(situation).filter(({ kind }) => kind === 'cut');
+/** Returns the nodes of an incident that consists of kills. */
+const killed = (situation: Situation): string[] =>
+  nodesOf(
+    only(situation, ({ kind }) => kind === 'kill'),
+    'kill',
+  );
 
-const hasLoss = ({ report }: Situation): boolean => duringIncident(report, report.lost).length > 0;
+/** Returns the partition of an incident that has no other cause. */
+function onlyCut(situation: Situation): RunAction | undefined {
+  const cuts = only(situation, ({ kind }) => kind === 'cut');
+  return cuts.length === 1 ? cuts[0] : undefined;
+}
 
-const isPlainOutage = (situation: Situation): boolean =>
-  !hasLostDisk(situation) && cutsOf(situation).length === 0;
-
-const isPlainPartition = (situation: Situation): boolean =>
-  cutsOf(situation).length === 1 && crashed(situation).length === 0;
+const hasLoss = (situation: Situation): boolean =>
+  duringIncident(situation, situation.report.lost).length > 0;
 
 const isOneZone = ({ zones = [] }: Situation, nodes: readonly string[]): boolean =>
   asZones(zones, nodes).length === 1;
@@ -57,12 +66,12 @@ const someNode = ({ running, name }: Situation): string => name(running[4] ?? ru
 
 const lastZone = ({ zones = [] }: Situation): Zone => zones.at(-1) as Zone;
 
-/** A result counts only while its fault lasts, because healthy time would dilute the shares. */
+/** A result counts only while all its faults last, because healthy time would dilute the shares. */
 function costOfFault(situation: Situation): string {
-  const { health, outcomes } = situation.report;
-  if (isRush(situation)) return '';
-  const isMeasured = health.status === 'degraded' && failedChanges(outcomes).whole >= CHANGES_MIN;
-  return isMeasured ? costText(outcomes) : '';
+  const { report, incident } = situation;
+  const isLasting = incident?.causes.every(({ to_ms }) => to_ms === undefined);
+  const isMeasured = failedChanges(report.outcomes).whole >= CHANGES_MIN;
+  return isLasting && isMeasured && !isOverloaded(situation) ? costText(report.outcomes) : '';
 }
 
 const KILL: Task = {
@@ -72,7 +81,7 @@ const KILL: Task = {
     label: `Kill ${someNode(situation)}`,
     commands: () => [{ crash: { node: someNode(situation) } }],
   }),
-  isBegun: (situation) => isPlainOutage(situation) && crashed(situation).length === 1,
+  isBegun: (situation) => killed(situation).length === 1,
   result: costOfFault,
 };
 
@@ -83,7 +92,7 @@ const LOSE_ZONE: Task = {
     label: `Switch ${lastZone(situation).name} off`,
     commands: () => lastZone(situation).nodes.map((node) => ({ crash: { node } })),
   }),
-  isBegun: (situation) => isPlainOutage(situation) && isOneZone(situation, crashed(situation)),
+  isBegun: (situation) => isOneZone(situation, killed(situation)),
   result: costOfFault,
 };
 
@@ -92,27 +101,26 @@ const CUT_OFF_ZONE: Task = {
   invitation: (situation) => ({
     text: 'A data centre keeps its shoppers, but cannot reach the others. What does that cost?',
     label: `Cut ${lastZone(situation).name} off`,
-    commands: (ring) => [cutOff(ring.nodes, lastZone(situation).name)],
+    commands: () => [cutOff(situation.ring.nodes, lastZone(situation).name)],
   }),
-  isBegun: (situation) =>
-    isPlainPartition(situation) &&
-    cutsOf(situation).some(({ nodes, others }) =>
-      [nodes, others].some((side) => isOneZone(situation, side)),
-    ),
+  isBegun(situation) {
+    const cut = onlyCut(situation);
+    return cut !== undefined && [cut.nodes, cut.others].some((side) => isOneZone(situation, side));
+  },
   result: costOfFault,
 };
 
 const SPLIT: Task = {
   title: 'Split the ring',
-  invitation: () => ({
+  invitation: ({ ring: { nodes } }) => ({
     text: 'Two halves of the ring cannot reach each other. What does that cost shoppers?',
     label: 'Split it in half',
-    commands({ nodes }) {
+    commands() {
       const [names, half] = [nodes.map(({ name }) => name), nodes.length >> 1];
       return [{ cut: { from: names.slice(0, half), to: names.slice(half) } }];
     },
   }),
-  isBegun: isPlainPartition,
+  isBegun: (situation) => onlyCut(situation) !== undefined,
   result: costOfFault,
 };
 
@@ -123,12 +131,17 @@ export const SERVE_RUSH: Task = {
     label: 'Start the rush',
     commands: () => [{ traffic: { requests_per_second: RUSH } }],
   }),
-  isBegun: (situation) =>
-    isRush(situation) ||
-    (rushesOf(situation.actions).at(-1)?.to_ms ?? 0) >
-      (situation.report.incident?.began_ms ?? Infinity),
-  result: (situation) => (isRush(situation) ? scalingResult(situation) : ''),
+  isBegun: (situation) => isOverloaded(situation) || Boolean(situation.incident?.rushes.length),
+  result: (situation) =>
+    isUnderLoad(situation.report, situation.incident) ? scalingResult(situation) : '',
 };
+
+/** Returns whether a node that has lost its disk was the last of the incident to restart. */
+const isLastRepaired = (situation: Situation): boolean =>
+  situation.incident?.causes.some(
+    ({ nodes: [node], to_ms = 0 }) =>
+      hasLostDisk(situation, node) && to_ms > (situation.incident?.to_ms ?? Infinity) - 1,
+  ) ?? false;
 
 const LOSE_DISK: Task = {
   title: 'Lose a disk',
@@ -138,33 +151,33 @@ const LOSE_DISK: Task = {
     commands: () => [{ crash: { node: someNode(situation), disk: 'lose' } }],
   }),
   isBegun: (situation) => hasLostDisk(situation) && !hasLoss(situation),
-  result({ report: { health, incident } }) {
-    if (health.status !== 'healthy' || !incident) return '';
-    const time = elapsed((incident.ended_ms ?? 0) - (incident.recovery_ms ?? 0));
-    return `Every cart had its replicas again in ${time}.`;
+  result(situation) {
+    const { ended_ms, recovery_ms } = situation.report.recovery ?? {};
+    // The time runs from the end of the last fault, so another one would falsify it.
+    const isAlone = only(situation, isCrash).length > 0 && isLastRepaired(situation);
+    if (!isAlone || typeof ended_ms !== 'number' || typeof recovery_ms !== 'number') return '';
+    return `Every cart had its replicas again in ${elapsed(ended_ms - recovery_ms)}.`;
   },
 };
 
 const LOSE_CART: Task = {
   title: 'Lose a cart for good',
-  invitation: ({ n, name }) => ({
+  invitation: ({ n }) => ({
     text: 'Every replica of a cart loses its disk at once. Can anything bring the cart back?',
     label: `Lose ${count(n, 'disk')}`,
-    commands: (_, { walk }) =>
-      walk
-        .filter(({ place = Infinity }) => place <= n)
-        .map(({ node }) => ({ crash: { node: name(node), disk: 'lose' } })),
+    commands: async (ring) =>
+      (await ring.replicasOf(0)).map((node) => ({ crash: { node, disk: 'lose' } })),
   }),
   isBegun: hasLoss,
-  result: ({ report }) =>
-    `${count(duringIncident(report, report.lost).length, 'cart')} lost acknowledged writes.`,
+  result: (situation) =>
+    `${count(duringIncident(situation, situation.report.lost).length, 'cart')} lost acknowledged writes.`,
 };
 
-export const tasksFor = ({ zones = [], report }: Situation): readonly Task[] => [
+export const tasksFor = ({ zones = [], report }: Situation, can: Abilities): readonly Task[] => [
   KILL,
   ...(zones.length > 1 ? [LOSE_ZONE, CUT_OFF_ZONE] : [SPLIT]),
   // A shop of an earlier release has no capacity.
-  ...(report.load ? [SERVE_RUSH] : []),
+  ...(can.setTraffic && report.load ? [SERVE_RUSH] : []),
   LOSE_DISK,
   LOSE_CART,
 ];

@@ -1,20 +1,14 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
-import { usualTraffic } from '../../engine/actions';
-import type { KeyView, Ring } from '../../engine/types';
-import type { App } from '../../state/app';
-import { compareDesigns, openShop, shoppersOf } from '../../state/shop';
+import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
 import type { Offer } from '../../ui/health-panel';
 import { headline, isOverloaded, type Situation } from '../../ui/health-words';
-import { offersFor } from '../../ui/repairs';
-import { scale } from './capacity-controls';
-import { isMeasured, isRush, rushSentence } from './rush-words';
+import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
 import { leadsToTable, SERVE_RUSH, type Task, tasksFor } from './tasks';
 import { loadTicks, saveTicks } from './ticks';
 import { sentenceOf } from './words';
-
-export type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'playback' | 'guide'>;
 
 export interface Prompt {
   text: string;
@@ -32,32 +26,40 @@ export class ThingsToTry {
   /** The start of the incident whose table the user has seen. */
   #compared: number | undefined;
 
-  constructor(private readonly app: Deps) {
-    this.results = app.ui.isWhole ? loadTicks() : new Map();
-    app.ui.on('reset', () => {
-      [this.#choice, this.#compared] = [undefined, undefined];
-    });
+  constructor(
+    private readonly ring: ShopRing,
+    private readonly page: ShopPage,
+  ) {
+    this.results = page.keepsResults ? loadTicks() : new Map();
+  }
+
+  /** Call it when another run has replaced the ring's. */
+  reset(): void {
+    [this.#choice, this.#compared] = [undefined, undefined];
   }
 
   observe(situation: Situation): void {
-    const { ui } = this.app;
-    if (ui.view === 'compare') this.#compared = situation.report.incident?.began_ms;
-    for (const task of this.#tasks(situation)) {
+    if (this.ring.can.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
+    for (const task of this.tasks(situation)) {
       const result = task.isBegun(situation) && task.result(situation);
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
-      if (ui.isWhole) saveTicks(this.results);
+      if (this.page.keepsResults) saveTicks(this.results);
     }
   }
 
-  choose(task: Task, { report }: Situation): void {
-    this.#choice = { task, after: report.incident?.began_ms };
-    this.app.ui.changed();
+  choose(task: Task, { incident }: Situation): void {
+    this.#choice = { task, after: incident?.from_ms };
+    this.page.changed();
+  }
+
+  tasks(situation: Situation): readonly Task[] {
+    return this.page.isOnlyRush() ? [SERVE_RUSH] : tasksFor(situation, this.ring.can);
   }
 
   /** Returns the task that the user has chosen and not yet begun, or else the one that is running. */
   current(situation: Situation): Task {
-    const tasks = this.#tasks(situation);
+    const tasks = this.tasks(situation);
     const begun = tasks.filter((task) => task.isBegun(situation));
     const wanted = this.#choice?.task;
     if (wanted && tasks.includes(wanted) && (this.#isChosen(situation) || begun.includes(wanted)))
@@ -65,82 +67,76 @@ export class ThingsToTry {
     return begun[0] ?? tasks.find(({ title }) => !this.results.has(title)) ?? (tasks[0] as Task);
   }
 
-  /** The article's figure is only about the rush. */
-  #tasks(situation: Situation): readonly Task[] {
-    return this.app.ui.excerpt ? [SERVE_RUSH] : tasksFor(situation);
+  #isChosen({ incident }: Situation): boolean {
+    return this.#choice !== undefined && this.#choice.after === incident?.from_ms;
   }
 
-  #isChosen({ report }: Situation): boolean {
-    return this.#choice !== undefined && this.#choice.after === report.incident?.began_ms;
-  }
-
-  prompt(situation: Situation, ring: Ring): Prompt {
-    const { run } = this.app;
-    if (run.frame.now >= run.frame.until) {
+  prompt(situation: ShopSituation): Prompt {
+    if (this.ring.can.clock?.hasEnded()) {
       const text = 'This run has reached its time limit. You can still rewind it.';
       return { text, offer: this.#startOver };
     }
+    const { report, incident, impairments } = situation;
     const { word } = headline(situation);
-    if (isRush(situation) && word !== 'Degraded' && situation.impairments.length === 0) {
-      const text = rushSentence(situation, ring, run.settings.load_shedding);
-      return { text, offer: this.#rushStep(situation), waiting: 'Measuring…' };
+    if (isUnderLoad(report, incident) && word !== 'Degraded' && impairments.length === 0) {
+      const offer = this.#rushStep(situation);
+      return { text: rushSentence(situation), offer, waiting: 'Measuring…' };
     }
     if (word === 'Healthy' || (word === 'Recovered' && this.#isChosen(situation))) {
-      return this.#invitation(situation, ring);
+      return this.#invitation(situation);
     }
-    const offer = word === 'Recovered' ? this.#next(situation) : this.#nextStep(situation, ring);
-    return { text: sentenceOf(situation, ring, run.settings), offer };
+    const offer = word === 'Recovered' ? this.#next(situation) : this.#nextStep(situation);
+    return { text: sentenceOf(situation), offer };
   }
 
-  #invitation(situation: Situation, ring: Ring): Prompt {
-    const { ui, session, actions } = this.app;
+  #invitation(situation: ShopSituation): Prompt {
+    const { ring, page } = this;
     const { text, label, commands } = this.current(situation).invitation(situation);
-    const act = async () => {
-      const cart = (await session.ask('read', { question: ['key', 'cart-0'] })) as KeyView;
-      await actions.actAtOnce(commands(ring, cart));
-    };
-    return { text, offer: { label, act: () => act().catch(ui.say) } };
+    const act = async () => ring.act(await commands(ring));
+    return { text, offer: { label, act: () => act().catch(page.say) } };
   }
 
-  #rushStep(situation: Situation): Offer | undefined {
-    const { run, ui, actions, playback } = this.app;
-    const traffic = { requests_per_second: usualTraffic(run.actions) };
-    const isRaised = shoppersOf(run.actions)?.requests_per_second !== traffic.requests_per_second;
-    const end = isRaised
-      ? { label: 'End the rush', act: () => actions.act({ traffic }) }
+  #rushStep(situation: ShopSituation): Offer | undefined {
+    const { ring } = this;
+    const rush = lastingRush(situation.incident);
+    const end = rush
+      ? {
+          label: 'End the rush',
+          act: () => ring.act([{ traffic: { requests_per_second: rush.usual } }]),
+        }
       : this.#startOver;
-    if (isRaised && this.#isChosen(situation) && this.#choice?.task !== SERVE_RUSH) return end;
-    if (!isMeasured(situation)) {
-      return playback.player.playing
-        ? undefined
-        : { label: 'Let it run', act: () => playback.play() };
-    }
-    const more = run.snap && isOverloaded(situation) && growth(run.snap);
+    if (rush && this.#isChosen(situation) && this.#choice?.task !== SERVE_RUSH) return end;
+    if (!isMeasured(situation)) return this.#resume('Let it run');
+    const more = isOverloaded(situation) && growth(situation);
     return more && !more.obstacle
-      ? { label: 'Grow the ring', act: () => ui.guard(scale(this.app, growth)) }
+      ? { label: 'Grow the ring', act: () => ring.act(more.commands) }
       : end;
   }
 
   /** Returns what moves an incident on. */
-  #nextStep(situation: Situation, ring: Ring): Offer | undefined {
-    const { ui, actions, playback } = this.app;
-    const { health, incident } = situation.report;
+  #nextStep(situation: ShopSituation): Offer | undefined {
+    const { ring } = this;
+    const [{ compare }, { cuts, quorum }] = [ring.can, situation.ring];
     const task = this.current(situation);
-    const isUncompared = ring.cuts.length > 0 && this.#compared !== incident?.began_ms;
-    if (isUncompared && ring.quorum === 'sloppy' && leadsToTable(task) && task.isBegun(situation)) {
-      return { label: 'Compare with Majority', act: () => compareDesigns(ui) };
+    const isUncompared = cuts.length > 0 && this.#compared !== situation.incident?.from_ms;
+    const isTrade = quorum === 'sloppy' && leadsToTable(task) && task.isBegun(situation);
+    if (compare && isUncompared && isTrade) {
+      return { label: 'Compare with Majority', act: compare.open };
     }
-    if (health.status === 'degraded') return offersFor(this.app, health)[0] ?? this.#startOver;
+    if (situation.report.health.status === 'degraded') return ring.repairs()[0] ?? this.#startOver;
     if (situation.impairments.length > 0) {
-      return { label: 'Heal all faults', act: () => actions.act({ heal: {} }) };
+      return { label: 'Heal all faults', act: () => ring.act([{ heal: {} }]) };
     }
-    return playback.player.playing
-      ? undefined
-      : { label: 'Let it recover', act: () => playback.play() };
+    return this.#resume('Let it recover');
+  }
+
+  #resume(label: string): Offer | undefined {
+    const { clock } = this.ring.can;
+    return clock && !clock.isPlaying() ? { label, act: clock.play } : undefined;
   }
 
   #next(situation: Situation): Offer {
-    const [tasks, task] = [this.#tasks(situation), this.current(situation)];
+    const [tasks, task] = [this.tasks(situation), this.current(situation)];
     const following = tasks.slice(tasks.indexOf(task) + Number(task.isBegun(situation)));
     const next = following[0] ?? tasks.find(({ title }) => !this.results.has(title));
     return next
@@ -149,6 +145,6 @@ export class ThingsToTry {
   }
 
   get #startOver(): Offer {
-    return { label: 'Start over', act: () => this.app.ui.guard(openShop(this.app)) };
+    return { label: 'Start over', act: () => this.ring.startOver() };
   }
 }

@@ -1,8 +1,8 @@
 /** The sentence below the shop's ring while a fault lasts: its cause, and what it costs shoppers. */
 
-import type { Outcomes, Ring, RunSettings } from '../../engine/types';
-import { failedChanges, percent, repairableStaleReads } from '../../state/outcomes';
-import { shoppersOf } from '../../state/shop';
+import type { HealthReport, Outcomes } from '../../engine/types';
+import { failedChanges, percent, staleReads } from '../../state/outcomes';
+import { shoppersOf } from '../../state/shop/traffic';
 import { count } from '../../state/text';
 import { isAboutMembership } from '../../ui/health-progress';
 import {
@@ -12,10 +12,14 @@ import {
   reason,
   type Situation,
 } from '../../ui/health-words';
+import type { ShopSituation } from '../../ui/shop-ring';
 import { movedText } from './rush-words';
 
 /** Up to this many failures are counted in the sentence, which a share would hide. */
 const FEW = 9;
+
+/** A rise of this much, between two periods of this many reads, is about three standard errors. */
+const TREND = { rise: 0.1, reads: 300 };
 
 /** While the figures still change, they stand in the panel and not in the sentence. */
 function failureText(outcomes: Outcomes, isRunning: boolean): string {
@@ -27,14 +31,14 @@ function failureText(outcomes: Outcomes, isRunning: boolean): string {
 }
 
 export function costText(outcomes: Outcomes, isRunning = false): string {
-  const stale = repairableStaleReads(outcomes);
+  const stale = staleReads(outcomes);
   const some = isRunning ? 'shoppers saw stale reads' : `${percent(stale)} of reads were stale`;
   const isTrade = outcomes.changes.failed > 0 !== stale.part > 0;
   return `${failureText(outcomes, isRunning)}, ${isTrade ? 'but' : 'and'} ${stale.part ? some : 'no read was stale'}.`;
 }
 
 /** Counts the carts whose first replica is down. With N = 1 that would be their only one. */
-function unreachableWithOneCopy({ report, name }: Situation, { ends, owners }: Ring): number {
+function unreachableWithOneCopy({ report, name, ring: { ends, owners } }: ShopSituation): number {
   const down = new Set(report.health.outstanding.down);
   const partitionAt = (angle: number) =>
     ends
@@ -57,8 +61,8 @@ function splitsShoppers({ sides, zones = [], actions }: Situation): boolean {
 }
 
 /** Without requests that time out, only gossiped heartbeats reveal a failure reliably. */
-function withoutTraffic({ report, name }: Situation, { failure_detection }: RunSettings): string {
-  if (failure_detection === 'local')
+function withoutTraffic({ report, name, settings }: ShopSituation): string {
+  if (settings.failure_detection === 'local')
     return 'Without traffic or heartbeats, only background work can notice.';
   const { down } = report.health.outstanding;
   const old = report.suspicions.filter(
@@ -70,11 +74,22 @@ function withoutTraffic({ report, name }: Situation, { failure_detection }: RunS
     : 'Without traffic, no shopper’s request can time out. How will the others notice?';
 }
 
-export function sentenceOf(situation: Situation, ring: Ring, settings: RunSettings): string {
-  const { report, n, running } = situation;
+/** Says that stale reads have become clearly more common during a partition, once they have. */
+function growthText({ stale_trend }: HealthReport): string {
+  if (!stale_trend) return '';
+  const { first, latest } = stale_trend;
+  const [before, after] = [first.stale / first.reads, latest.stale / latest.reads];
+  const isMeasured = Math.min(first.reads, latest.reads) >= TREND.reads;
+  if (!isMeasured || after < before + TREND.rise) return '';
+  const [from, to] = [before, after].map((part) => percent({ part, whole: 1 }));
+  return `a longer cut costs more: recent stale reads rose from ${from} to ${to}.`;
+}
+
+export function sentenceOf(situation: ShopSituation): string {
+  const { report, incident, n, running } = situation;
   const { outcomes, health } = report;
   const { down, is_partitioned } = health.outstanding;
-  const isGrave = running.length === 0 || duringIncident(report, report.lost).length > 0;
+  const isGrave = running.length === 0 || duringIncident(situation, report.lost).length > 0;
   if (health.status !== 'degraded' || isGrave || (down.length === 0 && !is_partitioned)) {
     const hasMoved =
       health.status === 'healthy' &&
@@ -84,17 +99,28 @@ export function sentenceOf(situation: Situation, ring: Ring, settings: RunSettin
   }
   const cause = reason(situation);
   if (shoppersOf(situation.actions)?.requests_per_second === 0) {
-    return is_partitioned ? cause : `${cause} ${withoutTraffic(situation, settings)}`;
+    return is_partitioned ? cause : `${cause} ${withoutTraffic(situation)}`;
   }
+  // The counts cover the whole incident, so they may be the cost of a rush or of an earlier fault.
+  const isMixed =
+    incident?.rushes.length || incident?.causes.some((it) => it.fault && it.to_ms !== undefined);
+  const growth = is_partitioned && growthText(report);
   if (splitsShoppers(situation)) {
-    const cost = repairableStaleReads(outcomes).part > 0 ? ' They saw stale reads.' : '';
-    return `${cause} That splits a data centre, so its shoppers keep changing sides.${cost}`;
+    const cost = staleReads(outcomes).part > 0 && !isMixed ? ' They saw stale reads.' : '';
+    const split = 'That splits a data centre, so its shoppers keep changing sides';
+    return growth ? `${cause} ${split}, and ${growth}` : `${cause} ${split}.${cost}`;
   }
   if (failedChanges(outcomes).whole === 0) return cause;
-  const isHarmless = outcomes.changes.failed <= FEW && repairableStaleReads(outcomes).part === 0;
+  const whole = (text: string) =>
+    isMixed ? `In this whole incident, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
+  if (growth) {
+    const link = outcomes.changes.failed > 0 ? 'and' : 'but';
+    return `${cause} ${whole(failureText(outcomes, true))}, ${link} ${growth}`;
+  }
+  const isHarmless = outcomes.changes.failed <= FEW && staleReads(outcomes).part === 0;
   const isPlainOutage = n > 1 && isHarmless && !is_partitioned && !hasLostDisk(situation);
-  const carts = isPlainOutage ? unreachableWithOneCopy(situation, ring) : 0;
+  const carts = isPlainOutage ? unreachableWithOneCopy(situation) : 0;
   return carts > 0
-    ? `${cause} ${failureText(outcomes, true)}; with one copy, ${count(carts, 'cart')} would be unreachable.`
-    : `${cause} ${costText(outcomes, true)}`;
+    ? `${cause} ${whole(failureText(outcomes, true))}; with one copy, ${count(carts, 'cart')} would be unreachable.`
+    : `${cause} ${whole(costText(outcomes, true))}`;
 }

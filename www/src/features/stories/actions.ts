@@ -1,7 +1,6 @@
 /** The actions of a run that can cause an anomaly, and which of them stood between two nodes. */
 
-import { rushesOf } from '../../engine/actions';
-import type { ActionKind } from '../../engine/types';
+import type { ActionKind, RunAction } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 
 const HARMLESS = [
@@ -55,7 +54,15 @@ export const INSTANT_MS = 4e-7;
 
 export function actionsOf(run: RunView): Action[] {
   const indices = (names: string[]) => names.map((name) => run.nodeIndex(name));
-  const actions = [...run.actions.filter(({ shop }) => !shop), ...rushesOf(run.actions)];
+  const now = run.snap?.now ?? 0;
+  // A rush is one action of the kind `traffic`, however often its rate has changed.
+  const rushes = run.incidents
+    .flatMap((incident) => incident.rushes.filter(({ from_ms }) => from_ms <= now))
+    .map(({ from_ms, to_ms = Infinity, is_own }): RunAction => {
+      const period = { from_ms, to_ms: to_ms <= now ? to_ms : undefined };
+      return { kind: 'traffic', nodes: [], others: [], is_own, ...period };
+    });
+  const actions = [...run.actions.filter(({ shop }) => !shop), ...rushes];
   return actions
     .sort((one, other) => one.from_ms - other.from_ms)
     .flatMap(({ kind, from_ms, to_ms = Infinity, nodes, others, is_own: isOwn }) =>

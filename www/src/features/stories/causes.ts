@@ -175,18 +175,26 @@ export function ofMiss(facts: Facts, read: TracedRequest, version: number): Caus
   return absent.flatMap((node) => ofUnreached(facts, write, node, endOf(write)));
 }
 
-/** Returns what has filled a node's queue: its own speed, more traffic, or the work that a fault brings. */
-export function ofBacklog({ moment: { actions } }: Facts, node: number, at_ms: number): Cause[] {
-  const recent = (kinds: readonly CauseKind[]) =>
-    actions
-      .filter(
-        (it) => kinds.includes(it.kind) && it.from_ms <= at_ms && it.to_ms > at_ms - BACKLOG_MS,
-      )
+/**
+ * Returns what has filled a node's queue: its own slowness, or else more traffic together with all
+ * that leaves fewer nodes to serve it. A join relieves the ring, and so does a partition, which
+ * drops messages, so these count only on their own.
+ */
+export function ofBacklog({ moment }: Facts, node: number, at_ms: number): Cause[] {
+  const past = moment.actions.filter(({ from_ms }) => from_ms <= at_ms);
+  const recent = (...kinds: CauseKind[]) =>
+    past
+      .filter(({ kind, to_ms }) => kinds.includes(kind) && to_ms > at_ms - BACKLOG_MS)
       .map((action) => ({ action }));
+  // A removal has no duration, but the ring stays smaller.
+  const removals = past
+    .slice(past.findLastIndex(({ kind }) => kind === 'join') + 1)
+    .flatMap((action) => (action.kind === 'leave' ? { action } : []));
+  const own = affecting(past, ['slow', 'pause'], [node, node], [at_ms - BACKLOG_MS, at_ms]);
+  const others = [...recent(...OUTAGES, 'slow'), ...removals];
   return firstFound(
-    affecting(actions, ['slow', 'pause'], [node, node], [at_ms - BACKLOG_MS, at_ms]),
-    recent(['traffic']),
-    recent([...OUTAGES, 'cut', 'clog', 'join', 'leave']),
+    [...firstFound(own, others), ...recent('traffic')],
+    recent('cut', 'clog', 'join', 'leave'),
   );
 }
 

@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import type { Sim } from '../../../pkg/dynamo_playground.js';
 import type { Holder, LogEvent } from '../../engine/types';
-import type { Entry } from '../../state/shop';
+import type { Entry } from '../../state/shop/scenario';
 import type { Step, Story } from './story';
 import { textOf } from './test-support';
 
@@ -179,9 +179,13 @@ export class Claims {
           1,
           ...this.script.flatMap(({ slow }) => (slow?.node === node ? slow.factor : [])),
         ];
+        // The node may handle another message in the instant of the failure.
+        const queues = [1e-6, 0].map((earlier) => {
+          this.sim.seek((this.#step?.at_ms ?? 0) - earlier);
+          return this.sim.state().nodes[node]?.queue;
+        });
         return (
-          this.sim.state().nodes[node]?.queue === Number(length) &&
-          factors.some((it) => Math.abs(each / it - 1) < 0.05)
+          queues.includes(Number(length)) && factors.some((it) => Math.abs(each / it - 1) < 0.05)
         );
       },
     ],

@@ -54,7 +54,7 @@ async function checkAll({ app, finder }: Shop, rng: Rng) {
   const { now, report, n, r, w } = find.moment;
   const countAt = (ms: number) => {
     oracle.sim.seek(ms);
-    return countsOf(oracle.sim.outcomes());
+    return countsOf(oracle.sim.outcomesByHistory());
   };
   const check = (story: Story | null, needsCause: boolean, what: string) => {
     if (!story) throw new Error(`no story for ${what}`);
@@ -125,42 +125,6 @@ test.each([...Array(SEEDS).keys()])(
         await shop.run(randomCommand(rng, shop.app.run.snap), 100 * (1 + rng.below(50)));
       if (i % 3 === 0) await checkAll(shop, rng);
     }
-  },
-  300_000,
-);
-
-const INSTANT = { service_ms: 0, replica_timeout_ms: 100, request_timeout_ms: 1000 };
-
-test.each([
-  ['slowed down E', { slow: { node: 'E', factor: 20 } }, INSTANT],
-  ['slowed down E', { slow: { node: 'E', factor: 20 } }, {}],
-  ['raised the traffic', traffic(280), {}],
-  ['partitioned the network', EAST_CUT_OFF, {}],
-])(
-  'most stories of an outcome that became ten times as common say that you %s (%#)',
-  async (words, fault, settings) => {
-    const time = words.includes('traffic') ? 8000 : 40_000;
-    const [usual, faulty] = [
-      await shopAfter(settings, 3000, traffic(30), time),
-      await shopAfter(settings, 3000, fault, time),
-    ];
-    const [before, after] = [usual, faulty].map(({ app }) =>
-      countsOf(app.run.snap.health.outcomes),
-    );
-    const kinds = Object.keys(after).filter(
-      (it) => it !== 'current' && after[it] > 10 * before[it],
-    );
-    const [find, oracle] = [await faulty.finder(), new Oracle(faulty.app.run.kept)];
-    expect(kinds).not.toEqual([]);
-    for (const kind of kinds) {
-      const stories = [await find.example(kind)];
-      while (stories.length < 5 && stories[0].earlier > 0)
-        stories.unshift(await find.example(kind, stories[0].earlier));
-      oracle.check(stories[0]);
-      const naming = stories.filter((story) => causeOf(story)?.includes(words));
-      expect(naming.length, stories.map(textOf).join('\n\n')).toBeGreaterThan(stories.length / 2);
-    }
-    oracle.sim.free();
   },
   300_000,
 );

@@ -69,10 +69,14 @@ export class Finder {
   ) {}
 
   /** Returns the example that has raised a count to `ordinal`, by default the latest. */
-  async example(kind: ExampleKind, ordinal?: number): Promise<Numbered | null> {
+  async example(
+    kind: ExampleKind,
+    ordinal?: number,
+    isByVersioning = false,
+  ): Promise<Numbered | null> {
     if (kind === 'lost') return this.#lostWrite(ordinal);
     const found = await this.replayer.run<Example | null>(
-      ['findExample', kind, ordinal],
+      ['findExample', kind, ordinal, isByVersioning],
       this.moment.now,
     );
     const story =
@@ -221,7 +225,7 @@ export class Finder {
     const tell = staging((facts) => {
       const request = facts.trace.requests.find(isIt);
       if (!request?.outcome) return null;
-      if (loss)
+      if (loss && request.unseen === null)
         return staleRead(facts, request, { ...loss, version: lostVersion(facts, request) ?? -1 });
       return (isReturn ? returnedItem : requestStory)(facts, request);
     });

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import type { Offer } from '../../ui/health-panel';
 import { situationOf } from '../../ui/health-situation';
 import type { Overlay } from '../../ui/mode';

@@ -53,8 +53,12 @@ export function evidenceText(moment: Moment, learnings: readonly Learning[]): st
   return sentences(...texts);
 }
 
-/** Returns the latest news. Among simultaneous ones, that about the node `preferred` wins. */
-export function latestTopic({ actions, now, config }: Moment, preferred = -1): Topic | undefined {
+/**
+ * Returns the news that the panel's first bar counts: a node that is down, else a partition, else
+ * the latest. Among simultaneous ones, that about the node `preferred` wins.
+ */
+export function latestTopic(moment: Moment, preferred = -1): Topic | undefined {
+  const { actions, now, config, names, report } = moment;
   const topics = actions.flatMap((action) => {
     const { nodes, others, from_ms, to_ms } = action;
     const [about = -1] = others.length > 0 && others.length < nodes.length ? others : nodes;
@@ -69,7 +73,15 @@ export function latestTopic({ actions, now, config }: Moment, preferred = -1): T
       : topic('failure', from_ms, config.suspect_after_ms);
   });
   const rank = ({ from_ms, about }: Topic) => from_ms + (about === preferred ? 1 : 0);
-  return topics.sort((one, other) => rank(one) - rank(other)).at(-1);
+  topics.sort((one, other) => rank(one) - rank(other));
+  const failures = topics.filter(({ kind }) => kind === 'failure');
+  const isDown = ({ about, action }: Topic) =>
+    OUTAGES.includes(action.kind) && report.health.outstanding.down.includes(names[about] ?? '');
+  return (
+    failures.findLast(isDown) ??
+    failures.findLast(({ action }) => action.others.length > 0) ??
+    topics.at(-1)
+  );
 }
 
 function opening(moment: Moment, { kind, about, action }: Topic): string {

@@ -7,7 +7,7 @@ import { expect } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
 import type { Holder, LogEvent } from '../../engine/types';
-import type { Entry } from '../../state/shop';
+import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
 import type { Story } from './story';
 import { textOf } from './test-support';
@@ -338,6 +338,10 @@ export class Oracle {
         const { r, w, n } = this.sim.ring();
         return `${r + w} ${n}` === `${sum} ${limit}` && r + w <= n;
       },
+    ],
+    [
+      '^The answer(?: has a later timestamp|’s clock claims)',
+      () => this.sim.settings().versioning !== 'dotted' && this.#has('^The read of', true),
     ],
     [
       '^(?:This read is stale|Now|That leaves|This version)(.*?) ((?:on|in) .*)',

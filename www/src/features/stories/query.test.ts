@@ -54,6 +54,9 @@ test(
     }
     await stories.reopen(sample);
     expect([stories.story.title, stories.bookmark()]).toEqual(['A stale read', sample]);
+    const current = { ...sample, query: { ...sample.query, byHistory: true } };
+    await stories.reopen(current);
+    expect([stories.story.title, stories.bookmark()]).toEqual(['A stale read', current]);
     // Release 0.7 stored the steps themselves.
     const steps = ['One.', 'Two.'].map((text) => ({
       at_ms: 5000,

@@ -6,7 +6,15 @@ import type { Hint } from './key-stories';
 
 export type Query =
   /** One of the latest `count`. Without `ordinal`, it is the plainest of the last few. */
-  | { is: 'example'; kind: ExampleKind; count?: number; ordinal?: number; newest?: number }
+  | {
+      is: 'example';
+      kind: ExampleKind;
+      count?: number;
+      ordinal?: number;
+      newest?: number;
+      /** Absent in the links of release 0.8, whose ordinals count reads as the versioning judges them. */
+      byHistory?: true;
+    }
   | { is: 'write' }
   | { is: 'handoff'; hint: Hint }
   | { is: 'recovery' }

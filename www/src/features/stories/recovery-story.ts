@@ -65,14 +65,16 @@ function noticing(moment: Moment, news: readonly Learning[]): Step | undefined {
     : example(at_ms, text, [from, node], 'told-by', about);
 }
 
-/** Returns the chapters about records. Each shows its last event, by when its count is true. */
+/** Returns the chapters about records. Each stands at its last event, by when its count is true. */
 function recordChapters(moment: Moment, events: readonly RecoveryEvent[]): Step[] {
   return groupsOf(events, ({ work }) => (REPAIRS[work] ? 'repair' : work)).map(([kind, all]) => {
-    const last = all.at(-1) as RecoveryEvent;
+    const final = all.at(-1) as RecoveryEvent;
+    // An example within one node has no arrow to draw.
+    const last = all.findLast(({ from, to }) => from !== to) ?? final;
     const [from, to] = [last.from, last.to].map((node) => namesOf(moment, [node]));
     const key = shortened(moment.keyName(last.key));
     const chapter = (text: string, look: string) =>
-      example(last.at_ms, text, [last.from, last.to], look);
+      example(final.at_ms, text, [last.from, last.to], look);
     if (kind === 'handoff') {
       return chapter(
         `Hinted handoff has delivered ${count(all.length, 'hint')}. Here, ${from} hands ${key} to ${to}.`,
@@ -82,8 +84,8 @@ function recordChapters(moment: Moment, events: readonly RecoveryEvent[]): Step[
     if (kind === 'merge') {
       const person = moment.isShop ? 'shopper' : 'client';
       return chapter(
-        `Merging: ${count(all.length, person)} ${agree(all, 'has', 'have')} read siblings, and sent the merged cart. Here, ${to} receives ${key}.`,
-        '',
+        `Merging: ${count(all.length, person)} ${agree(all, 'has', 'have')} read siblings, and sent the merged cart. Here, ${from === to ? `${to} finds the siblings of ${key}` : `${from} answers ${to}’s read of ${key}`}.`,
+        'reading',
       );
     }
     const counts = groupsOf(all, ({ work }) => REPAIRS[work]).map(
@@ -121,7 +123,7 @@ function remedyText(moment: Moment, [from_ms, to_ms]: [number, number]): string 
   const clauses = kinds.map(([kind, all]) => {
     const [one, many] = ENDINGS[kind] ?? ['works normally again', 'work normally again'];
     const nodes = ownNodes(all);
-    if (kind === 'traffic') return 'The traffic changes.';
+    if (kind === 'traffic') return 'The rush ends.';
     return nodes.length
       ? `${some(moment, nodes)} ${agree(nodes, one, many)}.`
       : 'The network heals.';
@@ -130,8 +132,8 @@ function remedyText(moment: Moment, [from_ms, to_ms]: [number, number]): string 
 }
 
 /** Returns the time of the latest recovery: from the first remedy after the last fault, to its end. */
-export function periodOf({ report: { incident }, actions }: Moment): [number, number] | null {
-  const { recovery_ms, ended_ms, began_ms = 0 } = incident ?? {};
+export function periodOf({ report: { recovery }, actions }: Moment): [number, number] | null {
+  const { recovery_ms, ended_ms, began_ms = 0 } = recovery ?? {};
   if (typeof recovery_ms !== 'number' || typeof ended_ms !== 'number') return null;
   const lastFault = actions.findLast(({ from_ms }) => from_ms <= recovery_ms)?.from_ms ?? 0;
   const isRemedy = (to_ms: number) => to_ms > lastFault && to_ms > began_ms;
@@ -148,10 +150,10 @@ export function recoveryStory(
   const events = trace.events.filter(({ at_ms, work }) => at_ms <= end || work === 'merge');
   const chapters = [noticing(moment, news) ?? [], recordChapters(moment, events)].flat();
   chapters.sort((one, other) => one.at_ms - other.at_ms);
-  const { incident, health } = moment.report;
+  const { recovery, health } = moment.report;
   const closing = sentences(
     trace.is_truncated && 'These counts are incomplete.',
-    `The ring has recovered, in ${elapsed(end - (incident?.recovery_ms ?? 0))}.`,
+    `The ring has recovered, in ${elapsed(end - (recovery?.recovery_ms ?? 0))}.`,
     health.keys.lost > 0 && 'No repair brings back the writes that were lost.',
   );
   const last = (chapters.length > 1 && chapters.pop()) || step(0, '');

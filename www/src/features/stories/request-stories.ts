@@ -2,8 +2,9 @@
 
 import type { TracedRequest } from '../../engine/types';
 import { count, duration, shortened } from '../../state/text';
+import { blocking } from './actions';
 import { ofBacklog, ofDelay, ofFailure, ofMiss, ofOutage } from './causes';
-import { endOf, type Facts } from './facts';
+import { distinct, endOf, type Facts } from './facts';
 import { complicationsOf, fallbacksOf, quorumPicture, roleOfHints, whyNoOverlap } from './quorums';
 import { hasResponded, pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
 import { type Step, type Story, step } from './story';
@@ -18,6 +19,9 @@ import {
   whereabouts,
 } from './version-steps';
 import { agree, groupsOf, list, sentences, wordsOf } from './words';
+
+/** Outweighs all other complications of an example. */
+const ALIKE = 100;
 
 /** A step that comments on a request's result. */
 const remark = (facts: Facts, request: TracedRequest, text: string, marked: number[] = []): Step =>
@@ -88,16 +92,37 @@ export function staleRead(
   return { ...story, steps: [...story.steps, proof], complications };
 }
 
+/** A read that lacks a stored write, although the versioning takes that write for superseded. */
+function readOfConcurrentVersion(facts: Facts, read: TracedRequest, version: number): Story {
+  const { versionName, names } = wordsOf(facts);
+  const { actions, config } = facts.moment;
+  const [end, [found = -1]] = [endOf(read), read.versions];
+  const holders = facts
+    .copiesAt(end)
+    .flatMap((it) => (it.versions.includes(version) ? it.node : []));
+  const claim =
+    config.versioning === 'last-write-wins'
+      ? 'The answer has a later timestamp'
+      : 'The answer’s clock claims to supersede it';
+  const verdict = `This read is stale: it misses ${versionName(version)}, which is still on ${names(...holders) || 'a disk'}. ${claim}, but its writer never saw that version.`;
+  const conflict = conflictOf(facts, [version, found], end - BEFORE_MS);
+  const causes = holders.flatMap((node) =>
+    blocking(actions, [read.coordinator ?? node, node], [read.started_ms, end]),
+  );
+  const steps = [...requestSteps(facts, read), remark(facts, read, verdict, holders)];
+  const story = storyOf(facts, 'A stale read', { ...conflict, compared: [] }, { steps, causes });
+  return { ...story, complications: 3 };
+}
+
 function readWithSiblings(facts: Facts, read: TracedRequest): Story {
-  const { person } = wordsOf(facts);
+  const { person, contents } = wordsOf(facts);
   const text = `The ${read.versions.length} versions are concurrent: none descends from another. So Dynamo keeps them all, and the ${person} must merge them.`;
   const steps = [...requestSteps(facts, read), remark(facts, read, text)];
-  return storyOf(
-    facts,
-    'A read with siblings',
-    siblingsOf(facts, read.versions, endOf(read) - BEFORE_MS),
-    { steps, causes: [] },
-  );
+  const origin = siblingsOf(facts, read.versions, endOf(read) - BEFORE_MS);
+  const story = storyOf(facts, 'A read with siblings', origin, { steps, causes: [] });
+  // Siblings with the same contents, such as two empty carts, leave nothing to merge.
+  const { length } = distinct(read.versions.map((one) => contents([one])));
+  return { ...story, complications: length < read.versions.length ? ALIKE : 0 };
 }
 
 /** Says what waited at the node that the client contacted, and what the node does about it. */
@@ -134,7 +159,13 @@ function failedRequest(facts: Facts, request: TracedRequest): Story {
 
 export function requestStory(facts: Facts, request: TracedRequest): Story {
   if (request.outcome === 'failed') return failedRequest(facts, request);
-  if (request.lacks.length > 0) return staleRead(facts, request);
+  const { lacks, unseen, versions } = request;
+  const isStored = (version: number) => facts.holdersOf(version, endOf(request)).length > 0;
+  if (unseen !== null && !lacks.some(isStored)) {
+    if (facts.has(versions, unseen)) return readOfConcurrentVersion(facts, request, unseen);
+    return staleRead(facts, { ...request, lacks: [unseen] });
+  }
+  if (lacks.length > 0) return staleRead(facts, request);
   return (request.outcome === 'siblings' ? readWithSiblings : currentRead)(facts, request);
 }
 

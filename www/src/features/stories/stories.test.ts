@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { EAST_CUT_OFF, HALVES, kill, restart, STOP } from '../../state/shop.test-support';
+import { Oracle } from './oracle.test-support';
 import { causeOf, shopAfter, textOf } from './test-support';
 
 const SLOW = 120_000;
@@ -111,7 +112,9 @@ test(
       1000,
       HALVES,
       2000,
-      kill('A'),
+      { heal: {} },
+      1,
+      HALVES,
       400,
     );
     const { run, ui } = app;
@@ -260,7 +263,7 @@ test(
       ['slow', 1000, undefined],
       ['cut', 2000, 3000],
     ]);
-    expect(run.snap?.health?.outcomes.from_ms).toBeCloseTo(2000);
+    expect(run.snap?.health?.outcomes.from_ms).toBeCloseTo(1000);
     const log = await session.ask('log', {});
     expect(
       log.filter(({ kind, node, at_ms }) => kind === 'send' && node === 4 && at_ms > 1001),
@@ -317,6 +320,63 @@ test(
       /. and . made 2 versions of this one write.*The cause: you slowed down E/s,
     );
     expect(text).not.toContain('Two shoppers');
+  },
+  SLOW,
+);
+
+test.each([
+  [[kill('C'), 3000, restart('C')]],
+  [[EAST_CUT_OFF]],
+  [[{ join: { name: 'M', zone: 'East', via: 'A' } }]],
+])(
+  'the bar that counts who suspects E opens the story of E, whatever came later (%#)',
+  async (later) => {
+    const { finder } = await shopAfter({}, 1000, kill('E'), 5000, ...later, 5000);
+    expect((await (await finder()).news()).title).toBe('How nodes found out about E');
+  },
+  SLOW,
+);
+
+test(
+  'under last write wins, a stale read is told although its answer has the later timestamp',
+  async () => {
+    const lww = { versioning: 'last-write-wins' };
+    const { finder, app } = await shopAfter(lww, 1000, EAST_CUT_OFF, 60_000);
+    const [find, oracle] = [await finder(), new Oracle(app.run.kept)];
+    const stories = [await find.example('stale_or_missing')];
+    while (stories.length < 8)
+      stories.push(await find.example('stale_or_missing', stories.at(-1).earlier));
+    const concurrent = stories.filter((story) => textOf(story).includes('has a later timestamp'));
+    expect(concurrent.length).toBeGreaterThan(1);
+    for (const story of stories) {
+      oracle.check(story);
+      expect(causeOf(story), textOf(story)).toContain('you partitioned the network');
+    }
+    // A link of release 0.8 numbers only the reads that the versioning finds stale.
+    oracle.sim.seek(find.moment.now);
+    const { reads } = oracle.sim.outcomes();
+    const released = await find.example('stale_or_missing', undefined, true);
+    expect(released.ordinal).toBe(reads.stale + reads.missing);
+    expect(stories[0].ordinal).toBeGreaterThan(1.3 * released.ordinal);
+  },
+  SLOW,
+);
+
+test(
+  'the example of siblings has two different carts, and each chapter of a recovery an arrow',
+  async () => {
+    for (const seconds of [20, 30]) {
+      const shop = await shopAfter({}, 1000, HALVES, 1000 * seconds, { heal: {} }, 12_000);
+      const find = await shop.finder();
+      for (let latest = await find.example('siblings'), i = 0; i < 6; i++) {
+        const plainest = await find.plainest('siblings', latest, 0);
+        expect(textOf(plainest)).not.toContain('an empty cart and an empty cart');
+        latest = await find.example('siblings', latest.earlier);
+      }
+      const { steps } = await find.recovery();
+      expect(textOf({ steps })).toContain('Merging');
+      expect(steps.filter(({ spotlight }) => spotlight.edges.length === 0)).toEqual([]);
+    }
   },
   SLOW,
 );

@@ -97,7 +97,7 @@ export class Storyteller implements Stories {
   }
 
   showExample(kind: ExampleKind, count: number): Promise<void> {
-    return this.#show({ is: 'example', kind, ...(count < Infinity && { count }) });
+    return this.#show({ is: 'example', kind, byHistory: true, ...(count < Infinity && { count }) });
   }
 
   followWrite(): Promise<void> {
@@ -152,7 +152,7 @@ export class Storyteller implements Stories {
 
   async #example(query: Query & { is: 'example' }, finder: Finder): Promise<Showing | null> {
     const { kind, count = Infinity, ordinal } = query;
-    const first = await finder.example(kind, ordinal);
+    const first = await finder.example(kind, ordinal, !query.byHistory);
     if (!first) return null;
     const { newest = first.ordinal } = query;
     const before = Math.max(0, newest - count);

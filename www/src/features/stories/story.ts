@@ -2,7 +2,8 @@
 
 import type { HealthReport, RunSettings } from '../../engine/types';
 import type { App } from '../../state/app';
-import { isShop, shoppersOf } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
+import { shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
 import { type Action, actionsOf } from './actions';
 

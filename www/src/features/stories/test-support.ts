@@ -1,7 +1,7 @@
 /** For unit tests: a paused shop on the real simulator, with its stories. */
 
 import { pausedShop } from '../../state/paused-shop.test-support';
-import type { Config } from '../../state/shop';
+import type { Config } from '../../state/shop/scenario';
 import { Finder } from './finder';
 import { Replayer } from './replayer';
 import { Storyteller } from './stories';

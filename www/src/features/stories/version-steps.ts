@@ -1,7 +1,7 @@
 /** The steps that tell how a version was made and lost, and how two came to be concurrent. */
 
 import type { TracedChange, TracedRequest } from '../../engine/types';
-import { affecting, type Cause } from './actions';
+import { affecting, type Cause, firstFound } from './actions';
 import { ofDelay, ofMiss } from './causes';
 import { endOf, type Facts } from './facts';
 import { quorumPicture } from './quorums';
@@ -40,7 +40,11 @@ function verdictOf(facts: Facts, accounts: readonly Account[], time: [number, nu
   if (causes.length > 0) return causeSentence(moment, causes, time[1]);
   if (needed_ms < trace.from_ms) return 'This key has too many requests to trace the cause.';
   const rushes = affecting(moment.actions, ['traffic'], [-1, -1], time);
-  const factors = [...accounts.flatMap(({ factors = [] }) => factors), ...rushes];
+  // Beside a rush, a fault that delays one request need not make the outcome likelier at all.
+  const factors = firstFound(
+    rushes,
+    accounts.flatMap(({ factors = [] }) => factors),
+  );
   return sentences(
     accounts.find((one) => one.chance)?.chance,
     causeSentence(moment, factors, time[1], 'What made this likelier') ||

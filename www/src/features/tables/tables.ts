@@ -7,7 +7,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { membershipTable } from '../../ui/membership-table';
 import { Still } from '../../ui/still';

@@ -1,10 +1,10 @@
 /** Draws the outcomes of requests and the unrepaired keys of a run over time. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { rushesOf } from '../../engine/actions';
 import type { HealthSample, HealthSeries, RunAction } from '../../engine/types';
-import { sumOf } from '../../state/outcomes';
-import { shoppersOf } from '../../state/shop';
+import { percent, sumOf } from '../../state/outcomes';
+import type { RunView } from '../../state/run-store';
+import { lastingRush, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { OUTCOMES } from '../../ui/outcome-marks';
 import type { TimeWindow } from './lanes';
 
@@ -82,33 +82,24 @@ function rushLane(
   };
 }
 
-/** The served rate is a mean over about this time. */
-const RECENT_MS = 3000;
-
-/** During a rush, names the line and the bars with their present rates. */
-export function rushLegend(
-  { from_ms, width_ms, samples }: HealthSeries,
-  actions: readonly RunAction[],
-  now: number,
-): TemplateResult | typeof nothing {
-  const end = Math.max(0, Math.floor((now - from_ms) / width_ms));
-  const recent = samples.slice(Math.max(0, end - Math.ceil(RECENT_MS / width_ms)), end);
-  if (recent.length === 0 || rushesOf(actions).every(({ to_ms }) => to_ms !== undefined))
-    return nothing;
-  const served = recent.reduce((sum, { requests }) => sum + sumOf(requests) - requests.failed, 0);
+/** During a rush, names the line and the bars. */
+export function rushLegend({ snap, actions, incident }: RunView): TemplateResult | typeof nothing {
+  if (!snap?.health?.load || !snap.series || !lastingRush(incident)) return nothing;
   return html`<span class="rush-legend">
     <span title="On average. A shopper whose read fails sends no write.">asked ${shoppersOf(actions)?.requests_per_second}/s</span>
-    <span>served ${Math.round((1000 * served) / (recent.length * width_ms))}/s</span></span>`;
+    <span>served ${percent({ part: servedShare(snap.health, incident), whole: 1 })}</span></span>`;
 }
 
 export function seriesLanes(
   series: HealthSeries,
   window: TimeWindow,
-  actions: readonly RunAction[],
+  { scheduled: actions, incidents }: Pick<RunView, 'scheduled' | 'incidents'>,
 ): TemplateResult {
-  const hasRush = rushesOf(actions).some(
-    ({ from_ms, to_ms = Infinity }) => to_ms > window.from && from_ms < window.from + window.span,
-  );
+  const hasRush = incidents
+    .flatMap(({ rushes }) => rushes)
+    .some(
+      ({ from_ms, to_ms = Infinity }) => to_ms > window.from && from_ms < window.from + window.span,
+    );
   const { samples } = series;
   const totals = samples.map(({ requests }) => sumOf(requests)).sort((a, b) => a - b);
   const outcomes: Lane = {

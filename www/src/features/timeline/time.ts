@@ -6,7 +6,7 @@ import type { HealthSeries, OpView, RunAction, StepKind } from '../../engine/typ
 import type { App } from '../../state/app';
 import type { Later } from '../../state/past';
 import { rateToSlider, sliderToRate } from '../../state/player';
-import { isShop, nounOf } from '../../state/shop';
+import { isShop, nounOf } from '../../state/shop/scenario';
 import { duration, seconds } from '../../state/text';
 import { pressNext } from '../../state/ways';
 import { inlineGlyph } from '../../ui/glyph-svg';
@@ -149,8 +149,7 @@ export class TimeBar {
       this.#hasDetails = !this.#hasDetails;
       this.#app.ui.changed();
     };
-    const { snap, actions } = this.#app.run;
-    const legend = snap?.series ? rushLegend(snap.series, actions, snap.now) : nothing;
+    const legend = rushLegend(this.#app.run);
     return html`<section class="time ${this.#hasDetails ? 'detailed' : ''} ${isFolded ? 'one-row' : ''}" aria-label="Time">
       <div class="transport" role="toolbar" aria-label="Transport">
         ${this.#buttons()}
@@ -339,7 +338,7 @@ export class TimeBar {
         <div class="lane gossip">${gossipTicks(marks, span)
           .filter((ms) => ms >= start)
           .map((ms) => html`<span class="gt" .style=${at(ms)}></span>`)}</div>
-        ${series ? seriesLanes(series, window, this.#app.run.scheduled) : nothing}
+        ${series ? seriesLanes(series, window, this.#app.run) : nothing}
         <div class="axis">${ticksOf(span).map(
           (ms) =>
             html`<i .style=${at(start + ms)}><small>${axisText(start + ms, window)}</small></i>`,

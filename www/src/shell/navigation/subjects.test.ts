@@ -5,7 +5,8 @@ import { OWN, type Subject } from '../../state/content/subject';
 import { isFirstMinute } from '../../state/layout';
 import { toLesson } from '../../state/place';
 import { type Run, runOf, writeRun } from '../../state/share';
-import { replay, SHOP } from '../../state/shop';
+import { SHOP } from '../../state/shop/scenario';
+import { replay } from '../../state/shop-runs';
 import { openTab } from './tab.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'skip');

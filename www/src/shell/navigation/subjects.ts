@@ -9,7 +9,7 @@ import { OWN, type Subject } from '../../state/content/subject';
 import { openGuide } from '../../state/open-guide';
 import type { LayoutName } from '../../state/place';
 import { withoutPunctuation } from '../../state/punctuation';
-import { openShop } from '../../state/shop';
+import { openShop } from '../../state/shop-runs';
 
 export interface Start {
   /** With its usual id. */

@@ -5,7 +5,7 @@ import type { KeyView, OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
 import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve } from './activity';

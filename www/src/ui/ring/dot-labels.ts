@@ -13,8 +13,8 @@ type Focus = Pick<UiState, 'spotlight' | 'selection'>;
 /** Returns the nodes of the latest incident, in the groups in which sentences name them. */
 function groupsOfIncident(run: RunView): string[][] {
   const { health: report, ring } = run.snap ?? {};
-  if (!report?.incident || !ring) return [];
-  const { began_ms } = report.incident;
+  if (!report || !run.incident || !ring) return [];
+  const began_ms = run.incident.from_ms;
   const actions = run.actions.filter((action) => action.from_ms >= began_ms && nodeOf(action));
   const kinds = [...new Set(actions.map(({ kind }) => kind))];
   const hints = [report.hints, deliverable(report)].flatMap((groups) => [

@@ -12,7 +12,7 @@ import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { busyPercent } from '../../state/capacity';
 import { reused } from '../../state/same';
-import { isShop, ONE_TOKEN_MAX } from '../../state/shop';
+import { isShop, ONE_TOKEN_MAX } from '../../state/shop/scenario';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
@@ -24,6 +24,7 @@ import { drawCuts, drawShopCuts } from './cuts';
 import { describeRing } from './description';
 import { drawStacks, holdersOutside, type Stack, stacksOf } from './extras';
 import {
+  cardHeadroom,
   type Geometry,
   hitRadius,
   measure,
@@ -51,8 +52,6 @@ type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';
-/** The pixels that a disc and a story's card of two siblings need above and below the ring. */
-const CARD_HEADROOM = 120;
 
 const ARROWS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
@@ -215,7 +214,7 @@ export class RingFigure {
     const banded = measure(box, nodes, partitions, ring?.ends, turns);
     const hasOneTokenEach = given || (partitions === nodes && !ring?.owners.includes(null));
     const hasCards = this.#app.ui.spotlight && this.#app.ui.selection.key;
-    const headroom = hasCards && box.height > 4.4 * CARD_HEADROOM ? CARD_HEADROOM : 0;
+    const headroom = hasCards ? cardHeadroom(box) : 0;
     const placed =
       turns && hasOneTokenEach ? ontoCircle(banded, turns, isOverview, headroom) : banded;
     this.#measured = reused(this.#measured, { ...placed, tints: tintsOf(this.#app.run.snap) });

@@ -146,6 +146,22 @@ export function ontoCircle(
   return { ...g, onCircle: true, turns: tokens, orbit, disc, band, out, badge: out, k };
 }
 
+/** The pixels that a disc and a story's card need: of two siblings, or on a phone of one version. */
+const HEADROOM = { large: 120, phone: 66 };
+/** The largest radius, as a share of a phone's width, that leaves room for cards at the sides. */
+const PHONE_ORBIT = 0.26;
+
+/** Returns the room that a story's cards get above and below the ring. */
+export function cardHeadroom({
+  width,
+  height,
+  phone,
+}: Pick<Geometry, 'width' | 'height' | 'phone'>): number {
+  const least = phone ? HEADROOM.phone : HEADROOM.large;
+  if (height < (phone ? 4 : 4.4) * least) return 0;
+  return phone ? Math.max(least, height / 2 - PHONE_ORBIT * width) : least;
+}
+
 /** Half of the smallest stage on whose dial there is room for words and counts. */
 const WORDS_FROM_PX = 120;
 export const hasWords = (g: Geometry): boolean => g.s >= WORDS_FROM_PX;

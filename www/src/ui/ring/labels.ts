@@ -2,7 +2,7 @@
 
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { isShop } from '../../state/shop';
+import { isShop } from '../../state/shop/scenario';
 import { clockText, count, duration, valueText } from '../../state/text';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';

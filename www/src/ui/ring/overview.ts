@@ -2,10 +2,11 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { HealthReport, HintGroup } from '../../engine/types';
-import { busyPercent } from '../../state/capacity';
 import { deliverable } from '../../state/handoffs';
+import { percent } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
-import { nounOf } from '../../state/shop';
+import { nounOf } from '../../state/shop/scenario';
+import { isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { figure } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { KEY_STATES } from '../key-states';
@@ -21,9 +22,6 @@ const ARROWS_MAX = 16;
 
 /** In a ring with a smaller radius, the count and the envelopes would overlap at full length. */
 const NARROW_PX = 130;
-
-/** From this mean load on, in percent, the centre leads with it. */
-const BUSY_MIN = 40;
 
 const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
 
@@ -49,11 +47,13 @@ export function drawOverview(
   const noun = `${nounOf(run)}s`;
   const words = g.orbit < NARROW_PX ? 'replicated' : `${noun} fully replicated`;
   const replicated = `${figure(keys.replicated)} of ${figure(total)}`;
-  const busy = (run.snap?.ring.nodes ?? []).flatMap(({ index }) => busyPercent(run, index) ?? []);
-  const mean = Math.round(busy.reduce((sum, one) => sum + one, 0) / busy.length);
+  const asked = shoppersOf(run.actions)?.requests_per_second;
   const [count, subject] =
-    status !== 'degraded' && mean >= BUSY_MIN
-      ? [`${mean}% busy`, `${replicated} replicated`]
+    asked && !isStill && isUnderLoad(report, run.incident)
+      ? [
+          `${percent({ part: servedShare(report, run.incident), whole: 1 })} served`,
+          `of ${figure(asked)}${g.orbit < NARROW_PX ? '' : ' requests'} a second`,
+        ]
       : [replicated, words];
   return svg`<g class="overview">${isFresh ? drawInformed(g, news, false) : nothing}
     ${isStill || isGossiping ? nothing : drawRequests(g, run)}

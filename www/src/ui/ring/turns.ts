@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../../engine/protocol';
 import type { Ring } from '../../engine/types';
-import { ONE_TOKEN_MAX } from '../../state/shop';
+import { ONE_TOKEN_MAX } from '../../state/shop/scenario';
 import { SMALL_RING, zoneTints } from '../tint';
 
 const ROUNDS = 40;

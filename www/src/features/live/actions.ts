@@ -1,0 +1,109 @@
+/** Turns what a live ring's members report into actions, from which the engine derives incidents. */
+
+import { incidentsOf } from '../../../pkg/dynamo_peer.js';
+import type { ActionKind, Incident, RunAction } from '../../engine/types';
+import { type Member, partitionOf } from './members';
+
+/** Older actions are dropped, unless they belong to the latest incident. */
+const ACTIONS_KEPT = 200;
+const ACTIONS_MAX = 1000;
+/** A node stops before its disk is erased. Within this time, the two are one action. */
+const ERASURE_MS = 2000;
+
+const isErased = ({ observed }: Member): boolean => observed?.report?.killed?.isDiskLost ?? false;
+
+const stateOf = (member: Member): string =>
+  `${member.state} ${isErased(member)} ${member.observed?.report?.incarnation}`;
+
+/** Returns the members on each side of the ring's network partition, or nothing if it has none. */
+export function sidesOf(members: readonly Member[]): string[][] {
+  const groups = (partitionOf(members)?.sides ?? []).map((side) =>
+    members.flatMap(({ id, name }) => (side.includes(id) ? name : [])),
+  );
+  return groups.filter((names) => names.length > 0);
+}
+
+export class ObservedActions {
+  /** The faults and repairs that the page has seen, oldest first. */
+  all: RunAction[] = [];
+  incident: Incident | undefined;
+  /** When a member's state, the membership or the network last changed. */
+  changedAt = 0;
+  #states: Map<string, string> | null = null;
+  #sides = '';
+
+  /** Returns whether anything has changed. A fault that began earlier counts from the first call. */
+  onMembers(members: readonly Member[], now: number): boolean {
+    const [before, sidesBefore] = [this.#states, this.#sides];
+    const states = new Map(members.map((member) => [member.name, stateOf(member)]));
+    const sides = sidesOf(members);
+    [this.#states, this.#sides] = [states, sides.length > 1 ? JSON.stringify(sides) : ''];
+    const changed = members.filter(({ name }) => before?.get(name) !== states.get(name));
+    const left = [...(before?.keys() ?? [])].filter((name) => !states.has(name));
+    if (changed.length + left.length === 0 && this.#sides === sidesBefore) return false;
+    const { length } = this.all;
+    for (const member of changed) {
+      if (before?.size && !before.has(member.name)) this.#add('join', [member.name], now);
+      this.#onState(member, now);
+    }
+    for (const node of left) {
+      const crash = this.#crashOf(node);
+      if (crash) crash.to_ms = now;
+      this.#add('leave', [node], now);
+    }
+    if (this.#sides !== sidesBefore) this.#onSides(sides, now);
+    if (before || this.all.length > length) this.changedAt = now;
+    this.#derive();
+    return this.changedAt === now;
+  }
+
+  /** A node that does not report may be running or not, so that changes nothing. */
+  #onState(member: Member, now: number): void {
+    const { name, state } = member;
+    const crash = this.#crashOf(name);
+    if (state === 'up' && crash) {
+      crash.to_ms = now;
+      this.#add('restart', [name], now);
+    } else if (state === 'killed' && !crash) {
+      this.#begin(isErased(member) ? 'erase' : 'kill', [[name]], `${name} crashed`, now);
+    } else if (state === 'killed' && isErased(member)) {
+      const latest = this.all.findLast(({ nodes, others }) => !others[0] && nodes[0] === name);
+      if (latest?.kind === 'kill' && now - latest.from_ms < ERASURE_MS) latest.kind = 'erase';
+      else if (latest?.kind !== 'erase') this.#add('erase', [name], now);
+    }
+  }
+
+  /** A ring has one partition, so other sides continue its incident. */
+  #onSides(sides: readonly string[][], now: number): void {
+    const cut = this.all.findLast(({ kind, to_ms }) => kind === 'cut' && to_ms === undefined);
+    if (sides.length < 2) {
+      if (cut) cut.to_ms = now;
+      this.#add('reconnect', [], now);
+    } else if (cut) [cut.nodes = [], cut.others = []] = sides;
+    else this.#begin('cut', sides, 'network partition', now);
+  }
+
+  #crashOf(node: string): RunAction | undefined {
+    return this.all.findLast(
+      ({ kind, nodes, to_ms }) => kind !== 'cut' && nodes[0] === node && to_ms === undefined,
+    );
+  }
+
+  #add(kind: ActionKind, nodes: string[], now: number): void {
+    this.all.push({ kind, nodes, others: [], from_ms: now, to_ms: now, is_own: true });
+  }
+
+  #begin(kind: ActionKind, sides: readonly string[][], fault: string, now: number): void {
+    const [nodes = [], others = []] = sides;
+    this.all.push({ kind, nodes, others, from_ms: now, is_own: true, fault });
+  }
+
+  #derive(): void {
+    this.incident = incidentsOf(this.all).at(-1);
+    const [{ length }, began_ms] = [this.all, this.incident?.from_ms ?? Infinity];
+    this.all = this.all.filter(
+      ({ from_ms, to_ms }, i) =>
+        to_ms === undefined || i >= length - (from_ms >= began_ms ? ACTIONS_MAX : ACTIONS_KEPT),
+    );
+  }
+}

@@ -1,0 +1,68 @@
+/** Connects the shop's screen to the simulated run. */
+
+import type { KeyView } from '../engine/types';
+import { ShopPanels } from '../features/shop/panels';
+import type { App } from '../state/app';
+import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
+import { compareDesigns, openShop, replay } from '../state/shop-runs';
+import type { Offer } from '../ui/health-panel';
+import { situationOf } from '../ui/health-situation';
+import { offersFor } from '../ui/repairs';
+import type { ShopRing } from '../ui/shop-ring';
+
+export { styles } from '../features/shop/panels';
+
+function placementOffer(app: App): Offer | undefined {
+  const { config = {} } = app.run.source;
+  const isVirtual = !config.hash_space;
+  const act = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
+  const label = isVirtual ? 'Use one token per node' : 'Use virtual nodes';
+  return nodeCount(config) > ONE_TOKEN_MAX ? undefined : { label, act };
+}
+
+export function simulatedRing(app: App): ShopRing {
+  const { run, ui, session, actions, playback } = app;
+  const openTable = async () => {
+    if (ui.stories?.isOpen || ui.stories?.isSearching) await ui.stories.leave();
+    compareDesigns(ui);
+  };
+  return {
+    situation: () => situationOf(run),
+    act: (commands) => actions.actAtOnce(commands),
+    async replicasOf(cart) {
+      const { walk } = (await session.ask('read', {
+        question: ['key', `cart-${cart}`],
+      })) as KeyView;
+      const replicas = walk.filter(({ place = Infinity }) => place <= run.settings.n);
+      return replicas.map(({ node }) => run.nodeName(node));
+    },
+    repairs: () => (run.snap?.health ? offersFor(app, run.snap.health.health) : []),
+    startOver: () => ui.guard(openShop(app)),
+    can: {
+      setTraffic: true,
+      compare: { isOpen: () => ui.view === 'compare', open: () => ui.guard(openTable()) },
+      clock: {
+        isPlaying: () => playback.player.playing,
+        hasEnded: () => run.frame.now >= run.frame.until,
+        play: () => playback.play(),
+      },
+      switchPlacement: () => placementOffer(app),
+    },
+  };
+}
+
+export function simulatedShop(app: App, announce: (sentence: string) => void): ShopPanels {
+  const { run, ui, session } = app;
+  const panels = new ShopPanels(simulatedRing(app), {
+    keepsResults: ui.isWhole,
+    isWatching: () => Boolean(ui.room?.title),
+    isOnlyRush: () => ui.excerpt !== null,
+    changed: () => ui.changed(),
+    say: (notice) => ui.say(notice),
+    announce,
+  });
+  // A story visits the past, which is no news.
+  session.on('pulled', () => isShop(run) && !ui.stories?.isOpen && panels.observe());
+  ui.on('reset', () => panels.things.reset());
+  return panels;
+}
