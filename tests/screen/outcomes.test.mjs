@@ -2,43 +2,66 @@
 // nothing of vector clocks: a write's past is what its shopper had read.
 
 import { beforeAll, expect, test } from 'vitest';
+import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { DEFAULT_SETTINGS } from '../../www/shared/ring-settings.ts';
+import { RING } from '../stack/machines.mjs';
 import { loadModule } from '../stack/world.mjs';
 import { withVisit } from './visit.mjs';
 
 beforeAll(loadModule);
 
+const idOf = ({ clock, value } = {}) => JSON.stringify([clock, value]);
+
+/** Returns those of a key's writes that some journal has. */
+function stored({ machines }, key, writes) {
+  if (writes.length === 0) return [];
+  const ids = machines.flatMap(({ name, disk }) => {
+    const peer = new Peer(JSON.stringify({ ...RING, name }), disk.bytes);
+    const versions = peer.report(key, 0, '').key.copies.flatMap(({ versions }) => versions);
+    peer.free();
+    return versions.map(({ version }) => idOf(version));
+  });
+  return writes.filter(({ id }) => ids.includes(id));
+}
+
 /** Returns a list that receives the outcome of each request of the page. */
-function record({ reports }, isLastWriteWins) {
+function record({ ring, world }, isLastWriteWins) {
+  const { reports } = ring;
   const [outcomes, carts, call] = [[], {}, reports.call.bind(reports)];
   const judge = ({ op, key, value }, response) => {
     carts[key] ??= { writes: [], read: [] };
     const cart = carts[key];
     const isOk = response?.outcome === 'ok';
     if (op === 'put') {
-      const write = { value, isOk, id: JSON.stringify(response?.versions[0]) };
-      write.past = new Set([write, ...(isLastWriteWins ? cart.writes : cart.read)]);
+      const [made] = response?.versions ?? [];
+      const write = { value, isOk, id: idOf(made), clock: JSON.stringify(made?.clock) };
+      write.past = new Set([write, ...cart.read]);
       cart.writes.push(write);
-      return isOk ? 'writes.acknowledged' : 'writes.failed';
+      return { is: isOk ? 'writes.acknowledged' : 'writes.failed' };
     }
-    if (!isOk) return 'reads.failed';
+    if (!isOk) return { is: 'reads.failed' };
     const writeOf = (version) =>
-      cart.writes.find(({ id }) => id === JSON.stringify(version)) ??
+      cart.writes.find(({ id }) => id === idOf(version)) ??
       cart.writes.findLast((write) => write.value === version.value);
     cart.read = response.versions.flatMap((version) => [...writeOf(version).past]);
     const { length } = response.versions;
-    if (cart.writes.some((write) => write.isOk && !cart.read.includes(write))) {
-      return length ? 'reads.stale' : 'reads.missing';
-    }
-    return length > 1 ? 'reads.siblings' : 'reads.current';
+    const unseen = cart.writes.filter((write) => write.isOk && !cart.read.includes(write));
+    // A discarded write counts as lost instead, but the page finds that out by polling.
+    const kept = isLastWriteWins ? stored(world, key, unseen) : unseen;
+    const listed = ring.ledger.writes.filter((write) => write.key === key && !write.isRead);
+    const missed = unseen.filter(
+      (it) => kept.includes(it) || listed.some(({ clock }) => clock === it.clock),
+    );
+    const isLate = kept.length === 0;
+    if (missed.length > 0) return { is: length ? 'reads.stale' : 'reads.missing', missed, isLate };
+    return { is: length > 1 ? 'reads.siblings' : 'reads.current', missed };
   };
   reports.call = (node, type, request, ...rest) => {
     const result = call(node, type, request, ...rest);
     const note = (response) => {
-      const [is, { key }] = [judge(request, response), request];
-      const { writes, read } = carts[key];
-      const missed = writes.filter((write) => write.isOk && !read.includes(write));
-      outcomes.push({ at: performance.now(), is, key, missed, versions: response?.versions });
+      // A request can end in the very instant in which the counts restart.
+      const [{ from_ms }, { versions } = {}] = [ring.outcomes.counts, response];
+      outcomes.push({ ...judge(request, response), from_ms, key: request.key, versions });
     };
     if (type === 'request') result.then(note, () => note());
     return result;
@@ -77,7 +100,7 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
   return withVisit({ seed: 1, hosts, settings }, async (one) => {
     const { ring, commands, world } = one;
     const isLastWriteWins = settings.versioning === 'last-write-wins';
-    const ledger = record(ring, isLastWriteWins);
+    const ledger = record(one, isLastWriteWins);
     const step = async (what, act, ms) => {
       await one.run(what, act);
       await world.scheduler.pass(ms);
@@ -85,23 +108,24 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
     const check = (faultAt) => {
       const { outcomes } = ring.health.report();
       expect(outcomes.from_ms - faultAt).toSatisfy((ms) => ms >= 0 && ms < 2000);
-      const since = ledger.filter(({ at }) => at > outcomes.from_ms).map(({ is }) => is);
+      const requests = ledger.filter(({ from_ms }) => from_ms === outcomes.from_ms);
+      const since = requests.map(({ is }) => is);
       for (const kind of ['reads', 'writes']) {
         for (const [name, shown] of Object.entries(outcomes[kind])) {
           const path = `${kind}.${name}`;
           expect(shown, path).toBe(since.filter((is) => is === path).length);
         }
       }
+      const lacking = since.filter((is) => /stale|missing/.test(is)).length;
+      expect(outcomes.reads_lacking_stored_write).toBe(lacking - outcomes.reads_after_loss);
+      expect(requests.filter(({ isLate }) => isLate).length).toBeLessThanOrEqual(0.05 * lacking);
       // Half of the visits would have gone on to write.
       const { changes, reads, writes } = outcomes;
       expect(changes.acknowledged).toBe(writes.acknowledged);
       expect(Math.abs(changes.failed - writes.failed - reads.failed / 2)).toBeLessThanOrEqual(
         2.5 * Math.sqrt(reads.failed),
       );
-      checkExamples(
-        ring.outcomes,
-        ledger.filter(({ at }) => at > outcomes.from_ms),
-      );
+      checkExamples(ring.outcomes, requests);
       return { outcomes, since };
     };
     await step('shop', () => ring.startShoppers(), 4000);

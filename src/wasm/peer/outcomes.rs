@@ -65,7 +65,7 @@ impl OutcomeLedger {
         context: &str,
         clocks: Vec<String>,
         values: Vec<String>,
-        unseen: Vec<String>,
+        unseen: Option<Vec<String>>,
     ) -> Result<JsValue, JsError> {
         let Some(cart) = self.cart(key) else { return Ok(JsValue::NULL) };
         let [began, ended] = [began_ms, ended_ms].map(Instant::from_ms_f64);
@@ -78,7 +78,7 @@ impl OutcomeLedger {
         let versions = clocks.into_iter().zip(values).map(named).collect();
         let response = Response { began, latency: ended - began, versioning, context, versions };
         if is_read {
-            return to_js(&self.ledger.on_read(cart, response, unseen));
+            return to_js(&self.ledger.on_read(cart, response, unseen.unwrap_or_default()));
         }
         self.ledger.on_write(cart, response);
         Ok(JsValue::NULL)

@@ -21,7 +21,7 @@ const METHOD = [
 
 const WITH_ZONES = [
   'A cart’s replicas are spread over the data centres. A load balancer avoids dead nodes at once.',
-  'A data centre that is down passes its shoppers on. One that is cut off keeps them on its own side, where Majority fails them. Majority still serves the other data centres.',
+  'A data centre that is down passes its shoppers on. One that is cut off keeps them on its own side, where Majority fails them, and they do not retry elsewhere. Majority still serves the other data centres.',
   'Stale reads grow with the share of visits through another data centre, and with the length of a partition. Some occur at home, when fallback nodes answer before the replica.',
   'During a partition, a sloppy quorum can be faster than usual, because fallback nodes are nearer than the replicas that they replace. A write may then be in one data centre only.',
 ];
@@ -38,7 +38,7 @@ export function assumptions(
     scheduled.flatMap((action) => action.shop ?? []),
     trials.map(({ during }) => during),
   );
-  const routing = `${shop ? modelSentence(shop, zones) : ''} Retrying beyond their own side could help Majority; none do.`;
+  const routing = `${shop ? modelSentence(shop, zones) : ''} Retries elsewhere could help Majority.`;
   return html`<div class="replayed footnote"><p>${remark} ${isRush ? '' : routing}
       Latency covers only successes. A majority quorum is not consensus: a failed
       write can still take effect. No row suits a bank account.</p>
