@@ -999,6 +999,10 @@ export interface ShopForm {
    * a second device. If omitted, each request goes to a random node.
    */
   away?: number | null;
+  /**
+   * Fills the carts at once: machines need no service time until every cart has an item.
+   */
+  prefill?: boolean | null;
 }
 /**
  * Ends network partitions, and no other fault. `{}` ends all of them.
