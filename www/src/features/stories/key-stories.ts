@@ -128,7 +128,7 @@ export function stateStory(facts: Facts): Story | null {
   const missing = lacking(version);
   const placement = sentences(
     `The ${agree(replicas, 'replica', 'replicas')} of ${key} ${agree(replicas, 'is', 'are')} ${names(...replicas)}.`,
-    `Now ${versionName(version)} is ${whereabouts(facts, version, now)}.`,
+    `Now ${versionName(version)} is ${whereabouts(facts, facts.copiesOf(version, now))}.`,
     missing.length > 0 && `${subject(missing, 'lacks', 'lack')} it.`,
   );
   const running = distinct(holders).filter(
@@ -181,7 +181,7 @@ export function healthyStory(facts: Facts): Story | null {
   const [{ now }, { key, due }] = [facts.moment, facts.trace];
   const [version] = due;
   if (version === undefined) return null;
-  const text = `This version is ${whereabouts(facts, version, now)}.`;
+  const text = `This version is ${whereabouts(facts, facts.copiesOf(version, now))}.`;
   return {
     title: 'The latest write',
     key,

@@ -67,7 +67,7 @@ export function staleRead(
     (node) => underWay.includes(node) && ![...late, ...down].includes(node),
   );
   const verdict = sentences(
-    `This read is stale: it misses ${versionName(version)}, which was acknowledged earlier and is ${whereabouts(facts, version, end)}.`,
+    `This read is stale: it misses ${versionName(version)}, which was acknowledged earlier and is ${whereabouts(facts, facts.copiesOf(version, end))}.`,
     down.length > 0 && `${subject(down, 'is', 'are')} down.`,
     slow.length > 0 && `${subject(slow, 'has', 'have')} not answered yet.`,
     late.length > 0 && `${subject(late, 'has', 'have')} received it only after answering.`,
@@ -94,17 +94,17 @@ export function staleRead(
 
 /** A read that lacks a stored write, although the versioning takes that write for superseded. */
 function readOfConcurrentVersion(facts: Facts, read: TracedRequest, version: number): Story {
-  const { versionName, names } = wordsOf(facts);
+  const { versionName } = wordsOf(facts);
   const { actions, config } = facts.moment;
   const [end, [found = -1]] = [endOf(read), read.versions];
-  const holders = facts
-    .copiesAt(end)
-    .flatMap((it) => (it.versions.includes(version) ? it.node : []));
+  const copies = facts.copiesAt(end).filter((it) => it.versions.includes(version));
+  const holders = copies.map(({ node }) => node);
+  const where = copies.length > 0 ? whereabouts(facts, copies) : 'on a disk';
   const claim =
     config.versioning === 'last-write-wins'
       ? 'The answer has a later timestamp'
       : 'The answer’s clock claims to supersede it';
-  const verdict = `This read is stale: it misses ${versionName(version)}, which is still on ${names(...holders) || 'a disk'}. ${claim}, but its writer never saw that version.`;
+  const verdict = `This read is stale: it misses ${versionName(version)}, which is still ${where}. ${claim}, but its writer never saw that version.`;
   const conflict = conflictOf(facts, [version, found], end - BEFORE_MS);
   const causes = holders.flatMap((node) =>
     blocking(actions, [read.coordinator ?? node, node], [read.started_ms, end]),

@@ -64,13 +64,11 @@ export function storyOf(facts: Facts, title: string, ...accounts: Account[]): St
   return { title, key: facts.trace.key, steps: [...steps, step(at_ms, text, picture)] };
 }
 
-/** Says where a version is at some time, such as "on C and D, and in a hint on F". */
-export function whereabouts(facts: Facts, version: number, at_ms: number): string {
+/** Says where copies are, such as "on C and D, and in a hint on F". */
+export function whereabouts(facts: Facts, copies: readonly TracedChange[]): string {
   const { names } = wordsOf(facts);
-  const own = facts
-    .copiesOf(version, at_ms)
-    .flatMap(({ node, hint_for }) => (hint_for === null ? node : []));
-  const hinted = facts.holdersOf(version, at_ms).filter((node) => !own.includes(node));
+  const own = copies.flatMap(({ node, hint_for }) => (hint_for === null ? node : []));
+  const hinted = copies.map(({ node }) => node).filter((node) => !own.includes(node));
   const parts = [
     own.length > 0 && `on ${names(...own)}`,
     hinted.length > 0 && `in ${agree(hinted, 'a hint', 'hints')} on ${names(...hinted)}`,
@@ -90,7 +88,7 @@ export function versionSteps(facts: Facts, version: number, by_ms: number): Step
         group.map(({ node }) => node),
       ];
       const [one = '', many = ''] = LOSSES[reason] ?? [];
-      const left = `That leaves ${versionName(version)} ${whereabouts(facts, version, at_ms)}.`;
+      const left = `That leaves ${versionName(version)} ${whereabouts(facts, facts.copiesOf(version, at_ms))}.`;
       return step(at_ms, `${subject(marked, one, many)}. ${left}`, { marked });
     },
   );
@@ -101,7 +99,7 @@ export function versionSteps(facts: Facts, version: number, by_ms: number): Step
     facts.holdersOf(version, by_ms).length === 0 &&
     facts.replicasAt(before).every((node) => holders.includes(node));
   const write = wasComplete ? undefined : facts.writeOf(version);
-  const stored = `A ${person} has saved ${contents([version])} in ${key}. This version is ${whereabouts(facts, version, before)}.`;
+  const stored = `A ${person} has saved ${contents([version])} in ${key}. This version is ${whereabouts(facts, facts.copiesOf(version, before))}.`;
   return [
     write ? writeSummary(facts, write, before) : step(before, stored, { marked: holders }),
     ...destroyed,
