@@ -306,9 +306,18 @@ fn the_reads_that_lack_a_stored_write_equal_a_recount_under_every_versioning() {
             known.flatten().chain(dots).copied().collect::<BTreeSet<Dot>>()
         };
         let dots_of = |request: &OpRecord| Vec::from_iter(request.versions.iter().map(|it| it.dot));
-        for write in all.iter().filter(|it| is_acknowledged(it)) {
+        for write in all.iter().filter(|it| it.kind == OpKind::Put) {
             let past = past_of(&pasts, write, &dots_of(source(&all, write)));
-            pasts.insert((write.key.clone(), write.versions[0].dot), past);
+            // A write that has timed out returns no version, but later reads can find it.
+            let of_key = || all.iter().filter(|it| it.key == write.key);
+            let is_returned =
+                |dot: &Dot| of_key().any(|it| is_acknowledged(it) && it.versions[0].dot == *dot);
+            let is_known = |dot: &Dot| pasts.contains_key(&(write.key.clone(), *dot));
+            let mut found = of_key().flat_map(|it| dots_of(it));
+            let own = dots_of(write).pop();
+            if let Some(dot) = own.or_else(|| found.find(|it| !is_returned(it) && !is_known(it))) {
+                pasts.insert((write.key.clone(), dot), past);
+            }
         }
         let is_stale = |read: &&&OpRecord| {
             let seen = past_of(&pasts, read, &dots_of(read));
