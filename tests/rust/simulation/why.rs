@@ -148,9 +148,11 @@ fn causes_go_back_to_an_act_a_request_or_a_timer_in_hostile_runs() {
         world.run_to_end();
         let oldest = world.log().since(0).next().map_or(0, |event| event.id);
         for event in world.log().since(0) {
+            // The log has `Idle` for a command that the released `What` has no variant for.
             let begins = matches!(
                 event.what,
                 What::Did(_)
+                    | What::Idle { .. }
                     | What::Asked { .. }
                     | What::Polled { why: None, .. }
                     | What::Woke { .. }
