@@ -113,6 +113,7 @@ api! {
         pub service_ms: f64,
         pub queue_max: usize,
         pub load_shedding: bool,
+        pub balance_zones: bool,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::Membership;
 use super::health::{HealthStatus, HintGroup, KeyCounts, KeyMark, Outstanding, Suspecting};
+use super::zones::ZoneStatus;
 
 api! {
     #[derive(Default)]
@@ -22,6 +23,11 @@ api! {
         pub outstanding: Outstanding,
         /// The members, and the removed nodes that still store data.
         pub nodes: Vec<NodeCheck>,
+        /// Empty in a ring without zones.
+        pub zones: Vec<ZoneStatus>,
+        /// Whether every key would survive the loss of any one zone. Null without zones, or if the
+        /// replicas are spread well but the ring is not healthy, so that some may lack a write.
+        pub survives_zone_loss: Option<bool>,
     }
 
     pub struct NodeCheck {

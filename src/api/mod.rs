@@ -42,6 +42,8 @@ mod search;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod traces;
 mod value;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) mod zones;
 
 pub use events::*;
 pub use experiments::*;

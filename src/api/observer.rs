@@ -2,6 +2,7 @@
 
 use super::check::JournalDamage;
 use super::news::LearnedBy;
+use super::zones::ZoneStatus;
 use super::{Bytes, EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
 
 api! {
@@ -60,6 +61,10 @@ api! {
         pub conflicts: Vec<Conflict>,
         /// Whether the node refuses requests because of those conflicts.
         pub is_cut_off: bool,
+        /// Empty in a ring without zones.
+        pub zones: Vec<ZoneStatus>,
+        /// Why the ring refuses or ignores the zone that this node was started with.
+        pub zone_error: Option<String>,
     }
 
     /// A node that cannot connect to this one, because its settings or its release differ.

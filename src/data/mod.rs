@@ -11,3 +11,4 @@ pub mod roster;
 pub mod store;
 pub mod version;
 pub mod view;
+pub(crate) mod zones;

@@ -5,3 +5,4 @@ pub mod failure;
 pub mod kind;
 pub mod notice;
 pub mod versions;
+pub(crate) mod zones;

@@ -5,6 +5,7 @@ pub(super) mod conflicts;
 mod disk;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod forced_removal;
+mod handshake;
 mod membership;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod observer;
@@ -19,12 +20,12 @@ pub(super) mod requests;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 mod scrub;
 mod settings;
+mod zone;
 
 use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-use self::conflicts::Conflict;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
@@ -32,11 +33,11 @@ use crate::data::view::View;
 use crate::host::actors::ActorNumbers;
 use crate::host::changes;
 use crate::host::commit::{Commit, Leaving};
-use crate::host::founders::founding_view;
+use crate::host::founders::{Founder, founding_view};
 use crate::host::journal;
 use crate::host::keeping::Keeping;
 use crate::host::scan::Scans;
-use crate::host::start::{BadStart, Founding, Start};
+use crate::host::start::{BadStart, Founding, Start, check_zone};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView, PartialChunk};
 use crate::protocol::config::Config;
@@ -48,7 +49,7 @@ use crate::wire::probe::Repairs;
 use crate::wire::refusal::RefusalMessage;
 use crate::wire::removal::RemovalMessage;
 use crate::wire::scan::ScanMessage;
-use crate::wire::{self, DecodeError, Frame, Hello, RingId, Secret};
+use crate::wire::{self, Frame, RingId};
 
 /// One node of a real ring.
 #[derive(Debug)]
@@ -83,6 +84,7 @@ pub struct Host {
     requests: requests::Requests,
     forced: forced_removal::ForcedRemovals,
     membership: membership::OwnMembership,
+    zone: zone::OwnZone,
     reports: refusals::Reports,
     /// Differs from start to start.
     incarnation: u64,
@@ -120,7 +122,8 @@ pub enum Refused {
     Unwelcome,
     /// It has the secret, and is of another ring all the same.
     OtherRing,
-    /// N, R, W, the versioning, the quorum, read repair or the partitioning differ.
+    /// N, R, W, the versioning, the quorum, read repair or the partitioning differ, or only one of
+    /// the two nodes has a zone.
     OtherSettings,
     /// It says that it is this very node.
     Oneself,
@@ -150,18 +153,36 @@ impl Host {
     /// The node follows the production profile's rules with any settings. Take those from
     /// [`Profile::config`](crate::Profile::config), because the paper's defaults can lose writes.
     pub fn open(start: Start, journal: &[u8], now: Now, seed: u64) -> Result<Host, BadStart> {
-        Host::open_with_founders(start, journal, now, seed, &[])
+        Host::open_in_zone(start, "", journal, now, seed)
     }
 
-    /// Like [`Host::open`]. A ring that this node founds has all `founders` as its first members.
-    pub(crate) fn open_with_founders(
+    /// Like [`Host::open`], for a node that founds or joins its ring in a zone, such as a data
+    /// centre. The replicas of each key are then spread over the zones (§4.6).
+    ///
+    /// All members of a ring have a zone, or none has. A member keeps the zone in which it joined,
+    /// so it can restart with [`Host::open`]. Check [`Host::zone_error`] for a zone that does not
+    /// fit the ring.
+    pub fn open_in_zone(
         start: Start,
+        zone: &str,
         journal: &[u8],
         now: Now,
         seed: u64,
-        founders: &[String],
+    ) -> Result<Host, BadStart> {
+        Host::open_with_founders(start, zone, journal, now, seed, &[])
+    }
+
+    /// Like [`Host::open_in_zone`]. A ring that this node founds has all `founders` as its first members.
+    pub(crate) fn open_with_founders(
+        start: Start,
+        zone: &str,
+        journal: &[u8],
+        now: Now,
+        seed: u64,
+        founders: &[Founder],
     ) -> Result<Host, BadStart> {
         start.check()?;
+        check_zone(zone)?;
         let me = wire::node_id(&start.ring, &start.name);
         let ring = RingId::of(&start.ring, &start.secret);
         let mut read = journal::recover(journal, ring, me).map_err(BadStart::Journal)?;
@@ -188,6 +209,7 @@ impl Host {
         let config = Rc::new(Config { is_patient: true, ..Config::clone(&start.config) });
         let mut node = Node::new(me, config, recovered, seed);
         node.set_full_nodes(&[]);
+        node.set_zone_balancing(true);
         let mut host = Host {
             me,
             ring,
@@ -215,6 +237,7 @@ impl Host {
             requests: requests::Requests::default(),
             forced: forced_removal::ForcedRemovals::new(seed as u32),
             membership: membership::OwnMembership::default(),
+            zone: zone::OwnZone::new(zone),
             reports: refusals::Reports::default(),
             incarnation: seed,
             repairs: Repairs::default(),
@@ -229,62 +252,6 @@ impl Host {
             host.give(now, Input::Admin(Admin::Join(host.newcomer())));
         }
         Ok(host)
-    }
-
-    /// Sent first over every new socket, by both sides.
-    pub fn hello(&self) -> Hello {
-        Hello {
-            ring: self.ring,
-            node: self.me,
-            name: self.start.name.clone(),
-            address: self.start.address.clone(),
-            settings: self.settings(),
-            secret: self.start.secret,
-        }
-    }
-
-    /// What the other side sent first: who it is, when it may come in.
-    pub fn greet(&mut self, bytes: &[u8]) -> Result<Hello, Refused> {
-        self.greet_with_conflict(bytes).map_err(|(refused, _)| refused)
-    }
-
-    /// Like [`Host::greet`], and returns the conflict behind a refusal.
-    pub(crate) fn greet_with_conflict(
-        &mut self,
-        bytes: &[u8],
-    ) -> Result<Hello, (Refused, Option<Conflict>)> {
-        self.judge(bytes).inspect(|hello| self.conflicts.end(hello.node)).map_err(|refused| {
-            self.counts.unwelcome += 1;
-            let conflict = self
-                .conflict(bytes)
-                .map(|(Hello { node, name, .. }, reason)| Conflict { node, name, reason });
-            (refused, conflict.inspect(|conflict| self.conflicts.add(conflict.clone())))
-        })
-    }
-
-    fn judge(&self, bytes: &[u8]) -> Result<Hello, Refused> {
-        let hello = Hello::decode(bytes).map_err(|error| match error {
-            DecodeError::OtherVersion { .. } => Refused::OtherRelease,
-            _ => Refused::NotAHello,
-        })?;
-        // The secret first, and whole: whoever has not got it learns nothing else.
-        if !self.start.secret.admits(&hello.secret) {
-            return Err(Refused::Unwelcome);
-        }
-        if hello.ring != self.ring {
-            return Err(Refused::OtherRing);
-        }
-        if hello.settings != self.settings() {
-            return Err(Refused::OtherSettings);
-        }
-        if hello.node == self.me {
-            return Err(Refused::Oneself);
-        }
-        Ok(hello)
-    }
-
-    pub fn admits(&self, secret: &Secret) -> bool {
-        self.start.secret.admits(secret)
     }
 
     /// One packet: frames, one after another. What cannot be taken is dropped and counted, as a
@@ -330,7 +297,12 @@ impl Host {
                         if let Message::View { view, .. } = &message {
                             self.on_surveyed_view(now, header.from, view);
                         }
-                        self.give(now, Input::Receive { from: header.from, message });
+                        match self.screen_zones(header.from, message) {
+                            Some(message) => {
+                                self.give(now, Input::Receive { from: header.from, message });
+                            }
+                            None => self.empty_outbox(now),
+                        }
                     }
                     _ => self.counts.mangled += 1,
                 }

@@ -18,7 +18,7 @@ mod changes;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod check;
 mod commit;
-mod founders;
+pub(crate) mod founders;
 mod keeping;
 mod live;
 mod read_only;

@@ -5,9 +5,12 @@ use std::rc::Rc;
 
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
+use crate::data::zones::skeleton;
 use crate::host::journal::BadJournal;
 use crate::protocol::config::Config;
 use crate::wire::{self, Secret};
+
+const ZONE_BYTES_MAX: usize = 64;
 
 /// What a host is made of.
 #[derive(Clone, Debug)]
@@ -59,6 +62,17 @@ impl Start {
         }
         Ok(())
     }
+}
+
+/// Accepts the empty text, which means no zone. Commas separate the zones of a list.
+pub(super) fn check_zone(zone: &str) -> Result<(), BadStart> {
+    let is_plain = !zone.contains(|letter: char| letter.is_control() || letter == ',');
+    let is_visible = zone.is_empty() || !skeleton(zone).is_empty();
+    if zone.len() <= ZONE_BYTES_MAX && is_plain && is_visible && zone.trim() == zone {
+        return Ok(());
+    }
+    let allowed = "a name of up to 64 bytes, without commas, control characters or outer spaces";
+    Err(BadStart::Field { field: "zone", found: zone.chars().take(80).collect(), allowed })
 }
 
 /// A host that cannot start. Its journal is as it was.

@@ -5,9 +5,11 @@ mod observer;
 mod removal;
 mod requests;
 mod scrub;
+mod zones;
 
 use std::rc::Rc;
 
+use super::founders::Founder;
 use super::{FailureCause, Founding, Host, RemovalError, Start};
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
@@ -36,6 +38,10 @@ const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
 fn id(at: usize) -> NodeId {
     wire::node_id("demo", NAMES[at])
+}
+
+fn unzoned(names: &[&str]) -> Vec<Founder> {
+    names.iter().map(|&name| Founder { name: name.into(), zone: String::new() }).collect()
 }
 
 fn options(at: usize, founding: Founding) -> Start {
@@ -71,10 +77,9 @@ impl Ring {
 
     /// Starts a node on empty storage.
     fn start(&mut self, at: usize, founding: Founding, founders: usize) {
-        let start = options(at, founding);
-        let founders: Vec<String> = NAMES[..founders].iter().map(|&name| name.into()).collect();
+        let (start, founders) = (options(at, founding), unzoned(&NAMES[..founders]));
         let host =
-            Host::open_with_founders(start, &[], self.clock(), self.rng.next_u64(), &founders);
+            Host::open_with_founders(start, "", &[], self.clock(), self.rng.next_u64(), &founders);
         self.hosts[at] = Some(host.expect("the options are valid"));
     }
 

@@ -120,7 +120,7 @@ impl<'h> PeerView<'h> {
             disk: None,
             incarnation: is_own.then_some(view.identity().incarnation),
             partitions: view.ring().tokens_of(member.node),
-            zone: None,
+            zone: Some(member.zone.to_string()).filter(|zone| !zone.is_empty()),
             history: None,
             slow_factor: None,
             queue: None,

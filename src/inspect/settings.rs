@@ -60,6 +60,7 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
         service_ms: spec.base.service.as_ms_f64(),
         queue_max: spec.base.queue_max,
         load_shedding: spec.load_shedding,
+        balance_zones: spec.balance_zones,
     }
 }
 

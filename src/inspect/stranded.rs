@@ -10,6 +10,7 @@ use crate::api::observer::{
 use crate::base::id::NodeId;
 use crate::data::partitioning::Partitioning;
 use crate::describe::notice::Names;
+use crate::describe::zones::zone_statuses;
 use crate::host::FailureCause;
 use crate::inspect::peer::PeerView;
 use crate::wire::fullness::Fullness;
@@ -37,6 +38,8 @@ impl PeerView<'_> {
             journal_damage: self.host.journal_damage(),
             conflicts: self.conflicts(),
             is_cut_off: self.host.is_cut_off(),
+            zones: zone_statuses(self.host.view().membership()),
+            zone_error: self.host.zone_error(),
         }
     }
 

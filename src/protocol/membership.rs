@@ -236,13 +236,27 @@ impl Planner {
     /// Gives each member equally many tokens, chosen at random, as the paper does.
     pub const BY_TOKENS: Planner = Planner { moves: moves_by_tokens, is_balanced: |_| true };
     /// Gives each member about equally many replicas, however the tokens were placed before (D10).
+    /// It leaves a ring with several zones to [`Planner::BY_TOKENS`], as released scenarios expect.
     pub const BY_REPLICAS: Planner = Planner {
+        moves: |view, newcomer, rng| match balance::spans_zones(view) {
+            true => moves_by_tokens(view, newcomer, rng),
+            false => (Planner::ACROSS_ZONES.moves)(view, newcomer, rng),
+        },
+        is_balanced: |view| balance::spans_zones(view) || balance::is_balanced(view),
+    };
+    /// Like [`Planner::BY_REPLICAS`], and balances a ring with zones as far as their sizes allow.
+    pub const ACROSS_ZONES: Planner = Planner {
         moves: |view, newcomer, rng| match balance::applies(view) {
             true => balance::plan(view),
             false => moves_by_tokens(view, newcomer, rng),
         },
         is_balanced: balance::is_balanced,
     };
+
+    /// Returns the founding view with its tokens where this planner would move them.
+    pub fn founded(self, view: View) -> View {
+        if (self.is_balanced)(&view) { view } else { balance::refounded(&view) }
+    }
 
     /// See [`with_join`].
     pub fn with_join(
@@ -377,6 +391,8 @@ fn laid_out(roster: &Roster, own: Beat, known: impl Fn(NodeId) -> Option<u64>) -
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod balance_tests;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod zone_tests;
 
 #[cfg(test)]
 mod tests {

@@ -126,6 +126,9 @@ object! {
         /// Whether a machine refuses new requests while its queue stays slow, and drops work whose
         /// timeout has passed. It has no effect without `service_ms`. Default: false.
         load_shedding: bool,
+        /// Whether tokens move until the load is as even as the zones' sizes allow, as in real
+        /// rings. It applies to strategy 3 with equal weights. Default: false.
+        balance_zones: bool,
     }
 }
 

@@ -32,8 +32,17 @@ pub struct PeerOptions {
     pub is_repair_blocking: bool,
 }
 
+/// The options that the released [`PeerOptions`] has no fields for.
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub(crate) struct ZoneOptions {
+    /// Empty if none was given.
+    pub zone: String,
+    /// The zones of the ring's founders, in their order.
+    pub founder_zones: Vec<String>,
+}
+
 object! {
-    PeerForm, "an object with ring, secret, name, address, config, found, kept_mib_max" {
+    PeerForm, "an object with ring, secret, name, address, config, found, kept_mib_max and zone" {
         ring: String,
         secret: String,
         name: String,
@@ -41,13 +50,17 @@ object! {
         config: ConfigForm = default,
         found: bool = default,
         kept_mib_max: Option<Whole<1, 1_024>> = default,
+    } + {
+        zone: String,
+        founder_zones: Vec<String>,
     }
 }
 
 /// Settings that only a simulated world has.
-const SIMULATED: [&str; 11] = [
+const SIMULATED: [&str; 12] = [
     "nodes",
     "load_shedding",
+    "balance_zones",
     "hash_space",
     "disk_latency_ms",
     "service_ms",
@@ -66,7 +79,7 @@ impl PeerOptions {
 
     /// Parses the options of a node that has run before. N, R and W default to the stored values.
     pub fn parse_with(json: &str, stored: Option<Replication>) -> Result<PeerOptions, BadInput> {
-        PeerOptions::parse_with_modes(json, stored, Modes::default())
+        PeerOptions::parse_with_modes(json, stored, Modes::default()).map(|(options, _)| options)
     }
 
     /// Like [`PeerOptions::parse_with`]. Versioning, quorum and read repair default to `modes`.
@@ -74,7 +87,7 @@ impl PeerOptions {
         json: &str,
         stored: Option<Replication>,
         modes: Modes,
-    ) -> Result<PeerOptions, BadInput> {
+    ) -> Result<(PeerOptions, ZoneOptions), BadInput> {
         let json = text::parse(json)?;
         let mut form: PeerForm = read(&json)?;
         if let Some(config) = json.get("config")
@@ -105,7 +118,7 @@ impl PeerOptions {
         config.limits.graves_max = kept_bytes_max / KEPT_BYTES_PER_GRAVE;
         let is_repair_blocking = form.config.is_repair_blocking();
         let PeerForm { ring, secret, name, address, found, .. } = form;
-        Ok(PeerOptions {
+        let options = PeerOptions {
             ring,
             secret,
             name,
@@ -115,7 +128,11 @@ impl PeerOptions {
             config,
             partitioning,
             is_repair_blocking,
-        })
+        };
+        // The form has checked both.
+        let zone = json.get("zone").and_then(|it| read(it).ok()).unwrap_or_default();
+        let founder_zones = json.get("founder_zones").and_then(|it| read(it).ok());
+        Ok((options, ZoneOptions { zone, founder_zones: founder_zones.unwrap_or_default() }))
     }
 }
 

@@ -113,7 +113,7 @@ pub fn with_shares(view: &Rc<View>) -> Rc<View> {
 
 /// Like [`with_shares`], with the planner that this world's nodes use.
 pub(crate) fn planned_view(world: &World) -> Rc<View> {
-    with_shares_by(world.spec().base.config.planner(), world.truth())
+    with_shares_by(world.spec().planner(), world.truth())
 }
 
 fn with_shares_by(planner: Planner, view: &Rc<View>) -> Rc<View> {
@@ -139,5 +139,19 @@ mod tests {
         let preview = planned_view(&world);
         world.run_to_end();
         assert_eq!(preview.ring().token_owners(), world.ring().token_owners());
+    }
+
+    #[test]
+    fn a_ring_with_zones_is_balanced_only_if_its_scenario_asks_for_that() {
+        let largest_load = |is_on: bool| {
+            let text = include_str!("../../tests/fixtures/zones/scenario.json");
+            let text = text.replace("true", &is_on.to_string());
+            let mut world = World::from_scenario(&Scenario::from_json(&text).unwrap());
+            world.run_to_end();
+            let ring = world.ring();
+            let load = |node| ring.partitions().filter(|&p| ring.is_home(p, node)).count();
+            world.nodes().map(load).max().unwrap() as f64 / (ring.partition_count() as f64 / 4.0)
+        };
+        assert!(largest_load(true) <= 1.25 && largest_load(false) > 1.25);
     }
 }

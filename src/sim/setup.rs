@@ -5,12 +5,10 @@ use std::rc::Rc;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
-use crate::data::balance;
 use crate::data::partitioning::Partitioning;
 use crate::data::ring::deal;
 use crate::data::view::{Member, View};
 use crate::protocol::config::Config;
-use crate::protocol::profile::Rule;
 use crate::sim::command::Entry;
 use crate::sim::grammar::scalar::thousandths;
 use crate::sim::network::Network;
@@ -116,6 +114,10 @@ impl Setup {
     /// What the members know in the beginning. Its token map depends on seed, nodes and
     /// partitioning (in production also on N), so another quorum or another script moves no key.
     pub fn view(&self) -> View {
+        self.first_view(false)
+    }
+
+    pub(crate) fn first_view(&self, balances_zones: bool) -> View {
         let member = |(node, setup): (NodeId, &NodeSetup)| Member {
             weight: thousandths(setup.weight),
             zone: setup.zone.as_str().into(),
@@ -123,26 +125,16 @@ impl Setup {
             address: self.address(node),
             ..Member::ordinary(node)
         };
-        let mut owners = match self.partitioning {
+        let owners = match self.partitioning {
             Partitioning::Equal { partitions } => {
                 let mut rng = Rng::stream(&self.seed, "placement");
                 deal(&self.weights(), partitions as usize, &mut rng)
             }
             _ => Vec::new(),
         };
-        let found = |owners: &[_]| {
-            let members = self.founders().map(member).collect();
-            View::founded(self.partitioning, members, owners, self.config.n)
-        };
-        let view = found(&owners);
-        if !self.config.follows(Rule::BalanceReplicas) || balance::is_balanced(&view) {
-            return view;
-        }
-        // Otherwise the nodes would begin the run by moving these tokens.
-        for change in balance::plan(&view) {
-            owners[change.partition.0 as usize] = Some(change.to);
-        }
-        found(&owners)
+        let members = self.founders().map(member).collect();
+        let view = View::founded(self.partitioning, members, &owners, self.config.n);
+        self.config.planner(balances_zones).founded(view)
     }
 
     /// A simulated node's address is empty, or lists its given tokens.

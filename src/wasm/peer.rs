@@ -8,6 +8,7 @@ mod observer;
 mod operator;
 mod outcomes;
 mod shop;
+mod zones;
 
 use std::rc::Rc;
 
@@ -23,7 +24,7 @@ use crate::data::view::View;
 use crate::host::{Founding, Host, Refused, Start, packed};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::{Op, Put};
-use crate::settings::peer::PeerOptions;
+use crate::settings::peer::{PeerOptions, ZoneOptions};
 use crate::wasm::clock;
 use crate::wasm::{said, to_js};
 use crate::wire::{self, Secret};
@@ -55,7 +56,8 @@ impl Peer {
         founders: Vec<String>,
     ) -> Result<Peer, JsError> {
         let (stored, modes) = (wire::journal::replication(journal), wire::journal::modes(journal));
-        let options = PeerOptions::parse_with_modes(options, stored, modes).map_err(said)?;
+        let (options, ZoneOptions { zone, founder_zones }) =
+            PeerOptions::parse_with_modes(options, stored, modes).map_err(said)?;
         let start = Start {
             ring: options.ring,
             secret: Secret::from_hex(&options.secret).ok_or_else(|| {
@@ -70,7 +72,8 @@ impl Peer {
             kept_bytes_max: options.kept_bytes_max,
         };
         let seed = getrandom::u64().map_err(said)?;
-        let host = Host::open_with_founders(start, journal, clock::now(), seed, &founders);
+        let founders = zones::paired(founders, founder_zones);
+        let host = Host::open_with_founders(start, &zone, journal, clock::now(), seed, &founders);
         let mut host = host.map_err(said)?;
         host.set_blocking_read_repair(options.is_repair_blocking);
         Ok(Peer { host, dialled: None })
@@ -123,7 +126,7 @@ impl Peer {
     /// The other side's first message: its number. Throws when it may not come in; until it has
     /// been greeted, nothing else that it sends may be handed on. What is thrown is named `Oneself`
     /// when the other side says that it is this very node, and `OtherSettings` or `OtherRelease`
-    /// when those differ.
+    /// when those differ. It is named `RingHasZones` if the other side lacks only a zone.
     pub fn greet(&mut self, hello: &[u8]) -> Result<u32, js_sys::Error> {
         self.host.expire_conflicts(clock::now());
         let verdict = self.host.greet_with_conflict(hello);
@@ -131,6 +134,9 @@ impl Peer {
             let error = js_sys::Error::new(&conflict.map_or(refused.to_string(), |it| it.reason));
             match refused {
                 Refused::Oneself => error.set_name("Oneself"),
+                Refused::OtherSettings if self.host.lacks_only_zones(hello) => {
+                    error.set_name("RingHasZones");
+                }
                 Refused::OtherSettings => error.set_name("OtherSettings"),
                 Refused::OtherRelease => error.set_name("OtherRelease"),
                 _ => {}
@@ -234,13 +240,6 @@ impl Peer {
     /// Forces the removal of this node or another (§4.8.1).
     pub fn leave(&mut self, node: u32) {
         self.host.leave(clock::now(), NodeId(node));
-    }
-
-    /// Names the members of the ring as they were before this node lost its disk. If none of them
-    /// knows the ring any more, the node founds it again with them.
-    #[wasm_bindgen(js_name = setFormerMembers)]
-    pub fn set_former_members(&mut self, names: Vec<String>) {
-        self.host.set_former_members(names);
     }
 
     /// Makes the node join again whenever another node removes it.

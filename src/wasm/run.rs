@@ -57,6 +57,11 @@ impl Run {
         (self.json() + "\n").into_bytes()
     }
 
+    /// Returns what is valid in the scenario, but probably unintended.
+    pub fn warnings(&self) -> Vec<String> {
+        self.scenario.warnings()
+    }
+
     /// What did not hold; nothing when all is well.
     pub fn complaints(&self) -> Vec<String> {
         report::verdict(&self.world, &self.scenario).complaints

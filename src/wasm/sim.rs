@@ -15,6 +15,7 @@ use crate::sim::grammar::bad_input::quoted;
 use crate::sim::op::Outcome;
 use crate::sim::plan::Plan;
 use crate::sim::report::Report;
+use crate::sim::scenario::warnings::warnings;
 use crate::sim::scenario::{Scenario, bytes, place};
 use crate::sim::timeline::{StepKind, Timeline, beats};
 use crate::sim::why::About;
@@ -60,6 +61,11 @@ impl Sim {
     #[wasm_bindgen(unchecked_return_type = "ScenarioCheck")]
     pub fn check(scenario: &str) -> Result<JsValue, JsError> {
         to_js(&place::check(scenario))
+    }
+
+    /// Returns what is probably unintended in a scenario that `check` accepts.
+    pub fn warnings(scenario: &str) -> Vec<String> {
+        crate::settings::text::parse(scenario).map_or(Vec::new(), |json| warnings(&json))
     }
 
     /// Another run takes this one's place: as far as both are alike, nothing is played again. The

@@ -41,6 +41,9 @@ const REPLICATION_KIND: u8 = 10;
 const VERSIONED_KINDS: [u8; 3] = [2, 4, 7];
 /// The first byte of a record with a ring's [`Modes`]. No [`Write`] begins with it.
 const MODES_KIND: u8 = 100;
+/// The only byte of the record that precedes each view with zones. Releases up to 0.8.0 refuse a
+/// journal that has one. They would admit nodes without a zone.
+const ZONES_KIND: u8 = 102;
 
 /// What a journal says.
 #[derive(Debug)]
@@ -148,7 +151,8 @@ fn has_header(bytes: &[u8], ring: RingId, node: NodeId) -> Result<bool, BadJourn
 
 fn replay(contents: &Contents) -> Result<Stored, BadJournal> {
     let mut stored = Stored::default();
-    for payload in contents.sound().filter(|payload| modes_in(payload).is_none()) {
+    let is_write = |payload: &&[u8]| modes_in(payload).is_none() && **payload != [ZONES_KIND];
+    for payload in contents.sound().filter(is_write) {
         stored.apply(wire::decode_write(payload).map_err(|_| BadJournal::Unreadable)?);
     }
     Ok(stored)

@@ -1,11 +1,11 @@
 // No start-up or deployment step loses a ring's secret.
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member, NO_GRACE, nodeProgram } from './support/members.mjs';
-import { folder, Program } from './support/programs.mjs';
+import { Member, NO_GRACE, nodeProgram, ringOf } from './support/members.mjs';
+import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
 const WRONG = 'f'.repeat(32);
@@ -73,4 +73,28 @@ test('a node joins after a mistyped secret, and restarts with the stored one', a
     else await b.client.whole(2);
     await program.stop();
   }
+});
+
+test('a wrong secret does not displace the copy of a node that has lost its journal', async (t) => {
+  const [a, b] = await ringOf(t, ['A', 'B'], { flags: ALONE });
+  const [wrong, copy] = [`${folder(t)}/wrong`, `${b.data}/secret`];
+  writeFileSync(wrong, WRONG);
+  for (const end of ['stop', 'kill']) {
+    await b.process.stop();
+    rmSync(`${b.data}/journal`);
+    await b.configure({ flags: [...ALONE, '--secret-file', wrong] }).start();
+    await b.process.said(/cannot join through .*secret/);
+    await b.process[end]();
+    assert.equal(read(copy), SECRET);
+    if (end === 'kill') rmSync(`${b.data}/journal`);
+    await b.configure({ flags: ALONE }).start();
+    await b.client.whole(2);
+  }
+
+  // A secret that the ring accepts still replaces a wrong copy.
+  await b.process.stop();
+  rmSync(`${b.data}/journal`);
+  writeFileSync(copy, WRONG);
+  await b.configure({ flags: [...ALONE, '--secret-file', `${a.data}/secret`] }).start();
+  await until(() => read(copy) === SECRET, 30_000, 'the copy of the secret');
 });

@@ -1,6 +1,7 @@
 // Upgrades a ring of the last release node by node, as docs/upgrading.md describes.
 
 import assert from 'node:assert/strict';
+import { readFileSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { Member, ringOf } from './support/members.mjs';
 import { ring } from './support/operator.mjs';
@@ -100,4 +101,28 @@ test('a ring of the last release is upgraded under load, without a failed reques
     assert.deepEqual([found.status, found.values], [values.length > 0 ? 200 : 404, values], key);
   }
   t.diagnostic(`${3 * load.expected.size} requests`);
+});
+
+test('a node of the last release cannot enter a ring with zones, nor let one in', async (t) => {
+  const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });
+  const stranger = new Member(t, 'D', { ...b.options, port: await freePort(), zone: '', program });
+  await stranger.start();
+  await stranger.process.said(/the ring has zones, but D has none/);
+
+  await c.process.stop();
+  const journal = readFileSync(`${c.data}/journal`);
+  await assert.rejects(c.configure({ program, zone: '' }).start(), /this build cannot read/);
+  assert.deepEqual(readFileSync(`${c.data}/journal`), journal);
+  rmSync(c.data, { recursive: true });
+  await c.start();
+  await c.process.said(/the ring has zones, but C has none/);
+  await c.process.stop();
+  c.client = undefined;
+  await c.configure({ program: undefined }).start();
+  assert.match((await untilHealthy(a)).stdout, /^3 members.*^C +East +up /ms);
+
+  const [old] = await ringOf(t, ['A'], { program, flags: ['--n', '1'] });
+  const zoned = new Member(t, 'B', { ...old.options, program: undefined, port: await freePort() });
+  await zoned.configure({ join: old.port, zone: 'West' }).start();
+  await zoned.process.said(/Zones need release 0\.9\.0/);
 });

@@ -39,13 +39,17 @@ export class Limits {
 
   globals(world) {
     const [limits, { setFormerMembers }] = [this, Peer.prototype];
-    function onOpen(names) {
+    function onOpen(...former) {
       limits.#peers.set(this.node(), this);
       limits.#cover(this, world.machines);
       limits.#apply(this);
-      setFormerMembers.call(this, names);
+      setFormerMembers.call(this, ...former);
     }
     return [[Peer.prototype, 'setFormerMembers', onOpen]];
+  }
+
+  peerOf({ id }) {
+    return this.#peers.get(id);
   }
 
   #apply(peer) {

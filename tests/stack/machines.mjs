@@ -102,6 +102,7 @@ class Machine {
   constructor(world, name) {
     this.world = world;
     this.name = name;
+    this.zone = world.zoneFor(name);
     this.disk = new Disk(world.scheduler, world.journals[name]);
     const peer = new Peer(JSON.stringify({ ...RING, name }), new Uint8Array());
     this.id = peer.node();
@@ -139,6 +140,7 @@ class Machine {
 /** A Node process, or a Durable Object, whose injected faults outlast a crash. */
 export class Server extends Machine {
   #faults;
+  #starts = 0;
 
   /** `founders` found the ring with this node, and `seeds` are the nodes that it dials. */
   constructor(world, name, { runtime, founders, seeds, allowsFaults = true }) {
@@ -164,8 +166,12 @@ export class Server extends Machine {
       address: world.machine(seed)?.address ?? addressOf(seed),
     }));
     const { targets } = this;
+    // An operator leaves out `--zone` at every other restart of a process.
+    const hasFlag = this.#starts++ % 2 === 0 || founders || this.keepsFaults || this.needsZone;
+    const zone = hasFlag ? this.zone : undefined;
     return thread.run(async () => {
-      const own = { ...RING, name, address, config };
+      const founder_zones = founders?.map((founder) => world.zoneFor(founder) ?? '');
+      const own = { ...RING, name, address, config, zone, founder_zones };
       const options = (mayFound) =>
         JSON.stringify({ ...own, found: Boolean(founders) && mayFound });
       const host = await PeerHost.start({
@@ -224,7 +230,13 @@ export class Tab {
   start(name, options) {
     const { world } = this;
     const supervisor = new Supervisor(
-      { ...options, link: world.link, name },
+      {
+        zone: world.machine(name)?.zone,
+        zones: world.workerZones(),
+        ...options,
+        link: world.link,
+        name,
+      },
       {
         log: (line) => world.log(`${name}: ${line}`),
         failed: (reason) => world.scheduler.fail(`${name} has stopped: ${reason}`),

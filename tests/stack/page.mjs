@@ -21,6 +21,9 @@ export class Page {
       },
       journals: [],
       supervisor: (name) => world.tab.supervisors.get(name),
+      get zones() {
+        return new Map(this.names.map((name) => [name, world.machine(name)?.zone]));
+      },
       add: (_, joining) => world.addWorker(joining),
     };
     this.thread.run(() => {

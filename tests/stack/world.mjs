@@ -32,6 +32,10 @@ export async function loadModule() {
 
 export class World {
   machines = [];
+  /** Also those whose folders were deleted. */
+  everyMachine = [];
+  /** The zone of the next machine, if a step has chosen one. */
+  nextZone = undefined;
   /** What happened, for a person who investigates a failure. */
   lines = [];
   /** Called for each new machine. */
@@ -58,6 +62,7 @@ export class World {
     const config = configOf(given);
     const size = Math.max(given.size, config.r, config.w);
     Object.assign(this, { hosts, size, journals, config, traffic });
+    this.zones = given.zones?.ofNodes;
     this.limits = new Limits(given.limits);
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler);
@@ -88,6 +93,19 @@ export class World {
     return this.machines.find((machine) => machine.name === name);
   }
 
+  /** Returns the zone for a new machine, or nothing in a ring without zones. */
+  zoneFor(name) {
+    return this.zones && (this.nextZone ?? this.zones[NAMES.indexOf(name)]);
+  }
+
+  /** Returns what a tab stores: the zones of its workers, and of the founders before they start. */
+  workerZones() {
+    const founders = NAMES.slice(0, this.hosts === 'worker' ? this.size : 0);
+    const workers = this.machines.filter(({ runtime }) => runtime === 'worker');
+    const drawn = founders.map((name, at) => [name, this.zones?.[at]]);
+    return this.zones && new Map([...drawn, ...workers.map(({ name, zone }) => [name, zone])]);
+  }
+
   /** Processes join the first one. Workers and Durable Objects found their ring together. */
   found() {
     const { hosts: runtime, config } = this;
@@ -104,7 +122,10 @@ export class World {
   }
 
   addWorker(options) {
-    return this.tab.start(this.worker(NAMES[this.#named]).name, options);
+    const machine = this.worker(NAMES[this.#named]);
+    // The page chooses the zone of a node that it adds.
+    machine.zone = this.nextZone ?? options.zone ?? machine.zone;
+    return this.tab.start(machine.name, { ...options, zone: machine.zone });
   }
 
   /** Returns the machine of a worker, which exists from its first start. */
@@ -119,6 +140,7 @@ export class World {
   #add(machine) {
     this.#named = Math.max(this.#named, NAMES.indexOf(machine.name) + 1);
     this.machines.push(machine);
+    this.everyMachine.push(machine);
     this.onMachine(machine);
     return machine;
   }

@@ -20,3 +20,12 @@ test('a stored journal with settings opens with them, unless the options name ot
   assert.equal(open({}).state().keys.greeting[0].value, 'hello');
   assert.deepEqual(open({ read_repair: true }).settings(), { ...stored, read_repair: true });
 });
+
+test('a stored journal with a zone opens in that zone', () => {
+  const { Peer } = startPeer();
+  const journal = readFileSync(new URL('../fixtures/zones/node-A.journal', import.meta.url));
+  const options = { ring: 'kept', secret: '00112233445566778899aabbccddeeff', name: 'A' };
+  const peer = new Peer(JSON.stringify(options), journal);
+  assert.equal(peer.ring().nodes[0].zone, 'West');
+  assert.equal(peer.state().keys.greeting[0].value, 'hello');
+});

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { curlLine, userShell } from '../../www/server/cli/shell.mjs';
 import { bundleEdgeGuards, bundleWorker } from '../lib/edge.mjs';
 import { checkPort, superviseWorkerd } from '../lib/edge-runtime.mjs';
+import { chooseZones, storedZones } from '../lib/edge-zones.mjs';
 import { portOf, readFlags } from '../lib/flags.mjs';
 import { refreshPage } from '../lib/page.mjs';
 import { dist, inRoot } from '../lib/paths.mjs';
@@ -35,6 +36,7 @@ const FLAGS = {
   port: { type: 'string', default: '8787' },
   data: { type: 'string', default: '.dynamo/edge' },
   nodes: { type: 'string' },
+  zones: { type: 'string' },
   'store-mib': { type: 'string' },
   versioning: { type: 'string' },
   quorum: { type: 'string' },
@@ -77,7 +79,8 @@ async function serve(flags, port, guards) {
   };
   check();
   setInterval(check, CHECK_MS).unref();
-  const { hasJournals, isNewSecret, secret, nodes, CONFIG } = chooseRing(flags);
+  const { hasJournals, isNewSecret, secret, nodes, zones, CONFIG } = chooseRing(flags);
+  if (zones.length > 0) guards.checkZones(nodes, zones);
   await refreshPage();
   const script = await bundleWorker();
   await checkPort(port);
@@ -85,9 +88,11 @@ async function serve(flags, port, guards) {
   const store = (name, line) => guards.writeWhole(`${data}/${name}`, `${line}\n`, 0o600);
   const storeSecret = () => existsSync(`${data}/secret`) || store('secret', secret);
   if (!hasJournals) storeSecret();
+  const ZONES = zones.join(',');
+  if (ZONES) store('zones', ZONES);
   store('nodes', nodes.join(','));
   const ADDRESS = `http://127.0.0.1:${port}`;
-  const names = { RING, NODES: nodes.join(','), ADDRESS, ORIGINS, ALLOW_FAULTS: 'true' };
+  const names = { RING, NODES: nodes.join(','), ZONES, ADDRESS, ORIGINS, ALLOW_FAULTS: 'true' };
   // No ring can exist yet with a secret that was just generated.
   const grace = isNewSecret ? { GRACE_MS: '0' } : {};
   // This machine counts no CPU time.
@@ -101,18 +106,22 @@ async function serve(flags, port, guards) {
   // Existing journals have now accepted the secret and the settings.
   storeSecret();
   store('settings', CONFIG);
-  tell(ADDRESS, data, secret, nodes);
+  tell(ADDRESS, data, secret, nodes, zones);
 }
 
 /** Combines the flags with what the data folder stores. Writes nothing. */
 function chooseRing(flags) {
   const { data } = flags;
   const hasJournals = existsSync(`${data}/objects`);
+  const stored = storedZones(data, hasJournals);
+  // Stored zones belong to the stored nodes, so those stay too.
+  const nodes = chooseNodes(`${data}/nodes`, stored !== null, flags.nodes);
   return {
     hasJournals,
     isNewSecret: !existsSync(`${data}/secret`) && !process.env.DYNAMO_SECRET,
     secret: chooseSecret(`${data}/secret`, hasJournals),
-    nodes: chooseNodes(`${data}/nodes`, hasJournals, flags.nodes),
+    nodes,
+    zones: chooseZones({ count: nodes.length, stored, wanted: flags.zones }),
     CONFIG: chooseSettings(`${data}/settings`, hasJournals, flags),
   };
 }
@@ -210,13 +219,15 @@ async function asked(url, headers, name) {
   }
 }
 
-function tell(address, data, secret, nodes) {
+function tell(address, data, secret, nodes, zones) {
   const at = (name) => `${address}/nodes/${name}/rings/${RING}`;
   const file = `${data}/secret`;
   const curl = (name, ...args) => curlLine(`${at(name)}/keys/greeting`, { args, secret: { file } });
   const via = `${at(nodes[0]).replace('http', 'ws')}/socket`;
   console.log(`\nThe ring ${RING} has ${nodes.length} nodes on workerd. Watch and kill them at`);
   console.log(`\n  ${address}/?live#ring=${RING}.${secret}&via=${via}\n`);
+  const inZone = (zone) => `${zone} (${nodes.filter((_, at) => zones[at] === zone).join(', ')})`;
+  if (zones.length > 0) console.log(`Its zones are ${[...new Set(zones)].map(inZone).join(', ')}.`);
   console.log(`Its secret is ${secret}, stored in ${file}. ${userShell().invitation}`);
   console.log(`  ${curl(nodes[0], '-X', 'PUT', '-d', 'hello')}`);
   console.log(`  ${curl(nodes[1])}`);

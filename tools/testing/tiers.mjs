@@ -94,6 +94,7 @@ export const TIERS = {
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
       spec('real-rings/live-edge', 'a forgotten page'),
       spec('real-rings/live-health', 'a worker is killed under load'),
+      spec('real-rings/live-zones', 'the workers of a zone'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
       spec('real-rings/tabs-kept'),
       spec('real-rings/tabs-recovery', 'deletes nothing'),
@@ -194,6 +195,7 @@ export const TIERS = {
     ],
     rust: [
       'src/protocol/membership/balance_tests.rs',
+      'src/protocol/membership/zone_tests.rs',
       'tests/rust/saboteurs/',
       'tests/rust/search/',
     ],

@@ -42,6 +42,10 @@ export interface PeerOptions {
   found?: boolean;
   /** About how much the node may keep: so much that its runtime can read it all at a start. */
   kept_mib_max?: number;
+  /** The zone in which the node founds or joins the ring. A member keeps its zone. */
+  zone?: string;
+  /** The zones of the founders, in their order. */
+  founder_zones?: string[];
 }
 
 /** A request's context, quorums and timeout. Zero selects the ring's default. */
@@ -82,7 +86,7 @@ export interface Peer {
   /**
    * The other side's first message: its node id. Throws a sentence when it may not come in, named
    * `Oneself` when it says that it is this very node, and `OtherSettings` or `OtherRelease`
-   * when those differ.
+   * when those differ. It is named `RingHasZones` if the other side lacks only a zone.
    */
   greet(bytes: Uint8Array): number;
   /** Tells a node to which there is a new link that this one is up, and what it refuses. */
@@ -113,7 +117,15 @@ export interface Peer {
   /** Returns what a forced removal through any node has given up, once for each. */
   nextAbandoned(): Abandoned | null;
   /** If none of these members knows the ring any more, the node founds it again with them. */
-  setFormerMembers(names: string[]): void;
+  setFormerMembers(names: string[], zones?: string[]): void;
+  /** Says why the ring refuses or ignores the zone that this node was started with. */
+  zoneError(): string | undefined;
+  /** Whether this node's hello says that the ring has zones. */
+  claimsZones(): boolean;
+  /** Passes on what a rejection says about zones. Returns whether the node believes it. */
+  expectZones(hasZones: boolean): boolean;
+  /** Returns the nodes whose links must close, because the ring has turned out to have zones. */
+  takeUnzonedLinks(): ArrayLike<number>;
   /** Makes the node join again whenever another node removes it. */
   resistRemoval(): void;
   /** Returns why not even `leave` can remove this member. */

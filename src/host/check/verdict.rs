@@ -8,6 +8,7 @@ use crate::api::Membership;
 use crate::api::check::{CheckPicture, CheckedState, NodeCheck, NodeRepairs, RingCheck};
 use crate::api::health::{HealthStatus, HintGroup, Outstanding, Suspecting};
 use crate::base::id::NodeId;
+use crate::describe::zones::zone_statuses;
 use crate::wire::probe::{NodeState, Repairs, Role};
 
 const REFUSED_MAX: usize = 5;
@@ -43,8 +44,12 @@ impl Check {
         } else if status == HealthStatus::Healthy && !self.is_exact() {
             problem = Some("there are too many undelivered hints to compare".into());
         }
+        let status = if problem.is_some() { HealthStatus::Unknown } else { status };
+        let zones = zone_statuses(view);
+        let is_spread = zones.iter().all(|zone| zone.sole_partitions == 0);
+        let is_known = !zones.is_empty() && (!is_spread || status == HealthStatus::Healthy);
         RingCheck {
-            status: if problem.is_some() { HealthStatus::Unknown } else { status },
+            status,
             problem,
             n: view.n() as u32,
             members: self.members().count() as u32,
@@ -54,6 +59,8 @@ impl Check {
             is_exact: self.is_exact(),
             nodes: self.node_checks(&tally),
             outstanding,
+            zones,
+            survives_zone_loss: is_known.then_some(is_spread),
         }
     }
 

@@ -7,7 +7,7 @@ use super::Host;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::data::view::{View, WEIGHT_ONE};
-use crate::host::founders::founding_view;
+use crate::host::founders::{Founder, founding_view};
 use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer};
 use crate::wire;
 
@@ -26,7 +26,7 @@ pub(super) struct OwnMembership {
 /// Finds out whether all members of a ring have lost their disks.
 #[derive(Debug)]
 struct Survey {
-    members: Vec<String>,
+    members: Vec<Founder>,
     /// The other members that have not answered the current round with an empty view.
     silent: BTreeSet<NodeId>,
     next_round: Instant,
@@ -64,10 +64,15 @@ impl Host {
     /// Names the members of the ring as they were before this node lost its disk. If all of them
     /// turn out to know no ring, the node founds it again with them.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-    pub(crate) fn set_former_members(&mut self, mut members: Vec<String>) {
+    pub(crate) fn set_former_members(&mut self, mut members: Vec<Founder>) {
         members.sort();
+        // A node without a zone cannot have been admitted to a ring with zones.
+        if members.iter().any(|member| !member.zone.is_empty()) {
+            members.retain(|member| !member.zone.is_empty());
+        }
         let (silent, next_round) = (BTreeSet::new(), Instant::ZERO);
-        let is_listed = members.contains(&self.start.name);
+        let own = members.iter().find(|member| member.name == self.start.name);
+        let is_listed = own.inspect(|own| self.zone.remember(&own.zone)).is_some();
         self.membership.survey = is_listed.then_some(Survey { members, silent, next_round });
     }
 
@@ -99,7 +104,7 @@ impl Host {
         }
         survey.next_round = now.monotonic + SURVEY_INTERVAL;
         survey.silent =
-            survey.members.iter().map(|name| wire::node_id(&self.start.ring, name)).collect();
+            survey.members.iter().map(|it| wire::node_id(&self.start.ring, &it.name)).collect();
         for &to in survey.silent.iter().filter(|&&to| to != self.me) {
             self.outbox.send(to, Message::View { view: view.clone(), asks: Asks::Receipt });
         }
@@ -119,7 +124,7 @@ impl Host {
         if let Ok(Some(view)) = founding_view(&self.start, &members) {
             let message = Message::View { view: Rc::new(view), asks: Asks::Nothing };
             self.give(now, Input::Receive { from, message });
-        } else if members[0] == self.start.name {
+        } else if members[0].name == self.start.name {
             self.give(now, Input::Admin(Admin::Join(self.newcomer())));
         }
     }
@@ -128,7 +133,7 @@ impl Host {
         Rc::new(Newcomer {
             node: self.me,
             weight: WEIGHT_ONE,
-            zone: "".into(),
+            zone: self.zone_to_join(),
             name: self.start.name.as_str().into(),
             address: self.start.address.as_str().into(),
         })

@@ -49,8 +49,12 @@ impl Host {
 
     /// Returns the digest of the settings, for the handshake.
     pub(super) fn settings(&self) -> u64 {
+        self.settings_with(self.claims_zones())
+    }
+
+    pub(super) fn settings_with(&self, has_zones: bool) -> u64 {
         let replication = Replication::of(&self.start.config);
-        digest(replication, self.modes(), self.layout(replication.n))
+        digest(replication, self.modes(), self.layout(replication.n), has_zones)
     }
 
     /// Returns the hello of a node of this ring that cannot work with this one, and the reason.
@@ -69,6 +73,8 @@ impl Host {
             format!(
                 "incompatible release: {older} runs an older one than {newer}; update all nodes"
             )
+        } else if hello.settings == self.settings_with(!self.claims_zones()) {
+            self.zone_disagreement(other)
         } else if hello.settings != self.settings() {
             self.disagreement(&hello)
         } else {
@@ -85,7 +91,11 @@ impl Host {
             let layout = self.layout(n);
             let quorums = (1..=n).flat_map(|r| (1..=n).map(move |w| Replication { n, r, w }));
             let mut all = quorums.flat_map(|one| Modes::all().map(move |modes| (one, modes)));
-            all.find(|&(one, modes)| digest(one, modes, layout) == hello.settings)
+            all.find(|&(one, modes)| {
+                [false, true]
+                    .map(|zones| digest(one, modes, layout, zones))
+                    .contains(&hello.settings)
+            })
         });
         let Some((replication, modes)) = found else {
             return format!("the partitioning differs between {own} and {other}");
@@ -107,11 +117,15 @@ impl Host {
     }
 }
 
-fn digest(Replication { n, r, w }: Replication, modes: Modes, layout: u64) -> u64 {
+fn digest(Replication { n, r, w }: Replication, modes: Modes, layout: u64, has_zones: bool) -> u64 {
     let mut digest = Digest::default();
     let [versioning, quorum, read_repair] = modes.encode();
     [n, r, w, versioning, quorum, read_repair].iter().for_each(|&one| digest.word(one.into()));
     digest.word(layout);
+    // Without zones, the digest is that of earlier releases.
+    if has_zones {
+        digest.bytes(b"zones");
+    }
     digest.value()
 }
 

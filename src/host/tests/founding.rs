@@ -81,7 +81,7 @@ fn a_ring_is_founded_again_only_when_every_former_member_has_lost_its_disk() {
         let survivor = ring.hosts[3].take();
         let wipe = |ring: &mut Ring, at| {
             ring.start(at, Founding::Wait, 0);
-            ring.host(at).set_former_members(NAMES[..4].iter().map(|&name| name.into()).collect());
+            ring.host(at).set_former_members(unzoned(&NAMES[..4]));
         };
         (0..3).for_each(|at| wipe(&mut ring, at));
         ring.run(10_000);
@@ -114,7 +114,7 @@ fn a_node_that_joins_founders_stores_only_its_share() {
 
 #[test]
 fn founders_share_a_ring_only_if_each_gets_a_partition_and_they_are_to_found_it() {
-    let founders: Vec<String> = NAMES[..3].iter().map(|&name| name.into()).collect();
+    let founders = unzoned(&NAMES[..3]);
     for (partitions, founding, members) in [
         (4, Founding::Found, 3),
         (3, Founding::Found, 3),
@@ -124,7 +124,7 @@ fn founders_share_a_ring_only_if_each_gets_a_partition_and_they_are_to_found_it(
         let start =
             Start { partitioning: Partitioning::Equal { partitions }, ..options(0, founding) };
         let now = Ring::founded(0, 1).clock();
-        let host = Host::open_with_founders(start, &[], now, 1, &founders).unwrap();
+        let host = Host::open_with_founders(start, "", &[], now, 1, &founders).unwrap();
         assert_eq!(host.view().membership().joined().count(), members, "{partitions} partitions");
     }
 }
@@ -136,7 +136,7 @@ fn the_first_former_member_founds_a_ring_that_cannot_be_founded_together() {
         let partitioning = Partitioning::Equal { partitions: 1 };
         let start = Start { partitioning, ..options(at, Founding::Wait) };
         ring.hosts[at] = Some(Host::open(start, &[], ring.clock(), 1).unwrap());
-        ring.host(at).set_former_members(vec!["B".into(), "A".into()]);
+        ring.host(at).set_former_members(unzoned(&["B", "A"]));
     }
     ring.run(2_000);
     assert!(ring.host(0).is_member() && !ring.host(1).is_member());

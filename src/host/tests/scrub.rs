@@ -25,7 +25,7 @@ fn a_compaction_during_a_scrub_is_not_taken_for_damage() {
     let config = Rc::new(Config { n: 1, r: 1, w: 1, ..Profile::Production.config() });
     let start = Start { config, ..options(0, Founding::Found) };
     let now = Ring::founded(0, 1).clock();
-    let mut host = Host::open_with_founders(start, &[], now, 1, &["A".into()]).unwrap();
+    let mut host = Host::open_with_founders(start, "", &[], now, 1, &unzoned(&["A"])).unwrap();
     let mut journal = Vec::new();
     host.wake(now);
     flush(&mut host, &mut journal);

@@ -3,6 +3,7 @@ use std::rc::Rc;
 use super::*;
 use crate::base::id::NodeId;
 use crate::base::time::{Now, WallTime};
+use crate::host::founders::Founder;
 use crate::host::{Founding, Start};
 use crate::protocol::message::{Op, Put};
 use crate::settings::peer::PeerOptions;
@@ -29,9 +30,11 @@ fn open(name: &str, founders: &[&str], journal: &[u8]) -> Result<Host, String> {
         founding: Founding::Found,
         kept_bytes_max: options.kept_bytes_max,
     };
-    let founders: Vec<String> = founders.iter().map(|&name| name.into()).collect();
+    let founder = |&name: &&str| Founder { name: name.into(), zone: String::new() };
+    let founders: Vec<Founder> = founders.iter().map(founder).collect();
     let seed = u64::from(name.as_bytes()[0]);
-    Host::open_with_founders(start, journal, at(0.0), seed, &founders).map_err(|e| e.to_string())
+    Host::open_with_founders(start, "", journal, at(0.0), seed, &founders)
+        .map_err(|e| e.to_string())
 }
 
 fn at(ms: f64) -> Now {

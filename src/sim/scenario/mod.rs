@@ -16,6 +16,7 @@ mod schema;
 pub mod script;
 pub mod settings;
 mod tokens;
+pub(crate) mod warnings;
 
 use crate::base::map::Map;
 use crate::base::rng::Rng;
@@ -124,6 +125,11 @@ impl Scenario {
     /// Returns when the run ends.
     pub fn until(&self) -> Instant {
         self.spec.base.until
+    }
+
+    /// Returns what is valid but probably unintended, such as two spellings of one zone.
+    pub fn warnings(&self) -> Vec<String> {
+        warnings::warnings(&self.json)
     }
 
     /// The path of an entry of the setup's script in the JSON, such as `script[3]`.
@@ -257,7 +263,7 @@ impl Scenario {
     }
 
     fn resolve(&self, form: &AnyEntryForm, at: Instant) -> Result<(Step, Named), BadInput> {
-        let view = self.spec.base.view();
+        let view = self.spec.first_view();
         let ring = view.ring();
         let n = self.spec.base.config.n;
         let mut ops = self.ops.clone();
@@ -345,7 +351,8 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
         until: Instant::from_ms_f64(form.until_ms.0),
     };
     few_tokens(&setup)?;
-    let view = setup.view();
+    let balance_zones = settings::is_on(&json, "balance_zones");
+    let view = setup.first_view(balance_zones);
     let ring = view.ring();
     let founders = setup.founders().count();
     let short = ring.partitions().map(|p| ring.homes(p).len());
@@ -394,7 +401,8 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     script.sort_by_key(|(_, entry)| entry.at);
     let lines = script.iter().map(|(line, _)| *line).collect();
     let mut spec = Spec::new(setup, script.into_iter().map(|(_, step)| step).collect());
-    spec.load_shedding = settings::load_shedding(&json);
+    spec.load_shedding = settings::is_on(&json, "load_shedding");
+    spec.balance_zones = balance_zones;
     let spec = Rc::new(spec);
     let given = entries.len();
     Ok(Scenario { spec, must_fit_setup: false, names, newcomers, ops, lines, json, given })

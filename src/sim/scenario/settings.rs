@@ -68,9 +68,9 @@ pub fn queue_max(form: &ConfigForm) -> usize {
     form.queue_max.map_or(QUEUE_MAX, |max| max.0 as usize)
 }
 
-/// Reads the setting from a valid scenario. The released [`ConfigForm`] has no such field.
-pub(super) fn load_shedding(scenario: &Json) -> bool {
-    matches!(scenario.get("config").and_then(|it| it.get("load_shedding")), Some(Json::Bool(true)))
+/// Reads a flag that the released [`ConfigForm`] lacks from a valid scenario.
+pub(super) fn is_on(scenario: &Json, setting: &str) -> bool {
+    matches!(scenario.get("config").and_then(|it| it.get(setting)), Some(Json::Bool(true)))
 }
 
 pub fn coordination(form: &ConfigForm) -> Coordination {

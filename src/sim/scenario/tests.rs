@@ -173,3 +173,21 @@ fn no_damage_to_a_scenario_makes_reading_it_panic() {
     }
     assert!(refused > 1_000, "the damage did little: {refused} of 3000 refused");
 }
+
+#[test]
+fn a_second_spelling_of_a_zone_is_a_warning_that_names_the_usual_one() {
+    let warnings = |first: &str, joined: &str| {
+        let text = format!(
+            r#"{{ "version": 1, "until_ms": 9, "config": {{ "nodes": [
+                {{ "name": "A", "zone": "{first}" }}, {{ "name": "B", "zone": "West" }},
+                {{ "name": "C", "zone": "West" }}] }},
+                "script": [{{ "at_ms": 1, "join": {{ "name": "D", "zone": "{joined}" }} }}] }}"#
+        );
+        parse(&text).warnings()
+    };
+    assert_eq!(warnings("West", "East"), [""; 0]);
+    let found = warnings("west", "West.");
+    assert!(found[0].starts_with(r#"config.nodes[0].zone: "west" differs from "West""#));
+    assert!(found[1].starts_with(r#"script[0].join.zone: "West." differs from "West""#));
+    assert_eq!(found.len(), 2);
+}

@@ -1,9 +1,10 @@
 //! Writes and verifies the stamps of a journal's records.
 
-use super::{HEADER_BYTES, MODES_KIND, PREFIX_BYTES, RECORD_BYTES_MAX};
+use super::{HEADER_BYTES, MODES_KIND, PREFIX_BYTES, RECORD_BYTES_MAX, ZONES_KIND};
 use super::{announced, append_record, begin, record};
 use crate::base::digest::md5_of;
 use crate::base::id::NodeId;
+use crate::data::zones::has_zones;
 use crate::protocol::message::Write;
 use crate::protocol::modes::Modes;
 use crate::wire::{self, RingId};
@@ -94,6 +95,9 @@ impl Writer {
     }
 
     pub fn append(&mut self, write: &Write, into: &mut Vec<u8>) {
+        if matches!(write, Write::View(view) if has_zones(view)) {
+            self.append_payload(into, &|into| into.push(ZONES_KIND));
+        }
         self.append_payload(into, &|into| wire::encode_write(write, into));
     }
 

@@ -52,6 +52,20 @@ test('a file is dropped, plays, and is in the menu after a reload', async ({ pag
   await expect(mine).toBeVisible();
 });
 
+test('a second spelling of a zone runs, with a warning there and in the editor', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  const nodes = ['West', 'West', 'west'].map((zone, i) => ({ name: `N${i}`, zone }));
+  const text = JSON.stringify({ version: 1, config: { nodes }, until_ms: 1000 });
+  await drop(page, 'zones.json', Buffer.from(text));
+  const warning = 'config.nodes[2].zone: "west" differs from "West"';
+  await expect(page.getByRole('alert')).toContainText(warning);
+  await expect(ring.node('N2')).toBeVisible();
+  await write(page);
+  await expect(page.locator('.edf .warning')).toContainText(warning);
+});
+
 test('what is pasted plays; what is no text is refused by name', async ({ page }) => {
   const ring = await Playground.open(page);
   await page.evaluate((text) => {

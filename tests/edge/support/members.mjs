@@ -31,12 +31,13 @@ export class Member {
   /** Changes options for the next start. The client follows the node to a new port. */
   configure(changes) {
     this.options = { ...this.options, ...changes };
-    const { ring = RING, port, data, join, flags = [] } = this.options;
+    const { ring = RING, port, data, join, zone, flags = [] } = this.options;
     const [at, name] = [`127.0.0.1:${port}`, this.name];
     this.port = port;
     this.data = `${data}/${name}`;
     this.args = ['--ring', ring, '--name', name, '--listen', at, '--data', this.data, ...flags];
     if (join) this.args.push('--join', `127.0.0.1:${join}`);
+    if (zone) this.args.push('--zone', zone);
     this.client ??= new Client();
     this.client.url = `http://${at}/rings/${ring}`;
     return this;
@@ -51,14 +52,15 @@ export class Member {
   }
 }
 
-/** Members that are one ring and believe each other up. */
-export async function ringOf(t, names, { runtimes = {}, ...options } = {}) {
+/** Members that are one ring and believe each other up. They take turns through the `zones`. */
+export async function ringOf(t, names, { runtimes = {}, zones = [], ...options } = {}) {
   const data = folder(t);
   const timers = names.length === 1 ? NO_GRACE : undefined;
   const members = [];
   for (const name of names) {
     const join = members[0]?.port;
-    const member = new Member(t, name, { timers, ...options, port: await freePort(), data, join });
+    const own = { port: await freePort(), data, join, zone: zones[members.length % zones.length] };
+    const member = new Member(t, name, { timers, ...options, ...own });
     await member.start(runtimes[name]);
     members.push(member);
   }

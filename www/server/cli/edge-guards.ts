@@ -2,7 +2,10 @@
 
 import { readdirSync, statfsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { initSync, Peer } from '../../pkg/dynamo_peer.js';
+import { readModule } from '../adapters/node/modules.ts';
 import { stopBecause } from './ending.ts';
+import { BadFlag } from './flags.ts';
 
 export { writeWhole } from '../adapters/node/durable.ts';
 export { endWith, stopBecause } from './ending.ts';
@@ -11,6 +14,17 @@ export { ownFolder } from './own-folder.ts';
 
 /** Room for the largest value on several replicas. */
 const SPARE_BYTES = 8 << 20;
+
+/** Throws if a node would refuse these zones, of which there is one for each node. */
+export function checkZones(nodes: string[], zones: string[]): void {
+  initSync({ module: readModule('dynamo_peer') });
+  const options = { ring: 'check', secret: '0'.repeat(32), name: nodes[0], founder_zones: zones };
+  try {
+    Peer.withFounders(JSON.stringify(options), new Uint8Array(), nodes).free();
+  } catch (error) {
+    throw new BadFlag((error as Error).message.replace(/^zones?:/, '--zones:'));
+  }
+}
 
 /** Ends the process if the disk is full. workerd would only reset its objects, again and again. */
 export function checkSpace(host: string, folder: string): void {

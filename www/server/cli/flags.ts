@@ -20,6 +20,7 @@ export interface NodeFlags {
   kind: 'node';
   ring: string;
   name: string;
+  zone?: string;
   listen: Address;
   /** The seeds: each as it was typed, and its WebSocket URL. */
   join: { name: string; address: string }[];
@@ -53,6 +54,8 @@ export const usage = (
   --listen HOST:PORT   the address for HTTP and WebSockets (port 0 picks a free port)
   --join ADDRESS       a node to join through: HOST:PORT, or a URL (https, wss, http, ws).
                        May be repeated. Without it, the node founds a new ring
+  --zone ZONE          the node's data centre or machine. Each key's replicas are spread over
+                       the zones. All members have one, or none has. A restart needs no --zone
   --secret-file FILE   the file with the ring's secret, 32 hex digits (default: DYNAMO_SECRET).
                        Without either, a founding node generates one. Every node keeps a copy
                        in its data folder, and uses that if FILE is gone
@@ -80,6 +83,7 @@ const OPTIONS = {
   name: { type: 'string' },
   listen: { type: 'string' },
   join: { type: 'string', multiple: true },
+  zone: { type: 'string' },
   'secret-file': { type: 'string' },
   data: { type: 'string' },
   'store-mib': { type: 'string' },
@@ -101,6 +105,7 @@ const NODES_OWN = [
   'ring',
   'name',
   'join',
+  'zone',
   'data',
   'store-mib',
   'advertise',
@@ -139,7 +144,9 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   if (!RING.test(ring)) throw bad('ring', ring, '1 to 32 characters from a-z, 0-9 and -');
   const name = required('name', values.name, 'a name');
   if (!NAME.test(name)) throw bad('name', name, '1 to 16 letters, digits, _ and -');
-  const { data = `.dynamo/${ring}/${name}` } = values;
+  const { data = `.dynamo/${ring}/${name}`, zone } = values;
+  // The node checks the name, but takes an empty one for none.
+  if (zone === '') throw bad('zone', 'nothing', 'a name, such as West');
   const advertise = values.advertise === undefined ? undefined : advertised(values.advertise, ring);
   const join = (values.join ?? []).map((text) => ({
     name: text,
@@ -162,7 +169,7 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   }
   const allowsFaults = values['allow-faults'] ?? false;
   const storeMib = storeMibOf(values['store-mib'] ?? `${STORE_MIB_MAX}`);
-  const network = { listen, join, origins, advertise };
+  const network = { zone, listen, join, origins, advertise };
   return { kind: 'node', ring, name, ...network, secretFile, data, storeMib, config, allowsFaults };
 }
 

@@ -1,7 +1,7 @@
 /** Handles a node that founded a ring by mistake: its folder was lost, or `--join` was left out. */
 
 import type { RingStatus } from '../../shared/generated/api.ts';
-import type { PeerClass } from '../../shared/peer.ts';
+import type { Peer, PeerClass } from '../../shared/peer.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
 import { storedSecret } from './node-secret.ts';
 
@@ -31,6 +31,14 @@ export function isUnusedRing(
   peer.free();
   checkJoin(flags, status);
   return isSoleFounder(status) && status.keys === 0 && damagedAt === undefined;
+}
+
+/** Returns whether the node has only an empty ring of its own, which it founded in another zone. */
+export function isUnusedInOtherZone(peer: Peer, zone: string | undefined): boolean {
+  const status = peer.status();
+  const isUnused = isSoleFounder(status) && status.keys === 0;
+  const isOther = peer.statusDetails().zones[0]?.name !== zone;
+  return isUnused && isOther && peer.journalDamagedAt() === undefined;
 }
 
 /** Refuses `--join` if it would mix the data of two rings. */

@@ -30,7 +30,7 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
     const stranger = host.links.nodes().find((id) => status.members.every((one) => one.id !== id));
     if (stranger !== undefined && isSoleFounder(status)) host.join(stranger);
     strangerChecks = stranger === undefined ? 0 : strangerChecks + 1;
-    if (strangerChecks === STRANGER_CHECKS) {
+    if (strangerChecks === STRANGER_CHECKS && !status.zone_error) {
       log(
         'cannot join: a connected node is in a ring that was founded separately, and rings do ' +
           'not merge. Copy the data with `ring export` and `ring import`, then join with an ' +
@@ -48,6 +48,8 @@ function stallOf(status: Status, isConnected: boolean): string | null {
     const waiting = waitingForDown(status);
     return waiting && `transfers are ${waiting}`;
   }
+  // The host has logged this.
+  if (status.zone_error) return null;
   const seeds = status.waiting_for.join(' or ');
   if (status.join_error && !isConnected)
     return `cannot join through ${seeds}: ${status.join_error}`;

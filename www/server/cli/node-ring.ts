@@ -16,10 +16,10 @@ import { ringApi } from '../http/routes/api.ts';
 import type { RingNode } from '../http/service.ts';
 import { stopBecause } from './ending.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
-import { checkJoin, isSoleFounder, isUnusedRing } from './founder.ts';
+import { checkJoin, isSoleFounder, isUnusedInOtherZone, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
-import { copySecret, nodeSecret, secretAdvice } from './node-secret.ts';
+import { copySecret, displacesCopy, nodeSecret, secretAdvice } from './node-secret.ts';
 import { ownFolder } from './own-folder.ts';
 import { curlLine, userShell } from './shell.mjs';
 import { stopOnSignals } from './signals.ts';
@@ -33,7 +33,7 @@ const CHECK_MS = 1_000;
 const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
-  const { ring, name, data, allowsFaults } = flags;
+  const { ring, name, zone, data, allowsFaults } = flags;
   const {
     grace_ms,
     stall_ms,
@@ -72,9 +72,9 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
   const found = flags.join.length === 0;
   let config: object = { ...flags.config, ...timers };
-  const kept = { kept_mib_max: flags.storeMib };
+  const own = { ring, secret, name, zone, address, kept_mib_max: flags.storeMib };
   const options = (mayFound: boolean) =>
-    JSON.stringify({ ring, secret, name, address, found: found && mayFound, config, ...kept });
+    JSON.stringify({ ...own, found: found && mayFound, config });
   host = await PeerHost.start({
     ring,
     secret,
@@ -107,7 +107,10 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     },
     log: (line) => console.error(`${name}: ${line}`),
   });
-  hasWrittenSecret ||= copySecret(flags, secret);
+  let isCopyDue = displacesCopy(flags, secret);
+  if (!isCopyDue) hasWrittenSecret ||= copySecret(flags, secret);
+  replaceCopy();
+  setInterval(replaceCopy, CHECK_MS).unref();
   // A founder that has just generated its secret cannot belong to another ring.
   const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
   served =
@@ -120,10 +123,13 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   stopOnSignals(() => void end(0));
   tell(flags, at, address, file);
 
-  /** A joining node discards an unused ring that has another secret or other settings. */
+  /** A joining node discards an unused ring that has another secret, zone or settings. */
   function open(bytes: Uint8Array, options: string) {
     try {
-      return made(Peer, options, bytes);
+      const peer = made(Peer, options, bytes);
+      if (found || !isUnusedInOtherZone(peer, zone)) return peer;
+      peer.free();
+      return made(Peer, options, new Uint8Array());
     } catch (error) {
       if (!found && isUnusedRing(Peer, flags, secret, bytes)) {
         return made(Peer, options, new Uint8Array());
@@ -131,6 +137,14 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       const advice = secretAdvice(flags, secret);
       throw advice ? new BadFlag(`${(error as Error).message}\n${advice}`) : error;
     }
+  }
+
+  /** An empty journal accepts any secret, so only other members or stored keys prove this one. */
+  function replaceCopy(): void {
+    if (!isCopyDue || !host?.isRunning()) return;
+    const { members, keys } = host.operator.status();
+    isCopyDue = members.length <= 1 && keys === 0;
+    if (!isCopyDue) copySecret(flags, secret);
   }
 
   async function end(status: number): Promise<void> {
@@ -143,6 +157,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       console.error(`✕ ${name} has stopped before its disk completed the last write`);
       process.exit(1);
     }, 2 * FINISH_MS);
+    replaceCopy();
     const isBlank = isNew && host?.isRunning() && !host.isMember() && !host.hasLeft();
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.

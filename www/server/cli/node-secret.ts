@@ -62,6 +62,16 @@ export function copySecret({ name, data, secretFile }: NodeFlags, secret: string
   }
 }
 
+/** Returns whether `copySecret` would replace another secret in the node's folder. */
+export function displacesCopy({ data, secretFile }: NodeFlags, secret: string): boolean {
+  try {
+    return secretFile !== undefined && ![undefined, secret].includes(storedText(data));
+  } catch {
+    // `copySecret` reports a file that cannot be read.
+    return false;
+  }
+}
+
 /** Returns advice for a journal that did not open, if `--secret-file` differs from the copy. */
 export function secretAdvice({ data, secretFile }: NodeFlags, secret: string): string | undefined {
   if (!secretFile || [undefined, secret].includes(storedText(data))) return undefined;

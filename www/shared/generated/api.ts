@@ -1590,6 +1590,15 @@ export interface RingCheck {
      * The members, and the removed nodes that still store data.
      */
     nodes: NodeCheck[];
+    /**
+     * Empty in a ring without zones.
+     */
+    zones: ZoneStatus[];
+    /**
+     * Whether every key would survive the loss of any one zone. Null without zones, or if the
+     * replicas are spread well but the ring is not healthy, so that some may lack a write.
+     */
+    survives_zone_loss: boolean | null;
 }
 
 export interface RingHealth {
@@ -1814,6 +1823,7 @@ export interface RunSettings {
     service_ms: number;
     queue_max: number;
     load_shedding: boolean;
+    balance_zones: boolean;
 }
 
 /**
@@ -2072,6 +2082,14 @@ export interface StatusDetails {
      * Whether the node refuses requests because of those conflicts.
      */
     is_cut_off: boolean;
+    /**
+     * Empty in a ring without zones.
+     */
+    zones: ZoneStatus[];
+    /**
+     * Why the ring refuses or ignores the zone that this node was started with.
+     */
+    zone_error: string | null;
 }
 
 export interface StoredHint {
@@ -2489,3 +2507,32 @@ export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unkno
  * Why replicas did not store a write.
  */
 export type WriteRefusal = { kind: "full-disks"; nodes: string[] } | { kind: "refused-key"; key: Bytes; nodes: string[] };
+
+export interface ZoneStatus {
+    name: string;
+    /**
+     * The names of its members, sorted.
+     */
+    members: string[];
+    /**
+     * The partitions that each of its nodes replicates, if the ring is as even as it can be.
+     */
+    partitions_per_node: number;
+    /**
+     * Whether that is over 1.5 times as many as in another zone, because it has few nodes.
+     */
+    is_overloaded: boolean;
+    /**
+     * The partitions that have no replica in another zone.
+     */
+    sole_partitions: number;
+    /**
+     * The fewest replicas that any partition has in other zones.
+     */
+    replicas_elsewhere: number;
+    /**
+     * An earlier zone whose name differs only in case, spacing or Unicode form. Concurrent
+     * joins can create one.
+     */
+    resembles: string | null;
+}

@@ -228,6 +228,11 @@ export interface ConfigForm {
    * timeout has passed. It has no effect without `service_ms`. Default: false.
    */
   load_shedding?: boolean | null;
+  /**
+   * Whether tokens move until the load is as even as the zones' sizes allow, as in real
+   * rings. It applies to strategy 3 with equal weights. Default: false.
+   */
+  balance_zones?: boolean | null;
 }
 export interface NodeForm {
   /**

@@ -6,10 +6,12 @@
 import { REDIAL_MS_MAX, type Target } from '../links/dialler.ts';
 import { checkObserverHello } from '../links/envelope.ts';
 import { type Connect, type LinkOwner, Links } from '../links/links.ts';
+import { withZoneAdvice } from '../links/rejection.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
 import { isTrap } from '../trap.ts';
+import { type NodeZones, zonesOfNodes } from '../zones.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
 import { OutageLog } from './outages.ts';
@@ -45,6 +47,7 @@ export interface HostOptions extends AgentOptions {
   seed?: number;
   /** The members that an earlier host of this node knew, in case all have lost their disks. */
   formerMembers?: string[];
+  formerZones?: NodeZones;
   /** In a class, no node can be removed against its will, and a participant removes only itself. */
   classRole?: 'presenter' | 'participant';
   /** The faults that were in effect when an earlier host of this node ended. */
@@ -90,6 +93,7 @@ export class PeerHost {
   #isJoining = false;
   /** The members when the node was last killed. They outlast the loss of its disk. */
   #formerMembers: string[];
+  #formerZones: NodeZones | undefined;
   #mayFound = true;
   #isStopped = false;
   /** The end of the restart that is in progress. */
@@ -102,6 +106,7 @@ export class PeerHost {
     this.#options = options;
     this.ring = options.ring;
     this.#formerMembers = options.formerMembers ?? [];
+    this.#formerZones = options.formerZones;
     this.#refusals = new Refusals(options.log);
     this.operator = new Operator({
       call: (work) => this.#call(work),
@@ -153,7 +158,10 @@ export class PeerHost {
   }
 
   /** Whoever is at an address that this node has dialled does not accept it. */
-  #onRejected(address: string, reason: string, isConflict = false): void {
+  #onRejected(address: string, given: string, isConflict = false, lacksZones = false): void {
+    // A node that has lost its disk learns here that its next hello must claim zones.
+    if (isConflict && this.#call((peer) => peer.expectZones(lacksZones)) && lacksZones) return;
+    const reason = isConflict && this.#peer?.claimsZones() ? withZoneAdvice(given) : given;
     this.#lastRejection = { reason, until: Date.now() + REFUSAL_MS };
     const member = this.#dials?.find((dial) => dial.address === address);
     if (member && isConflict) this.#call((peer) => peer.onConflict(member.node, reason));
@@ -216,6 +224,13 @@ export class PeerHost {
     return names.length > 0 ? names : this.#formerMembers;
   }
 
+  /** Returns their zones. */
+  memberZones(): NodeZones | undefined {
+    const { zones = [] } = this.#peer?.statusDetails() ?? {};
+    const pairs = zones.flatMap(({ name, members }) => members.map((one) => [one, name] as const));
+    return pairs.length > 0 ? new Map(pairs) : this.#formerZones;
+  }
+
   /** Asks a connected node to add this one to its ring. */
   join(seed: number): void {
     this.#driver?.join(seed);
@@ -264,7 +279,7 @@ export class PeerHost {
   async #kill(): Promise<void> {
     await this.#restarting;
     if (this.#peer) this.#mayFound &&= this.#peer.status().members.length <= 1;
-    this.#formerMembers = this.memberNames();
+    [this.#formerMembers, this.#formerZones] = [this.memberNames(), this.memberZones()];
     const stopped = this.#driver?.stop();
     this.#discard('the node was killed');
     await stopped;
@@ -319,7 +334,10 @@ export class PeerHost {
     const damagedAt = peer.journalDamagedAt();
     if (damagedAt !== undefined) await this.#tellDamage(damagedAt, bytes.length);
     this.n = peer.status().n;
-    peer.setFormerMembers(this.#formerMembers);
+    peer.setFormerMembers(
+      this.#formerMembers,
+      zonesOfNodes(this.#formerMembers, this.#formerZones),
+    );
     if (this.#options.classRole) peer.resistRemoval();
     return peer;
   }
@@ -354,6 +372,7 @@ export class PeerHost {
         this.operator.collect(peer);
         this.#refusals.update(peer);
         outages?.update(peer);
+        this.#tellOnce(peer.zoneError());
       },
       stallMs,
       onStall: () => {
@@ -444,6 +463,7 @@ export class PeerHost {
     // The node gives the same list until there is another.
     if (dials === this.#dials) return;
     this.#dials = dials;
+    for (const node of Array.from(this.#living().takeUnzonedLinks())) this.links.disconnect(node);
     this.links.want([...this.#options.targets, ...dials]);
   }
 
@@ -454,8 +474,8 @@ export class PeerHost {
     this.#restartSoon();
   }
 
-  #tellOnce(line: string): void {
-    if (this.#told.has(line) || this.#told.size >= TOLD_MAX) return;
+  #tellOnce(line: string | undefined): void {
+    if (!line || this.#told.has(line) || this.#told.size >= TOLD_MAX) return;
     this.#told.add(line);
     this.#options.log(line);
   }

@@ -58,6 +58,10 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     durable: vi.fn(),
     free: vi.fn(),
     setFormerMembers: vi.fn(),
+    zoneError: vi.fn(),
+    claimsZones: vi.fn(),
+    expectZones: vi.fn(),
+    takeUnzonedLinks: vi.fn((): number[] => []),
     resistRemoval: vi.fn(),
     ...methods,
   };
@@ -245,6 +249,16 @@ test('each refusal is logged once, and no more than a hundred of them', async ()
   ]);
 });
 
+test('a link without zones is closed once the ring turns out to have them', async () => {
+  const { host, peer, idle, link } = await started({ membership: 'joining' });
+  for (const node of [2, 3]) link(node);
+  peer.takeUnzonedLinks.mockReturnValueOnce([2]);
+  // A new list stands for a new view.
+  peer.pump.mockReturnValue({ ...idle, dials: [] });
+  await pass(0);
+  expect(host.links.nodes()).toEqual([3]);
+});
+
 test('a node that has not joined names its seeds', async () => {
   const targets = ['B', 'C'].map((name) => ({ name, address: name }));
   const waitingFor = async (membership: string, options: object) =>
@@ -292,7 +306,10 @@ test.each([
   const { host, peer, make, command } = await started({ members });
   for (const kind of ['lose-disk', 'restart']) await command('fault', { kind });
   expect([host.isRunning(), make.mock.lastCall?.at(1)]).toEqual([true, mayFound]);
-  expect(peer.setFormerMembers).toHaveBeenLastCalledWith(names);
+  expect(peer.setFormerMembers).toHaveBeenLastCalledWith(
+    names,
+    names.map(() => ''),
+  );
 });
 
 test.each(['kill', 'stop'])('a %s while the node restarts leaves it down', async (how) => {

@@ -10,7 +10,7 @@ import { isEnvelope, isObserverHello, welcome } from './envelope.ts';
 import { answerOf, isOfLife, isOlder, isQuestion, lifeIn, QUESTION } from './life.ts';
 import { CLOSE, Link, PACKET_BYTES_MAX, type Wire } from './link.ts';
 import { type Partition, separates } from './partition.ts';
-import { encodeRejection, isConflict, throwIfRejection } from './rejection.ts';
+import { encodeRejection, isConflict, lacksZones, throwIfRejection } from './rejection.ts';
 
 /** The node that the links belong to. */
 export interface LinkOwner {
@@ -31,7 +31,7 @@ export interface LinkOwner {
   /** There is a new link to `node`. */
   linked(node: number): void;
   /** Whoever is at an address that was dialled does not belong to this ring. */
-  alien(address: string, why: string, isConflict?: boolean): void;
+  alien(address: string, why: string, isConflict?: boolean, lacksZones?: boolean): void;
   /** Another process has this node's name, and was here first. */
   taken(): void;
 }
@@ -236,6 +236,12 @@ export class Links {
     return this.#linkTo(node)?.wire.isChannel ?? false;
   }
 
+  /** Closes the links to a node, so that it must pass another handshake. */
+  disconnect(node: number): void {
+    const links = [...this.#all].filter(({ claim }) => claim === node);
+    for (const link of links) this.#drop(link, CLOSE.later, 'connect again');
+  }
+
   /** Closes all links permanently. Later calls of `want` and `add` open none. */
   close(): void {
     this.#isClosed = true;
@@ -283,7 +289,8 @@ export class Links {
       const error = thrown as Error;
       const { name, message } = error;
       if (name !== ONESELF) {
-        if (link.target) this.#owner.alien(link.target.address, message, isConflict(error));
+        const { address } = link.target ?? {};
+        if (address) this.#owner.alien(address, message, isConflict(error), lacksZones(error));
         else link.wire.send(encodeRejection(error));
         this.#refuse(link, CLOSE.refused, message);
         return;

@@ -4,6 +4,7 @@ import { encodeRejection, throwIfRejection } from './rejection';
 test.each([
   ['OtherSettings', 'any words', 'Conflict'],
   ['OtherRelease', 'any words', 'Conflict'],
+  ['RingHasZones', 'any words', 'RingHasZones'],
   ['Error', 'the secret does not match', 'Error'],
   // As release 0.6.0 sends it.
   ['Error', 'the settings differ: w is 2 on A, but 3 on E', 'Conflict'],

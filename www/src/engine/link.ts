@@ -11,6 +11,8 @@ export interface RingLink {
   via: string;
   /** Whom this tab must be; empty when it may be anybody who does not live yet. */
   as: string;
+  /** The zone in which this tab's node founds or joins the ring. */
+  zone?: string;
   /** It founds the ring, although there is an address: that of what only passes packets on. */
   founds?: boolean;
   /** What to do without although the browser has it: `locks`, `opfs`. For tests. */
@@ -39,7 +41,8 @@ export function readLink(fragment: string): RingLink | null {
   }
   const without = (fields.get('without') ?? '').split(',').filter(Boolean);
   const founds = fields.has('founds') && { founds: true };
-  return { ring, secret: secret.toLowerCase(), via, as, without, ...founds };
+  const zone = fields.get('zone');
+  return { ring, secret: secret.toLowerCase(), via, as, without, ...founds, ...(zone && { zone }) };
 }
 
 /** What one hands on: the ring, never who oneself is. */

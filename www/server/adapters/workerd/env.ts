@@ -1,6 +1,7 @@
 /** A deployment's variables and Durable Object bindings. */
 
 import { secretError } from '../../../shared/secret.ts';
+import { inTurns, type NodeZones } from '../../../shared/zones.ts';
 import { Refusal } from '../../http/answer.ts';
 import { SAME_ORIGIN } from '../../http/origins.ts';
 
@@ -15,6 +16,8 @@ export interface Env {
   RING: string;
   /** Its nodes here, with commas between them. The first founds the ring. */
   NODES: string;
+  /** Zones with commas between them, through which the nodes take turns. */
+  ZONES?: string;
   /** Where the deployment is reached, `https://…`. Without it, nodes elsewhere do not dial it. */
   ADDRESS?: string;
   /** Pages that may speak to the deployment, with commas between them. */
@@ -69,6 +72,7 @@ export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
 export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
 export const allowsFaults = (env: Env): boolean => String(env.ALLOW_FAULTS) === 'true';
 export const nodes = (env: Env): string[] => listed(env.NODES);
+export const zones = (env: Env): NodeZones => inTurns(nodes(env), listed(env.ZONES));
 export const awakeMs = (env: Env): number => Number(env.AWAKE_MS) || AWAKE_MS;
 export const runMs = (env: Env): number => Number(env.RUN_MS) || RUN_MS;
 export const alarmMs = (env: Env): number => Number(env.ALARM_MS) || ALARM_MS;

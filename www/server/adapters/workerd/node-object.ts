@@ -13,6 +13,7 @@ import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { PeerOptions } from '../../../shared/peer.ts';
 import { settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
+import { zonesOfNodes } from '../../../shared/zones.ts';
 import { answered, hasSecret, notYet, Refusal } from '../../http/answer.ts';
 import { withGracePeriod } from '../../http/grace-period.ts';
 import { checkOrigin } from '../../http/origins.ts';
@@ -34,6 +35,7 @@ import {
   secret,
   socketPath,
   storeMib,
+  zones,
 } from './env.ts';
 import { firstFinding, PING_PATH, toFirstWorking } from './failover.ts';
 import { Handshakes } from './handshake.ts';
@@ -300,6 +302,8 @@ export class NodeObject extends DurableObject<Env> {
       address: env.ADDRESS ? addressOf(env, name) : undefined,
       config: JSON.parse(env.CONFIG || '{}'),
       kept_mib_max: storeMib(env),
+      zone: zones(env).get(name),
+      founder_zones: zonesOfNodes(nodes(env), zones(env)),
     };
   }
 

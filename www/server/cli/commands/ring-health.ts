@@ -16,6 +16,7 @@ import { Progress } from '../ring/progress.ts';
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
 
 Checks whether every key has its N replicas, and shows what is outstanding at each node.
+In a ring with zones, it also says whether every key would survive the loss of any one.
 
   --wait SECONDS       check again until the ring is healthy, for at most this long
   --json               print JSON instead of a table

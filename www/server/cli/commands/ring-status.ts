@@ -10,10 +10,11 @@ import { count } from '../ring/progress.ts';
 import { refusedKeyLines } from '../ring/refused-keys.ts';
 import { table } from '../ring/table.ts';
 import { waitingForDown } from '../ring/waiting.ts';
+import { withZones, zonesLine, zoneWarnings } from '../ring/zones.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
 
-Shows the settings and members of a ring, as one node sees them.
+Shows the settings, members and zones of a ring, as one node sees them.
 
   --json               print JSON instead of a table
 ${CONNECTION_USAGE}`;
@@ -28,6 +29,7 @@ export async function main(args: string[]): Promise<void> {
 
 function report(status: Status): string {
   const { ring, node, n, r, w, keys, hints, problem, conflicts = [], full_nodes = [] } = status;
+  const { zones = [], zone_error } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
   const rows = members.map((one) => [
     one.name,
@@ -38,8 +40,9 @@ function report(status: Status): string {
   const lines = [
     `Ring ${ring} (N = ${n}, R = ${r}, W = ${w}), as node ${node} sees it`,
     settingsOf(status),
+    ...(zones.length > 0 ? [zonesLine(zones)] : []),
     '',
-    ...table([['NODE', 'STATE', 'PARTITIONS', 'ADDRESS'], ...rows]),
+    ...table(withZones([['NODE', 'STATE', 'PARTITIONS', 'ADDRESS'], ...rows], zones)),
     '',
     `${node} stores ${count(keys, 'key')} and ${count(hints, 'hinted replica')}.`,
   ];
@@ -50,6 +53,8 @@ function report(status: Status): string {
   const waiting = waitingForDown(status);
   if (waiting) lines.push(`Transfers are ${waiting}.`);
   if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
+  lines.push(...zoneWarnings(zones));
+  if (zone_error && !problem?.includes(zone_error)) lines.push(`Warning: ${zone_error}.`);
   if (status.journal_damage) lines.push(damageLine(node, status.journal_damage));
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
   if (full_nodes.length > 0)

@@ -34,6 +34,7 @@ export function main(args: string[]): void {
   const file = oneFile('run', positionals);
   simulate(values['max-memory'], () => {
     const run = new Run(readInput(file));
+    for (const warning of run.warnings()) say(`Warning: ${warning}.`);
     const report = progressReporter();
     while (!run.play(SLICE_EVENTS)) report(() => run.progress());
     const result = values.json ? run.jsonLine() : run.text();

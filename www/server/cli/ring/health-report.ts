@@ -6,6 +6,7 @@ import { fullText } from '../../../shared/refusal-text.ts';
 import { damageLine } from './damage.ts';
 import { count } from './progress.ts';
 import { table } from './table.ts';
+import { survivalLine, withZones, zoneWarnings } from './zones.ts';
 
 export type Health = RingCheck & { ring: string; full_causes?: FullNode[] };
 
@@ -37,7 +38,7 @@ function keysLine({ keys, n, members, is_exact }: Health): string {
 }
 
 function remarks(health: Health): string[] {
-  const { outstanding, offline_partitions, n, status, nodes } = health;
+  const { outstanding, offline_partitions, n, status, nodes, zones = [] } = health;
   const incompatible = nodes.flatMap((node) => (node.is_incompatible ? node.name : []));
   const down = outstanding.down.filter((name) => !incompatible.includes(name));
   const { full, refused, moving, missing_members } = outstanding;
@@ -60,12 +61,14 @@ function remarks(health: Health): string[] {
     stuck(need_handoff, 'Hinted handoff'),
     stuck(need_anti_entropy, 'Anti-entropy'),
     moving > 0 && `Rebalancing: ${count(moving, 'partition')} still to move.`,
+    zones.length > 0 && survivalLine(health),
+    ...zoneWarnings(zones),
     status === 'healthy' && 'A write that was lost from all its replicas cannot be detected.',
   ]);
 }
 
 export function report(health: Health): string {
-  const { ring, status, problem, nodes } = health;
+  const { ring, status, problem, nodes, zones = [] } = health;
   const rows = nodes.map((node) => [
     node.name,
     node.membership === 'member' ? node.state : `${node.state}, ${node.membership}`,
@@ -79,7 +82,7 @@ export function report(health: Health): string {
       : `Ring ${ring} is ${status}.`,
     keysLine(health),
     '',
-    ...table([['NODE', 'STATE', 'KEYS', 'OUTSTANDING'], ...rows]),
+    ...table(withZones([['NODE', 'STATE', 'KEYS', 'OUTSTANDING'], ...rows], zones)),
     ...(notes.length > 0 ? ['', ...notes] : []),
   ].join('\n');
 }

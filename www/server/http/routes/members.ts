@@ -1,6 +1,6 @@
 /** Lists the members of the ring, and removes one. */
 
-import type { FullNode, MemberStatus } from '../../../shared/generated/api.ts';
+import type { FullNode, MemberStatus, ZoneStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
 import { json, Refusal } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
@@ -46,6 +46,19 @@ export const FULL_CAUSES = {
   } satisfies Record<keyof FullNode, unknown>),
 };
 
+export const ZONES = {
+  type: 'array',
+  items: object({
+    name: 'string',
+    members: NAMES,
+    partitions_per_node: 'integer',
+    is_overloaded: 'boolean',
+    sole_partitions: 'integer',
+    replicas_elsewhere: 'integer',
+    resembles: TEXT_OR_NULL,
+  } satisfies Record<keyof ZoneStatus, unknown>),
+};
+
 const STATUS = {
   ring: 'string',
   node: 'string',
@@ -68,6 +81,8 @@ const STATUS = {
   is_cut_off: 'boolean',
   conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
   members: { type: 'array', items: MEMBER },
+  zones: ZONES,
+  zone_error: TEXT_OR_NULL,
   reachable_replicas: 'integer',
   moving_partitions: 'integer',
   waiting_for: NAMES,

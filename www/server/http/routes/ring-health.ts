@@ -4,7 +4,7 @@ import { json } from '../answer.ts';
 import { asJson, NODE_ERRORS, object, RING } from '../openapi.ts';
 import type { Route } from '../route.ts';
 import type { RingService } from '../service.ts';
-import { FULL_CAUSES, JOURNAL_DAMAGE } from './members.ts';
+import { FULL_CAUSES, JOURNAL_DAMAGE, ZONES } from './members.ts';
 
 const NAMES = { type: 'array', items: { type: 'string' } };
 const PROBLEM = { type: ['string', 'null'] };
@@ -40,6 +40,8 @@ const content = asJson(
       ...integers('suspicious', 'stale_views', 'moving'),
     }),
     nodes: { type: 'array', items: NODE },
+    zones: ZONES,
+    survives_zone_loss: { type: ['boolean', 'null'] },
     full_causes: FULL_CAUSES,
   }),
 );

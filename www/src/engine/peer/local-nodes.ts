@@ -2,6 +2,7 @@
 
 import type { RingSettings } from '../../../shared/generated/api';
 import { areSame } from '../../../shared/ring-settings';
+import { inTurns, type NodeZones } from '../../../shared/zones';
 import type { RingLink } from '../link';
 import {
   CLAIM_LOST,
@@ -18,19 +19,22 @@ import { letters } from './names';
 import { NodeWorker } from './node-worker';
 import { RingStore } from './ring-store';
 import { Supervisor } from './supervisor';
+import { ZoneStore } from './zone-store';
 
 export interface LocalEvents {
   changed(): void;
   warn(text: string): void;
 }
 
-type Joining = Pick<NodeOptions, 'seed' | 'seedAddress' | 'config'>;
+type Joining = Pick<NodeOptions, 'seed' | 'seedAddress' | 'config' | 'zone'>;
 
 interface LocalNode {
   supervisor: Supervisor;
   release(): void;
   /** The ring's settings, as far as they were known when the node started. */
   settings: RingSettings | undefined;
+  /** The zone with which it started. */
+  zone: string | undefined;
 }
 
 export class LocalNodes {
@@ -45,15 +49,18 @@ export class LocalNodes {
   /** After the first listing, it also names the store of the journals. */
   #link: RingLink;
   readonly #store: RingStore;
+  readonly #zones: ZoneStore;
   readonly #events: LocalEvents;
   readonly #locks: Locks;
   readonly #nodes = new Map<string, LocalNode>();
+  readonly #assigning = new Map<string, string>();
   #isStopped = false;
 
   /** `hasRun` tells whether a node of the ring is known to have run in this browser. */
   constructor(link: RingLink, events: LocalEvents, hasRun = false) {
     this.#link = link;
     this.#store = new RingStore(link, hasRun);
+    this.#zones = new ZoneStore(link.ring);
     this.#events = events;
     this.#locks = locksFor(link);
   }
@@ -66,8 +73,20 @@ export class LocalNodes {
     return this.#nodes.get(name)?.supervisor;
   }
 
-  /** Founds a new ring with these nodes. */
-  async found(founders: string[]): Promise<void> {
+  /** The zones with which this tab's nodes were started, or are being restarted. */
+  get zones(): NodeZones {
+    const running = [...this.#nodes].map(([name, { zone = '' }]) => [name, zone] as const);
+    return new Map([...running, ...this.#assigning]);
+  }
+
+  /** Stores the zones of this browser's members. The ring may refuse that of a joining node. */
+  keepZones(members: NodeZones): void {
+    this.#zones.write([...members].filter(([name]) => this.journals.includes(name)));
+  }
+
+  /** Founds a new ring with these nodes, which take turns through the `zones`, if there are any. */
+  async found(founders: string[], zones: readonly string[] = []): Promise<void> {
+    this.#zones.write(inTurns(founders, zones));
     await this.list();
     const start = async (name: string) => {
       const identity = await claimNode(this.#link.ring, name, this.#locks, true);
@@ -91,7 +110,7 @@ export class LocalNodes {
       const identity = await identify(link, prefer, this.#locks, this.journals);
       const isAlone =
         !link.via && !hasOtherStore && this.journals.every((n) => n === identity.name);
-      await this.#start(identity, { founds: link.founds || isAlone });
+      await this.#start(identity, { founds: link.founds || isAlone, zone: link.zone });
       return identity.name;
     });
   }
@@ -118,7 +137,14 @@ export class LocalNodes {
     const [{ settings }, node] = [this, this.#nodes.get(name)];
     if (!settings || !node || (node.settings && areSame(node.settings, settings))) return undefined;
     this.#stop(name);
-    return this.#restart([name], [name]);
+    return this.#restart([name], [name], node.zone);
+  }
+
+  /** Restarts a node that has no zone, so that it can join in this one. */
+  assignZone(name: string, zone: string): Promise<void> {
+    this.#assigning.set(name, zone);
+    this.#stop(name);
+    return this.#restart([name], [name], zone).finally(() => this.#assigning.delete(name));
   }
 
   /** Whether any tab of this browser holds the node, including this one. */
@@ -140,6 +166,7 @@ export class LocalNodes {
     this.#stop(name);
     this.lost.delete(name);
     this.journals = this.journals.filter((other) => other !== name);
+    this.#zones.write([[name, '']]);
     await this.#store.remove([name]);
   }
 
@@ -156,10 +183,14 @@ export class LocalNodes {
   }
 
   /** Starts those of these nodes that no tab holds. It waits for the locks of `former` ones. */
-  async #restart(names: readonly string[], former: readonly string[]): Promise<void> {
+  async #restart(
+    names: readonly string[],
+    former: readonly string[],
+    zone?: string,
+  ): Promise<void> {
     const start = async (name: string) => {
       const identity = await claimNode(this.#link.ring, name, this.#locks, former.includes(name));
-      if (identity) await this.#start(identity, {});
+      if (identity) await this.#start(identity, { zone });
     };
     const warn = (name: string) => (error: Error) => this.#failed(name, error.message);
     await Promise.all(names.map((name) => start(name).catch(warn(name))));
@@ -170,14 +201,16 @@ export class LocalNodes {
     // Without a server, all members have their journals here, even if all of those are empty.
     const isWhole = !this.#link.via && this.journals.length > 1;
     const formerMembers = isWhole ? [...this.journals] : undefined;
+    const zones = this.#zones.read();
+    const zone = options.zone ?? zones.get(name);
     const supervisor = new Supervisor(
-      { config: this.settings, ...options, formerMembers, link: this.#link, name },
+      { config: this.settings, ...options, formerMembers, zone, zones, link: this.#link, name },
       {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),
       },
     );
-    this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings });
+    this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings, zone });
     const wasLost = this.lost.delete(name);
     this.#store.keep();
     const isCurrent = (): boolean => this.supervisor(name) === supervisor;

@@ -2,6 +2,7 @@
 
 import type { RingSettings } from '../../../shared/generated/api';
 import type { FaultState } from '../../../shared/observer/faults';
+import type { NodeZones } from '../../../shared/zones';
 import type { RingLink } from '../link';
 import type { PeerState } from '../types';
 
@@ -23,6 +24,10 @@ export interface NodeOptions {
   faults?: FaultState;
   /** The ring's members, with which the node founds it again if all have lost their disks. */
   formerMembers?: string[];
+  /** The zone in which the node founds or joins the ring. */
+  zone?: string;
+  /** The zones of the founders, or of the former members. */
+  zones?: NodeZones;
 }
 
 export type StoreKind = 'opfs' | 'indexeddb';
@@ -59,7 +64,7 @@ export type WorkerCall = {
 }[keyof WorkerCalls];
 
 export type WorkerEvent =
-  | { event: 'faults'; state: FaultState; members: string[] }
+  | { event: 'faults'; state: FaultState; members: string[]; zones?: NodeZones }
   | { event: 'log'; line: string }
   /** The node cannot go on, and its worker has to be terminated. */
   | { event: 'fatal'; reason: string };

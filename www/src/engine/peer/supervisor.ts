@@ -7,6 +7,7 @@ import { checkObserverHello } from '../../../shared/links/envelope';
 import { Links, NO_NODE } from '../../../shared/links/links';
 import { Agent } from '../../../shared/observer/agent';
 import { type FaultState, Faults } from '../../../shared/observer/faults';
+import type { NodeZones } from '../../../shared/zones';
 import type { PeerState } from '../types';
 import { Channels } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
@@ -64,7 +65,7 @@ export class Supervisor {
     else if (event.state.killed) {
       this.#worker?.terminate();
       this.#worker = null;
-      this.#standIn(event.state, event.members);
+      this.#standIn(event.state, event.members, event.zones);
     }
   };
 
@@ -74,8 +75,8 @@ export class Supervisor {
     this.#events.failed(reason);
   }
 
-  #standIn(killed: FaultState, formerMembers: string[]): void {
-    const { link, name, config } = this.#options;
+  #standIn(killed: FaultState, formerMembers: string[], zones?: NodeZones): void {
+    const { link, name, zone, config } = this.#options;
     const id = this.started?.id ?? 0;
     let state = killed;
     const faults: Faults = new Faults(
@@ -87,7 +88,8 @@ export class Supervisor {
           setTimeout(() => {
             if (faults.isKilled || this.#stopStandingIn !== stop) return;
             stop();
-            const restarted = this.#spawn({ link, name, config, faults: state, formerMembers });
+            const former = { formerMembers, zones };
+            const restarted = this.#spawn({ link, name, zone, config, faults: state, ...former });
             restarted.catch((error: Error) => this.#fail(error.message));
           });
         },

@@ -4,6 +4,7 @@ import { Peer } from '../../../pkg/dynamo_peer.js';
 import { type HostOptions, PeerHost } from '../../../shared/host/peerhost';
 import type { FaultState } from '../../../shared/observer/faults';
 import type { PeerClass, PeerOptions } from '../../../shared/peer';
+import { zonesOfNodes } from '../../../shared/zones';
 import { classCodeOf } from '../link';
 import type { PeerState } from '../types';
 import { Channels } from './channels';
@@ -45,6 +46,8 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     config,
     faults,
     formerMembers,
+    zone,
+    zones,
   } = options;
   const { ring, secret, via } = link;
   const { send, ...platform } = scope;
@@ -56,13 +59,17 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     config: isClass ? { ...config, ...CLASS_TIMEOUTS } : config,
     found: founds,
     kept_mib_max: KEPT_MIB_MAX,
+    zone,
+    founder_zones: zonesOfNodes(founders, zones),
   };
   let peer: Peer | null = null;
   let faultTimer: ReturnType<typeof setTimeout> | undefined;
   // Waits until the fault is fully applied and acknowledged, because the page may then terminate.
   const reportFaults = (state: FaultState): void => {
     clearTimeout(faultTimer);
-    faultTimer = setTimeout(() => send({ event: 'faults', state, members: host.memberNames() }));
+    faultTimer = setTimeout(() =>
+      send({ event: 'faults', state, members: host.memberNames(), zones: host.memberZones() }),
+    );
   };
   const host: PeerHost = await PeerHost.start({
     ...platform,
@@ -72,6 +79,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     seed,
     faults,
     formerMembers,
+    formerZones: zones,
     classRole: isClass ? (link.founds ? 'presenter' : 'participant') : undefined,
     runtime: 'worker',
     allowsFaults: false,

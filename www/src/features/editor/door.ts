@@ -97,6 +97,7 @@ export class Door {
     const layout = scenario.guide && ui.chosenLayout;
     const subject = subjectOfOwn(scenario);
     await ui.go({ subject, layout, load: () => begin(this.#app, scenario, subject) });
+    if (told.warnings[0]) ui.say(`Warning: ${told.warnings[0]}.`);
   }
 
   /** Opens the editor on a stored draft, or else on the run's text. Returns the draft's id. */

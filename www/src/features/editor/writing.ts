@@ -41,6 +41,7 @@ export class Writing {
   #removeStyles: () => void;
   #root: ShadowRoot | null;
   #mistake: ScenarioError | null = null;
+  #warnings: string[] = [];
   /** Instead of the text, what its readers see in its place. */
   #isGuideShown = false;
   #timer = 0;
@@ -183,6 +184,7 @@ export class Writing {
       if (text !== this.#text || this.#isStopped) return;
       if (!this.#isOpening) this.#pending.push(...this.#newEntries());
       this.#mistake = 'place' in told ? told : null;
+      this.#warnings = told.warnings;
       if ('place' in told) this.#show({ mistake: told });
       else if (this.#pending.length > 0) {
         this.#append(this.#pending.splice(0));
@@ -310,6 +312,7 @@ export class Writing {
       <button class="btn" title="Run from the start (Ctrl Enter)" @click=${this.#replay}
         >Run again</button>
       <button class="btn" title="Save as a file (Ctrl S)" @click=${this.#save}>Save</button>
+      ${this.#warnings.map((text) => html`<p class="warning" role="status"><b>Warning</b> ${text}.</p>`)}
       <p class="tip">${this.#tip()} ${manual ?? nothing}</p></div>`;
   }
 

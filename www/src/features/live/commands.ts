@@ -11,6 +11,7 @@ import type { Reports } from '../../engine/peer/reports';
 import type { OpKind, OpView } from '../../engine/types';
 import { listOf } from '../../state/sentences';
 import type { Request } from './client';
+import { zoneForNewNode } from './joining';
 import { type Member, partitionOf, restartsAt, strandedOf } from './members';
 import type { LiveRing } from './ring';
 
@@ -35,8 +36,8 @@ export class RemovalRefused extends Error {}
 
 export class Commands {
   readonly #ring: LiveRing;
-  /** Nodes that are being started, and have no name yet. */
-  #adding = 0;
+  /** The zones of the nodes that are being started, and have no name yet. */
+  readonly #adding: string[] = [];
 
   constructor(ring: LiveRing) {
     this.#ring = ring;
@@ -55,7 +56,7 @@ export class Commands {
     else if (verb === 'cut') await this.partition(from, to);
     else if (verb === 'heal') await this.heal();
     else if (verb === 'reconnect') await this.reconnect(form?.nodes);
-    else if (verb === 'join') await this.addNode();
+    else if (verb === 'join') await this.addNode(form?.zone);
     else if (verb === 'leave') await this.remove(node, isTrue('force', force));
     else {
       const allowed = 'put, get, delete, crash, restart, cut, reconnect, heal, join and leave';
@@ -185,16 +186,19 @@ export class Commands {
       return reports?.nodes.get(id)?.report?.node?.membership === 'joining';
     };
     const outsiders = this.#local.names.filter((name) => !members.some((m) => m.name === name));
-    return this.#adding > 0 || outsiders.some(isJoining);
+    return this.#adding.length > 0 || outsiders.some(isJoining);
   }
 
   get isFull(): boolean {
     const names = [...this.#ring.members.map(({ name }) => name), ...this.#local.names];
-    return new Set(names).size + this.#adding >= NODES_MAX;
+    return new Set(names).size + this.#adding.length >= NODES_MAX;
   }
 
-  /** Starts a worker in this tab, which joins through one running member. */
-  async addNode(): Promise<void> {
+  /**
+   * Starts a worker in this tab, which joins through one running member. In a ring with zones, it
+   * joins the `given` one, or else the smallest.
+   */
+  async addNode(given?: string): Promise<void> {
     if (this.isFull) throw new Error(`The page adds nodes only up to ${NODES_MAX}.`);
     const { ring, settings, used_names: taken = [] } = this.#reports.view ?? {};
     // Nodes of release 0.4.0 report only N, R and W.
@@ -202,9 +206,12 @@ export class Commands {
     // During a total partition a new node is on the second side, so its seed must be too.
     const seed = this.#anyNode(partitionOf(this.#ring.members)?.sides[1]).id;
     const seedAddress = ring?.nodes.find(({ id }) => id === seed)?.address;
-    this.#adding += 1;
-    await this.#local.add(taken, { seed, seedAddress, config }).finally(() => {
-      this.#adding -= 1;
+    const usual = zoneForNewNode(this.#ring.members, this.#local, this.#adding);
+    // A script's zone has always been ignored in a ring without zones.
+    const zone = usual && (given || usual);
+    this.#adding.push(zone ?? '');
+    await this.#local.add(taken, { seed, seedAddress, config, zone }).finally(() => {
+      this.#adding.splice(this.#adding.indexOf(zone ?? ''), 1);
     });
   }
 

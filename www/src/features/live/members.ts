@@ -11,6 +11,8 @@ export type Host = 'this tab' | 'other tab' | 'other browser' | 'process' | 'dur
 export interface Member {
   id: number;
   name: string;
+  /** Empty in a ring without zones. */
+  zone: string;
   /** `unknown` unless the node, or the page that killed it, reports. */
   state: 'up' | 'killed' | 'unknown';
   /** What this tab's node believes of a member that the page does not poll. */
@@ -64,11 +66,11 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
     if (local.includes(name)) return 'this tab';
     return reports.isLinked(id) ? 'other tab' : 'other browser';
   };
-  const members = (reports.view?.ring.nodes ?? []).map(({ id = 0, name }): Member => {
+  const members = (reports.view?.ring.nodes ?? []).map(({ id = 0, name, zone }): Member => {
     const observed = reports.nodes.get(id);
     const report = observed?.report;
     const state = report?.node ? 'up' : report?.killed ? 'killed' : 'unknown';
-    return { id, name, state, observed, host: report ? hostOf(id, report) : null };
+    return { id, name, zone, state, observed, host: report ? hostOf(id, report) : null };
   });
   return members.sort(byName);
 }

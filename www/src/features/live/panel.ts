@@ -39,7 +39,7 @@ export class Panel {
     return html`${problems(ring, commands)} ${healthPanel(ring)} ${shoppersPanel(ring, 'panel')}
       ${shoppersButton(ring)} ${this.#faults()}
       <section class="hosts"><h2>Where the nodes run</h2>
-        <ul>${this.#hosts()}</ul> ${this.#settings()}
+        <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()}
         <button class="btn" ?disabled=${commands.isFull} @click=${add}
           >${commands.isFull ? 'The ring is full' : 'Add a worker'}</button></section>
       ${this.#partitionForm()}
@@ -47,6 +47,14 @@ export class Panel {
       ${this.stressLink()}
       <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
       </details>`;
+  }
+
+  #zones(): TemplateResult | typeof nothing {
+    const { members } = this.ring;
+    const names = [...new Set(members.flatMap(({ zone }) => zone || []))];
+    const inZone = (zone: string) => members.flatMap((one) => (one.zone === zone ? one.name : []));
+    const zones = names.map((zone) => `${zone} (${inZone(zone).join(', ')})`).join(', ');
+    return zones ? html`<p class="note" data-testid="zones">Zones: ${zones}</p>` : nothing;
   }
 
   /** A public page needs the browser's permission to connect to the local network. */

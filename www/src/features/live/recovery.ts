@@ -23,8 +23,8 @@ export class Recovery {
   constructor(ring: LiveRing, reopen: () => void) {
     this.#ring = ring;
     this.#reopen = reopen;
-    const start = (settings: RingSettings): void => {
-      replaceOwnRing(settings);
+    const start = (settings: RingSettings, zones: string[]): void => {
+      replaceOwnRing(settings, zones);
       if (ring.visit.kind === 'own') reopen();
       else location.assign('?live');
     };
@@ -62,7 +62,7 @@ export class Recovery {
   startOver(look: 'btn' | 'quiet'): TemplateResult | typeof nothing {
     const { link } = this.#ring;
     if (!link || !isOwnRing(link)) return nothing;
-    const open = (): void => this.dialog.open(ownRing().settings);
+    const open = (): void => this.dialog.open(ownRing().settings, ownRing().zones);
     return html`<button class=${look} aria-haspopup="dialog" @click=${open}>Start over</button>`;
   }
 

@@ -3,6 +3,7 @@
 import type { RingSettings } from '../../../shared/generated/api';
 import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
 import { RingStore } from '../../engine/peer/ring-store';
+import { ZoneStore } from '../../engine/peer/zone-store';
 import { forget } from '../../state/rings';
 
 export const STORED_AS = 'dynamo.live';
@@ -20,6 +21,8 @@ interface StoredRing {
   obsolete: string[];
   /** The settings chosen in Start over. Without them, the ring has the defaults. */
   settings?: RingSettings;
+  /** The zones chosen there, through which the first nodes take turns. */
+  zones?: string[];
 }
 
 export interface OwnRing {
@@ -27,6 +30,7 @@ export interface OwnRing {
   isFounded: boolean;
   obsolete: RingLink[];
   settings?: RingSettings;
+  zones?: string[];
 }
 
 function read(): OwnRing | null {
@@ -34,19 +38,21 @@ function read(): OwnRing | null {
     const stored = JSON.parse(localStorage.getItem(STORED_AS) ?? 'null') as StoredRing;
     const link = readLink(stored.link);
     const obsolete = stored.obsolete.flatMap((one) => readLink(one) ?? []);
-    return link && { link, isFounded: stored.isFounded, obsolete, settings: stored.settings };
+    const { isFounded, settings, zones } = stored;
+    return link && { link, isFounded, obsolete, settings, zones };
   } catch {
     return null;
   }
 }
 
 function write(ring: OwnRing): OwnRing {
-  const { link, isFounded, obsolete, settings } = ring;
+  const { link, isFounded, obsolete, settings, zones } = ring;
   const stored: StoredRing = {
     link: writeLink(link),
     isFounded,
     obsolete: obsolete.map(writeLink),
     settings,
+    zones,
   };
   try {
     localStorage.setItem(STORED_AS, JSON.stringify(stored));
@@ -68,11 +74,17 @@ export const isObsolete = (link: RingLink): boolean =>
   read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
 
 /** Stores a new ring, and marks the journals of the previous one for deletion. */
-export function replaceOwnRing(settings?: RingSettings): OwnRing {
+export function replaceOwnRing(settings?: RingSettings, zones?: string[]): OwnRing {
   const previous = read();
   const link = { ring: `live-${newSecret().slice(0, 6)}`, secret: newSecret(), via: '' };
   const obsolete = previous ? [...previous.obsolete, previous.link] : [];
-  return write({ link: { ...link, as: '', without: [] }, isFounded: false, obsolete, settings });
+  return write({
+    link: { ...link, as: '', without: [] },
+    isFounded: false,
+    obsolete,
+    settings,
+    zones,
+  });
 }
 
 export function markFounded(link: RingLink): void {
@@ -85,6 +97,7 @@ export async function deleteObsolete(): Promise<void> {
   const remove = async (link: RingLink): Promise<void> => {
     forget(link.ring);
     await new RingStore(link, true).remove();
+    new ZoneStore(link.ring).clear();
     markDeleted(link);
   };
   await Promise.allSettled((read()?.obsolete ?? []).map(remove));

@@ -1,0 +1,55 @@
+//! The methods of [`Peer`] that concern zones.
+
+use wasm_bindgen::prelude::*;
+
+use super::Peer;
+use crate::host::founders::Founder;
+
+#[wasm_bindgen]
+impl Peer {
+    /// Names the members of the ring as they were before this node lost its disk, and their zones
+    /// in the same order. If none of them knows the ring any more, the node founds it again.
+    #[wasm_bindgen(js_name = setFormerMembers)]
+    pub fn set_former_members_in_zones(&mut self, names: Vec<String>, zones: Option<Vec<String>>) {
+        self.host.set_former_members(paired(names, zones.unwrap_or_default()));
+    }
+
+    /// Says why the ring refuses or ignores the zone that this node was started with.
+    #[wasm_bindgen(js_name = zoneError)]
+    pub fn zone_error(&self) -> Option<String> {
+        self.host.zone_error()
+    }
+
+    /// Whether this node's hello says that the ring has zones.
+    #[wasm_bindgen(js_name = claimsZones)]
+    pub fn claims_zones(&self) -> bool {
+        self.host.claims_zones()
+    }
+
+    /// Passes on what a rejection says about the ring's zones. Returns whether this node was unsure
+    /// of them, and so believes it.
+    #[wasm_bindgen(js_name = expectZones)]
+    pub fn expect_zones(&mut self, has_zones: bool) -> bool {
+        self.host.expect_zones(has_zones)
+    }
+
+    /// Returns the nodes whose links must close, because they were greeted as nodes without zones,
+    /// and the ring has turned out to have zones.
+    #[wasm_bindgen(js_name = takeUnzonedLinks)]
+    pub fn take_unzoned_links(&mut self) -> Vec<u32> {
+        self.host.take_unzoned_links().into_iter().map(|node| node.0).collect()
+    }
+}
+
+impl Peer {
+    /// [`Peer::set_former_members_in_zones`] for a ring without zones.
+    pub fn set_former_members(&mut self, names: Vec<String>) {
+        self.set_former_members_in_zones(names, None);
+    }
+}
+
+/// Pairs names with zones. A name beyond the list of zones has none.
+pub(super) fn paired(names: Vec<String>, zones: Vec<String>) -> Vec<Founder> {
+    let mut zones = zones.into_iter();
+    names.into_iter().map(|name| Founder { name, zone: zones.next().unwrap_or_default() }).collect()
+}

@@ -1,0 +1,93 @@
+/** A live ring whose workers have zones. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { Live, SLOW } from '../support/live';
+
+const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
+const ZONES = { Zones: 'West, Central, East' };
+
+const status = (page: Page) => page.getByTestId('status');
+const zones = (page: Page) => page.getByTestId('zones');
+
+/** Runs scenario commands, and returns the names of their requests. */
+const run = (page: Page, commands: object[]): Promise<string[]> =>
+  page.evaluate(
+    `Promise.all(${JSON.stringify(commands)}.map((command) =>
+      document.querySelector('dynamo-playground').playground.command(command)))`,
+  );
+
+/** Sends requests, and returns the values that each has read, once all have succeeded. */
+async function request(live: Live, commands: object[]): Promise<unknown[]> {
+  const names = await run(live.page, commands);
+  const results = async () => {
+    const { ops } = await live.state();
+    return names.map((name) => ops[name]);
+  };
+  const outcomes = async () => (await results()).map((op) => op?.outcome);
+  await expect.poll(outcomes, SLOW).toEqual(names.map(() => 'ok'));
+  return (await results()).map((op) => op?.versions?.map(({ value }) => value));
+}
+
+const erase = (page: Page, names: string) =>
+  run(
+    page,
+    [...names].map((node) => ({ crash: { node, disk: 'lose' } })),
+  );
+
+test('the workers of a zone lose their disks, and every key is served and recovers', async ({
+  page,
+}) => {
+  const live = await Live.open(page);
+  await live.startOver(ZONES);
+  await expect(zones(page)).toHaveText('Zones: West (A, D), Central (B, E), East (C, F)', SLOW);
+  await expect(status(page)).toHaveText('Healthy', SLOW);
+  await request(
+    live,
+    KEYS.map((key) => ({ put: { key, value: key } })),
+  );
+  const copies = async (names: string) => {
+    const { nodes } = await live.state();
+    return [...names].flatMap((name) => Object.keys(nodes[name]?.keys ?? {})).length;
+  };
+  await expect.poll(() => copies('ABCDEF'), SLOW).toBe(3 * KEYS.length);
+
+  await erase(page, 'CF');
+  expect(
+    await request(
+      live,
+      KEYS.map((key) => ({ get: { key } })),
+    ),
+  ).toEqual(KEYS.map((key) => [key]));
+  await request(
+    live,
+    KEYS.map((key) => ({ put: { key, value: 'again' } })),
+  );
+  await run(
+    page,
+    [...'CF'].map((node) => ({ restart: { node } })),
+  );
+  await expect(status(page)).toHaveText('Recovered', SLOW);
+  expect(await copies('CF')).toBe(KEYS.length);
+});
+
+test('new nodes get the smallest zone, and zones outlast the loss of every journal', async ({
+  page,
+}) => {
+  const live = await Live.open(page);
+  await live.startOver(ZONES);
+  await expect(zones(page)).toBeVisible(SLOW);
+  await page.getByRole('button', { name: 'Add a worker' }).click();
+  await expect(zones(page)).toContainText('West (A, D, G)', SLOW);
+  await page.getByText('More…').click();
+  const opened = page.context().waitForEvent('page');
+  await page.getByRole('link', { name: 'Add a node in another tab' }).click();
+  const other = await opened;
+  const all = 'Zones: West (A, D, G), Central (B, E, H), East (C, F)';
+  await expect(zones(page)).toHaveText(all, SLOW);
+
+  await erase(page, 'ABCDEFGH');
+  await other.close();
+  await page.reload();
+  await expect(zones(page)).toHaveText(all, SLOW);
+  await expect(status(page)).toHaveText('Healthy', SLOW);
+});
