@@ -66,7 +66,10 @@ export function attend({ world, oracle }) {
   // A process logs that it cannot connect to the address after `--join`.
   for (const machine of serversOf(world).filter((one) => one.status()?.membership === 'joining')) {
     const isGone = ({ address }) => serversOf(world).every((one) => one.address !== address);
-    if (machine.targets.length === 0 || !machine.targets.every(isGone)) continue;
+    // It also logs that it needs its zone, if the ring does not remember it.
+    machine.needsZone = machine.status().zone_error !== null;
+    const isAlone = machine.targets.length > 0 && machine.targets.every(isGone);
+    if (!isAlone && !machine.needsZone) continue;
     oracle.stop(machine);
     machine.start();
   }
@@ -104,7 +107,7 @@ function forceForgottenRemovals(world) {
 }
 
 /** Asks `via` to remove a server, and follows the removal as `ring remove` does. */
-function remove(run, machine, via, isForced) {
+export function remove(run, machine, via, isForced) {
   const { world, oracle } = run;
   const { host, thread } = via;
   const wasRemoved = isRemoved(machine, via);
@@ -137,7 +140,7 @@ function changed(config, name, index) {
 }
 
 /** Writes twelve new keys, so that many partitions have something to lose. Returns the keys. */
-async function fill({ world, oracle }, first) {
+export async function fill({ world, oracle }, first) {
   const keys = Array.from({ length: 12 }, (_, i) => `once-${oracle.writes.size}-${i}`);
   for (const [i, key] of keys.entries()) {
     void addItem(oracle, direct(pick(world.machines, first + i)), key);

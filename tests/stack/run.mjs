@@ -10,6 +10,7 @@ import { deployment, modes, quorum } from './settings.mjs';
 import { command, STEPS, steps } from './steps.mjs';
 import { checkQuiet, checkSlowRecovery, traffic } from './traffic.mjs';
 import { replace, World } from './world.mjs';
+import { checkZones, loseZone, stepsOf, ZONE_STEPS, zones } from './zones.mjs';
 
 const RECOVERY_MS = 180_000;
 /** The mean load divided by the maximum load, in replicas of partitions. */
@@ -38,6 +39,7 @@ export const cases = fc.record(
     // The other runs show that a ring needs no checks to recover.
     asksHealth: fc.constantFrom(true, true, false),
     traffic,
+    zones,
   },
   { noNullPrototype: true },
 );
@@ -65,10 +67,11 @@ export async function runCase(given, script = async () => {}) {
   const world = new World(given);
   const oracle = new Oracle(world);
   const take = async (one) => {
-    if (STEPS[one.type].needsRecovery && world.config.safe_recovery === false) return;
+    const { needsRecovery, run } = STEPS[one.type] ?? ZONE_STEPS[one.type];
+    if (needsRecovery && world.config.safe_recovery === false) return;
     discardRemoved({ world, oracle });
     world.log(JSON.stringify(one));
-    await STEPS[one.type].run({ world, oracle }, one);
+    await run({ world, oracle, take }, one);
     await world.scheduler.pass(world.scheduler.rng.below(40));
     oracle.check();
   };
@@ -86,7 +89,7 @@ export async function runCase(given, script = async () => {}) {
     }
     const stopAsking = given.asksHealth ? keepAsking({ world, oracle }) : undefined;
     world.network.mbit = given.traffic?.mbit ?? Infinity;
-    for (const one of given.steps) await take(one);
+    for (const one of stepsOf(given)) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
     const members = await convergeWithQuorum(world);
@@ -103,8 +106,17 @@ export async function runCase(given, script = async () => {}) {
     world.mustServe = true;
     await checkService(world, oracle, members);
     world.mustServe = false;
+    if (given.zones) await checkZones({ world, oracle }, members);
     // Random tokens are not balanced.
-    if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
+    else if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
+    if (given.zones && (await loseZone({ world, oracle, take }, members, given.zones.lost ?? 0))) {
+      await endFaults(world, oracle);
+      await checkReplicas(world, await converge(world));
+      await checkZones({ world, oracle }, members);
+      world.mustServe = true;
+      await checkService(world, oracle, members);
+      world.mustServe = false;
+    }
     oracle.check();
     if (given.traffic) await checkSlowRecovery({ world, oracle }, members, converge);
     // Every drawn case has this field. The others save the time.

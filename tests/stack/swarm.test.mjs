@@ -14,6 +14,9 @@ const JUDGED = [
   ...['damage before a start', 'damage repaired from memory', 'key beside damage'],
   ...['healthy', 'degraded', 'recovering', 'unknown'].map((status) => `${status} answer`),
   'write of a healthy ring',
+  ...[1, 2, 3, 4].map((count) => `zones = ${count}`),
+  ...['outage of a zone', 'removal of the last node of a zone'],
+  ...['loss of a zone', 'service without a zone'],
   ...['large value', 'quiet ring', 'slow read: timeout'],
   ...['outage', 'lost disk', 'join'].map((fault) => `slow recovery: ${fault}`),
 ];

@@ -27,6 +27,7 @@ const BENCHMARKS = {
   rush: { needs: [releaseModules], key: 'rush' },
   ring: { needs: [releaseModules], key: 'ring' },
   health: { needs: [releaseModules], key: 'health' },
+  zones: { needs: [releaseModules], key: 'zones' },
   against: { needs: [releaseModules], flags: ['baseline'] },
   hall: { needs: [ensureWasm], key: 'hall' },
   links: { needs: [releaseModules] },
