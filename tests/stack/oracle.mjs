@@ -110,10 +110,13 @@ export class Oracle {
       if (this.scheduler.now < (this.killed.get(machine) ?? 0)) {
         this.scheduler.fail(`${name} runs although its kill has not ended`);
       }
-      const { members } = machine.status();
+      const { members, journal_damage } = machine.status();
       const count = members.filter(({ membership }) => membership === 'member').length;
       // With random tokens, one node founds a ring that has lost all its disks, and the others join.
-      const isGrowing = this.world.config.partitioning?.tokens_per_node && count === members.length;
+      const hasRandomTokens = this.world.config.partitioning?.tokens_per_node;
+      // Damage can leave a node with a view from the time when the ring was still forming.
+      const mayBeEarly = hasRandomTokens || journal_damage?.was_found_at_start;
+      const isGrowing = mayBeEarly && count === members.length;
       if (members.length > 0 && !isGrowing && count < this.membersMin) {
         this.scheduler.fail(`removals have left ${count} members, as ${name} knows`);
       }
