@@ -105,18 +105,13 @@ export async function runCase(given, script = async () => {}) {
     if (stopAsking) await checkRecovery({ world, oracle }, members);
     world.mustServe = true;
     await checkService(world, oracle, members);
-    world.mustServe = false;
     if (given.zones) await checkZones({ world, oracle }, members);
     // Random tokens are not balanced.
     else if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
-    if (given.zones && (await loseZone({ world, oracle, take }, members, given.zones.lost ?? 0))) {
-      await endFaults(world, oracle);
-      await checkReplicas(world, await converge(world));
-      await checkZones({ world, oracle }, members);
-      world.mustServe = true;
-      await checkService(world, oracle, members);
-      world.mustServe = false;
-    }
+    const hasLostZone =
+      given.zones && (await loseZone({ world, oracle, take }, members, given.zones.lost));
+    world.mustServe = false;
+    if (hasLostZone) await checkZoneRecovery(world, oracle);
     oracle.check();
     if (given.traffic) await checkSlowRecovery({ world, oracle }, members, converge);
     // Every drawn case has this field. The others save the time.
@@ -132,6 +127,16 @@ export async function runCase(given, script = async () => {}) {
     await world.scheduler.clock.tickAsync(0);
     restore();
   }
+}
+
+async function checkZoneRecovery(world, oracle) {
+  await endFaults(world, oracle);
+  const members = await converge(world);
+  world.mustServe = true;
+  await checkReplicas(world, members);
+  await checkZones({ world, oracle }, members);
+  await checkService(world, oracle, members);
+  world.mustServe = false;
 }
 
 function describe(machine) {
@@ -241,6 +246,9 @@ export async function converge(world) {
 
 /** Forced removals, or a higher R or W, may have left too few members. The operator adds some. */
 async function convergeWithQuorum(world) {
+  // The operator reloads a tab whose server is gone, and its removed workers then join again.
+  const isReloaded = () => world.tab.supervisors.size === 0 || world.tab.via === world.link.via;
+  if (!isReloaded()) await world.scheduler.until(isReloaded, 11_000);
   const members = await converge(world);
   if (members.length >= Math.max(world.config.r, world.config.w)) return members;
   const seeds = members.flatMap(({ name, runtime }) => (runtime === 'worker' ? [] : name));
