@@ -177,12 +177,16 @@ export class Oracle {
     )
       return;
     const running = disks.filter(({ machine }) => machine.isRunning && !gone.includes(machine.id));
-    for (const [item, { outcome, endedAt }] of this.writes) {
+    for (const [item, { key, outcome, endedAt }] of this.writes) {
       const isStored = running.some(({ all }) => all.has(item));
       if (outcome !== 'ok' || endedAt >= askedAt || !isStored) continue;
       if (this.writes.mayBeDiscarded(item)) continue;
       this.count('write of a healthy ring');
-      const holders = disks.filter(({ kept }) => kept.has(item)).map(({ machine }) => machine.name);
+      // A node that has just begun to leave is still a replica, before any member knows of that.
+      const isHolder = ({ kept, all, isMoving, replicasOf, machine }) =>
+        kept.has(item) ||
+        (isMoving && all.has(item) && replicasOf(key).some(({ id }) => id === machine.id));
+      const holders = disks.filter(isHolder).map(({ machine }) => machine.name);
       if (holders.length >= config.n) continue;
       this.scheduler.fail(`asked at ${askedAt} ms, the ring is healthy with ${item} on ${holders}`);
     }
