@@ -50,7 +50,9 @@ function discard({ world, oracle }, machine) {
   oracle.onDiscarded(machine, world.abandoned.has(machine.name));
   world.discard(machine);
   // It may have joined again across a partition, which the node that was asked could not know.
-  if (machine.removal?.wasRemoved) world.mayBeForgotten.add(machine.name);
+  // Or it has restarted since, and its request to join is still on its way.
+  const hasRestarted = machine.removal && machine.removal.thread !== machine.thread;
+  if (machine.removal?.wasRemoved || hasRestarted) world.mayBeForgotten.add(machine.name);
   // Restoring every node to an earlier membership would mean removing this one again.
   for (const other of world.machines) other.backup = undefined;
 }
@@ -116,7 +118,7 @@ export function remove(run, machine, via, isForced) {
     oracle.count(refusal ? 'removal refused' : isForced ? 'forced removal' : 'removal');
     if (abandoned) oracle.count('partitions abandoned');
     for (const name of abandoned?.nodes ?? []) world.abandoned.add(name);
-    if (!refusal) machine.removal = { via, wasRemoved };
+    if (!refusal) machine.removal = { via, wasRemoved, thread: machine.thread };
   };
   machine.wasAskedToLeave = true;
   const removal = thread.run(() => host.operator.remove(machine.id, isForced));
