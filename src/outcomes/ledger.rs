@@ -4,7 +4,8 @@
 
 use super::cart_history::{CartHistory, Items};
 use super::tally::{Anomalies, Finished, Tally};
-use crate::api::outcomes::{JudgedRead, Outcomes, RequestOutcome};
+use super::trend::TrendMeter;
+use crate::api::outcomes::{JudgedRead, Outcomes, RequestOutcome, StaleTrend};
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Clock, Content, Version, Versioning};
 
@@ -34,12 +35,14 @@ pub struct Ledger {
     carts: Vec<Cart>,
     anomalies: Anomalies,
     tally: Tally,
+    trend: TrendMeter,
 }
 
 impl Ledger {
     pub fn new(carts: usize) -> Ledger {
         let carts = vec![Cart::default(); carts];
-        Ledger { carts, anomalies: Anomalies::default(), tally: Tally::default() }
+        let trend = TrendMeter::starting(Instant::ZERO);
+        Ledger { carts, anomalies: Anomalies::default(), tally: Tally::default(), trend }
     }
 
     pub fn outcomes(&self) -> Outcomes {
@@ -53,6 +56,14 @@ impl Ledger {
 
     pub fn count_from(&mut self, at: Instant) {
         self.tally = Tally::starting(at, self.anomalies);
+    }
+
+    pub fn stale_trend(&self) -> Option<StaleTrend> {
+        self.trend.trend()
+    }
+
+    pub fn restart_trend(&mut self, at: Instant) {
+        self.trend = TrendMeter::starting(at);
     }
 
     pub fn on_failure(&mut self, is_read: bool, is_change: bool) {
@@ -82,6 +93,7 @@ impl Ledger {
             latency,
             is_after_loss,
         });
+        self.trend.add(began + latency, is_stale && !is_after_loss);
         *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
         let items = if is_behind { Vec::new() } else { history.take_returned(read, began) };
         self.anomalies.items_returned += items.len() as u64;

@@ -1,7 +1,5 @@
 // The live ring's start, its cost at rest, and what an observer costs under load. Linux only.
 
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { runnerImport } from 'vite';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { nodeProgram } from '../edge/support/members.mjs';
@@ -9,6 +7,7 @@ import { folder, Program, sleep } from '../edge/support/programs.mjs';
 import { Client, freePort, SECRET } from '../edge/support/ring.mjs';
 import { Load } from './ring.mjs';
 import { withSite } from './site.mjs';
+import { usageOf } from './usage.mjs';
 
 const STARTS = 9;
 const SETTLE_MS = 8_000;
@@ -153,30 +152,10 @@ async function throughput(t, browser, url, baseline) {
 /** Returns the memory (PSS) and idle processor time of the descendants with this command line. */
 async function atRest(what, pattern) {
   await sleep(SETTLE_MS);
-  const childrenOf = (pid) =>
-    execFileSync('sh', ['-c', `cat /proc/${pid}/task/*/children 2>/dev/null; true`])
-      .toString()
-      .split(' ')
-      .filter(Boolean);
-  const below = (pid) => childrenOf(pid).flatMap((child) => [child, ...below(child)]);
-  const read = (pid, file) => {
-    try {
-      return readFileSync(`/proc/${pid}/${file}`, 'utf8');
-    } catch {
-      return '';
-    }
-  };
-  const pids = below(process.pid).filter((pid) => pattern.test(read(pid, 'cmdline')));
-  const sum = (of) => pids.reduce((total, pid) => total + (of(pid) || 0), 0);
-  const ticks = (pid) => {
-    const fields = read(pid, 'stat').split(') ')[1]?.split(' ') ?? [];
-    return Number(fields[11]) + Number(fields[12]);
-  };
-  const before = sum(ticks);
+  const before = usageOf(pattern);
   await sleep(IDLE_MS);
-  const percentOfCore = (sum(ticks) - before) / (IDLE_MS / 1000);
-  const mib = sum((pid) => Number(/Pss:\s+(\d+)/.exec(read(pid, 'smaps_rollup'))?.[1])) >> 10;
-  return { what, mib, percentOfCore };
+  const { seconds, mib } = usageOf(pattern);
+  return { what, mib, percentOfCore: (100 * (seconds - before.seconds)) / (IDLE_MS / 1000) };
 }
 
 async function openOwnRing(browser, url) {

@@ -1,4 +1,4 @@
-// The live ring: its first minute, a recovery under load, and the stress test.
+// The live ring: its first minute, its shop, and the stress test.
 
 import { saveGif, savePng } from './save.mjs';
 
@@ -8,15 +8,15 @@ const READING_MS = 2800;
 const FRAMES_MAX = 170;
 
 export async function record(browser, url) {
-  for (const [viewport, draw] of [
+  for (const [viewport, draw, query = 'live'] of [
     [{ width: 1040, height: 600 }, firstMinute],
-    [{ width: 1200, height: 680 }, recovery],
+    [{ width: 1366, height: 720 }, closedWindow, 'live=shop'],
     [{ width: 1280, height: 720 }, stressTest],
   ]) {
     const page = await browser.newPage({ viewport });
     page.setDefaultTimeout(60_000);
-    await page.goto(`${url}?live`);
-    await narrated(page, BUTTONS[0]).waitFor();
+    await page.goto(`${url}?${query}`);
+    await page.locator('.go[aria-disabled=false]').waitFor();
     await draw(page);
     await page.close();
   }
@@ -45,14 +45,13 @@ async function firstMinute(page) {
   await saveGif(frames, 'live-ring');
 }
 
-async function recovery(page) {
-  await page.getByRole('button', { name: 'Start the shoppers' }).click();
-  await page.locator('.marks .replicated[data-count="120"]').waitFor();
-  await page.getByRole('button', { name: /^Node C,/ }).click();
-  await page.locator('.node-menu').getByRole('button', { name: 'Lose the disk' }).click();
-  await page.locator('.ring .hints').first().waitFor();
-  await page.waitForTimeout(4000);
-  await savePng(page, 'live-recovery');
+async function closedWindow(page) {
+  await page.locator('.zone-card summary', { hasText: 'East' }).click();
+  for (const name of ['Move to its own window', 'Close East’s window']) {
+    await page.getByRole('button', { name }).click();
+    await page.waitForTimeout(8000);
+  }
+  await savePng(page, 'live-shop');
 }
 
 async function stressTest(page) {

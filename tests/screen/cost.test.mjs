@@ -1,7 +1,6 @@
 // What a page that nobody uses sends to a remote ring.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { overviewOf } from '../../www/src/features/live/overview';
 import { Page } from '../stack/page.mjs';
 import { loadModule } from '../stack/world.mjs';
 import { withVisit } from './visit.mjs';
@@ -18,7 +17,7 @@ test('a quiet, healthy remote ring is polled slowly, and a change shows within s
     const health = () => ring.health.report().health;
     const other = new Page(world);
     await one.press();
-    await one.run('show all keys', () => ring.follow({ kind: 'all' }));
+    await one.run('show all keys', () => ring.follow({ kind: 'shop' }));
     await scheduler.pass(20_000);
 
     const { calls } = vi.spyOn(ring.reports, 'call').mock;
@@ -36,23 +35,26 @@ test('a quiet, healthy remote ring is polled slowly, and a change shows within s
   }));
 
 test.each([
-  ['durable-object', true],
-  ['worker', false],
-])('on a ring of %ss, the shoppers stop five minutes after their latest start: %s', (hosts, stop) =>
-  withVisit(ringOf(hosts), async (one) => {
-    const { ring, commands, world } = one;
-    // Hidden shoppers send nothing, which keeps this test short.
-    await world.scheduler.pass(10_000);
-    document.hidden = true;
-    await one.run('start', () => ring.startShoppers());
-    await world.scheduler.pass(MINUTE);
-    await one.run('stop', () => ring.shoppers.stop());
-    await one.run('start', () => ring.startShoppers());
-    await world.scheduler.pass(5 * MINUTE - 5_000);
-    document.hidden = false;
-    expect(ring.shoppers.areRunning).toBe(true);
-    await world.scheduler.pass(15_000);
-    expect(ring.shoppers.areRunning).toBe(!stop);
-    expect(overviewOf(ring, commands).caption.includes('stopped after 5 minutes')).toBe(stop);
-  }),
+  ['durable-object', true, undefined],
+  ['durable-object', false, 'ws://localhost/A'],
+  ['worker', false, undefined],
+])(
+  'on a ring of %ss, the shoppers stop five minutes after their latest start: %s',
+  (hosts, stop, via) =>
+    withVisit({ ...ringOf(hosts), via }, async (one) => {
+      const { ring, world } = one;
+      // Hidden shoppers send nothing, which keeps this test short.
+      await world.scheduler.pass(10_000);
+      document.hidden = true;
+      await one.run('start', () => ring.startShoppers());
+      await world.scheduler.pass(MINUTE);
+      await one.run('stop', () => ring.shoppers.stop());
+      await one.run('start', () => ring.startShoppers());
+      await world.scheduler.pass(5 * MINUTE - 5_000);
+      document.hidden = false;
+      expect(ring.shoppers.areRunning).toBe(true);
+      await world.scheduler.pass(15_000);
+      expect(ring.shoppers.areRunning).toBe(!stop);
+      expect(one.panels.prompt().text.includes('stopped after 5 minutes')).toBe(stop);
+    }),
 );

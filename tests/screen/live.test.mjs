@@ -1,32 +1,14 @@
 // Random visitors of the live ring, and sequences that they seldom take.
 
 import { beforeAll, expect, test } from 'vitest';
-import { Rng } from '../../www/shared/rng';
-import { CHOICES } from '../stack/settings.mjs';
 import { loadModule } from '../stack/world.mjs';
-import { CART, withVisit } from './visit.mjs';
+import { CART, settingsOf, withVisit } from './visit.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
 
 beforeAll(loadModule);
-
-/** Every fourth ring has the defaults. The others have any settings that Start over offers. */
-function settingsOf(seed) {
-  const rng = new Rng(`settings ${seed}`);
-  const pick = (name) => (seed % 4 === 0 ? CHOICES[name][0] : rng.pick(CHOICES[name]));
-  const n = pick('n');
-  const [r, w] = ['r', 'w'].map((name) => 1 + ((pick(name) - 1) % n));
-  return {
-    n,
-    r,
-    w,
-    versioning: pick('versioning'),
-    quorum: pick('quorum'),
-    read_repair: pick('read_repair'),
-  };
-}
 
 function visit(seed, told) {
   const hosts = seed % 3 === 2 ? 'durable-object' : 'worker';

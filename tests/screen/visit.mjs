@@ -3,16 +3,20 @@
 
 import { expect } from 'vitest';
 import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
-import { writeLink } from '../../www/src/engine/link';
+import { Rng } from '../../www/shared/rng';
 import { Commands } from '../../www/src/features/live/commands';
+import { Confirmations } from '../../www/src/features/live/confirmations';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
-import { overviewOf } from '../../www/src/features/live/overview';
 import { RequestForm } from '../../www/src/features/live/request-form';
 import { LiveRing } from '../../www/src/features/live/ring';
+import { LiveShop } from '../../www/src/features/live/shop';
+import { ShopPanels } from '../../www/src/features/shop/panels';
 import { headline } from '../../www/src/ui/health-words';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
+import { CHOICES } from '../stack/settings.mjs';
 import { replace, World } from '../stack/world.mjs';
+import { browserGlobals } from './browser.mjs';
 import { falsePanel, flawOf } from './claims.mjs';
 import { falsehoodOn, flawOn, promptFalsehoodOn, weighted } from './screen.mjs';
 
@@ -25,29 +29,23 @@ const PROMPT = { joining: 3_000 };
 /** The main button ends all faults, and saves a write of Ann's, within this many presses. */
 const PRESSES_MAX = 16;
 
-/** Storage that knows the swarm's ring as this browser's own, and locks that nobody else wants. */
-function browserGlobals(settings) {
-  const stored = {
-    link: writeLink({ ...RING, via: '' }),
-    isFounded: false,
-    obsolete: [],
-    settings,
+/** Every fourth ring has the defaults. The others have any settings that Start over offers. */
+export function settingsOf(seed) {
+  const rng = new Rng(`settings ${seed}`);
+  const pick = (name) => (seed % 4 === 0 ? CHOICES[name][0] : rng.pick(CHOICES[name]));
+  const n = pick('n');
+  const [r, w] = ['r', 'w'].map((name) => 1 + ((pick(name) - 1) % n));
+  return {
+    n,
+    r,
+    w,
+    versioning: pick('versioning'),
+    quorum: pick('quorum'),
+    read_repair: pick('read_repair'),
   };
-  const items = new Map([['dynamo.live', JSON.stringify(stored)]]);
-  const storage = {
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => items.set(key, value),
-    removeItem: (key) => items.delete(key),
-  };
-  const locks = { request: async (_name, _options, hold) => hold({}), query: async () => ({}) };
-  return [
-    [globalThis, 'localStorage', storage],
-    [globalThis, 'sessionStorage', storage],
-    [globalThis, 'navigator', { locks }],
-  ];
 }
 
-class Visit {
+export class Visit {
   log = [];
   erasedAt = 0;
   faultAt = 0;
@@ -59,22 +57,31 @@ class Visit {
   /** The names on the first side of the partition. */
   side = null;
   isServerUp = true;
+  desktop = { hasWindows: () => true, addressOf: (query) => `?${query}`, open: () => null };
 
   constructor(world) {
     this.world = world;
     this.thread = new Thread(world.scheduler, 'page');
   }
 
-  async open() {
+  async open(isShop) {
     const { world, thread } = this;
     const isOwn = world.hosts === 'worker';
     if (!isOwn) world.found();
     const visit = isOwn ? { kind: 'own' } : { kind: 'watch', link: world.link, isClass: false };
     await world.scheduler.settle(
       thread.run(() => {
-        this.ring = new LiveRing(visit, () => {});
+        this.ring = new LiveRing({ ...visit, isShop }, () => {});
         this.commands = new Commands(this.ring);
         this.form = new RequestForm(this.ring, this.commands);
+        this.confirmations = new Confirmations(this.ring, this.commands, () => {});
+        this.shop = new LiveShop(this.ring, this.commands, this.confirmations, this.desktop);
+        this.panels = new ShopPanels(this.shop, {
+          changed() {},
+          announce() {},
+          say: this.ring.ui.say,
+        });
+        this.ring.ui.on('change', () => this.ring.isShop && this.panels.observe());
         thread.cleanups.add(() => this.ring.stop());
         return this.ring.ready;
       }),
@@ -184,7 +191,7 @@ class Visit {
   falsePanel(truth) {
     const situation = this.ring.health.situation();
     if (!situation) return 'there is no health panel';
-    const flaw = flawOf(overviewOf(this.ring, this.commands).caption, 260);
+    const flaw = this.ring.isShop && flawOf(this.panels.prompt().text, 260);
     if (flaw) throw new Error(flaw);
     const { health, lost } = situation.report;
     const { word } = headline(situation);
@@ -332,7 +339,7 @@ class Visit {
       [1, act(`delete ${key.slice(0, 8)}`, () => form.send('delete', key, ''))],
       [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
       [2, () => this.slowDown(rng.pick(this.truth().replicas))],
-      [1, act('follow all keys', () => ring.follow({ kind: 'all' }))],
+      [1, act('follow all keys', () => ring.follow({ kind: 'shop' }))],
       [1, act('follow gossip', () => ring.follow({ kind: 'gossip' }))],
       [2, act('add a worker', () => commands.addNode())],
       [
@@ -372,17 +379,22 @@ class Visit {
 }
 
 /** Opens the page on a new ring, and calls `act` with the visitor. */
-export async function withVisit({ seed, hosts, size = 6, settings: { n, r, w, ...modes } }, act) {
-  const world = new World({ seed, hosts, size, quorum: [n, r, w], modes });
-  const restore = replace([...world.globals(), ...browserGlobals(world.config)]);
+export async function withVisit(
+  { size = 6, settings: { n, r, w, ...modes }, isShop, ...ring },
+  act,
+) {
+  const world = new World({ ...ring, size, quorum: [n, r, w], modes });
+  const restore = replace([...world.globals(), ...browserGlobals(world, isShop)]);
   const one = new Visit(world);
   one.log.push(JSON.stringify(world.config));
   try {
-    await one.open();
+    await one.open(isShop);
     await act(one);
   } catch (error) {
     const reason = error instanceof TypeError ? error.stack : error.message;
-    throw new Error([`Seed ${seed}: ${reason}`, ...one.log, ...one.describeNodes()].join('\n'));
+    throw new Error(
+      [`Seed ${ring.seed}: ${reason}`, ...one.log, ...one.describeNodes()].join('\n'),
+    );
   } finally {
     world.end();
     await world.scheduler.clock.tickAsync(0);

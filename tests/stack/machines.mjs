@@ -276,6 +276,10 @@ export function workerClass(world) {
     }
 
     async #start(machine, options) {
+      if (this.#page.isEnded) return this.terminate();
+      if (machine.thread?.isEnded === false) world.scheduler.fail(`${machine.name} runs twice`);
+      // A worker ends with its page, even if that crashes.
+      this.#page.cleanups.add(() => this.terminate());
       machine.thread = Object.assign(this.#thread, { name: machine.name });
       const { disk: journal, onTrap } = machine;
       const { host } = await startNode(options, { journal, defer, onTrap, send: this.#send });

@@ -101,7 +101,7 @@ export class Network {
   carries(sender, receiver, data) {
     if (sender.name?.endsWith('/discovery')) return true;
     const isPacket = Peer.sender(data) !== undefined;
-    if (isPacket) this.onPacket(sender.thread, data);
+    if (isPacket) this.onPacket(sender.thread, data, sender instanceof Socket);
     const { loss } = this;
     if (!loss || !(isPacket || isEnvelope(data))) return true;
     const isAffected = [sender, receiver].every(
@@ -137,7 +137,9 @@ export class Network {
 
       constructor(address) {
         super(network);
-        this.thread.after(2, () => this.connect(network.listeners.get(address)));
+        // A page treats a server on its own machine differently, so each has both addresses.
+        const canonical = address.replace('//localhost/', '//swarm/');
+        this.thread.after(2, () => this.connect(network.listeners.get(canonical)));
       }
     }
 

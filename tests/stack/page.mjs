@@ -19,7 +19,7 @@ export class Page {
       get names() {
         return [...world.tab.supervisors.keys()];
       },
-      journals: [],
+      isStored: () => false,
       supervisor: (name) => world.tab.supervisors.get(name),
       get zones() {
         return new Map(this.names.map((name) => [name, world.machine(name)?.zone]));

@@ -32,6 +32,8 @@ const BENCHMARKS = {
   hall: { needs: [ensureWasm], key: 'hall' },
   links: { needs: [releaseModules] },
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
+  'live-shop': { needs: [ensurePage], flags: ['minutes'] },
+  'live-faults': { needs: [ensurePage] },
   cloudflare: { needs: [ensureQuickPage] },
   paste: { needs: [releaseModules], key: 'paste' },
   frames: { needs: [ensureWasm], key: 'frames' },

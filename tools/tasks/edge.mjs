@@ -225,7 +225,8 @@ function tell(address, data, secret, nodes, zones) {
   const curl = (name, ...args) => curlLine(`${at(name)}/keys/greeting`, { args, secret: { file } });
   const via = `${at(nodes[0]).replace('http', 'ws')}/socket`;
   console.log(`\nThe ring ${RING} has ${nodes.length} nodes on workerd. Watch and kill them at`);
-  console.log(`\n  ${address}/?live#ring=${RING}.${secret}&via=${via}\n`);
+  const query = zones.length > 0 ? 'live=shop' : 'live';
+  console.log(`\n  ${address}/?${query}#ring=${RING}.${secret}&via=${via}\n`);
   const inZone = (zone) => `${zone} (${nodes.filter((_, at) => zones[at] === zone).join(', ')})`;
   if (zones.length > 0) console.log(`Its zones are ${[...new Set(zones)].map(inZone).join(', ')}.`);
   console.log(`Its secret is ${secret}, stored in ${file}. ${userShell().invitation}`);

@@ -18,3 +18,6 @@ export function smallestZone(ofNodes: readonly string[]): string | undefined {
   const size = (zone: string): number => ofNodes.filter((other) => other === zone).length;
   return [...new Set(ofNodes.filter(Boolean))].sort((a, b) => size(a) - size(b))[0];
 }
+
+export const nodesIn = (zones: NodeZones, zone: string): string[] =>
+  [...zones.keys()].filter((name) => zones.get(name) === zone);

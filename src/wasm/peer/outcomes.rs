@@ -46,6 +46,17 @@ impl OutcomeLedger {
         self.ledger.count_from(Instant::from_ms_f64(ms));
     }
 
+    #[wasm_bindgen(js_name = staleTrend, unchecked_return_type = "StaleTrend | null")]
+    pub fn stale_trend(&self) -> Result<JsValue, JsError> {
+        to_js(&self.ledger.stale_trend())
+    }
+
+    /// Call it after each action, because a trend needs conditions that stay the same.
+    #[wasm_bindgen(js_name = restartTrend)]
+    pub fn restart_trend(&mut self, ms: f64) {
+        self.ledger.restart_trend(Instant::from_ms_f64(ms));
+    }
+
     /// `is_change` says that a failed read was to be followed by a write.
     #[wasm_bindgen(js_name = onFailure)]
     pub fn on_failure(&mut self, is_read: bool, is_change: Option<bool>) {

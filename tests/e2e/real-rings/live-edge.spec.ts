@@ -1,6 +1,7 @@
 /** The live ring of `npm run edge`, alone and mixed with a Node process and a worker. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { insecure, test } from '../support/lifecycle';
 import { Live, SLOW } from '../support/live';
 import { freePort, Machine, Member, SECRET } from '../support/nodes';
 
@@ -38,15 +39,20 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
   await expect(live.nodes).toHaveCount(0);
 });
 
-test('a forgotten page stops its shoppers and disconnects, and says so', async ({ page }) => {
+test('a forgotten page stops its shoppers and disconnects, and says so', async ({
+  phone: page,
+}) => {
   const { link, member } = await machine.edge('--nodes', '3');
+  await page.setViewportSize({ width: 1440, height: 900 });
   await page.clock.install();
-  const live = await Live.open(page, link);
+  // The limits do not apply to a server on the page's own machine.
+  const live = await Live.open(page, link.replace(/via=.*/, insecure));
   const panel = page.getByRole('complementary', { name: 'Panel' });
   await panel.getByRole('button', { name: 'Add a worker' }).click();
   await member('A').knows(4);
-  await panel.getByRole('button', { name: 'Start the shoppers' }).click();
   await expect(panel).toContainText('The shoppers stop after 5 minutes');
+  await panel.getByRole('button', { name: 'Start the shoppers' }).click();
+  await page.getByRole('button', { name: 'Show Ann’s cart' }).click();
   await page.clock.fastForward('05:00');
   await expect(panel).toContainText('The shoppers stopped after 5 minutes');
   for (const use of [() => page.keyboard.press('Shift'), () => live.state()]) {

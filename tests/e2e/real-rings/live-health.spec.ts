@@ -1,14 +1,16 @@
-/** The live ring's picture of all keys. Its words are tested in tests/screen. */
+/** Recoveries of the six nodes. Its words are tested in tests/screen. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { Live, SLOW } from '../support/live';
+import { LiveShop } from '../support/live-shop';
 import { Machine } from '../support/nodes';
 
 const status = (page: Page) => page.getByTestId('status');
 const marks = (page: Page, state: string) => page.locator(`.marks .${state}`);
 
-async function killUnderLoad(page: Page, live: Live): Promise<void> {
+async function killUnderLoad({ page }: Live): Promise<void> {
+  const live = new LiveShop(page);
   await page.getByRole('button', { name: 'Start the shoppers' }).click();
   await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
   await live.choose('C', 'Lose the disk');
@@ -18,6 +20,7 @@ async function killUnderLoad(page: Page, live: Live): Promise<void> {
   const shoppers = page.getByRole('group', { name: 'What shoppers saw' });
   await expect(shoppers).toContainText(/[1-9]\d* reads answered since the disk loss/, SLOW);
   await expect(live.caption).toBeInViewport({ ratio: 1 });
+  await page.getByText('More actions').click();
   await page.getByRole('button', { name: 'Stop the shoppers' }).click();
   await live.press('Restart C');
   await expect(status(page)).toHaveText('Recovered', SLOW);
@@ -26,23 +29,24 @@ async function killUnderLoad(page: Page, live: Live): Promise<void> {
 
 test('a worker is killed under load, and every key recovers', async ({ page }) => {
   const live = await Live.open(page);
-  await killUnderLoad(page, live);
+  await killUnderLoad(live);
   const { nodes } = await live.state();
   expect(Object.values(nodes).flatMap(({ keys }) => Object.keys(keys))).toHaveLength(3 * 120);
   expect(await violations(page)).toEqual([]);
+  await page.getByText('Details', { exact: true }).click();
   await page.getByRole('button', { name: /on all 3 replicas$/ }).click();
   await expect(page.locator('.label.stored')).toHaveCount(3, SLOW);
-  await page.getByRole('button', { name: 'Show all keys' }).click();
+  await page.getByRole('button', { name: 'Show all carts' }).click();
   await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
 });
 
 test('the same works on Durable Objects that the page watches', async ({ page }) => {
   const machine = new Machine();
   try {
-    await killUnderLoad(page, await Live.open(page, (await machine.edge()).link));
+    await killUnderLoad(await Live.open(page, (await machine.edge()).link));
     // A bookmark has only the ring's name.
-    const bookmark = await Live.open(await page.context().newPage(), page.url());
-    await expect(bookmark.page.locator('.hosts')).toContainText('Durable Objects');
+    const bookmark = await LiveShop.open(await page.context().newPage(), page.url());
+    await expect(bookmark.card('Edge').locator('.zone-node')).toHaveCount(6);
   } finally {
     await machine.end();
   }

@@ -28,8 +28,7 @@ test('the first minute runs on six workers, survives a reload and starts over', 
   browserName,
 }) => {
   const isChromium = browserName === 'chromium';
-  await page.goto('/');
-  await page.getByRole('link', { name: 'Live ring' }).click();
+  await page.goto('/?live');
   const live = new Live(page);
   const replicas = await live.firstMinute(async (step, holder) => {
     await expect(live.nodes).toHaveCount(6, SLOW);

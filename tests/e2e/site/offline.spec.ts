@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { writeOffline } from '../../../www/publish';
 import { serveSite } from '../../../www/server/adapters/node/site';
+import { LiveShop } from '../support/live-shop';
 import { Playground, showView } from '../support/page';
 
 const BUILT = fileURLToPath(new URL('../../../dist', import.meta.url));
@@ -72,6 +73,9 @@ test('a release is kept whole, and another takes its place whole or not at all',
     // What is loaded later is there too.
     await showView(page, 'Merkle');
     await expect(page.getByRole('alert')).toHaveCount(0);
+    const shop = await LiveShop.open(page, `${home}?live=shop`);
+    await shop.moveToWindow('East');
+    await shop.press('Close East’s window');
     await page.goto(`${home}manual/glossary.html`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
     await page.goto(`${home}manual/find.html`);

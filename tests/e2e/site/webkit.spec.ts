@@ -183,15 +183,18 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
     await pair.find(STATUS, 'Degraded');
     await check('live-degraded');
     await pair.click('Show all keys');
-    await pair.find('.all-keys');
+    await pair.find('.live.shop');
     await choose(pair, 'Restart', 'C');
     await pair.find(STATUS, 'Recovered');
     await check('live-recovered');
-    await pair.click('Show Ann’s cart');
-    await pair.find('.live:not(.all-keys)');
+    await pair.click('A busy shop', '.views summary');
+    await pair.click('Ann’s cart', '.view-list button');
+    await pair.find('.live.learn');
   }
+  await pair.resize(LAPTOP);
   await pair.click('Start the shoppers');
-  await pair.find('.outcomes');
+  await pair.find('.sampled');
+  await pair.click('More actions', 'summary');
   await pair.click('Stop the shoppers');
   for (const size of [PHONE, LAPTOP]) {
     await pair.resize(size);

@@ -1,6 +1,7 @@
 /** Nodes that are no tabs: programs of this machine, started as the README says. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,6 +19,7 @@ export { freePort };
 export class Machine {
   readonly folder = mkdtempSync(join(tmpdir(), 'dynamo-tabs-'));
   #programs: { child: ChildProcess; out: string }[] = [];
+  #edgePort: number | undefined;
 
   /** A task of the runner: `node --ring …`, `edge …`. */
   start(...args: string[]): void {
@@ -38,7 +40,8 @@ export class Machine {
 
   /** Runs `npm run edge`. Returns the link that it prints, and a client for each of its nodes. */
   async edge(...flags: string[]) {
-    const port = await freePort();
+    this.#edgePort ??= await freePort();
+    const port = this.#edgePort;
     const host = `127.0.0.1:${port}`;
     this.start('edge', '--port', String(port), '--data', `${this.folder}/edge`, ...flags);
     await expect.poll(() => this.out, { timeout: 2 * START_MS }).toContain('Stop it with');
@@ -50,6 +53,14 @@ export class Machine {
   /** What the programs have said so far. */
   get out(): string {
     return this.#programs.map((program) => program.out).join('\n');
+  }
+
+  /** Stops the latest program as Ctrl+C does. */
+  async interrupt(): Promise<void> {
+    const { child } = this.#programs.pop() ?? {};
+    if (!child?.pid) throw new Error('No program is running.');
+    process.kill(-child.pid, 'SIGINT');
+    await once(child, 'close');
   }
 
   end(): void {

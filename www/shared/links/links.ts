@@ -11,6 +11,7 @@ import { answerOf, isOfLife, isOlder, isQuestion, lifeIn, QUESTION } from './lif
 import { CLOSE, Link, PACKET_BYTES_MAX, type Wire } from './link.ts';
 import { type Partition, separates } from './partition.ts';
 import { encodeRejection, isConflict, lacksZones, throwIfRejection } from './rejection.ts';
+import { TrafficCounter } from './traffic.ts';
 
 /** The node that the links belong to. */
 export interface LinkOwner {
@@ -108,6 +109,7 @@ export class Links {
     packets_partitioned: 0,
     reports_dropped: 0,
   };
+  readonly traffic = new TrafficCounter();
   readonly #owner: LinkOwner;
   readonly #all = new Set<Link>();
   /** Greeted links; the newest comes last, and is the one that is sent through. */
@@ -203,7 +205,10 @@ export class Links {
     }
     const direct = this.#linkTo(to);
     const links = direct ? [direct] : this.#relays(to).slice(0, RELAYS_MAX);
-    if (links.length === 0) this.counters.packets_unroutable += 1;
+    const [first] = links;
+    if (!first) this.counters.packets_unroutable += 1;
+    else if (this.traffic.isCounting)
+      this.traffic.add(first.wire, this.#owner.route(packet).length);
     for (const link of links) this.#put(link, packet);
   }
 

@@ -10,6 +10,7 @@ import type {
   Version,
 } from '../generated/api.ts';
 import type { Partition } from '../links/partition.ts';
+import type { SentCounts } from '../links/traffic.ts';
 import type { Arguments } from './commands.ts';
 
 export type Runtime = 'worker' | 'process' | 'durable-object';
@@ -47,6 +48,10 @@ export interface Report extends FaultStatus {
   acceptsFaults: boolean;
   /** The nodes that it has a link to. */
   links: number[];
+  /** Those of them that it reaches by WebSocket. Releases up to 0.8.0 omit this and `sent`. */
+  sockets?: number[];
+  /** Its messages to other nodes while it was observed. The observer protocol does not count. */
+  sent?: SentCounts;
   /** Where the other nodes of its deployment accept sockets, on the same origin. */
   siblingPaths: string[];
   /** The nodes that cannot connect to it. Releases up to 0.5.0 do not report them. */

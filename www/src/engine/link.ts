@@ -66,3 +66,7 @@ export function newSecret(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
+
+/** Whether the ring's server runs on this machine. */
+export const isOnLoopback = ({ via }: Pick<RingLink, 'via'>): boolean =>
+  /^wss?:\/\/(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(\/|$)/i.test(via);

@@ -65,7 +65,7 @@ export class LazyExplorer {
     app.ui.stories = storyteller;
     this.storyMode = stories.storyMode(app, storyteller);
     this.#explorer = new Explorer(app, host.renderRoot);
-    this.#shopPanels = shop.simulatedShop(app, announce);
+    this.#shopPanels = shop.simulatedShop(app, host, announce);
     await this.app.session.pull();
     return storyteller;
   }

@@ -5,7 +5,7 @@ import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses, resumer } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
 import type { RunView } from '../state/run-store';
-import { current, header, placeLink } from '../ui/header';
+import { current, header, placeLink, quorumSettings } from '../ui/header';
 import { ARTICLE, ARTICLE_TITLE, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { Parts } from './parts';
 
@@ -56,7 +56,7 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
       @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
     <button class="quiet" aria-current=${current(isExploring)}
       @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
-    ${ui.isWhole && !ui.room ? placeLink(host, 'live', 'Live ring') : nothing}`;
+    ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring') : nothing}`;
 }
 
 function links(parts: Parts): TemplateResult {
@@ -86,11 +86,7 @@ function modesOf({ snap, settings, versioning }: RunView): string {
 
 /** Shows N, R and W, and opens all settings. */
 export function settingsButton({ app, settings }: Parts): TemplateResult {
-  const ring = app.run.snap?.ring;
-  const one = (name: 'n' | 'r' | 'w') =>
-    html`<span translate="no" class="k">${name.toUpperCase()}</span> <b>${ring?.[name] ?? ''}</b> `;
   return html`<div class="setup"><button class="nrw" aria-haspopup="dialog"
     aria-expanded=${settings.isOpen} title="Ring settings" @click=${settings.toggle}
-    ><span class="unseen">Settings: </span>${one('n')}${one('r')}${one('w')}<em
-    >${modesOf(app.run)}</em><i class="caret"></i></button></div>`;
+    >${quorumSettings(app.run.snap?.ring, modesOf(app.run))}<i class="caret"></i></button></div>`;
 }

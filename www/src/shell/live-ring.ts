@@ -4,25 +4,40 @@ import type { LitElement } from 'lit';
 import { classCodeOf, type RingLink } from '../engine/link';
 import { LivePage } from '../features/live/page';
 import type { Visit } from '../features/live/ring';
+import { WINDOW_PARAMETER } from '../features/live/window-marks';
+import { WindowPage } from '../features/live/window-page';
 import { announce } from './announce';
+import { liveShop } from './live-shop';
 import type { Playground } from './public';
 
 export interface OpenRing {
-  page: LivePage;
+  page: Pick<LivePage | WindowPage, 'ring' | 'title' | 'template' | 'stop'> &
+    Partial<Pick<LivePage, 'themed' | 'rendered' | 'keyHandlers'>>;
   playground: Playground;
 }
 
-/** With a link, the tab joins that ring as a node, unless it `watches`. */
+/** With a link, the tab joins that ring as a node, unless it `watches`. `speak` is for screen readers. */
 export function openRing(
   host: LitElement,
   link: RingLink | null,
   watches: boolean,
   reopen: () => void,
+  speak: (sentence: string) => void,
 ): OpenRing {
+  const query = new URLSearchParams(location.search);
+  const zone = query.get(WINDOW_PARAMETER);
+  if (link && watches && zone) return openWindow(new WindowPage(link, zone, host));
   const code = link ? classCodeOf(link) : undefined;
   const kind = watches && !code ? 'watch' : 'join';
-  const visit: Visit = link ? { kind, link, isClass: code !== undefined } : { kind: 'own' };
-  const page = new LivePage(visit, host, reopen, () => import('../features/stress/page'));
+  const isShop = query.get('live') === 'shop' && !code;
+  const visit: Visit = link
+    ? { kind, link, isShop, isClass: code !== undefined }
+    : { kind: 'own', isShop };
+  const page = new LivePage(visit, host, {
+    reopen,
+    loadStress: () => import('../features/stress/page'),
+    connectShop: (shop, ui) => liveShop(shop, ui, host, speak),
+  });
   const { ring } = page;
   ring.ui.width = host.clientWidth;
   announce(ring, host);
@@ -37,21 +52,27 @@ export function openRing(
     if (ring.ownName) host.dispatchEvent(new CustomEvent('dynamo-node', { detail, bubbles: true }));
   });
   ready.catch((error: Error) => ring.fail(error.message));
-  return { page, playground: scripting(page, ready) };
+  const use = () => ready.then(ring.idleLimit.onUse).then(() => page);
+  return { page, playground: scripting(ready, use) };
 }
 
-function scripting(page: LivePage, ready: Promise<void>): Playground {
+function openWindow(page: WindowPage): OpenRing {
+  const refuse = () =>
+    Promise.reject(new Error('A data centre’s window takes no commands. Use the shop’s tab.'));
+  return { page, playground: scripting(page.ring.ready, refuse) };
+}
+
+function scripting(ready: Promise<void>, use: () => Promise<LivePage>): Playground {
   const simulated = (call: string) => async (): Promise<never> => {
     throw new Error(`“${call}” is available only in the simulator, not in a real ring.`);
   };
-  const use = () => ready.then(page.ring.idleLimit.onUse);
   return {
     ready,
     command: async (command) => {
-      await use();
+      const page = await use();
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
-    state: () => use().then(() => page.state()),
+    state: () => use().then((page) => page.state()),
     // Real time neither starts nor stops.
     run: () => ready,
     pause: () => ready,

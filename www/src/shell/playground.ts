@@ -86,7 +86,7 @@ export class DynamoPlayground extends LitElement {
   #address: Address | null = null;
   /** The document's own title, which follows that of the place. */
   readonly #siteTitle = document.title;
-  #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed();
+  #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed?.();
   #restyled = (): void => {
     this.#recoloured();
     this.requestUpdate();
@@ -201,7 +201,7 @@ export class DynamoPlayground extends LitElement {
     const opening = import('./live-ring').then(({ openRing }): OpenRing | Promise<never> => {
       if (this.#opening !== opening)
         return Promise.reject(new Error('The page has left the ring.'));
-      const open = openRing(this, link, watches, this.#linked);
+      const open = openRing(this, link, watches, this.#linked, this.#announcer.say);
       this.#live = open.page;
       return open;
     });
@@ -273,7 +273,7 @@ export class DynamoPlayground extends LitElement {
   protected override updated(_changed: Map<PropertyKey, unknown>): void {
     this.#announcer.rendered();
     this.#focus?.check();
-    this.#live?.rendered();
+    this.#live?.rendered?.();
     if (this.#isBegun) {
       if (!this.isWhole) withoutLandmarks(this.renderRoot);
       this.#parts.rendered();
@@ -328,7 +328,7 @@ export class DynamoPlayground extends LitElement {
     const node = Number(focused?.dataset.node ?? -1);
     const handlers = this.#isBegun
       ? keyHandlers(this.#parts, node, this.#letters)
-      : this.#live?.keyHandlers(node, this.#letters);
+      : this.#live?.keyHandlers?.(node, this.#letters);
     const act = actionFor(press, handlers ?? []);
     if (!act) return;
     event.preventDefault();

@@ -5,6 +5,7 @@ import { ShopPanels } from '../features/shop/panels';
 import type { App } from '../state/app';
 import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
+import { placeLink } from '../ui/header';
 import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
 import { offersFor } from '../ui/repairs';
@@ -51,9 +52,17 @@ export function simulatedRing(app: App): ShopRing {
   };
 }
 
-export function simulatedShop(app: App, announce: (sentence: string) => void): ShopPanels {
+export function simulatedShop(
+  app: App,
+  host: HTMLElement,
+  announce: (sentence: string) => void,
+): ShopPanels {
   const { run, ui, session } = app;
-  const panels = new ShopPanels(simulatedRing(app), {
+  const ring = simulatedRing(app);
+  // A class and an embedded shop must stay in the simulator.
+  ring.can.otherShop = () =>
+    ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null;
+  const panels = new ShopPanels(ring, {
     keepsResults: ui.isWhole,
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,

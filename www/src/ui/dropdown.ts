@@ -17,7 +17,7 @@ export function keys(event: KeyboardEvent): void {
   const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (move) {
     menu.open = true;
-    const stops = [...menu.querySelectorAll<HTMLElement>('summary, button')];
+    const stops = [...menu.querySelectorAll<HTMLElement>('summary, button, a')];
     stops[stops.indexOf(event.target as HTMLElement) + move]?.focus();
   } else if (event.key === 'Escape' && menu.open) close(event);
   else return;

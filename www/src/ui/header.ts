@@ -23,8 +23,13 @@ export function header({ title, middle, links, toggleKeys, look = '' }: Header):
 }
 
 /** Returns a link to a place, in the theme that the element has now. */
-export const placeLink = (host: HTMLElement, query: string, name: string): TemplateResult =>
-  html`<a class="quiet" href=${placeAddress(query, host)}
+export const placeLink = (
+  host: HTMLElement,
+  query: string,
+  name: unknown,
+  look = 'quiet',
+): TemplateResult =>
+  html`<a class=${look} href=${placeAddress(query, host)}
     @click=${() => handOver(placeAddress(query, host))}>${name}</a>`;
 
 /** Returns the address with this query, in the theme that the element has now. */
@@ -35,3 +40,13 @@ export function placeAddress(query: string, host: HTMLElement): string {
 
 export const current = (isCurrent: boolean): 'page' | typeof nothing =>
   isCurrent ? 'page' : nothing;
+
+/** The content of the button that shows N, R and W, followed by `modes`. */
+export function quorumSettings(
+  ring: Record<'n' | 'r' | 'w', number> | undefined,
+  modes: string,
+): TemplateResult {
+  const one = (name: 'n' | 'r' | 'w') =>
+    html`<span translate="no" class="k">${name.toUpperCase()}</span> <b>${ring?.[name] ?? ''}</b> `;
+  return html`<span class="unseen">Settings: </span>${one('n')}${one('r')}${one('w')}<em>${modes}</em>`;
+}

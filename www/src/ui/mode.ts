@@ -92,7 +92,11 @@ export const detailsColumn = (...content: unknown[]): TemplateResult =>
   html`<aside class="insp" aria-label="Inspector">${content}</aside>`;
 
 /** Returns the tabs that the shell opens by itself: for a step, by default, and for a selection. */
-export const standardTabs = (widgets: Widgets, guide: Region, actions: Region): Tab[] => [
+export const standardTabs = (
+  widgets: Pick<Widgets, 'settings'>,
+  guide: Region,
+  actions: Region,
+): Tab[] => [
   {
     id: 'guide',
     label: 'Guide',

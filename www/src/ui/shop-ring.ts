@@ -2,8 +2,27 @@
 
 import type { Command } from '../engine/actions';
 import type { Ring, RunSettings } from '../engine/types';
+import type { Zone } from '../state/zones';
 import type { Offer } from './health-panel';
 import type { Situation } from './health-words';
+import type { Screen, Widgets } from './mode';
+
+/** The shop's one sentence, and its main button. */
+export interface Prompt {
+  text: string;
+  /** Absent while the ring recovers by itself. */
+  offer?: Offer;
+  /** The button's label without an offer. */
+  waiting?: string;
+  /** Replaces the menu of tasks. */
+  aside?: unknown;
+}
+
+/** The next step toward a fault that the user causes outside the page. */
+export interface PowerCut extends Prompt {
+  /** Whether the user has prepared it, and has begun nothing else since. */
+  isUnderway: boolean;
+}
 
 export interface ShopSituation extends Situation {
   ring: Ring;
@@ -12,6 +31,8 @@ export interface ShopSituation extends Situation {
   settings: Pick<RunSettings, 'failure_detection' | 'load_shedding'>;
   /** The number of each node's colour, if that is not its index. */
   tints?: readonly number[];
+  /** The ways in which real nodes can lose their power: a window closes, or a server stops. */
+  powerCuts?: { window?: PowerCut; server?: PowerCut };
 }
 
 export interface ShopRing {
@@ -23,7 +44,8 @@ export interface ShopRing {
   replicasOf(cart: number): Promise<string[]>;
   /** Returns what would end the present fault, the most obvious remedy first. */
   repairs(): Offer[];
-  startOver(): void;
+  /** Absent if the page has not founded the ring. */
+  startOver?(): void;
   readonly can: Abilities;
 }
 
@@ -36,6 +58,43 @@ export interface Abilities {
   clock?: { isPlaying(): boolean; hasEnded(): boolean; play(): void };
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
+  /** The link from the simulated shop to the real one, or back. */
+  otherShop?(): unknown;
+  hosts?: Hosts;
+}
+
+/** A data centre or, in a real ring without zones, a host. */
+export interface Card extends Zone {
+  /** Where its nodes run. */
+  place?: string;
+  /** Why its nodes are not running, if "down" would say too much or too little. */
+  absence?: string;
+  /** Further entries of its menu. */
+  offers?: Offer[];
+}
+
+/** What real nodes add to the screen. */
+export interface Hosts {
+  cards(): Card[];
+  /** The traffic of shoppers and of nodes, and the faults that end by themselves. */
+  activity(): unknown;
+  /** Returns what must be said before any thing to try, such as that the nodes are starting. */
+  interruption(): Prompt | undefined;
+}
+
+type Essential = 'header' | 'health' | 'outcomes' | 'tools' | 'settings' | 'foldedGuide';
+
+/** The page's parts that the screen places. Only the simulator has them all. */
+export type ShopWidgets = Pick<Widgets, Essential> & Partial<Widgets>;
+
+/** The shop's screen, once the shell has connected it to a real ring. */
+export interface ShopView {
+  /** Call it whenever the ring has reported. */
+  observe(): void;
+  /** Presses the main button. */
+  press(): void;
+  screen(widgets: Omit<ShopWidgets, 'foldedGuide'>): Screen;
+  stop(): void;
 }
 
 export interface ShopPage {

@@ -12,6 +12,8 @@ export const tintOf = (node: number, tints?: readonly number[]): string =>
 /** The first three are blue, grey and orange, which differ with any colour vision. */
 const ZONE_TINTS = [0, 6, 2, 1, 5, 3, 4, 7, 8, 9, 10, 11];
 
+export const tintOfZone = (index: number): number => ZONE_TINTS[index % SMALL_RING] ?? 0;
+
 /** In a shop with data centres, returns the colour of each node's data centre. */
 export function zoneTints({
   ring,
@@ -19,5 +21,5 @@ export function zoneTints({
 }: Pick<Snapshot, 'ring' | 'actions'>): number[] | undefined {
   const zones = shoppersOf(actions) ? zoneNames(ring.nodes) : [];
   if (zones.length === 0) return undefined;
-  return ring.nodes.map(({ zone }) => ZONE_TINTS[zones.indexOf(zone) % SMALL_RING] ?? 0);
+  return ring.nodes.map(({ zone }) => tintOfZone(zones.indexOf(zone)));
 }

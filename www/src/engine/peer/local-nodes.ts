@@ -15,7 +15,7 @@ import {
 } from './claim';
 import { type Locks, locksFor } from './locks';
 import type { NodeOptions } from './messages';
-import { letters } from './names';
+import { letters, tabNames } from './names';
 import { NodeWorker } from './node-worker';
 import { RingStore } from './ring-store';
 import { Supervisor } from './supervisor';
@@ -46,6 +46,8 @@ export class LocalNodes {
   readonly failed = new Set<string>();
   /** The ring's settings, once they are known. Every node that starts here gets them. */
   settings: RingSettings | undefined;
+  /** Whether this tab may start the stored nodes of a zone. Another window may own them. */
+  mayRun: (zone: string) => boolean = () => true;
   /** After the first listing, it also names the store of the journals. */
   #link: RingLink;
   readonly #store: RingStore;
@@ -54,6 +56,8 @@ export class LocalNodes {
   readonly #locks: Locks;
   readonly #nodes = new Map<string, LocalNode>();
   readonly #assigning = new Map<string, string>();
+  /** If one of these was still starting, that is no failure. */
+  readonly #released = new WeakSet<Supervisor>();
   #isStopped = false;
 
   /** `hasRun` tells whether a node of the ring is known to have run in this browser. */
@@ -79,12 +83,20 @@ export class LocalNodes {
     return new Map([...running, ...this.#assigning]);
   }
 
+  /** The zones of the members whose journals are in this browser. */
+  get storedZones(): NodeZones {
+    return this.#zones.read();
+  }
+
   /** Stores the zones of this browser's members. The ring may refuse that of a joining node. */
   keepZones(members: NodeZones): void {
     this.#zones.write([...members].filter(([name]) => this.journals.includes(name)));
   }
 
-  /** Founds a new ring with these nodes, which take turns through the `zones`, if there are any. */
+  /**
+   * Founds a new ring with these nodes, which take turns through the `zones`, if there are any.
+   * Rejects only if none starts. Any others that cannot start are then in `failed`.
+   */
   async found(founders: string[], zones: readonly string[] = []): Promise<void> {
     this.#zones.write(inTurns(founders, zones));
     await this.list();
@@ -93,7 +105,13 @@ export class LocalNodes {
       if (identity) await this.#start(identity, { founds: true, founders });
       else if (!this.journals.includes(name)) this.journals.push(name);
     };
-    await Promise.all(founders.map(start));
+    const errors = new Map<string, Error>();
+    const note = (name: string) => (error: Error) => errors.set(name, error);
+    await Promise.all(this.#allowed(founders).map((name) => start(name).catch(note(name))));
+    for (const [name, error] of errors) {
+      if (this.names.length === 0) throw error;
+      this.#failed(name, error.message);
+    }
   }
 
   /** Starts every node that has a journal and no tab. This tab ran `former` before a reload. */
@@ -115,21 +133,37 @@ export class LocalNodes {
     });
   }
 
-  /** Starts a new node under the first free letter, and returns its name. */
+  /** Starts a new node under the first free name, and returns that. */
   async add(taken: readonly string[], joining: Joining): Promise<string> {
     await this.list();
     const used = [...taken, ...this.journals];
-    const identity = await claimNew(this.#link.ring, letters(), used, this.#locks);
+    // In a ring without zones, released scripts expect the next letter.
+    const names = this.#link.via && joining.zone ? tabNames() : letters();
+    const identity = await claimNew(this.#link.ring, names, used, this.#locks);
     await this.#start(identity, joining);
     return identity.name;
   }
 
-  /** Starts those of these nodes that still have a journal, and that no tab holds. */
-  async adopt(names: readonly string[]): Promise<void> {
+  /** Whether the node has a journal in this browser, or has failed here before it had one. */
+  isStored(name: string): boolean {
+    return this.journals.includes(name) || this.failed.has(name);
+  }
+
+  /** Stops nodes of this tab, so that another window can run them. Their journals stay. */
+  release(names: readonly string[]): void {
+    for (const name of names) {
+      const supervisor = this.supervisor(name);
+      if (supervisor) this.#released.add(supervisor);
+      this.#stop(name);
+    }
+  }
+
+  /** Starts those of these nodes that are stored, and that no tab holds. It `waits` for a release. */
+  async adopt(names: readonly string[], waits = false): Promise<void> {
     await this.list();
     for (const name of names) if (!this.journals.includes(name)) this.lost.delete(name);
-    const stored = names.filter((name) => this.journals.includes(name));
-    await this.#restart(stored, []);
+    const stored = names.filter((name) => this.isStored(name));
+    await this.#restart(stored, waits ? stored : []);
   }
 
   /** Restarts a node with the ring's settings, unless it has started with them. */
@@ -193,7 +227,12 @@ export class LocalNodes {
       if (identity) await this.#start(identity, { zone });
     };
     const warn = (name: string) => (error: Error) => this.#failed(name, error.message);
-    await Promise.all(names.map((name) => start(name).catch(warn(name))));
+    await Promise.all(this.#allowed(names).map((name) => start(name).catch(warn(name))));
+  }
+
+  #allowed(names: readonly string[]): string[] {
+    const zones = this.#zones.read();
+    return names.filter((name) => this.mayRun(zones.get(name) ?? ''));
   }
 
   async #start({ name, claim }: Identity, options: Partial<NodeOptions>): Promise<void> {
@@ -218,12 +257,13 @@ export class LocalNodes {
     try {
       await supervisor.start();
     } catch (error) {
-      if (this.lost.has(name)) return;
+      if (this.lost.has(name) || this.#released.has(supervisor)) return;
       if (wasLost) this.lost.add(name);
       if (isCurrent()) this.#stop(name);
       throw error;
     }
     if (!this.journals.includes(name)) this.journals.push(name);
+    this.failed.delete(name);
     this.#events.changed();
   }
 

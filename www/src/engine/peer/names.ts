@@ -19,3 +19,8 @@ export function* syllables(random: () => number = Math.random): Generator<string
     yield word.charAt(0).toUpperCase() + word.slice(1);
   }
 }
+
+/** T1, T2 and so on. A server's nodes take the letters, also those that it gains later. */
+export function* tabNames(): Generator<string> {
+  for (let number = 1; ; number++) yield `T${number}`;
+}

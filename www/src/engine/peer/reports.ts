@@ -2,9 +2,9 @@
 
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type { Commands, Report } from '../../../shared/observer/protocol';
+import type { Commands, Report, Runtime } from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
-import type { RingLink } from '../link';
+import { isOnLoopback, type RingLink } from '../link';
 import type { KeyReport, ReportedView, TraceEvent } from '../types';
 import { Channels } from './channels';
 import { dial } from './socket';
@@ -21,6 +21,7 @@ export interface Observed {
   /** The last that it reported of each, which a killed node keeps. */
   view: ReportedView | null;
   key: KeyReport | null;
+  runtime?: Runtime;
 }
 
 /** An event of a node, dated by the observer's clock. */
@@ -39,6 +40,10 @@ export interface ReportsOptions {
   wants(node: number): boolean;
   /** Whether the picture shows gossip, whose messages do not count as news. */
   showsGossip(): boolean;
+  /** Whether the picture needs only a sample of the events, and those not at once. */
+  isSampling?(): boolean;
+  /** A node has reported, this long after it was asked. */
+  onReport?(node: number, report: Report, roundTripMs: number): void;
   onSteps(steps: Step[]): void;
   onChange(): void;
 }
@@ -46,6 +51,8 @@ export interface ReportsOptions {
 const POLL_MS = 250;
 /** The interval grows in a ring that would need more polls a second than this. */
 const POLLS_PER_SECOND = 48;
+/** For a sample, half as many polls suffice, up to this interval. */
+const SAMPLE_POLL_MS_MAX = 1_000;
 /** After this long without a change, the observer polls only every `QUIET_POLL_MS`. */
 const QUIET_MS = 5_000;
 /** A node stops recording events five seconds after a poll, so both must be well below that. */
@@ -78,6 +85,8 @@ export class Reports {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** When a command was last sent, or a report last had news. */
   #activeAt = performance.now();
+  /** The nodes to which the observer had a socket at its last poll. */
+  #sockets: number[] = [];
   #isQuiet = false;
   #isStopped = false;
 
@@ -105,7 +114,9 @@ export class Reports {
 
   /** The time between two polls while anything happens. */
   get intervalMs(): number {
-    return Math.max(POLL_MS, (1000 * this.nodes.size) / POLLS_PER_SECOND);
+    const shortest = (1000 * this.nodes.size) / POLLS_PER_SECOND;
+    const sampled = this.#options.isSampling?.() ? Math.min(2 * shortest, SAMPLE_POLL_MS_MAX) : 0;
+    return Math.max(POLL_MS, shortest, sampled);
   }
 
   /** Whether nothing has happened for some seconds. */
@@ -113,9 +124,21 @@ export class Reports {
     return this.#isQuiet;
   }
 
-  /** Whether the page connects to the ring's server, where messages may cost money. */
+  /** Whether the page connects to the ring's server. */
   get isRemote(): boolean {
     return this.#options.dialsVia && Boolean(this.#link.via);
+  }
+
+  /** Whether that server is on another machine, where messages may cost money. */
+  get isMetered(): boolean {
+    return this.isRemote && !isOnLoopback(this.#link);
+  }
+
+  /** Drops the report and the link of a node that has ended. A worker's channel would stay open. */
+  forget(node: number): void {
+    this.#polls.delete(node);
+    this.#observer.links.disconnect(node);
+    Object.assign(this.nodes.get(node) ?? {}, { report: null, isSilent: true });
   }
 
   /** Whether the node is reached without a gateway. */
@@ -152,12 +175,30 @@ export class Reports {
   /** A hidden page polls nobody, so its nodes stop recording and an edge ring can go to sleep. */
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
-    if (!document.hidden) for (const node of this.#targets()) void this.#poll(node);
+    if (!document.hidden) this.#pollAll();
     this.#isQuiet = !this.#options.showsGossip() && performance.now() > this.#activeAt + QUIET_MS;
     const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
     const ms = Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
     this.#timer = setTimeout(this.#tick, ms);
   };
+
+  /** Under load, polls that all arrive at once would delay the requests among them. */
+  #pollAll(): void {
+    const targets = this.#targets();
+    const isSpread = this.#options.isSampling?.() && !this.#isQuiet;
+    if (isSpread) this.#forgetDisconnected();
+    for (const [i, node] of targets.entries()) {
+      if (isSpread) setTimeout(() => this.#poll(node), (i * this.intervalMs) / targets.length);
+      else void this.#poll(node);
+    }
+  }
+
+  /** A socket that has closed shows a stopped server seconds before a poll times out. */
+  #forgetDisconnected(): void {
+    const { links } = this.#observer;
+    for (const node of this.#sockets) if (!this.isLinked(node)) this.forget(node);
+    this.#sockets = links.nodes().filter((node) => !links.hasChannelTo(node));
+  }
 
   #wake(): void {
     this.#activeAt = performance.now();
@@ -203,6 +244,7 @@ export class Reports {
     this.nodes.set(id, observed);
     const { incarnation, node } = observed.report ?? {};
     const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
+    const askedAt = performance.now();
     const poll: Promise<void> = this.call(
       id,
       'report',
@@ -217,6 +259,7 @@ export class Reports {
         if (hasNews(observed.report, report)) this.#wake();
         if (report) this.#take(observed, report);
         else Object.assign(observed, { report: null, isSilent: true });
+        if (report) this.#options.onReport?.(id, report, performance.now() - askedAt);
         if (!this.#isQuiet) this.#options.onChange();
       });
     this.#polls.set(id, poll);
@@ -234,7 +277,7 @@ export class Reports {
     const now = performance.now();
     // Without a cursor the events are old ones, recorded for another observer.
     const isContinued = observed.report !== null;
-    Object.assign(observed, { report, reportedAt: now, isSilent: false });
+    Object.assign(observed, { report, reportedAt: now, isSilent: false, runtime: report.runtime });
     this.faults.onReport(observed.id, report);
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
     const { node, clients } = report;
@@ -257,7 +300,7 @@ export class Reports {
 /** Whether the node's state has changed, or it has recorded an event other than gossip. */
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
-    JSON.stringify(one?.node ? { ...one, node: { ...one.node, ...VOLATILE } } : one);
+    JSON.stringify(one?.node ? { ...one, sent: null, node: { ...one.node, ...VOLATILE } } : one);
   const hasEvent = report?.node?.events.some(
     ({ exchange, detail }) => exchange !== null || detail.type === 'notice',
   );

@@ -10,10 +10,23 @@ const ACTIONS_MAX = 1000;
 /** A node stops before its disk is erased. Within this time, the two are one action. */
 const ERASURE_MS = 2000;
 
+/** Nodes that are added together join one after another. Within this time, that is one incident. */
+const JOINS_MS = 5000;
+
 const isErased = ({ observed }: Member): boolean => observed?.report?.killed?.isDiskLost ?? false;
 
-const stateOf = (member: Member): string =>
-  `${member.state} ${isErased(member)} ${member.observed?.report?.incarnation}`;
+/** Whether a member responds neither to the page nor, for all that they say, to other nodes. */
+const isUnresponsive = (
+  { id, state, absence, observed }: Member,
+  all: readonly Member[],
+): boolean =>
+  state === 'unknown' &&
+  !absence &&
+  observed?.isSilent === true &&
+  all.some((other) => other.observed?.report?.node?.suspects.includes(id));
+
+const stateOf = (member: Member, all: readonly Member[]): string =>
+  `${member.state} ${isUnresponsive(member, all)} ${isErased(member)} ${member.observed?.report?.incarnation}`;
 
 /** Returns the members on each side of the ring's network partition, or nothing if it has none. */
 export function sidesOf(members: readonly Member[]): string[][] {
@@ -35,7 +48,7 @@ export class ObservedActions {
   /** Returns whether anything has changed. A fault that began earlier counts from the first call. */
   onMembers(members: readonly Member[], now: number): boolean {
     const [before, sidesBefore] = [this.#states, this.#sides];
-    const states = new Map(members.map((member) => [member.name, stateOf(member)]));
+    const states = new Map(members.map((member) => [member.name, stateOf(member, members)]));
     const sides = sidesOf(members);
     [this.#states, this.#sides] = [states, sides.length > 1 ? JSON.stringify(sides) : ''];
     const changed = members.filter(({ name }) => before?.get(name) !== states.get(name));
@@ -43,8 +56,8 @@ export class ObservedActions {
     if (changed.length + left.length === 0 && this.#sides === sidesBefore) return false;
     const { length } = this.all;
     for (const member of changed) {
-      if (before?.size && !before.has(member.name)) this.#add('join', [member.name], now);
-      this.#onState(member, now);
+      if (before?.size && !before.has(member.name)) this.#onJoin(member.name, now);
+      this.#onState(member, isUnresponsive(member, members), now);
     }
     for (const node of left) {
       const crash = this.#crashOf(node);
@@ -57,13 +70,22 @@ export class ObservedActions {
     return this.changedAt === now;
   }
 
-  /** A node that does not report may be running or not, so that changes nothing. */
-  #onState(member: Member, now: number): void {
+  #onJoin(name: string, now: number): void {
+    const { kind, from_ms = 0 } = this.all.at(-1) ?? {};
+    this.#add('join', [name], kind === 'join' && now < from_ms + JOINS_MS ? from_ms : now);
+  }
+
+  /** The page cannot know why a node does not respond, so that counts as a pause, and not as a kill. */
+  #onState(member: Member, isUnresponsive: boolean, now: number): void {
     const { name, state } = member;
     const crash = this.#crashOf(name);
     if (state === 'up' && crash) {
       crash.to_ms = now;
-      this.#add('restart', [name], now);
+      this.#add(crash.kind === 'pause' ? 'resume' : 'restart', [name], now);
+    } else if (isUnresponsive && !crash) {
+      this.#begin('pause', [[name]], `${name} does not respond`, now);
+    } else if (state === 'killed' && crash?.kind === 'pause') {
+      crash.kind = isErased(member) ? 'erase' : 'kill';
     } else if (state === 'killed' && !crash) {
       this.#begin(isErased(member) ? 'erase' : 'kill', [[name]], `${name} crashed`, now);
     } else if (state === 'killed' && isErased(member)) {
@@ -73,14 +95,19 @@ export class ObservedActions {
     }
   }
 
-  /** A ring has one partition, so other sides continue its incident. */
+  /** Joins and removals change a partition's sides. If a node changes sides, it is another one. */
   #onSides(sides: readonly string[][], now: number): void {
     const cut = this.all.findLast(({ kind, to_ms }) => kind === 'cut' && to_ms === undefined);
-    if (sides.length < 2) {
-      if (cut) cut.to_ms = now;
-      this.#add('reconnect', [], now);
-    } else if (cut) [cut.nodes = [], cut.others = []] = sides;
-    else this.#begin('cut', sides, 'network partition', now);
+    const [one = [], other = []] = sides;
+    const isReplaced =
+      one.some((it) => cut?.others.includes(it)) || other.some((it) => cut?.nodes.includes(it));
+    if (cut && other.length > 0 && !isReplaced) {
+      [cut.nodes, cut.others] = [one, other];
+      return;
+    }
+    if (cut) cut.to_ms = now;
+    if (other.length > 0) this.#begin('cut', sides, 'network partition', now);
+    else this.#add('reconnect', [], now);
   }
 
   #crashOf(node: string): RunAction | undefined {

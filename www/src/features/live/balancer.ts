@@ -16,9 +16,10 @@ export function connectVisit(
   cart: number,
 ): Send {
   const partition = partitionOf(members);
-  const candidates = members.map(({ id, observed }) => ({
+  const candidates = members.map(({ id, observed, absence }) => ({
     zone: reports?.view?.ring.nodes.find((node) => node.id === id)?.zone ?? '',
-    is_ready: observed?.report?.node?.membership === 'member' && Boolean(reports?.isLinked(id)),
+    is_ready:
+      !absence && observed?.report?.node?.membership === 'member' && Boolean(reports?.isLinked(id)),
     side: partition && sideOf(partition, id),
   }));
   const seed = Math.random() * 2 ** 32;

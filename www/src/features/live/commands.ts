@@ -16,7 +16,8 @@ import { type Member, partitionOf, restartsAt, strandedOf } from './members';
 import type { LiveRing } from './ring';
 
 /** A page adds no node to a ring of this size. */
-export const NODES_MAX = 24;
+export const NODES_MAX = 48;
+const RING_IS_FULL = `The page adds nodes only up to ${NODES_MAX}.`;
 /** The client name of a script and of the request form. */
 export const PAGE_CLIENT = 'Browser';
 
@@ -95,7 +96,7 @@ export class Commands {
 
   /** Whether a fault of these members would end by itself. */
   hasTimeLimit(members: readonly Member[]): boolean {
-    const reporting = members.filter(({ state }) => state !== 'unknown');
+    const reporting = members.filter(({ observed }) => observed?.report);
     return this.#reports.faults.endOfNew(reporting.map(({ id }) => id)) < Infinity;
   }
 
@@ -114,18 +115,23 @@ export class Commands {
     await this.adopt([name]);
   }
 
-  /** Starts these nodes here, from the journals that a closed tab has left. */
+  /** Starts these nodes here, from the journals that a closed tab has left. A window's all return. */
   async adopt(names: readonly string[]): Promise<void> {
-    await this.#local.adopt(names);
+    const { members, windows } = this.#ring;
+    const closed = members.filter(
+      (it) => names.includes(it.name) && windows?.of(it.zone) === 'closed',
+    );
+    await Promise.all(closed.map(({ zone }) => windows?.recall(zone)));
+    await this.#local.adopt(names.filter((name) => !this.#local.names.includes(name)));
     const held = await Promise.all(names.map((name) => this.#local.isHeld(name)));
     const other = names.find((name, i) => held[i] && !this.#local.names.includes(name));
     if (other) throw new Error(`${other} belongs to a tab that does not respond.`);
   }
 
   /** Whether the node does not report, and this browser has its journal. */
-  canAdopt({ name, state }: Member): boolean {
-    const { names, journals } = this.#local;
-    return state === 'unknown' && journals.includes(name) && !names.includes(name);
+  canAdopt({ name, state, absence }: Member): boolean {
+    const isGone = absence ? absence === 'closed' : state === 'unknown';
+    return isGone && this.#local.isStored(name) && !this.#local.names.includes(name);
   }
 
   /**
@@ -136,7 +142,7 @@ export class Commands {
     const [left = [], right = []] = [one, other].map((side) => side.map((n) => this.#member(n)));
     const sides = [left, right].map((side) => side.map(({ id }) => id)) as Sides;
     const isTotal = this.#ring.members.every(({ id }) => sides.flat().includes(id));
-    const reporting = [...left, ...right].filter(({ state }) => state !== 'unknown');
+    const reporting = [...left, ...right].filter(({ observed }) => observed?.report);
     const { faults } = this.#reports;
     faults.setPartition({ sides, isTotal, endsAt: faults.endOfNew(reporting.map(({ id }) => id)) });
     try {
@@ -189,9 +195,10 @@ export class Commands {
     return this.#adding.length > 0 || outsiders.some(isJoining);
   }
 
-  get isFull(): boolean {
+  /** How many more nodes the page would add. */
+  get room(): number {
     const names = [...this.#ring.members.map(({ name }) => name), ...this.#local.names];
-    return new Set(names).size + this.#adding.length >= NODES_MAX;
+    return NODES_MAX - new Set(names).size - this.#adding.length;
   }
 
   /**
@@ -199,7 +206,7 @@ export class Commands {
    * joins the `given` one, or else the smallest.
    */
   async addNode(given?: string): Promise<void> {
-    if (this.isFull) throw new Error(`The page adds nodes only up to ${NODES_MAX}.`);
+    if (this.room < 1) throw new Error(RING_IS_FULL);
     const { ring, settings, used_names: taken = [] } = this.#reports.view ?? {};
     // Nodes of release 0.4.0 report only N, R and W.
     const config = settings ?? (ring && { n: ring.n, r: ring.r, w: ring.w });
@@ -213,6 +220,12 @@ export class Commands {
     await this.#local.add(taken, { seed, seedAddress, config, zone }).finally(() => {
       this.#adding.splice(this.#adding.indexOf(zone ?? ''), 1);
     });
+  }
+
+  /** Adds a node to each of these zones, or none if the ring has no room for all. */
+  async addNodes(zones: readonly (string | undefined)[]): Promise<void> {
+    if (zones.length > Math.max(0, this.room)) throw new Error(RING_IS_FULL);
+    await Promise.all(zones.map((zone) => this.addNode(zone)));
   }
 
   /** Removes a member for good. One that is running transfers its data first (§4.8.1). */

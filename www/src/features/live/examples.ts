@@ -11,7 +11,7 @@ export interface LiveExample {
 
 const KEPT = 4;
 
-function contents(values: readonly string[]): string {
+export function contents(values: readonly string[]): string {
   const quoted = values.map((it) =>
     it ? `“${shortened(it.replaceAll(',', ', '))}”` : 'an empty cart',
   );

@@ -1,4 +1,4 @@
-/** The live ring's figure, in which a key's mark selects the key that the picture follows. */
+/** The live ring's figure, in which a key's mark selects the key whose copies are shown. */
 
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
@@ -15,13 +15,14 @@ export class LiveFigure extends RingFigure {
   }
 
   protected override get isOverview(): boolean {
-    return this.ring.isOverview;
+    return this.ring.isShop;
   }
 
   protected override chooseMark(at: Point): boolean {
     const { ring } = this;
+    if (!ring.isShop || ring.follower.story) return false;
     const isChosen = super.chooseMark(at);
-    if (isChosen) ring.ui.guard(ring.follow({ kind: 'key', key: ring.ui.selection.key }));
+    ring.ui.guard(ring.show(isChosen ? ring.ui.selection.key : ''));
     return isChosen;
   }
 }

@@ -4,26 +4,28 @@ import { HealthCheck } from '../../../pkg/dynamo_peer.js';
 import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/observer/health-check';
 import type { Reports } from '../../engine/peer/reports';
 import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
+import { CART } from '../../state/content/scenarios';
 import type { Situation } from '../../ui/health-words';
 import { ObservedActions, sidesOf } from './actions';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
 import { RecoveryMeter } from './recovery-meter';
+import { isCartKey } from './shoppers';
 
 export interface HealthOptions {
   reports: Reports;
   ledger: Ledger;
   outcomes: LiveOutcomes;
   /** Whether the picture shows every key. */
-  isOverview(): boolean;
+  listsKeys(): boolean;
   /** When data could last have been lost: by an erased disk, or a removal. */
   lossAt(): number;
   changed(): void;
 }
 
-/** The pause between two checks while they are watched, otherwise, and while nothing happens. */
-const [WATCHED_MS, USUAL_MS, QUIET_MS] = [250, 1_500, 5_000];
+/** The pause between two checks during a recovery, of a shop's fault, otherwise, and at rest. */
+const [RECOVERY_MS, FAULT_MS, USUAL_MS, QUIET_MS] = [250, 750, 1_500, 5_000];
 /** The pause on a remote ring that is quiet and healthy. Any news in a report ends it. */
 const IDLE_MS = 30_000;
 /** A slow check is followed by a longer pause, so that a busy ring spends little on checks. */
@@ -63,6 +65,7 @@ export class LiveHealth {
       this.#options.outcomes.countFrom(now);
       this.#meter.onIncident();
     }
+    if (hasChanged) this.#options.outcomes.restartTrend();
     const health = hasChanged && this.#health();
     if (health) this.#meter.onHealth(health, now, now);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
@@ -79,7 +82,7 @@ export class LiveHealth {
   report(): HealthReport | null {
     const [health, picture] = [this.#health(), this.#last?.picture];
     if (!health || !picture) return null;
-    const { ledger, outcomes, isOverview } = this.#options;
+    const { ledger, outcomes, listsKeys } = this.#options;
     const index = (id: number) => this.#members.findIndex((member) => member.id === id);
     const isUp = (node: number) => this.#members[node]?.state === 'up';
     const hints = picture.hints.map((it) => ({
@@ -99,10 +102,11 @@ export class LiveHealth {
       suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
       lost: [...ledger.lost.values()],
       discarded: ledger.discarded,
-      keys: isOverview() ? picture.keys : [],
-      ranges: isOverview() ? picture.ranges : [],
+      keys: listsKeys() ? picture.keys : [],
+      ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
       outcomes: outcomes.counts,
+      stale_trend: outcomes.staleTrend,
     };
   }
 
@@ -111,11 +115,13 @@ export class LiveHealth {
     if (!report || !last) return null;
     const { n, problem, is_exact, offline_partitions } = last.result;
     const silent = members.flatMap(({ name, state }) => (state === 'unknown' ? name : []));
+    const hasOnlyCarts =
+      report.ranges.length === 0 && report.keys.every(({ key }) => isCartKey(key) || key === CART);
     return {
       report,
       now: performance.now(),
       n,
-      noun: 'key',
+      noun: this.#options.listsKeys() && hasOnlyCarts ? 'cart' : 'key',
       actions: this.#actions.all,
       incident: this.#actions.incident,
       hasHandoff: last.picture.has_handoff,
@@ -125,6 +131,7 @@ export class LiveHealth {
       name: (node) => members[node]?.name ?? '',
       live: {
         silent,
+        closed: members.flatMap(({ name, absence }) => (absence === 'closed' ? name : [])),
         problem: this.#failure || problem || 'the nodes have not been asked yet',
         isEstimate: !is_exact,
         uncounted: last.picture.keys.length > 0 ? 0 : offline_partitions,
@@ -164,7 +171,7 @@ export class LiveHealth {
 
   /** A hidden page asks nothing. */
   async #run(): Promise<void> {
-    const { reports, isOverview, changed } = this.#options;
+    const { reports, listsKeys, changed } = this.#options;
     if (document.hidden) return this.#schedule(USUAL_MS);
     const startedAt = performance.now();
     [this.#state, this.#isHurried] = ['checking', false];
@@ -172,8 +179,10 @@ export class LiveHealth {
     if (this.#state !== 'checking') return;
     const health = this.#health();
     if (health) this.#meter.onHealth(health, performance.now(), this.#actions.changedAt);
-    const isWatched = isOverview() || health?.status === 'recovering';
-    const usual = isWatched ? WATCHED_MS : reports.isQuiet ? QUIET_MS : USUAL_MS;
+    const isRecovering = health?.status === 'recovering';
+    const isWatched = isRecovering || (listsKeys() && health?.status !== 'healthy');
+    const watched = isRecovering ? RECOVERY_MS : FAULT_MS;
+    const usual = isWatched ? watched : reports.isQuiet && !listsKeys() ? QUIET_MS : USUAL_MS;
     const factor = PAUSE_FACTOR[isWatched ? 'watched' : 'usual'];
     const fair = Math.min(QUIET_MS, factor * (performance.now() - startedAt));
     this.#isIdle = reports.isRemote && reports.isQuiet && health?.status === 'healthy';
@@ -182,14 +191,14 @@ export class LiveHealth {
   }
 
   async #check(startedAt: number): Promise<void> {
-    const { reports, ledger, isOverview, lossAt } = this.#options;
+    const { reports, ledger, listsKeys, lossAt } = this.#options;
     const running = this.#members.filter(
       (it) => it.observed?.report?.node?.membership === 'member',
     );
     const revision = ({ observed }: Member) => observed?.view?.revision ?? 0;
     const [entry] = running.sort((one, other) => revision(other) - revision(one));
     if (!entry) return this.#onNoMember();
-    const check = new HealthCheck(entry.id, isOverview());
+    const check = new HealthCheck(entry.id, listsKeys());
     const writes = ledger.writes.map((write) => ({
       write,
       mayBeLost: lossAt() > write.acknowledgedAt,

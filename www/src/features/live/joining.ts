@@ -1,4 +1,4 @@
-/** Gives this tab's nodes what a link does not name: the ring's settings, and a zone. */
+/** Looks after this tab's nodes as they join and leave: their settings, zones and journals. */
 
 import { areSame } from '../../../shared/ring-settings';
 import { smallestZone } from '../../../shared/zones';
@@ -42,5 +42,21 @@ export function shareWithNodes(
       : areSame(view.settings, settings) || local.reconfigure(name);
     // The notice is about the ring's refusal of the node.
     if (restarted instanceof Promise) ui.guard(restarted.then(ui.dismissNotice));
+  }
+}
+
+/** A node that has left and transferred all its data needs neither a worker nor a journal. */
+export class RemovedNodes {
+  /** A node that joins under a former member's name also looks removed at first. */
+  readonly #wereMembers = new Set<string>();
+
+  /** Returns each such node of this tab once. */
+  find(local: LocalNodes, reports: Reports): string[] {
+    return local.names.filter((name) => {
+      const observed = reports.nodes.get(local.supervisor(name)?.started?.id ?? -1);
+      const membership = observed?.report?.node?.membership;
+      if (membership === 'member' || membership === 'leaving') this.#wereMembers.add(name);
+      return membership === 'removed' && this.#wereMembers.delete(name);
+    });
   }
 }

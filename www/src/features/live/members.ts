@@ -17,47 +17,46 @@ export interface Member {
   state: 'up' | 'killed' | 'unknown';
   /** What this tab's node believes of a member that the page does not poll. */
   presumed?: 'up' | 'down';
+  /** Set while it moves between windows, and while it is down because its window was closed. */
+  absence?: 'moving' | 'closed';
   host: Host | null;
   observed: Observed | undefined;
 }
 
-/** For each kind of host: its word beside a node, its description, and its transport. */
-export const HOSTS: Record<Host, { word: string; one: string; many: string; transport: string }> = {
+/** For each kind of host: its word beside a node, and its description. */
+export const HOSTS: Record<Host, { word: string; one: string; many: string }> = {
   'this tab': {
     word: 'worker',
     one: 'a worker in this tab',
     many: 'workers in this tab',
-    transport: 'BroadcastChannel',
   },
   'other tab': {
     word: 'other tab',
     one: 'a worker in another tab',
     many: 'workers in other tabs',
-    transport: 'BroadcastChannel',
   },
   'other browser': {
     word: 'other browser',
     one: 'another browser',
     many: 'other browsers',
-    transport: 'WebSocket',
   },
   process: {
     word: 'process',
     one: 'a Node process',
     many: 'Node processes',
-    transport: 'WebSocket',
   },
   'durable-object': {
     word: 'edge',
     one: 'a Durable Object',
     many: 'Durable Objects',
-    transport: 'WebSocket',
   },
 };
 
+const NATURAL = new Intl.Collator('en', { numeric: true });
+
 /** Single letters come first, so that they keep their colours when other nodes join. */
 const byName = (a: Member, b: Member): number =>
-  Number(a.name.length > 1) - Number(b.name.length > 1) || (a.name < b.name ? -1 : 1);
+  Number(a.name.length > 1) - Number(b.name.length > 1) || NATURAL.compare(a.name, b.name);
 
 /** `local` are the nodes that this tab runs. */
 export function membersOf(reports: Reports, local: readonly string[]): Member[] {

@@ -2,7 +2,7 @@
 
 import { OutcomeLedger } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
-import type { Outcomes } from '../../engine/types';
+import type { Outcomes, RequestOutcome, StaleTrend } from '../../engine/types';
 import { clockText } from '../../state/text';
 import { RecentExamples } from './examples';
 import type { Write } from './ledger';
@@ -11,8 +11,6 @@ import { CARTS, cartKey } from './shoppers';
 const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 
 export class LiveOutcomes {
-  /** Whether shoppers have sent any request. */
-  hasRequests = false;
   readonly examples = new RecentExamples();
   #opened: OutcomeLedger | undefined;
 
@@ -26,6 +24,19 @@ export class LiveOutcomes {
 
   get counts(): Outcomes {
     return this.#ledger.outcomes();
+  }
+
+  get staleTrend(): StaleTrend | undefined {
+    return this.#ledger.staleTrend() ?? undefined;
+  }
+
+  restartTrend(): void {
+    this.#ledger.restartTrend(performance.now());
+  }
+
+  /** The opening fill is no part of what shoppers saw, unless a fault has met it. */
+  onFilled(): void {
+    if (this.counts.from_ms === 0) this.countFrom(0);
   }
 
   hasSiblings(key: string): boolean {
@@ -45,12 +56,11 @@ export class LiveOutcomes {
     response: ClientResponse,
     isChange: boolean,
     unseen: readonly Write[],
-  ): void {
-    this.hasRequests = true;
+  ): RequestOutcome {
     if (response.outcome !== 'ok') {
       this.#ledger.onFailure(op === 'get', isChange);
       this.examples.onFailure(key, value, response.error ?? response.outcome);
-      return;
+      return 'failed';
     }
     const { context = '', versions } = response;
     const clocks = versions.map(({ clock }) => clockText(clock));
@@ -67,6 +77,7 @@ export class LiveOutcomes {
       this.versioning() === 'dotted' ? [] : unseen.map((write) => write.value),
     );
     if (read) this.examples.onRead(key, values, read);
+    return read?.outcome ?? 'current';
   }
 
   onLoss({ key, value, context }: Write): void {

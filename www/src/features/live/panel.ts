@@ -1,21 +1,23 @@
 /** The panel beside a live ring: where its nodes run, its faults, and what else can be done. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { FAULT_MS } from '../../../shared/observer/protocol';
 import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { writeLink } from '../../engine/link';
 import { CART } from '../../state/content/scenarios';
-import { count, shortened } from '../../state/text';
+import { zoneNames } from '../../state/shop/scenario';
+import { shortened } from '../../state/text';
+import { panel } from '../../ui/health-panel';
+import { headline, reason } from '../../ui/health-words';
+import { modelSentence } from '../../ui/outcomes-words';
 import { tintOf } from '../../ui/tint';
 import type { Commands } from './commands';
-import { countdown, HOSTS, type Host, type Member, partitionOf, restartsAt } from './members';
-import { healthPanel, shoppersButton, shoppersPanel } from './overview';
+import { countdowns, FAULT_TIME } from './countdowns';
+import { HOSTS, type Host, type Member, partitionOf } from './members';
 import { problems } from './problems';
 import { RequestForm } from './request-form';
 import type { LiveRing } from './ring';
-
-/** How long a kill or a network partition with a time limit lasts, for people. */
-export const FAULT_TIME = count(FAULT_MS / 60_000, 'minute');
+import { healthOf, shoppersButton } from './shop-widgets';
+import { transportsOf } from './transports';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 
@@ -36,17 +38,37 @@ export class Panel {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
-    return html`${problems(ring, commands)} ${healthPanel(ring)} ${shoppersPanel(ring, 'panel')}
-      ${shoppersButton(ring)} ${this.#faults()}
+    return html`${problems(ring, commands)} ${this.#health()}
+      ${shoppersButton(ring)} ${countdowns(ring, commands)}
       <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()}
-        <button class="btn" ?disabled=${commands.isFull} @click=${add}
-          >${commands.isFull ? 'The ring is full' : 'Add a worker'}</button></section>
+        <button class="btn" ?disabled=${commands.room < 1} @click=${add}
+          >${commands.room < 1 ? 'The ring is full' : 'Add a worker'}</button></section>
       ${this.#partitionForm()}
       <details><summary>Send a request…</summary>${this.form.template()}</details>
       ${this.stressLink()}
       <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
       </details>`;
+  }
+
+  /** The part of it that the shop's screen folds under "More actions". */
+  tools(): TemplateResult {
+    const { ring } = this;
+    const model = modelSentence(ring.shoppers.action.shop, zoneNames(ring.members).length);
+    return html`<div class="live-tools">${shoppersButton(ring)}
+      <p class="note">They send ${ring.shoppers.rate} requests a second. ${model}</p>
+      ${this.#partitionForm()}
+      <details><summary>Invite another tab…</summary>${this.#invitation()} ${this.#storage()}</details></div>`;
+  }
+
+  #health(): TemplateResult | typeof nothing {
+    const { ring } = this;
+    const { situation, ui } = ring;
+    if (!situation) return nothing;
+    const showAll = { label: 'Show all keys', act: () => ui.guard(ring.follow({ kind: 'shop' })) };
+    const { word, loss } = headline(situation);
+    return html`${panel(healthOf(ring, situation, [showAll]))}
+      <p class="unseen" data-announce="running">${word}${loss && ', with a loss'}. ${reason(situation)}</p>`;
   }
 
   #zones(): TemplateResult | typeof nothing {
@@ -83,33 +105,10 @@ export class Panel {
     return hosts.flatMap((host) => {
       const members = this.ring.members.filter((member) => member.host === host);
       if (members.length === 0) return [];
-      const { one, many, transport } = host ? HOSTS[host] : SILENT;
+      const { one, many } = host ? HOSTS[host] : SILENT;
       return html`<li><p class="tags">${members.map((member) => this.#tag(member))}</p>
-        <p>${members.length > 1 ? many : one}</p><p class="note">${transport}</p></li>`;
+        <p>${members.length > 1 ? many : one}</p><p class="note">${transportsOf(members)}</p></li>`;
     });
-  }
-
-  /** The faults that end by themselves, each with the time that it has left. */
-  #faults(): TemplateResult | typeof nothing {
-    const { commands } = this;
-    const { members, ui } = this.ring;
-    const row = (what: unknown, endsAt: number, label: string, extend: () => Promise<void>) =>
-      endsAt === Infinity
-        ? []
-        : html`<li><span>${what} in ${countdown(endsAt)}</span>
-            <button class="btn" aria-label="Add ${FAULT_TIME} to ${label}"
-              @click=${() => ui.guard(extend())}>Add ${FAULT_TIME}</button></li>`;
-    const kills = members.flatMap((one) =>
-      row(html`${this.#tag(one)} restarts`, restartsAt(one), `the kill of ${one.name}`, () =>
-        commands.extendKill(one.name),
-      ),
-    );
-    const healsAt = partitionOf(members)?.endsAt ?? Infinity;
-    const rows = kills.concat(
-      row('The network heals', healsAt, 'the network partition', () => commands.extendPartition()),
-    );
-    if (rows.length === 0) return nothing;
-    return html`<ul class="faults" aria-label="Faults in effect">${rows}</ul>`;
   }
 
   #partitionForm(): TemplateResult {
@@ -152,7 +151,7 @@ export class Panel {
     const chosen = subject.kind === 'key' ? `key:${subject.key}` : subject.kind;
     const choose = ({ target }: Event) => {
       const { value } = target as HTMLSelectElement;
-      const kind = value as 'latest' | 'all' | 'gossip';
+      const kind = value as 'latest' | 'shop' | 'gossip';
       ring.ui.guard(
         ring.follow(value.startsWith('key:') ? { kind: 'key', key: value.slice(4) } : { kind }),
       );
@@ -160,7 +159,7 @@ export class Panel {
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
     return html`<label class="field"><span>The picture follows</span><select @change=${choose}>
-      ${option('latest', 'the latest request')} ${option('all', 'all keys')}
+      ${option('latest', 'the latest request')} ${option('shop', 'all keys')}
       ${option('gossip', 'gossip')}
       ${keys.map((key) => option(`key:${key}`, shortened(key)))}</select></label>`;
   }
@@ -188,4 +187,4 @@ export class Panel {
   }
 }
 
-const SILENT = { one: 'does not report', many: 'do not report', transport: '' };
+const SILENT = { one: 'does not report', many: 'do not report' };

@@ -1,13 +1,12 @@
 /** The ways out of a live ring that cannot run: trying again, starting over, or another node. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { RingSettings } from '../../../shared/generated/api';
 import { classCodeOf, writeLink } from '../../engine/link';
 import { goToRing } from '../../state/ring-address';
 import { CHECK_MS } from './other-tabs';
 import type { LiveRing } from './ring';
 import { StartOver } from './start-over';
-import { isObsolete, isOwnRing, ownRing, replaceOwnRing, STORED_AS } from './stored';
+import type { RingPlan } from './stored';
 
 const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
 
@@ -23,10 +22,10 @@ export class Recovery {
   constructor(ring: LiveRing, reopen: () => void) {
     this.#ring = ring;
     this.#reopen = reopen;
-    const start = (settings: RingSettings, zones: string[]): void => {
-      replaceOwnRing(settings, zones);
+    const start = (plan: RingPlan): void => {
+      ring.own?.replace(plan);
       if (ring.visit.kind === 'own') reopen();
-      else location.assign('?live');
+      else this.#openOwn();
     };
     this.dialog = new StartOver(() => ring.ui.changed(), start);
     window.addEventListener('storage', this.#stored);
@@ -50,7 +49,7 @@ export class Recovery {
     }
     const another = (): void => void (link && goToRing(writeLink(link)));
     const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
-    const retry = (): void => (this.#isReplaced ? location.assign('?live') : this.#reopen());
+    const retry = (): void => (this.#isReplaced ? this.#openOwn() : this.#reopen());
     return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
       <p>${failure}</p>
       <div class="acts2"><button class="go" @click=${retry}>Try again</button>
@@ -60,10 +59,18 @@ export class Recovery {
 
   /** Returns the button, if this is the browser's own ring. A new ring needs none of its locks. */
   startOver(look: 'btn' | 'quiet'): TemplateResult | typeof nothing {
-    const { link } = this.#ring;
-    if (!link || !isOwnRing(link)) return nothing;
-    const open = (): void => this.dialog.open(ownRing().settings, ownRing().zones);
-    return html`<button class=${look} aria-haspopup="dialog" @click=${open}>Start over</button>`;
+    if (!this.#ring.own || this.#isReplaced) return nothing;
+    return html`<button class=${look} aria-haspopup="dialog" @click=${this.openDialog}
+      >Start over</button>`;
+  }
+
+  openDialog = (): void => {
+    const { own } = this.#ring;
+    if (own) this.dialog.open(own.get());
+  };
+
+  #openOwn(): void {
+    location.assign(`?${this.#ring.own?.query}`);
   }
 
   async #reopenIfFree(): Promise<void> {
@@ -74,8 +81,8 @@ export class Recovery {
 
   /** Another tab has started over, and waits for this one's nodes to release their journals. */
   #stored = ({ key }: StorageEvent): void => {
-    const { link } = this.#ring;
-    if (key !== STORED_AS || !link || !isObsolete(link)) return;
+    const { link, own } = this.#ring;
+    if (key !== own?.storedAs || !link || !own.hasReplaced(link)) return;
     this.#isReplaced = true;
     this.#ring.fail('Another tab has started over, which deleted this ring.');
   };

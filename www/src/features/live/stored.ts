@@ -1,109 +1,123 @@
-/** The ring that `?live` opens in this browser. Its name and secret are in `localStorage`. */
+/** The two rings that this browser founds by itself. Their names and secrets are in `localStorage`. */
 
 import type { RingSettings } from '../../../shared/generated/api';
 import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
+import type { LocalNodes } from '../../engine/peer/local-nodes';
+import { letters } from '../../engine/peer/names';
 import { RingStore } from '../../engine/peer/ring-store';
 import { ZoneStore } from '../../engine/peer/zone-store';
 import { forget } from '../../state/rings';
-
-export const STORED_AS = 'dynamo.live';
+import { WindowMarks } from './window-marks';
 
 const NO_STORAGE =
   'Real nodes need storage for their journals, but the browser denies it here, as it does in ' +
   'embedded frames and some private windows. Allow this site to store data, or open it in its ' +
   'own tab.';
 
-interface StoredRing {
-  link: string;
+/** What Start over offers. */
+export interface RingPlan {
+  nodes: number;
+  /** The first nodes take turns through them. */
+  zones: string[];
+  /** Without them, the ring has the defaults. */
+  settings?: RingSettings;
+}
+
+interface StoredRing<Link> extends RingPlan {
+  link: Link;
   /** Whether all of its first nodes have started. */
   isFounded: boolean;
-  /** The links of earlier rings whose journals have not been deleted yet. */
-  obsolete: string[];
-  /** The settings chosen in Start over. Without them, the ring has the defaults. */
-  settings?: RingSettings;
-  /** The zones chosen there, through which the first nodes take turns. */
-  zones?: string[];
+  /** The earlier rings whose journals have not been deleted yet. */
+  obsolete: Link[];
 }
 
-export interface OwnRing {
-  link: RingLink;
-  isFounded: boolean;
-  obsolete: RingLink[];
-  settings?: RingSettings;
-  zones?: string[];
-}
+export class OwnRing {
+  /** `query` is that of the ring's address. */
+  constructor(
+    readonly storedAs: string,
+    readonly query: string,
+    private readonly defaults: RingPlan,
+  ) {}
 
-function read(): OwnRing | null {
-  try {
-    const stored = JSON.parse(localStorage.getItem(STORED_AS) ?? 'null') as StoredRing;
-    const link = readLink(stored.link);
-    const obsolete = stored.obsolete.flatMap((one) => readLink(one) ?? []);
-    const { isFounded, settings, zones } = stored;
-    return link && { link, isFounded, obsolete, settings, zones };
-  } catch {
-    return null;
+  /** Returns the stored ring, or stores a new one. */
+  get(): StoredRing<RingLink> {
+    return this.#read() ?? this.replace(this.defaults);
   }
-}
 
-function write(ring: OwnRing): OwnRing {
-  const { link, isFounded, obsolete, settings, zones } = ring;
-  const stored: StoredRing = {
-    link: writeLink(link),
-    isFounded,
-    obsolete: obsolete.map(writeLink),
-    settings,
-    zones,
-  };
-  try {
-    localStorage.setItem(STORED_AS, JSON.stringify(stored));
-  } catch (cause) {
-    throw new Error(NO_STORAGE, { cause });
+  is(link: RingLink): boolean {
+    return this.#read()?.link.ring === link.ring;
   }
-  return ring;
-}
 
-/** Returns the stored ring, or stores a new one. */
-export const ownRing = (): OwnRing => read() ?? replaceOwnRing();
+  hasReplaced(link: RingLink): boolean {
+    return this.#read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
+  }
 
-export const isOwnRing = (link: RingLink): boolean => read()?.link.ring === link.ring;
+  /** Stores a new ring, and marks the journals of the previous one for deletion. */
+  replace({ nodes, zones, settings }: RingPlan): StoredRing<RingLink> {
+    const previous = this.#read();
+    const name = `live-${newSecret().slice(0, 6)}`;
+    const link = { ring: name, secret: newSecret(), via: '', as: '', without: [] };
+    const obsolete = previous ? [...previous.obsolete, previous.link] : [];
+    return this.#write({ link, isFounded: false, obsolete, nodes, zones, settings });
+  }
 
-/** Whether this is the stored ring, and all of its first nodes have started. */
-export const isFounded = (link: RingLink): boolean => isOwnRing(link) && ownRing().isFounded;
+  /** Founds the ring, or starts its stored nodes. This tab ran `former` before a reload. */
+  async start(local: LocalNodes, former: readonly string[]): Promise<void> {
+    const { link, isFounded, nodes, zones } = this.get();
+    const names = letters();
+    const founders = Array.from({ length: nodes }, (): string => names.next().value);
+    if (isFounded) await local.resume(former);
+    else await local.found(founders, zones);
+    if (local.journals.length === 0) {
+      throw new Error('The browser has deleted this ring’s journals. Start over for a new ring.');
+    }
+    const isComplete = founders.every((name) => local.journals.includes(name));
+    if (isComplete && this.is(link)) this.#write({ ...this.get(), isFounded: true });
+    // Journals that a suspended tab holds wait until a later visit.
+    void Promise.allSettled(this.get().obsolete.map((one) => this.#delete(one)));
+  }
 
-export const isObsolete = (link: RingLink): boolean =>
-  read()?.obsolete.some(({ ring }) => ring === link.ring) ?? false;
-
-/** Stores a new ring, and marks the journals of the previous one for deletion. */
-export function replaceOwnRing(settings?: RingSettings, zones?: string[]): OwnRing {
-  const previous = read();
-  const link = { ring: `live-${newSecret().slice(0, 6)}`, secret: newSecret(), via: '' };
-  const obsolete = previous ? [...previous.obsolete, previous.link] : [];
-  return write({
-    link: { ...link, as: '', without: [] },
-    isFounded: false,
-    obsolete,
-    settings,
-    zones,
-  });
-}
-
-export function markFounded(link: RingLink): void {
-  const ring = read();
-  if (ring?.link.ring === link.ring) write({ ...ring, isFounded: true });
-}
-
-/** Deletes the journals of earlier rings. Those that a suspended tab holds wait until later. */
-export async function deleteObsolete(): Promise<void> {
-  const remove = async (link: RingLink): Promise<void> => {
+  async #delete(link: RingLink): Promise<void> {
+    const [zones, windows] = [new ZoneStore(link.ring), new WindowMarks(link.ring)];
     forget(link.ring);
+    for (const zone of zones.read().values()) windows.set(zone, null);
     await new RingStore(link, true).remove();
-    new ZoneStore(link.ring).clear();
-    markDeleted(link);
-  };
-  await Promise.allSettled((read()?.obsolete ?? []).map(remove));
+    zones.clear();
+    const ring = this.get();
+    this.#write({ ...ring, obsolete: ring.obsolete.filter((one) => one.ring !== link.ring) });
+  }
+
+  #read(): StoredRing<RingLink> | null {
+    try {
+      const stored = JSON.parse(
+        localStorage.getItem(this.storedAs) ?? 'null',
+      ) as StoredRing<string>;
+      const link = readLink(stored.link);
+      const obsolete = stored.obsolete.flatMap((one) => readLink(one) ?? []);
+      return link && { ...this.defaults, ...stored, link, obsolete };
+    } catch {
+      return null;
+    }
+  }
+
+  #write(ring: StoredRing<RingLink>): StoredRing<RingLink> {
+    const stored = { ...ring, link: writeLink(ring.link), obsolete: ring.obsolete.map(writeLink) };
+    try {
+      localStorage.setItem(this.storedAs, JSON.stringify(stored));
+    } catch (cause) {
+      throw new Error(NO_STORAGE, { cause });
+    }
+    return ring;
+  }
 }
 
-function markDeleted(link: RingLink): void {
-  const ring = read();
-  if (ring) write({ ...ring, obsolete: ring.obsolete.filter((one) => one.ring !== link.ring) });
-}
+export const SHOP_ZONES = ['West', 'Central', 'East'];
+
+export const CART_RING = new OwnRing('dynamo.live', 'live', { nodes: 6, zones: [] });
+export const SHOP_RING = new OwnRing('dynamo.live-shop', 'live=shop', {
+  nodes: 12,
+  zones: SHOP_ZONES,
+});
+
+export const ownRingOf = (link: RingLink): OwnRing | undefined =>
+  [CART_RING, SHOP_RING].find((ring) => ring.is(link));

@@ -43,10 +43,10 @@ export class StressLink {
   /** Returns the button that opens the test, or that closes it while it is open. */
   button(): TemplateResult {
     const [look, label] = this.page ? ['quiet', 'Back to the ring'] : ['btn', 'Stress test'];
-    return html`<button class="${look} stress-link" @click=${this.#toggle}>${label}</button>`;
+    return html`<button class="${look} stress-link" @click=${this.toggle}>${label}</button>`;
   }
 
-  #toggle = (): void => {
+  toggle = (): void => {
     const isOpen = !this.page;
     const others = location.search.slice(1).split('&');
     const query = others.filter((one) => one && one.split('=')[0] !== PARAMETER);

@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { failedChanges } from '../../state/outcomes';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { statusCard } from '../../ui/health-panel';
-import { headline, type Situation } from '../../ui/health-words';
-import type { ShopPage, ShopRing } from '../../ui/shop-ring';
+import { headline } from '../../ui/health-words';
+import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import { CapacityControls } from './capacity-controls';
@@ -48,12 +48,12 @@ export class ShopPanels {
     this.page.announce(hasCost ? `${costText(outcomes)} ${status}.` : `${status}.`);
   }
 
-  compareButton(): TemplateResult | undefined {
-    const { compare } = this.ring.can;
-    return (
-      compare &&
-      html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
-    );
+  /** Only the simulator can compare designs, so a real ring leads there. */
+  compareButton(): unknown {
+    const { compare, otherShop } = this.ring.can;
+    return compare
+      ? html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
+      : otherShop?.();
   }
 
   status(): TemplateResult | null {
@@ -66,24 +66,30 @@ export class ShopPanels {
     return situation && causes(this.ring, situation, tools, this.#capacity.template(situation));
   }
 
+  /** Returns null until there is something to say. */
+  prompt(situation = this.ring.situation()): Prompt | null {
+    return this.ring.can.hosts?.interruption() ?? (situation && this.things.prompt(situation));
+  }
+
   /**
    * The sentence and the main button, which stays one element so that it keeps the focus. `aside`
    * replaces the menu of tasks.
    */
   caption(aside?: TemplateResult): TemplateResult | null {
     const situation = this.ring.situation();
-    if (!situation) return null;
-    const { text, offer, waiting = 'Recovering…' } = this.things.prompt(situation);
+    const prompt = this.prompt(situation);
+    if (!prompt) return null;
+    const { text, offer, waiting = 'Recovering…' } = prompt;
     // The second click of a double click would undo the first.
     const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
-    const controls = html`${aside ?? this.#taskMenu(situation)}
+    const controls = html`${aside ?? prompt.aside ?? (situation && this.#taskMenu(situation))}
       <button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
         @click=${press}>${offer?.label ?? waiting}</button>`;
     return html`<section class="shop-caption" aria-label="Things to try" tabindex="-1">
       <p data-testid="sentence" data-announce="running">${statement(text)}</p> ${this.page.isWatching() ? nothing : controls}</section>`;
   }
 
-  #taskMenu(situation: Situation): TemplateResult {
+  #taskMenu(situation: ShopSituation): TemplateResult {
     const { things } = this;
     const [tasks, current] = [things.tasks(situation), things.current(situation)];
     const entry = (title: string) => {
@@ -96,6 +102,6 @@ export class ShopPanels {
     const titles = new Set([...tasks.map(({ title }) => title), ...things.results.keys()]);
     return html`<details class="task-menu" @focusout=${closeOnBlur} @keydown=${keys}>
       <summary class="quiet">Try ${tasks.indexOf(current) + 1} of ${tasks.length}<i class="caret"></i></summary>
-      <div tabindex="-1" @click=${close}>${[...titles].map(entry)}</div></details>`;
+      <div tabindex="-1" @click=${close}>${[...titles].map(entry)} ${this.ring.can.otherShop?.()}</div></details>`;
   }
 }

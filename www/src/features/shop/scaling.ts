@@ -15,7 +15,7 @@ export interface Scaling {
   obstacle: string;
 }
 
-type Shop = Pick<ShopSituation, 'ring' | 'running' | 'actions' | 'report'>;
+type Shop = Pick<ShopSituation, 'ring' | 'running' | 'actions' | 'report' | 'live'>;
 
 /** Enough for twice a rush. */
 const ADDED_MAX = 36;
@@ -74,9 +74,11 @@ export function growth(shop: Shop): Scaling {
     return { join: { name, via, zone: zone || undefined, tokens: range && [range.token] } };
   });
   const obstacle =
+    (shop.live && ring.cuts.length > 0 && 'End the network partition first.') ||
     joinObstacle(ring) ||
     (commands.some(({ join }) => !join?.via) && 'Restart a node in each data centre first.') ||
-    (groups.flatMap(({ added }) => added).length >= ADDED_MAX &&
+    (!shop.live &&
+      groups.flatMap(({ added }) => added).length >= ADDED_MAX &&
       `This button adds up to ${ADDED_MAX} nodes. The settings allow a larger ring.`) ||
     '';
   return { label: `Add ${count(commands.length, 'node')}`, commands, obstacle };

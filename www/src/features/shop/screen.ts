@@ -1,7 +1,8 @@
 /** Arranges the shop: causes on the left, effects on the right, and one sentence below. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { detailsColumn, guideColumn, type Screen, standardTabs, type Widgets } from '../../ui/mode';
+import { detailsColumn, guideColumn, type Region, type Screen, standardTabs } from '../../ui/mode';
+import type { ShopWidgets } from '../../ui/shop-ring';
 import type { ShopPanels } from './panels';
 
 /** `shop.css` has the same breakpoint. */
@@ -28,69 +29,70 @@ export interface Surroundings {
   isPhone: boolean;
   width: number;
   /** Whether the table of designs covers the ring and its controls. */
-  isComparing: boolean;
+  isComparing?: boolean;
   /** Whether something is selected for the inspector. */
-  isInspecting: boolean;
-  hasTour: boolean;
+  isInspecting?: boolean;
+  hasTour?: boolean;
   /** A class's part in the left column: its presenter has a panel, and a participant a title. */
-  classroom: { hasPanel: boolean; hasTitle: boolean };
+  classroom?: { hasPanel: boolean; hasTitle: boolean };
 }
 
 export function shopScreen(
   { isPhone, width, isComparing, isInspecting, hasTour, classroom }: Surroundings,
-  widgets: Widgets,
+  widgets: ShopWidgets,
   panels: ShopPanels | null,
 ): Screen {
+  const guided = (own: Region) => (widgets.guide ? widgets.guide(own) : own());
   const health = () => widgets.health({ isCompact: false });
   const outcomes = () => widgets.outcomes(panels?.compareButton());
   const causes = () => panels?.causes(widgets);
-  const caption = () => (widgets.isEditing ? widgets.sentence() : panels?.caption());
-  const tour = () => (hasTour ? widgets.scenarioGuide({ withChecks: false }) : nothing);
+  const caption = () => (widgets.isEditing ? widgets.sentence?.() : panels?.caption());
+  const tour = () => (hasTour ? widgets.scenarioGuide?.({ withChecks: false }) : nothing);
   /** Whether the editor, a class or a tour has the left column, and with it a grid of its own. */
-  const isGuided = widgets.isEditing || classroom.hasPanel || hasTour;
+  const isGuided = widgets.isEditing || classroom?.hasPanel || hasTour;
   const common: Screen = {
     look: 'shop',
     header: () => [isComparing ? nothing : skipLinks(), widgets.header({ offersLearn: false })],
-    timeline: () => widgets.timeline({ isBrief: true }),
+    timeline: () => widgets.timeline?.({ isBrief: true }),
   };
 
   if (isPhone) {
     const actions = () =>
-      widgets.taskControls() ?? [
+      widgets.taskControls?.() ?? [
         causes(),
-        widgets.hasRequestForm ? widgets.requestForm() : nothing,
+        widgets.hasRequestForm ? widgets.requestForm?.() : nothing,
       ];
-    const tabs = standardTabs(widgets, () => widgets.guide(tour), actions);
+    const tabs = standardTabs(widgets, () => guided(tour), actions);
     return {
       ...common,
       caption,
-      details: () => detailsColumn(widgets.viewDetails(), widgets.inspector()),
+      details: () => detailsColumn(widgets.viewDetails?.(), widgets.inspector?.()),
       tabs: [
         { id: 'shoppers', label: 'Shoppers', body: () => [panels?.status(), outcomes()] },
         { id: 'health', label: 'Health', body: health },
-        ...tabs.map((tab) =>
-          tab.id === 'guide' && !isGuided ? { ...tab, label: 'Settings' } : tab,
-        ),
+        ...tabs
+          .filter(({ body }) => body || widgets.inspector)
+          .map((tab) => (tab.id === 'guide' && !isGuided ? { ...tab, label: 'Settings' } : tab)),
       ],
     };
   }
 
-  const guide = () => widgets.guide(() => html`${tour()} ${causes()}`);
+  const guide = () => guided(() => html`${tour()} ${causes()}`);
   const isWide = width >= THREE_COLUMNS_PX;
   return {
     ...common,
     ...(isGuided ? { caption } : { footer: caption }),
     guide: () =>
-      isWide || classroom.hasTitle || widgets.isEditing
+      isWide || classroom?.hasTitle || widgets.isEditing
         ? guideColumn(guide())
         : widgets.foldedGuide(guide, 'Data centres and other actions'),
-    controls: () => (widgets.hasRequestForm ? widgets.requestForm() : nothing),
+    controls: () => (widgets.hasRequestForm ? widgets.requestForm?.() : nothing),
     details: () =>
       detailsColumn(
         outcomes(),
         health(),
-        widgets.viewDetails(),
-        isInspecting ? widgets.inspector() : nothing,
+        widgets.viewDetails?.(),
+        isInspecting ? widgets.inspector?.() : nothing,
       ),
   };
 }

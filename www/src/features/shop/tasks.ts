@@ -14,7 +14,7 @@ import {
   isOverloaded,
   type Situation,
 } from '../../ui/health-words';
-import type { Abilities, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { Abilities, PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { scalingResult } from './rush-words';
 import { costText } from './words';
 
@@ -28,6 +28,10 @@ export interface Task {
   /** Ticks are stored by it, so a task that changes its meaning needs a new title. */
   title: string;
   invitation(situation: ShopSituation): Invitation;
+  /** Returns the step that replaces the invitation, if the user is to cause the fault by hand. */
+  powerCut?(situation: ShopSituation): PowerCut | undefined;
+  /** Says how to end a fault that the page cannot end. */
+  remedy?: string;
   /** Whether the latest incident is this task's. */
   isBegun(situation: Situation): boolean;
   /** Once it has begun: returns what the run has shown, or '' if the task is not done. */
@@ -38,7 +42,7 @@ export interface Task {
 const CHANGES_MIN = 30;
 
 /** Returns the latest incident's causes if they all pass a test, and no rush is mixed in. */
-function only({ incident }: Situation, test: (cause: RunAction) => boolean): RunAction[] {
+export function only({ incident }: Situation, test: (cause: RunAction) => boolean): RunAction[] {
   return incident?.rushes.length === 0 && incident.causes.every(test) ? incident.causes : [];
 }
 
@@ -67,14 +71,14 @@ const someNode = ({ running, name }: Situation): string => name(running[4] ?? ru
 const lastZone = ({ zones = [] }: Situation): Zone => zones.at(-1) as Zone;
 
 /** A result counts only while all its faults last, because healthy time would dilute the shares. */
-function costOfFault(situation: Situation): string {
+export function costOfFault(situation: Situation): string {
   const { report, incident } = situation;
   const isLasting = incident?.causes.every(({ to_ms }) => to_ms === undefined);
   const isMeasured = failedChanges(report.outcomes).whole >= CHANGES_MIN;
   return isLasting && isMeasured && !isOverloaded(situation) ? costText(report.outcomes) : '';
 }
 
-const KILL: Task = {
+export const KILL: Task = {
   title: 'Kill a node',
   invitation: (situation) => ({
     text: `Each dot is a cart, stored on ${count(situation.n, 'node')}. Click a node and kill it: will shoppers notice?`,
@@ -85,7 +89,7 @@ const KILL: Task = {
   result: costOfFault,
 };
 
-const LOSE_ZONE: Task = {
+export const LOSE_ZONE: Task = {
   title: 'Lose a data centre',
   invitation: (situation) => ({
     text: 'A whole data centre loses power. Can the rest of the ring serve its shoppers?',
@@ -96,7 +100,7 @@ const LOSE_ZONE: Task = {
   result: costOfFault,
 };
 
-const CUT_OFF_ZONE: Task = {
+export const CUT_OFF_ZONE: Task = {
   title: 'Cut off a data centre',
   invitation: (situation) => ({
     text: 'A data centre keeps its shoppers, but cannot reach the others. What does that cost?',
@@ -110,7 +114,7 @@ const CUT_OFF_ZONE: Task = {
   result: costOfFault,
 };
 
-const SPLIT: Task = {
+export const SPLIT: Task = {
   title: 'Split the ring',
   invitation: ({ ring: { nodes } }) => ({
     text: 'Two halves of the ring cannot reach each other. What does that cost shoppers?',
@@ -143,7 +147,7 @@ const isLastRepaired = (situation: Situation): boolean =>
       hasLostDisk(situation, node) && to_ms > (situation.incident?.to_ms ?? Infinity) - 1,
   ) ?? false;
 
-const LOSE_DISK: Task = {
+export const LOSE_DISK: Task = {
   title: 'Lose a disk',
   invitation: (situation) => ({
     text: 'A node loses everything that it stored. When it restarts, can repair refill it?',

@@ -2,21 +2,14 @@
 
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
 import type { Offer } from '../../ui/health-panel';
-import { headline, isOverloaded, type Situation } from '../../ui/health-words';
-import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { actionsOfIncident, headline, isOverloaded, type Situation } from '../../ui/health-words';
+import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { realTasksFor } from './real-tasks';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
 import { leadsToTable, SERVE_RUSH, type Task, tasksFor } from './tasks';
 import { loadTicks, saveTicks } from './ticks';
 import { sentenceOf } from './words';
-
-export interface Prompt {
-  text: string;
-  /** Absent while the ring recovers by itself. */
-  offer?: Offer;
-  /** The button's label without an offer. */
-  waiting?: string;
-}
 
 export class ThingsToTry {
   /** What each finished task has shown, by its title. It outlasts the run. */
@@ -30,7 +23,11 @@ export class ThingsToTry {
     private readonly ring: ShopRing,
     private readonly page: ShopPage,
   ) {
-    this.results = page.keepsResults ? loadTicks() : new Map();
+    this.results = page.keepsResults ? loadTicks(this.#isReal) : new Map();
+  }
+
+  get #isReal(): boolean {
+    return this.ring.can.hosts !== undefined;
   }
 
   /** Call it when another run has replaced the ring's. */
@@ -38,13 +35,13 @@ export class ThingsToTry {
     [this.#choice, this.#compared] = [undefined, undefined];
   }
 
-  observe(situation: Situation): void {
+  observe(situation: ShopSituation): void {
     if (this.ring.can.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
     for (const task of this.tasks(situation)) {
       const result = task.isBegun(situation) && task.result(situation);
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
-      if (this.page.keepsResults) saveTicks(this.results);
+      if (this.page.keepsResults) saveTicks(this.results, this.#isReal);
     }
   }
 
@@ -53,15 +50,18 @@ export class ThingsToTry {
     this.page.changed();
   }
 
-  tasks(situation: Situation): readonly Task[] {
+  tasks(situation: ShopSituation): readonly Task[] {
+    if (this.#isReal) return realTasksFor(situation);
     return this.page.isOnlyRush() ? [SERVE_RUSH] : tasksFor(situation, this.ring.can);
   }
 
   /** Returns the task that the user has chosen and not yet begun, or else the one that is running. */
-  current(situation: Situation): Task {
+  current(situation: ShopSituation): Task {
     const tasks = this.tasks(situation);
     const begun = tasks.filter((task) => task.isBegun(situation));
     const wanted = this.#choice?.task;
+    const prepared = tasks.find((task) => task.powerCut?.(situation)?.isUnderway);
+    if (prepared && !this.#isChosen(situation)) return prepared;
     if (wanted && tasks.includes(wanted) && (this.#isChosen(situation) || begun.includes(wanted)))
       return wanted;
     return begun[0] ?? tasks.find(({ title }) => !this.results.has(title)) ?? (tasks[0] as Task);
@@ -82,16 +82,28 @@ export class ThingsToTry {
       const offer = this.#rushStep(situation);
       return { text: rushSentence(situation), offer, waiting: 'Measuring…' };
     }
-    if (word === 'Healthy' || (word === 'Recovered' && this.#isChosen(situation))) {
+    const task = this.current(situation);
+    const isPrepared = task.powerCut?.(situation)?.isUnderway;
+    // A real message can be late at any time. The brief recovery must not take the button away.
+    const isPassing = this.#isReal && word === 'Recovering' && !actionsOfIncident(situation)[0];
+    const isOver = word === 'Recovered' || isPassing;
+    const isNew = this.#isChosen(situation) || (this.#isReal && !incident);
+    if (word === 'Healthy' || (isOver && isNew) || (isPrepared && word !== 'Degraded')) {
       return this.#invitation(situation);
     }
-    const offer = word === 'Recovered' ? this.#next(situation) : this.#nextStep(situation);
-    return { text: sentenceOf(situation), offer };
+    const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
+    const text = sentenceOf(situation);
+    if (offer || word === 'Recovering' || !this.#isReal) return { text, offer };
+    const remedy = task.isBegun(situation) && task.result(situation) && task.remedy;
+    return { text: remedy ? `${text} ${remedy}` : text, waiting: 'Waiting…' };
   }
 
   #invitation(situation: ShopSituation): Prompt {
     const { ring, page } = this;
-    const { text, label, commands } = this.current(situation).invitation(situation);
+    const task = this.current(situation);
+    const powerCut = task.powerCut?.(situation);
+    if (powerCut) return powerCut;
+    const { text, label, commands } = task.invitation(situation);
     const act = async () => ring.act(await commands(ring));
     return { text, offer: { label, act: () => act().catch(page.say) } };
   }
@@ -123,7 +135,10 @@ export class ThingsToTry {
     if (compare && isUncompared && isTrade) {
       return { label: 'Compare with Majority', act: compare.open };
     }
-    if (situation.report.health.status === 'degraded') return ring.repairs()[0] ?? this.#startOver;
+    if (situation.report.health.status === 'degraded') {
+      // A real node may return without the page's help.
+      return ring.repairs()[0] ?? (this.#isReal ? undefined : this.#startOver);
+    }
     if (situation.impairments.length > 0) {
       return { label: 'Heal all faults', act: () => ring.act([{ heal: {} }]) };
     }
@@ -135,16 +150,16 @@ export class ThingsToTry {
     return clock && !clock.isPlaying() ? { label, act: clock.play } : undefined;
   }
 
-  #next(situation: Situation): Offer {
+  #next(situation: ShopSituation): Offer {
     const [tasks, task] = [this.tasks(situation), this.current(situation)];
     const following = tasks.slice(tasks.indexOf(task) + Number(task.isBegun(situation)));
     const next = following[0] ?? tasks.find(({ title }) => !this.results.has(title));
-    return next
-      ? { label: 'Next thing to try', act: () => this.choose(next, situation) }
-      : this.#startOver;
+    const act = () => this.choose(next ?? tasks[0] ?? task, situation);
+    return (!next && this.#startOver) || { label: 'Next thing to try', act };
   }
 
-  get #startOver(): Offer {
-    return { label: 'Start over', act: () => this.ring.startOver() };
+  get #startOver(): Offer | undefined {
+    const { startOver } = this.ring;
+    return startOver && { label: 'Start over', act: startOver };
   }
 }

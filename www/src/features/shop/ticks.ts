@@ -2,13 +2,14 @@
 
 import { tabMemory } from '../../state/tab-memory';
 
-const STORED_AS = 'dynamo-playground.tried';
+/** A simulated result must not tick the same task on real nodes. */
+const storedAs = (isReal: boolean): string => `dynamo-playground.tried${isReal ? '-live' : ''}`;
 
 /** Returns each result by the title of its task, including tasks that only earlier releases had. */
-export function loadTicks(): Map<string, string> {
+export function loadTicks(isReal = false): Map<string, string> {
   try {
     const stored: Record<string, unknown> = JSON.parse(
-      tabMemory().store?.getItem(STORED_AS) ?? '{}',
+      tabMemory().store?.getItem(storedAs(isReal)) ?? '{}',
     );
     return new Map(
       Object.entries(stored).flatMap(([title, result]) =>
@@ -20,9 +21,9 @@ export function loadTicks(): Map<string, string> {
   }
 }
 
-export function saveTicks(results: ReadonlyMap<string, string>): void {
+export function saveTicks(results: ReadonlyMap<string, string>, isReal = false): void {
   try {
-    tabMemory().store?.setItem(STORED_AS, JSON.stringify(Object.fromEntries(results)));
+    tabMemory().store?.setItem(storedAs(isReal), JSON.stringify(Object.fromEntries(results)));
   } catch {
     // Without storage, the ticks last until the next reload.
   }

@@ -8,24 +8,10 @@ import { situationOf } from '../../ui/health-situation';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
 import { quorumCards } from '../../ui/ring/quorum-cards';
-import { withTerms } from '../../ui/terms';
+import { storyCaption } from '../../ui/story-caption';
 import type { Storyteller } from './stories';
 
 type Deps = Pick<App, 'run' | 'ui'>;
-
-/** Quoted values come first, so that no term is marked inside one. */
-const TERMS =
-  /“.*?”|\b(sloppy quorum|fallback node|hinted replica|hinted handoff|read repair|anti-entropy|last write wins|load shedding|vector clock|quorum|sibling|concurrent|coordinator|gossip|heartbeat|hint|stale|replica)s?(?![\w-])/gi;
-
-/** Marks the first use of each glossary term. Brackets in a user's value are no markup. */
-function markTerms(text: string): string {
-  const seen = new Set<string>();
-  return text.replaceAll(/\[(?=\[)/g, '[\u2060').replaceAll(TERMS, (words, term?: string) => {
-    if (!term || seen.has(term.toLowerCase())) return words;
-    seen.add(term.toLowerCase());
-    return `[[${term}|${words}]]`;
-  });
-}
 
 function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof nothing {
   const { story, step } = stories.player;
@@ -48,16 +34,8 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
 function caption({ ui }: Deps, stories: Storyteller): TemplateResult | typeof nothing {
   const { story, step, at } = stories.player;
   if (!story || !step) return nothing;
-  const isLast = at === story.steps.length - 1;
-  // The second click of a double click would skip the last picture.
-  const next = ({ detail }: MouseEvent) =>
-    isLast ? detail > 1 || ui.guard(stories.close()) : stories.move(1);
-  return html`<section class="story-caption" aria-label="Step">
-    <p data-testid="sentence" data-announce>${withTerms(ui, markTerms(step.text))}</p>
-    <span class="story-count">${at + 1} of ${story.steps.length}</span>
-    <button class="btn" aria-label="Previous step" title="Previous step (Page Up)" aria-disabled=${at === 0}
-      @click=${() => stories.move(-1)}>‹</button>
-    <button class="go story-next" title="Page Down" @click=${next}>${isLast ? 'Done' : 'Next'}</button></section>`;
+  const [move, close] = [(by: -1 | 1) => stories.move(by), () => ui.guard(stories.close())];
+  return storyCaption(ui, { text: step.text, at, length: story.steps.length, move, close });
 }
 
 export const storyMode = (app: Deps, stories: Storyteller): Overlay => ({

@@ -252,7 +252,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     hasClocks,
     isNumbered: g.onCircle && !isShop(run),
     hasPlaces,
-    isNamed: !live && g.nodes > 8,
+    isNamed: live ? isShop(run) : g.nodes > 8,
   };
   const carded = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })

@@ -272,7 +272,7 @@ export class RingFigure {
       ${(isOverview ? drawShopCuts : drawCuts)(g, ring.cuts ?? [])}
       ${drawCuts(g, ring.clogs ?? [], 'clog')}
       ${snap.health && this.hasMarks && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
-      ${view && !g.onCircle ? drawWalk(g, view, ring.n) : nothing}
+      ${view && !g.onCircle && !(snap.live && isOverview) ? drawWalk(g, view, ring.n) : nothing}
       ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}

@@ -1,0 +1,51 @@
+// Opens the shop on real nodes for a benchmark, and reads its counts.
+
+const PATIENCE_MS = 180_000;
+
+export async function newPage(browser, options = {}) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });
+  page.setDefaultTimeout(PATIENCE_MS);
+  return page;
+}
+
+/** Waits until all carts are stored, and the ring is healthy. */
+export async function healthy(page) {
+  await page.locator('.marks .replicated[data-count="120"]').waitFor();
+  await page
+    .getByTestId('status')
+    .getByText(/^(Healthy|Recovered)$/)
+    .waitFor();
+}
+
+/** Opens a new ring of workers, as Start over would with these choices. */
+export async function openShop(page, url, choices = {}) {
+  const ring = {
+    link: `#ring=bench.${'0'.repeat(32)}`,
+    isFounded: false,
+    obsolete: [],
+    ...choices,
+  };
+  await page.addInitScript(
+    (text) => localStorage.setItem('dynamo.live-shop', text),
+    JSON.stringify(ring),
+  );
+  await page.goto(`${url}?live=shop`);
+  await healthy(page);
+}
+
+/** Returns the counts of "What shoppers saw". */
+export async function countsOf(page) {
+  const text = await page.locator('.outcome-counts').textContent();
+  const number = (pattern) => Number(pattern.exec(text.replaceAll(',', ''))[1]);
+  const failed = number(/changes: (\d+) failed/);
+  return {
+    failed,
+    changes: failed + number(/(\d+) acknowledged/),
+    stale: number(/(\d+)\s+stale: an old/) + number(/(\d+)\s+stale: no/),
+    reads: number(/(\d+) reads? answered/),
+    requests: number(/of (\d+) requests? failed/),
+  };
+}
+
+export const difference = (after, before) =>
+  Object.fromEntries(Object.keys(after).map((name) => [name, after[name] - before[name]]));

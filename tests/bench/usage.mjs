@@ -1,0 +1,31 @@
+// What the descendants of this process use. Linux only.
+
+import { readdirSync, readFileSync } from 'node:fs';
+
+const TICKS_PER_SECOND = 100;
+
+/** A process may end at any time. */
+function read(pid, file) {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Returns the processor time so far, and the memory (PSS), of those with this command line. */
+export function usageOf(pattern) {
+  const all = readdirSync('/proc')
+    .filter(Number)
+    .map((pid) => {
+      const fields = read(pid, 'stat').split(') ')[1]?.split(' ') ?? [];
+      return { pid, parent: fields[1], ticks: Number(fields[11]) + Number(fields[12]) };
+    });
+  const below = (pid) => all.flatMap((one) => (one.parent === pid ? [one, ...below(one.pid)] : []));
+  const chosen = below(`${process.pid}`).filter(({ pid }) => pattern.test(read(pid, 'cmdline')));
+  const sum = (of) => chosen.reduce((total, one) => total + (of(one) || 0), 0);
+  return {
+    seconds: sum(({ ticks }) => ticks) / TICKS_PER_SECOND,
+    mib: sum(({ pid }) => Number(/Pss:\s+(\d+)/.exec(read(pid, 'smaps_rollup'))?.[1])) >> 10,
+  };
+}

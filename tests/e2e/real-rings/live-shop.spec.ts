@@ -1,0 +1,146 @@
+/** The shop on real nodes, with real windows and a real server. Its words are tested in tests/screen. */
+
+import { expect, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { Live, SLOW } from '../support/live';
+import { LiveShop } from '../support/live-shop';
+import { Machine } from '../support/nodes';
+
+const POWER = 'Close this window to cut the power.';
+const WELL = /^(Healthy|Recovered)$/;
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('a data centre’s window closes, and the shop goes on', async ({ page, browserName }) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: 'Live ring' }).click();
+  const shop = new LiveShop(page);
+  await expect(shop.main).toHaveText('Kill E', SLOW);
+  const window = await shop.moveToWindow('East');
+  await expect(window.getByText(POWER)).toBeVisible(SLOW);
+  await expect(window.getByRole('listitem')).toHaveText(Array(4).fill(/[1-9]\d* keys/), SLOW);
+  await expect(shop.main).toHaveText('Close East’s window', SLOW);
+  await window.close();
+  await expect(shop.caption).toContainText('East’s window is closed.', SLOW);
+  await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(15);
+  await expect(page.locator('.sampled .to-fallback').first()).toBeAttached(SLOW);
+  await expect(shop.rate('socket')).toHaveText('0');
+  await shop.expectWords(120);
+  const workers = page.workers().filter((worker) => !worker.url().includes('painter'));
+  if (browserName === 'chromium') expect(workers).toHaveLength(8);
+
+  await page.getByRole('button', { name: 'Follow one write' }).click();
+  await expect(page.locator('.story-next')).toBeFocused(SLOW);
+  await page.keyboard.press('PageDown');
+  await expect(shop.caption).toHaveText(/The replica\s[CFIL] is down/);
+  await page.evaluate('history.back()');
+  await shop.press('Restart East');
+  await expect(shop.status).toHaveText('Recovered', SLOW);
+  await expect(page.locator('.mechanisms')).toContainText(/\d hints delivered/);
+});
+
+test('East serves alone while the edge server is stopped', async ({ page }) => {
+  const machine = new Machine();
+  const start = () => machine.edge('--nodes', '8', '--zones', 'West,Central');
+  try {
+    const shop = await LiveShop.open(page, (await start()).link);
+    await shop.press('Add East in this tab');
+    await expect(shop.caption).toContainText('East holds every cart.', { timeout: 180_000 });
+    await expect(shop.rate('socket')).not.toHaveText('0');
+    await machine.interrupt();
+    await expect(shop.caption).toContainText('West and Central do not respond.', SLOW);
+    await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(15);
+    // A new worker needs its script, which that server has served.
+    await shop.choose('T1', 'Kill T1');
+    await shop.press('Restart T1');
+    await expect(shop.node('T1')).toHaveAccessibleName(/, up,/, SLOW);
+    await start();
+    await expect(shop.status).toHaveText('Recovered', { timeout: 180_000 });
+  } finally {
+    machine.end();
+  }
+});
+
+test('either window reloads during a move, and no journal is lost', async ({ page }) => {
+  const shop = await LiveShop.open(page);
+  for (const delay of [0, 400, 900]) {
+    const window = await shop.moveToWindow('East');
+    await window.getByRole('heading', { name: 'East' }).waitFor();
+    for (const one of delay === 400 ? [page, window] : [window, page]) {
+      await page.waitForTimeout(delay);
+      await one.reload();
+    }
+    await expect(window.getByRole('listitem')).toHaveText(Array(4).fill(/\d\d keys/), SLOW);
+    await expect(shop.card('East')).toContainText('own window', SLOW);
+    await shop.chooseFor('East', 'Move back to this tab');
+    await expect.poll(() => window.isClosed(), SLOW).toBe(true);
+    await expect(shop.status).toHaveText(WELL, SLOW);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  }
+  const copies = async () =>
+    Object.values((await shop.state()).nodes).flatMap(({ keys }) => Object.keys(keys));
+  await expect.poll(copies, SLOW).toHaveLength(3 * 120);
+});
+
+test('a blocked window is a link, and Start over ends it', async ({ page, context }) => {
+  await page.addInitScript('window.open = () => null');
+  const shop = await LiveShop.open(page);
+  await shop.chooseFor('West', 'Move to its own window');
+  const opened = context.waitForEvent('page');
+  await page.getByRole('link', { name: 'Open West' }).click();
+  const window = await opened;
+  await expect(window.getByText(POWER)).toBeVisible(SLOW);
+  expect(await violations(window)).toEqual([]);
+  await page.getByText('More actions').click();
+  await shop.startOver({ Nodes: '6' });
+  await expect(shop.nodes).toHaveCount(6, SLOW);
+  await expect(page).toHaveURL(/\?live=shop$/);
+  await expect.poll(() => window.isClosed(), SLOW).toBe(true);
+});
+
+test('a worker that cannot start is named, and the ring goes on', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    let hasFailed = false;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (message.args?.name !== 'K' || hasFailed) return postMessage.call(this, message, ...rest);
+      hasFailed = true;
+      this.dispatchEvent(new ErrorEvent('error', { message: 'Out of memory' }));
+    };
+  });
+  const shop = await LiveShop.open(page);
+  await expect(page.getByRole('alert')).toContainText('K has stopped: Out of memory');
+  await shop.press('Restart K');
+  await expect(shop.status).toHaveText(WELL, SLOW);
+});
+
+test('it works with a clicker, by ear and on a phone, and each ring keeps its address', async ({
+  page,
+}) => {
+  const shop = await LiveShop.open(page);
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('live')).toContainText('E is down.', SLOW);
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Follow one write' }).press('Enter');
+  const next = page.locator('.story-next');
+  for (; (await next.innerText()) === 'Next'; await page.keyboard.press('PageDown')) {
+    await shop.expectWords(80);
+  }
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('PageDown');
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const part of [shop.main, shop.node('G'), page.locator('[data-figure=stale]')]) {
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+  expect(await violations(page)).toEqual([]);
+  await page.locator('.views summary').click();
+  await page.getByRole('link', { name: /^Ann’s cart/ }).click();
+  await expect(new Live(page).main).toHaveText('Add milk', SLOW);
+  await expect(shop.nodes).toHaveCount(6);
+  await page.goBack();
+  await expect(shop.nodes).toHaveCount(12, SLOW);
+  await page.getByRole('link', { name: 'Simulated shop' }).click();
+  await page.locator('.task-menu summary').click();
+  await page.getByRole('link', { name: 'Shop on real nodes' }).click();
+  await expect(page).toHaveURL(/\?live=shop$/);
+});

@@ -1,0 +1,72 @@
+// A visitor of the shop on real nodes, and what the journals say about its carts.
+
+import { expect } from 'vitest';
+import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { WindowNodes } from '../../www/src/features/live/window-nodes';
+import { RING } from '../stack/machines.mjs';
+import { Thread } from '../stack/scheduler.mjs';
+import { settingsOf, withVisit } from './visit.mjs';
+
+export const EAST = [...'CFIL'];
+export const EDGE = {
+  hosts: 'durable-object',
+  size: 8,
+  via: 'ws://localhost/A',
+  zones: { ofNodes: Array.from({ length: 8 }, (_, i) => ['West', 'Central'][i % 2]) },
+};
+
+export const withShop = (ring, act) =>
+  withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0), isShop: true, ...ring }, act);
+
+/** Lets time pass until the sentence or the main button matches. */
+export async function shown({ panels, world }, pattern) {
+  const screen = () => `${panels.prompt().text} [${panels.prompt().offer?.label ?? ''}]`;
+  await world.scheduler.until(() => screen().match(pattern), 90_000, 200);
+  expect(screen()).toMatch(new RegExp(pattern));
+}
+
+export async function press(one, label, ms = 0) {
+  await shown(one, `\\[${label}`);
+  await one.run(label, one.panels.prompt().offer.act);
+  await one.world.scheduler.pass(ms);
+  expect(one.ring.ui.notice).toBe('');
+}
+
+export const down = ({ machines }) =>
+  machines.flatMap((it) => (it.isRunning ? [] : it.name)).sort();
+
+/** Opens a data centre's window. `crash` ends it without its last words. */
+export function openWindow(world, zone = 'East') {
+  const thread = new Thread(world.scheduler, 'window');
+  const opened = { closed: false, crash: () => thread.end() };
+  opened.close = () =>
+    thread.after(0, () => {
+      opened.closed = true;
+      opened.nodes.stop();
+      thread.end();
+    });
+  thread.after(0, () => (opened.nodes = new WindowNodes(world.link, zone, opened.close)));
+  return opened;
+}
+
+/** Calls `read` with a node that is opened from this machine's journal. */
+export function fromJournal({ name, disk }, read) {
+  const peer = new Peer(JSON.stringify({ ...RING, name }), disk.bytes);
+  const result = read(peer);
+  peer.free();
+  return result;
+}
+
+/** Each write that no shopper has read since must be in three journals, once the shop is at rest. */
+export async function expectNothingLost(one) {
+  const { ring, world } = one;
+  await one.run('stop the shoppers', () => ring.shoppers.stop());
+  await world.scheduler.pass(6_000);
+  await shown(one, 'No shoppers are running');
+  const stores = world.machines.map((it) => fromJournal(it, (peer) => peer.state().keys));
+  const due = ring.ledger.writes.filter(({ isRead }) => !isRead);
+  const holders = ({ key, value }) =>
+    stores.filter((it) => it[key]?.some((v) => v.value === value));
+  expect(due.length).toBeGreaterThan(100);
+  expect(due.filter((write) => holders(write).length < 3)).toEqual([]);
+}

@@ -1,0 +1,232 @@
+// The shop's screen on real nodes: what it says, against the machines, their journals and their packets.
+
+import { beforeAll, expect, test } from 'vitest';
+import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { perform } from '../../www/src/features/live/narration';
+import { transportsOf } from '../../www/src/features/live/transports';
+import { isTellable } from '../../www/src/features/live/write-story';
+import { loadModule } from '../stack/world.mjs';
+import {
+  down,
+  EAST,
+  EDGE,
+  expectNothingLost,
+  fromJournal,
+  openWindow,
+  press,
+  shown,
+  withShop,
+} from './shop.mjs';
+import { CART, settingsOf } from './visit.mjs';
+
+beforeAll(loadModule);
+
+const cards = ({ shop }) =>
+  shop.can.hosts.cards().map((it) => `${it.name}: ${it.absence ?? it.place}`);
+
+test('the main button leads through the five things to try', () =>
+  withShop({}, async (one) => {
+    const { ring, world, panels } = one;
+    one.desktop.open = () => openWindow(world);
+    await shown(one, 'Kill E');
+    expect(ring.outcomes.counts.changes.acknowledged).toBeLessThan(20);
+    await press(one, 'Kill E', 5_000);
+    expect(down(world)).toEqual(['E']);
+    for (const label of ['Restart E', 'Next', 'Move East']) await press(one, label);
+    const { failed } = ring.outcomes.counts.reads;
+    await world.scheduler.pass(7_000);
+    expect([ring.outcomes.counts.reads.failed, down(world)]).toEqual([failed, []]);
+    expect(cards(one)).toEqual(['West: this tab', 'Central: this tab', 'East: own window']);
+    await press(one, 'Close East’s window', 12_000);
+    await shown(one, '^East’s window is closed.');
+    expect([down(world), cards(one)[2]]).toEqual([EAST, 'East: window closed']);
+    const { hints } = ring.situation.report.health;
+    await press(one, 'Restart East');
+    await press(one, 'Next');
+    expect(ring.situation.report.recovery.hints_delivered).toBeGreaterThan(
+      Math.max(30, 0.8 * hints),
+    );
+    await press(one, 'Cut East off');
+    await shown(one, 'East is cut off. .* a longer cut costs more');
+    for (const label of ['Reconnect East', 'Next', 'Grow the ring']) await press(one, label);
+    await press(one, 'Next');
+    expect(one.shop.situation().zones.map(({ nodes }) => nodes.length)).toEqual([5, 5, 5]);
+    expect(ring.situation.incident.causes).toHaveLength(3);
+    await press(one, 'Lose E’s disk', 1_000);
+    await press(one, 'Restart E');
+    await shown(one, 'Every cart has its 3 replicas again');
+    const titles = panels.things.tasks(one.shop.situation()).map(({ title }) => title);
+    expect([...panels.things.results.keys()]).toEqual(titles);
+    expect(panels.things.results.get('Add nodes')).toMatch(/^The ring grew to 15 nodes/);
+    await expectNothingLost(one);
+  }));
+
+test('East joins the edge, serves alone, and the rates are those of the packets', () =>
+  withShop(EDGE, async (one) => {
+    const { ring, world } = one;
+    const servers = [...world.machines];
+    await world.scheduler.pass(5_000);
+    expect(ring.shoppers.areRunning).toBe(false);
+    await press(one, 'Add East in this tab');
+    await shown(one, 'East holds every cart. Stop the server with Ctrl');
+    const east = world.machines.slice(8);
+    expect(east.map(({ name }) => name).sort()).toEqual(['T1', 'T2', 'T3', 'T4']);
+    expect(
+      new Set(east.flatMap((it) => fromJournal(it, (peer) => Object.keys(peer.state().keys)))).size,
+    ).toBe(120);
+    expect(transportsOf(ring.members.slice(8))).toBe('BroadcastChannel and WebSocket');
+
+    await world.scheduler.pass(5_000);
+    const [sent, said] = [0, 1].map(() => ({ channel: 0, socket: 0 }));
+    world.network.onPacket = (_, packet, isSocket) => {
+      sent[isSocket ? 'socket' : 'channel'] += Peer.route(packet).length;
+    };
+    for (let second = 0; second < 20; second++) {
+      await world.scheduler.pass(1_000);
+      for (const kind in said) said[kind] += ring.transports.rates()[kind];
+    }
+    for (const kind in said) expect(Math.abs(said[kind] / sent[kind] - 1), kind).toBeLessThan(0.1);
+
+    const stoppedAt = performance.now();
+    for (const { thread } of servers) thread.end();
+    await world.scheduler.pass(10_000);
+    await shown(one, '^West and Central do not respond. .* Now start the server again. \\[\\]');
+    expect(cards(one)).toEqual(['West: no response', 'Central: no response', 'East: this tab']);
+    const { from_ms, changes } = ring.outcomes.counts;
+    expect(from_ms - stoppedAt).toSatisfy((ms) => ms > 0 && ms < 1_500);
+    expect(changes).toSatisfy(({ failed, acknowledged }) => failed <= 2 && acknowledged > 60);
+    for (const server of servers) server.start();
+    await shown(one, 'Next thing');
+    await expectNothingLost(one);
+  }));
+
+test('a lone worker in a ring of servers uses only WebSocket, and the cards are the hosts', () =>
+  withShop({ hosts: 'durable-object', size: 3 }, async (one) => {
+    await one.run('add', () => one.commands.addNode());
+    await shown(one, 'Start the shoppers');
+    await one.world.scheduler.pass(3_000);
+    expect(transportsOf([one.ring.member('D')])).toBe('WebSocket');
+    expect(one.shop.can.hosts.cards()).toMatchObject([
+      { name: 'Edge', nodes: [...'ABC'] },
+      { name: 'This tab', nodes: ['D'] },
+    ]);
+  }));
+
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 3).keys()];
+
+test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)', (seed) =>
+  withShop({ seed, settings: settingsOf(seed), ...(seed % 3 === 2 && EDGE) }, async (one) => {
+    const { ring, commands, world } = one;
+    const { w, quorum } = world.config;
+    const name = (index) => ring.members[index].name;
+    const transport = world.hosts === 'worker' ? 'BroadcastChannel' : 'WebSocket';
+    await one.run('shop', () => ring.startShoppers());
+    await world.scheduler.pass(5_000);
+    await one.run('kill E', () => commands.fault('E', 'kill'));
+    const drawn = new Map();
+    for (let frame = 0; frame < 50; frame++) {
+      const { requestSample } = ring.run.snap.answers;
+      expect(requestSample.length).toBeLessThanOrEqual(6);
+      for (const request of requestSample) drawn.set(request.id, request);
+      await world.scheduler.pass(200);
+    }
+    expect(drawn.size).toBeGreaterThan(15);
+    for (const { node, replicas, fallbacks, unreached, outcome } of drawn.values()) {
+      expect([node, ...replicas, ...fallbacks].map(name)).not.toContain('E');
+      if (outcome !== 'failed') expect(unreached.map(name)).toEqual(fallbacks.map(() => 'E'));
+    }
+    const writes = ring.recorder.requests.filter(
+      (it) => it.op === 'put' && it.outcome !== 'failed',
+    );
+    expect(writes.filter(isTellable).length).toBeGreaterThan(0.7 * writes.length);
+
+    expect(await one.run('follow', () => ring.follower.follow())).toBeUndefined();
+    const { write, steps } = ring.follower.story;
+    const text = steps.map((step) => step.text).join(' ');
+    const stored = (node) =>
+      fromJournal(world.machine(node), (it) => it.report(write.key, 0, '').key);
+    const replicas = stored('A').replicas.map((id) => ring.reports.names.get(id));
+    expect(/Its replicas? \w+ (.*?)\./.exec(text)[1].split(/, | and /)).toEqual(replicas);
+    expect(text.includes('E is down')).toBe(replicas.includes('E'));
+    const holders = [
+      ...text.matchAll(/(\w)(?: is the coordinator, and)? stores a hinted replica for E/g),
+    ].map((it) => it[1]);
+    if (quorum === 'sloppy') expect(holders).toHaveLength(1);
+    for (const holder of holders)
+      expect(stored(holder).copies).toMatchObject([{ hint_for: world.machine('E').id }]);
+    for (const step of steps.filter((it) => /sends|forwards|acknowledges/.test(it.text))) {
+      expect(step.text).toContain(`over ${transport}.`);
+    }
+    if (write.outcome === 'failed') return;
+    const counted = /succeeded in .*?: (.*) acknowledged it/.exec(text)[1].split(/, | and /);
+    expect(counted).toHaveLength(w);
+    expect([...replicas, ...(quorum === 'sloppy' ? holders : [])]).toEqual(
+      expect.arrayContaining(counted),
+    );
+    const showing = () =>
+      ring.run.snap.key.holders.flatMap((it) =>
+        it.versions.some(({ value }) => value === write.value) ? name(it.node) : [],
+      );
+    await one.run('last step', () => ring.follower.move(steps.length));
+    expect(showing()).toEqual(expect.arrayContaining([...counted, ...holders]));
+  }),
+);
+
+test('a second partition waits for a confirmation, and begins another incident', () =>
+  withShop({}, async (one) => {
+    const { ring, shop, world } = one;
+    const isolate = (node) => () =>
+      shop.act([{ cut: { from: [node], to: [...'ABCDEFGHIJKL'.replace(node, '')] } }]);
+    await shown(one, 'Kill E');
+    await one.run('isolate A', isolate('A'));
+    await one.run('isolate B', isolate('B'));
+    await world.scheduler.pass(2_000);
+    expect(ring.situation.sides[0]).toEqual(['A']);
+    const askedAt = performance.now();
+    await press(one, 'Replace the partition', 5_000);
+    await shown(one, '^B is cut off from the other nodes. No cart change failed');
+    expect(ring.outcomes.counts.from_ms).toBeGreaterThanOrEqual(askedAt);
+    await one.run('add too many', () => shop.act(Array(37).fill({ join: {} })));
+    expect([ring.ui.notice, world.machines.length]).toEqual([
+      'The page adds nodes only up to 48.',
+      12,
+    ]);
+  }));
+
+test('a busy device gets less traffic until it keeps up again', () =>
+  withShop({}, async (one) => {
+    const { ring, world } = one;
+    const served = async (seconds) => {
+      const all = () => ring.members.reduce((sum, it) => sum + it.observed.report.node.requests, 0);
+      const before = all();
+      await world.scheduler.pass(1000 * seconds);
+      return (all() - before) / seconds;
+    };
+    await shown(one, 'Kill E');
+    for (let stall = 0; stall < 14; stall++) {
+      for (const { thread } of world.machines) thread.pause();
+      await world.scheduler.pass(430);
+      for (const { thread } of world.machines) thread.resume();
+      await world.scheduler.pass(20);
+    }
+    await world.scheduler.pass(2_000);
+    expect(ring.shoppers.rate).toBeLessThan(30);
+    expect(Math.abs((await served(5)) - ring.shoppers.rate)).toBeLessThan(2.5);
+    await world.scheduler.until(() => !ring.shoppers.throttle.isLowered, 30_000, 500);
+    expect(Math.abs((await served(10)) - 30)).toBeLessThan(2.5);
+  }));
+
+test('Ann’s cart stays in view while shoppers run, and they are named', () =>
+  withShop({ isShop: false }, async (one) => {
+    const { ring, commands, world } = one;
+    await one.run('shop', () => ring.startShoppers());
+    await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
+    for (const step of ['add', 'kill', 'add', 'restart']) {
+      expect(await world.scheduler.until(() => ring.key !== CART, 6_000)).toBe(false);
+      expect(one.narration().action.do).toBe(step);
+      await one.press();
+    }
+    await one.run('a cart', () => ring.follow({ kind: 'key', key: 'demo-cart-1' }));
+    await world.scheduler.until(() => ring.run.snap.ops[0].key === 'demo-cart-1', 60_000);
+    expect(ring.run.snap.ops[0].client).toBe('A shopper');
+  }));

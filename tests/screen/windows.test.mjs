@@ -1,0 +1,69 @@
+// Either window reloads, closes or crashes at any point of a move. The harness fails a node that runs twice.
+
+import { beforeAll, expect, test } from 'vitest';
+import { loadModule } from '../stack/world.mjs';
+import { down, EAST, expectNothingLost, openWindow, press, shown, withShop } from './shop.mjs';
+import { Visit } from './visit.mjs';
+
+beforeAll(loadModule);
+
+async function reload({ thread, world }) {
+  thread.end();
+  const next = new Visit(world);
+  await next.open(true);
+  return next;
+}
+
+test.each([...Array(process.env.ALL_SEEDS ? 24 : 2).keys()])(
+  'East runs where the page says (seed %i)',
+  (seed) =>
+    withShop({ seed }, async (first) => {
+      const { world, log } = first;
+      const { scheduler } = world;
+      let [one, opened] = [first, null];
+      const moves = {
+        open: () => (opened = openWindow(world)),
+        close: () => opened?.close(),
+        crash: () => opened?.crash(),
+        'reload the window': () => [moves.close(), moves.open()],
+        'reload the shop': async () => (one = await reload(one)),
+        recall: () => void one.thread.run(() => one.ring.windows.recall('East')),
+      };
+      await shown(one, 'Kill E');
+      for (let round = 0; round < 3; round++) {
+        const drawn = [0, 1, 2].map(() => scheduler.rng.pick(Object.keys(moves)));
+        for (const move of ['open', ...drawn]) {
+          log.push(`${scheduler.now} ms: ${move}`);
+          await moves[move]();
+          await scheduler.pass(scheduler.rng.pick([1, 8, 15, 150, 312, 325, 1_500]));
+        }
+        await scheduler.pass(7_000);
+        const { absence, place } = one.shop.can.hosts.cards()[2];
+        const runner = { 'this tab': one.ring, 'own window': opened.nodes }[place];
+        if (absence) expect([absence, down(world)]).toEqual(['window closed', EAST]);
+        else expect([down(world), runner.local.names]).toEqual([[], expect.arrayContaining(EAST)]);
+        if (absence) await press(one, 'Restart East', 1_000);
+        expect([down(world), one.ring.ui.notice]).toEqual([[], '']);
+      }
+      await expectNothingLost(one);
+    }),
+);
+
+test('a blocked window gets a link, and a closed one stays down after a reload', () =>
+  withShop({}, async (first) => {
+    const { world, shop } = first;
+    await shown(first, 'Kill E');
+    await first.run('move', shop.can.hosts.cards()[2].offers[0].act);
+    await shown(first, 'The browser blocked the window');
+    const opened = openWindow(world);
+    await shown(first, 'East runs in its own window');
+    await first.run('add', () => first.commands.addNode('East'));
+    await world.scheduler.pass(6_000);
+    opened.close();
+    await world.scheduler.pass(100);
+    const one = await reload(first);
+    await world.scheduler.pass(10_000);
+    expect(down(world)).toEqual([...EAST, 'M']);
+    await press(one, 'Restart East', 1_000);
+    expect(down(world)).toEqual([]);
+  }));

@@ -1,0 +1,92 @@
+/** Follow one write: chooses a recorded write, and holds the step of it that is shown. */
+
+import type { Ring } from '../../engine/types';
+import { partitionOf } from './members';
+import type { RecordedRequest } from './recorder';
+import type { LiveRing } from './ring';
+import { routeOf } from './sample';
+import { isTellable, tellWrite, type WriteStep } from './write-story';
+
+const SEARCH_MS = 5_000;
+const AGAIN_MS = 200;
+const NONE_FOUND =
+  'No write was recorded whole in the last few seconds. Try again while writes succeed.';
+
+export interface FollowedWrite {
+  write: RecordedRequest;
+  ring: Ring;
+  steps: WriteStep[];
+  /** The index of the step that is shown. */
+  at: number;
+}
+
+/** In the paper's picture, a replica coordinates, and no running node times out. */
+function isTypical(write: RecordedRequest): boolean {
+  const { node, replicas, fallbacks, unreached } = routeOf(write);
+  return replicas.includes(node) && fallbacks.length === unreached.length;
+}
+
+export class Follower {
+  story: FollowedWrite | null = null;
+  /** Identifies the search in progress. */
+  #search: object | null = null;
+
+  constructor(private readonly ring: LiveRing) {}
+
+  get isSearching(): boolean {
+    return this.#search !== null;
+  }
+
+  get step(): WriteStep | undefined {
+    return this.story?.steps[this.story.at];
+  }
+
+  /** Shows a recent write other than the present one. During a fault, it waits for one with a hint. */
+  async follow(): Promise<void> {
+    const [{ ring }, search] = [this, {}];
+    this.#search = search;
+    ring.ui.changed();
+    try {
+      const write = await this.#find();
+      const [members, view] = [ring.members, ring.reports?.view];
+      const placement = await ring.placementOf(write.key);
+      if (search !== this.#search || !view) return;
+      const steps = tellWrite(write, { ring: view.ring, members, placement });
+      this.story = { write, ring: view.ring, steps, at: 0 };
+    } finally {
+      if (search === this.#search) this.#search = null;
+      ring.update();
+    }
+  }
+
+  move(by: number): void {
+    const { story } = this;
+    if (story) story.at = Math.max(0, Math.min(story.steps.length - 1, story.at + by));
+    this.ring.update();
+  }
+
+  close(): void {
+    [this.story, this.#search] = [null, null];
+    this.ring.update();
+  }
+
+  async #find(): Promise<RecordedRequest> {
+    for (const end = performance.now() + SEARCH_MS; ; ) {
+      const { members, recorder, reports, faultAt, situation } = this.ring;
+      // The story describes the ring as it is now.
+      const since = Math.max(faultAt, situation?.actions.at(-1)?.from_ms ?? 0);
+      const isMember = (node: number) => members.some(({ id }) => id === node);
+      const writes = recorder.requests
+        .filter((one) => one.beganAt > since && one !== this.story?.write && isTellable(one))
+        .filter(({ steps }) => steps.every(({ node }) => isMember(node)));
+      const hasFault = members.some(({ state }) => state !== 'up') || partitionOf(members) !== null;
+      const needsHint = hasFault && reports?.view?.ring.quorum !== 'primaries';
+      const apt = writes.filter((one) => routeOf(one).fallbacks.length > 0 === needsHint);
+      const isLate = performance.now() > end;
+      const write = apt.findLast(isTypical) ?? (isLate && (apt.at(-1) ?? writes.at(-1)));
+      if (write) return write;
+      if (isLate) throw new Error(NONE_FOUND);
+      await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+    }
+  }
+}

@@ -1,0 +1,95 @@
+/** The header of a live ring, with the menu that leads to the shop, Ann's cart and the stress test. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
+import { count } from '../../state/text';
+import { close, closeOnBlur, keys } from '../../ui/dropdown';
+import { header, placeLink, quorumSettings } from '../../ui/header';
+import type { LiveRing } from './ring';
+import { CART_RING, SHOP_RING } from './stored';
+
+const SCREENS = {
+  shop: ['A busy shop', 'Shoppers use real nodes while you kill some'],
+  cart: ['Ann’s cart', 'One key on a small ring, message by message'],
+  stress: ['Stress test', 'Count the acknowledged writes that a partition loses'],
+} as const;
+
+export type ScreenName = keyof typeof SCREENS;
+
+export interface HeaderOptions {
+  ring: LiveRing;
+  host: HTMLElement;
+  /** Shows another screen of the same ring. */
+  show(screen: ScreenName): void;
+  openSettings(): void;
+  toggleKeys(): void;
+}
+
+export class LiveHeader {
+  constructor(private readonly options: HeaderOptions) {}
+
+  template(screen: ScreenName | 'story'): TemplateResult {
+    const { ring, host, toggleKeys } = this.options;
+    const places = html`${placeLink(host, 'course', 'Course')} ${placeLink(host, 'explore', 'Explore')}
+      <span class="quiet" aria-current="page">Live ring</span>`;
+    if (ring.room) {
+      const middle = html`<p><span>${this.#note('cart')}</span></p>`;
+      return header({ title: ring.room.title, middle, links: nothing, toggleKeys });
+    }
+    if (screen === 'story') return header({ middle: nothing, links: places, toggleKeys });
+    const middle = html`<div class="bar">${this.#menu(screen)}
+      <span class="ring-note">${this.#note(screen)}</span>
+      ${screen === 'shop' && !ring.ui.isPhone ? this.settings() : nothing}</div>`;
+    return header({ middle, links: places, toggleKeys, look: 'top' });
+  }
+
+  /** Other settings need a new ring, which the page can start only in place of its own. */
+  settings(): TemplateResult | typeof nothing {
+    const { ring, openSettings } = this.options;
+    const { view } = ring.reports ?? {};
+    if (!view) return nothing;
+    const { n, r, w, quorum } = view.ring;
+    const { settings = { ...DEFAULT_SETTINGS, n, r, w } } = view;
+    const modes = settings.versioning === 'last-write-wins' ? `${quorum}, last write wins` : quorum;
+    const text = quorumSettings(settings, modes);
+    return ring.own
+      ? html`<button class="nrw" aria-haspopup="dialog" title=${settingsText(settings)}
+          @click=${openSettings}>${text}<i class="caret"></i></button>`
+      : html`<span class="nrw" title=${settingsText(settings)}>${text}</span>`;
+  }
+
+  #note(screen: ScreenName): string {
+    const { ownName, local, members } = this.options.ring;
+    if (screen === 'stress')
+      return 'Five clients and five fresh nodes. Your own ring is not touched.';
+    if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
+    const subject = local?.names.includes(ownName)
+      ? `This tab is node ${ownName} of a live ring.`
+      : 'Real nodes.';
+    return `${subject} Messages are shown slowed down.`;
+  }
+
+  #menu(shown: ScreenName): TemplateResult {
+    const { host, show } = this.options;
+    const item = (screen: ScreenName) => {
+      const [[name, about], query] = [SCREENS[screen], this.#queryOf(screen)];
+      const label = html`<b>${name}</b> <span>${about}</span>`;
+      return query
+        ? placeLink(host, query, label, '')
+        : html`<button aria-current=${screen === shown} @click=${() => show(screen)}>${label}</button>`;
+    };
+    return html`<details class="views" @focusout=${closeOnBlur} @keydown=${keys}>
+      <summary class="quiet"><b>${SCREENS[shown][0]}</b><i class="caret"></i></summary>
+      <div class="view-list" tabindex="-1" @click=${close}
+        ><div>${(Object.keys(SCREENS) as ScreenName[]).map(item)}</div></div></details>`;
+  }
+
+  /** Returns the address of a screen that belongs to the browser's other ring. */
+  #queryOf(screen: ScreenName): string | undefined {
+    const { visit } = this.options.ring;
+    if (visit.kind !== 'own' || (screen === 'shop') === Boolean(visit.isShop)) return undefined;
+    return { shop: SHOP_RING.query, cart: CART_RING.query, stress: `${CART_RING.query}&stress` }[
+      screen
+    ];
+  }
+}

@@ -1,0 +1,85 @@
+/** The parts that a live ring gives to the shop's screen: its health, outcomes and traffic. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Offer, PanelContent } from '../../ui/health-panel';
+import { awareness, handoff, repair } from '../../ui/health-progress';
+import type { Situation } from '../../ui/health-words';
+import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
+import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
+import type { Commands } from './commands';
+import { countdowns } from './countdowns';
+import type { LiveExample } from './examples';
+import { perform } from './narration';
+import { problems } from './problems';
+import type { LiveRing } from './ring';
+import { CARTS, EXPIRED, LIMIT_MINUTES } from './shoppers';
+import { transportTable } from './transports';
+
+/** Returns what the health panel shows on either screen. */
+export function healthOf(
+  ring: LiveRing,
+  situation: Situation,
+  offers: readonly Offer[],
+): PanelContent {
+  const { ui, run, key, isShop } = ring;
+  return {
+    situation,
+    offers,
+    progress: [awareness(situation, run.snap?.news ?? null), handoff(situation), repair(situation)],
+    showKey: (key) => ui.guard(isShop ? ring.show(key) : ring.follow({ kind: 'key', key })),
+    selectedKey: key,
+    isCompact: !isShop,
+  };
+}
+
+function examplesOf(ring: LiveRing): Examples {
+  const [{ examples }, { ui }] = [ring.outcomes, ring];
+  const item = ({ key, text }: LiveExample) =>
+    html`<li><button class="link" @click=${() => ui.guard(ring.show(key))}>${key}</button> ${text}</li>`;
+  return {
+    shown: examples.shown?.kind,
+    list: html`<ol class="examples" aria-label="Recent examples">${examples.shown?.examples.map(item)}</ol>`,
+    show(kind) {
+      examples.toggle(kind);
+      ui.changed();
+    },
+  };
+}
+
+export function outcomesOf(ring: LiveRing, situation: Situation, footer: unknown): TemplateResult {
+  const { outcomes } = situation.report;
+  const remark = busyCartsRemark(
+    [{ carts: CARTS, requests_per_second: ring.shoppers.throttle.rate }],
+    [outcomes],
+  );
+  const words = { ...outcomeWords(outcomes, periodOf(situation), true), remark };
+  return html`${slowDevice(ring)} ${outcomesPanel(words, examplesOf(ring), footer)}`;
+}
+
+export function activity(ring: LiveRing, commands: Commands): TemplateResult {
+  const showCart = () => ring.ui.guard(perform(ring, commands, { do: 'show-cart' }));
+  // A visitor who has come from her cart finds the way back.
+  const back = html`<button class="btn" @click=${showCart}>Show Ann’s cart</button>`;
+  return html`${problems(ring, commands)} ${countdowns(ring, commands)}
+    ${transportTable(ring.transports.rates())} ${ring.visit.isShop ? nothing : back}`;
+}
+
+/** Keeps a slow device from being taken for a weakness of the design. */
+function slowDevice({ shoppers }: LiveRing): TemplateResult | typeof nothing {
+  if (!shoppers.areRunning || !shoppers.throttle.isLowered) return nothing;
+  return html`<p class="problem" data-announce="running">This device is too busy, which can fail
+    requests. Traffic lowered: ${shoppers.rate}/s.</p>`;
+}
+
+export function shoppersButton(ring: LiveRing): TemplateResult {
+  const { shoppers, ui } = ring;
+  const toggle = () => {
+    if (shoppers.areRunning) shoppers.stop();
+    else ui.guard(ring.startShoppers());
+    ui.changed();
+  };
+  const limit = shoppers.hasExpired ? EXPIRED : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
+  return html`<button class="btn" @click=${toggle}
+    >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>
+    ${ring.reports?.isMetered ? html`<p class="note" data-announce>${limit}</p>` : nothing}`;
+}

@@ -1,0 +1,183 @@
+/** Presents a live ring to the shop's screen, as `shell/simulated-shop.ts` does a simulated one. */
+
+import { html, nothing } from 'lit';
+import type { Command } from '../../engine/actions';
+import { sentenceOf } from '../../state/sentences';
+import type { Statement } from '../../state/statements';
+import { shortened } from '../../state/text';
+import { asZones, zonesOf } from '../../state/zones';
+import type { Offer } from '../../ui/health-panel';
+import { actionsOfIncident } from '../../ui/health-words';
+import { tintsOf } from '../../ui/ring/turns';
+import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { cardsOf } from './cards';
+import type { Commands } from './commands';
+import type { Confirmations } from './confirmations';
+import { narrationOf } from './narration';
+import { type Desktop, PowerCuts } from './power-cuts';
+import type { LiveRing } from './ring';
+import { activity } from './shop-widgets';
+import { CARTS, cartKey, EXPIRED } from './shoppers';
+
+/** These say why there is no ring to shop in. */
+const OVERRULING: readonly Statement['is'][] = [
+  'starting',
+  'connecting',
+  'searching',
+  'disconnected',
+  'refused',
+  'suspended',
+  'no-ring',
+];
+
+export class LiveShop implements ShopRing {
+  readonly can: Abilities;
+  startOver?: () => void;
+  readonly #powerCuts: PowerCuts;
+
+  constructor(
+    private readonly ring: LiveRing,
+    private readonly commands: Commands,
+    private readonly confirmations: Confirmations,
+    desktop: Desktop,
+  ) {
+    this.#powerCuts = new PowerCuts(ring, commands, desktop);
+    const hosts = {
+      cards: () => cardsOf(ring, this.situation()?.zones ?? [], this.#powerCuts),
+      activity: () => activity(ring, commands),
+      interruption: () => this.#question() ?? this.#connection() ?? this.#pause(),
+    };
+    this.can = { hosts };
+  }
+
+  situation(): ShopSituation | null {
+    const { situation, run, members, shoppers, follower } = this.ring;
+    if (!situation || !run.snap?.health || follower.story) return null;
+    const [{ ring }, cuts] = [run.snap, this.#powerCuts];
+    return {
+      ...situation,
+      ring,
+      actions: [shoppers.action, ...situation.actions],
+      zones: zonesOf(ring),
+      tints: tintsOf(run.snap),
+      crashed: members.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
+      settings: run.settings,
+      powerCuts: { window: cuts.window(situation), server: cuts.server(situation) },
+    };
+  }
+
+  async act(all: readonly Command[]): Promise<void> {
+    const { ui } = this.ring;
+    ui.dismissNotice();
+    await this.#run(all).catch(ui.say);
+  }
+
+  async replicasOf(cart: number): Promise<string[]> {
+    const { replicas } = await this.ring.placementOf(cartKey(cart));
+    return this.ring.members.flatMap(({ id, name }) => (replicas.includes(id) ? name : []));
+  }
+
+  repairs(): Offer[] {
+    const [situation, { commands }] = [this.situation(), this];
+    if (!situation) return [];
+    const { zones = [], sides, report, incident } = situation;
+    const offer = (label: string, all: Command[]): Offer => ({ label, act: () => this.act(all) });
+    const down = this.ring.members.flatMap((one) => {
+      const mayRestart = one.state === 'killed' && one.observed?.report?.acceptsFaults;
+      return mayRestart || commands.canAdopt(one) ? one.name : [];
+    });
+    const zoneOf = (nodes: readonly string[]) => zones.find((it) => asZones([it], nodes)[0])?.name;
+    const offers: Offer[] = [];
+    if (down.length > 0) {
+      const whom = zoneOf(down) ?? [down[0], 'both'][down.length - 1] ?? `all ${down.length}`;
+      offers.push(
+        offer(
+          `Restart ${whom}`,
+          down.map((node) => ({ restart: { node } })),
+        ),
+      );
+    }
+    if (report.health.outstanding.is_partitioned) {
+      const zone = sides.map(zoneOf).find(Boolean);
+      offers.push(offer(zone ? `Reconnect ${zone}` : 'Heal the network', [{ heal: {} }]));
+      // The first offer undoes the latest fault.
+      if (incident?.causes.at(-1)?.kind === 'cut') offers.reverse();
+    }
+    const mayAdd = report.health.outstanding.missing_members > 0 && !commands.isAdding;
+    return mayAdd ? [...offers, offer('Add a node', [{ join: { name: '' } }])] : offers;
+  }
+
+  async #run(all: readonly Command[]): Promise<void> {
+    const { ring, commands, confirmations } = this;
+    const { cut, join, leave } = all[0] ?? {};
+    if (cut) return confirmations.partition(cut.from, cut.to);
+    if (join) return commands.addNodes(all.map((one) => one.join?.zone ?? undefined));
+    if (leave) {
+      // The ring decides on one removal at a time.
+      for (const one of all) await commands.run(one);
+      return;
+    }
+    const stored = ring.members.flatMap((one) => (commands.canAdopt(one) ? one.name : []));
+    const adopted = stored.filter((name) => all.some(({ restart }) => restart?.node === name));
+    const others = all.filter(({ restart }) => !adopted.includes(restart?.node ?? ''));
+    await Promise.all([
+      adopted[0] && commands.adopt(adopted),
+      ...others.map((it) => commands.run(it)),
+    ]);
+  }
+
+  #question(): Prompt | undefined {
+    const { question, cancel } = this.confirmations;
+    if (!question) return undefined;
+    const { caption: text, action } = question;
+    const offer = { label: action.label, act: () => this.ring.ui.guard(action.run()) };
+    return {
+      text,
+      offer,
+      aside: html`<button class="quiet cancel" @click=${cancel}>Cancel</button>`,
+    };
+  }
+
+  #connection(): Prompt | undefined {
+    const { statement } = narrationOf(this.ring, this.commands);
+    if (!OVERRULING.includes(statement.is)) return this.#powerCuts.move();
+    const { startOver: act } = this;
+    const [repair = act && { label: 'Start over', act }] =
+      statement.is === 'no-ring' ? this.repairs() : [];
+    const offer = statement.is === 'starting' ? undefined : repair;
+    return { text: sentenceOf(statement), offer, waiting: 'Waiting…', aside: nothing };
+  }
+
+  /** Says why the things to try must wait, if they must. */
+  #pause(): Prompt | undefined {
+    const [situation, { ring }] = [this.situation(), this];
+    const { shoppers, key, ui } = ring;
+    if (!situation) return { text: 'Asking the nodes what they store…', waiting: 'Waiting…' };
+    const { status } = situation.report.health;
+    if (key) {
+      const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
+      return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };
+    }
+    if (status === 'degraded') return undefined;
+    if (shoppers.isFilling)
+      return { text: `Shoppers are filling ${CARTS} carts…`, waiting: 'Filling…' };
+    if (this.commands.isAdding && !situation.powerCuts?.server?.isUnderway) {
+      return { text: 'New workers are starting, and ask to join the ring.', waiting: 'Joining…' };
+    }
+    if (
+      shoppers.throttle.isLowered &&
+      status === 'recovering' &&
+      !actionsOfIncident(situation)[0]
+    ) {
+      return { text: 'This device is too busy, so its nodes respond late. No node has failed.' };
+    }
+    const { offer: addZone, isUnderway } = situation.powerCuts?.server ?? {};
+    if (shoppers.areRunning || status !== 'healthy' || (addZone && isUnderway)) return undefined;
+    return {
+      text: shoppers.hasExpired
+        ? EXPIRED
+        : `No shoppers are running. They would write ${CARTS} carts to this ring.`,
+      offer: { label: 'Start the shoppers', act: () => ui.guard(ring.startShoppers()) },
+    };
+  }
+}

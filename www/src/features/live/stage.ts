@@ -1,0 +1,98 @@
+/** Fills the store from which the ring is drawn: with one key, the whole shop, or a story's step. */
+
+import type { Snapshot } from '../../engine/protocol';
+import type { Ring, Version } from '../../engine/types';
+import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { isSame } from '../../state/same';
+import { SHOP } from '../../state/shop/scenario';
+import { Picture, type Sources } from './picture';
+import type { LiveRing } from './ring';
+import { Sample } from './sample';
+import { isCartKey } from './shoppers';
+import { Tints } from './tints';
+
+const NO_REPLAY: Sources['replay'] = {
+  requests: [],
+  handoff: null,
+  news: null,
+  copiesBefore: () => undefined,
+  isYetToLearn: () => false,
+};
+
+export class Stage {
+  readonly #tints = new Tints();
+  readonly #sample = new Sample();
+  #picture: Picture | null = null;
+
+  constructor(private readonly live: LiveRing) {}
+
+  /** Undefined while the picture shows another key. */
+  get cartVersions(): Version[] | undefined {
+    return this.live.run.snap?.key?.key === CART ? this.#picture?.reportedVersions() : undefined;
+  }
+
+  /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
+  advance(now: number): boolean {
+    const { replay, run, isShop } = this.live;
+    const all = replay.flights(now);
+    const flights = isShop ? [] : all;
+    if (this.#picture) run.frame.take(this.#picture.frame(flights, now));
+    return flights.length > 0;
+  }
+
+  /** `ring` is the newest view. */
+  draw(ring: Ring): void {
+    const { run, ui, room, isShop, situation, follower } = this.live;
+    const sources = this.#sources(ring);
+    const { key, mask } = sources;
+    this.#picture = new Picture(sources);
+    const snap = { ...this.#picture.snapshot(), ...(isShop && this.#shop()) };
+    // During a partition, who suspects one of the running nodes is no news.
+    const isFalseAlarm =
+      snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
+    if (isShop && isFalseAlarm) snap.news = null;
+    ui.selection = { ...ui.selection, tab: 'key', key: key && mask(key) };
+    ui.spotlight = follower.step?.spotlight ?? null;
+    run.acted = true;
+    // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
+    const isNarrated = key === CART && !room && !isShop;
+    run.source = isNarrated ? FIRST_MINUTE : {};
+    run.subject = { kind: isNarrated ? 'first-minute' : 'own' };
+    if (isShop && situation) {
+      const script = situation.noun === 'cart' || isCartKey(key) ? SHOP.script : [];
+      run.source = { script, config: { hinted_handoff: situation.hasHandoff } };
+    }
+    this.advance(performance.now());
+    if (isSame(run.snap, snap)) return;
+    run.marks = [];
+    run.spots.clear();
+    run.takeSnapshot(snap);
+  }
+
+  #sources(ring: Ring): Sources {
+    const { reports, replay, faultAt, room, isShop, shoppers, follower } = this.live;
+    const { story, step } = follower;
+    const [members, key] = [step?.members ?? this.live.members, story?.write.key ?? this.live.key];
+    const leavingCopies = [...(reports?.nodes.values() ?? [])].flatMap(
+      ({ id, report, key: held }) =>
+        report && held?.key === key && members.every((one) => one.id !== id) ? held.copies : [],
+    );
+    return {
+      ...{ members, key, leavingCopies, faultAt, isShop },
+      ring: story?.ring ?? ring,
+      names: reports?.names ?? new Map(),
+      replay: isShop && key ? NO_REPLAY : replay,
+      tints: this.#tints.of(members.map(({ name }) => name)),
+      hasShoppers: shoppers.areRunning,
+      mask: (text) => room?.mask?.(text) ?? text,
+    };
+  }
+
+  #shop(): Partial<Snapshot> {
+    const { situation, recorder, reports, members, faultAt, shoppers } = this.live;
+    this.#sample.add(recorder.collect(reports?.intervalMs ?? 0));
+    const answers = { requestSample: this.#sample.current(members, faultAt) };
+    const common = { actions: [shoppers.action], answers };
+    return situation ? { ...common, health: situation.report, now: situation.now } : common;
+  }
+}

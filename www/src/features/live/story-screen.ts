@@ -1,0 +1,73 @@
+/** The screen of a followed write. It has a history entry, so that Back returns to the shop. */
+
+import { html, type TemplateResult } from 'lit';
+import type { Clicker } from '../../state/keys';
+import type { Screen } from '../../ui/mode';
+import { storyCaption } from '../../ui/story-caption';
+import type { FollowedWrite } from './follower';
+import type { LiveRing } from './ring';
+
+export class StoryScreen {
+  #hasEntry = false;
+
+  /** `focus` moves the focus to an element after the next rendering. */
+  constructor(
+    private readonly ring: LiveRing,
+    private readonly focus: (selector: string) => void,
+  ) {
+    addEventListener('popstate', this.#onBack);
+  }
+
+  stop(): void {
+    removeEventListener('popstate', this.#onBack);
+  }
+
+  open = (): void => this.ring.ui.guard(this.#open());
+
+  close = (): void => {
+    if (this.#hasEntry) history.back();
+    this.#onBack();
+  };
+
+  clicker({ at, steps }: FollowedWrite): Clicker {
+    const next = at === steps.length - 1 ? this.close : () => this.#move(1);
+    return { next, back: () => this.#move(-1) };
+  }
+
+  screen({ at, steps }: FollowedWrite): Screen {
+    const position = { at, text: steps[at]?.text ?? '', length: steps.length };
+    return {
+      look: 'in-story',
+      footer: () =>
+        storyCaption(this.ring.ui, { ...position, move: this.#move, close: this.close }),
+      details: () => this.#side(),
+    };
+  }
+
+  #side(): TemplateResult {
+    const { ui, follower } = this.ring;
+    return html`<aside class="story-side" aria-label="One write"><h2>One recorded write</h2>
+      <button class="btn story-exit" @click=${this.close}>${ui.isPhone ? 'Back' : 'Back to the shop'}</button>
+      <button class="btn" @click=${this.open}>${follower.isSearching ? 'Recording…' : 'Another'}</button>
+    </aside>`;
+  }
+
+  async #open(): Promise<void> {
+    const { follower, ui } = this.ring;
+    if (follower.isSearching) return;
+    ui.dismissNotice();
+    await follower.follow();
+    if (!follower.story) return;
+    this.focus('.story-next');
+    if (!this.#hasEntry) history.pushState(history.state, '');
+    this.#hasEntry = true;
+  }
+
+  #move = (by: number): void => this.ring.follower.move(by);
+
+  #onBack = (): void => {
+    this.#hasEntry = false;
+    if (this.ring.follower.story) this.focus('.shop-caption');
+    this.ring.follower.close();
+  };
+}

@@ -1,0 +1,77 @@
+/** Which transports connect the nodes, and how many of their messages each one carries. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { COUNTED_MS, type SentCounts } from '../../../shared/links/traffic';
+import type { Report } from '../../../shared/observer/protocol';
+import { count, figure } from '../../state/text';
+import type { Member } from './members';
+
+const NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket' } as const;
+/** A rate is the mean over about this time. */
+const PERIOD_MS = 3_000;
+
+export interface Rates extends SentCounts {
+  /** The running nodes whose release does not count its messages. */
+  uncounted: number;
+}
+
+/** Returns the transport on which a node sends to another, or '' if its report does not say. */
+export function transportTo(report: Report | null | undefined, to: number): string {
+  if (!report) return '';
+  if (report.runtime !== 'worker' || report.sockets?.includes(to)) return NAMES.socket;
+  if (!report.sockets) return '';
+  // Without a link, a message goes through a relay, and only sockets lead to those.
+  if (!report.links.includes(to)) return report.sockets.length > 0 ? NAMES.socket : '';
+  return NAMES.channel;
+}
+
+/** Names the transports of these members' links to other nodes. */
+export function transportsOf(members: readonly Member[]): string {
+  const reports = members.flatMap(({ observed }) => observed?.report ?? []);
+  const used = reports.flatMap((report) => report.links.map((to) => transportTo(report, to)));
+  return Object.values(NAMES)
+    .filter((name) => used.includes(name))
+    .join(' and ');
+}
+
+type Reading = Pick<Report, 'sent' | 'incarnation'> & { at: number };
+
+export class Transports {
+  /** Each running node's recent readings, oldest first. */
+  readonly #readings = new Map<number, Reading[]>();
+
+  onReport(id: number, { sent, incarnation, node }: Report): void {
+    const at = performance.now();
+    const earlier = (this.#readings.get(id) ?? []).filter(
+      (one, i, { length }) =>
+        one.incarnation === incarnation && at - one.at < (i < length - 1 ? PERIOD_MS : COUNTED_MS),
+    );
+    if (node) this.#readings.set(id, [...earlier, { at, sent, incarnation }]);
+    else this.#readings.delete(id);
+  }
+
+  /** Returns the messages a second of all nodes that have reported lately. */
+  rates(): Rates {
+    const rates = { channel: 0, socket: 0, uncounted: 0 };
+    for (const [id, readings] of this.#readings) {
+      const [first, last] = [readings[0], readings.at(-1)];
+      if (!first || !last || performance.now() > last.at + PERIOD_MS) this.#readings.delete(id);
+      else if (!first.sent || !last.sent) rates.uncounted += 1;
+      else {
+        const seconds = Math.max(1, (last.at - first.at) / 1000);
+        rates.channel += (last.sent.channel - first.sent.channel) / seconds;
+        rates.socket += (last.sent.socket - first.sent.socket) / seconds;
+      }
+    }
+    return rates;
+  }
+}
+
+export function transportTable({ uncounted, ...rates }: Rates): TemplateResult {
+  const row = (kind: keyof SentCounts) =>
+    html`<div data-transport=${kind}><dt translate="no">${NAMES[kind]}</dt>
+      <dd translate="no">${figure(Math.round(rates[kind]))}</dd></div>`;
+  const note = html`<p>This omits ${count(uncounted, 'node')} of an older release.</p>`;
+  return html`<div class="transports"><h2>Messages a second</h2>
+    <dl>${row('channel')}${row('socket')}</dl> ${uncounted > 0 ? note : nothing}</div>`;
+}

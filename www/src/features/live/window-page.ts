@@ -1,0 +1,55 @@
+/** The page in a data centre's own window: its nodes, and how to cut their power. */
+
+import { html, type LitElement, nothing, type TemplateResult } from 'lit';
+import type { RingLink } from '../../engine/link';
+import { zoneNames } from '../../state/shop/scenario';
+import { count } from '../../state/text';
+import { adopt } from '../../ui/adopt';
+import { tintOfZone } from '../../ui/tint';
+import styles from './live.css?inline';
+import { transportTable } from './transports';
+import { WindowNodes } from './window-nodes';
+
+export class WindowPage {
+  readonly ring: WindowNodes;
+  readonly #removeStyles: () => void;
+
+  constructor(link: RingLink, zone: string, host: LitElement) {
+    this.ring = new WindowNodes(link, zone, () => window.close());
+    this.ring.ui.on('change', () => host.requestUpdate());
+    this.#removeStyles = adopt(host.shadowRoot, styles);
+  }
+
+  get title(): string[] {
+    return [this.ring.zone];
+  }
+
+  stop(): void {
+    this.ring.stop();
+    this.#removeStyles();
+  }
+
+  template(): TemplateResult {
+    const { zone, ending, ui } = this.ring;
+    const problem = ending || ui.notice;
+    return html`<main class="zone-window"><h1>${zone}</h1> ${ending ? nothing : this.#nodes()}
+      ${problem ? html`<p role="alert">${problem}</p>` : nothing}</main>`;
+  }
+
+  #nodes(): TemplateResult {
+    const { zone, names, members, local, transports } = this.ring;
+    const tint = tintOfZone(zoneNames(members).indexOf(zone));
+    const item = (name: string) => {
+      const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
+      const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;
+      return html`<li><b translate="no" class=${node ? `tint-${tint}` : 'is-off'}>${name}</b>
+        ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
+    };
+    const text =
+      local.names.length > 0
+        ? 'Close this window to cut the power.'
+        : 'Waiting for the shop’s tab to release these nodes…';
+    return html`<p class="power" data-announce>${text}</p>
+      <ul aria-label="Nodes">${names.map(item)}</ul> ${transportTable(transports.rates())}`;
+  }
+}

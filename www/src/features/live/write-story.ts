@@ -1,0 +1,200 @@
+/** Tells a recorded write step by step, in the order in which its coordinator saw it. */
+
+import { separates } from '../../../shared/links/partition';
+import { listed, plural } from '../../../shared/prose.ts';
+import type { KeyReport, ReportedCopy, Ring, TracedMessage } from '../../engine/types';
+import { duration, shortened, valueText } from '../../state/text';
+import type { Spotlight } from '../../state/ui-state';
+import { contents } from './examples';
+import { type Member, partitionOf } from './members';
+import { eventsOf, KIND, type RecordedRequest } from './recorder';
+import { transportTo } from './transports';
+
+/** The ring at the time of the write. */
+export interface Setting {
+  ring: Ring;
+  members: readonly Member[];
+  placement: KeyReport;
+}
+
+export interface WriteStep {
+  text: string;
+  spotlight: Spotlight;
+  /** The members, with what each stores of the key after this step, if that was recorded. */
+  members: Member[];
+}
+
+const isStore = ({ kind }: TracedMessage): boolean => kind === KIND.put || kind === KIND.hint;
+
+/** Nodes record only a sample, so a write can be told only if all who took part have recorded it. */
+export function isTellable({ op, via, outcome, steps }: RecordedRequest): boolean {
+  const [quorum, another] = eventsOf(steps, 'quorum');
+  if (op !== 'put' || !quorum || another) return false;
+  const forwards = eventsOf(steps, 'send').filter(({ message }) => message.kind === KIND.forward);
+  const acknowledgements = eventsOf(steps, 'acknowledgement');
+  const changed = eventsOf(steps, 'change').map(({ reporter }) => reporter);
+  return (
+    forwards.length === Number(quorum.reporter !== via) &&
+    (outcome === 'failed' || acknowledgements.length >= quorum.need) &&
+    acknowledgements.every(({ node }) => changed.includes(node))
+  );
+}
+
+class WriteStory {
+  readonly steps: WriteStep[] = [];
+  readonly #coordinator: number;
+  readonly #need: number;
+  readonly #copies = new Map<number, ReportedCopy[]>();
+  /** The nodes whose acknowledgements have counted toward W. */
+  readonly #counted: number[] = [];
+  readonly #asked: number[] = [];
+  /** The arrows of the messages that have carried the write so far. */
+  readonly #sent: Spotlight['edges'] = [];
+
+  constructor(
+    private readonly write: RecordedRequest,
+    private readonly setting: Setting,
+  ) {
+    const [quorum] = eventsOf(write.steps, 'quorum');
+    [this.#coordinator, this.#need] = [quorum?.reporter ?? write.via, quorum?.need ?? 0];
+    for (const { reporter, before } of eventsOf(write.steps, 'change').reverse()) {
+      this.#copies.set(reporter, before);
+    }
+    this.#begin();
+    for (const { node, event } of write.steps) {
+      const { detail } = event;
+      if (node !== this.#coordinator) continue;
+      if (detail.type === 'send' && isStore(detail.message)) this.#send(detail.message);
+      if (detail.type === 'acknowledgement') this.#acknowledge(detail.node, detail.stands_in_for);
+    }
+    this.#end();
+  }
+
+  #begin(): void {
+    const { key, value, via, isShoppers } = this.write;
+    const { replicas } = this.setting.placement;
+    const what = `${contents([valueText(value ?? '')])} to ${shortened(key)}`;
+    const whose = `Its ${plural(replicas.length, 'replica is', 'replicas are')} ${this.#names(...replicas)}.`;
+    this.#add(`A ${isShoppers ? 'shopper' : 'client'} writes ${what}. ${whose}`, replicas);
+    const missing = replicas.filter((replica) => this.#obstacle(replica));
+    const reasons = missing.map((it) => `The replica ${this.#names(it)} ${this.#obstacle(it)}.`);
+    if (missing.length > 0) this.#add(reasons.join(' '), missing);
+    const to = this.#coordinator;
+    if (via === to) return;
+    const text = `${this.#names(via)} receives the request, and forwards it to ${this.#names(to)}`;
+    this.#add(`${text}${this.#over(via, to)}.`, [], [this.#edge(via, to, 'to-client')]);
+  }
+
+  #send({ peer, hint_for }: TracedMessage): void {
+    const from = this.#coordinator;
+    const [name, isStored] = [this.#names(peer), this.#store(peer)];
+    const role = hint_for === null ? 'replica' : 'fallback node';
+    const isRetry = this.#asked.includes(hint_for ?? -1);
+    const cause = isRetry ? `Without an acknowledgement for ${this.#names(hint_for ?? -1)}, ` : '';
+    const sending = `${cause}${this.#names(from)} sends it to the ${role} ${name}${this.#over(from, peer)}.`;
+    const effect = isStored ? `stores ${this.#copyFor(hint_for)}` : 'has not reported storing it';
+    const look = hint_for === null ? 'writing' : 'hinted';
+    this.#asked.push(hint_for ?? peer);
+    this.#sent.push(this.#edge(from, peer, !isStored && this.#obstacle(peer) ? 'blocked' : look));
+    this.#add(`${sending} ${name} ${effect}.`, [peer], this.#sent);
+  }
+
+  #acknowledge(node: number, standsInFor: number | null): void {
+    const [name, to] = [this.#names(node), this.#coordinator];
+    const effect = this.#count(node, standsInFor);
+    if (node === to) {
+      this.#store(node);
+      this.#add(
+        `${standsInFor === null ? name : `The fallback node ${name}`} is the coordinator, and stores ${this.#copyFor(standsInFor)}. ${effect}`,
+        [node],
+      );
+    } else {
+      const edge = this.#edge(node, to, standsInFor === null ? 'writing' : 'hinted');
+      this.#add(`${name} acknowledges the write${this.#over(node, to)}. ${effect}`, [], [edge]);
+    }
+  }
+
+  /** Counts an acknowledgement, and says what it means for the quorum. */
+  #count(node: number, standsInFor: number | null): string {
+    if (this.#counted.length === this.#need) return 'The quorum was already complete.';
+    if (standsInFor !== null && this.setting.ring.quorum !== 'sloppy') {
+      return 'A strict quorum does not count a fallback node.';
+    }
+    this.#counted.push(node);
+    const subject = standsInFor === null ? 'That is' : 'A sloppy quorum counts that as';
+    return `${subject} acknowledgement ${this.#counted.length} of ${this.#need}.`;
+  }
+
+  #end(): void {
+    const { outcome, latencyMs, steps } = this.write;
+    const hints = eventsOf(steps, 'acknowledgement').filter((it) => it.stands_in_for !== null);
+    const holders = hints.map(({ node }) => node);
+    const owners = this.#names(...hints.flatMap(({ stands_in_for }) => stands_in_for ?? []));
+    const keep = plural(holders.length, 'keeps its hint', 'keep their hints');
+    const rest = owners && ` ${this.#names(...holders)} ${keep} until ${owners} can be reached.`;
+    const result =
+      outcome === 'failed'
+        ? `The write failed after ${duration(latencyMs)}, but its copies remain.`
+        : `The write succeeded in ${duration(latencyMs)}: ${this.#names(...this.#counted)} acknowledged it.`;
+    this.#add(result + rest, holders, this.#sent);
+  }
+
+  #copyFor(owner: number | null): string {
+    return owner === null ? 'the new version' : `a hinted replica for ${this.#names(owner)}`;
+  }
+
+  /** Says why the coordinator cannot reach a node, if the page knows a reason. */
+  #obstacle(node: number): string {
+    const { members } = this.setting;
+    const [{ state } = {}, partition] = [members[this.#index(node)], partitionOf(members)];
+    if (state !== 'up') return state === 'killed' ? 'is down' : 'does not respond';
+    const isCut = partition && separates(partition, this.#coordinator, node);
+    return isCut ? `is cut off from ${this.#names(this.#coordinator)}` : '';
+  }
+
+  /** Shows the node's copies after the write. Returns false if it has recorded none. */
+  #store(node: number): boolean {
+    const change = eventsOf(this.write.steps, 'change').findLast((it) => it.reporter === node);
+    if (change) this.#copies.set(node, change.after);
+    return change !== undefined;
+  }
+
+  #over(from: number, to: number): string {
+    const transport = transportTo(this.setting.members[this.#index(from)]?.observed?.report, to);
+    return transport && ` over ${transport}`;
+  }
+
+  #add(text: string, marked: readonly number[], edges: Spotlight['edges'] = []): void {
+    const { placement } = this.setting;
+    const members = this.setting.members.map((member) => {
+      const copies = this.#copies.get(member.id);
+      const key = copies ? { ...placement, copies } : null;
+      return { ...member, observed: member.observed && { ...member.observed, key } };
+    });
+    const nodes = this.#counted.map(this.#index);
+    const quorum = { title: `W = ${this.#need}`, need: this.#need, nodes };
+    const spotlight = { op: -1, edges: [...edges], marked: marked.map(this.#index), quorum };
+    this.steps.push({ text, members, spotlight });
+  }
+
+  #edge(from: number, to: number, look: string): Spotlight['edges'][number] {
+    return { from: this.#index(from), to: this.#index(to), look };
+  }
+
+  #names(...ids: number[]): string {
+    const { members } = this.setting;
+    return listed(
+      [...new Set(ids)].map((id) => members[this.#index(id)]?.name ?? 'a former member'),
+    );
+  }
+
+  #index = (id: number): number => this.setting.members.findIndex((member) => member.id === id);
+}
+
+export function tellWrite(write: RecordedRequest, setting: Setting): WriteStep[] {
+  const { steps } = new WriteStory(write, setting);
+  const paths = steps.flatMap(({ spotlight }) => spotlight.edges);
+  const marked = steps.flatMap(({ spotlight }) => spotlight.marked ?? []);
+  const cast = [...new Set([...marked, ...paths.flatMap(({ from, to }) => [from, to])])];
+  return steps.map((step) => ({ ...step, spotlight: { ...step.spotlight, paths, cast } }));
+}

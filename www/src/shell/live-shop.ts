@@ -1,0 +1,45 @@
+/** Connects the shop's screen to a live ring. */
+
+import type { LitElement } from 'lit';
+import { ShopPanels, styles } from '../features/shop/panels';
+import { shopScreen } from '../features/shop/screen';
+import type { UiState } from '../state/ui-state';
+import { adopt } from '../ui/adopt';
+import type { Region } from '../ui/mode';
+import type { ShopRing, ShopView } from '../ui/shop-ring';
+import { strip } from './guide';
+import { Sheet } from './sheet';
+
+export function liveShop(
+  ring: ShopRing,
+  ui: UiState,
+  host: LitElement,
+  announce: (sentence: string) => void,
+): ShopView {
+  const changed = () => host.requestUpdate();
+  const panels = new ShopPanels(ring, {
+    keepsResults: true,
+    isWatching: () => false,
+    isOnlyRush: () => false,
+    changed,
+    say: ui.say,
+    announce,
+  });
+  const sheet = new Sheet(changed);
+  sheet.choose('shoppers');
+  let isDrawerOpen = false;
+  const toggleDrawer = () => {
+    isDrawerOpen = !isDrawerOpen;
+    changed();
+  };
+  const foldedGuide = (whole: Region, line = '') => strip(line, isDrawerOpen, toggleDrawer, whole);
+  return {
+    observe: () => panels.observe(),
+    press: () => void panels.prompt()?.offer?.act(),
+    stop: adopt(host.shadowRoot, styles),
+    screen(widgets) {
+      const { tabs, ...screen } = shopScreen(ui, { ...widgets, foldedGuide }, panels);
+      return tabs ? { ...screen, details: () => sheet.template(tabs) } : screen;
+    },
+  };
+}

@@ -1,0 +1,43 @@
+/** The sentence of a story's step, and the buttons that move through it. `story.css` styles it. */
+
+import { html, type TemplateResult } from 'lit';
+import type { UiState } from '../state/ui-state';
+import { withTerms } from './terms';
+
+export interface StoryPosition {
+  text: string;
+  /** The index of the step, and the number of steps. */
+  at: number;
+  length: number;
+  move(by: -1 | 1): void;
+  close(): void;
+}
+
+/** Quoted values come first, so that no term is marked inside one. */
+const TERMS =
+  /“.*?”|\b(sloppy quorum|fallback node|hinted replica|hinted handoff|read repair|anti-entropy|last write wins|load shedding|vector clock|quorum|sibling|concurrent|coordinator|gossip|heartbeat|hint|stale|replica)s?(?![\w-])/gi;
+
+/** Marks the first use of each glossary term. Brackets in a user's value are no markup. */
+function markTerms(text: string): string {
+  const seen = new Set<string>();
+  return text.replaceAll(/\[(?=\[)/g, '[\u2060').replaceAll(TERMS, (words, term?: string) => {
+    if (!term || seen.has(term.toLowerCase())) return words;
+    seen.add(term.toLowerCase());
+    return `[[${term}|${words}]]`;
+  });
+}
+
+export function storyCaption(
+  ui: UiState,
+  { text, at, length, move, close }: StoryPosition,
+): TemplateResult {
+  const isLast = at === length - 1;
+  // The second click of a double click would skip the last picture.
+  const next = ({ detail }: MouseEvent) => (isLast ? detail > 1 || close() : move(1));
+  return html`<section class="story-caption" aria-label="Step">
+    <p data-testid="sentence" data-announce>${withTerms(ui, markTerms(text))}</p>
+    <span class="story-count">${at + 1} of ${length}</span>
+    <button class="btn" aria-label="Previous step" title="Previous step (Page Up)" aria-disabled=${at === 0}
+      @click=${() => move(-1)}>‹</button>
+    <button class="go story-next" title="Page Down" @click=${next}>${isLast ? 'Done' : 'Next'}</button></section>`;
+}
