@@ -52,6 +52,9 @@ async function withPage(t, url) {
   const idle = await count(url, 'a day with one page');
   await page.getByRole('button', { name: 'Start the shoppers' }).click();
   const shoppers = await count(url, 'one run of the shoppers', COUNTED_MS);
+  // On this machine, they do not stop by themselves.
+  await page.getByText('More actions').click();
+  await page.getByRole('button', { name: 'Stop the shoppers' }).click();
   await sleep(SETTLE_MS);
   return [idle, shoppers, await count(url, 'a day with one page that shows all keys')];
 }

@@ -49,7 +49,7 @@ async function simulated(quorum, { begin }) {
     sim.monitorHealth();
     const [before, after] = [DETECTED_MS, FAULT_MS].map((ms) => {
       sim.advance(10_000 + ms, 2 ** 32 - 1);
-      const { changes, reads } = sim.healthReport().outcomes;
+      const { changes, reads } = sim.outcomesByHistory();
       const [{ failed, acknowledged }, stale] = [changes, reads.stale + reads.missing];
       return {
         failed,

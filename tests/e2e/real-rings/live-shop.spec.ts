@@ -17,7 +17,7 @@ test('a data centre’s window closes, and the shop goes on', async ({ page, bro
   const shop = new LiveShop(page);
   await expect(shop.main).toHaveText('Kill E', SLOW);
   const window = await shop.moveToWindow('East');
-  await expect(window.getByText(POWER)).toBeVisible(SLOW);
+  await expect(window.getByRole('main')).toContainText(POWER, SLOW);
   await expect(window.getByRole('listitem')).toHaveText(Array(4).fill(/[1-9]\d* keys/), SLOW);
   await expect(shop.main).toHaveText('Close East’s window', SLOW);
   await window.close();
@@ -89,7 +89,7 @@ test('a blocked window is a link, and Start over ends it', async ({ page, contex
   const opened = context.waitForEvent('page');
   await page.getByRole('link', { name: 'Open West' }).click();
   const window = await opened;
-  await expect(window.getByText(POWER)).toBeVisible(SLOW);
+  await expect(window.getByRole('main')).toContainText(POWER, SLOW);
   expect(await violations(window)).toEqual([]);
   await page.getByText('More actions').click();
   await shop.startOver({ Nodes: '6' });
@@ -128,6 +128,7 @@ test('it works with a clicker, by ear and on a phone, and each ring keeps its ad
   }
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('PageDown');
+  await expect(page.locator('.shop-caption')).toBeFocused();
   await page.setViewportSize({ width: 390, height: 664 });
   for (const part of [shop.main, shop.node('G'), page.locator('[data-figure=stale]')]) {
     await expect(part).toBeInViewport({ ratio: 0.99 });

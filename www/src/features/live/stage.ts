@@ -51,6 +51,10 @@ export class Stage {
     const isFalseAlarm =
       snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
     if (isShop && isFalseAlarm) snap.news = null;
+    // A story's sentence names a replica that has recorded nothing, so that needs no card.
+    if (follower.story && snap.key) {
+      snap.key.walk = snap.key.walk.filter(({ node }) => !snap.live?.unreported.includes(node));
+    }
     ui.selection = { ...ui.selection, tab: 'key', key: key && mask(key) };
     ui.spotlight = follower.step?.spotlight ?? null;
     run.acted = true;

@@ -67,7 +67,8 @@ export class StoryScreen {
 
   #onBack = (): void => {
     this.#hasEntry = false;
-    if (this.ring.follower.story) this.focus('.shop-caption');
+    const { story } = this.ring.follower;
     this.ring.follower.close();
+    if (story) this.focus('.shop-caption');
   };
 }

@@ -80,6 +80,8 @@ export interface Box {
   /** The most nodes that still get colours and labels. */
   smallMax?: number;
   textScale?: number;
+  /** Whether many nodes leave what room they can for the keys' marks, between them and the band. */
+  hasInnerMarks?: boolean;
 }
 
 export function measure(
@@ -93,6 +95,7 @@ export function measure(
   // Past S stand the numbers of the walk: half of them must find room at twelve as well.
   const s = Math.max(60, Math.min(width, height) / 2 - (phone ? 2 : 17));
   const g = { ...(phone ? PHONE : WIDE), ...(plain && nodes > SMALL_RING && CROWDED) };
+  if (box.hasInnerMarks) g.orbit = Math.min(g.orbit, WIDE.orbit + nodes / 220);
   const crowd = ((g.orbit * TAU) / Math.max(1, nodes)) * 0.36;
   const dots = nodes > 8 && crowd * s < DISC_MIN;
   // For a finger, but never over its neighbour.
