@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tabMemory } from '../../state/tab-memory';
 import { loadTicks, saveTicks } from './ticks';
+
+const SAMPLE = new URL('../../../../tests/fixtures/live-shop.json', import.meta.url);
 
 function store(text: string) {
   const items = new Map([['dynamo-playground.tried', text]]);
@@ -24,4 +27,12 @@ test('stored ticks are read, and written in the same format', () => {
 test.each(['null', '{', '{"Kill a node":1}'])('the damaged entry %s ticks nothing', (text) => {
   store(text);
   expect(loadTicks().size).toBe(0);
+});
+
+test('the real shop has ticks of its own', () => {
+  const items = store('{"Kill a node":"Done."}');
+  for (const entry of Object.entries(JSON.parse(readFileSync(SAMPLE, 'utf8')))) items.set(...entry);
+  expect([...loadTicks(true).keys()]).toEqual(['Close a data centre']);
+  saveTicks(new Map(), true);
+  expect([loadTicks(true).size, loadTicks().size]).toEqual([0, 1]);
 });

@@ -1,0 +1,21 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, test, vi } from 'vitest';
+import { CART_RING, ownRingOf, SHOP_RING } from './stored';
+import { CLOSED, WindowMarks } from './window-marks';
+
+const SAMPLE = new URL('../../../../tests/fixtures/live-shop.json', import.meta.url);
+
+afterEach(() => vi.unstubAllGlobals());
+
+test('a stored shop opens with its size and its closed window, apart from the six nodes', () => {
+  const items = new Map(Object.entries(JSON.parse(readFileSync(SAMPLE, 'utf8'))));
+  vi.stubGlobal('localStorage', {
+    getItem: (key) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+  });
+  expect(CART_RING.get()).toMatchObject({ nodes: 6, zones: [], isFounded: false, obsolete: [] });
+  const { link, ...shop } = SHOP_RING.get();
+  expect(shop).toEqual({ nodes: 24, zones: ['West', 'East'], isFounded: true, obsolete: [] });
+  expect(ownRingOf(link)).toBe(SHOP_RING);
+  expect(shop.zones.map((zone) => new WindowMarks(link.ring).get(zone))).toEqual([null, CLOSED]);
+});
