@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { perform } from '../../www/src/features/live/narration';
+import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { transportsOf } from '../../www/src/features/live/transports';
 import { isTellable } from '../../www/src/features/live/write-story';
 import { loadModule } from '../stack/world.mjs';
@@ -211,9 +212,15 @@ test('a busy device gets less traffic until it keeps up again', () =>
     }
     await world.scheduler.pass(2_000);
     expect(ring.shoppers.rate).toBeLessThan(30);
+    expect(slowDeviceText(ring.shoppers, ring.outcomes.counts)).toContain(
+      `to ${ring.shoppers.rate} requests`,
+    );
     expect(Math.abs((await served(5)) - ring.shoppers.rate)).toBeLessThan(2.5);
     await world.scheduler.until(() => !ring.shoppers.throttle.isLowered, 30_000, 500);
     expect(Math.abs((await served(10)) - 30)).toBeLessThan(2.5);
+    world.machine('E').thread.pause();
+    await shown(one, '^E runs in this tab, .* too busy');
+    expect(ring.situation.incident).toBeUndefined();
   }));
 
 test('Ann’s cart stays in view while shoppers run, and they are named', () =>

@@ -17,11 +17,12 @@ const isErased = ({ observed }: Member): boolean => observed?.report?.killed?.is
 
 /** Whether a member responds neither to the page nor, for all that they say, to other nodes. */
 const isUnresponsive = (
-  { id, state, absence, observed }: Member,
+  { id, state, absence, isLocal, observed }: Member,
   all: readonly Member[],
 ): boolean =>
   state === 'unknown' &&
   !absence &&
+  !isLocal &&
   observed?.isSilent === true &&
   all.some((other) => other.observed?.report?.node?.suspects.includes(id));
 

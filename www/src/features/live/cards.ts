@@ -7,8 +7,11 @@ import type { PowerCuts } from './power-cuts';
 import type { LiveRing } from './ring';
 
 /** A node that does not report stays where it last ran. */
-function placeOf({ windows, local }: LiveRing, { name, zone, host, observed }: Member): string {
-  if (local?.names.includes(name)) return 'this tab';
+function placeOf(
+  { windows, local }: LiveRing,
+  { name, zone, host, isLocal, observed }: Member,
+): string {
+  if (isLocal) return 'this tab';
   if (windows?.of(zone) && local?.isStored(name)) return 'own window';
   const last = host ?? observed?.runtime;
   if (!last) return 'elsewhere';

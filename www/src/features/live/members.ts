@@ -19,6 +19,8 @@ export interface Member {
   presumed?: 'up' | 'down';
   /** Set while it moves between windows, and while it is down because its window was closed. */
   absence?: 'moving' | 'closed';
+  /** Whether this tab runs it. If it then does not report, it is starting or short of processor time. */
+  isLocal?: boolean;
   host: Host | null;
   observed: Observed | undefined;
 }
@@ -69,7 +71,15 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
     const observed = reports.nodes.get(id);
     const report = observed?.report;
     const state = report?.node ? 'up' : report?.killed ? 'killed' : 'unknown';
-    return { id, name, zone, state, observed, host: report ? hostOf(id, report) : null };
+    return {
+      id,
+      name,
+      zone,
+      state,
+      observed,
+      isLocal: local.includes(name),
+      host: report ? hostOf(id, report) : null,
+    };
   });
   return members.sort(byName);
 }

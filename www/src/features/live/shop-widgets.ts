@@ -1,6 +1,7 @@
 /** The parts that a live ring gives to the shop's screen: its health, outcomes and traffic. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Outcomes } from '../../engine/types';
 import type { Offer, PanelContent } from '../../ui/health-panel';
 import { awareness, handoff, repair } from '../../ui/health-progress';
 import type { Situation } from '../../ui/health-words';
@@ -12,7 +13,7 @@ import type { LiveExample } from './examples';
 import { perform } from './narration';
 import { problems } from './problems';
 import type { LiveRing } from './ring';
-import { CARTS, EXPIRED, LIMIT_MINUTES } from './shoppers';
+import { CARTS, EXPIRED, LIMIT_MINUTES, type Shoppers } from './shoppers';
 import { transportTable } from './transports';
 
 /** Returns what the health panel shows on either screen. */
@@ -46,14 +47,23 @@ function examplesOf(ring: LiveRing): Examples {
   };
 }
 
+/** Keeps a slow device from being taken for a weakness of the design. Returns '' if it was not slow. */
+export function slowDeviceText({ rate, throttle }: Shoppers, outcomes: Outcomes): string {
+  if (rate > 0 && throttle.isLowered)
+    return `This device is too busy. Traffic is lowered to ${rate} requests/s.`;
+  const mayHaveFailed = throttle.loweredAt > outcomes.from_ms && outcomes.changes.failed > 0;
+  return mayHaveFailed ? 'This device was too busy, which can fail requests.' : '';
+}
+
 export function outcomesOf(ring: LiveRing, situation: Situation, footer: unknown): TemplateResult {
-  const { outcomes } = situation.report;
-  const remark = busyCartsRemark(
-    [{ carts: CARTS, requests_per_second: ring.shoppers.throttle.rate }],
-    [outcomes],
-  );
+  const [{ outcomes }, { shoppers }] = [situation.report, ring];
+  const slow = slowDeviceText(shoppers, outcomes);
+  const shop = { carts: CARTS, requests_per_second: shoppers.throttle.rate };
+  // There is room for one remark.
+  const remark = slow ? '' : busyCartsRemark([shop], [outcomes]);
   const words = { ...outcomeWords(outcomes, periodOf(situation), true), remark };
-  return html`${slowDevice(ring)} ${outcomesPanel(words, examplesOf(ring), footer)}`;
+  return html`${outcomesPanel(words, examplesOf(ring), footer)}
+    ${slow ? html`<p class="problem" data-announce="running">${slow}</p>` : nothing}`;
 }
 
 export function activity(ring: LiveRing, commands: Commands): TemplateResult {
@@ -62,13 +72,6 @@ export function activity(ring: LiveRing, commands: Commands): TemplateResult {
   const back = html`<button class="btn" @click=${showCart}>Show Ann’s cart</button>`;
   return html`${problems(ring, commands)} ${countdowns(ring, commands)}
     ${transportTable(ring.transports.rates())} ${ring.visit.isShop ? nothing : back}`;
-}
-
-/** Keeps a slow device from being taken for a weakness of the design. */
-function slowDevice({ shoppers }: LiveRing): TemplateResult | typeof nothing {
-  if (!shoppers.areRunning || !shoppers.throttle.isLowered) return nothing;
-  return html`<p class="problem" data-announce="running">This device is too busy, which can fail
-    requests. Traffic lowered: ${shoppers.rate}/s.</p>`;
 }
 
 export function shoppersButton(ring: LiveRing): TemplateResult {

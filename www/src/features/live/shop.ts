@@ -8,6 +8,7 @@ import { shortened } from '../../state/text';
 import { asZones, zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
 import { actionsOfIncident } from '../../ui/health-words';
+import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { cardsOf } from './cards';
@@ -157,6 +158,14 @@ export class LiveShop implements ShopRing {
     if (key) {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };
+    }
+    const late = ring.members.flatMap((it) => (it.isLocal && it.observed?.isSilent ? it.name : []));
+    if (late.length > 0) {
+      const nodes = clause(late, 'runs in this tab, but has', 'run in this tab, but have');
+      return {
+        text: `${nodes} not responded yet. This device may be too busy.`,
+        waiting: 'Waiting…',
+      };
     }
     if (status === 'degraded') return undefined;
     if (shoppers.isFilling)

@@ -50,7 +50,7 @@ export class Stage {
     // During a partition, who suspects one of the running nodes is no news.
     const isFalseAlarm =
       snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
-    if (isShop && isFalseAlarm) snap.news = null;
+    if (isShop && (isFalseAlarm || !situation)) snap.news = null;
     // A story's sentence names a replica that has recorded nothing, so that needs no card.
     if (follower.story && snap.key) {
       snap.key.walk = snap.key.walk.filter(({ node }) => !snap.live?.unreported.includes(node));

@@ -4,7 +4,7 @@
  */
 
 /** Requests a second. */
-export const RATES = [30, 15, 8, 4] as const;
+const RATES = [30, 15, 8, 4] as const;
 
 const PERIOD_MS = 2_000;
 /** Beyond this median round trip, running replicas miss the nodes' timeout. */
@@ -13,6 +13,8 @@ const SLOW_MS = 100;
 const PERIODS = { slow: 2, fast: 5 };
 
 export class Throttle {
+  /** The last time at which the rate was below the usual one. */
+  loweredAt = -Infinity;
   #level = 0;
   #roundTrips: number[] = [];
   #periodEnd = 0;
@@ -36,6 +38,7 @@ export class Throttle {
     const fast = median < SLOW_MS / 2 ? this.#inARow.fast + 1 : 0;
     const change = Number(slow === PERIODS.slow) - Number(fast === PERIODS.fast);
     this.#level = Math.max(0, Math.min(RATES.length - 1, this.#level + change));
+    if (this.isLowered) this.loweredAt = performance.now();
     this.#inARow = change ? { slow: 0, fast: 0 } : { slow, fast };
   }
 }
