@@ -18,7 +18,7 @@ impl Timeline {
     pub(crate) fn find_example(&self, wanted: Wanted, ordinal: Option<u32>) -> Option<Replay> {
         let ordinal = ordinal.unwrap_or_else(|| wanted.count(&self.world));
         let start = self.checkpoints.all().iter().rfind(|world| wanted.count(world) < ordinal)?;
-        let search = ExampleSearch::of_count(wanted, start, ordinal);
+        let search = ExampleSearch::of_count(wanted, ordinal);
         Some(Replay::new(self.copy(start), start.now(), Recorder::Example(search)))
     }
 

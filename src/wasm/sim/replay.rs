@@ -20,6 +20,11 @@ impl Replay {
         self.0.advance(Instant::from_ms_f64(to_ms), max_events.into())
     }
 
+    /// Skips what an earlier replay has already run. Call it before the first `advance`.
+    pub fn reuse(&mut self, earlier: &mut Replay) {
+        self.0.reuse(&mut earlier.0);
+    }
+
     pub fn now(&self) -> f64 {
         self.0.now().as_ms_f64()
     }

@@ -19,7 +19,9 @@ export class Replays {
   readonly #open = new Map<ReplaySlot, Replay | undefined>();
 
   start(slot: ReplaySlot, replay: Replay | undefined): void {
-    this.#open.get(slot)?.free();
+    const earlier = this.#open.get(slot);
+    if (earlier) replay?.reuse(earlier);
+    earlier?.free();
     this.#open.set(slot, replay);
   }
 

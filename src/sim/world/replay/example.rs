@@ -101,15 +101,28 @@ pub(crate) struct ExampleSearch {
 }
 
 impl ExampleSearch {
-    /// Searches from `start` for the request that raised the count to `target`.
-    pub fn of_count(wanted: Wanted, start: &World, target: u32) -> ExampleSearch {
-        let goal = Goal::Count { wanted, reached: wanted.count(start), target };
+    /// Searches for the request that raised the count to `target`.
+    pub fn of_count(wanted: Wanted, target: u32) -> ExampleSearch {
+        let goal = Goal::Count { wanted, reached: 0, target };
         ExampleSearch { goal, is_over: false, found: None }
     }
 
     /// Searches for a write of a key that has a replica which its client's node cannot reach.
     pub fn of_affected_write() -> ExampleSearch {
         ExampleSearch { goal: Goal::AffectedWrite, is_over: false, found: None }
+    }
+
+    /// Returns whether a search from this world would still find the request.
+    pub(super) fn lies_after(&self, world: &World) -> bool {
+        let Goal::Count { wanted, target, .. } = self.goal else { return false };
+        // Under heavy load, a world forgets requests that are still in flight.
+        wanted.count(world) < target && world.loads.flights.span() <= world.load().newest().count()
+    }
+
+    pub(super) fn start(&mut self, world: &World) {
+        if let Goal::Count { wanted, reached, .. } = &mut self.goal {
+            *reached = wanted.count(world);
+        }
     }
 
     pub(super) fn record(&mut self, &Step { world, ref events, .. }: &Step<'_>) {

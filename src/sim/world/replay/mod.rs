@@ -9,6 +9,7 @@ mod recovery;
 mod requests;
 mod step;
 mod versions;
+mod waypoints;
 
 use crate::api::traces::RecoveryTrace;
 use crate::base::time::Instant;
@@ -17,6 +18,7 @@ use crate::sim::world::health::Tap;
 pub(crate) use example::{ExampleSearch, Wanted};
 pub(crate) use key::KeyRecorder;
 use step::Step;
+use waypoints::Waypoints;
 
 pub(crate) enum Recorder {
     Example(ExampleSearch),
@@ -29,6 +31,7 @@ pub(crate) struct Replay {
     /// When the recording starts. Nothing once it has started.
     starts: Option<Instant>,
     recorder: Recorder,
+    waypoints: Waypoints,
 }
 
 impl Replay {
@@ -36,7 +39,21 @@ impl Replay {
     pub fn new(mut world: World, from: Instant, recorder: Recorder) -> Replay {
         world.monitor_health();
         world.log_mut().keep();
-        Replay { world, starts: Some(from), recorder }
+        Replay { waypoints: Waypoints::starting(&world), world, starts: Some(from), recorder }
+    }
+
+    /// Skips what an earlier replay has already run, without changing the result. Call it before
+    /// the first [`Self::advance`].
+    pub fn reuse(&mut self, earlier: &mut Replay) {
+        let Some(from) = self.starts else { return };
+        self.waypoints.inherit(&mut earlier.waypoints, &self.world);
+        let is_early = |world: &&World| {
+            world.now < from
+                || matches!(&self.recorder, Recorder::Example(search) if search.lies_after(world))
+        };
+        if let Some(world) = self.waypoints.on_the_way().filter(is_early).max_by_key(|it| it.now) {
+            self.world = world.clone();
+        }
     }
 
     pub fn now(&self) -> Instant {
@@ -50,14 +67,18 @@ impl Replay {
     /// Runs at most `max_events`. Returns whether it has reached `to`, or has no more to record.
     pub fn advance(&mut self, to: Instant, max_events: u64) -> bool {
         if let Some(from) = self.starts {
-            if from > self.world.now && !self.world.run_to(Instant(from.0 - 1), max_events) {
+            let began = self.world.now;
+            if from > began && !self.world.run_to(Instant(from.0 - 1), max_events) {
+                self.waypoints.offer(&self.world, began, from);
                 return false;
             }
             self.starts = None;
             self.world.seen.load.is_pinned = true;
             self.swap_tap(Tap::default());
-            if let Recorder::Key(recorder) = &mut self.recorder {
-                recorder.start(&self.world);
+            match &mut self.recorder {
+                Recorder::Example(search) => search.start(&self.world),
+                Recorder::Key(recorder) => recorder.start(&self.world),
+                Recorder::Recovery(_) => {}
             }
         }
         let is_over = (0..max_events).any(|_| self.is_complete() || !self.step(to));
