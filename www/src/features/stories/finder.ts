@@ -22,38 +22,27 @@ import {
   stateStory,
 } from './key-stories';
 import { latestTopic, newsStory } from './news-story';
+import { type Draft, plainestOf } from './plainest';
 import { MERGING_MS, periodOf, recoveryStory } from './recovery-story';
 import type { Replayer } from './replayer';
-import { followedWrite, requestStory, returnedItem, staleRead } from './request-stories';
+import { followedWrite, NOT_OLDER, requestStory, returnedItem, staleRead } from './request-stories';
 import { staged } from './staging';
 import type { Moment, Story } from './story';
 
-/** An example, with the counts after and before it. */
-export type Numbered = Story & Pick<Example, 'ordinal' | 'earlier'> & { plain?: number[] };
+/** The counts after and before an example. */
+type Numbers = Pick<Example, 'ordinal' | 'earlier'> & { plain?: number[] };
+export type Numbered = Story & Numbers;
+type Candidate = Draft<Numbered> & Numbers;
 
 /** How far a followed write or hint may lie ahead. */
 export const AHEAD_MS = 30_000;
 
-/** How many examples are compared, unless one has no complications. */
-const CANDIDATES = 4;
-
 type Tell<T> = (facts: Facts) => T;
 type FollowedWrite = Story & { hint?: Hint };
 
-/** Returns the plainest of a story and some that follow it. */
-async function plainestOf<T extends Story>(
-  first: T,
-  after: (story: T) => Promise<T | null> | null,
-) {
-  let [best, last] = [first, first];
-  for (let seen = 1; seen < CANDIDATES && best.complications; seen++) {
-    const next = await after(last);
-    if (!next) break;
-    if ((next.complications ?? 0) < best.complications) best = next;
-    last = next;
-  }
-  return best;
-}
+/** Returns a draft of a story that is complete already. */
+const draftOf = <T extends Story>(story: T | null): (Draft<T> & T) | null =>
+  story && { ...story, least: story.complications ?? 0, complete: async () => story };
 
 const staging =
   (tell: Tell<Story | null>): Tell<Story | null> =>
@@ -74,34 +63,50 @@ export class Finder {
     ordinal?: number,
     isByVersioning = false,
   ): Promise<Numbered | null> {
-    if (kind === 'lost') return this.#lostWrite(ordinal);
+    return (await this.candidate(kind, ordinal, isByVersioning))?.complete() ?? null;
+  }
+
+  /** Like `example`, but replays only the seconds around the request. */
+  async candidate(
+    kind: ExampleKind,
+    ordinal?: number,
+    isByVersioning = false,
+  ): Promise<Candidate | null> {
+    if (kind === 'lost') return draftOf(await this.#lostWrite(ordinal));
     const found = await this.replayer.run<Example | null>(
       ['findExample', kind, ordinal, isByVersioning],
       this.moment.now,
     );
-    const story =
-      found && (await this.#request(found, ({ op }) => op === found.op, kind === 'returned'));
-    return (
-      story && { ...story, ordinal: found.ordinal, earlier: found.earlier, plain: found.plain }
-    );
+    if (!found) return null;
+    const draft = await this.#request(found, ({ op }) => op === found.op, kind === 'returned');
+    const numbers = { ordinal: found.ordinal, earlier: found.earlier, plain: found.plain };
+    const complete = async () => {
+      const story = await draft.complete();
+      return story && { ...story, ...numbers };
+    };
+    return { ...numbers, least: draft.least, complete };
   }
 
   /** Returns the plainest of an example and a few before it, whose ordinals exceed `floor`. */
-  plainest(kind: ExampleKind, latest: Numbered, floor: number): Promise<Numbered> {
-    return plainestOf(latest, ({ earlier }) => {
+  plainest(kind: ExampleKind, latest: Candidate, floor: number): Promise<Numbered | null> {
+    const before = ({ earlier }: Numbers) => {
       const next =
         latest.plain?.find((ordinal) => floor < ordinal && ordinal <= earlier) ?? earlier;
-      return next > floor ? this.example(kind, next) : null;
-    });
+      return next > floor ? this.candidate(kind, next) : null;
+    };
+    // An empty answer counts against every such read, unless the write that it lacks is lost.
+    const isEmpty = kind === 'missing' && this.moment.report.lost.length === 0;
+    return plainestOf(latest, before, isEmpty ? NOT_OLDER : 0);
   }
 
   /** Explains a request of the script, or a failed one of a workload. */
-  request(view: OpView): Promise<Story | null> {
-    return this.#request(view, ({ name, started_ms, is_read }) =>
+  async request(view: OpView): Promise<Story | null> {
+    const draft = await this.#request(view, ({ name, started_ms, is_read }) =>
       name === null
         ? started_ms === view.started_ms && is_read === (view.kind === 'get')
         : name === view.id,
     );
+    return draft.complete();
   }
 
   async key(key: string): Promise<Story | null> {
@@ -150,8 +155,9 @@ export class Finder {
 
   /** Returns one of the next writes that a fault will affect if nobody acts, and a hint that it leaves. */
   async nextWrite(): Promise<FollowedWrite | null> {
-    const first = await this.#writeAfter(this.moment.now);
-    return first && plainestOf(first, ({ steps }) => this.#writeAfter(steps.at(-1)?.at_ms ?? 0));
+    const after = async (ms: number) => draftOf(await this.#writeAfter(ms));
+    const first = await after(this.moment.now);
+    return first && plainestOf(first, ({ steps }: Story) => after(steps.at(-1)?.at_ms ?? 0));
   }
 
   async #writeAfter(from_ms: number): Promise<FollowedWrite | null> {
@@ -205,7 +211,7 @@ export class Finder {
     { key, started_ms }: Pick<Example, 'key' | 'started_ms'>,
     isIt: (request: TracedRequest) => boolean,
     isReturn = false,
-  ): Promise<Story | null> {
+  ): Promise<Draft> {
     const { now, timeout_ms, report } = this.moment;
     const first = await this.#trace(
       key,
@@ -222,14 +228,16 @@ export class Finder {
       );
     const isAfterLoss = write && lostVersion(first, first.trace.requests.find(isIt)) !== undefined;
     const loss = isAfterLoss && (await this.#ofLoss(write, (facts) => destruction(facts, write)));
-    const tell = staging((facts) => {
+    const tell = (facts: Facts) => {
       const request = facts.trace.requests.find(isIt);
       if (!request?.outcome) return null;
       if (loss && request.unseen === null)
         return staleRead(facts, request, { ...loss, version: lostVersion(facts, request) ?? -1 });
       return (isReturn ? returnedItem : requestStory)(facts, request);
-    });
-    return this.#extending(first, tell);
+    };
+    // Staging is left out, because its complications depend on where the story begins.
+    const least = tell(first)?.complications ?? 0;
+    return { least, complete: () => this.#extending(first, staging(tell)) };
   }
 
   async #trace(key: string, from_ms: number, to_ms: number): Promise<Facts> {

@@ -22,6 +22,8 @@ import { agree, groupsOf, list, sentences, wordsOf } from './words';
 
 /** Outweighs all other complications of an example. */
 const ALIKE = 100;
+/** An older version is a stale read's plainest answer: plainer than none, or a concurrent one. */
+export const NOT_OLDER = 3;
 
 /** A step that comments on a request's result. */
 const remark = (facts: Facts, request: TracedRequest, text: string, marked: number[] = []): Step =>
@@ -84,11 +86,12 @@ export function staleRead(
   const write = holders.length > 0 ? facts.writeOf(version) : undefined;
   const factors = [read, write ?? read].flatMap((request) => ofDelay(facts, request));
   const story = storyOf(facts, title, { steps, causes, chance, factors });
-  if (!write) return story;
-  const proof = step(end, whyNoOverlap(facts, write, read), quorumPicture(facts, write, read));
-  // An older version is the plainest answer: plainer than none, or a concurrent one.
+  if (holders.length === 0) return story;
   const isOlder = read.versions.length === 1 && facts.has([version], read.versions[0] ?? -1);
-  const complications = complicationsOf(facts, write, read) + (isOlder ? 0 : 3);
+  const ofRead = complicationsOf(facts, read) + (isOlder ? 0 : NOT_OLDER);
+  if (!write) return { ...story, complications: ofRead };
+  const proof = step(end, whyNoOverlap(facts, write, read), quorumPicture(facts, write, read));
+  const complications = ofRead + complicationsOf(facts, write);
   return { ...story, steps: [...story.steps, proof], complications };
 }
 
@@ -111,7 +114,7 @@ function readOfConcurrentVersion(facts: Facts, read: TracedRequest, version: num
   );
   const steps = [...requestSteps(facts, read), remark(facts, read, verdict, holders)];
   const story = storyOf(facts, 'A stale read', { ...conflict, compared: [] }, { steps, causes });
-  return { ...story, complications: 3 };
+  return { ...story, complications: NOT_OLDER };
 }
 
 function readWithSiblings(facts: Facts, read: TracedRequest): Story {

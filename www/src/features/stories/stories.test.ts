@@ -368,10 +368,11 @@ test(
     for (const seconds of [20, 30]) {
       const shop = await shopAfter({}, 1000, HALVES, 1000 * seconds, { heal: {} }, 12_000);
       const find = await shop.finder();
-      for (let latest = await find.example('siblings'), i = 0; i < 6; i++) {
+      for (let latest = await find.candidate('siblings'), i = 0; i < 6; i++) {
         const plainest = await find.plainest('siblings', latest, 0);
+        expect(plainest?.title).toBe('A read with siblings');
         expect(textOf(plainest)).not.toContain('an empty cart and an empty cart');
-        latest = await find.example('siblings', latest.earlier);
+        latest = await find.candidate('siblings', latest.earlier);
       }
       const { steps } = await find.recovery();
       expect(textOf({ steps })).toContain('Merging');

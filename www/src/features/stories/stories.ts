@@ -67,7 +67,10 @@ export class Storyteller implements Stories {
   ) {
     const { ui, session, playback } = app;
     this.player = new StoryPlayer(app);
-    this.#replayer = new Replayer(session, 'story', (progress) => ui.showReplay(progress));
+    this.#replayer = new Replayer(session, 'story', (progress) => {
+      // A story takes up to a dozen replays, and each report renders the page.
+      if (progress || ui.replay) ui.showReplay(progress);
+    });
     this.#history = new HistoryView(app, () => {
       if (!ui.why && !ui.isPhone && !this.isOpen) void page.find('.strip-legend').then(reveal);
     });
@@ -152,11 +155,14 @@ export class Storyteller implements Stories {
 
   async #example(query: Query & { is: 'example' }, finder: Finder): Promise<Showing | null> {
     const { kind, count = Infinity, ordinal } = query;
-    const first = await finder.example(kind, ordinal, !query.byHistory);
+    const first = await finder.candidate(kind, ordinal, !query.byHistory);
     if (!first) return null;
     const { newest = first.ordinal } = query;
     const before = Math.max(0, newest - count);
-    const story = ordinal === undefined ? await finder.plainest(kind, first, before) : first;
+    const story = await (ordinal === undefined
+      ? finder.plainest(kind, first, before)
+      : first.complete());
+    if (!story) return null;
     const next = story.earlier > before ? story.earlier : newest;
     const numbered = (ordinal: number) => ({ ...query, ordinal, newest });
     const another = next === story.ordinal ? undefined : numbered(next);
