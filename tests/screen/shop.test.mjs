@@ -98,6 +98,10 @@ test('East joins the edge, serves alone, and the rates are those of the packets'
     expect(changes).toSatisfy(({ failed, acknowledged }) => failed <= 2 && acknowledged > 60);
     for (const server of servers) server.start();
     await shown(one, 'Next thing');
+    await one.run('grow', () => one.shop.act([{ join: { zone: 'West' } }]));
+    await world.scheduler.pass(1_000);
+    await press(one, 'Next thing');
+    await shown(one, 'Lose E’s disk');
     await expectNothingLost(one);
   }));
 
@@ -111,6 +115,23 @@ test('a lone worker in a ring of servers uses only WebSocket, and the cards are 
       { name: 'Edge', nodes: [...'ABC'] },
       { name: 'This tab', nodes: ['D'] },
     ]);
+  }));
+
+test('the things to try are those that the ring allows, and a lost write is a result', () =>
+  withShop({ settings: { ...settingsOf(0), n: 1, r: 1, w: 1 } }, async (one) => {
+    const { things } = one.panels;
+    const titles = (changes) =>
+      things.tasks({ ...one.shop.situation(), ...changes }).map((it) => it.title);
+    await shown(one, 'Kill E');
+    expect(titles({ room: 2, refusingFaults: ['A'] })).toEqual(['Kill a node', 'Lose a disk']);
+    expect(titles({ refusingFaults: [...'ABCDEFGHIJKL'] })).toEqual(['Add nodes']);
+    const { length } = fromJournal(one.world.machine('E'), (peer) =>
+      Object.keys(peer.state().keys),
+    );
+    await one.run('erase', () => one.commands.fault('E', 'lose-disk'));
+    await one.world.scheduler.pass(3_000);
+    const [, lost] = /^(\d+) carts lost/.exec(things.results.get('Lose a disk'));
+    expect(Number(lost)).toSatisfy((carts) => carts > length / 2 && carts <= length);
   }));
 
 const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 3).keys()];
@@ -149,6 +170,7 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
     const replicas = stored('A').replicas.map((id) => ring.reports.names.get(id));
     expect(/Its replicas? \w+ (.*?)\./.exec(text)[1].split(/, | and /)).toEqual(replicas);
     expect(text.includes('E is down')).toBe(replicas.includes('E'));
+    if (quorum === 'sloppy') expect(replicas).toContain('E');
     const holders = [
       ...text.matchAll(/(\w)(?: is the coordinator, and)? stores a hinted replica for E/g),
     ].map((it) => it[1]);

@@ -67,3 +67,19 @@ test('a blocked window gets a link, and a closed one stays down after a reload',
     await press(one, 'Restart East', 1_000);
     expect(down(world)).toEqual([]);
   }));
+
+test('the main button restarts a ring whose windows or whose first tab are all closed', () =>
+  withShop({}, async (first) => {
+    const { world } = first;
+    const windows = ['West', 'Central', 'East'].map((zone) => openWindow(world, zone));
+    await world.scheduler.pass(2_000);
+    for (const opened of windows) opened.close();
+    const one = await reload(first);
+    const second = new Visit(world);
+    await second.open(true);
+    await press(one, 'Restart them', 6_000);
+    expect([down(world), second.ring.local.names]).toEqual([[], []]);
+    one.thread.end();
+    await press(second, 'Restart all 12', 1_000);
+    expect(down(world)).toEqual([]);
+  }));

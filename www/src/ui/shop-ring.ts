@@ -31,6 +31,10 @@ export interface ShopSituation extends Situation {
   settings: Pick<RunSettings, 'failure_detection' | 'load_shedding'>;
   /** The number of each node's colour, if that is not its index. */
   tints?: readonly number[];
+  /** How many more nodes a real ring can take. */
+  room?: number;
+  /** The real nodes that this page may neither kill nor cut off. */
+  refusingFaults?: readonly string[];
   /** The ways in which real nodes can lose their power: a window closes, or a server stops. */
   powerCuts?: { window?: PowerCut; server?: PowerCut };
 }

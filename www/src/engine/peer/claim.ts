@@ -89,13 +89,15 @@ export async function claimNew(
 
 /**
  * Chooses the node of a tab that joins a ring: the one that the link names, else `prefer`, which
- * this tab was before a reload, else one of the `known` nodes with a journal, else a new one.
+ * this tab was before a reload, else one of the `known` nodes with a journal, else a new one
+ * whose name is not `taken`.
  */
 export async function identify(
   { ring, via, as }: RingLink,
   prefer: string,
   locks: Locks,
   known: readonly string[],
+  taken = known,
 ): Promise<Identity> {
   if (as) {
     const mine = await claimNode(ring, as, locks, true);
@@ -106,7 +108,7 @@ export async function identify(
     const mine = await claimNode(ring, name, locks, name === prefer);
     if (mine) return mine;
   }
-  return claimNew(ring, via ? syllables() : letters(), known, locks);
+  return claimNew(ring, via ? syllables() : letters(), taken, locks);
 }
 
 /** Runs `work` while no other tab founds this ring or creates one of its nodes. */

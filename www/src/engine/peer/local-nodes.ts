@@ -125,7 +125,8 @@ export class LocalNodes {
     const link = this.#link;
     return exclusively(link.ring, this.#locks, async () => {
       const { hasOtherStore } = await this.list();
-      const identity = await identify(link, prefer, this.#locks, this.journals);
+      const known = this.#allowed(this.journals);
+      const identity = await identify(link, prefer, this.#locks, known, this.journals);
       const isAlone =
         !link.via && !hasOtherStore && this.journals.every((n) => n === identity.name);
       await this.#start(identity, { founds: link.founds || isAlone, zone: link.zone });

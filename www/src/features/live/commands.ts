@@ -115,13 +115,13 @@ export class Commands {
     await this.adopt([name]);
   }
 
-  /** Starts these nodes here, from the journals that a closed tab has left. A window's all return. */
+  /** Starts these nodes here, from a closed tab's journals. A closed data centre returns whole. */
   async adopt(names: readonly string[]): Promise<void> {
-    const { members, windows } = this.#ring;
-    const closed = members.filter(
-      (it) => names.includes(it.name) && windows?.of(it.zone) === 'closed',
+    const [{ windows }, { storedZones }] = [this.#ring, this.#local];
+    const zones = new Set(names.flatMap((name) => storedZones.get(name) ?? []));
+    await Promise.all(
+      [...zones].map((zone) => windows?.of(zone) === 'closed' && windows.recall(zone)),
     );
-    await Promise.all(closed.map(({ zone }) => windows?.recall(zone)));
     await this.#local.adopt(names.filter((name) => !this.#local.names.includes(name)));
     const held = await Promise.all(names.map((name) => this.#local.isHeld(name)));
     const other = names.find((name, i) => held[i] && !this.#local.names.includes(name));

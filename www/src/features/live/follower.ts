@@ -20,10 +20,10 @@ export interface FollowedWrite {
   at: number;
 }
 
-/** In the paper's picture, a replica coordinates, and no running node times out. */
+/** In the paper's picture, a replica coordinates, and the write succeeds. */
 function isTypical(write: RecordedRequest): boolean {
-  const { node, replicas, fallbacks, unreached } = routeOf(write);
-  return replicas.includes(node) && fallbacks.length === unreached.length;
+  const { node, replicas, outcome } = routeOf(write);
+  return replicas.includes(node) && outcome !== 'failed';
 }
 
 export class Follower {
@@ -41,7 +41,7 @@ export class Follower {
     return this.story?.steps[this.story.at];
   }
 
-  /** Shows a recent write other than the present one. During a fault, it waits for one with a hint. */
+  /** Shows a recent write other than the present one. During a fault, it waits for an affected one. */
   async follow(): Promise<void> {
     const [{ ring }, search] = [this, {}];
     this.#search = search;
@@ -80,8 +80,8 @@ export class Follower {
         .filter((one) => one.beganAt > since && one !== this.story?.write && isTellable(one))
         .filter(({ steps }) => steps.every(({ node }) => isMember(node)));
       const hasFault = members.some(({ state }) => state !== 'up') || partitionOf(members) !== null;
-      const needsHint = hasFault && reports?.view?.ring.quorum !== 'primaries';
-      const apt = writes.filter((one) => routeOf(one).fallbacks.length > 0 === needsHint);
+      const n = reports?.view?.ring.n ?? 0;
+      const apt = writes.filter((one) => routeOf(one).replicas.length < n === hasFault);
       const isLate = performance.now() > end;
       const write = apt.findLast(isTypical) ?? (isLate && (apt.at(-1) ?? writes.at(-1)));
       if (write) return write;

@@ -72,7 +72,7 @@ export class LiveHeader {
   #menu(shown: ScreenName): TemplateResult {
     const { host, show } = this.options;
     const item = (screen: ScreenName) => {
-      const [[name, about], query] = [SCREENS[screen], this.#queryOf(screen)];
+      const [[name, about], query] = [SCREENS[screen], screen !== shown && this.#queryOf(screen)];
       const label = html`<b>${name}</b> <span>${about}</span>`;
       return query
         ? placeLink(host, query, label, '')

@@ -7,6 +7,7 @@ import { type LiveFacts, type LiveNode, narrateLive } from '../../state/narrator
 import type { Action, Narration } from '../../state/statements';
 import { focusOf } from '../../ui/ring/focus';
 import type { Commands } from './commands';
+import type { Question } from './confirmations';
 import type { Member } from './members';
 import type { LiveRing } from './ring';
 
@@ -100,4 +101,20 @@ function isYetToBeShown({ replay }: LiveRing, op: OpView): boolean {
   const isRecent = performance.now() < started_ms + latency_ms + REPORTED_MS;
   const isDue = outcome === 'pending' || (outcome === 'ok' && isRecent);
   return shownAt < started_ms && (isDue || replay.awaitsClient(client));
+}
+
+/** If every data centre's window is closed at the start, no node can report that there is a ring. */
+export function blackoutOf(
+  { members, local, windows, link }: LiveRing,
+  commands: Commands,
+): Question | undefined {
+  if (members.length > 0 || !local || link?.via) return undefined;
+  const zones = [...local.storedZones];
+  if (zones.length === 0 || zones.some(([, zone]) => windows?.of(zone) !== 'closed'))
+    return undefined;
+  const run = () => commands.adopt(zones.map(([name]) => name));
+  return {
+    caption: 'Every data centre’s window is closed.',
+    action: { label: 'Restart them', run },
+  };
 }

@@ -3,6 +3,7 @@
 import { html } from 'lit';
 import { listed, plural } from '../../../shared/prose.ts';
 import { isOnLoopback, writeLink } from '../../engine/link';
+import type { RunAction } from '../../engine/types';
 import type { Offer } from '../../ui/health-panel';
 import type { Situation } from '../../ui/health-words';
 import type { PowerCut, Prompt } from '../../ui/shop-ring';
@@ -33,6 +34,9 @@ export class PowerCuts {
   readonly #opened = new Map<string, ReturnType<Desktop['open']>>();
   /** The data centre whose window has been asked for, until that has taken the nodes. */
   #opening: { zone: string; at: number } | null = null;
+  #addedZone = '';
+  /** The members when the tab's data centre was last found to hold every key. */
+  #completeWith = '';
 
   constructor(
     private readonly ring: LiveRing,
@@ -111,21 +115,26 @@ export class PowerCuts {
     );
     const zones = zonesOf(members).length + Number(!own);
     if (!link || !isOnLoopback(link) || theirs.length === 0 || zones > n) return undefined;
-    const isUnderway = incident?.causes.every(({ kind }) => kind === 'join') ?? true;
     const isTaken = (name: string) =>
       members.some(({ zone }) => zone.toLowerCase() === name.toLowerCase());
     const zone = own ?? TAB_ZONES.find((name) => !isTaken(name)) ?? '';
-    if (!own && !this.commands.isAdding) {
+    const isOwnJoin = ({ kind, nodes: [node = ''] }: RunAction) =>
+      kind === 'join' && this.ring.member(node)?.zone === zone;
+    const isUnderway =
+      served.every(({ state }) => state === 'up') && (incident?.causes ?? []).every(isOwnJoin);
+    if (!own && !(this.#addedZone === zone && this.commands.isAdding)) {
       const size = Math.max(n, Math.round(served.length / theirs.length));
       const where = `${listed(theirs)} ${plural(theirs.length, 'runs', 'run')} on the edge server.`;
       return {
         text: `${where} Add a data centre in this tab${shoppers.areRunning ? '' : ', and start the shoppers'}.`,
         offer: { label: `Add ${zone} in this tab`, act: () => this.#addZone(zone, size) },
-        isUnderway: !incident,
+        isUnderway,
       };
     }
     // With at most N zones, each zone of a healthy ring has a replica of every key.
-    const holdsAll = report.health.status === 'healthy' && !this.commands.isAdding;
+    const names = members.map(({ name }) => name).join();
+    if (own && report.health.status === 'healthy') this.#completeWith = names;
+    const holdsAll = this.#completeWith === names && !this.commands.isAdding;
     const text = holdsAll
       ? `${zone} holds every ${noun}. Stop the server with Ctrl+C in its terminal: can ${zone} serve alone?`
       : `${zone} runs in this tab, and is receiving its replicas.`;
@@ -135,7 +144,11 @@ export class PowerCuts {
   #addZone(zone: string, size: number): void {
     const { ring, commands } = this;
     if (!ring.shoppers.areRunning) ring.ui.guard(ring.startShoppers());
-    ring.ui.guard(commands.addNodes(Array(size).fill(zone)));
+    this.#addedZone = zone;
+    // An earlier data centre of this name may have left the mark of its window.
+    ring.ui.guard(
+      Promise.all([ring.windows?.recall(zone), commands.addNodes(Array(size).fill(zone))]),
+    );
   }
 
   #open(zone: string): void {

@@ -14,7 +14,7 @@ import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-r
 import { cardsOf } from './cards';
 import type { Commands } from './commands';
 import type { Confirmations } from './confirmations';
-import { narrationOf } from './narration';
+import { blackoutOf, narrationOf } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
 import type { LiveRing } from './ring';
 import { activity } from './shop-widgets';
@@ -63,6 +63,10 @@ export class LiveShop implements ShopRing {
       tints: tintsOf(run.snap),
       crashed: members.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
       settings: run.settings,
+      room: this.commands.room,
+      refusingFaults: members.flatMap((it) =>
+        it.observed?.report?.acceptsFaults === false ? it.name : [],
+      ),
       powerCuts: { window: cuts.window(situation), server: cuts.server(situation) },
     };
   }
@@ -129,13 +133,13 @@ export class LiveShop implements ShopRing {
 
   #question(): Prompt | undefined {
     const { question, cancel } = this.confirmations;
-    if (!question) return undefined;
-    const { caption: text, action } = question;
+    const { caption: text = '', action } = question ?? blackoutOf(this.ring, this.commands) ?? {};
+    if (!action) return undefined;
     const offer = { label: action.label, act: () => this.ring.ui.guard(action.run()) };
     return {
       text,
       offer,
-      aside: html`<button class="quiet cancel" @click=${cancel}>Cancel</button>`,
+      aside: question && html`<button class="quiet cancel" @click=${cancel}>Cancel</button>`,
     };
   }
 

@@ -7,6 +7,8 @@ import { CLOSED, WindowMarks } from './window-marks';
 
 export interface WindowsOptions {
   local: LocalNodes;
+  /** A tab that has joined the ring as one node keeps that, and takes no others by itself. */
+  hasJoined: boolean;
   /** The workers of these nodes have ended. */
   onEnded(names: readonly string[]): void;
   guard(work: Promise<unknown>): void;
@@ -19,6 +21,10 @@ const DRAIN_MS = 300;
 const MOVE_MS_MAX = 15_000;
 /** A window that has held none of its nodes for this long has ended without notice. */
 const VACANT_MS = 2_500;
+/** The tab in which the user has recalled a data centre gets this long to start it. */
+const PRECEDENCE_MS = 3_000;
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class Windows {
   /** When this tab last found a data centre newly in a window. */
@@ -62,9 +68,8 @@ export class Windows {
   /** Runs a data centre in this tab again, whether its window is open or closed. */
   async recall(zone: string): Promise<void> {
     if (this.of(zone) === 'open') await this.#drain(this.#nodesOf(zone));
-    if (!this.#seen.has(zone)) return;
     this.#marks.set(zone, null);
-    await this.#takeBack(zone);
+    if (this.#seen.has(zone)) await this.#takeBack(zone, true);
   }
 
   #check(): void {
@@ -72,7 +77,7 @@ export class Windows {
     for (const zone of new Set(local.storedZones.values())) {
       const mark = this.#marks.get(zone);
       if (mark === null) {
-        if (this.#seen.has(zone)) guard(this.#takeBack(zone));
+        if (this.#seen.has(zone)) guard(this.#takeBack(zone, false));
         continue;
       }
       if (mark !== this.#seen.get(zone)?.mark) {
@@ -91,20 +96,23 @@ export class Windows {
     const { local } = this.#options;
     const isHere = (name: string) => local.names.includes(name) && !this.#draining.has(name);
     const names = this.#nodesOf(zone).filter(isHere);
-    if (names.length === 0) return;
+    if (names.length === 0 || this.#options.hasJoined) return;
     await this.#drain(names);
     if (!this.#seen.has(zone)) return;
     local.release(names);
     this.#onEnded(names, this.of(zone) === 'closed' ? 'closed' : 'moving');
   }
 
-  async #takeBack(zone: string): Promise<void> {
-    const { local, changed } = this.#options;
+  async #takeBack(zone: string, isRecalledHere: boolean): Promise<void> {
+    const { local, hasJoined, changed } = this.#options;
     const names = this.#nodesOf(zone).filter((name) => !local.names.includes(name));
     this.#onEnded(names, 'moving');
     this.#seen.delete(zone);
     changed();
+    if (!isRecalledHere && hasJoined) return;
+    if (!isRecalledHere) await sleep(PRECEDENCE_MS);
     await local.adopt(names, true).finally(() => {
+      if (this.#seen.has(zone)) return;
       // The user can restart one that has not started here.
       for (const name of names) if (!local.names.includes(name)) this.#absent.delete(name);
     });
@@ -121,7 +129,7 @@ export class Windows {
   async #drain(names: readonly string[]): Promise<void> {
     for (const name of names) this.#draining.add(name);
     this.#options.changed();
-    await new Promise((resolve) => setTimeout(resolve, DRAIN_MS));
+    await sleep(DRAIN_MS);
     for (const name of names) this.#draining.delete(name);
   }
 

@@ -1,13 +1,14 @@
 /** The things to try on real nodes: those of the simulated shop that they allow, and their own. */
 
 import { count } from '../../state/text';
-import { memberCount } from '../../ui/health-words';
+import { hasLostDisk, memberCount } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
 import { growth } from './scaling';
 import {
   CUT_OFF_ZONE,
   costOfFault,
   KILL,
+  LOSE_CART,
   LOSE_DISK,
   LOSE_ZONE,
   only,
@@ -47,10 +48,23 @@ const ADD_NODES: Task = {
   },
 };
 
-export const realTasksFor = ({ zones = [], powerCuts }: ShopSituation): readonly Task[] => [
-  ...(powerCuts?.server ? [STOP_SERVER] : []),
-  KILL,
-  ...(zones.length > 1 ? [CLOSE_ZONE, CUT_OFF_ZONE] : [SPLIT]),
-  ADD_NODES,
-  LOSE_DISK,
-];
+/** With few replicas, the disk takes writes with it, and no later task would show that. */
+const LOSE_ANY_DISK: Task = {
+  ...LOSE_DISK,
+  isBegun: (situation) => hasLostDisk(situation),
+  result: (situation) => (LOSE_CART.isBegun(situation) ? LOSE_CART : LOSE_DISK).result(situation),
+};
+
+export function realTasksFor(situation: ShopSituation): readonly Task[] {
+  const { zones = [], powerCuts, room = 0, refusingFaults = [] } = situation;
+  const mayKill = refusingFaults.length < memberCount(situation);
+  const mayGrow = room >= Math.max(1, zones.length) || ADD_NODES.isBegun(situation);
+  const ofWholeRing = zones.length > 1 ? [CLOSE_ZONE, CUT_OFF_ZONE] : [SPLIT];
+  return [
+    ...(powerCuts?.server ? [STOP_SERVER] : []),
+    ...(mayKill ? [KILL] : []),
+    ...(refusingFaults.length === 0 ? ofWholeRing : []),
+    ...(mayGrow || !mayKill ? [ADD_NODES] : []),
+    ...(mayKill ? [LOSE_ANY_DISK] : []),
+  ];
+}

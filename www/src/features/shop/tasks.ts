@@ -65,8 +65,11 @@ const hasLoss = (situation: Situation): boolean =>
 const isOneZone = ({ zones = [] }: Situation, nodes: readonly string[]): boolean =>
   asZones(zones, nodes).length === 1;
 
-/** E, where there is one. */
-const someNode = ({ running, name }: Situation): string => name(running[4] ?? running[0] ?? 0);
+/** E, where there is one that accepts faults. */
+function someNode({ running, name, refusingFaults }: ShopSituation): string {
+  const names = running.map(name).filter((node) => !refusingFaults?.includes(node));
+  return names[4] ?? names[0] ?? name(0);
+}
 
 const lastZone = ({ zones = [] }: Situation): Zone => zones.at(-1) as Zone;
 
@@ -164,7 +167,7 @@ export const LOSE_DISK: Task = {
   },
 };
 
-const LOSE_CART: Task = {
+export const LOSE_CART: Task = {
   title: 'Lose a cart for good',
   invitation: ({ n }) => ({
     text: 'Every replica of a cart loses its disk at once. Can anything bring the cart back?',

@@ -135,7 +135,7 @@ export class ThingsToTry {
     if (compare && isUncompared && isTrade) {
       return { label: 'Compare with Majority', act: compare.open };
     }
-    if (situation.report.health.status === 'degraded') {
+    if (['degraded', 'unknown'].includes(situation.report.health.status)) {
       // A real node may return without the page's help.
       return ring.repairs()[0] ?? (this.#isReal ? undefined : this.#startOver);
     }
