@@ -42,7 +42,8 @@ export async function costOf(browser, url, nodes, minutes) {
   let [tabMib, browserMib] = [0, 0];
   while (Date.now() < before.ms + minutes * 60_000) {
     await sleep(SAMPLE_MS);
-    tabMib = Math.max(tabMib, usageOf(/--type=renderer/).mib);
+    // The other renderers are the browser's own toolbar, and a spare one.
+    tabMib = Math.max(tabMib, usageOf(/--type=renderer/).largestMib);
     browserMib = Math.max(browserMib, usageOf(/chrom/).mib);
   }
   const { requests, failed, seconds, ms } = difference(await totals(), before);

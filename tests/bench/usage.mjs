@@ -23,9 +23,10 @@ export function usageOf(pattern) {
     });
   const below = (pid) => all.flatMap((one) => (one.parent === pid ? [one, ...below(one.pid)] : []));
   const chosen = below(`${process.pid}`).filter(({ pid }) => pattern.test(read(pid, 'cmdline')));
-  const sum = (of) => chosen.reduce((total, one) => total + (of(one) || 0), 0);
-  return {
-    seconds: sum(({ ticks }) => ticks) / TICKS_PER_SECOND,
-    mib: sum(({ pid }) => Number(/Pss:\s+(\d+)/.exec(read(pid, 'smaps_rollup'))?.[1])) >> 10,
-  };
+  const sum = (numbers) => numbers.reduce((total, one) => total + one, 0);
+  const sizes = chosen.map(
+    ({ pid }) => Number(/Pss:\s+(\d+)/.exec(read(pid, 'smaps_rollup'))?.[1]) >> 10,
+  );
+  const seconds = sum(chosen.map(({ ticks }) => ticks)) / TICKS_PER_SECOND;
+  return { seconds, mib: sum(sizes), largestMib: Math.max(0, ...sizes) };
 }
