@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { perform } from '../../www/src/features/live/narration';
+import { routeOf } from '../../www/src/features/live/sample';
 import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { transportsOf } from '../../www/src/features/live/transports';
 import { isTellable } from '../../www/src/features/live/write-story';
@@ -136,14 +137,21 @@ test('the things to try are those that the ring allows, and a lost write is a re
 
 const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 3).keys()];
 
+/** Every third ring runs on a server, whose `CONFIG` makes its nodes forward writes to a replica. */
+const ringOf = (seed) =>
+  seed % 3 === 2
+    ? { seed, ...EDGE, settings: { ...settingsOf(seed), forward_puts: true } }
+    : { seed, settings: settingsOf(seed) };
+
 test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)', (seed) =>
-  withShop({ seed, settings: settingsOf(seed), ...(seed % 3 === 2 && EDGE) }, async (one) => {
+  withShop(ringOf(seed), async (one) => {
     const { ring, commands, world } = one;
-    const { w, quorum } = world.config;
+    const { n, w, quorum } = world.config;
     const name = (index) => ring.members[index].name;
     const transport = world.hosts === 'worker' ? 'BroadcastChannel' : 'WebSocket';
     await one.run('shop', () => ring.startShoppers());
     await world.scheduler.pass(5_000);
+    const earlier = ring.recorder.requests.map(({ id }) => id);
     await one.run('kill E', () => commands.fault('E', 'kill'));
     const drawn = new Map();
     for (let frame = 0; frame < 50; frame++) {
@@ -152,6 +160,7 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
       for (const request of requestSample) drawn.set(request.id, request);
       await world.scheduler.pass(200);
     }
+    expect(earlier.filter((id) => drawn.has(id))).toEqual([]);
     expect(drawn.size).toBeGreaterThan(15);
     for (const { node, replicas, fallbacks, unreached, outcome } of drawn.values()) {
       expect([node, ...replicas, ...fallbacks].map(name)).not.toContain('E');
@@ -160,7 +169,8 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
     const writes = ring.recorder.requests.filter(
       (it) => it.op === 'put' && it.outcome !== 'failed',
     );
-    expect(writes.filter(isTellable).length).toBeGreaterThan(0.7 * writes.length);
+    const isWhole = (write) => isTellable(write) && routeOf(write).replicas.length >= n - 1;
+    expect(writes.filter(isWhole).length).toBeGreaterThan(0.9 * writes.length);
 
     expect(await one.run('follow', () => ring.follower.follow())).toBeUndefined();
     const { write, steps } = ring.follower.story;

@@ -20,10 +20,14 @@ export interface FollowedWrite {
   at: number;
 }
 
-/** In the paper's picture, a replica coordinates, and the write succeeds. */
-function isTypical(write: RecordedRequest): boolean {
-  const { node, replicas, outcome } = routeOf(write);
-  return replicas.includes(node) && outcome !== 'failed';
+/** A story is plainest if the write succeeds, and a fallback node is not also its coordinator. */
+function plainestOf(writes: readonly RecordedRequest[]): RecordedRequest | undefined {
+  const isCoordinatedBy = (role: 'replicas' | 'fallbacks', write: RecordedRequest) => {
+    const route = routeOf(write);
+    return route[role].includes(route.node);
+  };
+  const plain = writes.filter((it) => it.outcome !== 'failed' && !isCoordinatedBy('fallbacks', it));
+  return plain.findLast((it) => isCoordinatedBy('replicas', it)) ?? plain.at(-1);
 }
 
 export class Follower {
@@ -83,7 +87,7 @@ export class Follower {
       const n = reports?.view?.ring.n ?? 0;
       const apt = writes.filter((one) => routeOf(one).replicas.length < n === hasFault);
       const isLate = performance.now() > end;
-      const write = apt.findLast(isTypical) ?? (isLate && (apt.at(-1) ?? writes.at(-1)));
+      const write = plainestOf(apt) ?? (isLate && (apt.at(-1) ?? writes.at(-1)));
       if (write) return write;
       if (isLate) throw new Error(NONE_FOUND);
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));

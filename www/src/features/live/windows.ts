@@ -83,6 +83,7 @@ export class Windows {
       if (mark !== this.#seen.get(zone)?.mark) {
         if (mark === CLOSED) this.#onEnded(this.#nodesOf(zone), 'closed');
         else if (!this.#seen.has(zone)) this.movedAt = performance.now();
+        else this.#explainAs(this.#nodesOf(zone), 'moving');
         this.#seen.set(zone, { mark, heldAt: performance.now() });
         changed();
       }
@@ -134,9 +135,13 @@ export class Windows {
   }
 
   #onEnded(names: readonly string[], why: Member['absence']): void {
+    this.#explainAs(names, why);
+    this.#options.onEnded(names);
+  }
+
+  #explainAs(names: readonly string[], why: Member['absence']): void {
     const until = why === 'closed' ? Infinity : performance.now() + MOVE_MS_MAX;
     for (const name of names) this.#absent.set(name, { why, until });
-    this.#options.onEnded(names);
   }
 
   #nodesOf(zone: string): string[] {

@@ -80,6 +80,11 @@ class WriteStory {
     const reasons = missing.map((it) => `The replica ${this.#names(it)} ${this.#obstacle(it)}.`);
     if (missing.length > 0) this.#add(reasons.join(' '), missing);
     const to = this.#coordinator;
+    if (!this.#copies.has(to) && !replicas.includes(to)) {
+      this.#add(`${this.#names(to)} is the coordinator. It is not a replica, and stores no copy.`, [
+        to,
+      ]);
+    }
     if (via === to) return;
     const text = `${this.#names(via)} receives the request, and forwards it to ${this.#names(to)}`;
     this.#add(`${text}${this.#over(via, to)}.`, [], [this.#edge(via, to, 'to-client')]);
