@@ -103,7 +103,8 @@ test('a worker that cannot start is named, and the ring goes on', async ({ page 
     const { postMessage } = Worker.prototype;
     let hasFailed = false;
     Worker.prototype.postMessage = function (message, ...rest) {
-      if (message.args?.name !== 'K' || hasFailed) return postMessage.call(this, message, ...rest);
+      if (message.args?.name !== 'K' || hasFailed)
+        return Reflect.apply(postMessage, this, [message, ...rest]);
       hasFailed = true;
       this.dispatchEvent(new ErrorEvent('error', { message: 'Out of memory' }));
     };

@@ -26,6 +26,7 @@ function agentWith(allowsFaults = false) {
   const host = {
     links: {
       nodes: () => [],
+      traffic: { read: () => ({ channel: 0, socket: 0 }) },
       sendEnvelope: (to: number, bytes: Uint8Array, mayRelay: boolean) =>
         note(`${mayRelay ? 'towards' : 'to'} node ${to}`, bytes),
       sendToObserver: (to: number, bytes: Uint8Array) => note(`to observer ${to}`, bytes),

@@ -207,7 +207,12 @@ export class RingFigure {
     const { isOverview } = this;
     const smallMax = live ? Infinity : isOverview ? ONE_TOKEN_MAX : SMALL_RING;
     const style = { phone: this.#app.ui.isPhone, plain: this.isPlain, smallMax };
-    const box = { ...this.box, ...style, textScale: textScale(), hasInnerMarks: live && isOverview };
+    const box = {
+      ...this.box,
+      ...style,
+      textScale: textScale(),
+      hasInnerMarks: live && isOverview,
+    };
     const given = ring && isOverview && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
     const turns = given ?? (ring ? turnsOf(ring, smallMax) : null);
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
