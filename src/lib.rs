@@ -125,6 +125,11 @@ pub mod base;
 #[doc(hidden)]
 pub mod data;
 mod describe;
+#[cfg_attr(
+    not(all(target_arch = "wasm32", any(feature = "world", feature = "peer"))),
+    allow(dead_code)
+)]
+mod gossip_log;
 #[doc(hidden)]
 pub mod host;
 mod incidents;

@@ -21,6 +21,8 @@ pub(crate) mod capacity;
 pub(crate) mod check;
 mod events;
 mod experiments;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world", feature = "peer")), allow(dead_code))]
+pub(crate) mod gossip;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod health;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]

@@ -30,6 +30,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now};
 use crate::data::version::Actor;
 use crate::data::view::View;
+use crate::gossip_log::GossipLog;
 use crate::host::actors::ActorNumbers;
 use crate::host::changes;
 use crate::host::commit::{Commit, Leaving};
@@ -91,6 +92,7 @@ pub struct Host {
     repairs: Repairs,
     /// Present only while an observer watches.
     trace: Option<Box<Trace>>,
+    gossip: GossipLog,
 }
 
 /// What was not taken, by reason. Each is a frame but for the last.
@@ -242,6 +244,7 @@ impl Host {
             incarnation: seed,
             repairs: Repairs::default(),
             trace: None,
+            gossip: GossipLog::new(me),
             start,
         };
         host.keeping.set_modes(journal::stored_modes(journal));
@@ -394,6 +397,7 @@ impl Host {
         if let Some(trace) = &mut self.trace {
             trace.on_input(&input);
         }
+        self.gossip.on_input(&input);
         self.node.handle(now, input, &mut self.outbox);
         if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {
             self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
@@ -406,6 +410,7 @@ impl Host {
         if let Some(trace) = &mut self.trace {
             trace.on_output(now.monotonic, out, self.keeping.stored());
         }
+        self.gossip.on_output(now.monotonic, out, self.node.view());
         self.writes.clear();
         for write in out.writes.drain(..) {
             self.actors.add(&write);

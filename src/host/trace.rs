@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
+use crate::base::queue::push_bounded;
 use crate::base::time::{Instant, Span};
 use crate::data::limits::KEY_BYTES_MAX;
 use crate::data::version::{Content, Record, Version, Versioning};
@@ -16,7 +17,7 @@ use crate::protocol::message::{
 };
 
 /// Recording stops this long after the last call of [`Trace::renew`].
-const LEASE: Span = Span(5_000_000_000);
+pub(super) const LEASE: Span = Span(5_000_000_000);
 const EVENTS_MAX: usize = 1_024;
 const KEYS_MAX: usize = 8;
 const EXCHANGES_MAX: usize = 64;
@@ -374,11 +375,4 @@ fn is_news(notice: &Notice) -> bool {
 fn is_shown(notice: &Notice) -> bool {
     let is_of_hint = matches!(notice, Notice::HintStored { .. } | Notice::HintDelivered { .. });
     is_of_hint || is_news(notice) || notice.request().is_some()
-}
-
-fn push_bounded<T>(queue: &mut VecDeque<T>, item: T, limit: usize) {
-    if queue.len() == limit {
-        queue.pop_front();
-    }
-    queue.push_back(item);
 }

@@ -14,7 +14,6 @@ use crate::protocol::message::Suspicion;
 use crate::sim::disk::Health;
 use crate::sim::faults::Fault;
 use crate::sim::log::{LogEvent, What};
-use crate::sim::network::Cut;
 use crate::sim::op::{Acknowledged, OpKind, OpRecord, Outcome};
 use crate::sim::report::describe::{ends, failure, phis, versions};
 use crate::sim::setup::NodeSetup;
@@ -41,11 +40,6 @@ pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
         address: None,
         id: None,
     };
-    let cut = |cut: &Cut| api::Cut {
-        from: cut.from().map(|node| node.0).collect(),
-        to: cut.to().map(|node| node.0).collect(),
-        one_way: cut.one_way,
-    };
     api::Ring {
         title: setup.base.title.clone(),
         seed: setup.base.seed.clone(),
@@ -65,8 +59,8 @@ pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
         homes_min: None,
         nodes: (0..).zip(&setup.base.nodes[..world.node_count()]).map(member).collect(),
         changes: Some(changes(world)),
-        cuts: world.cuts().iter().map(cut).collect(),
-        clogs: Some(world.clogs().map(cut).collect()),
+        cuts: world.cuts().iter().map(Into::into).collect(),
+        clogs: Some(world.clogs().map(Into::into).collect()),
         until_ms,
         scenario_end_ms,
     }

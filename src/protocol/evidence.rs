@@ -69,6 +69,11 @@ impl EvidenceTracker {
         }
     }
 
+    /// Returns the evidence for whatever the latest input has told the node.
+    pub(crate) fn of_input(&self) -> Evidence {
+        self.input
+    }
+
     /// Returns the evidence for a notice that the latest input has caused.
     pub fn of(&self, notice: &Notice) -> Evidence {
         match notice {

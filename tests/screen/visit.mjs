@@ -340,7 +340,7 @@ export class Visit {
       [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
       [2, () => this.slowDown(rng.pick(this.truth().replicas))],
       [1, act('follow all keys', () => ring.follow({ kind: 'shop' }))],
-      [1, act('follow gossip', () => ring.follow({ kind: 'gossip' }))],
+      [1, act('follow gossip', () => ring.gossip.record(ring.member(name).id, 0))],
       [2, act('add a worker', () => commands.addNode())],
       [
         2,

@@ -59,6 +59,7 @@ class Endpoint {
     this.network.onQueue(this, receiver, data);
     this.reach(receiver, latencyMs, () => {
       this.unread -= data.length;
+      this.network.onDelivery(receiver.thread, data);
       receiver.emit('message', { data });
     });
   }
@@ -72,6 +73,7 @@ export class Network {
   /** Called for every packet that a thread sends, and for every message that joins a queue. */
   onPacket = () => {};
   onQueue = () => {};
+  onDelivery = () => {};
   /** The bandwidth of each socket in each direction, in Mbit/s. Messages queue for it. */
   mbit = Infinity;
   /** When all queues will be empty. */

@@ -3,6 +3,7 @@
 import { Reports } from '../../www/src/engine/peer/reports';
 import { Client } from '../../www/src/features/live/client';
 import { Commands } from '../../www/src/features/live/commands';
+import { GossipRecording } from '../../www/src/features/live/gossip-recording';
 import { membersOf } from '../../www/src/features/live/members';
 import { Thread } from './scheduler.mjs';
 
@@ -28,8 +29,9 @@ export class Page {
     };
     this.thread.run(() => {
       const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
-      const showsGossip = () => !this.reports?.key;
-      this.reports = new Reports(world.link, { ...options, showsGossip });
+      this.reports = new Reports(world.link, options);
+      // A page that follows gossip never slows its polls.
+      this.reports.listenToGossip(new GossipRecording(0, []));
     });
   }
 

@@ -34,6 +34,7 @@ const BENCHMARKS = {
   live: { needs: [ensurePage], flags: ['baseline', 'baseline-site'] },
   'live-shop': { needs: [ensurePage], flags: ['minutes'] },
   'live-faults': { needs: [ensurePage] },
+  gossip: { needs: [ensurePage] },
   cloudflare: { needs: [ensureQuickPage] },
   paste: { needs: [releaseModules], key: 'paste' },
   frames: { needs: [ensureWasm], key: 'frames' },

@@ -1,10 +1,12 @@
 //! What an observer asks of a host. None of it reaches the node.
 
 use super::Host;
+use crate::api::gossip::GossipReport;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::host::trace::{Excerpt, Trace, excerpts};
+use crate::gossip_log::rules_of;
+use crate::host::trace::{Excerpt, LEASE, Trace, excerpts};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::{ClientReply, Message, Notice, Origin};
 
@@ -12,6 +14,18 @@ impl Host {
     /// Records the node's steps for the next few seconds. `kind_of` classifies messages.
     pub(crate) fn watch(&mut self, now: Instant, key: Option<&Key>, kind_of: fn(&Message) -> u8) {
         self.trace.get_or_insert_with(|| Box::new(Trace::new(now, kind_of))).renew(now, key);
+    }
+
+    /// Returns what the node has learned about another, from an event on, and records that node's
+    /// heartbeats for the next few seconds.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn follow_gossip(&mut self, now: Instant, about: NodeId, from: u64) -> GossipReport {
+        self.gossip.watch(about, now, now + LEASE, self.node.view());
+        GossipReport {
+            rules: rules_of(&self.start.config),
+            events: self.gossip.events(about, from),
+            next_event: self.gossip.next_id(),
+        }
     }
 
     /// Returns the trace, unless nobody has watched lately.

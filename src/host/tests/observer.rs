@@ -1,6 +1,7 @@
 //! What a host reports about its ring and its requests.
 
 use super::*;
+use crate::api::gossip::GossipEventKind;
 use crate::base::blob::Key;
 use crate::data::version::{Clock, Content};
 use crate::protocol::message::{Op, Put};
@@ -29,4 +30,25 @@ fn the_quorum_of_a_request_is_the_first_w_nodes_that_acknowledged_it() {
     let coordinator = ring.host(index(replicas[0]));
     assert_eq!(coordinator.quorum_of(first), [replicas[0], fallback]);
     assert_eq!(coordinator.quorum_of(second), [replicas[0], replicas[2]]);
+}
+
+#[test]
+fn heartbeats_are_recorded_only_while_they_are_watched_and_only_the_latest() {
+    let mut ring = Ring::founded(2, 1);
+    let numbers = |ring: &mut Ring| -> Vec<u32> {
+        let now = ring.clock().monotonic;
+        let events = ring.host(0).follow_gossip(now, id(1), 0).events.into_iter();
+        let heartbeats = events.filter(|event| event.kind == GossipEventKind::Heartbeat);
+        heartbeats.map(|event| event.heartbeat.number).collect()
+    };
+    ring.run(10_000);
+    assert_eq!(numbers(&mut ring).len(), 1);
+    for _ in 0..25 {
+        ring.run(4_000);
+        numbers(&mut ring);
+    }
+    let latest = ring.host(0).view().known_age(id(1)) as u32;
+    assert_eq!(numbers(&mut ring), Vec::from_iter(latest - 63..=latest));
+    ring.run(7_000);
+    assert_eq!(numbers(&mut ring).len(), 1);
 }

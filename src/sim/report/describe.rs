@@ -4,6 +4,7 @@ use crate::api::{self, Decimal, Entries};
 use crate::base::id::NodeId;
 pub use crate::describe::versions::{ends, version, versions};
 use crate::sim::machine::MachineState;
+use crate::sim::network::Cut;
 use crate::sim::op::Outcome;
 use crate::sim::words::Names;
 use crate::sim::world::World;
@@ -41,6 +42,16 @@ impl From<MachineState> for api::NodeState {
             MachineState::Crashed => Self::Crashed,
             MachineState::Paused => Self::Paused,
             MachineState::Left => Self::Left,
+        }
+    }
+}
+
+impl From<&Cut> for api::Cut {
+    fn from(cut: &Cut) -> api::Cut {
+        api::Cut {
+            from: cut.from().map(|node| node.0).collect(),
+            to: cut.to().map(|node| node.0).collect(),
+            one_way: cut.one_way,
         }
     }
 }

@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use super::Peer;
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::inspect::observer::{Query, dot_of, newest, watch};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -27,6 +28,13 @@ impl Peer {
     ) -> Result<JsValue, JsError> {
         let query = Query { key: key.as_deref(), from_event: from_event as u64, view_digest };
         to_js(&PeerView::new(&self.host).report(clock::now().monotonic, &query))
+    }
+
+    /// Returns what the node has learned about another, from an event on, and records that node's
+    /// heartbeats for the next five seconds.
+    #[wasm_bindgen(js_name = followGossip, unchecked_return_type = "GossipReport")]
+    pub fn follow_gossip(&mut self, about: u32, from_event: f64) -> Result<JsValue, JsError> {
+        to_js(&self.host.follow_gossip(clock::now().monotonic, NodeId(about), from_event as u64))
     }
 
     /// Returns the settings that all nodes of the ring must share.

@@ -5,8 +5,11 @@ use wasm_bindgen::prelude::*;
 use super::Sim;
 use crate::api::traces::RecoveryTrace;
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::sim::world::replay::{self, ExampleSearch, KeyRecorder, Recorder, Wanted};
+use crate::sim::world::replay::{
+    self, ExampleSearch, GossipRecorder, KeyRecorder, Recorder, Wanted,
+};
 use crate::wasm::to_js;
 
 /// It has its own copy of the run, so neither affects the other.
@@ -29,11 +32,15 @@ impl Replay {
         self.0.now().as_ms_f64()
     }
 
-    #[wasm_bindgen(unchecked_return_type = "Example | KeyTrace | RecoveryTrace | null")]
-    pub fn result(&self) -> Result<JsValue, JsError> {
+    /// A trace of gossip has only what is new since the last call.
+    #[wasm_bindgen(
+        unchecked_return_type = "Example | KeyTrace | RecoveryTrace | GossipTrace | null"
+    )]
+    pub fn result(&mut self) -> Result<JsValue, JsError> {
         match self.0.recorder() {
             Recorder::Example(search) => to_js(&search.found),
             Recorder::Key(recorder) => to_js(&recorder.trace()),
+            Recorder::Gossip(recorder) => to_js(&recorder.take()),
             Recorder::Recovery(trace) => to_js(trace),
         }
     }
@@ -69,6 +76,12 @@ impl Sim {
     #[wasm_bindgen(js_name = traceRecovery)]
     pub fn trace_recovery(&self, from_ms: f64) -> Replay {
         self.replay(from_ms, Recorder::Recovery(RecoveryTrace::default()))
+    }
+
+    /// Records what the nodes learn about one of them.
+    #[wasm_bindgen(js_name = traceGossip)]
+    pub fn trace_gossip(&self, about: u32, from_ms: f64) -> Replay {
+        self.replay(from_ms, Recorder::Gossip(GossipRecorder::new(self.world(), NodeId(about))))
     }
 
     fn replay(&self, from_ms: f64, recorder: Recorder) -> Replay {

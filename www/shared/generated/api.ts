@@ -321,6 +321,79 @@ export interface FullNode {
 }
 
 /**
+ * Identifies an exchange without a clock, by the node that began it and its heartbeat then.
+ */
+export interface GossipCall {
+    caller: number;
+    heartbeat: Heartbeat;
+}
+
+export interface GossipEvent {
+    at_ms: number;
+    node: number;
+    kind: GossipEventKind;
+    about: number;
+    /**
+     * The newest heartbeat of `about` that the node has afterwards.
+     */
+    heartbeat: Heartbeat;
+    /**
+     * Absent for a heartbeat that the node had before it was watched.
+     */
+    by?: LearnedBy;
+    /**
+     * The sender of the message that carried the news.
+     */
+    from?: number;
+    /**
+     * The exchange of that message, or the one that a greeting begins.
+     */
+    call?: GossipCall;
+}
+
+export type GossipEventKind = "heartbeat" | "greeting" | "join" | "leave" | "suspect" | "trust";
+
+/**
+ * The simulated machines and the network, from a time on.
+ */
+export interface GossipFaults {
+    at_ms: number;
+    machines: NodeState[];
+    cuts: Cut[];
+}
+
+/**
+ * What one real node has recorded.
+ */
+export interface GossipReport {
+    rules: GossipRules;
+    events: GossipEvent[];
+    next_event: number;
+}
+
+export interface GossipRules {
+    interval_ms: number;
+    /**
+     * Whether an old heartbeat causes a suspicion.
+     */
+    judges_age: boolean;
+    /**
+     * Whether a phi threshold replaces `suspect_after_ms`.
+     */
+    is_adaptive: boolean;
+    suspect_after_ms: number;
+}
+
+/**
+ * What all simulated nodes have recorded.
+ */
+export interface GossipTrace {
+    rules: GossipRules;
+    events: GossipEvent[];
+    faults: GossipFaults[];
+}
+
+/**
  * The throughput of a ring of one size.
  */
 export interface Growth {
@@ -420,6 +493,14 @@ export interface HealthSeries {
 }
 
 export type HealthStatus = "healthy" | "degraded" | "recovering" | "unknown";
+
+/**
+ * Both are zero if none is known. The number starts again in each incarnation.
+ */
+export interface Heartbeat {
+    incarnation: number;
+    number: number;
+}
 
 /**
  * The hints that one node stores for another.

@@ -36,6 +36,13 @@ const ARGUMENTS = {
     incarnation: z.optional(number),
     fromEvent: z.optional(number),
     viewDigest: z.optional(text),
+    /** Asks what the node has learned about another. In another incarnation, it reports all of it. */
+    gossip: z.optional(
+      z.object(
+        { about: nodeId, incarnation: z.optional(number), fromEvent: z.optional(number) },
+        'an object',
+      ),
+    ),
   }),
   fault: z.discriminatedUnion(
     'kind',

@@ -3,6 +3,7 @@
 import type {
   Abandoned,
   Conflict,
+  GossipReport,
   JournalDamage,
   NodeReport,
   Outcome,
@@ -60,6 +61,8 @@ export interface Report extends FaultStatus {
   clients: Record<number, string>;
   /** Null while the node is not running. */
   node: NodeReport | null;
+  /** Present if the query asks for it, the node is running, and its release is later than 0.8.0. */
+  gossip?: GossipReport;
 }
 
 export interface ClientResponse {

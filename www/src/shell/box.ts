@@ -43,10 +43,10 @@ export class ViewBox {
   }
 
   /** The elements of a view that stays are kept too, and put back as they were. */
-  template(): unknown {
+  template(replacement?: unknown): unknown {
     const view = this.#view;
     // Leaving `cache` would discard the ring's canvas, on which its painter goes on drawing.
-    if (!view) return cache(nothing);
+    if (!view || replacement) return cache(replacement ?? nothing);
     const template = view.template();
     return cache(this.#stays ? template : html`${keyed(view, template)}`);
   }

@@ -3,6 +3,7 @@
 import type { LitElement } from 'lit';
 import type { Explorer } from '../features/health/explorer';
 import type { ShopPanels } from '../features/shop/panels';
+import type { Storyteller } from '../features/stories/stories';
 import type { App } from '../state/app';
 import { isFirstMinute, isLearn } from '../state/layout';
 import type { Stories } from '../state/stories';
@@ -32,7 +33,8 @@ export class LazyExplorer {
     });
     ui.on('command', () => {
       const isFreePlay = !isLearn(app) && !isFirstMinute(app) && !guide.isOpen && !ui.room;
-      if (isFreePlay && !this.#isPaused && !playback.player.playing) playback.play();
+      const isHeld = this.#isPaused || ui.stories?.isFollowingGossip;
+      if (isFreePlay && !isHeld && !playback.player.playing) playback.play();
     });
   }
 
@@ -52,18 +54,20 @@ export class LazyExplorer {
   }
 
   async #load(): Promise<Stories> {
-    const [{ Explorer, styles }, shop, stories] = await Promise.all([
+    const [{ Explorer, styles }, shop, stories, gossip] = await Promise.all([
       import('../features/health/explorer'),
       import('./simulated-shop'),
       import('../features/stories/stories'),
+      import('./simulated-gossip'),
     ]);
     const { app, host, announce } = this;
-    adopt(host.shadowRoot, styles + shop.styles + stories.styles);
+    adopt(host.shadowRoot, styles + shop.styles + stories.styles + gossip.styles);
     const find = (selector: string) =>
       host.updateComplete.then(() => host.renderRoot.querySelector<HTMLElement>(selector));
-    const storyteller = new stories.Storyteller(app, { find });
+    const view = gossip.simulatedGossip(app, () => app.ui.guard(storyteller.close()));
+    const storyteller: Storyteller = new stories.Storyteller(app, { find, gossip: view });
     app.ui.stories = storyteller;
-    this.storyMode = stories.storyMode(app, storyteller);
+    this.storyMode = stories.storyMode(app, storyteller, view);
     this.#explorer = new Explorer(app, host.renderRoot);
     this.#shopPanels = shop.simulatedShop(app, host, announce);
     await this.app.session.pull();

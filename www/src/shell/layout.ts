@@ -41,7 +41,7 @@ export class Layout {
     const parts = this.#parts;
     const { app, views, panic, settings, share, pages, experiments } = parts;
     const { fatal } = app.run;
-    const { look, header, guide, caption, controls, footer, details, tabs, timeline } =
+    const { look, header, guide, view, caption, controls, footer, details, tabs, timeline } =
       parts.modes.screen(widgetsOf(parts, preferences, this.#drawer));
     const isBusy =
       parts.router.isBusy ||
@@ -56,7 +56,7 @@ export class Layout {
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${header?.()} ${guide?.()}
       <main class="stage" id="stage" aria-label="Stage">
-        ${views.template()} ${caption && (app.ui.room?.caption?.() ?? caption())} ${controls?.()}
+        ${views.template(view?.())} ${caption && (app.ui.room?.caption?.() ?? caption())} ${controls?.()}
         ${notice(app)} ${parts.download.template()} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main> ${footer?.()}
       ${tabs ? this.#sheet.template(tabs, details) : details?.()} ${timeline?.()}

@@ -2,6 +2,7 @@
 
 import type { LitElement } from 'lit';
 import { classCodeOf, type RingLink } from '../engine/link';
+import { GossipScreen, styles as gossipStyles } from '../features/gossip/screen';
 import { LivePage } from '../features/live/page';
 import type { Visit } from '../features/live/ring';
 import { WINDOW_PARAMETER } from '../features/live/window-marks';
@@ -37,6 +38,8 @@ export function openRing(
     reopen,
     loadStress: () => import('../features/stress/page'),
     connectShop: (shop, ui) => liveShop(shop, ui, host, speak),
+    connectGossip: (ring, controls) => new GossipScreen(ring, ring.gossip, controls),
+    gossipStyles,
   });
   const { ring } = page;
   ring.ui.width = host.clientWidth;

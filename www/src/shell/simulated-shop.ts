@@ -8,6 +8,7 @@ import { compareDesigns, openShop, replay } from '../state/shop-runs';
 import { placeLink } from '../ui/header';
 import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
+import { gossipOffer } from '../ui/offers';
 import { offersFor } from '../ui/repairs';
 import type { ShopRing } from '../ui/shop-ring';
 
@@ -47,6 +48,15 @@ export function simulatedRing(app: App): ShopRing {
         hasEnded: () => run.frame.now >= run.frame.until,
         play: () => playback.play(),
       },
+      pictures() {
+        const [{ stories }, [gossip]] = [ui, gossipOffer(app)];
+        if (!stories || !gossip) return undefined;
+        return {
+          gossip: gossip.act,
+          write: () => ui.guard(stories.followWrite()),
+          detection: () => ui.guard(stories.followNews()),
+        };
+      },
       switchPlacement: () => placementOffer(app),
     },
   };
@@ -71,7 +81,8 @@ export function simulatedShop(
     announce,
   });
   // A story visits the past, which is no news.
-  session.on('pulled', () => isShop(run) && !ui.stories?.isOpen && panels.observe());
+  const isPresent = () => !ui.stories?.isOpen || ui.stories.isFollowingGossip;
+  session.on('pulled', () => isShop(run) && isPresent() && panels.observe());
   ui.on('reset', () => panels.things.reset());
   return panels;
 }

@@ -103,7 +103,8 @@ export class Actions {
       await this.#pendingLoad;
     } else if (!run.kept) await session.settled();
     // A story only visits the past, so the command belongs to the moment at which it was opened.
-    if (this.app.ui.stories?.isOpen) await this.app.ui.stories.leave();
+    const { stories } = this.app.ui;
+    if (stories?.isOpen && !stories.isFollowingGossip) await stories.leave();
     playback.beats.interrupt();
     const abandoned = past.parting();
     const { nextEvent } = run.frame;

@@ -42,8 +42,6 @@ export interface LiveFacts {
   /** The node that this tab has joined as, while it runs here. */
   ownNode?: { name: string; isLeaving: boolean };
   isAdding: boolean;
-  /** A member whose join some node has only now learned of. */
-  newcomer?: string;
   /** The page's latest write of the cart that the versioning has discarded, and when that was seen. */
   discarded?: { client?: string; value: Value | null; at_ms: number };
   /** Former members that may still hold data. The picture no longer draws them. */
@@ -58,7 +56,7 @@ export interface LiveFacts {
   isShowingRequest: boolean;
   /** What the picture illustrates. */
   focus: { op?: OpView; news?: News };
-  /** The key in the picture, as it may be shown. Empty while the picture follows gossip. */
+  /** The key in the picture, as it may be shown. Empty while the picture shows all keys. */
   key: string;
 }
 
@@ -135,7 +133,7 @@ function otherKeyOf(facts: LiveFacts, cart: Cart): Narration | undefined {
   if (key === CART) return undefined;
   const { statement } = narrateCart(cart, settingOf(facts, cart));
   const isPartitioned = Boolean(cart.snap.ring.cuts?.length);
-  const resting: Statement = key ? { is: 'other-key', key } : { is: 'gossip' };
+  const resting: Statement = key ? { is: 'other-key', key } : { is: 'all-keys' };
   return {
     statement:
       activityOf(facts, cart, true) ?? (statement.is === 'partition' ? statement : resting),
@@ -190,7 +188,6 @@ function leavingOf({ leavers }: LiveFacts): Statement | undefined {
 function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Statement | undefined {
   const { op, news } = facts.focus;
   if (facts.isAdding) return { is: 'joining' };
-  if (facts.newcomer) return { is: 'joined', node: facts.newcomer, isKnownToAll: false };
   const { departure, nodes } = facts;
   const lastRequestAt = Math.max(0, ...cart.snap.ops.slice(0, 1).map((one) => one.started_ms));
   if (departure && departure.at >= Math.max(cart.faultAt, lastRequestAt, news?.updated_ms ?? 0)) {

@@ -152,7 +152,7 @@ const SENTENCES: Sentences = {
   joined: ({ node, isKnownToAll }) =>
     isKnownToAll
       ? `Every running node knows that ${node} has joined.`
-      : `${node} has joined and takes its share of the keys. Gossip spreads the news.`,
+      : `${node} has joined and takes its share of the keys. The news is spreading.`,
   leaving: ({ nodes }) =>
     `${subject(nodes, 'is', 'are')} leaving the ring, ` +
     `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
@@ -162,7 +162,7 @@ const SENTENCES: Sentences = {
     'the versioning discarded it for a concurrent write.',
   sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
   'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
-  gossip: () => 'Every second, each node gossips with one other node, chosen at random.',
+  'all-keys': () => 'The picture shows all keys.',
 };
 
 export const sentenceOf = (statement: Statement): string =>

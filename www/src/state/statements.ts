@@ -83,7 +83,7 @@ export type RingStatement =
   | { is: 'discarded'; client: string; value: string }
   | { is: 'sending'; client: string; via: string }
   | { is: 'other-key'; key: string }
-  | { is: 'gossip' };
+  | { is: 'all-keys' };
 
 export type Statement = CartStatement | RingStatement;
 

@@ -1,6 +1,7 @@
 /** How the rest of the page uses stories: captioned steps that show how something happened. */
 
 import type { About, RequestOutcome } from '../engine/types';
+import type { Topic } from './gossip';
 
 /** A count of which the user can see an example. */
 export type ExampleKind = RequestOutcome | 'stale_or_missing' | 'after_loss' | 'returned' | 'lost';
@@ -14,6 +15,8 @@ export interface Explanation {
 
 export interface Stories {
   readonly isOpen: boolean;
+  /** Whether the open story is the picture of gossip, which stays in the present and takes commands. */
+  readonly isFollowingGossip: boolean;
   readonly isSearching: boolean;
   /** The caption of the open story's step. */
   readonly text: string | undefined;
@@ -22,6 +25,7 @@ export interface Stories {
   /** Shows a recent example. `count` says how many of the latest the user may page through. */
   showExample(kind: ExampleKind, count: number): Promise<void>;
   followWrite(): Promise<void>;
+  followGossip(topic?: Topic): Promise<void>;
   /** Shows how each node has learned of the latest join, removal, failure or recovery. */
   followNews(): Promise<void>;
   replayRecovery(): Promise<void>;
@@ -35,3 +39,7 @@ export interface Stories {
   /** Draws the history of a key. */
   history(key: string): unknown;
 }
+
+/** Returns the bookmark of the picture of gossip. It opens at the run's own time. */
+export const gossipBookmark = (topic: Topic = {}) =>
+  ({ query: { is: 'gossip', ...topic }, at_ms: 0, step: 0 }) as const;

@@ -21,6 +21,8 @@ export interface Screen {
   header?: Region;
   /** Left of the stage. */
   guide?: Region;
+  /** Replaces the ring, or whichever view is chosen. */
+  view?: Region;
   /** Below the view. A class may replace it with the presenter's caption. */
   caption?: Region;
   controls?: Region;

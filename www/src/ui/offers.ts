@@ -1,5 +1,7 @@
 /** The health panel's offers of a story. */
 
+import type { App } from '../state/app';
+import type { Topic } from '../state/gossip';
 import { shoppersOf } from '../state/shop/traffic';
 import type { UiState } from '../state/ui-state';
 import type { Offer } from './health-panel';
@@ -25,4 +27,16 @@ export function writeOffer({ stories, guard }: UiState, { report, actions }: Sit
     shoppersOf(actions)?.requests_per_second && (down.length > 0 || is_partitioned);
   if (!stories || !isAffected) return [];
   return [{ label: 'Follow one write', act: () => guard(stories.followWrite()) }];
+}
+
+/** A lesson and a class's presenter decide for themselves what the stage shows. */
+export function gossipOffer(
+  { ui, guide, session }: Pick<App, 'ui' | 'guide' | 'session'>,
+  topic?: Topic,
+): Offer[] {
+  const { stories } = ui;
+  if (!stories || guide.isLesson || ui.room?.title || ui.excerpt) return [];
+  // A shop that is still opening would start its clock, which closes the picture.
+  const follow = () => session.settled().then(() => stories.followGossip(topic));
+  return [{ label: 'Follow gossip', act: () => ui.guard(follow()) }];
 }

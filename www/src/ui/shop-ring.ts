@@ -14,6 +14,8 @@ export interface Prompt {
   offer?: Offer;
   /** The button's label without an offer. */
   waiting?: string;
+  /** Declines the offer. */
+  skip?(): void;
   /** Replaces the menu of tasks. */
   aside?: unknown;
 }
@@ -62,6 +64,8 @@ export interface Abilities {
   clock?: { isPlaying(): boolean; hasEnded(): boolean; play(): void };
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
+  /** Returns what opens a followed write, the replay of how a fault was noticed, and a heartbeat. */
+  pictures?(): { write(): void; detection(): void; gossip(): void } | undefined;
   /** The link from the simulated shop to the real one, or back. */
   otherShop?(): unknown;
   hosts?: Hosts;

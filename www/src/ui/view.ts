@@ -47,6 +47,8 @@ export type MakeView = (app: App, host: HTMLElement) => ControllingView;
 
 /** An entry of the menu beside a clicked node. */
 export interface NodeAction {
+  /** Set for the entries that all rings share: see `node-actions.ts`. */
+  ability?: string;
   label: string;
   title?: string;
   act(): unknown;

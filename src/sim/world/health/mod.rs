@@ -8,6 +8,7 @@
 //! command. A query works on a copy, so it cannot change the history.
 
 mod census;
+mod gossip_tap;
 mod history;
 mod key;
 mod load;
@@ -30,6 +31,7 @@ use crate::base::time::{Instant, Span};
 use crate::data::version::{Version, Versioning};
 use crate::data::view::View;
 use crate::incidents::{self, TOGETHER_MS};
+use crate::node::NodeView;
 use crate::outcomes::tally::{Anomalies, Finished};
 use crate::protocol::message::{Input, Message, Outbox, Write};
 use crate::sim::actions;
@@ -40,6 +42,7 @@ use crate::sim::verbs::{Added, AnyCommand, Command};
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
+pub(super) use gossip_tap::GossipTap;
 use history::History;
 pub(crate) use history::Series;
 use requests::Requests;
@@ -115,7 +118,16 @@ impl Monitor {
 
     /// Call it when the node has handled that input.
     #[inline(never)]
-    pub(super) fn on_output(&mut self, (node, at): (NodeId, Instant), by: Mechanism, out: &Outbox) {
+    pub(super) fn on_output(
+        &mut self,
+        (node, at): (NodeId, Instant),
+        by: Mechanism,
+        out: &Outbox,
+        view: NodeView<'_>,
+    ) {
+        if let Some(Tap { gossip: Some(gossip), .. }) = &mut self.tap {
+            gossip.on_output(node, at, out, view);
+        }
         out.writes.iter().for_each(|write| self.on_write(write, Some((node, by))));
         self.news.tracker(node).on_output(out);
         for notice in &out.notices {

@@ -1,6 +1,7 @@
 //! Collects what a replay needs to know of one event, and the log does not keep.
 
 use super::census::Mechanism;
+use super::gossip_tap::GossipTap;
 use crate::api::news::Learning;
 use crate::api::traces::ReturnedItem;
 use crate::base::blob::Key;
@@ -20,6 +21,7 @@ pub(in crate::sim::world) struct Tap {
     pub unseen: Vec<(u64, Version)>,
     /// Each with the time at which the read that found it began.
     pub returned: Vec<(Instant, ReturnedItem)>,
+    pub gossip: Option<Box<GossipTap>>,
 }
 
 /// An input that a node has handled.
@@ -37,6 +39,9 @@ pub(in crate::sim::world) struct Handled {
 
 impl Tap {
     pub fn on_input(&mut self, node: NodeId, input: &Input, mechanism: Mechanism) {
+        if let Some(gossip) = &mut self.gossip {
+            gossip.on_input(node, input);
+        }
         let received = match input {
             Input::Receive { from, message } => Some((*from, message.clone())),
             _ => None,
@@ -63,5 +68,6 @@ impl Tap {
         self.lacking.clear();
         self.unseen.clear();
         self.returned.clear();
+        self.gossip.iter_mut().for_each(|gossip| gossip.events.clear());
     }
 }

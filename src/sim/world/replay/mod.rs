@@ -4,6 +4,7 @@
 
 mod example;
 mod findings;
+mod gossip;
 mod key;
 mod recovery;
 mod requests;
@@ -16,12 +17,14 @@ use crate::base::time::Instant;
 use crate::sim::world::World;
 use crate::sim::world::health::Tap;
 pub(crate) use example::{ExampleSearch, Wanted};
+pub(crate) use gossip::GossipRecorder;
 pub(crate) use key::KeyRecorder;
 use step::Step;
 use waypoints::Waypoints;
 
 pub(crate) enum Recorder {
     Example(ExampleSearch),
+    Gossip(GossipRecorder),
     Key(Box<KeyRecorder>),
     Recovery(RecoveryTrace),
 }
@@ -60,8 +63,8 @@ impl Replay {
         self.world.now
     }
 
-    pub fn recorder(&self) -> &Recorder {
-        &self.recorder
+    pub fn recorder(&mut self) -> &mut Recorder {
+        &mut self.recorder
     }
 
     /// Runs at most `max_events`. Returns whether it has reached `to`, or has no more to record.
@@ -74,12 +77,14 @@ impl Replay {
             }
             self.starts = None;
             self.world.seen.load.is_pinned = true;
-            self.swap_tap(Tap::default());
+            let mut tap = Tap::default();
             match &mut self.recorder {
                 Recorder::Example(search) => search.start(&self.world),
                 Recorder::Key(recorder) => recorder.start(&self.world),
+                Recorder::Gossip(recorder) => recorder.start(&self.world, &mut tap),
                 Recorder::Recovery(_) => {}
             }
+            self.swap_tap(tap);
         }
         let is_over = (0..max_events).any(|_| self.is_complete() || !self.step(to));
         if let Recorder::Key(recorder) = &mut self.recorder {
@@ -92,6 +97,7 @@ impl Replay {
         match &self.recorder {
             Recorder::Example(search) => search.is_over,
             Recorder::Key(recorder) => recorder.is_full(),
+            Recorder::Gossip(recorder) => recorder.is_full(),
             Recorder::Recovery(trace) => trace.is_truncated,
         }
     }
@@ -107,6 +113,7 @@ impl Replay {
         match &mut self.recorder {
             Recorder::Example(search) => search.record(&step),
             Recorder::Key(recorder) => recorder.record(&step),
+            Recorder::Gossip(recorder) => recorder.record(step.world, step.tap),
             Recorder::Recovery(trace) => recovery::record(trace, &step),
         }
         drop(step);

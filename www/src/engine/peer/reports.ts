@@ -2,7 +2,7 @@
 
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type { Commands, Report, Runtime } from '../../../shared/observer/protocol';
+import type { Commands, Report, ReportQuery, Runtime } from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import { isOnLoopback, type RingLink } from '../link';
 import type { KeyReport, ReportedView, TraceEvent } from '../types';
@@ -33,13 +33,17 @@ export interface Step {
   client?: string;
 }
 
+/** Adds a question about gossip to each poll, and receives the reports. */
+export interface GossipListener {
+  queryFor(node: number): ReportQuery['gossip'];
+  onReport(node: number, report: Report, askedAt: number): void;
+}
+
 export interface ReportsOptions {
   /** Whether the link's `via` is a node. A classroom only relays. */
   dialsVia: boolean;
   /** Whether to poll this node. */
   wants(node: number): boolean;
-  /** Whether the picture shows gossip, whose messages do not count as news. */
-  showsGossip(): boolean;
   /** Whether the picture needs only a sample of the events, and those not at once. */
   isSampling?(): boolean;
   /** A node has reported, this long after it was asked. */
@@ -87,6 +91,7 @@ export class Reports {
   #activeAt = performance.now();
   /** The nodes to which the observer had a socket at its last poll. */
   #sockets: number[] = [];
+  #gossip: GossipListener | undefined;
   #isQuiet = false;
   #isStopped = false;
 
@@ -134,6 +139,12 @@ export class Reports {
     return this.isRemote && !isOnLoopback(this.#link);
   }
 
+  /** Gossip never rests, so the ring does not count as quiet while it has a listener. */
+  listenToGossip(listener: GossipListener | undefined): void {
+    this.#gossip = listener;
+    this.#wake();
+  }
+
   /** Drops the report and the link of a node that has ended. A worker's channel would stay open. */
   forget(node: number): void {
     this.#polls.delete(node);
@@ -176,7 +187,7 @@ export class Reports {
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
     if (!document.hidden) this.#pollAll();
-    this.#isQuiet = !this.#options.showsGossip() && performance.now() > this.#activeAt + QUIET_MS;
+    this.#isQuiet = !this.#gossip && performance.now() > this.#activeAt + QUIET_MS;
     const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
     const ms = Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
     this.#timer = setTimeout(this.#tick, ms);
@@ -244,11 +255,11 @@ export class Reports {
     this.nodes.set(id, observed);
     const { incarnation, node } = observed.report ?? {};
     const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
-    const askedAt = performance.now();
+    const [askedAt, listener] = [performance.now(), this.#gossip];
     const poll: Promise<void> = this.call(
       id,
       'report',
-      { key: this.key || undefined, ...cursor },
+      { key: this.key || undefined, ...cursor, gossip: listener?.queryFor(id) },
       // Through a class's relay, a poll makes two round trips.
       this.#options.dialsVia ? SILENT_MS : 2 * SILENT_MS,
     )
@@ -259,6 +270,7 @@ export class Reports {
         if (hasNews(observed.report, report)) this.#wake();
         if (report) this.#take(observed, report);
         else Object.assign(observed, { report: null, isSilent: true });
+        if (report) listener?.onReport(id, report, askedAt);
         if (report) this.#options.onReport?.(id, report, performance.now() - askedAt);
         if (!this.#isQuiet) this.#options.onChange();
       });

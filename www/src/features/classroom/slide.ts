@@ -45,6 +45,7 @@ export function slideOf(app: Deps): Slide {
 
 function unsharedOf({ ui, guide }: Deps): string | undefined {
   if (ui.place.page) return PAGES[ui.place.page.kind];
+  if (ui.stories?.isFollowingGossip) return 'how gossip spreads';
   // A lesson's charts include the run of its previous step, which participants no longer have.
   return ui.view === 'charts' && guide.isLesson ? 'charts of latency' : UNSHARED.get(ui.view);
 }

@@ -15,7 +15,7 @@ import {
 } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
 import { actionsOfIncident, isOverloaded, type Situation } from '../../ui/health-words';
-import { keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
+import { gossipOffer, keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { offersFor } from '../../ui/repairs';
@@ -39,8 +39,9 @@ export class Explorer {
     const showKey = (key: string) => ui.select({ tab: 'key', key });
     const repairs = offersFor(this.app, report.health);
     const replay = recoveryOffer(ui, situation);
+    const gossip = gossipOffer(this.app);
     // The shop has the first repair as its main button.
-    const offers = isCompact ? [...repairs, ...replay] : repairs.slice(1);
+    const offers = isCompact ? [...repairs, ...replay, ...gossip] : repairs.slice(1);
     const content = {
       situation,
       progress: this.#progress(situation),
@@ -52,16 +53,16 @@ export class Explorer {
     };
     return isCompact
       ? panel(content)
-      : briefPanel(content, [...writeOffer(ui, situation), ...replay]);
+      : briefPanel(content, [...writeOffer(ui, situation), ...replay, ...gossip]);
   }
 
   #progress(situation: Situation): Progress[] {
-    const { run, ui, guide } = this.app;
+    const { run, ui } = this.app;
     const { stories } = ui;
     const actions = actionsOfIncident(situation).filter(({ shop }) => !shop);
     // A rush alone gives these mechanisms next to nothing to do.
     if (actions.length === 0 && isOverloaded(situation)) return [];
-    const canFollow = stories && !guide.isLesson && !ui.room?.title;
+    const canFollow = stories && gossipOffer(this.app).length > 0;
     const first = {
       ...awareness(situation, run.snap?.news ?? null),
       follow: canFollow && actions.length > 0 ? () => ui.guard(stories.followNews()) : undefined,

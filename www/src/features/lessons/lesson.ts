@@ -7,7 +7,9 @@ import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, LECTURE, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
+import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
+import { gossipBookmark } from '../../state/stories';
 import { handOver } from '../../state/tab-memory';
 import { onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
@@ -77,6 +79,7 @@ const LESSONS_WITH_SHOP = [2, 3, 8, 11];
 const LESSON_ON_JOINS = 9;
 const LESSON_ON_ZONES = 16;
 /** These are about quorums or network partitions. The table shows what each choice costs. */
+const LESSONS_ON_GOSSIP = [10, 11];
 const LESSONS_WITH_DESIGNS = [2, 4, 5, 6, 7];
 
 /** A lesson's last step leads to the puzzles on its topic. */
@@ -103,7 +106,10 @@ function offers(app: Deps): TemplateResult | typeof nothing {
     >Compare six designs in a partition</button>`;
   const rush = html`<button class="btn" @click=${() => ui.guard(openRush(app))}
     >Explore: add nodes in a holiday rush</button>`;
+  const gossip = html`<button class="btn" @click=${ui.link({ ...TO_SHOP, view: '', story: gossipBookmark() })}
+    >Explore: follow a heartbeat as gossip spreads it</button>`;
   return html`<div class="offers">${[...LESSONS_WITH_SHOP, LESSON_ON_ZONES].includes(number) ? shop : nothing}
+    ${LESSONS_ON_GOSSIP.includes(number) ? gossip : nothing}
     ${number === LESSON_ON_JOINS ? rush : nothing}
     ${LESSONS_WITH_DESIGNS.includes(number) ? designs : nothing}
     ${number === LESSON_WITH_LAB ? lab : nothing}

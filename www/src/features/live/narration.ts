@@ -54,7 +54,6 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       ? { name: ownName, isLeaving: own?.membership === 'leaving' }
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
-    newcomer: ring.members.find(({ id }) => replay.awaitsJoinOf(id))?.name,
     discarded: ring.ledger.discarded.findLast(({ key }) => key === CART),
     leavers: leaversOf(ring),
     departure: ring.departure,

@@ -34,12 +34,12 @@ export class Panel {
     this.form = new RequestForm(ring, commands);
   }
 
-  template(): TemplateResult {
+  template(gossipButton: unknown): TemplateResult {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
     const add = () => ring.ui.guard(commands.addNode());
     return html`${problems(ring, commands)} ${this.#health()}
-      ${shoppersButton(ring)} ${countdowns(ring, commands)}
+      ${gossipButton} ${shoppersButton(ring)} ${countdowns(ring, commands)}
       <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()}
         <button class="btn" ?disabled=${commands.room < 1} @click=${add}
@@ -151,7 +151,7 @@ export class Panel {
     const chosen = subject.kind === 'key' ? `key:${subject.key}` : subject.kind;
     const choose = ({ target }: Event) => {
       const { value } = target as HTMLSelectElement;
-      const kind = value as 'latest' | 'shop' | 'gossip';
+      const kind = value as 'latest' | 'shop';
       ring.ui.guard(
         ring.follow(value.startsWith('key:') ? { kind: 'key', key: value.slice(4) } : { kind }),
       );
@@ -160,7 +160,6 @@ export class Panel {
       html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
     return html`<label class="field"><span>The picture follows</span><select @change=${choose}>
       ${option('latest', 'the latest request')} ${option('shop', 'all keys')}
-      ${option('gossip', 'gossip')}
       ${keys.map((key) => option(`key:${key}`, shortened(key)))}</select></label>`;
   }
 

@@ -36,15 +36,12 @@ export interface ShownRequest {
   shownAt: number;
 }
 
-/** The change in membership or health whose spread was shown last. */
+/** The latest change in membership or health that a node has learned of. */
 export interface ShownNews {
   kind: News['kind'];
   about: number;
-  /** How each node has learned it, and who told it. */
-  sources: Map<number, Pick<Informed, 'by' | 'from'>>;
-  /** When the first and the last node learned it. */
-  firstAt: number;
-  lastAt: number;
+  /** How each node has come to its suspicion. */
+  evidence: Map<number, Informed['by']>;
   shownAt: number;
 }
 
@@ -52,7 +49,6 @@ export interface ReplayOptions {
   /** Whether to show an exchange about this key. `isRequest` if a client began it. */
   wantsKey(key: string, isRequest: boolean): boolean;
   wantsNews(kind: News['kind'], about: number, node: number): boolean;
-  wantsGossip(): boolean;
   /** Makes the picture show this key. */
   showKey(key: string): Promise<void>;
   /** Whether a message between these nodes cannot arrive. */
@@ -67,7 +63,6 @@ interface Exchange {
   /** Those not shown yet; each node's are in its own order. */
   steps: Step[];
   key?: string;
-  news?: Pick<ShownNews, 'kind' | 'about'>;
   isNamed: boolean;
   reportedAt: number;
 }
@@ -82,8 +77,6 @@ const AGE_MAX_MS = 10_000;
 const SAMPLING_MS = 2_000;
 const STEPS_MAX = 256;
 const REQUESTS_MAX = 20;
-const GOSSIP_MAX = 64;
-const GOSSIP_DIGEST = 10;
 
 const NEWS: Partial<Record<string, News['kind']>> = {
   joined: 'join',
@@ -131,13 +124,7 @@ export class Replay {
     return [...this.#queue.values()].some(({ steps }) => steps.some((s) => s.client === client));
   }
 
-  /** Whether news of this node's join has been reported, and waits for its turn. */
-  awaitsJoinOf(about: number): boolean {
-    const id = newsId({ kind: 'join', about });
-    return this.#queue.has(id) && id !== (this.news && newsId(this.news));
-  }
-
-  /** Returns the flights that have not ended. Those of gossip may not have begun either. */
+  /** Returns the flights that have not ended. */
   flights(now: number): readonly Flight[] {
     this.#flights = this.#flights.filter(({ sentAt }) => now < sentAt + FLIGHT_MS);
     return this.#flights;
@@ -156,19 +143,12 @@ export class Replay {
     return first?.before;
   }
 
-  /** Whether the node has learned the current news, but has not been shown to. */
-  isYetToLearn(node: number): boolean {
-    const exchange = this.news && this.#queue.get(newsId(this.news));
-    return exchange?.steps.some((step) => step.node === node) ?? false;
-  }
-
   /** Takes one node's events, oldest first. */
   add(steps: readonly Step[]): void {
     for (const step of steps) {
-      const { exchange, detail } = step.event;
+      const { exchange } = step.event;
       if (exchange) this.#enqueue(exchange, step);
-      else if (detail.type === 'notice') this.#addNews(step, NEWS[detail.kind], detail);
-      else if (detail.type === 'send') this.#addGossip(step, detail.message);
+      else this.#addNews(step);
     }
     this.#skipBacklog();
     if (!this.#isRunning) void this.#run();
@@ -184,10 +164,9 @@ export class Replay {
     this.#queue.clear();
   }
 
-  #enqueue(id: string, step: Step, news?: Exchange['news']): void {
+  #enqueue(id: string, step: Step): void {
     const exchange = this.#queue.get(id) ?? {
       id,
-      news,
       steps: [],
       isNamed: false,
       reportedAt: performance.now(),
@@ -196,40 +175,25 @@ export class Replay {
     const { detail } = step.event;
     const { key } = 'message' in detail ? detail.message : 'key' in detail ? detail : { key: null };
     // A key that is not text cannot be selected, so its exchanges have none.
-    if (typeof key === 'string' && !news) exchange.key ??= key;
+    if (typeof key === 'string') exchange.key ??= key;
     exchange.isNamed ||= step.client !== undefined;
     if (exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
     this.#queue.set(id, exchange);
   }
 
-  #addNews(
-    step: Step,
-    kind: News['kind'] | undefined,
-    { about, source }: { about: number | null; source: TracedMessage | null },
-  ): void {
-    if (!kind || about === null || about === step.node) return;
-    if (!this.#options.wantsNews(kind, about, step.node)) return;
-    // Suspicion is not passed on: each node reaches it by itself.
-    if (kind === 'failure' || !source) {
-      this.#learn({ kind, about }, step);
+  /** News is only counted here. The picture of gossip shows who told whom. */
+  #addNews({ node, event: { detail } }: Step): void {
+    if (detail.type !== 'notice') return;
+    const [kind, { about, by }] = [NEWS[detail.kind], detail];
+    if (!kind || about === null || about === node || !this.#options.wantsNews(kind, about, node))
       return;
-    }
-    const id = newsId({ kind, about });
-    const detail = { type: 'receive', message: source } as const;
-    this.#enqueue(id, { ...step, event: { ...step.event, detail } }, { kind, about });
-    this.#enqueue(id, step, { kind, about });
+    const isSame = this.news?.kind === kind && this.news.about === about;
+    const evidence = new Map(isSame ? this.news?.evidence : []);
+    if (kind === 'failure') evidence.set(node, by);
+    this.news = { kind, about, evidence, shownAt: performance.now() };
   }
 
-  #addGossip({ node, at }: Step, message: TracedMessage): void {
-    const isWanted = message.kind === GOSSIP_DIGEST && this.#options.wantsGossip();
-    if (!isWanted || this.flights(performance.now()).length >= GOSSIP_MAX) return;
-    // Delayed by a constant, so that the messages keep their real spacing.
-    const sentAt = at + this.#options.settleMs();
-    this.#flights.push({ ...this.#flight(node, message.peer, message, []), sentAt });
-  }
-
-  #isWanted({ id, key, news, isNamed, steps }: Exchange): boolean {
-    if (news) return true;
+  #isWanted({ id, key, isNamed, steps }: Exchange): boolean {
     if (key !== this.#chosen.key && steps.some(({ at }) => at < this.#chosen.at)) return false;
     return key !== undefined && (isNamed || this.#options.wantsKey(key, id.startsWith('request')));
   }
@@ -241,8 +205,7 @@ export class Replay {
     const isSettled = (one: Exchange) => now - one.reportedAt >= this.#options.settleMs();
     const isKept = (one: Exchange) =>
       !isSettled(one) || (this.#isWanted(one) && now - (one.steps[0]?.at ?? 0) < AGE_MAX_MS);
-    const rank = (one: Exchange) =>
-      Number(one.isNamed) * 4 + Number(!!one.news) * 2 + Number(hasRequest(one));
+    const rank = (one: Exchange) => Number(one.isNamed) * 2 + Number(hasRequest(one));
     const best = (all: Exchange[], count: number) =>
       all.sort((a, b) => rank(b) - rank(a) || b.reportedAt - a.reportedAt).slice(0, count);
     const candidates = waiting.filter(isKept);
@@ -251,7 +214,7 @@ export class Replay {
     // Among fresh ones the oldest stay, or a steady stream would leave none to settle.
     const kept = new Set([
       ...best(candidates.filter(isSettled), BACKLOG_MAX),
-      ...fresh.filter((one, i) => one.isNamed || one.news || i < 8 * BACKLOG_MAX),
+      ...fresh.filter((one, i) => one.isNamed || i < 8 * BACKLOG_MAX),
     ]);
     for (const one of waiting) if (!kept.has(one)) this.#queue.delete(one.id);
   }
@@ -297,7 +260,6 @@ export class Replay {
 
   async #show(exchange: Exchange): Promise<void> {
     if (exchange.key) await this.#options.showKey(exchange.key);
-    if (exchange.news) this.#beginNews(exchange.news);
     /** For each link, the messages that have arrived and have not been acted on. */
     const arrived: string[] = [];
     while (exchange.steps.length > 0 && !this.#isStopped) {
@@ -370,8 +332,7 @@ export class Replay {
         shownAt,
       };
       this.requests = [begun, ...this.requests].slice(0, REQUESTS_MAX);
-    } else if (detail.type === 'notice' && exchange.news) this.#learn(exchange.news, step);
-    else if (detail.type === 'notice' && detail.kind === 'hint-delivered') {
+    } else if (detail.type === 'notice' && detail.kind === 'hint-delivered') {
       this.handoff = { from: node, to: detail.about ?? node, key: exchange.key ?? '', shownAt };
     }
     const request = this.requests.find((one) => one.exchange === exchange.id);
@@ -385,26 +346,7 @@ export class Replay {
       Object.assign(request, { outcome, latencyMs, error, found });
     }
   }
-
-  #beginNews(subject: Pick<ShownNews, 'kind' | 'about'>): ShownNews {
-    const shownAt = performance.now();
-    const isSame = this.news && newsId(this.news) === newsId(subject);
-    const fresh = { ...subject, sources: new Map(), firstAt: Infinity, lastAt: -Infinity };
-    this.news = { ...(isSame && this.news ? this.news : fresh), shownAt };
-    return this.news;
-  }
-
-  #learn(subject: Pick<ShownNews, 'kind' | 'about'>, { node, at, event: { detail } }: Step): void {
-    const news = this.#beginNews(subject);
-    if (detail.type === 'notice') {
-      const { by, source } = detail;
-      news.sources.set(node, { by, from: by === 'gossip' ? source?.peer : undefined });
-    }
-    news.firstAt = Math.min(news.firstAt, at);
-    news.lastAt = Math.max(news.lastAt, at);
-  }
 }
 
-const newsId = ({ kind, about }: Pick<ShownNews, 'kind' | 'about'>): string => `${kind} ${about}`;
 const isRequest = ({ event }: Step): boolean => event.detail.type === 'request';
 const hasRequest = ({ steps }: Exchange): boolean => steps.some(isRequest);

@@ -21,12 +21,17 @@ export function healthOf(
   ring: LiveRing,
   situation: Situation,
   offers: readonly Offer[],
+  follow?: () => void,
 ): PanelContent {
   const { ui, run, key, isShop } = ring;
   return {
     situation,
     offers,
-    progress: [awareness(situation, run.snap?.news ?? null), handoff(situation), repair(situation)],
+    progress: [
+      { ...awareness(situation, run.snap?.news ?? null), follow },
+      handoff(situation),
+      repair(situation),
+    ],
     showKey: (key) => ui.guard(isShop ? ring.show(key) : ring.follow({ kind: 'key', key })),
     selectedKey: key,
     isCompact: !isShop,

@@ -46,7 +46,7 @@ export class LiveShop implements ShopRing {
     const hosts = {
       cards: () => cardsOf(ring, this.situation()?.zones ?? [], this.#powerCuts),
       activity: () => activity(ring, commands),
-      interruption: () => this.#question() ?? this.#connection() ?? this.#pause(),
+      interruption: () => this.question() ?? this.#connection() ?? this.#pause(),
     };
     this.can = { hosts };
   }
@@ -131,7 +131,8 @@ export class LiveShop implements ShopRing {
     ]);
   }
 
-  #question(): Prompt | undefined {
+  /** Returns the confirmation that an action waits for. */
+  question(): Prompt | undefined {
     const { question, cancel } = this.confirmations;
     const { caption: text = '', action } = question ?? blackoutOf(this.ring, this.commands) ?? {};
     if (!action) return undefined;
@@ -159,6 +160,8 @@ export class LiveShop implements ShopRing {
     const { shoppers, key, ui } = ring;
     if (!situation) return { text: 'Asking the nodes what they store…', waiting: 'Waiting…' };
     const { status } = situation.report.health;
+    if (ring.follower.isSearching)
+      return { text: 'The nodes are recording a write…', waiting: 'Waiting…' };
     if (key) {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };

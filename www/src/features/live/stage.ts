@@ -16,7 +16,6 @@ const NO_REPLAY: Sources['replay'] = {
   handoff: null,
   news: null,
   copiesBefore: () => undefined,
-  isYetToLearn: () => false,
 };
 
 export class Stage {

@@ -1,7 +1,9 @@
-/** The screen of a followed write. It has a history entry, so that Back returns to the shop. */
+/** Opens a followed write, or the picture of gossip. Each has a history entry, so that Back closes it. */
 
 import { html, type TemplateResult } from 'lit';
+import type { Topic } from '../../state/gossip';
 import type { Clicker } from '../../state/keys';
+import type { GossipView } from '../../ui/gossip-ring';
 import type { Screen } from '../../ui/mode';
 import { storyCaption } from '../../ui/story-caption';
 import type { FollowedWrite } from './follower';
@@ -13,16 +15,25 @@ export class StoryScreen {
   /** `focus` moves the focus to an element after the next rendering. */
   constructor(
     private readonly ring: LiveRing,
+    private readonly gossip: GossipView,
     private readonly focus: (selector: string) => void,
   ) {
     addEventListener('popstate', this.#onBack);
   }
 
   stop(): void {
+    this.gossip.close(true);
     removeEventListener('popstate', this.#onBack);
   }
 
   open = (): void => this.ring.ui.guard(this.#open());
+
+  followGossip(topic?: Topic): void {
+    this.ring.ui.dismissNotice();
+    this.ring.follower.close();
+    this.gossip.open(topic);
+    this.#enter('.spread-toggle');
+  }
 
   close = (): void => {
     if (this.#hasEntry) history.back();
@@ -57,8 +68,11 @@ export class StoryScreen {
     if (follower.isSearching) return;
     ui.dismissNotice();
     await follower.follow();
-    if (!follower.story) return;
-    this.focus('.story-next');
+    if (follower.story) this.#enter('.story-next');
+  }
+
+  #enter(firstControl: string): void {
+    this.focus(firstControl);
     if (!this.#hasEntry) history.pushState(history.state, '');
     this.#hasEntry = true;
   }
@@ -67,8 +81,9 @@ export class StoryScreen {
 
   #onBack = (): void => {
     this.#hasEntry = false;
-    const { story } = this.ring.follower;
+    const wasOpen = this.ring.follower.story ?? this.gossip.topic;
     this.ring.follower.close();
-    if (story) this.focus('.shop-caption');
+    this.gossip.close();
+    if (wasOpen) this.focus('.shop-caption, .follow-gossip');
   };
 }

@@ -65,7 +65,6 @@ export class WindowNodes {
     this.#reports = new Reports(link, {
       dialsVia: false,
       wants: (id) => local.names.some((name) => local.supervisor(name)?.started?.id === id),
-      showsGossip: () => false,
       onReport: (node, report) => this.transports.onReport(node, report),
       onSteps: () => undefined,
       onChange: () => undefined,

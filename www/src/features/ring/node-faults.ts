@@ -5,10 +5,11 @@ import type { App } from '../../state/app';
 import { hasControls, isLearn } from '../../state/layout';
 import { hasLeft, isOneSide, isolatedNodes } from '../../state/members';
 import { stateWord } from '../../ui/names';
+import { gossipOffer } from '../../ui/offers';
 import { nodeActions } from '../../ui/ring/node-actions';
 import type { NodeAction } from '../../ui/view';
 
-type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'guide'>;
 
 const SLOWER = 20;
 /** A machine of the shop would saturate at that factor, and be avoided like a dead one. */
@@ -58,6 +59,7 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
     reconnect: isOneSide(ring, [index]) && command({ reconnect: { nodes: [node] } }),
     slowDown: isUp && !isSlow && command({ slow: { node, factor } }, `${factor} times`),
     speedUp: isSlow && command({ slow: { node, factor: 1 } }),
+    followGossip: !isLearn(app) && !hasLeft(ring, node) && gossipOffer(app, { about: node })[0],
     inspect: !isLearn(app) && !isInspected && { act: inspect },
   });
 }

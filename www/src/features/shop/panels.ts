@@ -56,9 +56,12 @@ export class ShopPanels {
       : otherShop?.();
   }
 
+  /** A phone's first tab has this in place of the health panel. */
   status(): TemplateResult | null {
     const situation = this.ring.situation();
-    return situation && statusCard(situation, 'brief');
+    const { gossip } = this.ring.can.pictures?.() ?? {};
+    const button = gossip && html`<button class="btn" @click=${gossip}>Follow gossip</button>`;
+    return situation && statusCard(situation, 'brief one-line', button);
   }
 
   causes(tools: Tools): TemplateResult | null {
@@ -79,10 +82,15 @@ export class ShopPanels {
     const situation = this.ring.situation();
     const prompt = this.prompt(situation);
     if (!prompt) return null;
-    const { text, offer, waiting = 'Recovering…' } = prompt;
+    const { text, offer, skip, waiting = 'Recovering…' } = prompt;
     // The second click of a double click would undo the first.
     const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
+    const decline = ({ currentTarget }: Event) => {
+      ((currentTarget as Element).nextElementSibling as HTMLElement).focus();
+      skip?.();
+    };
     const controls = html`${aside ?? prompt.aside ?? (situation && this.#taskMenu(situation))}
+      ${skip ? html`<button class="quiet shop-skip" @click=${decline}>Skip</button>` : nothing}
       <button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
         @click=${press}>${offer?.label ?? waiting}</button>`;
     return html`<section class="shop-caption" aria-label="Things to try" tabindex="-1">

@@ -4,10 +4,11 @@ import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
 import type { Offer } from '../../ui/health-panel';
 import { actionsOfIncident, headline, isOverloaded, type Situation } from '../../ui/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { FirstKill } from './first-kill';
 import { realTasksFor } from './real-tasks';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
-import { leadsToTable, SERVE_RUSH, type Task, tasksFor } from './tasks';
+import { KILL, leadsToTable, SERVE_RUSH, type Task, tasksFor } from './tasks';
 import { loadTicks, saveTicks } from './ticks';
 import { sentenceOf } from './words';
 
@@ -18,12 +19,14 @@ export class ThingsToTry {
   #choice: { task: Task; after: number | undefined } | undefined;
   /** The start of the incident whose table the user has seen. */
   #compared: number | undefined;
+  readonly #firstKill: FirstKill;
 
   constructor(
     private readonly ring: ShopRing,
     private readonly page: ShopPage,
   ) {
     this.results = page.keepsResults ? loadTicks(this.#isReal) : new Map();
+    this.#firstKill = new FirstKill(ring, page, this.results.has(KILL.title));
   }
 
   get #isReal(): boolean {
@@ -37,6 +40,7 @@ export class ThingsToTry {
 
   observe(situation: ShopSituation): void {
     if (this.ring.can.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
+    this.#firstKill.observe(situation);
     for (const task of this.tasks(situation)) {
       const result = task.isBegun(situation) && task.result(situation);
       if (!result || result === this.results.get(task.title)) continue;
@@ -93,6 +97,8 @@ export class ThingsToTry {
     }
     const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
     const text = sentenceOf(situation);
+    const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);
+    if (picture) return { text, ...picture };
     if (offer || word === 'Recovering' || !this.#isReal) return { text, offer };
     const remedy = task.isBegun(situation) && task.result(situation) && task.remedy;
     return { text: remedy ? `${text} ${remedy}` : text, waiting: 'Waiting…' };

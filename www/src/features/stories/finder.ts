@@ -21,7 +21,6 @@ import {
   isVersionOf,
   stateStory,
 } from './key-stories';
-import { latestTopic, newsStory } from './news-story';
 import { type Draft, plainestOf } from './plainest';
 import { MERGING_MS, periodOf, recoveryStory } from './recovery-story';
 import type { Replayer } from './replayer';
@@ -142,15 +141,6 @@ export class Finder {
       Math.min(period[1] + MERGING_MS, this.moment.now),
     );
     return recoveryStory(this.moment, trace, period);
-  }
-
-  /** Follows the latest news. If it is still spreading, the story leads into the future. */
-  async news(preferred?: number): Promise<Story | null> {
-    const topic = latestTopic(this.moment, preferred);
-    if (!topic) return null;
-    const { from_ms, to_ms } = topic;
-    const { news } = await this.replayer.run<RecoveryTrace>(['traceRecovery', from_ms], to_ms);
-    return newsStory(this.moment, topic, news);
   }
 
   /** Returns one of the next writes that a fault will affect if nobody acts, and a hint that it leaves. */

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { isShop } from '../../state/shop/scenario';
+import type { GossipView } from '../../ui/gossip-ring';
 import type { Offer } from '../../ui/health-panel';
 import { situationOf } from '../../ui/health-situation';
 import type { Overlay } from '../../ui/mode';
@@ -38,17 +39,21 @@ function caption({ ui }: Deps, stories: Storyteller): TemplateResult | typeof no
   return storyCaption(ui, { text: step.text, at, length: story.steps.length, move, close });
 }
 
-export const storyMode = (app: Deps, stories: Storyteller): Overlay => ({
+export const storyMode = (app: Deps, stories: Storyteller, gossip: GossipView): Overlay => ({
   get isActive() {
     return stories.isOpen;
   },
 
-  clicker: () => ({ next: () => stories.move(1), back: () => stories.move(-1) }),
+  clicker: () =>
+    gossip.topic ? gossip.clicker() : { next: () => stories.move(1), back: () => stories.move(-1) },
+
+  shortcut: (press) => (gossip.topic ? gossip.shortcut(press) : null),
 
   screen: (widgets) => ({
     look: 'in-story',
     header: () => widgets.plainHeader(),
     footer: () => caption(app, stories),
     details: () => side(app, stories),
+    ...(gossip.topic && gossip.screen()),
   }),
 });

@@ -15,7 +15,6 @@ test(
     for (const open of [
       () => stories.showExample('stale_or_missing', 9).then(() => stories.anotherOffer().act()),
       () => stories.followWrite(),
-      () => stories.followNews(),
       () => run({ reconnect: {} }, 9000).then(() => stories.replayRecovery()),
     ]) {
       await open();

@@ -1,6 +1,7 @@
 /** Which story the user has asked for. With a moment of a run, it determines the story. */
 
 import type { About } from '../../engine/types';
+import type { Topic } from '../../state/gossip';
 import type { ExampleKind } from '../../state/stories';
 import type { Hint } from './key-stories';
 
@@ -18,12 +19,14 @@ export type Query =
   | { is: 'write' }
   | { is: 'handoff'; hint: Hint }
   | { is: 'recovery' }
-  | { is: 'news' }
   | { is: 'why'; about: About };
+
+/** Release 0.8 has written `news`, for the latest join, removal or fault. */
+type GossipQuery = ({ is: 'gossip' } & Topic) | { is: 'news' };
 
 /** What a link or a stored place holds of a story. Its steps are found again from the run. */
 export interface Bookmark {
-  query: Query;
+  query: Query | GossipQuery;
   at_ms: number;
   step: number;
 }
@@ -33,7 +36,7 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 const isHint = (hint?: Hint): boolean =>
   typeof hint?.key === 'string' && isCount(hint.holder) && isCount(hint.target);
 
-function isQuery(query: Query | undefined): boolean {
+function isQuery(query: Bookmark['query'] | undefined): boolean {
   switch (query?.is) {
     case 'example': {
       const numbers = [query.count, query.ordinal, query.newest];
@@ -47,6 +50,16 @@ function isQuery(query: Query | undefined): boolean {
       const { key, hint, op } = Object(query.about);
       if (key !== undefined) return typeof key === 'string';
       return hint === undefined ? typeof op === 'string' : isHint(hint);
+    }
+    case 'gossip': {
+      const { about = '', replay = { kind: 'fault', from_ms: 0 } } = query;
+      const hasKind = ['join', 'leave', 'fault'].includes(replay?.kind);
+      return (
+        typeof about === 'string' &&
+        hasKind &&
+        typeof replay.from_ms === 'number' &&
+        replay.from_ms >= 0
+      );
     }
     default:
       return ['write', 'recovery', 'news'].includes(query?.is ?? '');

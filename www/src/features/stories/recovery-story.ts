@@ -11,12 +11,28 @@ import { count, shortened } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
 import type { CauseKind } from './actions';
 import { distinct } from './facts';
-import { evidenceText, some } from './news-story';
 import { type Moment, type Step, type Story, step } from './story';
 import { agree, groupsOf, list, namesOf, sentences } from './words';
 
 /** Siblings outlast a recovery, so merges are counted for this long after it. */
 export const MERGING_MS = 10_000;
+
+const OWN_EVIDENCE: Record<Exclude<Learning['by'], 'gossip'>, string> = {
+  timeout: 'sees its own requests time out',
+  old_heartbeat: 'finds the gossiped heartbeat too old',
+  probe: 'gets an answer to its own probe',
+  traffic: 'finds out from a request or transfer',
+  command: 'records the change',
+};
+
+/** A long list of nodes says less than the arrows on the ring. */
+const some = (moment: Moment, nodes: readonly number[]): string =>
+  distinct(nodes).length > 6 ? `${distinct(nodes).length} nodes` : namesOf(moment, nodes);
+
+const evidenceText = (moment: Moment, { node, by, from = -1 }: Learning): string =>
+  by === 'gossip'
+    ? `By gossip, ${namesOf(moment, [from])} tells ${namesOf(moment, [node])}.`
+    : `${namesOf(moment, [node])} ${OWN_EVIDENCE[by]}.`;
 
 const NEWS: Partial<Record<NewsKind, string>> = {
   recovery: 'is up',
@@ -59,7 +75,7 @@ function noticing(moment: Moment, news: readonly Learning[]): Step | undefined {
   if (!first) return undefined;
   const { at_ms, kind, about, node, from = node } = first;
   const nodes = distinct(same.map((it) => it.node));
-  const text = `Noticing: ${count(nodes.length, 'node')} will learn that node ${namesOf(moment, [about])} ${NEWS[kind]}. ${evidenceText(moment, [first])}`;
+  const text = `Noticing: ${count(nodes.length, 'node')} will learn that node ${namesOf(moment, [about])} ${NEWS[kind]}. ${evidenceText(moment, first)}`;
   return first.by === 'probe'
     ? example(at_ms, text, [about, node], 'to-client')
     : example(at_ms, text, [from, node], 'told-by', about);

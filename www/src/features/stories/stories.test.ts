@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { EAST_CUT_OFF, HALVES, kill, restart, STOP } from '../../state/shop.test-support';
+import { latestTopic } from './latest-topic';
 import { Oracle } from './oracle.test-support';
 import { causeOf, shopAfter, textOf } from './test-support';
 
@@ -332,7 +333,10 @@ test.each([
   'the bar that counts who suspects E opens the story of E, whatever came later (%#)',
   async (later) => {
     const { finder } = await shopAfter({}, 1000, kill('E'), 5000, ...later, 5000);
-    expect((await (await finder()).news()).title).toBe('How nodes found out about E');
+    expect(latestTopic((await finder()).moment)).toEqual({
+      about: 'E',
+      replay: { kind: 'fault', from_ms: 1000 },
+    });
   },
   SLOW,
 );

@@ -3,14 +3,23 @@
 import { nothing, type TemplateResult } from 'lit';
 import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { Topic } from '../../state/gossip';
 import { isLearn } from '../../state/layout';
 import { scriptUntil } from '../../state/runs';
-import type { ExampleKind, Explanation, Stories } from '../../state/stories';
+import { isShop } from '../../state/shop/scenario';
+import {
+  type ExampleKind,
+  type Explanation,
+  gossipBookmark,
+  type Stories,
+} from '../../state/stories';
+import type { GossipView } from '../../ui/gossip-ring';
 import type { Offer } from '../../ui/health-panel';
 import { reveal } from '../../ui/reveal';
 import { AHEAD_MS, Finder } from './finder';
 import { HistoryView } from './history';
 import type { Hint } from './key-stories';
+import { latestTopic } from './latest-topic';
 import { type Home, StoryPlayer } from './player';
 import { type Bookmark, isBookmark, type Query } from './query';
 import { Cancelled, Replayer } from './replayer';
@@ -38,6 +47,7 @@ interface Opening {
 export interface Page {
   /** Resolves to an element once the page has been rendered. */
   find(selector: string): Promise<HTMLElement | null>;
+  gossip?: GossipView;
 }
 
 const SOON = `in the next ${AHEAD_MS / 1000} seconds`;
@@ -46,7 +56,6 @@ const NOT_FOUND: Record<Query['is'], string> = {
   write: `The replay found no write to follow ${SOON}.`,
   handoff: `The replay found no handoff of this hint ${SOON}.`,
   recovery: 'The ring has not recovered yet.',
-  news: 'The replay found no news to follow.',
   why: 'The replay found no explanation.',
 };
 /** The strips of a story reach back at most this far, so that they need no long replay. */
@@ -58,6 +67,8 @@ export class Storyteller implements Stories {
   readonly #history: HistoryView;
   #moment: Moment | undefined;
   #hasHistory = false;
+  /** What the picture of gossip has interrupted. */
+  #beforeGossip = { isPlaying: false, view: '' };
   /** Set while a story is being searched for. */
   #search: { home: Home } | null = null;
 
@@ -80,7 +91,11 @@ export class Storyteller implements Stories {
   }
 
   get isOpen(): boolean {
-    return this.player.story !== null;
+    return this.player.story !== null || this.isFollowingGossip;
+  }
+
+  get isFollowingGossip(): boolean {
+    return Boolean(this.page.gossip?.topic);
   }
 
   get isSearching(): boolean {
@@ -108,7 +123,20 @@ export class Storyteller implements Stories {
   }
 
   followNews(): Promise<void> {
-    return this.#show({ is: 'news' });
+    return this.followGossip(latestTopic(momentOf(this.app), this.app.run.snap?.news?.about));
+  }
+
+  async followGossip(topic?: Topic): Promise<void> {
+    const { run, ui, playback } = this.app;
+    if (!this.isFollowingGossip) {
+      await this.leave();
+      this.#beforeGossip = { isPlaying: playback.player.playing || isShop(run), view: ui.view };
+      await playback.hold();
+      ui.showView('');
+    }
+    this.page.gossip?.open(topic);
+    ui.emit('story');
+    (await this.page.find('.spread-toggle'))?.focus({ preventScroll: true });
   }
 
   replayRecovery(): Promise<void> {
@@ -146,8 +174,6 @@ export class Storyteller implements Stories {
         return answer(await finder.nextHandoff(query.hint));
       case 'recovery':
         return answer(await finder.recovery());
-      case 'news':
-        return answer(await finder.news(this.app.run.snap?.news?.about));
       case 'why':
         return answer(await this.#storyAbout(query.about, finder));
     }
@@ -179,7 +205,8 @@ export class Storyteller implements Stories {
 
   bookmark(): Bookmark | (Story & { first: number }) | undefined {
     const [{ story }, step, at_ms = 0] = [this, this.player.at, this.#moment?.now];
-    if (!story) return undefined;
+    const topic = this.page.gossip?.topic;
+    if (!story) return topic ? gossipBookmark(topic) : undefined;
     return story.query ? { query: story.query, at_ms, step } : { ...story, first: step };
   }
 
@@ -193,18 +220,32 @@ export class Storyteller implements Stories {
     if (!isBookmark(bookmark) || bookmark.at_ms > run.frame.until) {
       return ui.say('The story in this link is damaged, so only its run is shown.');
     }
+    const { query, at_ms, step } = bookmark;
+    if (query.is === 'gossip') {
+      const { about, replay } = query;
+      return this.followGossip(
+        replay && replay.from_ms <= run.frame.now ? { about, replay } : { about },
+      );
+    }
     ui.unselect();
     await playback.hold();
-    await playback.seek(bookmark.at_ms);
-    await this.#show(bookmark.query, { step: bookmark.step });
+    await playback.seek(at_ms);
+    await (query.is === 'news' ? this.followNews() : this.#show(query, { step }));
   }
 
   move(by: -1 | 1): void {
-    this.app.ui.guard(this.player.move(by));
+    if (this.isFollowingGossip) this.page.gossip?.move(by);
+    else this.app.ui.guard(this.player.move(by));
   }
 
   leave(): Promise<void> {
+    const { ui, playback } = this.app;
     this.#cancel();
+    if (this.isFollowingGossip) {
+      this.page.gossip?.close();
+      ui.showView(ui.view || this.#beforeGossip.view);
+      if (this.#beforeGossip.isPlaying) playback.play();
+    }
     return this.player.leave();
   }
 

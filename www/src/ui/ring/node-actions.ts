@@ -11,6 +11,7 @@ const LABELS = {
   reconnect: (node: string) => `Reconnect ${node}`,
   slowDown: () => 'Slow down',
   speedUp: () => 'Normal speed',
+  followGossip: () => 'Follow its gossip',
   remove: () => 'Remove from the ring…',
   inspect: () => 'Details',
 };
@@ -21,6 +22,6 @@ export type Abilities = { [K in keyof typeof LABELS]?: Omit<NodeAction, 'label'>
 export function nodeActions(node: string, abilities: Abilities): NodeAction[] {
   return Object.entries(LABELS).flatMap(([name, label]) => {
     const ability = abilities[name as keyof Abilities];
-    return ability ? { ...ability, label: label(node) } : [];
+    return ability ? { ...ability, ability: name, label: label(node) } : [];
   });
 }

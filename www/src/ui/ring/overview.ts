@@ -1,4 +1,4 @@
-/** Draws the whole ring's recovery: hints at their holders, gossip, and the count of whole keys. */
+/** Draws the whole ring's recovery: hints at their holders, suspicions, and the count of whole keys. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { HealthReport, HintGroup } from '../../engine/types';
@@ -15,8 +15,6 @@ import { type Geometry, nodeAt, nodeTurn, type Point, polar, pt } from './geomet
 import { drawInformed } from './gossip';
 import { drawRequests } from './requests';
 
-/** News stays on the ring this long after the last node has learned it. */
-const NEWS_MS = 4000;
 /** With more handoffs at once, their arrows would hide the ring. */
 const ARROWS_MAX = 16;
 
@@ -33,14 +31,7 @@ export function drawOverview(
   isStill = false,
 ): SVGTemplateResult {
   const { keys, status } = report.health;
-  const { news, now = 0 } = run.snap ?? {};
-  const isFresh =
-    !isStill &&
-    news &&
-    // During a partition, solid outlines mean that a node is cut off.
-    (news.kind === 'failure' || !report.health.outstanding.is_partitioned) &&
-    (news.kind === 'failure' || news.uninformed.length || now < news.updated_ms + NEWS_MS);
-  const isGossiping = isFresh && (news.kind === 'join' || news.kind === 'leave');
+  const news = run.snap?.news;
   const isFlowing = !isStill && status === 'recovering' && run.settings.hinted_handoff;
   const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
   const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
@@ -55,8 +46,8 @@ export function drawOverview(
           `of ${figure(asked)}${g.orbit < NARROW_PX ? '' : ' requests'} a second`,
         ]
       : [replicated, words];
-  return svg`<g class="overview">${isFresh ? drawInformed(g, news, false) : nothing}
-    ${isStill || isGossiping ? nothing : drawRequests(g, run)}
+  return svg`<g class="overview">${!isStill && news?.kind === 'failure' ? drawInformed(g, news, false) : nothing}
+    ${isStill ? nothing : drawRequests(g, run)}
     ${handoffs.map(({ holder, target }) => drawEdge(g, holder, target, 'hinted flowing'))}
     ${g.dots ? nothing : drawHints(g, report.hints)}
     ${drawCount(count, subject, textSize(g))}</g>`;

@@ -1,0 +1,165 @@
+// The picture of gossip on real nodes, against the packets that the network has delivered.
+
+import { beforeAll, expect, test } from 'vitest';
+import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
+import { Player } from '../../www/src/features/gossip/player';
+import { olderNodes, sentenceOf } from '../../www/src/features/gossip/words';
+import { loadModule } from '../stack/world.mjs';
+import { settingsOf, withVisit } from './visit.mjs';
+
+const HEADER_BYTES = 38;
+/** By the first byte of a frame's body. Refusals and the hosts' removals carry views too. */
+const KINDS = {
+  11: 'digest',
+  12: 'news',
+  13: 'rest',
+  15: 'probed',
+  16: 'view',
+  18: 'view',
+  126: 'view',
+};
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 30 : 3).keys()];
+const ringOf = (seed) => ({
+  seed,
+  hosts: ['worker', 'durable-object', 'worker'][seed % 3],
+  settings: settingsOf(seed),
+});
+
+beforeAll(loadModule);
+
+/** Decodes a packet by `docs/wire.md`, as far as its heartbeats. */
+function* framesIn(packet) {
+  let bytes = Buffer.from(packet);
+  while (bytes.toString('latin1', 0, 4) === 'DYNF') {
+    const [from, to, length] = [22, 26, 30].map((at) => bytes.readUInt32BE(at));
+    const body = bytes.subarray(HEADER_BYTES, HEADER_BYTES + length);
+    let at = 0;
+    const varint = () => (body[at] < 128 ? body[at++] : body[at++] - 128 + 128 * varint());
+    const kind = KINDS[varint()];
+    if (kind === 'probed') Array.from({ length: 2 }, varint);
+    const count = kind === 'probed' ? 1 : kind && kind !== 'view' ? varint() : 0;
+    const beats = Array.from({ length: count }, () => [varint(), varint(), varint()]);
+    if (kind) yield { from, to, kind, beats, body };
+    bytes = bytes.subarray(HEADER_BYTES + length);
+  }
+}
+
+/** Opens the picture. `until` checks every frame up to one whose sentence matches. */
+async function watch(one) {
+  const { ring, world } = one;
+  const delivered = [];
+  world.network.onDelivery = (receiver, data) => {
+    const [id, at_ms] = [world.machine(receiver.name)?.id, performance.now()];
+    for (const it of framesIn(data)) if (it.to === id) delivered.push({ ...it, at_ms });
+  };
+  const isCarried = ({ kind, subject }, { from, node, at_ms, number, means, caller }) =>
+    delivered.some((it) => {
+      if (it.from !== from || it.to !== node || !(Math.abs(it.at_ms - at_ms) < 100)) return false;
+      if (kind === 'join' || kind === 'leave')
+        return it.kind === 'view' && it.body.includes(`\x01${subject.name}`);
+      const isNamed =
+        (means === 'probe') === (it.kind === 'probed') &&
+        (caller ?? from) === (it.kind === 'news' && caller ? node : from);
+      return isNamed && it.beats.some((beat) => beat[0] === subject.id && beat[2] === number);
+    });
+  const errors = [];
+  const player = new Player(ring.gossip, {
+    isVisible: () => true,
+    changed() {},
+    failed: (it) => errors.push(it),
+  });
+  await world.scheduler.pass(6_000);
+  await one.run('follow gossip', () => player.follow());
+  let shown;
+  const until = async (pattern, ms = 60_000) => {
+    const isShown = () => {
+      if (player.frame === shown) return false;
+      shown = player.frame;
+      one.log.push(sentenceOf(shown));
+      const invented = shown.hearings.filter(
+        (it) => it.from !== undefined && !isCarried(shown, it),
+      );
+      expect(JSON.stringify([...errors.map(String), ...flawsOf(shown), ...invented])).toBe('[]');
+      return pattern.test(sentenceOf(shown));
+    };
+    expect(await world.scheduler.until(isShown, ms, 100), `${pattern}`).toBe(true);
+    return shown;
+  };
+  return { player, until };
+}
+
+test.each(SEEDS)(
+  'every arrow is a delivered packet, through faults, a join and a removal (%i)',
+  (seed) =>
+    withVisit(ringOf(seed), async (one) => {
+      const [{ commands, world }, { player, until }] = [one, await watch(one)];
+      const first = await until(/^All 5 heard it/);
+      expect(first.hearings.map(({ means }) => means)).toEqual([
+        'command',
+        ...Array(5).fill('gossip'),
+      ]);
+      // The next replay is of a recent heartbeat.
+      const { at_ms } = await until(/raises/);
+      expect(performance.now() - at_ms).toBeLessThan(1_000);
+
+      await one.run('kill', () => commands.fault('E', 'kill'));
+      await until(/^E is down/, 2_000);
+      const dead = await until(/Each decides/, 20_000);
+      expect(dead.audience.filter(({ suspicion }) => suspicion)).toHaveLength(5);
+      await one.run('restart', () => commands.restart('E'));
+      await until(/^E is back.* 5 nodes heard.* by a greeting.*No node suspects E/, 8_000);
+
+      await one.run('cut', () => commands.partition([...'AB'], [...'CDEF']));
+      await until(/^3 of 5 heard it.*cannot cross/);
+      await one.run('heal', () => commands.heal());
+      await until(/has ended.*No node suspects E/, 8_000);
+
+      world.network.loss = { percent: 10 };
+      for (let frames = 0; frames < 25; frames++) await until(/./);
+      world.network.loss = null;
+      await until(/^All 5 heard it/);
+
+      await one.run('join', () => commands.addNode());
+      await until(/^All 6 heard it.*1 by recording it/);
+      await one.run('remove', () => commands.remove('B'));
+      await until(/records that B is removed/);
+      await until(/^All 6 heard it/);
+      await one.run('play', () => player.toggle());
+      await until(/^E raises/);
+    }),
+  120_000,
+);
+
+test('a failure can be replayed although nobody was watching', () =>
+  withVisit(ringOf(0), async (one) => {
+    await one.run('kill', () => one.commands.fault('C', 'kill'));
+    await one.world.scheduler.pass(30_000);
+    const { player, until } = await watch(one);
+    await one.run('replay', () => player.follow(one.ring.gossip.latestFault()));
+    expect((await until(/^C is down/)).audience.filter(({ suspicion }) => suspicion)).toEqual([]);
+    expect(
+      (await until(/Each decides/)).audience.filter(({ suspicion }) => suspicion),
+    ).toHaveLength(5);
+  }));
+
+test(
+  'a node of an older release is named, and is not counted',
+  () =>
+    withVisit(ringOf(0), async (one) => {
+      const [{ reports }, { id }] = [one.ring, one.ring.member('B')];
+      const call = reports.call.bind(reports);
+      reports.call = (node, type, args, ms) =>
+        call(node, type, node === id ? { ...args, gossip: undefined } : args, ms);
+      const { until } = await watch(one);
+      const frames = [];
+      while (frames.length < 12) frames.push(await until(/^All 4 heard it/));
+      expect(olderNodes(frames[0])).toMatch(/^B runs an older release/);
+      // Only B knows whether its call was gossip or a greeting.
+      const fromOlder = frames.flatMap(({ hearings }) =>
+        hearings.filter(({ from }) => from === id),
+      );
+      const kinds = fromOlder.map(({ means, caller, node }) => `${means} ${caller === node}`);
+      expect(new Set(kinds)).toEqual(new Set(['gossip true', 'message false']));
+    }),
+  120_000,
+);

@@ -1,0 +1,147 @@
+/** Draws a frame: the nodes, the number that each one has, and who told whom. */
+
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Cut } from '../../engine/types';
+import { drawEdge } from '../../ui/ring/activity';
+import {
+  type Box,
+  type Geometry,
+  measure,
+  nodeAt,
+  nodeTurn,
+  polar,
+  pt,
+} from '../../ui/ring/geometry';
+import { drawDot, drawNode } from '../../ui/ring/nodes';
+import { type Frame, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
+import { labelOf } from './words';
+
+export interface Layout {
+  g: Geometry;
+  /** The index under which the page knows each node, by its id. */
+  indices: ReadonlyMap<number, number>;
+  /** The size of the cards' text. Zero if there is no room for cards. */
+  textPx: number;
+}
+
+/** In multiples of the text's size. */
+const CARD = { width: 4.7, height: 2.6 };
+/** Between a disc and its card lie the outlines for news and for a partition. */
+const GAP_PX = 11;
+/** A smaller disc has no room for a letter. */
+const DISC_MIN_PX = 9;
+const HEART = 'M0 .42C-.75 -.1 -.42 -.66 0 -.24C.42 -.66 .75 -.1 0 .42Z';
+
+/** Gossip ignores tokens, so the nodes stand evenly apart, in the ring's order. */
+export function layOut(box: Box, frame: Frame, indexOf: (name: string) => number): Layout {
+  const [{ width, height, textScale = 1 }, { length }] = [box, frame.nodes];
+  const side = Math.min(width, height);
+  const spacing = (radius: number) => 2 * radius * Math.sin(Math.PI / Math.max(6, length));
+  const largest = Math.max(14, side / 23);
+  const orbitWith = (px: number) =>
+    Math.min(width / 2 - CARD.width * px, height / 2 - CARD.height * px) - largest - GAP_PX - 3;
+  const fits = (px: number) =>
+    spacing(orbitWith(px) + largest + GAP_PX + 1.6 * px) > Math.hypot(CARD.width, CARD.height) * px;
+  const sizes = side < 440 ? [12 * textScale, 11] : [Math.max(16 * textScale, side / 34), 16];
+  const textPx = isAboutMembers(frame) ? 0 : (sizes.find(fits) ?? 0);
+  const discAt = (orbit: number) => Math.max(1.5, Math.min(largest, spacing(orbit) * 0.34));
+  const orbit = Math.max(30, textPx ? orbitWith(textPx) : side / 2 - discAt(side / 2) - GAP_PX - 3);
+  const [disc, indices] = [discAt(orbit), new Map<number, number>()];
+  const [turns, tints]: [number[], number[]] = [[], []];
+  let spare = Math.max(length, ...frame.nodes.map(({ name }) => indexOf(name)));
+  for (const [place, { id, name, tint }] of frame.nodes.entries()) {
+    const index = indexOf(name) < 0 ? ++spare : indexOf(name);
+    indices.set(id, index);
+    [turns[index], tints[index]] = [place / length, tint];
+  }
+  const placed = {
+    orbit,
+    disc,
+    turns,
+    tints,
+    rows: 1,
+    dots: disc < DISC_MIN_PX,
+    k: Math.max(0.9, disc / 18),
+  };
+  return { g: { ...measure(box, length, 1), ...placed }, indices, textPx };
+}
+
+function drawCard({ g, textPx: px }: Layout, frame: Frame, node: NodeFrame, index: number) {
+  const { number, age_ms, hasHeard, suspicion } = node;
+  const [width, height, way] = [CARD.width * px, CARD.height * px, polar(nodeTurn(g, index), 1)];
+  const reach = (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
+  const at = polar(nodeTurn(g, index), g.orbit + g.disc + GAP_PX + reach);
+  const { judges_age, is_adaptive, suspect_after_ms = 1 } = frame.rules ?? {};
+  const hasBar = judges_age && !is_adaptive && node.id !== frame.subject.id && number !== undefined;
+  const bar = (look: string, share: number) =>
+    svg`<rect class=${look} x=${-1.85 * px} y=${0.55 * px} height=${0.35 * px} rx="2" width=${3.7 * px * share} />`;
+  const below = suspicion
+    ? svg`<text class="reason" y=${px}>${suspicion.isTimeout ? 'timeout' : 'old'}</text>`
+    : hasBar && [bar('track', 1), bar('age', Math.min(1, age_ms / suspect_after_ms))];
+  const [text, y] = [`${number ?? '?'}`, below ? -0.5 * px : 0];
+  const hasHeart = text.length <= 4;
+  return svg`<g class="beat-card ${suspicion ? 'suspects' : hasHeard ? 'heard' : ''}" aria-hidden="true"
+      transform="translate(${pt(at)})" .style=${`font-size:${px}px`}>
+    <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${px / 2.5} />
+    <path d=${hasHeart ? HEART : ''} transform="translate(${-(0.35 * text.length + 0.1) * px} ${y}) scale(${px})" />
+    <text x=${hasHeart ? 0.55 * px : 0} y=${y + 0.38 * px}>${text}</text>${below || nothing}</g>`;
+}
+
+function drawArrows({ g, indices }: Layout, frame: Frame) {
+  const { hearings, phase, from_ms, audience } = frame;
+  // Once the last number has spread, its arrows would suggest that suspicion is passed on.
+  const hasSpread =
+    audience.every(({ hasHeard }) => hasHeard) && !hearings.some(({ isFresh }) => isFresh);
+  if (isAboutSilence(frame) && hasSpread) return nothing;
+  return repeat(
+    hearings,
+    ({ node }) => `${from_ms} ${node}`,
+    ({ node, from = -1, means, isFresh }) => {
+      const [teller, hearer] = [indices.get(from), indices.get(node)];
+      const look = `told ${means} ${isFresh ? 'fresh' : phase === 'settled' ? '' : 'faded'}`;
+      return teller === undefined || hearer === undefined
+        ? nothing
+        : drawEdge(g, teller, hearer, look);
+    },
+  );
+}
+
+/** Returns the smaller side of each partition. */
+export const fenced = (cuts: readonly Cut[]): number[] =>
+  cuts.flatMap(({ from, to }) => (from.length <= to.length ? from : to));
+
+/** `tabStop` is the name of the node that the Tab key reaches. */
+export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTemplateResult {
+  const [{ g, indices, textPx }, cutOff] = [layout, new Set(fenced(frame.faults.cuts))];
+  const margin = Math.min(4.5, g.disc / 5);
+  const drawOne = (node: NodeFrame) => {
+    const { id, name, absence, hasHeard, isOlder } = node;
+    const [index = 0, isSubject] = [indices.get(id), id === frame.subject.id];
+    const { x, y } = nodeAt(g, index);
+    const outline = (look: string, gap: number) =>
+      svg`<circle class=${look} cx=${x} cy=${y} r=${g.disc + gap} />`;
+    const state = node.suspicion && !isAboutMembers(frame) ? 'suspects' : hasHeard && 'heard';
+    const disc = (g.dots ? drawDot : drawNode)(g, {
+      ...{
+        index,
+        name,
+        look: absence ?? 'up',
+        label: labelOf(frame, node),
+        stop: name === tabStop,
+      },
+      ...{ hit: g.disc * 1.45, isBystander: !textPx && !state && !isSubject && !absence },
+      ...{ diskLost: false, selected: false, place: 0, stand: false, queue: 0 },
+    });
+    return [
+      state || (isSubject && !absence)
+        ? outline(`outline ${isSubject ? 'subject' : state}`, margin)
+        : nothing,
+      cutOff.has(id) ? outline('outline fence', 2.2 * margin) : nothing,
+      disc,
+      textPx && !absence && !isOlder ? drawCard(layout, frame, node, index) : nothing,
+    ];
+  };
+  return svg`<circle class="orbit" r=${g.orbit} />${drawArrows(layout, frame)}
+    ${repeat(frame.nodes, ({ id }) => id, drawOne)}`;
+}

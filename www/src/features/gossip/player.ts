@@ -1,0 +1,159 @@
+/** Shows the frames of a topic one after another, and lets the user pause and step. */
+
+import type { GossipNode, Topic } from '../../state/gossip';
+import { isSame } from '../../state/same';
+import type { GossipRing } from '../../ui/gossip-ring';
+import { type Frame, isAboutSilence } from './frame';
+import { SECOND_MS, Sequence } from './sequence';
+
+export interface PlayerHost {
+  isVisible(): boolean;
+  changed(): void;
+  failed(error: unknown): void;
+}
+
+const TICK_MS = 100;
+/** How far the user can step back. */
+const FRAMES_MAX = 60;
+/** A join or removal that is at most this old, and has not been shown, comes before a heartbeat. */
+const RECENT_CHANGE_MS = 60_000;
+/** The time to read each kind of frame. */
+const HOLD_MS: Record<Frame['phase'], number> = {
+  waiting: 0,
+  opening: 3_500,
+  spreading: 1_800,
+  settled: 4_500,
+  ended: Number.POSITIVE_INFINITY,
+};
+
+function holdMs(frame: Frame): number {
+  const isRunning = frame.phase === 'settled' ? isAboutSilence(frame) : frame.phase !== 'ended';
+  return frame.kind === 'fault' && isRunning ? SECOND_MS : HOLD_MS[frame.phase];
+}
+
+export class Player {
+  isPlaying = true;
+  #sequence: Sequence | null = null;
+  #frames: Frame[] = [];
+  #at = -1;
+  #shownAt = 0;
+  /** How many frames the user has asked for that have not been made yet. */
+  #wanted = 0;
+  #shownChange: Topic | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isTicking = false;
+
+  constructor(
+    private readonly ring: GossipRing,
+    private readonly host: PlayerHost,
+  ) {}
+
+  get topic(): Topic | null {
+    const { subject, replay } = this.#sequence ?? {};
+    return subject ? { about: subject.name, ...(replay && { replay }) } : null;
+  }
+
+  get frame(): Frame | undefined {
+    return this.#frames[this.#at];
+  }
+
+  get isAtFirst(): boolean {
+    return this.#at <= 0;
+  }
+
+  get isAtNewest(): boolean {
+    return this.#at === this.#frames.length - 1;
+  }
+
+  follow(topic: Topic = this.#unshownChange() ?? {}): void {
+    const nodes = this.ring.nodes();
+    const members = nodes.filter(({ hasLeft }) => !hasLeft);
+    const named = (topic.replay ? nodes : members).find(({ name }) => name === topic.about);
+    const subject: GossipNode | undefined =
+      named ?? members.find(({ name }) => name === 'E') ?? members[0];
+    if (!subject) throw new Error('No node has reported yet. Try again in a moment.');
+    this.#sequence = new Sequence(this.ring, subject, named && topic.replay);
+    this.#shownChange = this.ring.latestChange();
+    // The last picture stays until the first new one is ready.
+    this.#frames = this.frame ? [this.frame] : [];
+    [this.#at, this.#wanted, this.isPlaying] = [this.#frames.length - 1, 1, true];
+    this.#tickNow();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    [this.#sequence, this.#frames, this.#at] = [null, [], -1];
+  }
+
+  /** Plays the present, so that the effect of an action is seen. */
+  showPresent(): void {
+    if (this.#sequence?.replay) this.follow({ about: this.topic?.about });
+    this.isPlaying = true;
+  }
+
+  toggle(): void {
+    this.isPlaying = !this.isPlaying;
+    this.#shownAt = Number.NEGATIVE_INFINITY;
+    this.#tickNow();
+  }
+
+  move(by: -1 | 1): void {
+    this.isPlaying = false;
+    if (by > 0 && this.isAtNewest) this.#wanted = Math.min(FRAMES_MAX, this.#wanted + 1);
+    else if (by > 0 || !this.isAtFirst) [this.#at, this.#wanted] = [this.#at + by, 0];
+    this.#tickNow();
+  }
+
+  #unshownChange(): Topic | undefined {
+    const change = this.ring.latestChange();
+    const isRecent = change && change.replay.from_ms > this.ring.now() - RECENT_CHANGE_MS;
+    return isRecent && !isSame(change, this.#shownChange) ? change : undefined;
+  }
+
+  #tickNow(): void {
+    this.host.changed();
+    void this.#tick();
+  }
+
+  #tick = async (): Promise<void> => {
+    const sequence = this.#sequence;
+    if (this.#isTicking || !sequence) return;
+    clearTimeout(this.#timer);
+    this.#isTicking = true;
+    try {
+      if (this.host.isVisible()) await this.#advance(sequence);
+    } catch (error) {
+      if (sequence === this.#sequence) this.host.failed(error);
+    }
+    this.#isTicking = false;
+    if (this.#sequence) this.#timer = setTimeout(this.#tick, TICK_MS);
+  };
+
+  async #advance(sequence: Sequence): Promise<void> {
+    const change = this.#unshownChange();
+    if (change) return this.follow(change);
+    const isInterrupted = await sequence.isInterrupted();
+    const { frame, isPlaying } = this;
+    const isDue = isPlaying && (!frame || performance.now() >= this.#shownAt + holdMs(frame));
+    if (sequence !== this.#sequence || !(isDue || isInterrupted || this.#wanted > 0)) return;
+    if (!isInterrupted && !this.isAtNewest) return this.#show(this.#at + 1);
+    if (sequence.isOver) {
+      this.showPresent();
+      this.isPlaying = isPlaying;
+      return;
+    }
+    const next = await sequence.next(isPlaying);
+    if (!next || sequence !== this.#sequence) return;
+    // A dead node's picture only ages, which is not worth a step back.
+    const isRepeat = next.phase === this.#frames.at(-1)?.phase && next.phase !== 'spreading';
+    this.#frames = [...this.#frames.slice(1 - FRAMES_MAX, isRepeat ? -1 : undefined), next];
+    this.#wanted = Math.max(0, this.#wanted - 1);
+    if (sequence.isOver) this.isPlaying = false;
+    this.#show(this.#frames.length - 1);
+  }
+
+  #show(index: number): void {
+    [this.#at, this.#shownAt] = [index, performance.now()];
+    this.host.changed();
+  }
+}

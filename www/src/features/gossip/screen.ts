@@ -1,0 +1,171 @@
+/** The picture of gossip takes the whole page, as a story does: the ring, a count and a sentence. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import type { Topic } from '../../state/gossip';
+import type { Clicker, KeyPress } from '../../state/keys';
+import { isSame } from '../../state/same';
+import type { GossipControls, GossipRing, GossipView } from '../../ui/gossip-ring';
+import type { Offer } from '../../ui/health-panel';
+import type { Screen } from '../../ui/mode';
+import { groupOf } from '../../ui/node-groups';
+import { countCard } from './curve';
+import { fenced } from './drawing';
+import { type Frame, isAboutMembers } from './frame';
+import { Interference } from './interference';
+import { Player } from './player';
+import { GossipStage } from './stage';
+import { olderNodes, ruleOf, sentenceOf } from './words';
+
+export { default as styles } from './gossip.css?inline';
+
+const SUBJECTS = { join: 'join', leave: 'removal', fault: 'heartbeat' };
+
+const titleOf = ({ about, replay }: Topic): string =>
+  `${about}’s ${SUBJECTS[replay?.kind ?? 'fault']}`;
+
+/** The second click of a double click would undo the first. */
+const button = (offer: Offer | undefined, look = 'btn'): TemplateResult | typeof nothing =>
+  offer
+    ? html`<button class=${look} @click=${({ detail }: MouseEvent) => detail > 1 || offer.act()}>${offer.label}</button>`
+    : nothing;
+
+export class GossipScreen implements GossipView {
+  readonly player: Player;
+  readonly #stage: GossipStage;
+  #interference: Interference;
+
+  constructor(
+    private readonly app: Pick<App, 'run' | 'ui'>,
+    private readonly ring: GossipRing,
+    private readonly controls: GossipControls,
+  ) {
+    const { ui } = app;
+    this.player = new Player(ring, {
+      isVisible: () => !globalThis.document?.hidden && !ui.place.page,
+      changed: () => ui.changed(),
+      failed: (error) => {
+        controls.exit();
+        ui.say(error);
+      },
+    });
+    this.#interference = new Interference(controls, this.player);
+    this.#stage = new GossipStage(app, (node) => this.#interference.nodeActions(node));
+  }
+
+  get topic(): Topic | null {
+    return this.player.topic;
+  }
+
+  open(topic?: Topic): void {
+    this.player.follow(topic);
+  }
+
+  close(isRunGone = false): void {
+    if (!this.topic) return;
+    this.player.stop();
+    this.ring.release();
+    if (!isRunGone) this.#interference.end();
+    this.#interference = new Interference(this.controls, this.player);
+    this.app.ui.changed();
+  }
+
+  move(by: -1 | 1): void {
+    this.player.move(by);
+  }
+
+  /** Next steps through a spread. At its end, it kills the node, then restarts it, and then leaves. */
+  clicker(): Clicker {
+    const { frame, isAtNewest } = this.player;
+    const isEnd = isAtNewest && (frame?.phase === 'settled' || frame?.phase === 'ended');
+    const next = () => {
+      if (!isEnd) this.move(1);
+      else if (!this.#interference.hasRevived) this.#main(frame).act();
+      else if (!frame.subject.absence) this.controls.exit();
+      else this.#main(frame).act();
+    };
+    return { next, back: () => this.move(-1) };
+  }
+
+  shortcut({ key, typing, onButton }: KeyPress): (() => void) | null {
+    return key === ' ' && !typing && !onButton ? () => this.player.toggle() : null;
+  }
+
+  screen(): Screen {
+    const { frame } = this.player;
+    return {
+      look: 'in-story in-gossip',
+      view: () => this.#stage.template(frame),
+      footer: () => this.#caption(frame),
+      details: () => this.#side(frame),
+    };
+  }
+
+  /** The buttons beside the picture. */
+  offers(frame: Frame): (Offer | undefined)[] {
+    return [this.#interference.partition(frame), this.#interference.traffic(frame)];
+  }
+
+  #main(frame: Frame | undefined): Offer {
+    if (!frame) return { label: 'Waiting…', act: () => {} };
+    const offer = frame.phase !== 'ended' && this.#interference.main(frame);
+    return offer || { label: 'Done', act: () => this.controls.exit() };
+  }
+
+  #caption(frame: Frame | undefined): TemplateResult {
+    const [{ player }, question] = [this, this.controls.question?.()];
+    const text =
+      question?.text ?? (frame ? sentenceOf(frame) : 'Asking the nodes what they have heard…');
+    // A voice cannot keep up with the playing arrows, so it gets the beginning and the end.
+    const isRunning = player.isPlaying && !question;
+    const isSpoken = !isRunning || frame?.kind === 'fault' || frame?.phase !== 'spreading';
+    const steps = html`<button class="btn" aria-label="Previous step" title="Previous step (Page Up)"
+        aria-disabled=${player.isAtFirst} @click=${() => this.move(-1)}>‹</button>
+      <button class="btn spread-toggle" @click=${() => player.toggle()}>${player.isPlaying ? 'Pause' : 'Play'}</button>
+      <button class="btn" aria-label="Next step" title="Next step (Page Down)" @click=${() => this.move(1)}>›</button>`;
+    return html`<section class="story-caption" aria-label="Step">
+      <p data-testid="sentence" data-announce=${isSpoken ? (isRunning ? 'running' : '') : nothing}>${text}</p>
+      ${question?.aside ?? steps} ${button(question?.offer ?? this.#main(frame), 'go story-next')}</section>`;
+  }
+
+  #side(frame: Frame | undefined): TemplateResult {
+    const { controls } = this;
+    const label = this.app.ui.isPhone ? 'Back' : `Back to the ${controls.home()}`;
+    return html`<aside class="story-side" aria-label="Gossip"><h2>${this.#topics()}</h2>
+      ${frame ? countCard(frame) : nothing}
+      ${button({ label, act: () => controls.exit() }, 'btn story-exit')}
+      ${frame ? [this.offers(frame).map((offer) => button(offer)), this.#legend(frame)] : nothing}</aside>`;
+  }
+
+  #topics(): TemplateResult {
+    const { ring, topic } = this;
+    const heartbeats = ring
+      .nodes()
+      .flatMap(({ name, hasLeft }): Topic[] => (hasLeft ? [] : [{ about: name }]));
+    const shown = topic?.replay?.kind === 'fault' ? { about: topic.about } : topic;
+    const known = heartbeats.concat(ring.latestChange() ?? []);
+    const topics = !shown || known.some((it) => isSame(it, shown)) ? known : [...known, shown];
+    const choose = ({ target }: Event) =>
+      this.open(topics[(target as HTMLSelectElement).selectedIndex]);
+    return html`<select aria-label="News to follow" @change=${choose}
+      >${topics.map((it) => html`<option .selected=${isSame(it, shown)}>${titleOf(it)}</option>`)}</select>`;
+  }
+
+  #legend(frame: Frame): TemplateResult {
+    const { nodes, faults, hearings } = frame;
+    const cutOff = fenced(faults.cuts);
+    const names = nodes.flatMap(({ id, name }) => (cutOff.includes(id) ? name : []));
+    const cut = faults.cuts.every(({ one_way }) => one_way) ? 'One-way partition' : 'Partition';
+    const others = new Set(
+      hearings.flatMap(({ means, from }) =>
+        means === 'gossip' || from === undefined ? [] : means,
+      ),
+    );
+    const line = (text: string | false, look = '') =>
+      text ? html`<p class=${look}>${text}</p>` : nothing;
+    return html`<div class="spread-legend">
+      ${line(olderNodes(frame) || (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards)))}
+      ${line([...others].join(' or '), 'not-gossip')}
+      ${line(names.length > 0 && `${cut}: ${groupOf(names)}`, 'story-partition')}</div>`;
+  }
+}

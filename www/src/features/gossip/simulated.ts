@@ -1,0 +1,130 @@
+/** Records gossip in a simulated run. A replay does that beside the run, so no digest changes. */
+
+import { changesMembership } from '../../engine/actions';
+import type { Question } from '../../engine/protocol';
+import type { GossipFaults, GossipTrace } from '../../engine/types';
+import type { App } from '../../state/app';
+import {
+  areSameFaults,
+  type Batch,
+  type Faults,
+  type GossipEntry,
+  type GossipNode,
+  type Recording,
+  type Topic,
+} from '../../state/gossip';
+import { hasLeft } from '../../state/members';
+import type { GossipRing } from '../../ui/gossip-ring';
+import { givenTurns, tintsOf, turnsOf } from '../../ui/ring/turns';
+
+/** A replay begins this much earlier than needed, to see the calls that are still under way. */
+const LEAD_MS = 2_000;
+/** The engine counts whole nanoseconds. */
+const ROUNDING_MS = 1e-5;
+/** A command takes effect just after the present, and moves the run there. */
+const COMMAND_MS = 0.01;
+
+export class SimulatedGossip implements GossipRing {
+  /** The time to which a recording is moving the run, or has last moved it. */
+  #range: [number, number] | undefined;
+  #recording: Recording | undefined;
+
+  constructor(private readonly app: Pick<App, 'run' | 'session' | 'playback'>) {}
+
+  /** Whether something else has moved the run's time during a recording. */
+  get isDisplaced(): boolean {
+    const [from, to] = this.#range ?? [-Infinity, Infinity];
+    return this.now() < from - ROUNDING_MS || this.now() > to + COMMAND_MS;
+  }
+
+  now(): number {
+    return this.app.run.frame.now;
+  }
+
+  nodes(): GossipNode[] {
+    const { snap } = this.app.run;
+    if (!snap) return [];
+    const [{ ring }, tints] = [snap, tintsOf(snap)];
+    const turns = givenTurns(ring) ?? turnsOf(ring) ?? [];
+    return ring.nodes
+      .map(({ name, zone }, id) => ({
+        id,
+        name,
+        zone,
+        tint: tints?.[id] ?? id,
+        hasLeft: hasLeft(ring, name),
+      }))
+      .sort((a, b) => (turns[a.id] ?? 0) - (turns[b.id] ?? 0));
+  }
+
+  latestChange(): Required<Topic> | undefined {
+    const {
+      kind,
+      nodes: [about] = [],
+      from_ms = 0,
+    } = this.app.run.actions.findLast(changesMembership) ?? {};
+    return about
+      ? { about, replay: { kind: kind === 'join' ? 'join' : 'leave', from_ms } }
+      : undefined;
+  }
+
+  record(about: number, from_ms: number): Recording {
+    const { run } = this.app;
+    let [script, faults]: [string?, Faults?] = [];
+    let last: Batch = { entries: [], to_ms: Number.NEGATIVE_INFINITY };
+    const recording: Recording = async (wanted_ms) => {
+      const [least_ms, kept] = [last.to_ms + (script === run.kept ? 0 : COMMAND_MS), run.kept];
+      const to_ms = Math.min(Math.max(least_ms, wanted_ms), run.frame.until);
+      await this.#runTo(to_ms, recording);
+      if (kept !== run.kept) return recording(to_ms + COMMAND_MS);
+      if (to_ms === last.to_ms && script === run.kept) return last;
+      // A replay does not know the commands that were issued after its start.
+      const start_ms = Math.max(0, from_ms, last.to_ms - LEAD_MS);
+      const start: Question | undefined =
+        script === run.kept ? undefined : ['traceGossip', about, start_ms];
+      script = run.kept;
+      const { rules, ...trace } = await this.#replay(start, to_ms);
+      // At one instant, a restart precedes the node's first step.
+      const all: GossipEntry[] = [...trace.faults.map((it) => this.#faults(it)), ...trace.events];
+      const entries = all
+        .sort((a, b) => a.at_ms - b.at_ms)
+        .filter((entry) => {
+          if (start && entry.at_ms < last.to_ms - ROUNDING_MS) return false;
+          if (entry.kind !== 'faults') return true;
+          const isChange = !areSameFaults(faults, entry);
+          faults = entry;
+          return isChange;
+        });
+      last = { entries: [], to_ms, rules, hasEnded: to_ms >= run.frame.until };
+      return { ...last, entries };
+    };
+    this.#range ??= [this.now(), this.now()];
+    this.#recording = recording;
+    return recording;
+  }
+
+  release(): void {
+    [this.#recording, this.#range] = [undefined, undefined];
+  }
+
+  async #runTo(to_ms: number, recording: Recording): Promise<void> {
+    while (recording === this.#recording && this.now() < to_ms - ROUNDING_MS) {
+      this.#range = [this.now(), to_ms];
+      await this.app.playback.advance(to_ms);
+    }
+  }
+
+  async #replay(start: Question | undefined, to_ms: number): Promise<GossipTrace> {
+    const { result } = await this.app.session.ask('replay', { slot: 'gossip', start, to_ms });
+    return result === undefined ? this.#replay(undefined, to_ms) : (result as GossipTrace);
+  }
+
+  #faults({ at_ms, machines, cuts }: GossipFaults): Faults {
+    const states = Array.from(
+      { length: this.app.run.frame.nodes },
+      (_, node) => machines[node] ?? 'left',
+    );
+    const down = states.flatMap((state, node) => (state === 'up' ? [] : [[node, state]]));
+    return { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
+  }
+}

@@ -1,0 +1,112 @@
+/** The picture of gossip in Explore: its pace, the clicker, links, and the way there. */
+
+import { afterEach, expect, test, vi } from 'vitest';
+import { sentenceOf } from '../features/gossip/words';
+import { Storyteller } from '../features/stories/stories';
+import { pausedShop } from '../state/paused-shop.test-support';
+import { shoppersOf } from '../state/shop/traffic';
+import { kill, restart } from '../state/shop.test-support';
+import { simulatedGossip } from './simulated-gossip';
+import { simulatedShop } from './simulated-shop';
+
+afterEach(() => vi.unstubAllGlobals().useRealTimers());
+
+const pass = (ms = 200) => vi.advanceTimersByTimeAsync(ms);
+
+async function explore() {
+  const { app, play } = await pausedShop();
+  const gossip = simulatedGossip(app, () => stories.leave());
+  const stories = new Storyteller(app, { find: async () => null, gossip });
+  app.ui.stories = stories;
+  vi.useFakeTimers();
+  // The engine yields between its calls, which must not need the clock.
+  const later = setTimeout;
+  vi.stubGlobal('setTimeout', (work, ms) => (ms ? later(work, ms) : queueMicrotask(work)));
+  return { app, play, gossip, stories, text: () => sentenceOf(gossip.player.frame) };
+}
+
+test('it plays, stands still when paused, steps both ways, and shows a kill at once', async () => {
+  const { app, gossip, stories, text } = await explore();
+  await stories.followGossip({ about: 'B' });
+  await pass(6_000);
+  gossip.player.toggle();
+  const [{ frame }, { now }] = [gossip.player, app.run.frame];
+  await pass(60_000);
+  expect([gossip.player.frame, app.run.frame.now]).toEqual([frame, now]);
+  const counts = [];
+  for (const by of [-1, -1, -1, 1, 1, 1]) {
+    stories.move(by);
+    await pass();
+    counts.push(gossip.player.frame.hearings.length - 1);
+  }
+  expect(counts).toEqual([1, 0, 0, 1, 2, 3]);
+  await app.actions.act(kill('B'));
+  await pass();
+  expect(text()).toMatch(/^B is down/);
+  await app.playback.seek(0);
+  expect(stories.isOpen).toBe(false);
+});
+
+test('a clicker alone leads through a heartbeat, a kill and a restart, back to the shop', async () => {
+  const { app, gossip, stories, text } = await explore();
+  await stories.followGossip();
+  const said = [];
+  while ((await pass()) && stories.isOpen && said.push(text()) < 60) gossip.clicker().next();
+  expect(said.join('\n')).toMatch(
+    /^E raises.*All 11 heard.*E is down.*Each decides.*E is back.*No node suspects E\.$/s,
+  );
+  expect([stories.isOpen, app.playback.player.playing]).toEqual([false, true]);
+});
+
+test('after a timeout it offers to stop the traffic, which returns with the shop', async () => {
+  const { app, play, gossip, stories } = await explore();
+  await play(6_000, kill('E'));
+  await stories.followGossip();
+  await pass();
+  const rates = [];
+  for (const act of [gossip.offers(gossip.player.frame).at(-1).act, () => stories.leave()]) {
+    act();
+    await pass();
+    rates.push(shoppersOf(app.run.actions).requests_per_second);
+  }
+  expect(rates).toEqual([0, 30]);
+});
+
+test('a link of release 0.8 opens the replay of its news, and a bookmark keeps its format', async () => {
+  const { app, play, gossip, stories, text } = await explore();
+  await app.playback.seek(5_000);
+  await play(9_000, { join: { name: 'M', zone: 'West', via: 'D' } });
+  const sample = {
+    query: { is: 'gossip', about: 'M', replay: { kind: 'join', from_ms: 5000.000001 } },
+    at_ms: 0,
+    step: 0,
+  };
+  for (const bookmark of [{ query: { is: 'news' }, at_ms: 6_000, step: 2 }, sample]) {
+    await stories.reopen(bookmark);
+    await pass(60_000);
+    expect([stories.bookmark(), gossip.player.isPlaying]).toEqual([sample, false]);
+    expect(text()).toMatch(/^All 12 heard it/);
+    await stories.leave();
+  }
+  await stories.reopen({ ...sample, query: { is: 'gossip', replay: null } });
+  expect([stories.isOpen, app.ui.notice]).toEqual([false, expect.stringContaining('damaged')]);
+});
+
+test('after the first kill only, the main button offers a write and then detection', async () => {
+  for (const way of ['take', 'skip', 'ignore']) {
+    const { app, play, gossip, stories } = await explore();
+    const panels = simulatedShop(app, null, () => {});
+    await play(1_000, kill('G'));
+    const seen = [];
+    while (way !== 'ignore' && panels.prompt().skip) {
+      (way === 'skip' ? panels.prompt().skip : panels.prompt().offer.act)();
+      await pass();
+      seen.push(stories.story ? 'write' : gossip.topic?.about);
+      await stories.leave();
+    }
+    expect(seen).toEqual({ take: ['write', 'G'], skip: [undefined, undefined], ignore: [] }[way]);
+    await play(20_000, restart('G'));
+    await play(1_000, kill('E'));
+    expect(panels.prompt().offer.label).toBe('Restart E');
+  }
+}, 60_000);

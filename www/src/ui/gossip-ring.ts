@@ -1,0 +1,44 @@
+/** All that the picture of gossip needs of a ring, simulated or real, and what it offers its page. */
+
+import type { Command } from '../engine/actions';
+import type { GossipNode, Recording, Topic } from '../state/gossip';
+import type { KeyHandler } from '../state/keys';
+import type { Screen } from './mode';
+import type { Prompt } from './shop-ring';
+import type { NodeAction } from './view';
+
+export interface GossipRing {
+  now(): number;
+  /** Returns the members in their order on the ring, and those that have left. */
+  nodes(): GossipNode[];
+  /** Returns the latest join or removal. */
+  latestChange(): Required<Topic> | undefined;
+  /** Starts to record what the nodes learn about one of them, in place of any other recording. */
+  record(about: number, from_ms: number): Recording;
+  /** Call it when the picture closes. */
+  release(): void;
+}
+
+/** How the visitor can interfere. The ring shows any error itself. */
+export interface GossipControls {
+  nodeActions(node: string): NodeAction[];
+  /** Returns nothing if this page may not partition the ring. */
+  network(): { act(command: Command): unknown } | undefined;
+  /** Returns nothing unless shoppers are running. `stop` returns what starts them again. */
+  traffic(): { stop(): () => unknown } | undefined;
+  /** Returns a confirmation that one of these actions waits for. */
+  question?(): Prompt | undefined;
+  /** What the picture's exit leads back to, such as "shop". */
+  home(): string;
+  exit(): void;
+}
+
+export interface GossipView extends Required<KeyHandler> {
+  /** Null while the picture is closed. */
+  readonly topic: Topic | null;
+  open(topic?: Topic): void;
+  /** With `isRunGone`, it leaves the traffic as it is. */
+  close(isRunGone?: boolean): void;
+  move(by: -1 | 1): void;
+  screen(): Screen;
+}
