@@ -1,4 +1,4 @@
-// The live ring: its first minute, its shop, and the stress test.
+// The live ring: its first minute, its shop, gossip, and the stress test.
 
 import { saveGif, savePng } from './save.mjs';
 
@@ -11,6 +11,7 @@ export async function record(browser, url) {
   for (const [viewport, draw, query = 'live'] of [
     [{ width: 1040, height: 600 }, firstMinute],
     [{ width: 1366, height: 720 }, closedWindow, 'live=shop'],
+    [{ width: 1366, height: 720 }, heartbeat, 'live=shop'],
     [{ width: 1280, height: 720 }, stressTest],
   ]) {
     const page = await browser.newPage({ viewport });
@@ -52,6 +53,13 @@ async function closedWindow(page) {
     await page.waitForTimeout(8000);
   }
   await savePng(page, 'live-shop');
+}
+
+async function heartbeat(page) {
+  await page.getByRole('button', { name: 'Follow gossip' }).click();
+  await page.getByTestId('count').getByText('7 of 11').waitFor();
+  await page.waitForTimeout(500);
+  await savePng(page, 'gossip');
 }
 
 async function stressTest(page) {

@@ -153,7 +153,7 @@ const CLAIMS = {
   sending: ({ requests }, { client }) =>
     requests.some((op) => op.client === client && op.outcome === 'pending'),
   'other-key': (truth, { key }) => key === truth.key,
-  gossip: (truth) => truth.key === '',
+  'all-keys': (truth) => truth.key === '',
 };
 
 /** Returns what is false about a statement of the narrator, or nothing. */

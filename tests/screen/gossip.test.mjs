@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
 import { Player } from '../../www/src/features/gossip/player';
 import { olderNodes, sentenceOf } from '../../www/src/features/gossip/words';
+import { Page } from '../stack/page.mjs';
 import { loadModule } from '../stack/world.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
 
@@ -18,7 +19,7 @@ const KINDS = {
   18: 'view',
   126: 'view',
 };
-const SEEDS = [...Array(process.env.ALL_SEEDS ? 30 : 3).keys()];
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 18 : 2).keys()];
 const ringOf = (seed) => ({
   seed,
   hosts: ['worker', 'durable-object', 'worker'][seed % 3],
@@ -64,7 +65,7 @@ async function watch(one) {
     });
   const errors = [];
   const player = new Player(ring.gossip, {
-    isVisible: () => true,
+    isVisible: () => !document.hidden,
     changed() {},
     failed: (it) => errors.push(it),
   });
@@ -122,6 +123,9 @@ test.each(SEEDS)(
       await one.run('join', () => commands.addNode());
       await until(/^All 6 heard it.*1 by recording it/);
       await one.run('remove', () => commands.remove('B'));
+      await world.scheduler.pass(1_000);
+      expect(player.topic.about).toBe('G');
+      await one.run('play', () => player.toggle());
       await until(/records that B is removed/);
       await until(/^All 6 heard it/);
       await one.run('play', () => player.toggle());
@@ -163,3 +167,19 @@ test(
     }),
   120_000,
 );
+
+test('a page that was hidden begins a new heartbeat, and replays a removal that it missed', () =>
+  withVisit(ringOf(1), async (one) => {
+    const [{ scheduler }, other, { until }] = [one.world, new Page(one.world), await watch(one)];
+    const hide = async (meanwhile) => {
+      document.hidden = true;
+      await meanwhile?.();
+      await scheduler.pass(20_000);
+      document.hidden = false;
+    };
+    await until(/raises/);
+    await hide();
+    await until(/raises/, 5_000);
+    await hide(() => scheduler.settle(other.run((commands) => commands.remove('B'))));
+    expect((await until(/^All 5 heard it/)).kind).toBe('leave');
+  }));

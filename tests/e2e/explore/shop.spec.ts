@@ -181,11 +181,12 @@ test('every step of the things to try has few words, large enough for a class', 
   await face(page, (it) => it.seek(3000));
   const next = 'Next thing to try';
   for (const label of [
-    ...['Kill E', 'Restart E', next, 'Switch East off', 'Switch East on', next],
+    ...['Kill E', 'Skip', 'Restart E', next, 'Switch East off', 'Switch East on', next],
     ...['Cut East off', 'Compare with Majority', 'Back to the ring', 'Reconnect East', next],
     ...['Start the rush', ...Array(3).fill('Grow the ring'), 'Add 3 nodes', 'End the rush', next],
     ...['Lose E’s disk', 'Restart E', next, 'Lose 3 disks', 'Restart all 3'],
   ]) {
+    if (label === 'Skip') await ring.button(label).click();
     await ring.button(label).click();
     await expect(ring.button(label === 'Add 3 nodes' ? 'Grow the ring' : label)).toBeHidden();
     const isTable = label.startsWith('Compare');

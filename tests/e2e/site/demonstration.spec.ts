@@ -32,7 +32,7 @@ test('the kill costs nothing, and its recovery leads on to the partition', async
     '7',
   ]);
   expect(await counts(page, 'failed', 'stale', 'missing')).toEqual([0, 0, 0]);
-  await expect(ring.button('Restart E')).toBeVisible();
+  await expect(ring.button('Watch a sloppy write')).toBeVisible();
   await follow(page, 'The hints are handed off', /Recovered\s+in \d\.\d s.*\d hints delivered/s);
   await ring.unfold('East');
   await ring.button('Cut off East').click();
@@ -78,8 +78,9 @@ test('three more nodes serve more of the rush, and gossip has spread the news', 
 }) => {
   await follow(page, 'fifteen serve about 85%', /7[3-7]% by 12 nodes, 8[3-7]% by 15/);
   await new Playground(page).button('Gossip').click();
-  await page.locator('.story-next').click();
-  await expect(page.locator('.story-caption')).toContainText(/By gossip, . tells/);
+  await expect(page.locator('.story-caption')).toContainText(/records that [MNO] has joined/, SLOW);
+  await page.getByLabel('Next step').click({ clickCount: 8 });
+  await expect(page.locator('.arrow.gossip').first()).toBeAttached(SLOW);
 });
 
 test('the link of release 0.7.0 shows its shop without zones in today’s layout', async ({

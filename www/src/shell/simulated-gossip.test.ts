@@ -92,13 +92,16 @@ test('a link of release 0.8 opens the replay of its news, and a bookmark keeps i
   expect([stories.isOpen, app.ui.notice]).toEqual([false, expect.stringContaining('damaged')]);
 });
 
-test('after the first kill only, the main button offers a write and then detection', async () => {
+test('after a kill, the main button offers a write and then detection, each once', async () => {
   for (const way of ['take', 'skip', 'ignore']) {
     const { app, play, gossip, stories } = await explore();
     const panels = simulatedShop(app, null, () => {});
+    // Nothing was offered during this kill, as behind the picture of gossip.
+    await play(100, kill('A'));
+    await play(20_000, restart('A'));
     await play(1_000, kill('G'));
     const seen = [];
-    while (way !== 'ignore' && panels.prompt().skip) {
+    while (panels.prompt().skip && way !== 'ignore') {
       (way === 'skip' ? panels.prompt().skip : panels.prompt().offer.act)();
       await pass();
       seen.push(stories.story ? 'write' : gossip.topic?.about);
@@ -107,6 +110,6 @@ test('after the first kill only, the main button offers a write and then detecti
     expect(seen).toEqual({ take: ['write', 'G'], skip: [undefined, undefined], ignore: [] }[way]);
     await play(20_000, restart('G'));
     await play(1_000, kill('E'));
-    expect(panels.prompt().offer.label).toBe('Restart E');
+    expect(panels.prompt().offer.label).toBe(way === 'ignore' ? 'Who noticed?' : 'Restart E');
   }
 }, 60_000);

@@ -12,19 +12,17 @@ export { styles } from '../features/gossip/screen';
 export function simulatedGossip(app: App, exit: () => void): GossipScreen {
   const { run, ui, session, playback, actions } = app;
   const ring = new SimulatedGossip(app);
-  const setTraffic = (requests_per_second: number) =>
-    actions.act({ traffic: { requests_per_second } });
+  const lastRate = () =>
+    run.actions.findLast(({ shop }) => shop?.requests_per_second)?.shop?.requests_per_second ?? 0;
+  const traffic = {
+    isOn: () => Boolean(shoppersOf(run.actions)?.requests_per_second),
+    set: (isOn: boolean) =>
+      actions.act({ traffic: { requests_per_second: isOn ? lastRate() : 0 } }),
+  };
   const screen = new GossipScreen(app, ring, {
     nodeActions: (node) => nodeFaults(app, node),
     network: () => actions,
-    traffic() {
-      const rate = shoppersOf(run.actions)?.requests_per_second ?? 0;
-      const stop = () => {
-        void setTraffic(0);
-        return () => setTraffic(rate);
-      };
-      return rate > 0 ? { stop } : undefined;
-    },
+    traffic: () => (lastRate() > 0 ? traffic : undefined),
     home: () => (isShop(run) ? 'shop' : 'run'),
     exit,
   });

@@ -320,7 +320,7 @@ test.each<[string, Changes, object]>([
   ['button kill:C', { ring: { homes_min: 1 } }, { is: 'killed', node: 'C', runtime: 'worker' }],
   ['button cut:AB', { ring: { homes_min: 1 } }, { is: 'partition' }],
   ['button', { key: 'other' }, { is: 'other-key', button: 'Show Ann’s cart' }],
-  ['button', { key: '' }, { is: 'gossip' }],
+  ['button', { key: '' }, { is: 'all-keys' }],
   ['button cut:AB', { key: '' }, { is: 'partition', button: 'Heal the network' }],
   ['button', { key: 'other', op: true }, { is: 'request', client: 'Ann' }],
   ['button', { sending: { client: 'Ann', via: 'B' } }, { is: 'sending', client: 'Ann', via: 'B' }],

@@ -11,12 +11,17 @@ export interface GossipRing {
   now(): number;
   /** Returns the members in their order on the ring, and those that have left. */
   nodes(): GossipNode[];
-  /** Returns the latest join or removal. */
-  latestChange(): Required<Topic> | undefined;
+  /** Returns the latest join or removal, unless the page has learned of it before `since_ms`. */
+  latestChange(since_ms?: number): Required<Topic> | undefined;
   /** Starts to record what the nodes learn about one of them, in place of any other recording. */
   record(about: number, from_ms: number): Recording;
   /** Call it when the picture closes. */
   release(): void;
+}
+
+export interface Traffic {
+  isOn(): boolean;
+  set(isOn: boolean): unknown;
 }
 
 /** How the visitor can interfere. The ring shows any error itself. */
@@ -24,8 +29,8 @@ export interface GossipControls {
   nodeActions(node: string): NodeAction[];
   /** Returns nothing if this page may not partition the ring. */
   network(): { act(command: Command): unknown } | undefined;
-  /** Returns nothing unless shoppers are running. `stop` returns what starts them again. */
-  traffic(): { stop(): () => unknown } | undefined;
+  /** Returns nothing if the ring has no shoppers. */
+  traffic(): Traffic | undefined;
   /** Returns a confirmation that one of these actions waits for. */
   question?(): Prompt | undefined;
   /** What the picture's exit leads back to, such as "shop". */

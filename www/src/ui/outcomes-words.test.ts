@@ -16,7 +16,9 @@ test.each([
   [{ carts: 5000, requests_per_second: 30 }, outcomes(100, 50, 50), false],
 ])('only many stale reads or siblings of busy carts are explained (%#)', (shop, seen, isSaid) => {
   const remark = busyCartsRemark([shop], [outcomes(0, 0, 0), seen]);
-  expect(remark).toMatch(isSaid ? /^These 120 carts are far busier .* 0\.06% siblings\.$/ : /^$/);
+  expect(remark).toMatch(
+    isSaid ? /^These 120 carts are far busier .* \(0\.06% siblings\)\.$/ : /^$/,
+  );
 });
 
 test('the model names the share of visits at home', () => {

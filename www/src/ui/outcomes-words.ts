@@ -81,7 +81,7 @@ export function busyCartsRemark(shops: readonly ShopSettings[], all: readonly Ou
   if (!shop || !hasMany) return '';
   const carts = shop.carts === 1 ? 'This cart is' : `These ${figure(shop.carts)} carts are`;
   // §6.3: 99.94% of the cart service's requests saw exactly one version.
-  return `${carts} far busier than Amazon’s, which had 0.06% siblings.`;
+  return `${carts} far busier than Amazon’s (0.06% siblings).`;
 }
 
 const latency = (what: string, times: LatencyPercentiles | null): string[] =>

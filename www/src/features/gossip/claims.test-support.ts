@@ -29,7 +29,7 @@ export function flawsOf(frame: Frame): string[] {
     [/^((\w+)) calls (\w+), and hears/, [fresh?.caller, fresh?.node, fresh?.from].map(name)],
     [/^((\w+)) calls (\w+), and tells/, [fresh?.caller, fresh?.from, fresh?.node].map(name)],
     [/raises its heartbeat to (\d+)/, [subject.number]],
-    [/its last number, (\d+)/, [heard[0]?.number]],
+    [/its last number, (\d+)/, [nodes.find((it) => it.hasHeard && it.id !== subject.id)?.number]],
     [/(undefined|NaN|Infinity|another node|-\d)/, []],
   ];
   const flaws = claims.flatMap(([pattern, values]) => {

@@ -119,10 +119,11 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
     const { id, name, absence, hasHeard, isOlder } = node;
     const [index = 0, isSubject] = [indices.get(id), id === frame.subject.id];
     const { x, y } = nodeAt(g, index);
+    const own = isSubject && g.dots ? { ...g, dots: false, disc: DISC_MIN_PX } : g;
     const outline = (look: string, gap: number) =>
-      svg`<circle class=${look} cx=${x} cy=${y} r=${g.disc + gap} />`;
+      svg`<circle class=${look} cx=${x} cy=${y} r=${own.disc + gap} />`;
     const state = node.suspicion && !isAboutMembers(frame) ? 'suspects' : hasHeard && 'heard';
-    const disc = (g.dots ? drawDot : drawNode)(g, {
+    const disc = (own.dots ? drawDot : drawNode)(own, {
       ...{
         index,
         name,

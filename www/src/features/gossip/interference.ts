@@ -1,6 +1,6 @@
 /** What the visitor can do to the ring while the picture of gossip is open. */
 
-import type { GossipControls } from '../../ui/gossip-ring';
+import type { GossipControls, Traffic } from '../../ui/gossip-ring';
 import type { Offer } from '../../ui/health-panel';
 import type { NodeAction } from '../../ui/view';
 import { type Frame, isAboutMembers, suspecting } from './frame';
@@ -9,7 +9,7 @@ import type { Player } from './player';
 export class Interference {
   /** Whether the visitor has brought the followed node back since the picture opened. */
   hasRevived = false;
-  #restartTraffic: (() => unknown) | undefined;
+  #stopped: Traffic | undefined;
   #hasSeenTimeout = false;
 
   constructor(
@@ -19,12 +19,17 @@ export class Interference {
 
   /** The shop needs its shoppers back. */
   end(): void {
-    if (!this.controls.traffic()) this.#restartTraffic?.();
+    if (!this.#stopped?.isOn()) this.#stopped?.set(true);
   }
 
   nodeActions(node: string): NodeAction[] {
     const actions = this.controls.nodeActions(node).filter(({ ability }) => ability !== 'inspect');
-    return actions.map((action) => ({ ...action, act: this.#watching(action.act) }));
+    const watched = ({ act, submenu, ...rest }: NodeAction): NodeAction => ({
+      ...rest,
+      act: this.#watching(act),
+      submenu: submenu && (() => submenu().map(watched)),
+    });
+    return actions.map(watched);
   }
 
   /** Kills the followed node, or brings it back. */
@@ -59,11 +64,13 @@ export class Interference {
 
   /** With shoppers, requests time out long before a heartbeat is too old. */
   traffic(frame: Frame): Offer | undefined {
-    const [traffic, act] = [this.controls.traffic(), this.#restartTraffic];
+    const traffic = this.controls.traffic() ?? this.#stopped;
     this.#hasSeenTimeout ||= suspecting(frame).some(({ suspicion }) => suspicion?.isTimeout);
-    if (!traffic) return act && { label: 'Start the traffic', act };
+    if (!traffic || isAboutMembers(frame)) return undefined;
+    if (!traffic.isOn()) return { label: 'Start the traffic', act: () => traffic.set(true) };
     const stop = () => {
-      this.#restartTraffic = traffic.stop();
+      this.#stopped = traffic;
+      traffic.set(false);
     };
     return this.#hasSeenTimeout ? { label: 'Stop the traffic', act: stop } : undefined;
   }

@@ -13,6 +13,8 @@ export interface PlayerHost {
 }
 
 const TICK_MS = 100;
+/** Real nodes stop recording soon after a hidden page has stopped polling. */
+const AWAY_MS = 3_000;
 /** How far the user can step back. */
 const FRAMES_MAX = 60;
 /** A join or removal that is at most this old, and has not been shown, comes before a heartbeat. */
@@ -42,6 +44,11 @@ export class Player {
   #shownChange: Topic | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isTicking = false;
+  /** The node whose heartbeat was followed last. A join or removal returns to it. */
+  #usual: string | undefined;
+  #visibleAt = 0;
+  /** Whether the recording may have a gap. */
+  #wasAway = false;
 
   constructor(
     private readonly ring: GossipRing,
@@ -74,6 +81,8 @@ export class Player {
     if (!subject) throw new Error('No node has reported yet. Try again in a moment.');
     this.#sequence = new Sequence(this.ring, subject, named && topic.replay);
     this.#shownChange = this.ring.latestChange();
+    if (!topic.replay || topic.replay.kind === 'fault') this.#usual = subject.name;
+    [this.#visibleAt, this.#wasAway] = [performance.now(), false];
     // The last picture stays until the first new one is ready.
     this.#frames = this.frame ? [this.frame] : [];
     [this.#at, this.#wanted, this.isPlaying] = [this.#frames.length - 1, 1, true];
@@ -87,7 +96,7 @@ export class Player {
 
   /** Plays the present, so that the effect of an action is seen. */
   showPresent(): void {
-    if (this.#sequence?.replay) this.follow({ about: this.topic?.about });
+    if (this.#sequence?.replay) this.follow({ about: this.#usual });
     this.isPlaying = true;
   }
 
@@ -105,9 +114,8 @@ export class Player {
   }
 
   #unshownChange(): Topic | undefined {
-    const change = this.ring.latestChange();
-    const isRecent = change && change.replay.from_ms > this.ring.now() - RECENT_CHANGE_MS;
-    return isRecent && !isSame(change, this.#shownChange) ? change : undefined;
+    const change = this.ring.latestChange(this.ring.now() - RECENT_CHANGE_MS);
+    return isSame(change, this.#shownChange) ? undefined : change;
   }
 
   #tickNow(): void {
@@ -121,7 +129,10 @@ export class Player {
     clearTimeout(this.#timer);
     this.#isTicking = true;
     try {
-      if (this.host.isVisible()) await this.#advance(sequence);
+      if (this.host.isVisible()) {
+        await this.#advance(sequence);
+        this.#visibleAt = performance.now();
+      } else this.#wasAway ||= performance.now() > this.#visibleAt + AWAY_MS;
     } catch (error) {
       if (sequence === this.#sequence) this.host.failed(error);
     }
@@ -130,15 +141,15 @@ export class Player {
   };
 
   async #advance(sequence: Sequence): Promise<void> {
-    const change = this.#unshownChange();
+    const change = this.isPlaying && (!sequence.replay || sequence.isOver) && this.#unshownChange();
     if (change) return this.follow(change);
     const isInterrupted = await sequence.isInterrupted();
     const { frame, isPlaying } = this;
     const isDue = isPlaying && (!frame || performance.now() >= this.#shownAt + holdMs(frame));
     if (sequence !== this.#sequence || !(isDue || isInterrupted || this.#wanted > 0)) return;
     if (!isInterrupted && !this.isAtNewest) return this.#show(this.#at + 1);
-    if (sequence.isOver) {
-      this.showPresent();
+    if (sequence.isOver || (this.#wasAway && !sequence.replay)) {
+      this.follow({ about: this.#usual });
       this.isPlaying = isPlaying;
       return;
     }

@@ -15,7 +15,7 @@ import { type Frame, isAboutMembers } from './frame';
 import { Interference } from './interference';
 import { Player } from './player';
 import { GossipStage } from './stage';
-import { olderNodes, ruleOf, sentenceOf } from './words';
+import { olderNodes, otherArrows, ruleOf, sentenceOf } from './words';
 
 export { default as styles } from './gossip.css?inline';
 
@@ -79,15 +79,19 @@ export class GossipScreen implements GossipView {
     const { frame, isAtNewest } = this.player;
     const isEnd = isAtNewest && (frame?.phase === 'settled' || frame?.phase === 'ended');
     const next = () => {
-      if (!isEnd) this.move(1);
-      else if (!this.#interference.hasRevived) this.#main(frame).act();
-      else if (!frame.subject.absence) this.controls.exit();
+      const question = this.controls.question?.();
+      if (question) question.offer?.act();
+      else if (!isEnd) this.move(1);
+      else if (this.#interference.hasRevived && !frame.subject.absence) this.controls.exit();
       else this.#main(frame).act();
     };
-    return { next, back: () => this.move(-1) };
+    // The title is a field, and keeps the focus after a choice.
+    return { next, back: () => this.move(-1), worksInFields: true };
   }
 
-  shortcut({ key, typing, onButton }: KeyPress): (() => void) | null {
+  shortcut({ key, typing, onButton, onStage }: KeyPress): (() => void) | null {
+    // The page kills the node, which a replay would not show.
+    if (onStage && key.toLowerCase() === 'k') this.player.showPresent();
     return key === ' ' && !typing && !onButton ? () => this.player.toggle() : null;
   }
 
@@ -148,24 +152,20 @@ export class GossipScreen implements GossipView {
     const choose = ({ target }: Event) =>
       this.open(topics[(target as HTMLSelectElement).selectedIndex]);
     return html`<select aria-label="News to follow" @change=${choose}
+      @keydown=${({ key }: KeyboardEvent) => key === 'Escape' && this.controls.exit()}
       >${topics.map((it) => html`<option .selected=${isSame(it, shown)}>${titleOf(it)}</option>`)}</select>`;
   }
 
   #legend(frame: Frame): TemplateResult {
-    const { nodes, faults, hearings } = frame;
+    const { nodes, faults } = frame;
     const cutOff = fenced(faults.cuts);
     const names = nodes.flatMap(({ id, name }) => (cutOff.includes(id) ? name : []));
     const cut = faults.cuts.every(({ one_way }) => one_way) ? 'One-way partition' : 'Partition';
-    const others = new Set(
-      hearings.flatMap(({ means, from }) =>
-        means === 'gossip' || from === undefined ? [] : means,
-      ),
-    );
     const line = (text: string | false, look = '') =>
       text ? html`<p class=${look}>${text}</p>` : nothing;
     return html`<div class="spread-legend">
       ${line(olderNodes(frame) || (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards)))}
-      ${line([...others].join(' or '), 'not-gossip')}
+      ${line(otherArrows(frame), 'not-gossip')}
       ${line(names.length > 0 && `${cut}: ${groupOf(names)}`, 'story-partition')}</div>`;
   }
 }

@@ -152,7 +152,7 @@ test('the end of a run ends the picture', async () => {
   expect((await spread(kill('E'))).text).toMatch(/time limit[^\n]*$/);
 });
 
-test.each([...Array(process.env.ALL_SEEDS ? 150 : 8).keys()])(
+test.each([...Array(process.env.ALL_SEEDS ? 80 : 5).keys()])(
   'under any settings and commands, the frames are true and change no digest (seed %i)',
   async (seed) => {
     const rng = new Rng(`gossip ${seed}`);

@@ -57,13 +57,13 @@ export class SimulatedGossip implements GossipRing {
       .sort((a, b) => (turns[a.id] ?? 0) - (turns[b.id] ?? 0));
   }
 
-  latestChange(): Required<Topic> | undefined {
+  latestChange(since_ms = 0): Required<Topic> | undefined {
     const {
       kind,
       nodes: [about] = [],
       from_ms = 0,
     } = this.app.run.actions.findLast(changesMembership) ?? {};
-    return about
+    return about && from_ms >= since_ms
       ? { about, replay: { kind: kind === 'join' ? 'join' : 'leave', from_ms } }
       : undefined;
   }

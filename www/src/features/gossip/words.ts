@@ -26,7 +26,7 @@ const MEANS: Record<Means, string> = {
   gossip: 'by gossip',
   greeting: 'by a greeting',
   probe: 'by a probe',
-  message: 'by another message',
+  message: 'by a direct message',
   command: 'by recording it',
   unrecorded: 'unobserved',
 };
@@ -70,7 +70,7 @@ function oneHearing(frame: Frame, { node, from, caller, means, number }: Hearing
     unrecorded: `${hearer} has heard that ${news}, but has no record of how.`,
   };
   const isLater = frame.number !== undefined && number !== frame.number;
-  return join(sentences[means], isLater && `It gets a later number, ${number}.`);
+  return join(sentences[means], isLater && `Meanwhile, ${number} has overtaken ${frame.number}.`);
 }
 
 function freshHearings(frame: Frame): string {
@@ -91,7 +91,8 @@ function opening(frame: Frame): string {
   const isRaised = frame.kind === 'heartbeat' && hearings[0]?.node === subject.id;
   return join(
     isRaised ? `${subject.name} raises its heartbeat to ${number}.` : freshHearings(frame),
-    `Every ${interval}, each node calls a random one, and both keep the newest news.`,
+    isRaised &&
+      `Every ${interval}, each node gossips with a random one, and both keep the newer number.`,
   );
 }
 
@@ -113,7 +114,7 @@ function conclusion(frame: Frame): string {
           'The news cannot cross the partition.',
           suspicions(frame),
         )
-      : `${total}. ${clause(namesOf(missing), 'did not')}.`;
+      : `${total}. ${clause(namesOf(missing), 'has', 'have')} no record of it.`;
   }
   if (isAboutMembers(frame)) return `${total}${byMeans(heard)}.`;
   const { length } = heard.filter(({ from }) => from !== undefined && from !== subject.id);
@@ -177,7 +178,8 @@ function fault(frame: Frame): string {
   if (isNewDoubt) return join(change(frame), suspicions(frame));
   return join(
     change(frame),
-    heard.length > 0 && `${count(heard.length, 'node')} heard of ${subject.name}${byMeans(heard)}.`,
+    heard.length > 0 &&
+      `${count(heard.length, heard.length < counted(frame).length ? 'more node' : 'node')} heard of ${subject.name}${byMeans(heard)}.`,
     `${doubters.length > 0 ? clause(namesOf(doubters), 'still suspects', 'still suspect') : 'No node suspects'} ${subject.name}.`,
   );
 }
@@ -206,7 +208,7 @@ export function countOf(frame: Frame): [string, string] {
   // After a restart, a lower number is the newer one.
   const isNamed = frame.number !== undefined && !frame.faultsBefore?.down[frame.subject.id];
   const news = isNamed ? `number ${frame.number} or later` : 'a new number';
-  return [figure, `${agree('has', 'have')} heard ${news}`];
+  return [figure, `${agree('has', 'have')} ${news}`];
 }
 
 export function paceOf({ kind, isReplay }: Frame): string {
@@ -222,8 +224,17 @@ export function ruleOf({ rules, subject: { name } }: Frame, hasBars: boolean): s
   if (rules.is_adaptive) return `${name} is suspected once its number is unusually old.`;
   const limit = duration(rules.suspect_after_ms);
   return hasBars
-    ? `Bars show each number’s age. After ${limit}, ${name} is suspected.`
+    ? `Cards show ${name}’s number and its age. After ${limit}, ${name} is suspected.`
     : `After ${limit} without news, ${name} is suspected: a dashed outline.`;
+}
+
+/** Says what the dashed arrows are. An older node's message may have been gossip. */
+export function otherArrows(frame: Frame): string {
+  const all = frame.hearings.flatMap(({ means, from }) =>
+    means === 'gossip' || from === undefined ? [] : means,
+  );
+  const kinds = [...new Set(all)].join(' or ');
+  return kinds && !olderNodes(frame) ? `${kinds}, not gossip` : kinds;
 }
 
 export function olderNodes({ nodes }: Frame): string {

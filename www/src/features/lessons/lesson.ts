@@ -79,8 +79,8 @@ const LESSONS_WITH_SHOP = [2, 3, 8, 11];
 const LESSON_ON_JOINS = 9;
 const LESSON_ON_ZONES = 16;
 /** These are about quorums or network partitions. The table shows what each choice costs. */
-const LESSONS_ON_GOSSIP = [10, 11];
 const LESSONS_WITH_DESIGNS = [2, 4, 5, 6, 7];
+const LESSONS_ON_GOSSIP = [10, 11];
 
 /** A lesson's last step leads to the puzzles on its topic. */
 function offers(app: Deps): TemplateResult | typeof nothing {

@@ -9,16 +9,17 @@ export function gossipControls(
   shop: LiveShop,
 ): Omit<GossipControls, 'nodeActions' | 'exit'> {
   const { shoppers } = ring;
-  const stop = () => {
-    shoppers.stop();
-    return () => shoppers.start(ring.reports?.isMetered ?? false);
+  const traffic = {
+    isOn: () => shoppers.areRunning,
+    set: (isOn: boolean) =>
+      isOn ? shoppers.start(ring.reports?.isMetered ?? false) : shoppers.stop(),
   };
   const refusesFaults = () =>
     ring.members.some(({ observed }) => observed?.report?.acceptsFaults === false);
   return {
     network: () =>
       ring.room || refusesFaults() ? undefined : { act: (command) => shop.act([command]) },
-    traffic: () => (shoppers.areRunning ? { stop } : undefined),
+    traffic: () => (shoppers.areRunning ? traffic : undefined),
     question: () => shop.question(),
     home: () => (ring.isShop ? 'shop' : 'ring'),
   };

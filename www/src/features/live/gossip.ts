@@ -8,7 +8,7 @@ import {
   type Topic,
 } from '../../state/gossip';
 import type { GossipRing } from '../../ui/gossip-ring';
-import { tintsOf } from '../../ui/ring/turns';
+import { tintsOf, turnsOf } from '../../ui/ring/turns';
 import { GossipRecording } from './gossip-recording';
 import { partitionOf } from './members';
 import type { LiveRing } from './ring';
@@ -18,11 +18,17 @@ const DEPARTED_MAX = 8;
 /** The page notices a join or a removal within this time, even if it polls a quiet ring. */
 const NOTICE_MS = 5_000;
 
+/** `turn` is where the ring's picture draws it. */
+type PlacedNode = GossipNode & { turn: number };
+
 export class LiveGossip implements GossipRing {
   #faults: Faults[] = [];
-  #members: GossipNode[] = [];
-  #departed: GossipNode[] = [];
+  #members: PlacedNode[] = [];
+  #departed: PlacedNode[] = [];
   #change: Required<Topic> | undefined;
+  #changedAt = 0;
+  /** When a report last showed the present members. A hidden page gets none. */
+  #reportedAt = 0;
   #recording: GossipRecording | undefined;
 
   constructor(private readonly live: LiveRing) {}
@@ -31,11 +37,13 @@ export class LiveGossip implements GossipRing {
   observe(): void {
     const { members, run, isSettled } = this.live;
     const [before, tints, at_ms] = [this.#members, tintsOf(run.snap), this.now()];
+    const turns = run.snap && turnsOf(run.snap.ring, Infinity);
     this.#members = members.map(({ id, name, zone }, i) => ({
       id,
       name,
       zone,
       tint: tints?.[i] ?? i,
+      turn: turns?.[i] ?? i / members.length,
     }));
     const isIn = (nodes: GossipNode[], { id }: GossipNode) => nodes.some((it) => it.id === id);
     const joined = this.#members.findLast((it) => !isIn(before, it));
@@ -45,11 +53,13 @@ export class LiveGossip implements GossipRing {
       .slice(-DEPARTED_MAX);
     const about = (joined ?? left.at(-1))?.name;
     if (about && isSettled && before.length > 0) {
+      this.#changedAt = at_ms;
       this.#change = {
         about,
-        replay: { kind: joined ? 'join' : 'leave', from_ms: at_ms - NOTICE_MS },
+        replay: { kind: joined ? 'join' : 'leave', from_ms: this.#reportedAt - NOTICE_MS },
       };
     }
+    this.#reportedAt = Math.max(0, ...members.map(({ observed }) => observed?.reportedAt ?? 0));
     const [from = [], to = []] = partitionOf(members)?.sides ?? [];
     // A killed node that is starting again does not report for a moment.
     const wasKilled = (id: number) => this.#faults.at(-1)?.down[id] === 'crashed';
@@ -58,7 +68,7 @@ export class LiveGossip implements GossipRing {
     );
     const cuts = from.length > 0 ? [{ from, to, one_way: false }] : [];
     const faults: Faults = { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
-    if (areSameFaults(this.#faults.at(-1), faults) && isSettled) return;
+    if (areSameFaults(this.#faults.at(-1), faults)) return;
     // Nodes that are still starting have no fault.
     this.#faults = [...(isSettled ? this.#faults : []), faults].slice(-FAULTS_MAX);
     this.#recording?.onFaults(faults);
@@ -73,11 +83,11 @@ export class LiveGossip implements GossipRing {
     return [
       ...this.#members.map((node) => ({ ...node, isOlder: older?.has(node.id) })),
       ...this.#departed.map((node) => ({ ...node, hasLeft: true })),
-    ];
+    ].sort((a, b) => a.turn - b.turn);
   }
 
-  latestChange(): Required<Topic> | undefined {
-    return this.#change;
+  latestChange(since_ms = 0): Required<Topic> | undefined {
+    return this.#changedAt >= since_ms ? this.#change : undefined;
   }
 
   /** Returns the replay of the latest failure that lasts, or else a node that is cut off. */

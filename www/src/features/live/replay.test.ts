@@ -40,7 +40,6 @@ function replayOf(options: Partial<ReplayOptions> = {}) {
   const replay = new Replay({
     wantsKey: () => true,
     wantsNews: () => true,
-    wantsGossip: () => false,
     showKey: async () => undefined,
     isBlocked: () => false,
     settleMs: () => SETTLE_MS,
@@ -105,24 +104,6 @@ test('the changes of an exchange that is not shown appear without it', async () 
   expect([inFlight(), replay.requests, replay.copiesBefore(A, 'cart')]).toEqual([
     [],
     [],
-    undefined,
-  ]);
-});
-
-test('only a node that has learned by gossip has a teller', async () => {
-  const { replay } = replayOf();
-  for (const [node, by] of [
-    [B, 'gossip'],
-    [C, 'probe'],
-    [4, undefined],
-  ]) {
-    const notice = { type: 'notice', kind: 'trust', about: A, source: message(A), by };
-    replay.add(steps(node, [notice], { exchange: null }));
-  }
-  await vi.runAllTimersAsync();
-  expect([B, C, 4].map((node) => replay.news.sources.get(node).from)).toEqual([
-    A,
-    undefined,
     undefined,
   ]);
 });

@@ -8,7 +8,8 @@ type Picture = 'write' | 'detection';
 
 export class FirstKill {
   #unseen: Picture[];
-  #hasBegun = false;
+  /** It is not offered again after this kill, even if the visitor has ignored it. */
+  #offered: Picture | undefined;
 
   /** `isOver` if the visitor has killed a node before. */
   constructor(
@@ -20,8 +21,7 @@ export class FirstKill {
   }
 
   observe(situation: ShopSituation): void {
-    if (this.#lasts(situation)) this.#hasBegun = true;
-    else if (this.#hasBegun) this.#unseen = [];
+    if (!this.#lasts(situation)) this.#unseen = this.#unseen.filter((it) => it !== this.#offered);
   }
 
   step(situation: ShopSituation): Pick<Prompt, 'offer' | 'skip'> | undefined {
@@ -29,6 +29,7 @@ export class FirstKill {
     const hasWrites = shoppersOf(situation.actions)?.requests_per_second;
     const picture = this.#unseen.find((it) => it !== 'write' || hasWrites);
     if (!pictures || !picture) return undefined;
+    this.#offered = picture;
     const skip = () => {
       this.#unseen = this.#unseen.filter((it) => it !== picture);
       this.page.changed();

@@ -60,7 +60,7 @@ export class ShopPanels {
   status(): TemplateResult | null {
     const situation = this.ring.situation();
     const { gossip } = this.ring.can.pictures?.() ?? {};
-    const button = gossip && html`<button class="btn" @click=${gossip}>Follow gossip</button>`;
+    const button = gossip && html`<button class="quiet" @click=${gossip}>Follow gossip</button>`;
     return situation && statusCard(situation, 'brief one-line', button);
   }
 
