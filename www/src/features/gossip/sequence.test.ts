@@ -104,7 +104,9 @@ test('news stops at a partition, also at one that blocks only its direction', as
   for (const one_way of [false, true]) {
     const { spread } = watch(await idleRing({ nodes: 12 }));
     const { from: to, to: from } = EAST_CUT_OFF.cut;
-    const { last } = await spread({ cut: { from, to, one_way } });
+    const { last, frames } = await spread({ cut: { from, to, one_way } });
+    // An earlier number may have crossed already.
+    expect(last.number).toBe(frames[0].subject.number + 1);
     expect(suspecting(last).map(({ name }) => name)).toEqual(to);
     expect(last.audience.flatMap(({ name, hasHeard }) => (hasHeard ? [] : name))).toEqual(to);
     expect((await spread()).text).toMatch(
