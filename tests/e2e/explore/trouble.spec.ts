@@ -192,3 +192,14 @@ for (const [opener, script] of [
     await ring.accepted(/p1.*accepted/s);
   });
 }
+
+test('too little memory is not called a bug', async ({ playwright, launchOptions }) => {
+  const args = [...(launchOptions.args ?? []), '--js-flags=--wasm-max-mem-pages=160'];
+  const browser = await playwright.chromium.launch({ ...launchOptions, args });
+  const page = await browser.newPage();
+  await page.goto('/?explore');
+  const panel = page.getByRole('alertdialog');
+  await expect(panel).toContainText('ran out of memory', { timeout: 120_000 });
+  await expect(panel).not.toContainText('bug');
+  await browser.close();
+});

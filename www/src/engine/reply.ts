@@ -17,11 +17,12 @@ export function once<T>(init: () => Promise<T>): () => Promise<T> {
 
 export async function replyTo(
   id: number,
-  start: () => Promise<unknown>,
+  start: () => Promise<{ memory: WebAssembly.Memory }>,
   call: () => unknown,
 ): Promise<Reply> {
+  let memory: WebAssembly.Memory;
   try {
-    await start();
+    ({ memory } = await start());
   } catch (thrown) {
     return { id, fatal: { started: false, message: unstartedText(thrown) } };
   }
@@ -36,8 +37,8 @@ export async function replyTo(
     return { id, ok: true, value: call() };
   } catch (thrown) {
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (isTrap(error)) return { id, fatal: { started: true, message: trapText(error, panic) } };
-    return { id, ok: false, error: error.message };
+    if (!isTrap(error)) return { id, ok: false, error: error.message };
+    return { id, fatal: { started: true, message: trapText(error, panic, memory) } };
   } finally {
     console.error = write;
   }

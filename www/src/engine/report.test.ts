@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type LastGood, lastGoodSecond, reportOf } from './report';
-import { isTrap, trapText } from './trap';
+import { isTrap, OUT_OF_MEMORY, trapText, unstartedText } from './trap';
 
 const PANIC =
   'panicked at src/data/ring.rs:35:9:\na ring needs a partition and a replica\n\n' +
@@ -24,6 +24,15 @@ test('a panic is told by its message and its place, without the stack', () => {
 test('a trap without a panic keeps the platform’s own word, whatever else was logged', () => {
   expect(trapText(TRAP, '')).toBe('unreachable');
   expect(trapText(TRAP, 'some warning')).toBe('unreachable');
+});
+
+test('a trap is blamed on memory only if that cannot grow, and nothing panicked', () => {
+  const memory = (maximum: number) => new WebAssembly.Memory({ initial: 4, maximum });
+  expect(trapText(TRAP, '', memory(5))).toBe(OUT_OF_MEMORY);
+  expect(trapText(TRAP, '', memory(100))).toBe('unreachable');
+  expect(trapText(TRAP, PANIC, memory(5))).toContain('ring.rs');
+  expect(trapText(new RangeError('stack'), '', memory(5))).toBe('stack');
+  expect(unstartedText(new RangeError('Out of memory: Cannot allocate'))).toBe(OUT_OF_MEMORY);
 });
 
 test('a refusal is no trap, a stack that ran over is one', () => {

@@ -2,10 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { lastGoodSecond, type Report } from '../engine/report';
+import { OUT_OF_MEMORY } from '../engine/trap';
 import type { App } from '../state/app';
 import { seconds } from '../state/text';
 import { saveJson } from '../ui/save';
 import { sign } from '../ui/sign';
+
+const BUG = 'This is a bug in the playground, not a simulated fault.';
 
 export class PanicPanel {
   #app: App;
@@ -29,17 +32,13 @@ export class PanicPanel {
 
   #stopped(report: Report): TemplateResult {
     const at = seconds(report.at_ms);
+    const isBug = report.what !== OUT_OF_MEMORY;
     return html`<div class="panic" role="alertdialog" aria-labelledby="panic-title"
       aria-describedby="panic-text" tabindex="-1">
       <h2 id="panic-title">${sign('bad')} The engine stopped at ${at} s</h2>
-      <p id="panic-text">This is a bug in the playground, not a simulated fault. The page shows
+      <p id="panic-text">${isBug ? BUG : report.what} The page shows
         the last valid state${this.#app.run.kept ? ', and you can still go back in time' : ''}.</p>
-      <dl><dt>what</dt><dd><code>${report.what}</code></dd>
-        <dt>after event</dt>
-        <dd><code>${report.event}</code>${report.told && `, ${report.told}`}</dd>
-        <dt>seed, build</dt><dd><code>${report.seed || 'none'}</code>,
-          <code>${report.build}</code></dd>
-        <dt>digest</dt><dd><code>${spaced(report.digest)}</code></dd></dl>
+      ${isBug ? details(report) : nothing}
       ${this.#copied === 'no' ? byHand(report) : nothing}
       <div class="acts2">
         <button class="go" @click=${() => this.#copy(report)}>${this.#copyWord()}</button>
@@ -83,6 +82,12 @@ function unstarted(report: Report): TemplateResult {
       <button class="btn" @click=${() => location.reload()}>Try again</button></div>
   </div>`;
 }
+
+const details = (report: Report): TemplateResult => html`<dl>
+  <dt>what</dt><dd><code>${report.what}</code></dd>
+  <dt>after event</dt><dd><code>${report.event}</code>${report.told && `, ${report.told}`}</dd>
+  <dt>seed, build</dt><dd><code>${report.seed || 'none'}</code>, <code>${report.build}</code></dd>
+  <dt>digest</dt><dd><code>${spaced(report.digest)}</code></dd></dl>`;
 
 const byHand = (report: Report): TemplateResult => html`<textarea readonly
   aria-label="Scenario that reproduces this run, for copying"

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inWords } from './refused';
+import { inWords, unlistedText } from './refused';
 
 test('a browser that refuses storage is told as what people can mend', () => {
   const refused = new DOMException('Access is denied for this document.', 'SecurityError');
@@ -10,3 +10,10 @@ test('a browser that refuses storage is told as what people can mend', () => {
   const other = new DOMException('no more room', 'QuotaExceededError');
   expect(inWords(other)).toBe(other);
 });
+
+test.each(['indexedDB is not defined', "Can't find variable: indexedDB"])(
+  '“%s” leads to advice on Lockdown Mode',
+  (message) => {
+    expect(unlistedText(new ReferenceError(message))).toMatch(/^A real node .* Lockdown Mode/);
+  },
+);

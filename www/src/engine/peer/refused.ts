@@ -1,5 +1,8 @@
 /** Why a browser lets a page have no node, in words for whoever sits before it. */
 
+import { LOCKDOWN_ADVICE } from '../trap';
+
+const NO_DATABASE = `A real node needs storage for its journal, but this browser has disabled it. ${LOCKDOWN_ADVICE}`;
 const NO_STORAGE =
   'A real node needs storage for its journal, but the browser denies it here, as it does in ' +
   'embedded frames and some private windows. Open the page in its own tab.';
@@ -12,13 +15,15 @@ const isRefusal = ({ name, message }: DOMException) =>
 export function inWords(error: unknown): Error {
   if (error instanceof DOMException && isRefusal(error))
     return new Error(NO_STORAGE, { cause: error });
+  if (error instanceof ReferenceError && /indexedDB|IDB/.test(error.message))
+    return new Error(NO_DATABASE, { cause: error });
   return error instanceof Error ? error : new Error(String(error));
 }
 
 /** Describes the failure of a store to list its journals. */
 export function unlistedText(error: unknown): string {
   const { message } = inWords(error);
-  if (message === NO_STORAGE) return message;
+  if (message === NO_STORAGE || message === NO_DATABASE) return message;
   const reason = message.replace(/\.$/, '');
   return `The browser’s storage could not be read: ${reason}. No journal was changed. Try again.`;
 }

@@ -37,11 +37,11 @@ async function start(options: WorkerCalls['start']['in']): Promise<Started> {
     throw new Error(unstartedText(error));
   });
   const opening = options.isTransient ? { journal: NO_JOURNAL } : openJournal(link, name);
-  const [{ journal, ...kinds }] = await Promise.all([opening, loaded]);
+  const [{ journal, ...kinds }, { memory }] = await Promise.all([opening, loaded]);
   node = await startNode(options, {
     journal,
     defer: nextTask(),
-    onTrap: (error) => fail(trapText(error as Error, panic)),
+    onTrap: (error) => fail(trapText(error as Error, panic, memory)),
     send,
   });
   return { id: node.host.id, ...kinds };
