@@ -117,3 +117,18 @@ test('a search leads to a step, whose missed question can be revised and shared'
     'seed nodes',
   );
 });
+
+test('Safari warns a student who has progress to lose', async ({ page }) => {
+  const warning = page.getByText('Safari can delete your progress');
+  await page.goto('/?lesson=2');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await page.getByRole('button', { name: /^Course/ }).click();
+  await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible();
+  await expect(warning).toHaveCount(0);
+  await page.addInitScript(() => {
+    Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+  });
+  await page.reload();
+  await warning.getByRole('button', { name: 'Save it as a file' }).click();
+  await expect(page.getByRole('heading', { name: 'My progress' })).toBeVisible();
+});

@@ -21,6 +21,7 @@ export interface Course {
   path: string;
   /** The number of questions whose latest answer was wrong. */
   missed: number;
+  isStarted: boolean;
   /** Absent when all lessons are done. */
   next?: Entry;
   lecture: Entry;
@@ -52,13 +53,15 @@ export function courseOf(app: Deps): Course {
   };
   const states = LESSONS.map((lesson) => progressOf(lesson, stored).state);
   const done = states.filter((state) => state === 'done').length;
-  const verb = states.every((state) => state === 'new') ? 'Start' : 'Continue';
+  const isStarted = states.some((state) => state !== 'new');
+  const verb = isStarted ? 'Continue' : 'Start';
   const next = upcoming && entryOf(upcoming);
   return {
     units: UNITS.map(({ name, lessons }) => ({ name, entries: lessons.map(entryOf) })),
     summary: `${done} of ${LESSONS.length} lessons done`,
     path: `The core, 1 to ${LECTURE}, takes ${CORE_MINUTES} minutes.`,
     missed: LESSONS.reduce((sum, lesson) => sum + missedIn(lesson), 0),
+    isStarted,
     next: next && { ...next, name: `${verb}: ${next.name}` },
     lecture: lectureOf(app),
   };

@@ -5,6 +5,7 @@ import { TO_SHOP } from '../../state/place';
 import { count } from '../../state/text';
 import type { UiState } from '../../state/ui-state';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
+import { storageWarning } from '../../ui/storage-warning';
 import { emblem } from './emblem';
 import { card, type Group, search } from './entry';
 import type { Course } from './lessons';
@@ -32,6 +33,13 @@ function paths(ui: UiState, { summary, path, next, missed }: Course): TemplateRe
       <button class="btn" @click=${ui.link(TO_SHOP)}>Open the shop</button></section></div>`;
 }
 
+function progressWarning(ui: UiState, { isStarted }: Course): TemplateResult | typeof nothing {
+  const warning = isStarted && storageWarning();
+  if (!warning) return nothing;
+  const open = ui.link({ page: { kind: 'practice', name: 'progress' } });
+  return html`<p>${warning} <button class="link" @click=${open}>Save it as a file</button></p>`;
+}
+
 export function courseMap(
   ui: UiState,
   { course, beyond }: Contents,
@@ -41,7 +49,8 @@ export function courseMap(
   const toggled = ({ target }: Event) => {
     fold.isOpen = (target as HTMLDetailsElement).open;
   };
-  return html`${paths(ui, course)} <div class="units">${cards}</div>
+  return html`${paths(ui, course)} ${progressWarning(ui, course)}
+    <div class="units">${cards}</div>
     <details class="map-tools" .open=${fold.isOpen} @toggle=${toggled}>
       <summary>Practice, puzzles, tools and teaching</summary>
       <div class="beyond">${beyond.map((group) => card(group, { isCompact: true }))}</div></details>`;

@@ -15,6 +15,7 @@ import { LESSONS } from '../../state/content/lessons';
 import { progressOf } from '../../state/guide/progress';
 import { count } from '../../state/text';
 import { save } from '../../ui/save';
+import { storageWarning } from '../../ui/storage-warning';
 import { type Context, errorLine, messageOf, type Page, typed } from './page';
 import { loadProgress, storeName, storeProgress } from './storage';
 
@@ -60,7 +61,7 @@ export class MyProgress implements Page {
   template(): TemplateResult {
     const progress = loadProgress();
     return html`<h2>My progress</h2>
-      <p>It is stored in this browser only. Save it as a file to hand it in, or to continue
+      <p>It is stored in this browser only. ${storageWarning()} Save it as a file to hand it in, or to continue
         elsewhere. Opening a file adds to your progress, and never replaces it.</p>
       <label class="field"><span>Your name, for the file</span>
         <input .value=${progress.name} maxlength=${NAME_LENGTH_MAX} autocomplete="name"
