@@ -14,8 +14,10 @@ const entry: Plugin = (() => {
       const id = `${import.meta.dirname}/src/elsewhere.ts`;
       chunk = this.emitFile({ type: 'chunk', id, name: 'element', preserveSignature: 'strict' });
     },
-    generateBundle() {
-      const source = `export * from './${this.getFileName(chunk)}';\n`;
+    generateBundle(_, bundle) {
+      // `isSuperseded` looks for the name of the build, which is the hash of this chunk.
+      const core = Object.values(bundle).find(({ name }) => name === 'core')?.fileName;
+      const source = `export * from './${this.getFileName(chunk)}';\n// Build: ${core}\n`;
       this.emitFile({ type: 'asset', fileName: ELEMENT, source });
     },
   };

@@ -8,11 +8,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type LibraryOptions, type Plugin, type Rolldown, runnerImport } from 'vite';
+import { assetsIn, type Release, WORKER_FILE } from './offline/release.ts';
 import { engineTag } from './site/engine-tag.ts';
 import { manual } from './site/plugin.ts';
 
 const PICTURE = './preview.png';
-const OFFLINE = 'offline.js';
 /** Every page that the search can find is stored for offline use, but no picture or source listing. */
 const ONLINE_ONLY = /^manual\/(source-.*|.*\.(gif|png))$/;
 
@@ -30,24 +30,37 @@ const preview: Plugin = {
   },
 };
 
-/** Writes `offline.js` beside a built page, with the digests of all that it is to keep. */
-export function writeOffline(folder: string): void {
-  const files: Record<string, string> = {};
+/** Bundles a script into one file that imports nothing. */
+async function standalone(path: string, target: string): Promise<string> {
+  const entry = fileURLToPath(new URL(path, import.meta.url));
+  const lib: LibraryOptions = { entry, formats: ['iife'], name: 'script' };
+  const built = await build({
+    configFile: false,
+    logLevel: 'warn',
+    build: { write: false, copyPublicDir: false, target, lib },
+  });
+  return (built as [Rolldown.RolldownOutput])[0].output[0].code;
+}
+
+/** Writes the service worker beside a built page, with the list of the files that it stores. */
+export async function writeOffline(folder: string): Promise<void> {
+  const { files, pages }: Omit<Release, 'name'> = { files: {}, pages: {} };
   const whole = createHash('sha256');
   for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
     const name = path.replaceAll('\\', '/');
     // Only who posts a link asks for the picture.
-    if (!/\.\w+$/.test(name) || name === OFFLINE || `./${name}` === PICTURE) continue;
+    if (!/\.\w+$/.test(name) || name === WORKER_FILE || `./${name}` === PICTURE) continue;
     if (ONLINE_ONLY.test(name)) continue;
     const bytes = readFileSync(join(folder, path));
     const digest = `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
     // Some hosts lead from the page's file to its folder.
-    files[name === 'index.html' ? './' : name] = digest;
+    if (name.endsWith('.html')) pages[name === 'index.html' ? './' : name] = assetsIn(`${bytes}`);
+    else files[name] = digest;
     whole.update(name + digest);
   }
-  const release = { name: whole.digest('hex').slice(0, 16), files };
-  const text = readFileSync(fileURLToPath(new URL(OFFLINE, import.meta.url)), 'utf8');
-  writeFileSync(join(folder, OFFLINE), `const RELEASE = ${JSON.stringify(release)};\n${text}`);
+  const release: Release = { name: whole.digest('hex').slice(0, 16), files, pages };
+  const text = await standalone('./offline/worker.ts', 'es2022');
+  writeFileSync(join(folder, WORKER_FILE), `const RELEASE = ${JSON.stringify(release)};\n${text}`);
 }
 
 let folder = '';
@@ -60,22 +73,14 @@ const offline: Plugin = {
   closeBundle: () => writeOffline(folder),
 };
 
-const FIRST = fileURLToPath(new URL('./src/first.ts', import.meta.url));
-
 /** The first script has a file that imports nothing: a strict policy forbids it within the page. */
 const first: Plugin = {
   name: 'first',
   apply: 'build',
   async buildStart() {
-    const lib: LibraryOptions = { entry: FIRST, formats: ['iife'], name: 'first' };
     // Browsers that are too old for the page must parse this script, which tells them so.
-    const built = await build({
-      configFile: false,
-      logLevel: 'warn',
-      build: { write: false, copyPublicDir: false, target: 'es2017', lib },
-    });
-    const [{ output }] = built as [Rolldown.RolldownOutput];
-    this.emitFile({ type: 'asset', name: 'first.js', source: output[0].code });
+    const source = await standalone('./src/first.ts', 'es2017');
+    this.emitFile({ type: 'asset', name: 'first.js', source });
   },
   transformIndexHtml(html, { bundle = {} }) {
     const file = Object.keys(bundle).find((name) => name.includes('first-'));

@@ -113,6 +113,7 @@ export const TIERS = {
       spec('site/embed', 'three elements and a frame'),
       spec('site/face'),
       spec('site/first-visit', 'the engine is downloaded first'),
+      spec('site/offline', 'a visit gets the published release'),
       spec('site/webkit'),
       spec('views/compare', 'sloppy beside strict'),
       spec('views/experiments', 'can be cancelled'),
@@ -198,7 +199,8 @@ export const TIERS = {
       spec('scenarios/own'),
       spec('scenarios/share'),
       spec('site/embed'),
-      spec('site/offline'),
+      spec('site/offline', 'a visit gets the published release'),
+      spec('site/offline', 'a deleted offline copy'),
       spec('site/single'),
     ],
     rust: [

@@ -23,7 +23,21 @@ export const manual: Plugin = {
   // Rendering takes about a second, which the bundler would report as a slow plugin.
   config: () => ({ build: { rolldownOptions: { checks: { pluginTimings: false } } } }),
   async generateBundle(_, bundle) {
-    for (const [path, source] of await renderManual(engineTag(bundle, '../'))) {
+    const files = await renderManual(engineTag(bundle, '../'));
+    const element = Object.values(bundle).find(({ name }) => name === 'element')?.fileName;
+    // Under fixed names, a cache could pair the scripts of one release with the engine of another.
+    const assets = new Map<string, string>();
+    for (const [path, text] of files) {
+      if (!/\.(css|js)$/.test(path)) continue;
+      const source = String(text).replace('../dynamo-playground.js', `../${element}`);
+      const asset = this.emitFile({ type: 'asset', name: `later-manual-${path}`, source });
+      assets.set(path, `../${this.getFileName(asset)}`);
+      files.delete(path);
+    }
+    for (const [path, content] of files) {
+      const source = path.endsWith('.html')
+        ? String(content).replace(/(?<= (?:href|src)=")[^"]+/g, (url) => assets.get(url) ?? url)
+        : content;
       this.emitFile({ type: 'asset', fileName: `manual/${path}`, source });
     }
   },
@@ -44,7 +58,7 @@ function serveManual(): Connect.NextHandleFunction {
   let files: ReturnType<typeof renderManual> | undefined;
   return async ({ url = '/' }, response, next) => {
     const [path = ''] = url.split('?');
-    // The article imports the element under the name that it has in the built site.
+    // The article imports the element under this name, which the build replaces.
     if (path === '/dynamo-playground.js') {
       response.setHeader('Content-Type', 'text/javascript');
       return response.end("export * from '/src/elsewhere.ts';\n");

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { type Browser, expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
+import { release } from '../support/deployments';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';
 import { animations, face, Playground, preferExplore } from '../support/page';
 import { shownText } from '../support/text';
@@ -334,3 +335,33 @@ test(
     await agree([page, phone]);
   },
 );
+
+test('an outdated phone updates, and keeps its name and vote', async ({ page, browser }) => {
+  const newer = await release(2);
+  const publish = async (tab: Page) => {
+    // Chromium does not count a routed page as local, and would block its sockets.
+    await tab.context().grantPermissions(['local-network-access']);
+    await tab.route(`${url}**`, (route) => {
+      const path = new URL(route.request().url()).pathname.replace(/\/$/, '/index.html');
+      const type = { html: 'text/html', js: 'text/javascript' }[path.replace(/.*\./, '')];
+      const body = newer.get(path);
+      return body
+        ? route.fulfill({ body, contentType: type ?? 'application/wasm' })
+        : route.continue();
+    });
+  };
+  await publish(page);
+  const phone = await openPhone(browser, await openWall(page));
+  await expect(phone.getByRole('alert')).toContainText('class comes from a newer release', soon);
+  await page.keyboard.press('PageDown');
+  await phone.getByRole('button', { name: 'Three' }).click();
+  await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+
+  await publish(phone);
+  const update = phone.getByRole('button', { name: 'Update' });
+  await Promise.all([phone.waitForEvent('load'), update.click()]);
+  await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
+  await expect(phone.getByRole('button', { name: 'Three', pressed: true })).toBeVisible(soon);
+  await agree([page, phone]);
+  await expect(update).toHaveCount(0);
+});

@@ -1,102 +1,138 @@
-/** The built page as a site: under a path, without a network, and when a new release comes. */
+/** The service worker: a returning visitor gets the published release, or else the offline copy. */
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { fileURLToPath } from 'node:url';
-import { expect, type Page, test } from '@playwright/test';
-import { writeOffline } from '../../../www/publish';
-import { serveSite } from '../../../www/server/adapters/node/site';
+import { expect, type Page } from '@playwright/test';
+import { expectRelease, linkTo, release, settled, test, without } from '../support/deployments';
+import { SLOW } from '../support/live';
 import { LiveShop } from '../support/live-shop';
-import { Playground, showView } from '../support/page';
+import { face, showView } from '../support/page';
 
-const BUILT = fileURLToPath(new URL('../../../dist', import.meta.url));
-const PATH = '/courses/dynamo/';
+const ARTICLE = 'manual/how-dynamo-works.html';
 
-// Elsewhere the page's own tests want the network, and nothing that is kept.
-test.use({ serviceWorkers: 'allow' });
-test.skip(Boolean(process.env.E2E_URL), 'what is served there was not built');
-
-/**
- * As the page does over https; from this machine it keeps nothing by itself. Answers what has
- * become of the release that is published now.
- */
-const keep = (page: Page) =>
+const storedCounts = (page: Page): Promise<number[]> =>
   page.evaluate(async () => {
-    const kept = await navigator.serviceWorker.register('./offline.js');
-    let found: ServiceWorker | null = null;
-    kept.addEventListener('updatefound', () => {
-      found = kept.installing;
-    });
-    // A browser looks for another release when it likes to. Some refuse here what was not kept.
-    await kept.update().catch(() => {});
-    const worker = kept.installing ?? found ?? kept.active;
-    const isOver = () => !worker || /activated|redundant/.test(worker.state);
-    while (!isOver()) await new Promise((resolve) => setTimeout(resolve, 50));
-    return worker?.state;
+    const count = async (name: string) => (await (await caches.open(name)).keys()).length;
+    return Promise.all((await caches.keys()).map(count));
   });
 
-test('a release is kept whole, and another takes its place whole or not at all', async ({
-  page,
-}, info) => {
-  const release = (title: string, change: (folder: string) => void = () => {}) => {
-    const folder = info.outputPath(title);
-    cpSync(BUILT, folder, { recursive: true });
-    const home = `${folder}/index.html`;
-    const text = readFileSync(home, 'utf8').replace(
-      /<title>.*<\/title>/,
-      `<title>${title}</title>`,
-    );
-    writeFileSync(home, text);
-    writeOffline(folder);
-    change(folder);
-    return serveSite(folder);
-  };
-  let serve: RequestListener = release('first');
-  const server = createServer((request, response) => {
-    // Under any path: what asks for something outside of it gets nothing.
-    const { url = '' } = request;
-    // Packing takes seconds, and nothing here is far away.
-    delete request.headers['accept-encoding'];
-    request.url = url.startsWith(PATH) ? url.slice(PATH.length - 1) : '/outside';
-    serve(request, response);
+/** Opens a view whose script the tab has not loaded yet. */
+async function expectWorking(tab: Page): Promise<void> {
+  await tab.bringToFront();
+  await showView(tab, 'Merkle');
+  await expect(tab.locator('.merkle').first()).toBeVisible();
+  await showView(tab, 'Ring');
+}
+
+test('a visit gets the published release, or else the offline copy', async ({ site }) => {
+  const { host } = site;
+  const [first, second] = [host.files, await release(2)];
+  second.set('/index.html', Buffer.from(`${second.get('/index.html')}<!-- added by the host -->`));
+  const tab = await site.open(first, '?layout=explore');
+  await face(tab, (it) => it.pause());
+  await settled(tab);
+
+  await test.step('an unchanged site costs one request', async () => {
+    const requests: string[] = [];
+    host.admit = (path) => void requests.push(path);
+    await site.visit(first);
+    // The browser fetches these in the background.
+    const background = /offline\.js|manifest|icon/;
+    expect(requests.filter((path) => !background.test(path))).toEqual(['/index.html']);
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const home = `http://127.0.0.1:${(server.address() as AddressInfo).port}${PATH}`;
-  try {
-    const ring = await Playground.open(page, home);
-    expect(await keep(page)).toBe('activated');
-    // Not `setOffline`: Firefox's driver then cancels what the service worker would answer.
-    serve = (request) => request.socket.destroy();
-    await page.reload();
-    await expect(ring.node('A')).toBeVisible();
-    // What is loaded later is there too.
-    await showView(page, 'Merkle');
-    await expect(page.getByRole('alert')).toHaveCount(0);
-    const shop = await LiveShop.open(page, `${home}?live=shop`);
-    await shop.moveToWindow('East');
-    await shop.press('Close East’s window');
-    await page.goto(`${home}manual/glossary.html`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
-    await page.goto(`${home}manual/find.html`);
-    await page.getByRole('searchbox').first().fill('hinted handoff');
-    await expect(page.locator('mark').first()).toBeVisible();
-    await page.goto(home);
 
-    // A host that is half updated: the page's file is still the old one.
-    const old = readFileSync(`${info.outputPath('first')}/index.html`);
-    serve = release('second', (folder) => writeFileSync(`${folder}/index.html`, old));
-    expect(await keep(page)).toBe('redundant');
-    await page.reload();
-    await expect(page).toHaveTitle(/first$/);
+  await test.step('half a deployment', async () => {
+    host.files = without(second, /\/core-/);
+    await site.longVisit(first);
+  });
 
-    serve = release('third');
-    expect(await keep(page)).toBe('activated');
-    await page.reload();
-    await expect(page).toHaveTitle(/third$/);
-    await expect(ring.node('A')).toBeVisible();
-  } finally {
-    server.closeAllConnections();
-    server.close();
+  await test.step('a whole deployment', async () => {
+    host.files = second;
+    await site.longVisit(second);
+    await site.expectOfflineCopy(second);
+    await expectWorking(tab);
+    await expectRelease(tab, first);
+    await tab.close();
+  });
+
+  await test.step('a rollback', async () => {
+    host.files = first;
+    await site.longVisit(first);
+    host.isDown = true;
+    await site.visit(first);
+  });
+});
+
+test('a deleted offline copy is repaired, with the live ring and the manual', async ({ site }) => {
+  const { host } = site;
+  const page = await site.open(host.files);
+  await settled(page);
+  const whole = await storedCounts(page);
+  await page.evaluate(async () =>
+    Promise.all((await caches.keys()).map((it) => caches.delete(it))),
+  );
+  await page.reload();
+  await expect.poll(() => storedCounts(page), SLOW).toEqual(whole);
+
+  host.isDown = true;
+  const shop = await LiveShop.open(page, `${host.url}?live=shop`);
+  await shop.moveToWindow('East');
+  await shop.press('Close East’s window');
+  for (const address of ['manual/', 'manual/glossary', 'manual/find.html']) {
+    await page.goto(host.url + address);
+    await expect(page.getByRole('navigation', { name: 'Site' })).toBeVisible();
   }
+  await page.getByRole('searchbox').first().fill('hinted handoff');
+  await expect(page.locator('mark').first()).toBeVisible();
+});
+
+test('an old release is stored for as long as a tab may run it', async ({ site }) => {
+  const { host } = site;
+  const publish = async (major: number) => {
+    host.files = await release(major);
+    await site.longVisit(host.files);
+  };
+  const tab = await site.open(host.files, '?layout=explore');
+  await face(tab, (it) => it.pause());
+  await settled(tab);
+  await publish(2);
+  await publish(3);
+  expect(await storedCounts(tab)).toHaveLength(3);
+  await expectWorking(tab);
+  await tab.close();
+  await publish(4);
+  expect(await storedCounts(await site.open(host.files))).toHaveLength(2);
+});
+
+for (const path of ['/index.html', '/dynamo-playground.js']) {
+  test(`a stale ${path} is not mixed into the next release`, async ({ site }) => {
+    const { host } = site;
+    const [first, second] = [host.files, await release(2)];
+    await site.longVisit(first);
+    host.files = new Map(second).set(path, first.get(path)!);
+    await settled(await site.open(second, ARTICLE));
+    host.isDown = true;
+    await site.visit(first, ARTICLE);
+  });
+}
+
+test('a link of a newer release survives the update that it offers', async ({ site }) => {
+  const { host } = site;
+  const [first, second] = [host.files, await release(2)];
+  await site.longVisit(first);
+  [host.files, host.isDown] = [second, true];
+  const scenario = { version: 1, config: { nodes: 4 }, until_ms: 1000 };
+  const page = await site.open(first, linkTo({ scenario, at_ms: 0, release: '2.0.0' }));
+  await expect(page.getByRole('alert')).toContainText('comes from a newer release, 2.0.0');
+  const update = page.getByRole('button', { name: 'Update' });
+  await update.click();
+  await expect(page.getByRole('alert')).toContainText('No update was found');
+
+  const link = page.url();
+  await showView(page, 'Tables');
+  await expect(page).not.toHaveURL(link);
+  host.isDown = false;
+  await Promise.all([page.waitForEvent('load'), update.click()]);
+  await expectRelease(page, second);
+  await expect(page).toHaveURL(link);
+  await expect(page.locator('[data-node]')).toHaveCount(4);
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });

@@ -3,6 +3,7 @@
 import { downloadEngine, withStartup } from './download';
 import { launch, NO_WORKER, type Port } from './launch';
 import type { CallName, Calls, Fatal, Reply } from './protocol';
+import { refreshElementScript } from './published';
 import type { Deed } from './report';
 import { unstartedText } from './trap';
 
@@ -69,6 +70,7 @@ export class Engine {
 
   #fail(fatal: Fatal, deed: Deed = null): void {
     this.trapped = fatal.started;
+    if (!fatal.started) refreshElementScript();
     this.#worker?.terminate();
     this.#end(new Error(fatal.message));
     this.#onFatal(fatal, deed);

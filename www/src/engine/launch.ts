@@ -3,6 +3,8 @@
  * another origin, as every script is in a sandboxed frame, so `launch` has two fallbacks.
  */
 
+import { refreshElementScript } from './published';
+
 /** The part of a `Worker` that its owner uses. */
 export interface Port {
   onmessage: ((message: MessageEvent) => void) | null;
@@ -21,8 +23,8 @@ export interface Program {
 }
 
 export const NO_WORKER =
-  'The worker script could not be loaded. Check the network. In a sandboxed frame, open the ' +
-  'page in a tab of its own.';
+  'The worker script could not be loaded. Check your connection, then reload the page. In a ' +
+  'sandboxed frame, open the page in a tab of its own.';
 
 /**
  * Returns a port to the first of these that starts: the worker, a local worker that imports its
@@ -78,7 +80,10 @@ class Launch implements Port {
     this.#port = null;
     while (!this.#port && !this.#isTerminated) {
       const start = this.#fallbacks.shift();
-      if (!start) return this.onerror?.({ message: '' } as ErrorEvent);
+      if (!start) {
+        refreshElementScript();
+        return this.onerror?.({ message: '' } as ErrorEvent);
+      }
       const port = await start().catch(() => null);
       if (this.#isTerminated) port?.terminate();
       else if (port) this.#use(port);

@@ -4,19 +4,21 @@ import { currentDownload } from '../engine/download';
 import type { DynamoPlayground } from './playground';
 
 const QUIET_MS = 1000;
-/** `offline.js` reads and deletes the cache of this name. */
+/** The service worker reads and deletes the cache of this name. */
 const HANDOVER = 'dynamo-playground.handover';
 
 export async function storeOfflineCopy(): Promise<void> {
-  // Over HTTP, only this machine may have a service worker, which would hide the port's next user.
-  if (!import.meta.env.PROD || location.protocol !== 'https:') return;
   await customElements.whenDefined('dynamo-playground');
   const element = document.querySelector<DynamoPlayground>('dynamo-playground');
   await Promise.allSettled([element?.playground.ready, currentDownload()?.bytes]);
   await untilQuiet(element?.shadowRoot);
   try {
     if (!(await navigator.serviceWorker.getRegistration())) await handOverEngine();
-    await navigator.serviceWorker.register('./offline.js');
+    const { active, installing, waiting } = await navigator.serviceWorker.register('./offline.js');
+    // In Chromium, waking a worker that is being replaced delays its successor.
+    if (installing || waiting) return;
+    // The browser, or another site of this origin, may have deleted stored files.
+    active?.postMessage('repair');
   } catch {
     // A frame may be forbidden to store anything. It then needs the network.
   }

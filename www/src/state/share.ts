@@ -10,12 +10,14 @@ import type { ScenarioJson } from './content/scenarios';
 import { OWN, type Subject, subjectOfRerun } from './content/subject';
 import type { Reading } from './guide/reading';
 import { isLearn } from './layout';
+import { type Maker, THIS_PAGE, updateFor } from './release';
 import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
+import { NeedsUpdate } from './update';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
 
-export interface Run {
+export interface Run extends Maker {
   /** With every command so far. */
   scenario: ScenarioJson;
   /** What the run was opened as. Releases up to 0.7.0 wrote none. */
@@ -25,8 +27,6 @@ export interface Run {
   digest: string;
   /** Of the way in which it was computed. */
   digest_version: number;
-  /** The page that made the link. */
-  build: string;
   selection: Pick<Selection, 'tab' | 'node' | 'key' | 'op'>;
   /** How many steps of its guide are done: for pages that do not know what a reading is. */
   step?: number;
@@ -97,7 +97,9 @@ export async function readRun(fragment: string): Promise<Run> {
   const [, format, packed = ''] = /^#run=(\d+)\.([\w-]*)(?:&element=.*)?$/.exec(fragment) ?? [];
   if (!format) throw notWhole('after “run=” come a number, a full stop, letters and digits.');
   if (format !== FORMAT) {
-    throw new Error(`This link to a run has format ${format}; this page reads format ${FORMAT}.`);
+    const text = `This link to a run has format ${format}; this page reads format ${FORMAT}.`;
+    if (Number(format) > Number(FORMAT)) throw new NeedsUpdate(`${text} It needs a newer release.`);
+    throw new Error(text);
   }
   let run: unknown;
   try {
@@ -152,12 +154,13 @@ function checked(run: unknown): Run {
   const selected = { ...chosen, op: `${op}` };
   const made = { digest: `${digest}`, digest_version: Number(digest_version), build: `${build}` };
   const done = Number.isInteger(step) && step > 0 ? { step } : {};
-  const { asked, layout, subject, story } = run as Partial<Run>;
+  const { asked, layout, subject, story, release } = run as Partial<Run>;
   const shown = view ? { view: `${view}`, ...(asked !== undefined && { asked }) } : {};
   return {
     scenario,
     at_ms,
     ...made,
+    ...(typeof release === 'string' && { release }),
     ...(typeof subject?.kind === 'string' && { subject }),
     selection: selected,
     ...done,
@@ -213,7 +216,7 @@ export async function runOf(app: Deps): Promise<Run> {
     at_ms: frame.now,
     digest: frame.digest,
     digest_version: DIGEST_VERSION,
-    build: BUILD,
+    ...THIS_PAGE,
     selection: { tab, node, key, op },
     ...(app.guide.isOpen && app.guide.at > 0 ? { step: app.guide.at } : {}),
     ...(app.guide.reading && { reading: { ...app.guide.reading, isPresented: false } }),
@@ -254,7 +257,8 @@ export async function openRun(app: Deps, link: Run, subject: Subject): Promise<v
   app.ui.adjust({ layout: link.layout ?? 'explore' });
   const saved = runAt(scenario, { subject, at_ms, digest: link.digest, end_ms, reading, given });
   const digest = await app.actions.restore(saved).catch((error) => {
-    throw new Error(`The scenario in this link is invalid: ${(error as Error).message}`);
+    const invalid = `The scenario in this link is invalid: ${(error as Error).message}`;
+    throw updateFor('link', link, error) ?? new Error(invalid);
   });
   if (!reading) await app.guide.arrive(link.step ?? 0);
   for (const future of link.futures ?? []) {
@@ -274,7 +278,9 @@ export async function openRun(app: Deps, link: Run, subject: Subject): Promise<v
     key: key ?? '',
     node: nodes[selection.node] ? selection.node : -1,
   });
-  if (isOther(link, digest)) {
+  const needsUpdate = updateFor('link', link);
+  if (needsUpdate) app.ui.say(needsUpdate);
+  else if (isOther(link, digest)) {
     app.ui.say(
       `This page (${BUILD}) runs this scenario differently from the version that made the link ` +
         `(${build}), so you may not see what its author saw.`,

@@ -9,6 +9,7 @@ import type { Destination, LayoutName, Place } from './place';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
 import { notLoaded } from './text';
+import { NeedsUpdate } from './update';
 
 /** How Chromium, Firefox and Safari report a failed `import()`. */
 const IMPORT_FAILED = /dynamically imported module|Importing a module script failed/;
@@ -89,6 +90,8 @@ export class UiState extends Emitter<UiEvent> {
   /** The open explanation and its subject. */
   why: (Why & { about: About; what: string; story?: Explanation | null }) | null = null;
   notice = '';
+  /** Set if the notice offers to update the page. */
+  needsUpdate: NeedsUpdate | null = null;
   #place: Place = { subject: OWN, layout: 'explore', view: '', draft: null, page: null };
   /** Leaves the current place and enters another. The shell's router provides it. */
   go: (to: Destination) => Promise<void> = () => Promise.reject(new Error('There is no router.'));
@@ -210,6 +213,7 @@ export class UiState extends Emitter<UiEvent> {
   say = (error: unknown): void => {
     const text = error instanceof Error ? error.message : String(error);
     this.notice = IMPORT_FAILED.test(text) ? notLoaded('A part of the page') : text;
+    this.needsUpdate = error instanceof NeedsUpdate ? error : null;
     this.changed();
   };
 

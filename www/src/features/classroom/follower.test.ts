@@ -6,7 +6,12 @@ import { Follower } from './follower';
 
 // A link here is the title of an empty run.
 vi.mock('../../state/share', () => ({
-  readRun: async (title: string) => ({ scenario: { title }, at_ms: 0, selection: {} }),
+  readRun: async (title: string) => ({
+    scenario: { title },
+    at_ms: 0,
+    selection: {},
+    release: title === 'newer' ? '99.0.0' : undefined,
+  }),
 }));
 
 const ANSWER_MS = 50;
@@ -103,4 +108,15 @@ test('a reader who acts and returns while a run opens gets the wall’s run', as
   follower.comeBack();
   await vi.runAllTimersAsync();
   expect(page.run).toEqual({ title: 'second', script: [] });
+});
+
+test('a run that needs a newer release offers an update, and the next one still opens', async () => {
+  vi.spyOn(page, 'restore').mockRejectedValueOnce(new Error('found an unknown field'));
+  await follower.run({ link: 'newer' });
+  await vi.runAllTimersAsync();
+  expect(follower.needsUpdate?.message).toMatch(/class comes from a newer release.* cannot open/);
+  expect(follower.isTooOld).toBe(true);
+  await follower.run({ link: 'third' });
+  await vi.runAllTimersAsync();
+  expect([page.run.title, follower.needsUpdate]).toEqual(['third', undefined]);
 });

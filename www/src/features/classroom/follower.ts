@@ -7,7 +7,9 @@ import type { FromSeat, Line, Slide, ToAll } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { Way } from '../../state/player';
+import { updateFor } from '../../state/release';
 import { type Run, readRun } from '../../state/share';
+import type { NeedsUpdate } from '../../state/update';
 import { SlideDisplay } from './slide-display';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
@@ -18,6 +20,10 @@ const QUIET_MS = 300;
 export class Follower {
   /** A branch of one's own: the wall goes on without it. */
   isPrivate = false;
+  /** Set if the presenter has a newer release. */
+  needsUpdate: NeedsUpdate | undefined;
+  /** Whether this page is too old to open the presenter's run. */
+  isTooOld = false;
   readonly #app: Deps;
   readonly #say: (at: FromSeat['at']) => void;
   readonly #display: SlideDisplay;
@@ -56,6 +62,7 @@ export class Follower {
     const run = await readRun(link);
     if (this.#link !== link) return;
     this.#run = run;
+    [this.needsUpdate, this.isTooOld] = [updateFor('class', run), false];
     this.#due();
   }
 
@@ -131,20 +138,29 @@ export class Follower {
         // What comes in one burst is played as one.
         await new Promise((soon) => setTimeout(soon, 0));
         this.#isDue = false;
-        await this.#keepUp();
+        const run = this.#run;
+        await this.#keepUp().catch((error) => run && run === this.#run && this.#failed(run, error));
       }
-    } catch (error) {
-      this.#app.ui.say(error);
     } finally {
       this.#isBusy = false;
     }
+  }
+
+  #failed(run: Run, error: unknown): void {
+    const { ui } = this.#app;
+    const needsUpdate = updateFor('class', run, error);
+    if (needsUpdate) {
+      [this.needsUpdate, this.isTooOld] = [needsUpdate, true];
+      this.#display.clear();
+      ui.changed();
+    } else ui.say(error);
   }
 
   /** Plays what has come so far. While it waits for the engine, the wall and the reader go on. */
   async #keepUp(): Promise<void> {
     const [run, link, lines, shown] = [this.#run, this.#link, [...this.#lines], this.#shown];
     const hasLeft = () => this.isPrivate || this.#shown !== shown;
-    if (!run || hasLeft()) return;
+    if (!run || this.isTooOld || hasLeft()) return;
     const [next, ...more] = lines.slice(shown.lines);
     const isNear = link === shown.link && lines.length >= shown.lines && more.length === 0;
     const isPlayed = isNear && (!next || (await this.#act(next)));

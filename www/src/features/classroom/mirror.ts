@@ -1,9 +1,9 @@
 /** Tells a room what happens on the wall: the run, each added line, each moment, and the slide. */
 
 import type { FromWall, Line } from '../../../shared/room-texts';
-import { BUILD } from '../../engine/report';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { THIS_PAGE } from '../../state/release';
 import { DIGEST_VERSION, pack } from '../../state/share';
 import { slideOf } from './slide';
 
@@ -95,7 +95,7 @@ export class Mirror {
       return;
     }
     const { tab, node, key, op } = selection;
-    const made = { digest: '', digest_version: DIGEST_VERSION, build: BUILD };
+    const made = { digest: '', digest_version: DIGEST_VERSION, ...THIS_PAGE };
     const run = { scenario: { ...ring, script }, given, at_ms: frame.now, ...made };
     const shown = { selection: { tab, node, key, op } };
     const link = `#run=1.${await pack(JSON.stringify({ ...run, ...shown }))}`;

@@ -7,6 +7,7 @@ import type { Classroom } from '../../state/classroom';
 import { tied } from '../../state/content/format';
 import type { KeyPress } from '../../state/keys';
 import { goToRing } from '../../state/ring-address';
+import { updateButton } from '../../ui/notice';
 import { quorumCards } from '../../ui/ring/quorum-cards';
 import { sign } from '../../ui/sign';
 import { dress } from './dress';
@@ -20,6 +21,7 @@ import { Voter } from './voter';
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const RING_IS_FULL = `the class as a ring, whose nodes are the first ${NODES_MAX} devices that joined`;
+const TOO_NEW = 'a run that needs an update of this page';
 
 /** Makes the page follow the class in its URL. */
 export async function follow(app: Deps, root: ShadowRoot | null): Promise<void> {
@@ -144,7 +146,15 @@ class ParticipantPanel implements Classroom {
     return html`<section class="lesson seatpanel ${looks.filter(Boolean).join(' ')}" aria-label="Class">
       ${isIn ? html`<p><b>You are ${name}.</b> ${note}</p>` : nothing}
       ${error ? html`<p class="trouble" role="alert">${error}</p>` : nothing}
+      ${isIn ? this.#updateOffer() : nothing}
       ${isIn ? this.#content() : this.#outside()}</section>`;
+  }
+
+  #updateOffer(): TemplateResult | typeof nothing {
+    const { needsUpdate } = this.#follower;
+    if (!needsUpdate) return nothing;
+    return html`<p class="trouble" role="alert">${needsUpdate.message} An update keeps your name and
+      your vote. ${updateButton(this.#app.ui, needsUpdate)}</p>`;
   }
 
   #content(): TemplateResult {
@@ -156,7 +166,8 @@ class ParticipantPanel implements Classroom {
   }
 
   stage(): TemplateResult | typeof nothing {
-    const unshared = this.#isWatching ? RING_IS_FULL : this.#follower.slide?.unshared;
+    const { isTooOld, slide } = this.#follower;
+    const unshared = this.#isWatching ? RING_IS_FULL : isTooOld ? TOO_NEW : slide?.unshared;
     if (!unshared) return nothing;
     return html`<p class="room unshared" data-announce>Look at the presenter screen. It shows
       ${unshared}.</p>`;
@@ -165,7 +176,7 @@ class ParticipantPanel implements Classroom {
   /** The run's own caption would contradict a story, a lesson or a figure. */
   caption(): TemplateResult | typeof nothing | null {
     const { story, step, figure, unshared } = this.#follower.slide ?? {};
-    if (this.#isWatching) return nothing;
+    if (this.#isWatching || this.#follower.isTooOld) return nothing;
     if (story)
       return html`${quorumCards(this.#app.run, story.spotlight)}
         <p class="story-text" data-announce data-testid="sentence">${story.text}</p>`;
@@ -219,6 +230,7 @@ class ParticipantPanel implements Classroom {
     const isVoting = this.#isVoteOpen && !this.#follower.isPrivate;
     if (!this.#me.name || this.#me.isOver || this.#me.isReplaced || this.#isWatching || isVoting)
       return nothing;
+    if (this.#follower.isTooOld) return nothing;
     const look = this.#follower.isPrivate ? '' : 'following';
     return html`<section class="class-bar own-bar ${look}" aria-label="Class controls"
       >${this.#controls()}</section>`;

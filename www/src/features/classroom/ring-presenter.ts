@@ -6,10 +6,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { isWatcher, NODES_MAX, type State, type ToWall } from '../../../shared/room-texts';
 import { type RingLink, writeLink } from '../../engine/link';
-import { BUILD } from '../../engine/report';
 import { Cart } from '../../state/cart';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
+import { THIS_PAGE } from '../../state/release';
 import { DIGEST_VERSION, pack } from '../../state/share';
 import { masked } from './cart';
 import { CartPanel } from './cart-panel';
@@ -84,7 +84,7 @@ export class RingPresenter implements RingClass {
     const settings = this.#app.run.snap?.ring;
     const scenario = settings && replayOf(this.#recorder, settings, this.#presenter.ticket.code);
     if (!scenario) return;
-    const made = { digest: '', digest_version: DIGEST_VERSION, build: BUILD };
+    const made = { digest: '', digest_version: DIGEST_VERSION, ...THIS_PAGE };
     const run = { scenario, at_ms: 0, ...made, selection: { tab: 'ring', node: -1 } };
     this.#presenter.update({ isCodeShown: false });
     await this.#app.vanish(`#run=1.${await pack(JSON.stringify(run))}`);

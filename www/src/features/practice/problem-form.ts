@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { labelOf } from '../../../shared/position-labels.ts';
 import type { Problem } from '../../../shared/practice/problem.ts';
 import { type Answer, scenarioOfProblem, WRITE } from '../../../shared/practice/problem-answer.ts';
-import { BUILD } from '../../engine/report';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { THIS_PAGE } from '../../state/release';
 import { DIGEST_VERSION, writeRun } from '../../state/share';
 import { addressWith, type Context, errorLine, linkRow, messageOf, type Page, typed } from './page';
 import { type Field, ProblemDraft } from './problem-draft';
@@ -88,7 +88,7 @@ export class ProblemForm implements Page {
       at_ms: WRITE.done_ms,
       digest: '',
       digest_version: DIGEST_VERSION,
-      build: BUILD,
+      ...THIS_PAGE,
       selection: { tab: hasKey ? 'key' : 'ring', node: -1, key: '', op: hasKey ? WRITE.name : '' },
     });
     return addressWith(fragment);

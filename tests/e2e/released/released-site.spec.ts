@@ -1,0 +1,65 @@
+/** A browser that knows the last release gets this one, and keeps its data. */
+
+import { expect } from '@playwright/test';
+import { filesOf } from '../../bench/static-host.mjs';
+import { releasedSite } from '../../edge/support/released.mjs';
+import { expectRelease, settled, test, without } from '../support/deployments';
+import { Live } from '../support/live';
+import { animations, face, showView } from '../support/page';
+
+test.beforeAll(() => {
+  test.setTimeout(0);
+  releasedSite();
+});
+
+test('progress, runs and journals survive the update from the last release', async ({ site }) => {
+  const { host, context } = site;
+  const [released, current] = [filesOf(releasedSite()), host.files];
+  current.set(
+    '/index.html',
+    Buffer.from(`${current.get('/index.html')}<!-- added by the host -->`),
+  );
+  host.files = released;
+  const tab = await site.open(released, '?layout=explore');
+  const digest = await face(tab, async (it) => {
+    await it.pause();
+    await it.command({ crash: { node: 'B' } });
+    await it.seek(60_000);
+    return it.digest();
+  });
+  await settled(tab);
+  const student = await site.open(released, '?lesson=2');
+  await animations(student, 'skip');
+  await student.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(student.getByRole('region', { name: 'Lesson' })).toContainText('Step 2 of');
+  const before = await Live.open(student, `${host.url}?live`);
+  const copies = { A: 'milk', B: 'milk', C: 'milk' };
+  await before.press('Add milk');
+  await before.expectCopies(copies);
+  await student.close();
+
+  host.files = without(current, /\/core-/);
+  await site.longVisit(released);
+  host.files = current;
+  // The released worker may serve this one visit from its copy.
+  await site.longVisit(new Map([...released, ...current]));
+  await site.visit(current);
+  await site.expectOfflineCopy(current);
+
+  await showView(tab, 'Merkle');
+  await expect(tab.locator('.merkle').first()).toBeVisible();
+  await showView(tab, 'Ring');
+  await expectRelease(tab, released);
+  await tab.reload();
+  await expectRelease(tab, current);
+  expect(await face(tab, (it) => it.digest())).toBe(digest);
+  await tab.getByRole('button', { name: /^Course/ }).click();
+  await expect(tab.getByRole('button', { name: /Sloppy quorum.*step 2 of/ })).toBeVisible();
+  const after = await Live.open(await context.newPage(), `${host.url}?live`);
+  await after.expectCopies(copies);
+  await after.page.close();
+
+  host.files = released;
+  await site.longVisit(released);
+  await site.expectOfflineCopy(released);
+});
