@@ -16,7 +16,7 @@ export function conflictText(members: readonly Member[]): string {
   const newest = Math.max(...running.map(({ version }) => version));
   const older = running.filter(({ version }) => version < newest);
   if (older.length > 0) {
-    // The first reload installs the new release for offline use, and the second one runs it.
+    // A tab of 0.8.0 or earlier installs the new release on one reload, and runs it on the next.
     const isInBrowser = older.some(({ host }) => host !== 'process' && host !== 'durable-object');
     const advice = isInBrowser ? 'Reload every tab of this ring twice.' : 'Update all nodes.';
     const subject = `${listOf(older.map(({ name }) => name))} ${older.length > 1 ? 'run' : 'runs'}`;
