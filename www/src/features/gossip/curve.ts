@@ -28,6 +28,6 @@ export function countCard(frame: Frame): TemplateResult {
     <p data-testid="count"><b>${figure}</b> ${words}</p>
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label="That count over time">
       <path class="all" d="M0 0H100" /><path d="M0 0V100H100" />
-      <path class="growth" d="M0 100${steps.join('')}H${x(end_ms)}" /></svg>
+      <path class="so-far" d="M0 100${steps.join('')}H${x(end_ms)}" /></svg>
     <p><span>${paceOf(frame)}</span> <span>after ${seconds(end_ms)}</span></p></section>`;
 }
