@@ -3,6 +3,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { expectLegible, LOW_PHONE } from '../support/drawing';
+import { Gossip } from '../support/gossip';
 import { face, Playground } from '../support/page';
 import { wordsOnScreen } from '../support/words';
 
@@ -43,8 +44,12 @@ test('a clicker steps through a detection, a write, its hint and the recovery', 
   const ring = await pausedShop(page);
   await ring.act('E', 'Kill E');
   await ring.advance(15_000);
-  expect(await watch(page, 'Detection', 'about E')).toContain('11 nodes found out');
-  await ring.button('Done').click();
+  const gossip = new Gossip(page);
+  await gossip.press('Detection');
+  await expect(page.locator('.spread-count')).toContainText('Replay');
+  await gossip.stepTo(/Each decides/);
+  await expect(page.getByTestId('count')).toHaveText('11 of 11 suspect E');
+  await gossip.press('Back to the shop');
   await watch(page, 'Follow one write', 'One write');
   await expect(ring.sentence).toContainText('sloppy quorum');
   await expect(page.locator('.label.is-hint')).toContainText('hint for E');
