@@ -4,6 +4,7 @@
  */
 
 import { refreshElementScript } from './published';
+import { RestartingWorker } from './restarting-worker';
 
 /** The part of a `Worker` that its owner uses. */
 export interface Port {
@@ -45,7 +46,7 @@ class Launch implements Port {
     if (!isSliced) this.#fallbacks.push(async () => (await import('./proxy')).proxied(worker));
     if (inline) this.#fallbacks.push(inline);
     try {
-      this.#use(worker());
+      this.#use(new RestartingWorker(worker));
     } catch {
       queueMicrotask(() => void this.#fallBack());
     }

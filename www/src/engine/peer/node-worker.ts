@@ -1,5 +1,6 @@
 /** The page's end of a worker that runs a node, or works on journals. */
 
+import { RestartingWorker } from '../restarting-worker';
 import type { WorkerCalls, WorkerEvent, WorkerMessage } from './messages';
 
 const NO_WORKER =
@@ -7,7 +8,7 @@ const NO_WORKER =
   'embedded frame, open the page in its own tab.';
 
 export class NodeWorker {
-  readonly #worker: Worker;
+  readonly #worker: RestartingWorker;
   readonly #pending = new Map<number, { resolve(value: never): void; reject(e: Error): void }>();
   #nextCall = 0;
   #error: Error | null = null;
@@ -15,7 +16,9 @@ export class NodeWorker {
   /** Throws if the browser has no workers, or forbids them. */
   constructor(onEvent: (event: WorkerEvent) => void = () => {}) {
     try {
-      this.#worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+      this.#worker = new RestartingWorker(
+        () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+      );
     } catch (cause) {
       throw new Error(NO_WORKER, { cause });
     }

@@ -4,6 +4,7 @@
  */
 
 import type { FrameView } from '../../engine/frame';
+import { RestartingWorker } from '../../engine/restarting-worker';
 import { isSame } from '../../state/same';
 import type { Messages } from './messages';
 import type { Palette } from './palette';
@@ -20,7 +21,7 @@ export interface Told {
 export class Painter {
   #canvas: HTMLCanvasElement;
   #palette: Palette;
-  #worker: Worker | null = null;
+  #worker: RestartingWorker | null = null;
   /** The worker has the canvas. */
   #isAside = false;
   #here: Messages | null = null;
@@ -112,9 +113,11 @@ export class Painter {
 }
 
 /** None where a page's content policy forbids workers. */
-function painterWorker(): Worker | null {
+function painterWorker(): RestartingWorker | null {
   try {
-    return new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' });
+    return new RestartingWorker(
+      () => new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' }),
+    );
   } catch {
     return null;
   }
