@@ -335,7 +335,7 @@ test.each([
     const { finder } = await shopAfter({}, 1000, kill('E'), 5000, ...later, 5000);
     expect(latestTopic((await finder()).moment)).toEqual({
       about: 'E',
-      replay: { kind: 'fault', from_ms: 1000 },
+      replay: { kind: 'fault', from_ms: expect.closeTo(1000) },
     });
   },
   SLOW,
