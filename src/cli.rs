@@ -176,7 +176,9 @@ fn run(file: &Path, json: bool, paranoid: bool) -> ExitCode {
             return ExitCode::from(BAD_INPUT);
         }
     };
-    scenario.warnings().iter().for_each(|warning| say(&format!("Warning: {warning}.")));
+    for warning in [scenario.warnings(), scenario.check_predictions()].concat() {
+        say(&format!("Warning: {warning}."));
+    }
     let (world, verdict) = play(&scenario, paranoid);
     if let Err(error) = print(&world, &scenario, json) {
         say(&format!("the result could not be written: {error}"));

@@ -37,6 +37,7 @@ pub(crate) mod numbering;
 pub mod op;
 pub mod oracle;
 pub mod plan;
+mod predictions;
 pub mod report;
 pub mod scenario;
 pub mod schedule;

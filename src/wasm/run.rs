@@ -59,7 +59,7 @@ impl Run {
 
     /// Returns what is valid in the scenario, but probably unintended.
     pub fn warnings(&self) -> Vec<String> {
-        self.scenario.warnings()
+        [self.scenario.warnings(), self.scenario.check_predictions()].concat()
     }
 
     /// What did not hold; nothing when all is well.

@@ -250,3 +250,29 @@ fn a_guide_changes_nothing_that_happens() {
     let written: Value = serde_json::from_str(&scenario.to_json()).expect("it is JSON");
     assert_eq!(written["guide"], lesson["guide"], "a run that is handed on keeps its guide");
 }
+
+#[test]
+fn the_check_of_predictions_agrees_with_the_solutions_on_every_choice() {
+    for path in files("lessons") {
+        let mut lesson = read(&path);
+        let solutions = read(&tests().join("fixtures/solutions").join(path.file_name().unwrap()));
+        let mut expected = Vec::new();
+        for (index, step) in lesson["guide"].as_array_mut().unwrap().iter_mut().enumerate() {
+            let Some(ask) = step.get_mut("ask") else { continue };
+            let choices = ask["choices"].as_array_mut().unwrap();
+            let right =
+                solutions["answers"][(index + 1).to_string()].as_u64().unwrap() as usize - 1;
+            let wrong = usize::from(right == 0);
+            let (from, to, count) = match index % 3 {
+                0 => (wrong, right, 0),
+                1 => (right, wrong, 2),
+                _ => continue,
+            };
+            choices[to]["when"] = choices[from]["when"].clone();
+            expected.push(format!("guide[{index}], step {}: {count}", index + 1));
+        }
+        let warnings = Scenario::from_json(&lesson.to_string()).unwrap().check_predictions();
+        let found: Vec<_> = warnings.iter().filter_map(|it| it.split(" choices").next()).collect();
+        assert_eq!(found, expected, "{path:?}");
+    }
+}
