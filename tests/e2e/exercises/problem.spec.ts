@@ -117,3 +117,27 @@ test('the marks of a long table merge, and leave out what was not read', async (
   );
   await expect(page.locator('mark.node')).toHaveText([rows(1), rows(251)]);
 });
+
+test('a paste from a word processor keeps its exponents', async ({ page }) => {
+  await page.goto('/?practice=problem');
+  const field = page.locator('textarea');
+  const raised = '<span style="vertical-align:super">6</span>';
+  for (const [html, text] of [
+    [
+      `<p>A = 2<sup>4</sup>,\nB = 2${raised}</p> <p>the 2<sup>nd</sup></p>`,
+      'A = 2⁴, B = 2⁶\nthe 2nd',
+    ],
+    [
+      '<table><tr><td><p>A</p><td>2<sup>-1</sup><tr><td>B<td>2<sup>m</sup></table>',
+      'A\t2⁻¹\nB\t2^(m)',
+    ],
+  ] as const) {
+    await field.fill('');
+    await field.evaluate((element, source) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/html', source);
+      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    }, html);
+    await expect(field).toHaveValue(text);
+  }
+});

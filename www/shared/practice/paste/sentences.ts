@@ -28,7 +28,10 @@ function withGrammar(pieces: readonly Piece[]): Piece[] {
     if (piece.kind === 'close' && !open.pop()) piece.kind = 'unknown';
   }
   const quotes = all.filter(({ kind }) => kind === 'decoration');
-  for (const piece of [...open, ...(quotes.length === 1 ? quotes : [])]) piece.kind = 'unknown';
+  const isPossessive = (quote: Piece) =>
+    quote.text === "'" && /\p{L}{2}s$/u.test(all[all.indexOf(quote) - 1]?.text ?? '');
+  const unpaired = quotes.length === 1 ? quotes.filter((quote) => !isPossessive(quote)) : [];
+  for (const piece of [...open, ...unpaired]) piece.kind = 'unknown';
   classifyWords(all);
   return all;
 }

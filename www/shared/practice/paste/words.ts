@@ -3,7 +3,7 @@
  * a word that does not stand like a name is not read.
  */
 
-import { isNoun, isPlural, visible } from './items.ts';
+import { isNoun, isPlural, lastClause, visible } from './items.ts';
 import type { Kind, Piece } from './piece.ts';
 
 /**
@@ -27,6 +27,8 @@ const LETTERS: Partial<Record<Kind, string>> = {
   unknown: '?',
 };
 
+/** In pieces. */
+const NEAR = 30;
 /** These are not the name in "a key with hash 5" and "a key that hashes to 5". */
 const RELATIVE = /^(?:with|that|which|whose)$/;
 /** "Node red is at 10", and the list in "nodes red, green and blue hash to …". */
@@ -42,6 +44,26 @@ const AFTER_NAME = /^(?:[:,.\n()@L?]|$|j(?![nw])|t+9|9(?!_))/;
 /** "A resides at 10" has the form of "A request arrives at 10", so it takes a B to be a name. */
 const AFTER_SUBJECT = /^w{1,2}[@t]+9/;
 
+/** Whether a quoted word describes something, as in `a "small" ring` or `it is "balanced".` */
+function isAdjective(all: readonly Piece[], at: number): boolean {
+  const clause = visible(lastClause(all.slice(Math.max(0, at - NEAR), at)));
+  const [next, second] = visible(all.slice(at + 1, at + NEAR));
+  const before = clause.at(-1);
+  if (isNoun(before) || !/^\p{Ll}+$/u.test(all[at]?.text ?? '')) return false;
+  if (!next || next.kind === 'stop') {
+    return (
+      /^(is|are)$/.test(before?.text ?? '') &&
+      !clause.some((it) => /\d/.test(it.text) || isNoun(it))
+    );
+  }
+  if (isNoun(next) && isPlural(next)) return true;
+  const isPlaced = ['link', 'sign', 'number', 'open'].includes(second?.kind ?? '');
+  const isWord = /^\p{L}+$/u.test(next.text) && !['link', 'and', 'join'].includes(next.kind);
+  return (
+    isWord && !isPlaced && (/^(an?|the)$/i.test(before?.text ?? '') || second?.kind === 'stop')
+  );
+}
+
 /** Whether a name cannot be an ordinary word: `A`, `db1`, `"cart"`, `h(red)`, or "node Alpha". */
 function isLabel(all: readonly Piece[], at: number, before?: Piece): boolean {
   const { text } = all[at] as Piece;
@@ -49,7 +71,8 @@ function isLabel(all: readonly Piece[], at: number, before?: Piece): boolean {
   const isArgument = all[at - 1]?.text === '(' && all[at - 2]?.kind === 'filler';
   const isIntroduced = isNoun(before) && !isPlural(before as Piece) && /^\p{Lu}/u.test(text);
   const isCode = /^.$|[\d_#]|\.\p{L}{2}|[-\p{Ll}]\p{Lu}$|-.$/u.test(text);
-  return isCode || isArgument || isIntroduced || (isQuoted && /["']/.test(`${all[at + 1]?.text}`));
+  const isQuotedName = isQuoted && /["']/.test(`${all[at + 1]?.text}`) && !isAdjective(all, at);
+  return isCode || isArgument || isIntroduced || isQuotedName;
 }
 
 function lettersOf(all: readonly Piece[], words: readonly Piece[]): string {

@@ -11,6 +11,7 @@ import { addressWith, type Context, errorLine, linkRow, messageOf, type Page, ty
 import { type Field, ProblemDraft } from './problem-draft';
 import { answerPart, tablePart } from './problem-parts';
 import { type Pins, questionPart, readingPart } from './problem-text';
+import { pasteWithExponents } from './rich-paste';
 
 /** Half-typed text is usually invalid, so a complaint waits for a pause. */
 const PAUSE_MS = 700;
@@ -150,7 +151,7 @@ export class ProblemForm implements Page {
       <p>This page solves only ring problems: which nodes store a key, and what a join moves.
         Type or paste the ring as your handout gives it: a sentence, a table, or a list
         such as <code>A=10, B=35</code> or <code>N8, N14, N21</code>.</p>
-      <form class="stack problem-form" @submit=${this.#submit}>
+      <form class="stack problem-form" @submit=${this.#submit} @paste=${pasteWithExponents}>
         <label class="field"><span>Nodes and tokens</span>
           <textarea id="problem-tokens" rows="4" spellcheck="false"
             .value=${this.#draft.text('tokens')} aria-invalid=${invalid === 'tokens'}
