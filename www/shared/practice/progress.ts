@@ -3,12 +3,14 @@
 import * as z from 'zod/mini';
 import { decodeText } from '../lab/source.ts';
 import type { Draw } from './kinds.ts';
+import { withGapsClosed } from './lesson-steps.ts';
 import { RESPONSE_LENGTH_MAX } from './marking.ts';
 
 export const FORMAT = 'dynamo-playground-progress';
 export const FILE_BYTES_MAX = 4_000_000;
 export const ATTEMPTS_MAX = 5000;
 export const NAME_LENGTH_MAX = 100;
+const STEPS_MAX = 30;
 const ENTRIES_MAX = 1000;
 
 const text = (max: number) => z.string().check(z.maxLength(max));
@@ -30,6 +32,10 @@ const PROGRESS = z.object({
   name: text(NAME_LENGTH_MAX),
   /** The furthest step, by lesson title. */
   lessons: table(count),
+  /** The steps taken after one that was not, by lesson title. */
+  laterSteps: z.optional(
+    table(z.array(z.int().check(z.gte(1), z.lte(STEPS_MAX))).check(z.maxLength(STEPS_MAX))),
+  ),
   /** Whether the latest answer was correct, by lesson and step. Files of 0.7.0 and earlier lack it. */
   answers: z.optional(table(z.boolean())),
   /** The fewest faults, by puzzle. */
@@ -104,9 +110,14 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
   if (distinct.size > ATTEMPTS_MAX) {
     throw new Error(`together with this browser’s, it has more than ${ATTEMPTS_MAX} answers`);
   }
+  const { lessons, laterSteps } = withGapsClosed({
+    lessons: mergeTables(own.lessons, other.lessons, Math.max),
+    laterSteps: mergeTables(own.laterSteps ?? {}, other.laterSteps ?? {}, (a, b) => [...a, ...b]),
+  });
   return {
     name: own.name || other.name,
-    lessons: mergeTables(own.lessons, other.lessons, Math.max),
+    lessons,
+    ...((own.laterSteps ?? other.laterSteps) && { laterSteps }),
     ...((own.answers ?? other.answers) && {
       answers: mergeTables(own.answers ?? {}, other.answers ?? {}, (a, b) => a || b),
     }),

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { guidePanel, taskButtons } from '../features/lessons/panel';
-import { settingsNote } from '../features/lessons/settings-note';
 import { RING_TOOLS } from '../features/ring/tools';
+import { settingsNote } from '../state/content/settings-note';
 import { hasControls, isFirstMinute, isLearn } from '../state/layout';
 import { duration } from '../state/text';
 import { pressNext } from '../state/ways';

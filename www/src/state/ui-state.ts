@@ -1,11 +1,12 @@
 /** What the user is looking at: the place, the selection and the error notice. */
 
 import type { Ask, Question } from '../engine/protocol';
-import type { About, Why } from '../engine/types';
+import type { About, Outcomes, Why } from '../engine/types';
 import type { Classroom } from './classroom';
 import { OWN } from './content/subject';
 import { Emitter } from './emitter';
 import type { Destination, LayoutName, Place } from './place';
+import type { RunQuestion } from './run-question';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
 import { notLoaded } from './text';
@@ -110,6 +111,10 @@ export class UiState extends Emitter<UiEvent> {
   series: Ask['series'];
   /** Set once Explore has loaded. */
   stories: Stories | null = null;
+  /** The questions of the demonstration, once Explore has loaded. */
+  shopQuestions: readonly RunQuestion[] = [];
+  /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */
+  outcomesOfDesign: ((id: string) => Outcomes | string | undefined) | null = null;
   spotlight: Spotlight | null = null;
   /** How far a long seek or replay has come. */
   replay: { from_ms?: number; at_ms: number; to_ms: number } | null = null;
@@ -122,6 +127,8 @@ export class UiState extends Emitter<UiEvent> {
   /** While a form asks for nodes: those that the user has picked, in the form or on the ring. */
   picked: Set<number> | null = null;
   room: Classroom | null = null;
+  /** The step that was opened from the list of questions to revise, such as `6.4`. */
+  revisedStep = '';
   /** Where the last step of a guide leads, if not to the course. */
   guideExit: GuideExit | null = null;
   /** The element's width in pixels, which decides the layout. */

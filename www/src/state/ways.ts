@@ -29,10 +29,18 @@ export async function clickOn(app: Deps): Promise<void> {
   }
 }
 
+export const isRevising = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
+  ui.revisedStep === `${guide.lesson}.${guide.at + 1}`;
+
 /** Goes to the next step or lesson. The core course ends with what to revise, a lecture at the map. */
 export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
   if (app.ui.room?.next?.()) return;
+  if (guide.phase === 'over') {
+    const isRevised = isRevising(app);
+    app.ui.revisedStep = '';
+    if (isRevised) return app.ui.go({ page: { kind: 'revise' } });
+  }
   if (!guide.isLast || guide.phase !== 'over') return guide.next();
   if (app.ui.guideExit) return app.ui.guideExit.leave();
   const { LECTURE, lessonAfter } = await import('./content/lessons');

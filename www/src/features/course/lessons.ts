@@ -4,7 +4,7 @@ import type { App } from '../../state/app';
 import { UNITS } from '../../state/content/catalogue';
 import { LECTURE, LESSONS, type Lesson } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
-import { storedAnswers, storedProgress } from '../../state/guide/done';
+import { storedAnswers, storedLaterSteps, storedProgress } from '../../state/guide/done';
 import { isMissed, lessonToContinue, progressOf, questionsOf } from '../../state/guide/progress';
 import { toLesson } from '../../state/place';
 import type { Entry, Group } from './entry';
@@ -28,7 +28,7 @@ export interface Course {
 }
 
 export function courseOf(app: Deps): Course {
-  const [stored, answers] = [storedProgress(), storedAnswers()];
+  const [stored, laterSteps, answers] = [storedProgress(), storedLaterSteps(), storedAnswers()];
   const missedIn = (lesson: Lesson) => questionsOf(lesson, answers).filter(isMissed).length;
   const upcoming = lessonToContinue(LESSONS, stored);
   const entryOf = (lesson: Lesson): Entry => {
@@ -36,9 +36,14 @@ export function courseOf(app: Deps): Course {
     const { state, step } = progressOf(lesson, stored);
     const [name, about] = splitTitle(title);
     const missed = missedIn(lesson);
+    const reached = Number(stored[title]) || 0;
+    const later = laterSteps[title]?.filter((one) => one > reached && one <= steps) ?? [];
+    // The reader goes on to the lesson's end, and then returns to what is missing.
+    const onward = state === 'done' || later.includes(steps) ? step : Math.max(step, ...later);
+    const inOrder = step > 1 ? `step ${step} of ${steps}` : 'started';
     const status = {
       new: `${minutes} min`,
-      started: step > 1 ? `step ${step} of ${steps}` : 'started',
+      started: later.length > 0 ? `${reached + later.length} of ${steps} steps` : inOrder,
       done: `${missed} to revise`,
     }[state];
     return {
@@ -48,7 +53,7 @@ export function courseOf(app: Deps): Course {
       status,
       isDone: state === 'done' && missed === 0,
       isCurrent: lesson === upcoming,
-      open: app.ui.link({ ...toLesson(number), step: step - 1 }),
+      open: app.ui.link({ ...toLesson(number), step: onward - 1 }),
     };
   };
   const states = LESSONS.map((lesson) => progressOf(lesson, stored).state);

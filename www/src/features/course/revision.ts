@@ -22,17 +22,23 @@ export function coreSummary(answers: Record<string, boolean>): string {
   return `Of ${subject}, you answered ${having('correct')} correctly, and missed ${having('missed')}.${rest}`;
 }
 
+/** Opens a question, from which Next returns to the list. */
+export function revise(ui: UiState, lesson: number, step: number): Promise<void> {
+  ui.revisedStep = `${lesson}.${step}`;
+  return ui.go(toStep(lesson, step));
+}
+
 export function revision(ui: UiState): TemplateResult {
   const answers = storedAnswers();
   const groups = LESSONS.map((lesson) => ({
     name: `${lesson.number}. ${splitTitle(lesson.title)[0]}`,
     entries: questionsOf(lesson, answers)
       .filter(isMissed)
-      .map(({ step, text }) => ({
+      .map(({ step, text, setup }) => ({
         name: text,
-        about: '',
+        about: setup,
         status: `step ${step}`,
-        open: ui.link(toStep(lesson.number, step)),
+        open: () => ui.guard(revise(ui, lesson.number, step)),
       })),
   })).filter(({ entries }) => entries.length > 0);
   const advice = 'Open a question to try it again. A correct answer removes it from this list.';

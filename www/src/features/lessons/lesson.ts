@@ -11,7 +11,7 @@ import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
 import { gossipBookmark } from '../../state/stories';
 import { handOver } from '../../state/tab-memory';
-import { onward } from '../../state/ways';
+import { isRevising, onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
@@ -56,6 +56,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
       ${ref(style)}>
     ${isWall && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
     <div class="lesson-text">${progressBar(app)}
+    ${guide.jumpTarget === null ? nothing : html`<p class="jump-note">Opening step ${guide.jumpTarget + 1}. Replaying step ${at + 1} first…</p>`}
     ${head(app, `Step ${at + 1} of ${steps.length}${topic}`)}
     ${speaker.told ? html`<p class="aside" data-announce>${speaker.told}</p>` : nothing}
     ${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
@@ -180,8 +181,10 @@ function buttons(app: Deps, step: Step): TemplateResult {
   const isRunning = (step.at_ms ?? step.until) !== undefined;
   const isAboutToPlay = phase === 'entering' && isRunning && !step.ask && !step.do;
   const hasEnd = phase === 'playing' || isAboutToPlay;
-  const after = ui.guideExit?.label ?? endLabel(guide.lesson);
-  const label = hasEnd ? 'To the end' : isLast && phase === 'over' ? after : 'Next';
+  const after = isRevising(app)
+    ? 'Back to the list'
+    : isLast && (ui.guideExit?.label ?? endLabel(guide.lesson));
+  const label = hasEnd ? 'To the end' : (phase === 'over' && after) || 'Next';
   const { wait_ms } = app.going;
   const again = isRunning ? againLabel(app, step) : '';
   const press = ({ detail }: MouseEvent) => {

@@ -40,7 +40,7 @@ export function question(app: Deps, step: Step): TemplateResult | typeof nothing
     ${truth === null ? nothing : keyed(guide.at, verdict(app, step, bet ?? -1, truth))}`;
 }
 
-function verdict({ ui }: Deps, step: Step, bet: number, truth: number): TemplateResult {
+function verdict({ ui, guide }: Deps, step: Step, bet: number, truth: number): TemplateResult {
   const line = (label: string, text = '') =>
     html`<p>${label ? html`<b>${label}</b> ` : nothing}${withTerms(ui, text)}</p>`;
   const choices = step.quiz?.choices;
@@ -54,7 +54,7 @@ function verdict({ ui }: Deps, step: Step, bet: number, truth: number): Template
           choices[truth]?.why,
         ),
       ]
-    : line('', verdictOf(step, { bet, truth }));
+    : line('', verdictOf(step, { ...guide.trace, bet, truth }));
   return html`<div class="why2" data-announce ${ref(revealed)}>${lines}</div>`;
 }
 

@@ -1,6 +1,7 @@
 /** Reads and writes all progress that this browser stores. */
 
 import { STARTER } from '../../../shared/lab/source.ts';
+import { isStepList } from '../../../shared/practice/lesson-steps.ts';
 import {
   ATTEMPT,
   ATTEMPTS_MAX,
@@ -12,6 +13,7 @@ import {
   ATTEMPTS_KEY,
   DEFENDED_KEY,
   DRAFT_KEY,
+  LATER_STEPS_KEY,
   LESSONS_KEY,
   NAME_KEY,
   SCORES_KEY,
@@ -88,6 +90,7 @@ export function loadProgress(): Progress {
   return {
     name: typeof name === 'string' ? name : '',
     lessons: table(LESSONS_KEY, isCount),
+    laterSteps: table(LATER_STEPS_KEY, isStepList),
     answers: table(ANSWERS_KEY, (value) => typeof value === 'boolean'),
     puzzles: table(SCORES_KEY, isCount),
     defended: table(DEFENDED_KEY, (value) => typeof value === 'boolean'),
@@ -98,10 +101,20 @@ export function loadProgress(): Progress {
 
 /** Stores all of it, or throws the reason as a clause and changes nothing. */
 export function storeProgress(progress: Progress): void {
-  const { name, lessons, answers = {}, puzzles, defended, practice, lab } = progress;
+  const {
+    name,
+    lessons,
+    laterSteps = {},
+    answers = {},
+    puzzles,
+    defended,
+    practice,
+    lab,
+  } = progress;
   const entries = Object.entries({
     [NAME_KEY]: JSON.stringify(name),
     [LESSONS_KEY]: JSON.stringify(lessons),
+    [LATER_STEPS_KEY]: JSON.stringify(laterSteps),
     [ANSWERS_KEY]: JSON.stringify(answers),
     [SCORES_KEY]: JSON.stringify(puzzles),
     [DEFENDED_KEY]: JSON.stringify(defended),

@@ -1,7 +1,7 @@
 /** The short address of a built-in lesson's step, and whether it shows what the user sees. */
 
 import type { App } from '../../state/app';
-import type { ScenarioJson } from '../../state/content/scenarios';
+import { hasOwnCommands } from '../../state/guide/solution';
 import { isLearn } from '../../state/layout';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
@@ -15,11 +15,7 @@ export function stepQuery({ run: { subject }, guide }: Deps): string | undefined
 /** Answers and reference solutions are no change, but commands and a figure's settings are. */
 export function isLessonUnchanged(app: Deps): boolean {
   const { run, ui, guide } = app;
-  const { scenario, steps, traces, views } = guide;
-  const lastSolved = traces.findLastIndex((trace, at) => at <= guide.at && trace?.ending);
-  const solutions = steps.slice(0, lastSolved + 1).flatMap((step) => step.do?.solution ?? []);
-  const { script = [] } = JSON.parse(run.kept) as ScenarioJson;
-  const hasCommands = script.length > (scenario.script?.length ?? 0) + solutions.length;
-  const isOwnView = isLearn(app) && views.includes(ui.view || 'ring');
+  const hasCommands = hasOwnCommands(run.kept, guide);
+  const isOwnView = isLearn(app) && guide.views.includes(ui.view || 'ring');
   return isOwnView && !hasCommands && !guide.isFresh && !ui.figure?.isChanged;
 }

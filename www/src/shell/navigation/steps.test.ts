@@ -2,9 +2,11 @@
 
 import fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { coreSummary } from '../../features/course/revision';
+import { courseOf } from '../../features/course/lessons';
+import { coreSummary, revise } from '../../features/course/revision';
 import { isLessonUnchanged, stepQuery } from '../../features/share/step-link';
 import type { App } from '../../state/app';
+import { type Step, verdictOf } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import { storedAnswers, storedProgress } from '../../state/guide/done';
 import { toLesson, toStep } from '../../state/place';
@@ -74,19 +76,49 @@ test.each([
   expect([app.guide.at, app.ui.notice]).toEqual([at, `step: found ${step}, allowed 1 to 9`]);
 });
 
-test('jumping earns no progress, and reading on from the furthest step does', async () => {
+test('jumping earns nothing, and a step that is taken counts wherever the lesson was entered', async () => {
   const { app, go } = await openPage();
+  const status = () => courseOf(app).units.flatMap(({ entries }) => entries)[2]?.status;
   await go(toStep(3, 3));
-  expect([progress(), storedAnswers()]).toEqual([[], {}]);
-  while (!app.guide.isLast) await readOn(app);
-  expect(progress()).toEqual([]);
-  await go(toStep(3, 1));
   for (const at of app.guide.steps.keys()) await app.guide.jump(at);
-  expect(progress()).toEqual([1]);
-  for (const step of [1, 2, 3]) {
-    await go(toStep(3, step));
-    await readOn(app);
-    expect(progress()).toEqual([step + 1]);
+  while (app.guide.at > 0) await app.guide.back();
+  expect([progress(), storedAnswers()]).toEqual([[], {}]);
+
+  const { length } = app.guide.steps;
+  await go(toStep(3, 3));
+  while (!app.guide.isLast) await readOn(app);
+  if (app.guide.phase === 'asked') await clickOn(app);
+  expect(status()).toBe(`${length - 2} of ${length} steps`);
+  await go(toStep(3, 1));
+  expect(status()).toBe(`${length - 1} of ${length} steps`);
+  await readOn(app);
+  expect(progress()).toEqual([length]);
+});
+
+test('a skipped task does not count', async () => {
+  const { app, go } = await openPage();
+  await go(toLesson(3));
+  while (app.guide.phase !== 'task') await readOn(app);
+  const { at } = app.guide;
+  await app.guide.skip();
+  expect(progress()).toEqual([at]);
+});
+
+test('a prediction without a true choice is the author’s error, unless the reader has acted', async () => {
+  const { app } = await openTab();
+  const choices = [1, 2].map((count) => ({ text: `${count}`, when: { hints: { count } } }));
+  const ask = { question: 'How many hints?', choices, right: 'Yes.', wrong: 'No.' };
+  const lesson = JSON.stringify({
+    version: 1,
+    until_ms: 900,
+    guide: [{ say: 'Wait.', at_ms: 500, ask }],
+  });
+  for (const blame of ['This lesson has an error', 'Your changes']) {
+    await app.actions.load(lesson);
+    await app.guide.start();
+    if (blame === 'Your changes') await app.actions.command({ crash: { node: 'A' } });
+    await app.guide.choose(0);
+    expect(verdictOf(app.guide.step as Step, app.guide.trace)).toContain(blame);
   }
 });
 
@@ -99,8 +131,10 @@ test('the core ends with the missed questions, and a correct answer removes one'
   while (!app.ui.place.page) await clickOn(app);
   expect(app.ui.place.page).toEqual({ kind: 'revise' });
   const asked = app.guide.steps.filter(({ ask }) => ask).length;
-  await go(toStep(7, 7));
+  await revise(app.ui, 7, 7);
   await app.guide.choose(app.guide.step?.quiz?.choices.findIndex(({ right }) => right) ?? -1);
+  await clickOn(app);
+  expect(app.ui.place.page).toEqual({ kind: 'revise' });
   expect(stored.get('dynamo-playground.answers')).toContain('"7.7":true');
   expect(coreSummary(storedAnswers())).toBe(
     `Of the 31 questions in lessons 1 to 7, you answered 1 correctly, and missed ${asked - 1}. No answer is recorded for the other ${31 - asked}.`,

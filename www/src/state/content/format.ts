@@ -163,9 +163,15 @@ export function minutesOf(steps: readonly Step[]): number {
 /** What is told of a bet once the run has decided; nothing before. */
 export function verdictOf(
   { ask }: Step,
-  { bet = null, truth = null }: { bet?: number | null; truth?: number | null } = {},
+  {
+    bet = null,
+    truth = null,
+    isFaulty,
+  }: { bet?: number | null; truth?: number | null; isFaulty?: boolean } = {},
 ): string {
   if (truth === null || !ask) return '';
+  if (truth < 0 && isFaulty)
+    return 'This lesson has an error: its run does not match exactly one choice. Tell its author.';
   if (truth < 0)
     return 'Your changes gave this run a different outcome. Restart the step to retry.';
   return bet === truth ? ask.right : ask.wrong;
@@ -180,3 +186,6 @@ export const tied = (text: string): string =>
   text
     .replace(/\b([NRW]) ([=+>]) /g, '$1\u00a0$2\u00a0')
     .replace(/(:\d+,) (?=\w+:\d)/g, '$1\u00a0');
+
+export const withoutExamLabel = (say: string): string =>
+  say.replace(/^Exam question \d+ of \d+\.? ?/, '');

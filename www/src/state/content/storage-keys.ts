@@ -1,6 +1,7 @@
 /** The entries of `localStorage` that make up a learner's progress (`docs/browser-storage.md`). */
 
 export const LESSONS_KEY = 'dynamo-lessons';
+export const LATER_STEPS_KEY = 'dynamo-playground.later-steps';
 export const ANSWERS_KEY = 'dynamo-playground.answers';
 export const SCORES_KEY = 'dynamo-playground.puzzles';
 export const DEFENDED_KEY = 'dynamo-playground.puzzles.defended';

@@ -1,6 +1,7 @@
 /** Stores how far a reader has come in each lesson, and their answers, in this browser. */
 
-import { ANSWERS_KEY, LESSONS_KEY } from '../content/storage-keys';
+import { isStepList, withGapsClosed } from '../../../shared/practice/lesson-steps.ts';
+import { ANSWERS_KEY, LATER_STEPS_KEY, LESSONS_KEY } from '../content/storage-keys';
 
 function read<Value>(key: string): Record<string, Value> {
   try {
@@ -23,11 +24,20 @@ function write(key: string, table: object): void {
 /** Returns the furthest step of each guide by its title, with the latest one last. */
 export const storedProgress = (): Record<string, number> => read(LESSONS_KEY);
 
-/** Progress advances one step at a time, so it stops at the first step that was jumped over. */
+/** Returns, by title, the steps that were taken after one that was not. */
+export function storedLaterSteps(): Record<string, number[]> {
+  const entries = Object.entries(read<number[]>(LATER_STEPS_KEY));
+  return Object.fromEntries(entries.filter(([, steps]) => isStepList(steps)));
+}
+
 export function keepDone(title: string, step: number): void {
-  const { [title]: stored, ...others } = storedProgress();
-  const before = Number(stored) || 0;
-  if (step <= before + 1) write(LESSONS_KEY, { ...others, [title]: Math.max(step, before) });
+  const [{ [title]: reached = 0, ...others }, later] = [storedProgress(), storedLaterSteps()];
+  const { lessons, laterSteps } = withGapsClosed({
+    lessons: { ...others, [title]: reached },
+    laterSteps: { ...later, [title]: [...(later[title] ?? []), step] },
+  });
+  write(LESSONS_KEY, lessons);
+  write(LATER_STEPS_KEY, laterSteps);
 }
 
 /** Returns whether the latest answer was correct, by lesson and step, such as `6.4`. */

@@ -348,10 +348,11 @@ test.each([
   expect(guide.shownRun).toBe(guide.traces[0]);
 });
 
-test('progress counts a step when it begins, but the last only when it is over', async () => {
+test('progress counts a task, and the last step, only when they are over', async () => {
   const begin = vi.spyOn(run, 'begin');
   await guide.open({ title: 'L', guide: [TASK, { say: '', at_ms: 90 }] });
-  expect([run.keep.mock.lastCall, begin.mock.lastCall]).toEqual([['L', 1], [true]]);
+  expect(begin).toHaveBeenLastCalledWith(true);
+  expect(run.keep).not.toHaveBeenCalledWith('L', 1);
   await run.reach();
   await guide.next();
   expect(run.keep).toHaveBeenLastCalledWith('L', 1);

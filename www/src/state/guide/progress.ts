@@ -1,6 +1,6 @@
 /** The reader's progress through the course, from what this browser has stored. */
 
-import { plain } from '../content/format';
+import { plain, withoutExamLabel } from '../content/format';
 import type { Lesson } from '../content/lessons';
 
 /** The furthest step of each guide by its title, with the latest one last. */
@@ -17,7 +17,7 @@ export function progressOf({ title, steps, former }: Lesson, stored: Stored): Pr
   const reached = Number(stored[title]) || 0;
   const before = former && former[0] !== title ? Number(stored[former[0]]) || 0 : 0;
   if (reached >= steps || (former && before >= former[1])) return { state: 'done', step: 1 };
-  return { state: reached || before ? 'started' : 'new', step: Math.max(1, reached) };
+  return { state: title in stored || before ? 'started' : 'new', step: Math.max(1, reached) };
 }
 
 /** Returns the latest lesson if it is unfinished, or else the next unfinished one. */
@@ -32,6 +32,8 @@ export interface Question {
   /** Counted from 1. */
   step: number;
   text: string;
+  /** The situation that it asks about. */
+  setup: string;
   result: 'correct' | 'missed' | 'unanswered';
 }
 
@@ -40,10 +42,12 @@ export function questionsOf(
   { number, scenario }: Lesson,
   answers: Readonly<Record<string, boolean>>,
 ): Question[] {
-  return (scenario.guide ?? []).flatMap(({ ask, quiz }, at): Question | [] => {
+  return (scenario.guide ?? []).flatMap(({ say, ask, quiz }, at): Question | [] => {
     const [text, answer] = [(quiz ?? ask)?.question, answers[`${number}.${at + 1}`]];
     const result = answer === undefined ? 'unanswered' : answer ? 'correct' : 'missed';
-    return text ? { step: at + 1, text: plain(text), result } : [];
+    return text
+      ? { step: at + 1, text: plain(text), setup: plain(withoutExamLabel(say)), result }
+      : [];
   });
 }
 

@@ -73,6 +73,8 @@ export interface Trace {
   ending?: 'shown' | 'skipped';
   /** Set if a jump passed the step before the reader had finished it. */
   isUnread?: boolean;
+  /** Set if a prediction has no single true choice, although the reader has changed nothing. */
+  isFaulty?: boolean;
 }
 
 /** The lesson's own run, while a task is repeated on a new ring. */

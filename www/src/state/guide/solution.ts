@@ -2,6 +2,7 @@
 
 import type { Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
+import type { GuideState } from './state';
 
 /** The step starts at least this long before its solution, so that its counters see all of it. */
 const LEAD_MS = 1;
@@ -39,4 +40,15 @@ export function demonstrationOf(
     solved: plus([...earlier, ...own]),
     start_ms: Math.min(steps[at]?.from_ms ?? Math.max(start_ms, earliest), latest),
   };
+}
+
+/** Whether a run has commands besides those of the lesson and of the solutions that were shown. */
+export function hasOwnCommands(
+  run: string,
+  { scenario, steps, traces, at }: Pick<GuideState, 'scenario' | 'steps' | 'traces' | 'at'>,
+): boolean {
+  const lastSolved = traces.findLastIndex((trace, i) => i <= at && trace?.ending);
+  const solutions = steps.slice(0, lastSolved + 1).flatMap((step) => step.do?.solution ?? []);
+  const { script = [] } = JSON.parse(run) as ScenarioJson;
+  return script.length > (scenario.script?.length ?? 0) + solutions.length;
 }

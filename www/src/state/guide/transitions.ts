@@ -5,13 +5,15 @@ import type { ScenarioJson } from '../content/scenarios';
 import { animationMode } from './animations';
 import { Attempt } from './attempt';
 import type { Reading, Run, Trace } from './reading';
-import { demonstrationOf } from './solution';
+import { demonstrationOf, hasOwnCommands } from './solution';
 import type { GuideState } from './state';
 import { goalOf, revealedBy, ringOf } from './step';
 
 export class Transitions {
   /** Changes whenever the run is given another goal. */
   goalId = 0;
+  /** Whether a jump has led to this step. It then counts only once the reader has acted on it. */
+  #hasJumped = false;
 
   constructor(
     private readonly state: GuideState,
@@ -30,7 +32,8 @@ export class Transitions {
       throw error;
     }
     const to = Math.min(at, state.steps.length - 1);
-    if (to > 0 && !state.isList) await this.#runUnseen(0, to);
+    this.#hasJumped = to > 0 && !state.isList;
+    if (this.#hasJumped) await this.#runUnseen(0, to);
     await this.#enter(to);
   }
 
@@ -59,6 +62,7 @@ export class Transitions {
     const { at, phase, traces, isPresented } = reading;
     this.#take(reading.scenario, 'entering');
     Object.assign(state, { at, traces, isPresented });
+    this.#hasJumped = Boolean(traces[at - 1]?.isUnread);
     state.suspended = reading.isFresh ? reading.home : null;
     const { step, trace } = state;
     if (!step || !trace || phase === 'entering') return this.#enter(at);
@@ -94,16 +98,20 @@ export class Transitions {
   }
 
   enterNext(): Promise<void> {
+    if (this.#hasJumped) this.#keep(true);
+    this.#hasJumped = false;
     return this.#enter(this.state.at + 1);
   }
 
   enterPrevious(): Promise<void> {
+    this.#hasJumped = true;
     return this.#enter(this.state.at - 1);
   }
 
   async jump(to: number): Promise<void> {
     const { at, steps, isList } = this.state;
     if (to === at || !steps[to] || isList) return;
+    this.#hasJumped = true;
     if (to > at) await this.#runUnseen(at, to);
     await this.#enter(to);
   }
@@ -177,6 +185,10 @@ export class Transitions {
     if (step.ask) {
       const holds = await run.holds(step.ask.choices.map(({ when }) => when));
       trace.truth = holds.filter(Boolean).length === 1 ? holds.indexOf(true) : -1;
+      if (trace.truth < 0)
+        trace.isFaulty =
+          !hasOwnCommands(trace.after, state) &&
+          !state.steps.some((one, at) => one.do && at < state.at && !one.do.solution);
       const look = revealedBy(step, trace.truth);
       if (look) run.show(look);
     }
@@ -211,6 +223,7 @@ export class Transitions {
   #take(scenario: ScenarioJson, phase: 'closed' | 'ready' | 'entering'): void {
     const { state } = this;
     this.#leaveStep();
+    this.#hasJumped = false;
     const steps = (scenario.guide ?? []).map(withAsk);
     Object.assign(state, { scenario, steps, traces: [], suspended: null, at: 0 });
     state.subject = this.run.subject();
@@ -309,6 +322,7 @@ export class Transitions {
     const look = revealedBy(step, truth ?? -1);
     if (look) run.show(look);
     this.state.phase = 'over';
+    this.#keep();
   }
 
   async #runSolution(ending: Trace['ending']): Promise<void> {
@@ -405,11 +419,11 @@ export class Transitions {
     return this.run.load(scenario, this.#planned());
   }
 
-  #keep(): void {
-    const { scenario, at, traces, trace, jumpTarget } = this.state;
-    // Arriving by a jump earns nothing, but answering the step's question may.
-    const hasOnlyJumped = traces[at - 1]?.isUnread && trace?.bet === null;
-    if (jumpTarget === null && !hasOnlyJumped) this.run.keep(scenario.title ?? '', at + 1);
+  #keep(isTaken = !this.#hasJumped): void {
+    const { scenario, at, step, trace, phase, jumpTarget, isList } = this.state;
+    const isSolved = phase === 'over' && trace?.ending !== 'skipped';
+    const counts = step?.do && !isList ? isSolved : isTaken || typeof trace?.bet === 'number';
+    if (jumpTarget === null && counts) this.run.keep(scenario.title ?? '', at + 1);
   }
 
   /** A lecturer's clicks are not answers, and a prediction that the reader spoiled has no verdict. */

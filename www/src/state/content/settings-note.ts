@@ -1,6 +1,6 @@
 /** Names the settings that a lesson has changed, so that the stage says which run it shows. */
 
-import type { Step } from '../../state/content/format';
+import type { Step } from './format.ts';
 
 const HOUR_MS = 3_600_000;
 
