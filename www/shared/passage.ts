@@ -19,3 +19,10 @@ export interface Hit extends Passage {
   /** The best part of the text. Every second piece is a word of the query. */
   excerpt: string[];
 }
+
+/** Returns a table's row as text. A cell alone would not say what it describes. */
+export const rowText = (headings: readonly string[], cells: readonly string[]): string =>
+  cells
+    .map((cell, i) => (i > 0 && cell && headings[i] ? `${headings[i]}: ${cell}` : cell))
+    .filter(Boolean)
+    .join(' · ');

@@ -7,6 +7,8 @@ import type { Hit, Passage } from './passage.ts';
 const HITS_MAX = 10;
 const QUERY_LENGTH_MAX = 200;
 const EXCERPT_LENGTH = 360;
+/** Of a passage that has only a synonym of a query's one word. */
+const SYNONYM_WEIGHT = 0.1;
 
 /** Most questions are about Dynamo, whereas the manual is about this program. */
 const WEIGHTS: Record<Passage['source'], number> = {
@@ -60,7 +62,7 @@ const NAMES = /Also: .*|(?<=\w )[A-Z]\w+/g;
 const TOKEN = /(\b[rw]\s*\+\s*[rw]\b(?:\s*[<>≤≥=]+\s*(?:n|rf)\b)?|[\p{L}\p{N}]+)/giu;
 
 /** Returns the same term for all forms of a word, in British and in American spelling. */
-function termOf(token: string): string | null {
+function stemOf(token: string): string | null {
   const word = token.toLowerCase();
   if (word.includes('+')) return 'r+w';
   if (STOP_WORDS.has(word)) return null;
@@ -68,14 +70,22 @@ function termOf(token: string): string | null {
     .replace(/centre/, 'center')
     .replace(/(?<=....)is(e|ing|a)/, 'iz$1')
     .replace(/(?<=...)our/, 'or');
-  const stem = stemmer(american);
-  return SYNONYMS.get(stem) ?? stem;
+  return stemmer(american);
+}
+
+/** Like `stemOf`, and also the same for synonyms. */
+function termOf(token: string): string | null {
+  const stem = stemOf(token);
+  return SYNONYMS.get(stem ?? '') ?? stem;
 }
 
 const tokensIn = (text: string): string[] => text.replace(/\bco-/gi, 'co').match(TOKEN) ?? [];
 const termsIn = (text: string): (string | null)[] => tokensIn(text).map(termOf);
 
-/** Returns the run of sentences that has the most of these terms, with them marked. */
+/**
+ * Returns the run of sentences that has the most of these terms, with them marked. The first sentence
+ * or cell always stays, because it says which system or setting the rest describes.
+ */
 function excerptOf(text: string, terms: readonly string[]): string[] {
   const isWanted = (token: string) => terms.includes(termOf(token) ?? '');
   const starts = [...text.matchAll(/^|(?<=[.?·] )/g)].map(({ index }) => index);
@@ -85,8 +95,9 @@ function excerptOf(text: string, terms: readonly string[]): string[] {
   });
   const start = starts[scores.indexOf(Math.max(...scores))] ?? 0;
   const end = text.indexOf(' ', start + EXCERPT_LENGTH);
-  const shown =
-    (start > 0 ? '… ' : '') + (end < 0 ? text.slice(start) : `${text.slice(start, end)} …`);
+  const [, second = 0] = starts;
+  const lead = text.slice(0, Math.min(start, second)) + (start > second ? '… ' : '');
+  const shown = lead + (end < 0 ? text.slice(start) : `${text.slice(start, end)} …`);
   const pieces = [''];
   for (const [i, part] of shown.split(TOKEN).entries()) {
     if (i % 2 && isWanted(part)) pieces.push(part, '');
@@ -109,11 +120,28 @@ export function createSearch(passages: readonly Passage[]): (query: string) => H
       .flatMap(({ title, text }) => termsIn(`R+W ${title} ${text.match(NAMES) ?? ''}`)),
   );
   const passageOf = (id: number) => passages[id] as Passage;
+  const knownStems: Set<string | null>[] = [];
+  const stemsOf = (id: number) => {
+    const { title, text } = passageOf(id);
+    knownStems[id] ??= new Set(tokensIn(`${title} ${text}`).map(stemOf));
+    return knownStems[id];
+  };
   const isUnknown = (term: string) =>
     index.search(term, { processTerm: (same) => same }).length === 0;
 
+  const vocabulary = [...new Set(passages.flatMap(({ text }) => tokensIn(text.toLowerCase())))];
+  /** An unfinished word may be longer than its stem, as "availabi" is than "avail". */
+  const completed = (token: string) => {
+    const term = termOf(token);
+    const word = term && isUnknown(term) && vocabulary.find((one) => one.startsWith(token));
+    return word && !termOf(word)?.startsWith(term) ? word : token;
+  };
+
   return (query) => {
-    const results = index.search(query.normalize('NFKC').slice(0, QUERY_LENGTH_MAX), {
+    const tokens = tokensIn(query.normalize('NFKC').slice(0, QUERY_LENGTH_MAX).toLowerCase());
+    const stems = tokens.flatMap((token) => stemOf(token) ?? []);
+    const ambiguous = stems.filter((stem) => SYNONYMS.has(stem));
+    const results = index.search(tokens.map(completed).join(' '), {
       boost: { title: 0.6, answers: 0.7 },
       boostDocument: (id) => WEIGHTS[passageOf(id).source],
       boostTerm: (term) => (WEAK_TERMS.has(term) ? 0.3 : topics.has(term) ? 1.6 : 1),
@@ -123,6 +151,12 @@ export function createSearch(passages: readonly Passage[]): (query: string) => H
     });
     // MiniSearch multiplies a score by the number of matched words, which favours long passages.
     for (const result of results) result.score /= Math.sqrt(result.queryTerms.length);
+    for (const result of ambiguous.length > 0 ? results : []) {
+      const own = stemsOf(result.id);
+      const inexact = ambiguous.filter((stem) => !own.has(stem)).length;
+      // The fewer other words a query has, the more its choice among synonyms matters.
+      result.score *= SYNONYM_WEIGHT ** ((inexact / stems.length) ** 2);
+    }
     results.sort((one, other) => other.score - one.score);
     const hits = new Map<string, Hit>();
     for (const { id, terms } of results) {

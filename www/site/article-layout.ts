@@ -1,6 +1,7 @@
 /**
  * The HTML of the article. In its Markdown, `##` begins a section and `###` a fold. The comment
  * `<!-- figure: NAME STAGE -->` puts a figure into the section, and the next paragraph says what to try.
+ * A bold letter is a node, and gets that node's colour.
  */
 
 import glossary from '../content/glossary.json' with { type: 'json' };
@@ -34,6 +35,14 @@ const withDefinitions = (html: string): string =>
     return entry ? `${link} data-definition="${escaped(entry.definition)}"` : link;
   });
 
+const NODES = 'ABCDEFG';
+
+const withNodes = (html: string): string =>
+  html.replace(
+    RegExp(`<strong>([${NODES}])</strong>`, 'g'),
+    (_, name) => `<b translate="no" class="node-tag tint-${NODES.indexOf(name)}">${name}</b>`,
+  );
+
 /** A preview needs absolute addresses, which only `SITE_URL` can give. */
 function previewTags(title: string): string {
   const { SITE_URL: site } = process.env;
@@ -51,7 +60,7 @@ function previewTags(title: string): string {
 
 /** `engineTag` lets all figures share one download of the engine. */
 export function articleLayout(page: PageData, engineTag: string): string {
-  const html = withDefinitions(tied(scrollable(page.content)));
+  const html = withNodes(withDefinitions(tied(scrollable(page.content))));
   const [opening = '', ...sections] = html.split(/(?=<h2)/);
   const titleOf = (section: string) => /<h2>(.*?)<\/h2>/.exec(section)?.[1] ?? '';
   const contents = sections

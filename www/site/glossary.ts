@@ -2,7 +2,9 @@
 
 import entries from '../content/glossary.json' with { type: 'json' };
 
-const PLACE = /<!-- terms -->.*<!-- terms end -->/s;
+const START = '<!-- From www/content/glossary.json, by npm test -- www/site/manual.test.ts -u -->';
+const END = '<!-- terms end -->';
+const PLACE = RegExp(`${START}.*${END}`, 's');
 
 function section({ term, also, definition, paper }: (typeof entries)[number]): string {
   const notes = [also.length > 0 && `Also: ${also.join(', ')}.`, paper && `Paper: §${paper}.`];
@@ -14,5 +16,5 @@ function section({ term, also, definition, paper }: (typeof entries)[number]): s
 /** Returns the Markdown with the terms in their place, if it has one. */
 export function withTerms(markdown: string): string {
   const sorted = entries.toSorted((a, b) => a.term.localeCompare(b.term, 'en'));
-  return markdown.replace(PLACE, () => sorted.map(section).join('\n'));
+  return markdown.replace(PLACE, () => `${START}\n\n${sorted.map(section).join('\n')}\n${END}`);
 }

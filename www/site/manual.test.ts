@@ -5,8 +5,9 @@ import { expect, test } from 'vitest';
 import released from '../../tests/fixtures/released/manual-addresses.json' with { type: 'json' };
 import catalogue from '../content/catalogue.json' with { type: 'json' };
 import glossary from '../content/glossary.json' with { type: 'json' };
+import { withTerms } from './glossary.ts';
 import { renderManual } from './manual.ts';
-import { publishedAs, ROOT, relink } from './sources.ts';
+import { publishedAs, ROOT, readText, relink } from './sources.ts';
 
 const files = await renderManual();
 const textOf = (name: string) => String(files.get(name));
@@ -41,6 +42,12 @@ test('every link is relative, and leads to a published file and an existing anch
 test('each term and synonym names exactly one entry of the glossary', () => {
   const names = glossary.flatMap(({ term, also }) => [term, ...also].map((n) => n.toLowerCase()));
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+});
+
+test('the glossary’s Markdown has the current definitions', async () => {
+  await expect(withTerms(readText('docs/glossary.md'))).toMatchFileSnapshot(
+    '../../docs/glossary.md',
+  );
 });
 
 test('each term of the glossary has the anchor that lessons link to', () => {

@@ -7,7 +7,6 @@ import { build, type Rolldown } from 'vite';
 import catalogue from '../content/catalogue.json' with { type: 'json' };
 import { PASSAGES_FILE } from '../shared/passage.ts';
 import { articleLayout } from './article-layout.ts';
-import { withTerms } from './glossary.ts';
 import {
   ARTICLE,
   contentsOf,
@@ -30,7 +29,10 @@ import {
   relink,
 } from './sources.ts';
 
-const STYLES = ['manual.css', 'article.css'];
+const STYLES = {
+  'manual.css': ['www/site/manual.css'],
+  'article.css': ['www/src/ui/tints.css', 'www/site/article.css'],
+};
 const SCRIPTS = ['article', 'redirect', 'search'];
 /** Source listings, and pages that only repeat the topics of others. */
 const NOT_SEARCHED = /^(source-|(changelog|contents)\.)/;
@@ -44,7 +46,7 @@ export async function renderManual(engineTag = ''): Promise<Map<string, string |
   for (const path of reached) {
     if (isPicture(path)) files.set(publishedAs(path), readFileSync(join(ROOT, path)));
     else if (isPage(path)) {
-      const { markdown, targets } = relink(path, withTerms(readText(path)));
+      const { markdown, targets } = relink(path, readText(path));
       pages.set(publishedAs(path), markdown);
       for (const target of targets) reached.add(target);
     } else pages.set(publishedAs(path), listing(path));
@@ -60,7 +62,7 @@ export async function renderManual(engineTag = ''): Promise<Map<string, string |
   for (const [name, target] of Object.entries(MOVED_PAGES)) {
     files.set(name, redirectLayout(name, target));
   }
-  for (const name of STYLES) files.set(name, readText(`www/site/${name}`));
+  for (const [name, paths] of Object.entries(STYLES)) files.set(name, paths.map(readText).join(''));
   for (const name of SCRIPTS) files.set(`${name}.js`, await bundle(name));
   return files;
 }

@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Passage } from '../shared/passage.ts';
+import { type Passage, rowText } from '../shared/passage.ts';
 import { stepPassages } from '../src/state/content/step-passages.ts';
 import { ARTICLE } from './layouts.ts';
 import { ROOT, readText } from './sources.ts';
@@ -20,30 +20,37 @@ const ENTITIES: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&quot;': '
 
 const textOf = (html: string): string =>
   html
-    .replace(/<\/td>\s*<td[^>]*>/g, ' · ')
     .replace(/<[^>]*>/g, '')
     .replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity)
     .replace(/\s+/g, ' ')
     .trim();
 
+const cellsOf = (html: string): string[] =>
+  Array.from(html.matchAll(/<t[hd]\b.*?<\/t[hd]>/gs), ([cell]) => textOf(cell));
+
 export function withPassages(name: string, page: string): { html: string; passages: Passage[] } {
   const source = SOURCES[name] ?? 'Manual';
   const passages: Passage[] = [];
   let pageTitle = '';
+  let headings: string[] = [];
   let section = { id: '', title: '', count: 0 };
-  const html = page.replace(BLOCK, (block, _, level, id, heading, answers, tag, content = '') => {
-    if (level) {
-      if (level === '1') pageTitle = textOf(heading);
-      const prefix = source === 'Manual' && level !== '1' ? `${pageTitle}: ` : '';
-      section = { id, title: prefix + textOf(heading), count: 0 };
-    }
-    const text = textOf(content);
-    // An instruction for a figure answers nothing.
-    if (!text || text.startsWith('Try it.')) return block;
-    const anchor = `${section.id}.${++section.count}`;
-    passages.push({ source, title: section.title, href: `${name}#${anchor}`, text, answers });
-    return `<${tag} id="${anchor}">${content}</${tag}>`;
-  });
+  const html = page.replace(
+    BLOCK,
+    (block, part, level, id, heading, answers, tag, content = '') => {
+      if (part === 'thead') headings = cellsOf(block);
+      if (level) {
+        if (level === '1') pageTitle = textOf(heading);
+        const prefix = source === 'Manual' && level !== '1' ? `${pageTitle}: ` : '';
+        section = { id, title: prefix + textOf(heading), count: 0 };
+      }
+      const text = tag === 'tr' ? rowText(headings, cellsOf(content)) : textOf(content);
+      // An instruction for a figure answers nothing.
+      if (!text || text.startsWith('Try it.')) return block;
+      const anchor = `${section.id}.${++section.count}`;
+      passages.push({ source, title: section.title, href: `${name}#${anchor}`, text, answers });
+      return `<${tag} id="${anchor}">${content}</${tag}>`;
+    },
+  );
   return { html, passages };
 }
 

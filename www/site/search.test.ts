@@ -28,6 +28,7 @@ test.each([
   ['ＣＲＤＴ', 'CRDT'],
   ['rebalancing', 'rebalancing'],
   ['w+r>n', 'R + W > N'],
+  ['availabi', 'availability'],
   ['Lampo', 'Lamport'],
   ['Casandra', 'Cassandra'],
   ['linearisability', 'linearizab'],
@@ -36,6 +37,27 @@ test.each([
 ])('a search for %s marks %s', (query, word) => {
   const marked = search(query).flatMap(({ excerpt }) => excerpt.filter((_, i) => i % 2));
   expect(marked.join()).toContain(word);
+});
+
+test('a word outranks its synonyms', () => {
+  for (const word of ['offline', 'crash', 'machine']) {
+    const hits = search(word).slice(0, 3);
+    expect(hits.map(({ title, text }) => `${title} ${text}`.toLowerCase().includes(word))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  }
+});
+
+test('a hit that denies that hints count names the system or the setting for which that holds', () => {
+  const shown = search('Do hints count toward W?').map(
+    (it) => `${it.title} ${it.excerpt.join('')}`,
+  );
+  expect(shown.slice(0, 3).join()).toContain('counts toward W');
+  const denials = shown.filter((text) => /not count/.test(text));
+  expect(denials).not.toEqual([]);
+  for (const text of denials) expect(text).toMatch(/strict|Cassandra|Voldemort/i);
 });
 
 test.each(['', ' ?! ', 'what is the', 'zzyzxqq', '(['.repeat(9000)])(
@@ -53,11 +75,14 @@ test('every passage opens where its text is, and every step has one', () => {
     if (lesson) {
       steps.add(href);
       const own = JSON.stringify(LESSONS[Number(lesson) - 1]?.scenario.guide?.[Number(step) - 1]);
-      expect(letters(plain(own.replaceAll('["', '"'))), href).toContain(letters(text).slice(0, 12));
+      expect(letters(plain(own.replaceAll('["', '"'))), href).toContain(
+        letters(text.split(' · ')[0]).slice(0, 12),
+      );
     } else {
       const [page = '', id] = href.split('#');
       const after = String(files.get(page)).split(` id="${id}">`)[1]?.slice(0, 2000);
-      const start = letters(text).slice(0, 20);
+      const start = letters(text.split(' · ')[0]).slice(0, 20);
+      if (/^\s*<td><\/td>/.test(after ?? '')) continue;
       expect(letters(after?.replace(/<[^>]*>|&\w+;/g, '')).slice(0, start.length), href).toBe(
         start,
       );

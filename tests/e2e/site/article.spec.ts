@@ -45,9 +45,14 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
   },
   async 'Sloppy quorums'(figure) {
     await press(figure, 'Write to D');
-    await shows(figure, 'D replaces A, because W = 2');
-    await press(figure, 'Write to A');
+    await shows(figure, 'D replaces B, because W = 2');
     await shows(figure, 'Stale read');
+  },
+  async 'Eventual consistency'(figure) {
+    await press(figure, 'Split the network', 'remove eggs', 'read the cart');
+    await shows(figure, 'The read is stale');
+    await press(figure, 'add jam', 'Reconnect', 'read again', 'Merge');
+    await shows(figure, 'the eggs that Ann removed are back');
   },
   async 'Vector clocks'(figure) {
     await press(figure, /Ann.* B$/, /Bob.* C$/);
@@ -85,13 +90,14 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
   },
   async 'A holiday rush'(figure) {
     await press(figure, 'Start the rush', 'Grow the ring');
-    await shows(figure, '15 nodes');
+    await shows(figure, /7\d%\s+12 nodes.*15 nodes/s);
   },
   async 'The whole design'(figure) {
     await shows(
       figure,
       /Compared with Majority, Dynamo had fewer failed changes.*more stale reads/s,
     );
+    await expect(figure.locator('td')).toHaveCount(3 * 2);
   },
 };
 
@@ -112,6 +118,19 @@ test('on a phone, each figure does what the text says, and fits its space', asyn
     expect.soft(await figure.locator('dynamo-playground').evaluate(phoneFaults), name).toEqual([]);
   }
   expect(await heightOf(page)).toBe(height);
+});
+
+test('the whole table has the figures of the article’s', async ({ page }) => {
+  const figures = async () => {
+    await shows(page.locator('.designs'), 'Compared with');
+    return page.locator('tbody tr:nth-child(-n+3) td:nth-of-type(-n+2) b').allInnerTexts();
+  };
+  await page.goto(ARTICLE);
+  await page.getByRole('figure').last().scrollIntoViewIfNeeded();
+  const brief = await figures();
+  await page.getByRole('link', { name: 'The whole table' }).click();
+  await expect(page.getByRole('heading', { name: '6 designs' })).toBeVisible(SLOW);
+  expect([brief.length, await figures()]).toEqual([6, brief]);
 });
 
 test('a term is defined in place, and an anchor or a search opens its fold', async ({ page }) => {

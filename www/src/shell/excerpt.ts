@@ -1,6 +1,7 @@
 /** The element as a figure of the article: one view with its own controls, and no way to leave it. */
 
 import { html, nothing } from 'lit';
+import type { PartitionFigure } from '../features/partition/partition';
 import type { App } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
 import { isFirstMinute } from '../state/layout';
@@ -12,9 +13,16 @@ import type { Parts } from './parts';
 /** By this time, the first write has reached all its replicas. */
 const STORED_MS = 200;
 
+const partitions = new WeakMap<App['ui'], PartitionFigure>();
+
 export async function openExcerpt(app: App, name: string): Promise<void> {
   const { run, ui, actions, playback } = app;
   if (name === 'designs') return compareUnderPartition(app);
+  if (name === 'partition') {
+    const figure = new (await import('../features/partition/partition')).PartitionFigure(app);
+    partitions.set(ui, figure);
+    return figure.open();
+  }
   if (name === 'rush') {
     // The shop waits for the reader's first action.
     const load = () => openShop(app).then(() => playback.hold());
@@ -35,6 +43,7 @@ export async function openExcerpt(app: App, name: string): Promise<void> {
 
 export function excerptMode({ app, explorer, firstMinute, time }: Parts): Mode {
   const controls = () => {
+    if (app.ui.excerpt?.name === 'partition') return partitions.get(app.ui)?.template();
     if (isFirstMinute(app)) return html`<div class="narration">${firstMinute.template()}</div>`;
     if (app.ui.excerpt?.name !== 'rush') return nothing;
     return explorer

@@ -13,7 +13,7 @@ import { elapsed } from '../../ui/health-words';
 import { alone, ask, otherOf, tableOf, wordsOf } from './against';
 import { assumptions } from './assumptions';
 import { type Design, featuredOf } from './designs';
-import { columnsOf, type Metric, SERVED } from './metrics';
+import { BRIEF, columnsOf, type Metric, SERVED } from './metrics';
 import { type Disturbances, incidentAt } from './plan';
 import type { Trial } from './replay';
 import type { Deps, Rings } from './rings';
@@ -73,6 +73,7 @@ export class DesignsView {
   stop(): void {
     this.#trials?.cancel('');
     this.#trials = null;
+    this.app.ui.outcomesOfDesign = null;
   }
 
   template(rings: Rings | null): TemplateResult {
@@ -87,13 +88,20 @@ export class DesignsView {
     const rowOf = (design: Design): Row => ({
       ...design,
       scenario: design.isThisRun ? alone(kept) : otherOf(kept, kept, design),
-      actions: this.#actions(design),
+      actions: app.ui.excerpt ? undefined : this.#actions(design),
     });
-    const designs = tableOf(app);
+    const designs = tableOf(app).filter(({ id }) => !app.ui.excerpt || BRIEF.designs.includes(id));
     const { plan, table, verdict, results } = this.#compare(
       designs.map(rowOf),
       featuredOf(designs, isAboutReplicas(app.run.incidents[this.#incident])).map(rowOf),
     );
+    app.ui.outcomesOfDesign = (id) => {
+      const design = designs.find((one) => one.id === id);
+      const trial = design && this.#trials?.resultOf({ scenario: rowOf(design).scenario, seed: 0 });
+      if (this.#incident < app.run.incidents.length - 1) return 'The table shows another incident.';
+      return typeof trial === 'object' ? trial.during : (trial ?? this.#trials?.error);
+    };
+    if (app.ui.excerpt) return html`${table} ${verdict}`;
     return html`<div class="designs-head"><h2>One incident, ${designs.length} designs</h2> ${this.#incidentChoice()}
         <button class="btn" aria-haspopup="dialog" @click=${() => app.ui.emit('settings')}
           >Add your own design…</button>
@@ -175,11 +183,9 @@ export class DesignsView {
       .map(({ scenario }) => resultOf(scenario))
       .filter((it) => typeof it === 'object');
     const hasCarts = isShop(run) || results.some(({ during }) => failedChanges(during).whole > 0);
-    const columns = columnsOf(
-      hasCarts,
-      isCustom ? results : [],
-      isRush(run.incidents[this.#incident]),
-    );
+    const columns = this.app.ui.excerpt
+      ? BRIEF.columns
+      : columnsOf(hasCarts, isCustom ? results : [], isRush(run.incidents[this.#incident]));
     return {
       results: rows
         .map(({ scenario }) => resultOf(scenario))

@@ -214,3 +214,12 @@ export function columnsOf(
     ...(differs ? [RECOVERY] : []),
   ];
 }
+
+/** The article's table. */
+export const BRIEF = {
+  designs: ['dynamo', 'majority', 'one-copy'],
+  columns: [
+    { ...FAILED_CHANGES, ...share('failed changes', ({ during }) => failedChanges(during)) },
+    ...ANOMALIES.slice(0, 1),
+  ],
+};

@@ -59,8 +59,8 @@ const keyDots = ({ keys }: Hashing): SVGTemplateResult[] =>
   });
 
 const waitingNode = (): SVGTemplateResult =>
-  svg`${disc(NODES, 0, 12)}<text class="scale" y="22">Drag ${NEWCOMER}</text>
-    <text class="scale" y="38">onto the ring</text>`;
+  svg`${disc(NODES, 0, 12)}<text class="scale" y="22">Place ${NEWCOMER}</text>
+    <text class="scale" y="38">on the ring</text>`;
 
 /** Returns the degrees of the ring at the pointer, or null if that is near the centre. */
 function degreesAt({ currentTarget, clientX, clientY }: PointerEvent): number | null {
@@ -78,7 +78,9 @@ export function hashingRing(
 ): TemplateResult {
   const { ranges, setup } = result;
   const follow = (event: PointerEvent) => {
-    const degrees = event.buttons === 1 ? degreesAt(event) : null;
+    // A finger may be about to scroll the page, so it drops the node only when it is lifted.
+    const isDrop = event.pointerType === 'touch' ? event.type === 'pointerup' : event.buttons === 1;
+    const degrees = isDrop ? degreesAt(event) : null;
     if (degrees !== null) drop?.(degrees);
   };
   const grab = (event: PointerEvent) => {
@@ -87,7 +89,7 @@ export function hashingRing(
   };
   const hasDiscs = (setup.tokens ?? 1) === 1;
   return html`<svg class="circle ${drop ? 'target' : ''} ${hasDiscs ? '' : 'banded'}" role="img"
-      aria-label="A ring with ${ranges.length} tokens" @pointerdown=${grab} @pointermove=${follow}
+      aria-label="A ring with ${ranges.length} tokens" @pointerdown=${grab} @pointermove=${follow} @pointerup=${follow}
       viewBox="${-SIZE / 2} ${-SIZE / 2} ${SIZE} ${SIZE}">
     ${ranges.map(
       ({ from, to, node }) => svg`<path class="span ${tintOf(node)}" d=${arc(from, to, RADIUS)} />`,

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { failedChanges } from '../../state/outcomes';
+import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { statusCard } from '../../ui/health-panel';
 import { headline } from '../../ui/health-words';
@@ -10,6 +11,7 @@ import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import { CapacityControls } from './capacity-controls';
 import { causes, type Tools } from './causes';
+import { servedBars } from './served-bars';
 import { ThingsToTry } from './things-to-try';
 import { costText } from './words';
 
@@ -93,7 +95,9 @@ export class ShopPanels {
       ${skip ? html`<button class="quiet shop-skip" @click=${decline}>Skip</button>` : nothing}
       <button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
         @click=${press}>${offer?.label ?? waiting}</button>`;
-    return html`<section class="shop-caption" aria-label="Things to try" tabindex="-1">
+    const hasBars =
+      this.page.isOnlyRush() && situation && isUnderLoad(situation.report, situation.incident);
+    return html`${hasBars ? servedBars(situation.report) : nothing}<section class="shop-caption" aria-label="Things to try" tabindex="-1">
       <p data-testid="sentence" data-announce="running">${statement(text)}</p> ${this.page.isWatching() ? nothing : controls}</section>`;
   }
 

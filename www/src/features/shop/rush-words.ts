@@ -35,7 +35,8 @@ export function scalingResult(situation: Situation): string {
   return `${servedText(situation)} ${movedText(situation)}`;
 }
 
-export function rushSentence(situation: ShopSituation): string {
+/** With `hasBars`, the shares are drawn, so the sentence omits them. */
+export function rushSentence(situation: ShopSituation, hasBars = false): string {
   const { moving, stale_views } = situation.report.health.outstanding;
   const nodes = count(memberCount(situation), 'node');
   if (moving > 0 || (stale_views > 0 && !isMeasured(situation))) {
@@ -48,5 +49,6 @@ export function rushSentence(situation: ShopSituation): string {
   const verdict = isOverloaded(situation)
     ? `${nodes} cannot keep up, and ${rest}.`
     : `With ${nodes}, the ring keeps up.`;
+  if (hasBars) return verdict;
   return scalingResult(situation) || `${verdict} ${servedText(situation)}`;
 }

@@ -84,7 +84,11 @@ export class ThingsToTry {
     const { word } = headline(situation);
     if (isUnderLoad(report, incident) && word !== 'Degraded' && impairments.length === 0) {
       const offer = this.#rushStep(situation);
-      return { text: rushSentence(situation), offer, waiting: 'Measuring…' };
+      return {
+        text: rushSentence(situation, this.page.isOnlyRush()),
+        offer,
+        waiting: 'Measuring…',
+      };
     }
     const task = this.current(situation);
     const isPrepared = task.powerCut?.(situation)?.isUnderway;

@@ -1,14 +1,15 @@
 /** Turns a lesson's steps into passages for the search. */
 
-import type { Passage } from '../../../shared/passage.ts';
-import { plain, type Step } from './format.ts';
+import { type Passage, rowText } from '../../../shared/passage.ts';
+import { plain, type Step, withoutExamLabel } from './format.ts';
+import { settingsNote } from './settings-note.ts';
 
 /** Wrong choices are left out, because a hit would show them as statements. */
 function textsOf({ say, ask, quiz, do: task, recap, table }: Step): string[] {
   if (recap) return recap;
   const right = quiz?.choices.find((choice) => choice.right);
   const parts = [
-    say.replace(/^Exam question \d+ of \d+\.?/, ''),
+    withoutExamLabel(say),
     (quiz ?? ask)?.question,
     // The right choice of a negated question is a false statement.
     !quiz?.question.includes('NOT') && right?.text.replace(/\.?$/, '.'),
@@ -18,7 +19,16 @@ function textsOf({ say, ask, quiz, do: task, recap, table }: Step): string[] {
     task?.done,
   ];
   const rows = quiz ? [] : (table?.rows ?? []);
-  return [parts.filter(Boolean).join(' '), ...rows.map(({ cells }) => cells.join(' · '))];
+  return [
+    parts.filter(Boolean).join(' '),
+    ...rows.map(({ cells }) => rowText(table?.columns ?? [], cells)),
+  ];
+}
+
+/** What a step says of its run may hold only under the settings that the lesson has changed. */
+function settingsOf(guide: readonly Step[], at: number): string {
+  const note = !guide[at]?.quiz && !guide[at]?.recap && settingsNote(guide, at);
+  return note ? ` (this run: ${note})` : '';
 }
 
 export function stepPassages(
@@ -28,7 +38,7 @@ export function stepPassages(
   return guide.flatMap((step, at) =>
     textsOf(step).map((text) => ({
       source: 'Course',
-      title: `Step ${number}.${at + 1}: ${title.split(': ')[0]}`,
+      title: `Step ${number}.${at + 1}: ${title.split(': ')[0]}${settingsOf(guide, at)}`,
       href: `../?lesson=${number}&step=${at + 1}`,
       text: plain(text),
     })),

@@ -1,0 +1,108 @@
+/** The article's figure of a network partition, which the reader works with one button. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { App } from '../../state/app';
+import { Cart } from '../../state/cart';
+import { CART, type ScenarioJson } from '../../state/content/scenarios';
+import { OWN } from '../../state/content/subject';
+import { tintOf } from '../../ui/tint';
+import { SCENARIO, STEPS } from './steps';
+
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
+
+/** By this time, the first write has reached all its replicas. */
+const STORED_MS = 200;
+/** The nodes then suspect the other side, so that no request waits for a timeout. */
+const NOTICED_MS = 15_000;
+const CHANGED =
+  'You have changed the ring, so Ann’s story no longer fits it. Start over to follow it.';
+
+export class PartitionFigure {
+  #at = 0;
+  /** Empty while an action is running. */
+  #caption = '';
+
+  constructor(private readonly app: Deps) {}
+
+  open(): Promise<void> {
+    const { ui, actions, playback } = this.app;
+    const load = async () => {
+      [this.#at, this.#caption] = [0, ''];
+      await actions.load(SCENARIO, OWN);
+      await playback.hold();
+      await playback.seek(STORED_MS);
+    };
+    return ui.go({ subject: OWN, layout: 'learn', load }).then(() => this.#describe());
+  }
+
+  /** The captions hold only for the figure's own commands, and a click on a node offers others. */
+  get #isChanged(): boolean {
+    const { script = [] } = JSON.parse(this.app.run.kept || '{}') as ScenarioJson;
+    return script.length > SCENARIO.script.length + this.#at;
+  }
+
+  get #cart(): Cart | null {
+    const { run } = this.app;
+    return run.snap && new Cart(run, run.snap);
+  }
+
+  get caption(): string {
+    return this.#isChanged ? CHANGED : this.#caption;
+  }
+
+  async next(): Promise<void> {
+    const { run, ui, actions, playback } = this.app;
+    const command = this.#caption && this.#cart && STEPS[this.#at]?.action?.command(this.#cart);
+    if (!command) return;
+    [this.#at, this.#caption] = [this.#at + 1, ''];
+    ui.select({ tab: 'key', key: CART });
+    await actions.command(command);
+    if (command.cut) await playback.seek(run.frame.now + NOTICED_MS);
+    else await playback.beats.goWhile(() => !this.#isChanged && this.#isWorking);
+    await this.#describe();
+  }
+
+  /** Whether a request, one of its copies, or a deliverable hint is still on its way. */
+  get #isWorking(): boolean {
+    const cart = this.#cart;
+    if (!cart) return false;
+    const [request] = cart.shown;
+    const holders = cart.view?.holders.filter(({ versions }) =>
+      versions.some(({ value }) => value === request?.value),
+    );
+    const isWriting = request?.kind === 'put' && (holders?.length ?? 0) < cart.replicas.length;
+    const isHandingOff =
+      cart.snap.ring.cuts.length === 0 &&
+      (cart.hints.length > 0 || !cart.replicas.every(cart.isCurrent));
+    return request?.outcome === 'pending' || isWriting || isHandingOff;
+  }
+
+  async #describe(): Promise<void> {
+    const { ui, playback } = this.app;
+    ui.select({ tab: 'key', key: CART });
+    await playback.hold();
+    this.#caption = (this.#cart && STEPS[this.#at]?.caption(this.#cart)) ?? '';
+    ui.changed();
+  }
+
+  template(): TemplateResult {
+    const { run, ui } = this.app;
+    const tagged = this.caption
+      .split(/\b([A-F])\b/)
+      .map((part, i) =>
+        i % 2
+          ? html`<span translate="no" class="node-tag ${tintOf(run.nodeIndex(part))}">${part}</span>`
+          : part,
+      );
+    const action = this.#isChanged ? undefined : STEPS[this.#at]?.action;
+    const isBusy = !this.#caption;
+    const restart = () => isBusy || ui.guard(this.open());
+    const startOver = html`<button class="quiet" aria-disabled=${isBusy} @click=${restart}>Start over</button>`;
+    return html`<div class="narration">
+      <p class="caption" data-announce data-testid="caption"><span>${tagged}</span></p>
+      <div class="buttons">${action && this.#at > 0 ? startOver : nothing}
+        <button class="go" ?data-announce=${!isBusy} aria-disabled=${isBusy}
+          @click=${action ? () => ui.guard(this.next()) : restart}
+          >${isBusy ? 'Running…' : (action?.label ?? 'Start over')}</button></div></div>`;
+  }
+}

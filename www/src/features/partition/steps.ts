@@ -1,0 +1,83 @@
+/** Ann's cart in a network partition: each action of the reader, and what the run then shows. */
+
+import { listed } from '../../../shared/prose.ts';
+import type { Command } from '../../engine/actions';
+import type { OpView } from '../../engine/types';
+import type { Cart } from '../../state/cart';
+import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { merged, valueText } from '../../state/text';
+
+const LAPTOP = { client: 'Laptop', key: CART, via: 'C' };
+const PHONE = { client: 'Phone', key: CART, via: 'A' };
+const SIDES = { from: ['C', 'D', 'E'], to: ['A', 'B', 'F'] };
+
+/** The ring of the article's first figure, with the cart that it ends on. */
+export const SCENARIO = {
+  ...FIRST_MINUTE,
+  script: [{ at_ms: 0, put: { ...LAPTOP, as: 'start', value: 'milk, eggs' } }],
+};
+
+export interface Step {
+  /** What the run shows before the action. */
+  caption(cart: Cart): string;
+  action?: { label: string; command(cart: Cart): Command };
+}
+
+const latest = ({ shown }: Cart): OpView => shown[0] as OpView;
+function quorumOf(cart: Cart): string {
+  const { answers, need } = latest(cart);
+  return listed(answers.slice(0, need).map(({ node }) => node));
+}
+const valuesOf = (cart: Cart): string =>
+  listed(latest(cart).versions.map(({ value }) => `“${valueText(value)}”`));
+
+/** Writes back the items that the phone has just read. */
+const rewrite = (cart: Cart, ...added: string[]): Command => {
+  const { id, versions } = latest(cart);
+  return { put: { ...PHONE, context: id, value: [merged(versions), ...added].join(', ') } };
+};
+
+export const STEPS: readonly Step[] = [
+  {
+    caption: (cart) =>
+      `Ann’s cart is on ${listed(cart.replicas)}. Her laptop uses ${LAPTOP.via}, and her phone uses ${PHONE.via}.`,
+    action: { label: 'Split the network', command: () => ({ cut: SIDES }) },
+  },
+  {
+    caption: () =>
+      `${listed(SIDES.from)} cannot reach ${listed(SIDES.to)}. The laptop’s side has only one of the three replicas.`,
+    action: {
+      label: 'Laptop: remove eggs',
+      command: () => ({ put: { ...LAPTOP, context: 'start', value: 'milk' } }),
+    },
+  },
+  {
+    caption: (cart) =>
+      `The write succeeded on ${quorumOf(cart)}. With one replica of three in reach, a majority quorum would have refused it.`,
+    action: { label: 'Phone: read the cart', command: () => ({ get: PHONE }) },
+  },
+  {
+    caption: (cart) =>
+      `The read is stale: ${quorumOf(cart)} return ${valuesOf(cart)}. Both sides answer, but they no longer agree.`,
+    action: { label: 'Phone: add jam', command: (cart) => rewrite(cart, 'jam') },
+  },
+  {
+    caption: (cart) =>
+      `This write succeeded too, on ${quorumOf(cart)}. Each side now has a change that the other has not seen.`,
+    action: { label: 'Reconnect', command: () => ({ reconnect: {} }) },
+  },
+  {
+    caption: (cart) =>
+      `The hints are delivered. Neither version supersedes the other, so ${listed(cart.replicas.filter(cart.isCurrent))} keep both, as siblings.`,
+    action: { label: 'Phone: read again', command: () => ({ get: PHONE }) },
+  },
+  {
+    caption: (cart) =>
+      `The read returns ${valuesOf(cart)}. The shop merges siblings by keeping every item.`,
+    action: { label: 'Merge the siblings', command: (cart) => rewrite(cart) },
+  },
+  {
+    caption: (cart) =>
+      `The cart is ${valuesOf(cart)}. No write was refused, but the eggs that Ann removed are back.`,
+  },
+];
