@@ -120,7 +120,7 @@ export class Teacher extends Person {
   async open(sessionStorage) {
     this.tab = new Tab(this.hall, this.device, '', sessionStorage);
     this.app = newApp(this.guide);
-    await this.hall.do(this.tab, () => openClass(this.app, null).catch(this.app.ui.say));
+    await this.hall.do(this.tab, () => openClass(this.app, null, true).catch(this.app.ui.say));
     this.hall.code ??= /\d{6}/.exec(this.text)[0];
     await this.press('Hide code');
     return this;

@@ -1,14 +1,11 @@
 /** What a room, its wall and its seats say to each other: JSON texts with one field each. */
 
 export const PARTICIPANTS_MAX = 500;
-/** Only the first participants become nodes of a ring. The others watch it. */
+/** Only so many participants become nodes of a ring. The others watch it. */
 export const NODES_MAX = 60;
 /** A class ends this long after it was opened, or this long after its presenter has left. */
 export const CLASS_MS_MAX = 8 * 3_600_000;
 export const ABSENCE_MS_MAX = 2 * 3_600_000;
-
-/** The names of participants who only vote and watch: V61, V62 and so on. */
-export const isWatcher = (name: string): boolean => /^V\d+$/.test(name);
 
 /** One line of a scenario's `script`. */
 export type Line = Record<string, unknown>;
@@ -148,7 +145,8 @@ export type State = 'here' | 'asleep' | 'gone';
 
 export interface ToWall {
   bye: { why: string };
-  here: { seat: string; state: State }[];
+  /** `isWatching` marks those for whom the class's ring has no place. */
+  here: { seat: string; state: State; isWatching?: boolean }[];
   /** How many answered, and who, while it is open; once it is closed, how many chose what. */
   votes: { id: string; answered: number; by: string[] } | { id: string; counts: number[] };
   /** How many browsers were refused because the class is full. */

@@ -17,6 +17,8 @@ const RECORD = TICKET.extend({
     tokens: z.array(z.string()),
     removed: z.array(z.string()),
   }),
+  /** The nodes of the latest ring. */
+  places: z.object({ ring: z.string(), nodes: z.array(z.string()) }).optional(),
   ballots: z.object({
     /** The latest question, and each participant's choice on it. */
     question: z
@@ -35,6 +37,8 @@ export interface RoomStore {
   load(): string[];
   save(code: string, text: string): void;
   remove(code: string): void;
+  /** For a server that may sleep: asks it to call `endExpired` at this time instead of any other. */
+  wakeAt?(time: number): void;
 }
 
 /** Returns undefined for a damaged record. Its presenter can reopen the class. */

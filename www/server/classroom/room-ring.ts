@@ -8,7 +8,6 @@ import { CLOSE, Connection, PACKET_BYTES_MAX, type Wire } from '../../shared/lin
 import { Buckets } from '../../shared/rate.ts';
 import type { ToAll } from '../../shared/room-texts.ts';
 import type { Room } from './room.ts';
-import { NODE_NAMES } from './roster.ts';
 import { PRESENTER } from './tokens.ts';
 
 export interface PacketReader {
@@ -59,7 +58,7 @@ export class RoomRing {
   readonly #room: Room;
   #ring: RingReader | null = null;
   #founded: ToAll['ring'] = { link: '', via: '' };
-  /** The names of all who may be nodes, by number. */
+  /** The names of the nodes that have connected, by number. */
   #names = new Map<number, string>();
   readonly #links = new Map<string, RingLink>();
   readonly #pending = new Set<RingLink>();
@@ -80,7 +79,7 @@ export class RoomRing {
     const ring = this.#reader.ring(name, secret);
     this.#founded = founded;
     this.#ring = ring;
-    this.#names = new Map([PRESENTER, ...NODE_NAMES].map((seat) => [ring.nodeNamed(seat), seat]));
+    this.#names = new Map();
   }
 
   /** A socket that is open. Its first message is the node's greeting. */
@@ -141,9 +140,13 @@ export class RoomRing {
   /** Throws a sentence when this one may not come in. */
   #seatOf(hello: Uint8Array, pass: string): string {
     if (!this.#ring) throw new Error('the class has no ring yet');
-    const name = this.#names.get(this.#ring.greet(hello)) ?? '';
-    if (name === this.#room.holderOf(pass)) return name;
-    throw new Error('this node is not a participant, or its address lacks its pass');
+    const [id, name] = [this.#ring.greet(hello), this.#room.holderOf(pass)];
+    if (!name || this.#ring.nodeNamed(name) !== id) {
+      throw new Error('this node is not a participant, or its address lacks its pass');
+    }
+    if (name !== PRESENTER && !this.#room.places.claim(name)) throw new Error('the ring is full');
+    this.#names.set(id, name);
+    return name;
   }
 
   /** Whether the envelope, or every frame of the packet, names this node as its sender. */

@@ -75,15 +75,29 @@ test('each device has a seat, and the wall sees who is here, asleep and gone', (
   expect(screen.voice.last('here')).toEqual(here);
 });
 
-test('the first sixty are nodes, the others get no ring’s secret, and no name is given twice', () => {
-  const all = Array.from({ length: 61 }, () => device());
-  room.left((all[7] as Device).guest);
-  wall().say({ ring: { link: '#ring=a.b', via: 'W' } });
-  const heard = [...all.slice(59), device()].map((one) => [
-    you(one).seat,
-    ...one.voice.said.flatMap(Object.keys),
-  ]);
-  expect(heard.map(String)).toEqual(['S6,you,ring', 'V61,you,watch', 'V62,you,watch']);
+test('sixty present devices are nodes, which keep their places, and no other gets the secret', () => {
+  const all = Array.from({ length: 64 }, () => device());
+  const [absent, asleep, node] = all as [Device, Device, Device];
+  const screen = wall();
+  const roleOf = (one: Device) =>
+    `${you(one).seat} ${one.voice.said.flatMap(Object.keys).slice(1)}`;
+  room.left(absent.guest);
+  asleep.say({ away: true });
+  screen.say({ ring: { link: '#ring=a.b', via: 'W' } });
+  expect([asleep, ...all.slice(61, 63)].map(roleOf)).toEqual(['K2 watch', 'V62 ring', 'V63 watch']);
+  soon();
+  const watching = (screen.voice.last('here') as { isWatching?: boolean }[]).filter(
+    (it) => it.isWatching,
+  );
+  expect(watching).toMatchObject(['K1', 'K2', 'V63', 'V64'].map((seat) => ({ seat })));
+
+  room.left(node.guest);
+  screen.say({ ring: { link: '#ring=a.b', via: 'W' } });
+  const returned = device({ me: you(node).me });
+  expect([device(), returned].map(roleOf)).toEqual(['V65 watch', 'K3 ring']);
+  room.left(returned.guest);
+  screen.say({ ring: { link: '#ring=c.d', via: 'W' } });
+  expect(roleOf(all[62] as Device)).toBe('V63 watch,watch,ring');
 });
 
 test('a browser that missed its name gets the same one, but a pass does not give it away', () => {

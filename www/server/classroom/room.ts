@@ -16,7 +16,6 @@ import {
   CLASS_MS_MAX,
   type FromSeat,
   type FromWall,
-  isWatcher,
   type Line,
   PARTICIPANTS_MAX,
   passIn,
@@ -31,6 +30,7 @@ import {
 import { isSame } from '../http/answer.ts';
 import { Ballots } from './ballots.ts';
 import type { RoomRecord } from './record.ts';
+import { RingPlaces } from './ring-places.ts';
 import { REMOVED, Roster } from './roster.ts';
 import { nameIn, PRESENTER, presenterPass } from './tokens.ts';
 
@@ -95,6 +95,7 @@ export interface RoomParts {
 
 export class Room {
   readonly code: string;
+  readonly places: RingPlaces;
   readonly #parts: RoomParts;
   readonly #guests = new Set<Guest>();
   readonly #roster: Roster;
@@ -128,6 +129,7 @@ export class Room {
     this.#areRulesKnown = !isReopened;
     this.#roster = new Roster(key, stored?.roster);
     this.#ballots = new Ballots(stored?.ballots);
+    this.places = new RingPlaces(stored?.places);
     this.#openedAt = stored?.openedAt ?? Date.now();
     this.#setLeftAt(stored?.leftAt ?? Date.now());
     this.#save();
@@ -277,8 +279,19 @@ export class Room {
 
   /** Only nodes get the ring's link, which holds its secret. */
   #invite(guest: Guest, ring: ToAll['ring']): void {
-    if (isWatcher(guest.name)) this.#say(guest, 'watch', true);
-    else this.#say(guest, 'ring', ring);
+    if (this.places.claim(guest.name)) this.#say(guest, 'ring', ring);
+    else this.#say(guest, 'watch', true);
+    this.#saveSoon();
+  }
+
+  /** The places go to the devices that are present, and first to those that are awake. */
+  #formRing(ring: ToAll['ring']): void {
+    this.places.open(ring.link);
+    this.#parts.founded?.(ring);
+    const rank = ({ name }: Guest) => Number(this.#asleep.has(name));
+    const present = [...this.#connected.values()].sort((a, b) => rank(a) - rank(b));
+    for (const guest of present) this.#invite(guest, ring);
+    this.#tellHere();
   }
 
   // ── what is said ────────────────────────────────────────────────────────────────────────────
@@ -360,12 +373,9 @@ export class Room {
       this.#lines.push(value);
       this.#linesChars += text.length;
     } else this.#force = { ...this.#force, [name]: value };
-    if (name === 'ring') this.#parts.founded?.(value);
     const passed = JSON.stringify({ [name]: value });
-    for (const guest of this.#connected.values()) {
-      if (name === 'ring') this.#invite(guest, value);
-      else this.#pass(guest, passed);
-    }
+    if (name === 'ring') this.#formRing(value);
+    else for (const guest of this.#connected.values()) this.#pass(guest, passed);
   }
 
   #ask(question: Vote): void {
@@ -404,7 +414,11 @@ export class Room {
     const stateOf = (seat: string): State =>
       this.#asleep.has(seat) ? 'asleep' : this.#connected.has(seat) ? 'here' : 'gone';
     this.tell('here', () =>
-      [...this.#roster.tokens.keys()].map((seat) => ({ seat, state: stateOf(seat) })),
+      [...this.#roster.tokens.keys()].map((seat) => ({
+        seat,
+        state: stateOf(seat),
+        ...(this.#force.ring && !this.places.admits(seat) && { isWatching: true }),
+      })),
     );
     this.tell('refused', () => this.#roster.refused || undefined);
   }
@@ -492,6 +506,7 @@ export class Room {
       key,
       ...times,
       roster: this.#roster.record(),
+      places: this.places.record(),
       ballots: this.#ballots.record(),
     });
     const held = this.#held;

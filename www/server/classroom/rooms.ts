@@ -25,6 +25,7 @@ export class Rooms {
   readonly #lookups = new Lookups((code) => this.#current(code));
   readonly #reader: PacketReader;
   #store: RoomStore | undefined;
+  #wakeAt: number | undefined;
 
   constructor(reader: PacketReader) {
     this.#reader = reader;
@@ -59,19 +60,32 @@ export class Rooms {
 
   #add(parts: Pick<RoomParts, 'code' | 'key' | 'isReopened' | 'stored'>): void {
     const { code } = parts;
+    const save: RoomParts['save'] = (record) => {
+      this.#store?.save(code, JSON.stringify(record));
+      this.#scheduleWake();
+    };
     const room = new Room({
       ...parts,
-      save: this.#store && ((record) => this.#store?.save(code, JSON.stringify(record))),
+      save: this.#store && save,
       ended: () => {
         this.#store?.remove(code);
         this.#rooms.delete(code);
         ring.end();
+        this.#scheduleWake();
       },
       sentOut: (seat) => ring.sendOut(seat),
       founded: (founded) => ring.found(founded),
     });
     const ring = new RoomRing(this.#reader, room);
     this.#rooms.set(code, { room, ring });
+    this.#scheduleWake();
+  }
+
+  /** A Durable Object has one alarm, so it is set for the class that ends first. */
+  #scheduleWake(): void {
+    const time = Math.min(...Array.from(this.#rooms.values(), ({ room }) => room.endsAt));
+    if (time !== this.#wakeAt && time < Infinity) this.#store?.wakeAt?.(time);
+    this.#wakeAt = time;
   }
 
   /** Timers stand still on a sleeping laptop, so this checks the clock too. */

@@ -5,11 +5,11 @@ import type { RoomRecord } from './record.ts';
 import { isToken, nameIn, newToken, nonceOf, random } from './tokens.ts';
 
 /** K1 to S6. No lesson has a node of such a name, and no letter is taken for a digit. */
-export const NODE_NAMES: readonly string[] = [...'KLMNPRS']
+const SHORT_NAMES: readonly string[] = [...'KLMNPRS']
   .flatMap((letter) => [...'123456789'].map((digit) => letter + digit))
   .slice(0, NODES_MAX);
 /** There are spare names, because a removed participant's is not used again. */
-const NAMES = Array.from({ length: 2 * PARTICIPANTS_MAX }, (_, i) => NODE_NAMES[i] ?? `V${i + 1}`);
+const NAMES = Array.from({ length: 2 * PARTICIPANTS_MAX }, (_, i) => SHORT_NAMES[i] ?? `V${i + 1}`);
 const REFUSED_MAX = 10 * PARTICIPANTS_MAX;
 
 export const REMOVED = 'The presenter removed you from this class.';

@@ -58,3 +58,8 @@ test.each([
   vi.runAllTimers();
   expect(spoken).toEqual(heard);
 });
+
+test('names that differ only in a digit are different news', () => {
+  const texts = ['K1 is asleep.', 'K2 is asleep.', 'cart-7 is lost.', 'cart-71 is lost.'];
+  expect(hear(texts, true)).toEqual(texts);
+});

@@ -17,7 +17,9 @@ export interface Statement {
   isRunning: boolean;
 }
 
-const withoutNumbers = (text: string): string => text.replace(/<?\d[\d.,]*|s\b/gi, '');
+/** The digits of a name, such as K1 or cart-7, stay. */
+const withoutNumbers = (text: string): string =>
+  text.replace(/([a-z]-?\d+)|<?\d[\d.,]*|s\b/gi, '$1');
 
 /** Decides which of the statements on the page are news. */
 export class Statements {

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { writeLink } from '../engine/link';
+import { earlierVotes } from '../features/classroom/earlier-votes';
 import { askForCode } from '../features/classroom/entry';
 import type { Entry, Group } from '../features/course/entry';
 import { courseOf } from '../features/course/lessons';
@@ -191,6 +192,21 @@ class Directory {
       this.#action('Open a class', about, () => ui.emit('class')),
       this.#joinClass(),
     ];
+    if (earlierVotes().length > 0) {
+      const download = async () => {
+        const { downloadVotes } = await import('../features/classroom/votes-csv');
+        downloadVotes(
+          'earlier',
+          earlierVotes().flatMap(({ polls }) => polls),
+        );
+      };
+      const open = () => ui.guard(download());
+      classes.push({
+        name: 'Download earlier votes',
+        about: 'The counts of classes that were not ended',
+        open,
+      });
+    }
     return { name: 'Teach', entries: [lecture, ...(ui.isWhole ? classes : [])] };
   }
 

@@ -58,9 +58,10 @@ export function strip(
   open: boolean,
   toggle: () => void,
   whole: () => unknown,
+  label = 'Guide',
 ): TemplateResult {
   return html`<aside class="strip" aria-label="Guide">
-    <button class="btn" aria-expanded=${open} @click=${toggle}>Guide</button>
+    <button class="btn" aria-expanded=${open} @click=${toggle}>${label}</button>
     <b>${told}</b>
     ${open ? html`<div class="guide drawer" tabindex="0">${whole()}</div>` : nothing}
   </aside>`;

@@ -5,6 +5,7 @@ import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses, resumer } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
 import type { RunView } from '../state/run-store';
+import { isShop } from '../state/shop/scenario';
 import { current, header, placeLink, quorumSettings } from '../ui/header';
 import { ARTICLE, ARTICLE_TITLE, hasManual, MANUAL, manualLink } from '../ui/manual';
 import type { Parts } from './parts';
@@ -31,8 +32,15 @@ export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResul
     ${name ? html`<span class="scenario"><b>${name}</b></span>` : menu.button()} ${views.menu()}
     ${app.ui.isPhone ? nothing : settingsButton(parts)}
     <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
-    ${canLearn(app) && offersLearn ? learn : nothing}</div>`;
+    ${canLearn(app) && offersLearn ? learn : nothing} ${app.ui.isPhone ? nothing : classButton(parts)}</div>`;
   return header({ middle, links: links(parts), toggleKeys, look: 'top' });
+}
+
+/** A lesson has this button in its own panel. */
+function classButton({ app: { run, ui, guide } }: Parts): TemplateResult | typeof nothing {
+  if (!ui.isWhole || ui.room || guide.isLesson || !isShop(run)) return nothing;
+  return html`<button class="quiet" title="Let students follow and vote by phone"
+    @click=${() => ui.emit('class')}>Class</button>`;
 }
 
 export const pageHeader = (parts: Parts): TemplateResult =>

@@ -32,7 +32,8 @@ export function liveShop(
     isDrawerOpen = !isDrawerOpen;
     changed();
   };
-  const foldedGuide = (whole: Region, line = '') => strip(line, isDrawerOpen, toggleDrawer, whole);
+  const foldedGuide = (whole: Region, label?: string) =>
+    strip('', isDrawerOpen, toggleDrawer, whole, label);
   return {
     observe: () => panels.observe(),
     press: () => void panels.prompt()?.offer?.act(),

@@ -2,6 +2,7 @@
 
 import type { KeyView } from '../engine/types';
 import { ShopPanels } from '../features/shop/panels';
+import { shopQuestions } from '../features/shop/questions';
 import type { App } from '../state/app';
 import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
@@ -72,6 +73,7 @@ export function simulatedShop(
   // A class and an embedded shop must stay in the simulator.
   ring.can.otherShop = () =>
     ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null;
+  ui.shopQuestions = shopQuestions(ring, app);
   const panels = new ShopPanels(ring, {
     keepsResults: ui.isWhole,
     isWatching: () => Boolean(ui.room?.title),

@@ -27,7 +27,8 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
       return door.writing?.template(usual) ?? usual();
     },
     scenarioGuide: ({ withChecks }) => guide(app, menu.name(), withChecks),
-    foldedGuide: (whole, line = lineNow(app)) => strip(line, drawer.isOpen, drawer.toggle, whole),
+    foldedGuide: (whole, label) =>
+      strip(label ? '' : lineNow(app), drawer.isOpen, drawer.toggle, whole, label),
     sentence: () => sentence(app, app.ui.isPhone, views.tellsFirst, door.writing?.sentence),
     requestForm: () => desk.template(),
     tools: (shown) => tools.template(shown),

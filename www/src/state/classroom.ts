@@ -17,6 +17,8 @@ export interface Classroom extends KeyHandler {
   readonly title: string;
   /** The step of the presenter's lesson that this participant shows. */
   readonly step?: Slide['step'];
+  /** What the presenter shares in place of a lesson's step. */
+  readonly ownStep?: Slide['step'];
   /** In place of the guide; null where the page keeps its own. */
   guide?(): TemplateResult | null;
   /** Over the ring. */

@@ -20,6 +20,8 @@ export interface Stories {
   readonly isSearching: boolean;
   /** The caption of the open story's step. */
   readonly text: string | undefined;
+  /** Set if the open story is an example of a count. */
+  readonly exampleKind: ExampleKind | undefined;
   /** The moment to which leaving returns. */
   readonly home_ms: number | undefined;
   /** Shows a recent example. `count` says how many of the latest the user may page through. */

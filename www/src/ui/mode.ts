@@ -64,8 +64,8 @@ export interface Widgets {
   guide(own: Region): unknown;
   /** The open lesson or tour, or else the scenario's description. */
   scenarioGuide(options: { withChecks: boolean }): unknown;
-  /** One line, with a drawer for the whole guide. The default line is the scenario's. */
-  foldedGuide(whole: Region, line?: string): unknown;
+  /** A button that opens the whole guide in a drawer. Without a label, the scenario's line follows it. */
+  foldedGuide(whole: Region, label?: string): unknown;
   /** The caption that describes the latest events. */
   sentence(): unknown;
   requestForm(): unknown;

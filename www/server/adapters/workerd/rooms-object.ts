@@ -3,7 +3,7 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_peer_bg.wasm';
 import { instance } from '../../../pkg/dynamo_peer_each.js';
-import { CLASS_MS_MAX, ROOM_CLOSE } from '../../../shared/room-texts.ts';
+import { ROOM_CLOSE } from '../../../shared/room-texts.ts';
 import { type Connection, connect } from '../../classroom/connection.ts';
 import type { RoomStore } from '../../classroom/record.ts';
 import { packetReader } from '../../classroom/room-reader.ts';
@@ -61,10 +61,8 @@ export class RoomsObject extends DurableObject<Env> {
 /** The runtime holds outgoing messages back until earlier writes are durable. */
 const storeIn = (storage: DurableObjectStorage): RoomStore => ({
   load: () => Array.from(storage.kv.list<string>(), ([, text]) => text),
-  save(code, text) {
-    if (storage.kv.get(code) === undefined) void storage.setAlarm(Date.now() + CLASS_MS_MAX);
-    storage.kv.put(code, text);
-  },
+  save: (code, text) => storage.kv.put(code, text),
+  wakeAt: (time) => void storage.setAlarm(time),
   remove: (code) => storage.kv.delete(code),
 });
 

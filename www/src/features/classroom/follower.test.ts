@@ -64,6 +64,7 @@ afterEach(() => void vi.useRealTimers());
 
 test.each([0, 5])('a line is played that comes during another, both at %i ms', async (ms) => {
   follower.line(crash('A', ms));
+  follower.go({ to_ms: ms, in_ms: 0 });
   await halfway();
   follower.line(crash('B', ms));
   follower.go({ to_ms: 9, in_ms: 0 });

@@ -16,6 +16,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 /** So long nothing new has come: the wall stands, and the digest counts. */
 const QUIET_MS = 300;
+/** A command takes effect one nanosecond after the latest event. */
+const NANOSECOND_MS = 1e-6;
 
 export class Follower {
   /** A branch of one's own: the wall goes on without it. */
@@ -31,6 +33,8 @@ export class Follower {
   #link = '';
   #run: Run | null = null;
   #lines: Line[] = [];
+  /** Commands of one instant must run together, so these wait for the `go` that follows them. */
+  #arriving: Line[] = [];
   #go: ToAll['go'] | null = null;
   /** What stands in the page: so many lines of this link's run. */
   #shown = { link: '', lines: 0, kept: '' };
@@ -53,11 +57,16 @@ export class Follower {
     return this.#link !== '';
   }
 
+  /** Whether this device still shows another run than the presenter's. */
+  get isCatchingUp(): boolean {
+    return this.hasRun && !this.isPrivate && !this.isTooOld && this.#shown.link === '';
+  }
+
   async run({ link }: ToAll['run']): Promise<void> {
     this.#link = link;
     // What comes while it is unpacked belongs to it, not to the run before.
     this.#run = null;
-    this.#lines = [];
+    [this.#lines, this.#arriving] = [[], []];
     this.#go = null;
     const run = await readRun(link);
     if (this.#link !== link) return;
@@ -67,11 +76,11 @@ export class Follower {
   }
 
   line(line: Line): void {
-    this.#lines.push(line);
-    this.#due();
+    this.#arriving.push(line);
   }
 
   go(go: ToAll['go']): void {
+    this.#lines.push(...this.#arriving.splice(0));
     this.#go = go;
     this.#due();
   }
@@ -161,12 +170,12 @@ export class Follower {
     const [run, link, lines, shown] = [this.#run, this.#link, [...this.#lines], this.#shown];
     const hasLeft = () => this.isPrivate || this.#shown !== shown;
     if (!run || this.isTooOld || hasLeft()) return;
-    const [next, ...more] = lines.slice(shown.lines);
-    const isNear = link === shown.link && lines.length >= shown.lines && more.length === 0;
-    const isPlayed = isNear && (!next || (await this.#act(next)));
+    const isNear = link === shown.link && lines.length >= shown.lines;
+    const isPlayed = isNear && (await this.#act(lines.slice(shown.lines)));
     if (!isPlayed && !hasLeft()) await this.#open(run, lines);
     if (hasLeft()) return;
     this.#shown = { link, lines: lines.length, kept: this.#app.run.kept };
+    if (!isPlayed) this.#app.ui.changed();
     // What came meanwhile is played first: the newest moment may lie after it.
     if (this.#go && this.#run === run && !this.#isDue) await this.#move(this.#go);
     // Opening a run resets the selection.
@@ -174,15 +183,25 @@ export class Follower {
     if (this.#slide && isStale && !this.isPrivate) this.#display.show(this.#slide);
   }
 
-  /** The line, done here at the moment at which the wall did it; false where that has passed. */
-  async #act({ at_ms, ...act }: Line): Promise<boolean> {
-    const app = this.#app;
-    this.#stand();
-    await app.playback.pause();
-    if (this.isPrivate || app.run.frame.now > Number(at_ms)) return false;
-    await app.actions.command(act);
-    const { script = [] } = JSON.parse(app.run.kept) as ScenarioJson;
-    return script.at(-1)?.at_ms === at_ms;
+  /**
+   * Issues each command at the time at which the presenter did. Returns false if that has failed, and
+   * the run must be opened again, which after a join replays all of it.
+   */
+  async #act(lines: Line[]): Promise<boolean> {
+    const { run, playback, actions } = this.#app;
+    for (const time of new Set(lines.map(({ at_ms }) => Number(at_ms)))) {
+      this.#stand();
+      await playback.pause();
+      if (run.frame.now < time && !this.isPrivate) await playback.goTo(time - NANOSECOND_MS);
+      if (this.isPrivate || run.frame.now > time) return false;
+      const [first = {}, ...further] = lines.flatMap(({ at_ms, ...it }) =>
+        at_ms === time ? [it] : [],
+      );
+      await actions.command(first, further);
+      const { script = [] } = JSON.parse(run.kept) as ScenarioJson;
+      if (script.at(-1)?.at_ms !== time) return false;
+    }
+    return true;
   }
 
   async #open({ scenario, given, at_ms, selection }: Run, lines: Line[]): Promise<void> {

@@ -1,7 +1,7 @@
 /** The presenter screen of a lesson or a simulated run: it holds votes and shares the run. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ToWall } from '../../../shared/room-texts';
+import type { Slide, ToWall } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
@@ -9,14 +9,17 @@ import { goToRing } from '../../state/ring-address';
 import { isSame } from '../../state/same';
 import { count } from '../../state/text';
 import { clickOn } from '../../state/ways';
+import { Demonstration } from './demonstration';
 import { dress } from './dress';
 import { linkAs, newRing, PRESENTER } from './link';
 import { Mirror } from './mirror';
 import { circle, wayIn } from './picture';
 import { mostChosen, type Polls, type Question } from './polls';
 import { button, Presenter, type Stored } from './presenter';
+import { questionPanel } from './question-panel';
+import { chooseClass, resumeOrOpen } from './start';
 import { loadShared, loadText } from './storage';
-import { resumeOrOpen, type Ticket } from './ticket';
+import type { Ticket } from './ticket';
 import { hasVotes } from './votes-csv';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'guide'>;
@@ -26,13 +29,22 @@ const ALONE_MS = 30_000;
 const CONFIRM_END = 'End the class for everybody?';
 const VOTES_DELETED = ' Vote counts that you have not downloaded will be deleted.';
 
-export async function openClass(app: Deps, root: ShadowRoot | null): Promise<void> {
+export async function openClass(
+  app: Deps,
+  root: ShadowRoot | null,
+  isResumed = false,
+): Promise<void> {
   // After a reload the lesson must be back at its step, or its open vote would be closed.
   const isNewTab = loadText('class') === '';
-  const [ticket] = await Promise.all([resumeOrOpen(), app.session.settled()]);
-  if (app.ui.room) return;
+  const [ticket] = await Promise.all([
+    isResumed || !isNewTab ? resumeOrOpen() : chooseClass(),
+    app.session.settled(),
+  ]);
+  if (app.ui.room || !ticket) return;
   dress(root);
-  app.ui.room = new LessonPresenter(app, ticket);
+  const room = new LessonPresenter(app, ticket, isNewTab && !isResumed);
+  app.ui.room = room;
+  if (isNewTab) room.demonstration.reset();
   if (app.guide.isLesson && isNewTab) app.guide.present(true);
   app.ui.changed();
 }
@@ -43,11 +55,12 @@ export async function resumeClass(app: Deps, root: ShadowRoot | null): Promise<v
   if (ring) return goToRing(ring);
   await app.session.settled();
   await app.ui.go({ ...place, isFresh: true, isPresented: true });
-  await openClass(app, root);
+  await openClass(app, root, true);
 }
 
 class LessonPresenter implements Classroom {
   readonly title = '';
+  readonly demonstration: Demonstration;
   readonly #app: Deps;
   readonly #presenter: Presenter;
   readonly #mirror: Mirror;
@@ -57,7 +70,7 @@ class LessonPresenter implements Classroom {
   #outOfSync = 0;
   #isLate = false;
 
-  constructor(app: Deps, ticket: Ticket) {
+  constructor(app: Deps, ticket: Ticket, showsCode: boolean) {
     this.#app = app;
     this.#presenter = new Presenter(app.ui, ticket, {
       connected: () => this.#mirror.again(),
@@ -66,7 +79,9 @@ class LessonPresenter implements Classroom {
     });
     this.#mirror = new Mirror(app, this.#presenter.say);
     this.#polls = this.#presenter.polls;
-    this.#presenter.update({ ring: undefined });
+    this.demonstration = new Demonstration(app, this.#presenter);
+    this.#presenter.update({ ring: undefined, ...(showsCode && { isCodeShown: true }) });
+    app.ui.on('reset', this.demonstration.reset);
     app.ui.on('change', this.#followLesson);
     app.ui.on('story', this.#hideCode);
     setTimeout(() => {
@@ -78,6 +93,7 @@ class LessonPresenter implements Classroom {
   end(): void {
     this.#app.ui.off('change', this.#followLesson);
     this.#app.ui.off('story', this.#hideCode);
+    this.#app.ui.off('reset', this.demonstration.reset);
     this.#mirror.stop();
     this.#presenter.stop();
   }
@@ -103,7 +119,7 @@ class LessonPresenter implements Classroom {
     const { code, pass } = this.#presenter.ticket;
     this.#closeVote();
     const ring = linkAs(newRing(code), code, PRESENTER, pass);
-    this.#presenter.update({ ring });
+    this.#presenter.update({ ring, question: undefined });
     goToRing(ring);
   };
 
@@ -113,7 +129,7 @@ class LessonPresenter implements Classroom {
   get #question(): Question | null {
     const { step, at, scenario } = this.#app.guide;
     const asked = step?.ask;
-    if (!asked) return null;
+    if (!asked) return this.demonstration.asked?.poll ?? null;
     const choices = asked.choices.map(({ text }) => text);
     return { lesson: scenario.title ?? '', step: at + 1, question: asked.question, choices };
   }
@@ -124,10 +140,26 @@ class LessonPresenter implements Classroom {
     if (jumpTarget !== null) return;
     const place = { subject: this.#app.run.subject, step: at };
     if (!isSame(place, this.#presenter.state.place)) this.#presenter.update({ place });
-    const question = this.#question;
-    if (this.#polls.follow(phase === 'asked' ? question : null)) this.#presenter.update();
-    if (this.#polls.reveal(question, trace?.truth ?? -1)) this.#presenter.update();
+    this.demonstration.observe();
+    const [question, { asked }] = [this.#question, this.demonstration];
+    const isOpen = phase === 'asked' || asked?.phase === 'voting';
+    const truth = asked ? asked.answer?.choice : trace?.truth;
+    if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();
+    if (this.#polls.reveal(question, truth ?? -1)) this.#presenter.update();
   };
+
+  get ownStep(): Slide['step'] {
+    const { poll, answer } = this.demonstration.asked ?? {};
+    if (!poll || this.#app.ui.stories?.isOpen) return undefined;
+    const { step, question } = poll;
+    return {
+      heading: `Question ${step}`,
+      paragraphs: [],
+      question,
+      explanation: answer?.reason,
+      hasPicture: true,
+    };
+  }
 
   #closeVote(): void {
     this.#polls.close();
@@ -160,7 +192,10 @@ class LessonPresenter implements Classroom {
   }
 
   clicker(): Clicker | null {
-    if (!this.#presenter.state.isCodeShown) return null;
+    if (!this.#presenter.state.isCodeShown) {
+      const { offer, asked, dismiss } = this.demonstration;
+      return { next: offer && (() => this.#app.ui.guard(offer.act())), back: asked && dismiss };
+    }
     // A lesson calls `next` itself.
     const next = this.#app.guide.isLesson ? undefined : this.#hideCode;
     return { next, back: this.#hideCode, worksInFields: true };
@@ -235,7 +270,15 @@ class LessonPresenter implements Classroom {
     const app = this.#app;
     const { stage } = this.#polls;
     const next = () => (stage === 'open' ? this.#closeVote() : app.ui.guard(clickOn(app)));
+    const { offer, asked, dismiss } = this.demonstration;
+    const demonstrate = () => {
+      this.#hideCode();
+      if (offer) app.ui.guard(offer.act());
+    };
+    const question = asked && !app.ui.stories?.isOpen && questionPanel(asked, this);
     const before = [
+      offer ? button(offer.label, demonstrate) : nothing,
+      question ? button('Hide question', dismiss) : nothing,
       app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
       stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
     ];
@@ -244,7 +287,7 @@ class LessonPresenter implements Classroom {
       button('Form a ring', this.#formRing),
       button('End class', this.#endClass),
     ]);
-    return html`<section class="class-bar" aria-label="Class controls">${toolbar}
+    return html`<section class="class-bar" aria-label="Class controls">${question || nothing} ${toolbar}
       ${this.#presenter.joinLine()}</section>`;
   }
 

@@ -90,6 +90,8 @@ export class Mirror {
     this.#kept = kept;
     const news = script.slice(this.#lines.length);
     [this.#ring, this.#lines] = [name, lines];
+    // A `go` must follow.
+    this.#now = -1;
     if (isSame) {
       for (const line of news) this.#say('line', line as Line);
       return;
@@ -100,7 +102,6 @@ export class Mirror {
     const shown = { selection: { tab, node, key, op } };
     const link = `#run=1.${await pack(JSON.stringify({ ...run, ...shown }))}`;
     this.#say('run', { link });
-    this.#now = -1;
   }
 
   /** Time stands: all that happens at this moment happens, and the digests are compared. */

@@ -20,7 +20,7 @@ import { Voter } from './voter';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
-const RING_IS_FULL = `the class as a ring, whose nodes are the first ${NODES_MAX} devices that joined`;
+const RING_IS_FULL = `the class as a ring, whose ${NODES_MAX} places are taken`;
 const TOO_NEW = 'a run that needs an update of this page';
 
 /** Makes the page follow the class in its URL. */
@@ -55,6 +55,7 @@ class ParticipantPanel implements Classroom {
     this.#voter = new Voter(me);
     this.#follower = new Follower(app, (at) => me.say('at', at));
     app.ui.on('change', this.#changed);
+    app.ui.on('opened', this.#showPanel);
   }
 
   get title(): string {
@@ -76,9 +77,16 @@ class ParticipantPanel implements Classroom {
 
   end(): void {
     this.#app.ui.off('change', this.#changed);
+    this.#app.ui.off('opened', this.#showPanel);
     this.#follower.stop();
     this.#me.leave();
   }
+
+  /** On a phone, the shop opens on another tab than this panel's. */
+  #showPanel = (): void => {
+    const hasNews = this.#isVoteOpen || this.#follower.question || this.#me.error;
+    if (hasNews) this.#app.ui.emit('step');
+  };
 
   #comeBack = async (): Promise<void> => {
     await this.#app.ui.stories?.leave();
@@ -97,7 +105,7 @@ class ParticipantPanel implements Classroom {
     const { ask, watch, hands, ring, run, line, go, slide } = message;
     const follower = this.#follower;
     this.#voter.heard(message);
-    if (ask) this.#app.ui.emit('step');
+    if (ask || message.bye) this.#app.ui.emit('step');
     if (watch || run) this.#isWatching = Boolean(watch);
     if (hands !== undefined) this.#isFollowOnly = hands;
     if (hands && follower.isPrivate) this.#app.ui.guard(this.#comeBack());
@@ -166,8 +174,11 @@ class ParticipantPanel implements Classroom {
   }
 
   stage(): TemplateResult | typeof nothing {
-    const { isTooOld, slide } = this.#follower;
+    const { isTooOld, isCatchingUp, slide } = this.#follower;
     const unshared = this.#isWatching ? RING_IS_FULL : isTooOld ? TOO_NEW : slide?.unshared;
+    if (!unshared && isCatchingUp) {
+      return html`<p class="room unshared">Catching up with the presenter’s run…</p>`;
+    }
     if (!unshared) return nothing;
     return html`<p class="room unshared" data-announce>Look at the presenter screen. It shows
       ${unshared}.</p>`;

@@ -11,7 +11,8 @@ import type { App } from '../../state/app';
 import type { KeyPress } from '../../state/keys';
 import type { Destination } from '../../state/place';
 import { Roving } from '../../ui/roving';
-import { save } from '../../ui/save';
+import type { AskedQuestion } from './demonstration';
+import { storeVotes } from './earlier-votes';
 import { joinUrl, spaced, typedForm } from './link';
 import type { Seats } from './picture';
 import { PointerActivity } from './pointer';
@@ -19,7 +20,7 @@ import { type PollHistory, Polls } from './polls';
 import { BLOCKED, RoomSocket } from './socket';
 import { load, loadShared, store, storeShared } from './storage';
 import { forgetClass, NeedsSecret, openRoom, type Ticket } from './ticket';
-import { hasVotes, votesCsv } from './votes-csv';
+import { downloadVotes, hasVotes } from './votes-csv';
 
 /** What survives a reload of the presenter screen, or the closing of its tab. */
 export interface Stored {
@@ -35,6 +36,8 @@ export interface Stored {
   /** Where a new tab resumes: in the ring of this link, or else at this step. */
   ring?: string;
   place?: Pick<Destination, 'subject' | 'step'>;
+  /** The latest question that the class was asked about the shop. */
+  question?: AskedQuestion;
 }
 
 interface Handlers {
@@ -135,6 +138,7 @@ export class Presenter {
   #forget(): void {
     this.#handlers.ended('');
     forgetClass();
+    storeVotes(this.state.code, []);
   }
 
   #lost(code: number, isFinal: boolean): void {
@@ -182,7 +186,11 @@ export class Presenter {
   update(change: Partial<Stored> = {}): void {
     store('class.presenter', Object.assign(this.state, change));
     // A tab that another has replaced may not know it yet.
-    if (this.#socket.hasRole) storeShared('presenter', this.state);
+    if (this.#socket.hasRole) {
+      const { code, votes } = this.state;
+      storeShared('presenter', this.state);
+      if (hasVotes(votes.polls)) storeVotes(code, votes.polls);
+    }
     this.#ui.changed();
   }
 
@@ -267,12 +275,7 @@ export class Presenter {
       ${code}
       ${button('Lock devices', lock, areDevicesLocked)}
       ${button('Close joining', this.#toggleJoining, isJoiningClosed)}
-      ${hasVotes(votes.polls) ? button('Download votes', this.#download) : nothing}
+      ${hasVotes(votes.polls) ? button('Download votes', () => downloadVotes(this.state.code, votes.polls)) : nothing}
       ${after}</div>`;
   }
-
-  #download = (): void => {
-    const { code, votes } = this.state;
-    save(`votes-${code}.csv`, new Blob([votesCsv(votes.polls)], { type: 'text/csv' }));
-  };
 }

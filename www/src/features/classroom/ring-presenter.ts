@@ -4,7 +4,7 @@
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { isWatcher, NODES_MAX, type State, type ToWall } from '../../../shared/room-texts';
+import { NODES_MAX, type State, type ToWall } from '../../../shared/room-texts';
 import { type RingLink, writeLink } from '../../engine/link';
 import { Cart } from '../../state/cart';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
@@ -63,7 +63,7 @@ export class RingPresenter implements RingClass {
   #save = (): void => storeShared('record', this.#recorder.record);
 
   #heard = ({ here, did, passed }: Partial<ToWall>): void => {
-    if (here) this.#statesChanged(here.filter(({ seat }) => !isWatcher(seat)));
+    if (here) this.#statesChanged(here.filter(({ isWatching }) => !isWatching));
     if (did) this.#recorder.addRequest(did, Date.now());
     // The caption tells of a recovery until the next write.
     if (did?.line.put) this.#attendance.returned.clear();
@@ -126,8 +126,10 @@ export class RingPresenter implements RingClass {
   panel(): TemplateResult {
     const { participants, state, joinUrl, ticket } = this.#presenter;
     const isCodeShown = state.isCodeShown || participants.length === 0;
-    const watchers = participants.filter(({ seat }) => isWatcher(seat)).length;
-    const limit = html`<p class="small">The first ${NODES_MAX} devices are nodes. Only watching: ${watchers}.</p>`;
+    const watchers = participants.filter(
+      ({ isWatching, state }) => isWatching && state !== 'gone',
+    ).length;
+    const limit = html`<p class="small">The ring has ${NODES_MAX} places. Only watching: ${watchers}.</p>`;
     return html`<section class="story" aria-label="Class">
       ${isCodeShown ? html`<div class="invitation">${wayIn(joinUrl, ticket.code)}</div>` : [this.#cart.template(), this.#requests()]}
       ${watchers > 0 ? limit : nothing} ${this.#presenter.joinLine()} ${this.#toolbar()}</section>`;

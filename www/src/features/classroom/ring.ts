@@ -6,7 +6,7 @@ import { dress } from './dress';
 import { PRESENTER } from './link';
 import { RingParticipant } from './ring-participant';
 import { RingPresenter } from './ring-presenter';
-import { resumeOrOpen } from './ticket';
+import { resumeOrOpen } from './start';
 
 export async function enter(
   ring: ClassRing,

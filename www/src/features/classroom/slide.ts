@@ -37,7 +37,7 @@ export function slideOf(app: Deps): Slide {
   const slide = {
     ...(unshared ? { view: '', unshared } : { view, figure: JSON.stringify(asked[view]) }),
     selection: { tab, node, key, op },
-    step: stepOf(app),
+    step: stepOf(app) ?? app.ui.room?.ownStep,
     story: storyOf(app),
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;

@@ -1,7 +1,7 @@
 /** Opens a room, and stores its code and key in this browser. The server's secret is never stored. */
 
 import { secretError } from '../../../shared/secret';
-import { load, loadShared, store, storeShared } from './storage';
+import { store, storeShared } from './storage';
 
 export interface Ticket {
   code: string;
@@ -23,7 +23,7 @@ const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
 export class NeedsSecret extends Error {}
 
 /** Makes this the tab that presents, also after a reload. */
-function keep({ code, key, pass, at }: Ticket): Ticket {
+export function keep({ code, key, pass, at }: Ticket): Ticket {
   const ticket = { code, key, pass, at };
   store('class', ticket);
   storeShared('ticket', ticket);
@@ -33,14 +33,6 @@ function keep({ code, key, pass, at }: Ticket): Ticket {
 export function forgetClass(): void {
   for (const name of ['class', 'class.presenter', 'class.record']) store(name, null);
   for (const name of ['ticket', 'presenter', 'record']) storeShared(name, null);
-}
-
-/** Returns the ticket of the class that this browser presents, or else opens a new class. */
-export async function resumeOrOpen(): Promise<Ticket> {
-  const known = loadShared<Ticket>('ticket') ?? load<Ticket>('class');
-  if (known) return keep(known);
-  forgetClass();
-  return keep(await openRoom(null, true));
 }
 
 /** Opens a new class, or one that the server has lost. Asks for the secret if needed and `canAsk`. */

@@ -1,6 +1,7 @@
 /** Formats vote counts as CSV: one row for each choice of each round. */
 
 import { type Cell, csv } from '../../../shared/csv.ts';
+import { save } from '../../ui/save';
 import type { Poll } from './polls';
 
 const COLUMNS = ['time', 'lesson', 'step', 'question', 'round', 'answer', 'correct', 'votes'];
@@ -23,3 +24,6 @@ export const hasVotes = (polls: readonly Poll[]): boolean =>
 
 export const votesCsv = (polls: readonly Poll[]): string =>
   csv([COLUMNS, ...polls.flatMap(rowsOf)]);
+
+export const downloadVotes = (name: string, polls: readonly Poll[]): void =>
+  save(`votes-${name}.csv`, new Blob([votesCsv(polls)], { type: 'text/csv' }));

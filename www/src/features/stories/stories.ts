@@ -110,6 +110,11 @@ export class Storyteller implements Stories {
     return this.player.step?.text;
   }
 
+  get exampleKind(): ExampleKind | undefined {
+    const query = this.story?.query;
+    return query?.is === 'example' ? query.kind : undefined;
+  }
+
   get home_ms(): number | undefined {
     return this.player.home?.at_ms;
   }
