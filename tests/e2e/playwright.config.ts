@@ -17,6 +17,8 @@ const isRoot = process.getuid?.() === 0;
 const quiet = [
   '--disable-background-networking',
   '--disable-component-update',
+  // Without a graphics processor, its emulation costs more than drawing in software.
+  '--disable-gpu',
   '--disable-sync',
   '--no-first-run',
 ];

@@ -1,6 +1,7 @@
 /** A keyboard reaches Explore's faults quickly, and never loses its place. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground } from '../support/page';
 
 async function openShop(page: Page): Promise<Playground> {
@@ -20,6 +21,8 @@ for (const [keys, result] of [
     await expect(page.getByTestId('sentence')).toContainText(result);
   });
 }
+
+test.use({ animationMode: 'play' });
 
 test('a submitted form returns the focus to the button that opened it', async ({ page }) => {
   const ring = await openShop(page);

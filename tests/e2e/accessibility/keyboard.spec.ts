@@ -1,6 +1,7 @@
 /** What a hand on the keyboard can do, and what a screen reader is told. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground } from '../support/page';
 
 test('the ring is one Tab stop, arrows walk round it, K kills and restarts', async ({ page }) => {

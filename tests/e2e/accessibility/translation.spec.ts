@@ -1,6 +1,7 @@
 /** The page survives changes to its elements. `tests/access/` runs the real translator. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground } from '../support/page';
 
 const caption = (page: Page) => page.getByTestId('sentence');

@@ -1,6 +1,7 @@
 /** What the inspector tells beyond values and clocks. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground, speedSlider } from '../support/page';
 
 test('a delete is sent from the desk, and its tombstone is seen at every replica', async ({

@@ -1,9 +1,10 @@
 /** The shop's stories on the screen. Their sentences are checked in features/stories. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { expectLegible, LOW_PHONE } from '../support/drawing';
 import { Gossip } from '../support/gossip';
+import { test } from '../support/light';
 import { face, Playground } from '../support/page';
 import { wordsOnScreen } from '../support/words';
 

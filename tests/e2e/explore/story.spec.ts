@@ -1,9 +1,12 @@
 /** The story, played in the page by pointer: kill, recover, cut, merge. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/light';
 import { face, Playground } from '../support/page';
 
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F'];
+
+test.use({ animationMode: 'play' });
 
 test('a node is clicked dead, the ring recovers, and a cut leaves siblings to merge', async ({
   page,

@@ -1,8 +1,9 @@
 /** The core course's figures with real input: by mouse, touch and keyboard, embedded and in a lecture. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
-import { animations, unfoldTools } from '../support/page';
+import { test } from '../support/light';
+import { unfoldTools } from '../support/page';
 
 const finding = (page: Page) => page.locator('.finding');
 const button = (page: Page, name: string | RegExp) =>
@@ -50,7 +51,6 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
 });
 
 test('in a lecture, the keyboard works the quorums, and the clicker goes on', async ({ page }) => {
-  await animations(page, 'skip');
   await page.goto('/?lesson=4');
   await page.getByRole('button', { name: 'Present' }).click();
   await page.keyboard.press('PageDown');

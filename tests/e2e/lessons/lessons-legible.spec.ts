@@ -3,12 +3,13 @@
  * text, and its labels must be legible on a laptop, a phone and a projector.
  */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { plain } from '../../../www/src/state/content/format';
 import { violations } from '../support/accessible';
 import { ACTS, showMe } from '../support/acts';
 import { LAPTOP, LOW_PHONE, PROJECTOR } from '../support/drawing';
-import { animations, Playground } from '../support/page';
+import { test } from '../support/light';
+import { Playground } from '../support/page';
 import { answersOf, LESSONS, type Lesson, Reader } from '../support/reader';
 import { sweep, type Tools } from '../support/sweep';
 
@@ -82,7 +83,6 @@ async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: t
 
 for (const [i, lesson] of LESSONS.entries()) {
   test(`lesson ${lesson.file} is legible at every step`, async ({ page }) => {
-    await animations(page, 'skip');
     await page.goto(`/?lesson=${i + 1}`);
     const reader = new Reader(new Playground(page));
     const number = lesson.file.slice(0, 2);

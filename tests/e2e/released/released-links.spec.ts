@@ -1,7 +1,8 @@
 /** Links made by version 0.3.0 open at the time and digest at which they were shared. */
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/light';
 import { face, Playground } from '../support/page';
 
 const links = JSON.parse(

@@ -1,7 +1,8 @@
 /** Opens the links of docs/demonstration.md on the site, and checks what the text says of each. */
 
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground } from '../support/page';
 
 const SLOW = { timeout: 60_000 };

@@ -1,6 +1,7 @@
 /** The automation face: playback speed changes when things are drawn, never what happens. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/light';
 import { type Face, Playground, preferExplore, speedSlider } from '../support/page';
 
 const SCENARIO = {

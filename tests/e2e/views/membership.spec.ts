@@ -1,6 +1,7 @@
 /** Membership: who is wrong about a node that has just crashed, and why. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/light';
 import { Playground, showView } from '../support/page';
 
 const CRASH = {

@@ -1,7 +1,8 @@
 /** Where the versions of a key come from: on a phone too the newest is in sight, whole. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectLegibleOnBoth } from '../support/drawing';
+import { test } from '../support/light';
 import { Playground, showView } from '../support/page';
 
 const PUTS = Array.from({ length: 6 }, (_, i) => ({
