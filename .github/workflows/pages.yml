@@ -28,7 +28,8 @@ jobs:
           path: |
             ~/.cargo/registry
             target/debug
-            target/wasm
+            target/bindgen
+            target/modules
             target/wasm32-unknown-unknown
           key: pages-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml') }}
       - uses: actions/configure-pages@v6

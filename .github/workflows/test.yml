@@ -35,6 +35,7 @@ jobs:
           path: |
             ~/.cargo/registry
             path with spaces/target/debug
+            path with spaces/target/bindgen
             path with spaces/target/wasm-quick
             path with spaces/target/wasm32-unknown-unknown
           key: quick-${{ runner.os }}-${{ hashFiles('*/Cargo.lock', '*/Cargo.toml', '*/rust-toolchain.toml') }}

@@ -8,9 +8,9 @@ const BOUNDED = { timeout: 60_000 };
 const script = (exec, code) => exec(process.execPath, ['-e', code]).then(({ code }) => code);
 
 /** Runs these suites on builds that only record their options. Returns what was printed, too. */
-async function run(t, suites, { isRelease = false, ...overrides } = {}) {
+async function run(t, suites, { isRelease = false, afresh = false, ...overrides } = {}) {
   const built = new Map();
-  const builds = ['cargo', 'packages', 'bindgen', 'modules', 'site'].map((name) => [
+  const builds = ['cargo', 'packages', 'modules', 'site'].map((name) => [
     name,
     overrides[name] ?? (async (options) => void built.set(name, options)),
   ]);
@@ -22,7 +22,11 @@ async function run(t, suites, { isRelease = false, ...overrides } = {}) {
     typeof text === 'string' ? texts.push(text) : write(text),
   );
   t.mock.method(console, 'error', (text) => texts.push(`${text}\n`));
-  const status = await runPlan({ parts, args: [], isRelease }, [], Object.fromEntries(builds));
+  const status = await runPlan(
+    { parts, args: [], isRelease, afresh },
+    [],
+    Object.fromEntries(builds),
+  );
   t.mock.restoreAll();
   return { status, built, printed: texts.join('') };
 }
@@ -31,8 +35,8 @@ test('a run builds only what its parts need', async (t) => {
   for (const [needs, expected] of [
     [undefined, 'cargo'],
     ['packages', 'cargo packages'],
-    ['modules', 'bindgen cargo modules packages'],
-    ['site', 'bindgen cargo modules packages site'],
+    ['modules', 'cargo modules packages'],
+    ['site', 'cargo modules packages site'],
   ]) {
     const { built } = await run(t, { part: { needs, run: () => 0 } });
     assert.equal([...built.keys()].sort().join(' '), expected);
@@ -48,10 +52,12 @@ test('a tool that must be installed by hand is named before any build', async (t
   assert.match(printed, /install a browser/);
 });
 
-test('a run on the release modules asks for them', async (t) => {
+test('a run asks for the release modules, or for a new build, as planned', async (t) => {
   for (const isRelease of [false, true]) {
-    const { built } = await run(t, { www: { needs: 'modules', run: () => 0 } }, { isRelease });
-    assert.deepEqual(built.get('modules'), { optimised: isRelease });
+    const afresh = !isRelease;
+    const { built } = await run(t, { e2e: { needs: 'site', run: () => 0 } }, { isRelease, afresh });
+    assert.deepEqual(built.get('modules'), { optimised: isRelease, afresh });
+    assert.deepEqual(built.get('site'), { afresh });
   }
 });
 

@@ -1,7 +1,7 @@
-// Listing files, and one fingerprint over many of them.
+// Lists, fingerprints and writes files.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { inRoot } from './paths.mjs';
 
 /** Every file below `path` (itself, when it is one), relative to the root, in a fixed order. */
@@ -23,4 +23,13 @@ export function fingerprint(paths) {
       .update('\0');
   }
   return hash.digest('hex');
+}
+
+/**
+ * Leaves an unchanged file alone, because a write would reload the open page.
+ * @param {string} path
+ * @param {string} text
+ */
+export function writeIfChanged(path, text) {
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
 }

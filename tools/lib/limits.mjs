@@ -1,7 +1,8 @@
 // @ts-check
 // Copies the limits that the crate defines to TypeScript.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { writeIfChanged } from './files.mjs';
 import { inRoot } from './paths.mjs';
 
 const SOURCE = 'src/data/limits.rs';
@@ -18,6 +19,5 @@ export function limitsOf(source) {
 }
 
 export function writeLimits() {
-  const text = limitsOf(readFileSync(inRoot(SOURCE), 'utf8'));
-  if (!existsSync(FILE) || readFileSync(FILE, 'utf8') !== text) writeFileSync(FILE, text);
+  writeIfChanged(FILE, limitsOf(readFileSync(inRoot(SOURCE), 'utf8')));
 }

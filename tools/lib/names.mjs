@@ -1,7 +1,8 @@
 // The names of a frame's numbers, apart from the module's face: the page reads frames, and only its
 // worker loads the module.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { writeIfChanged } from './files.mjs';
 import { modules, pkg } from './paths.mjs';
 import { writeTypes } from './types.mjs';
 
@@ -13,7 +14,7 @@ const TYPES = /^export enum Frame\w+ \{$.*?^\}$/gms;
 export function writeNames() {
   const named = (ending, found) =>
     readFileSync(`${pkg}/${world.name}.${ending}`, 'utf8').match(found).join('\n');
-  writeFileSync(`${pkg}/frame.js`, `${named('js', CODE)}\n`);
-  writeFileSync(`${pkg}/frame.d.ts`, `${named('d.ts', TYPES)}\n`);
+  writeIfChanged(`${pkg}/frame.js`, `${named('js', CODE)}\n`);
+  writeIfChanged(`${pkg}/frame.d.ts`, `${named('d.ts', TYPES)}\n`);
   writeTypes(readFileSync(`${pkg}/${world.name}.d.ts`, 'utf8'));
 }

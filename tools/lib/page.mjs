@@ -48,9 +48,9 @@ async function ensureBuilt(optimised) {
 }
 
 /** Builds dist/ from the modules in www/pkg, unless it is up to date. */
-export function refreshPage() {
+export function refreshPage({ afresh = false } = {}) {
   return withLock('site', async () => {
-    if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
+    if (!afresh && existsSync(STAMP) && readFileSync(STAMP, 'utf8') === fingerprint(INPUTS)) return;
     console.log('Building the page …');
     await writePage();
   });

@@ -9,7 +9,7 @@ import { runPlan } from '../testing/steps.mjs';
 /** @param {string[]} args `--offline` skips the advisory databases, which are on other hosts. */
 export default async function verify(args) {
   const offline = 'offline' in readFlags(args, { offline: { type: 'boolean' } });
-  return runPlan(plan(['all']), [
+  return runPlan({ ...plan(['all']), afresh: true }, [
     ['cargo deny', () => cargoDeny({ offline })],
     ['npm audit', () => npmAudit({ offline })],
   ]);

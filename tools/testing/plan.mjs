@@ -17,6 +17,7 @@ import { TIERS } from './tiers.mjs';
  * @property {Part[]} parts
  * @property {string[]} args For the runner of the only part.
  * @property {boolean} isRelease Whether the release modules are tested.
+ * @property {boolean} [afresh] Whether to build the modules and the site even if they exist.
  */
 
 /** @type {Record<string, Tier[]>} */

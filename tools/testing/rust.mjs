@@ -6,15 +6,18 @@ import { root } from '../lib/paths.mjs';
 import { status } from '../lib/process.mjs';
 import { cargoMetadata, targetFolder } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { covers, findTests } from './inventory.mjs';
+import { covers, findTests, select } from './inventory.mjs';
+import { TIERS } from './tiers.mjs';
 
 /** Always with plantable faults, so that the crate is compiled once. */
 const TEST = ['test', '--features', 'saboteurs'];
 /**
- * The unit tests are a second compilation of the whole crate. They are short, so without
- * optimisation they compile and run in half the time.
+ * The unit tests are a second compilation of the whole crate. Those of the quick tier are short, so
+ * without optimisation they compile and run in half the time.
  */
 const UNITS = ['--lib', '--config=profile.test.opt-level=0'];
+/** With this many files of the later tiers, optimisation pays. */
+const SLOW_FILES_MIN = 4;
 /** The layer check is a package of its own, because it does not need the crate compiled. */
 const TIDY = 'tests/rust/tidy/';
 const COMMAND_LINE = 'src/cli/';
@@ -36,10 +39,12 @@ const isUnitTest = (file) => file.startsWith('src/') && !covers(COMMAND_LINE, fi
  */
 export function commands(files) {
   const units = files.filter(isUnitTest);
+  const slow = select(TIERS, 'rust', ['ci', 'release'], units).files;
+  const lib = slow.length >= SLOW_FILES_MIN ? ['--lib'] : UNITS;
   const programs = files.filter((file) => !isUnitTest(file) && !covers(TIDY, file));
   return [
     ...(files.some((file) => covers(TIDY, file)) ? [{ cargo: ['test', '-p', 'tidy'] }] : []),
-    ...(units.length > 0 ? [{ cargo: [...TEST, ...UNITS], filter: filterOf(units) }] : []),
+    ...(units.length > 0 ? [{ cargo: [...TEST, ...lib], filter: filterOf(units) }] : []),
     ...(programs.length > 0 ? [{ cargo: [...TEST, ...targetsOf(programs)] }] : []),
   ];
 }

@@ -6,7 +6,7 @@
 import { refreshPage } from '../lib/page.mjs';
 import { duration, runParts } from '../lib/parts.mjs';
 import { inBackground, tee } from '../lib/process.mjs';
-import { buildBindgen, ensureWasm } from '../lib/wasm.mjs';
+import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionCargo } from '../provision/all.mjs';
 import { provisionPackages } from '../provision/packages.mjs';
 
@@ -18,7 +18,6 @@ import { provisionPackages } from '../provision/packages.mjs';
 const BUILDS = {
   cargo: provisionCargo,
   packages: provisionPackages,
-  bindgen: buildBindgen,
   modules: ensureWasm,
   site: refreshPage,
 };
@@ -29,7 +28,7 @@ const BUILDS = {
  * @param {Record<keyof typeof BUILDS, (options?: object) => Promise<unknown>>} builds
  * @returns {Promise<number>} The exit status.
  */
-export async function runPlan({ parts, args, isRelease }, after = [], builds = BUILDS) {
+export async function runPlan({ parts, args, isRelease, afresh }, after = [], builds = BUILDS) {
   const first = (/** @type {string[]} */ ...needs) =>
     parts.findIndex(({ suite }) => needs.includes(suite.needs));
   const [firstOnModules, firstOnSite] = [first('modules', 'site'), first('site')];
@@ -42,11 +41,10 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
   const provision = async () => {
     await builds.cargo();
     for (const { suite } of parts) await suite.provision?.();
-    // Cargo locks its folder, and the modules must not wait for that lock: bindgen goes first.
-    if (firstOnModules >= 0) jobs = startJobs(parts, builds.bindgen(), ended.signal);
+    if (firstOnModules >= 0) jobs = startJobs(parts, ended.signal);
     if (first('packages', 'modules', 'site') >= 0) await builds.packages();
     if (firstOnModules < 0) return;
-    modules = builds.modules({ optimised: isRelease });
+    modules = builds.modules({ optimised: isRelease, afresh });
     // The step that waits for them reports a failure.
     modules.catch(() => {});
   };
@@ -58,7 +56,8 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
       const label = isRelease ? 'build release modules' : 'build modules';
       steps.push([label, () => modules.then(() => 0), { needed: true }]);
     }
-    if (i === firstOnSite) steps.push(['build the site', () => builds.site(), { needed: true }]);
+    if (i === firstOnSite)
+      steps.push(['build the site', () => builds.site({ afresh }), { needed: true }]);
     const run = async () => {
       const job = jobs.get(name);
       if (job && suite.isBackground) return follow(job);
@@ -77,13 +76,13 @@ export async function runPlan({ parts, args, isRelease }, after = [], builds = B
 /**
  * Queues the background parts, and the compilations of other parts.
  * @param {Plan['parts']} parts
- * @param {Promise<unknown>} previous The queue begins when this has settled.
  * @param {AbortSignal} signal
  * @returns {Map<string, Job>}
  */
-function startJobs(parts, previous, signal) {
+function startJobs(parts, signal) {
   const jobs = new Map();
-  let queue = previous.catch(() => {});
+  /** @type {Promise<unknown>} */
+  let queue = Promise.resolve();
   for (const { name, suite, files } of parts) {
     if (!suite.isBackground && !suite.precompile) continue;
     /** @type {Job} */

@@ -42,13 +42,14 @@ export const SUITES = {
   e2e: { needs: 'site', provision: chromium, run: inChromium },
   firefox: { needs: 'site', run: inFirefox },
   access: { needs: 'site', provision: provisionAccess, run: accessTests },
+  // It uses one core, and leaves the other to the parts below.
+  'wasm-pack': { precompile: precompileEngines, run: (_, args) => engines(args, ['chromium']) },
   rust: { isBackground: true, run: rust },
   doctests: { isBackground: true, run: (_, args, exec) => doctests(args, exec) },
   clippy: { isBackground: true, run: (_, __, exec) => clippy(exec) },
   'clippy-tools': { isBackground: true, run: (_, __, exec) => clippyTools(exec) },
   rustdoc: { isBackground: true, run: (_, __, exec) => rustdoc(exec) },
   reference: { isBackground: true, run: reference },
-  'wasm-pack': { precompile: precompileEngines, run: (_, args) => engines(args, ['chromium']) },
   engines: { run: (_, args) => engines(args, ['node', 'firefox', 'webkit']) },
   instructions: {
     precompile: (exec) => exec('cargo', ['build', '--release']),
