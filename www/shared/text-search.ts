@@ -9,6 +9,9 @@ const QUERY_LENGTH_MAX = 200;
 const EXCERPT_LENGTH = 360;
 /** Of a passage that has only a synonym of a query's one word. */
 const SYNONYM_WEIGHT = 0.1;
+/** What a passage says of Dynamo may be false of the store that a query names. */
+const OTHER_STORES = /^(cassandra|dynamodb|riak|voldemort)$/;
+const OFF_TOPIC_WEIGHT = 0.3;
 
 /** Most questions are about Dynamo, whereas the manual is about this program. */
 const WEIGHTS: Record<Passage['source'], number> = {
@@ -141,9 +144,14 @@ export function createSearch(passages: readonly Passage[]): (query: string) => H
     const tokens = tokensIn(query.normalize('NFKC').slice(0, QUERY_LENGTH_MAX).toLowerCase());
     const stems = tokens.flatMap((token) => stemOf(token) ?? []);
     const ambiguous = stems.filter((stem) => SYNONYMS.has(stem));
+    const stores = tokens.filter((token) => OTHER_STORES.test(token));
+    const weightOf = ({ source, text }: Passage) => {
+      if (stores.length === 0) return WEIGHTS[source];
+      return stores.some((name) => text.toLowerCase().includes(name)) ? 1 : OFF_TOPIC_WEIGHT;
+    };
     const results = index.search(tokens.map(completed).join(' '), {
       boost: { title: 0.6, answers: 0.7 },
-      boostDocument: (id) => WEIGHTS[passageOf(id).source],
+      boostDocument: (id) => weightOf(passageOf(id)),
       boostTerm: (term) => (WEAK_TERMS.has(term) ? 0.3 : topics.has(term) ? 1.6 : 1),
       // A word that occurs nowhere may be unfinished or mistyped.
       prefix: isUnknown,

@@ -39,6 +39,16 @@ test.each([
   expect(marked.join()).toContain(word);
 });
 
+test.each([
+  ['How does Riak resolve conflicts?', /Riak.*siblings/],
+  ['What partitioning does Riak use?', /Riak.*fixed partitions/],
+])('%s is answered by a passage about that store', (question, answer) => {
+  const texts = search(question)
+    .slice(0, 3)
+    .map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringMatching(answer));
+});
+
 test('a word outranks its synonyms', () => {
   for (const word of ['offline', 'crash', 'machine']) {
     const hits = search(word).slice(0, 3);

@@ -263,6 +263,7 @@ test('a progress file is merged, and a damaged one changes nothing', async ({ pa
   const saved = await savedBy(page, () => button(page, 'Save file').click());
   expect(saved.name).toBe('dynamo-progress-ann.json');
   expect(JSON.parse(String(saved.bytes))).toEqual({
+    laterSteps: {},
     ...JSON.parse(String(sample)),
     answers: {},
     lab: 'my draft',

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { type Browser, expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { release } from '../support/deployments';
+import { Gossip } from '../support/gossip';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';
 import { animations, face, Playground, preferExplore } from '../support/page';
 import { shownText } from '../support/text';
@@ -282,6 +283,11 @@ test(
     await expect(page.getByRole('button', { name: /^Node \w+, up/ })).toHaveCount(3, soon);
     for (const one of [page, phone]) await expect(one).toHaveURL(/#ring=class-\d{6}-\w{4}$/);
     await expect(other.getByRole('button', { name: 'bread' })).toBeEnabled(soon);
+
+    const gossip = new Gossip(page);
+    await gossip.press('Follow gossip');
+    await gossip.says(/heard it within/);
+    await page.keyboard.press('Escape');
 
     const resume = await suspend(phone);
     await other.getByRole('button', { name: 'bread' }).click();

@@ -101,6 +101,14 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
   },
 };
 
+/** Returns the parts of a figure that would keep a finger from scrolling the page. */
+const scrollTraps = (host: Element): string[] =>
+  [host, ...(host.shadowRoot?.querySelectorAll('*') ?? [])].flatMap((part) => {
+    const { overflowY, touchAction } = getComputedStyle(part);
+    const excess = /auto|scroll/.test(overflowY) ? part.scrollHeight - part.clientHeight : 0;
+    return excess > 1 || touchAction === 'none' ? `${part.getAttribute('class')} ${excess}` : [];
+  });
+
 const heightOf = (page: Page) => page.evaluate('document.documentElement.scrollHeight');
 
 test('on a phone, each figure does what the text says, and fits its space', async ({ page }) => {
@@ -115,7 +123,9 @@ test('on a phone, each figure does what the text says, and fits its space', asyn
     await figure.scrollIntoViewIfNeeded();
     await work(figure);
     await expect(page.locator('.app'), 'later figures have not started').toHaveCount(index + 1);
-    expect.soft(await figure.locator('dynamo-playground').evaluate(phoneFaults), name).toEqual([]);
+    for (const faults of [phoneFaults, scrollTraps]) {
+      expect.soft(await figure.locator('dynamo-playground').evaluate(faults), name).toEqual([]);
+    }
   }
   expect(await heightOf(page)).toBe(height);
 });

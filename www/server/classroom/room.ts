@@ -28,6 +28,7 @@ import {
   type Vote,
 } from '../../shared/room-texts.ts';
 import { isSame } from '../http/answer.ts';
+import { Agreement } from './agreement.ts';
 import { Ballots } from './ballots.ts';
 import type { RoomRecord } from './record.ts';
 import { RingPlaces } from './ring-places.ts';
@@ -110,9 +111,7 @@ export class Room {
   #force: Partial<ToAll> = {};
   #lines: Line[] = [];
   #linesChars = 0;
-  /** The wall's own digest, and those of the seats, at the newest moment. */
-  #truth: At | null = null;
-  #told: { ms: number; digests: Map<string, string> } | null = null;
+  readonly #agreement = new Agreement();
   #due = new Map<keyof ToWall, () => unknown>();
   #soon: ReturnType<typeof setTimeout> | null = null;
   readonly #openedAt: number;
@@ -351,7 +350,7 @@ export class Room {
     else if (name === 'recorded') {
       this.#say(this.#connected.get(value.seat) ?? null, 'recorded', { id: value.id });
     } else if (name === 'at') {
-      this.#truth = value;
+      this.#agreement.presenter = value;
       this.#tellAgree();
     } else this.#toAll(guest, text, [name, value] as Said<ToAll>);
   }
@@ -427,27 +426,12 @@ export class Room {
     this.tell('votes', () => this.#ballots.summary());
   }
 
-  #agree(seat: string, { ms, digest }: At): void {
-    // One that is still on its way to the moment says nothing of it.
-    const isOther = this.#told?.ms !== ms;
-    if (isOther && this.#force.go && this.#force.go.to_ms !== ms) return;
-    if (!this.#told || isOther) this.#told = { ms, digests: new Map() };
-    this.#told.digests.set(seat, digest);
-    this.#tellAgree();
+  #agree(seat: string, at: At): void {
+    if (this.#agreement.report(seat, at, this.#force.go?.to_ms)) this.#tellAgree();
   }
 
-  /** Against the wall's own digest; where it has told none, against the one that most have. */
   #tellAgree(): void {
-    this.tell('agree', () => {
-      const { ms, digests } = this.#told ?? { ms: this.#truth?.ms ?? 0, digests: new Map() };
-      const counts = new Map<string, number>();
-      for (const one of digests.values()) counts.set(one, (counts.get(one) ?? 0) + 1);
-      const isTold = this.#truth?.ms === ms;
-      const same = isTold
-        ? (counts.get(this.#truth?.digest ?? '') ?? 0)
-        : Math.max(0, ...counts.values());
-      return { ms, same, other: digests.size - same };
-    });
+    this.tell('agree', () => this.#agreement.summary());
   }
 
   // ── sockets and time ────────────────────────────────────────────────────────────────────────

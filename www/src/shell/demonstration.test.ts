@@ -1,8 +1,11 @@
 /** The demonstration's questions on the real simulator. A browser test adds the story and the table. */
 
 import { expect, test, vi } from 'vitest';
+import SAMPLE from '../../../tests/fixtures/demonstration-class.json';
 import { Demonstration, type Store } from '../features/classroom/demonstration';
+import { earlierVotes, storeVotes } from '../features/classroom/earlier-votes';
 import { Polls } from '../features/classroom/polls';
+import { votesCsv } from '../features/classroom/votes-csv';
 import { shopQuestions } from '../features/shop/questions';
 import { pausedShop } from '../state/paused-shop.test-support';
 import type { Config } from '../state/shop/scenario';
@@ -30,7 +33,7 @@ async function opened(settings: Config = {}) {
     const { poll, answer } = demonstration.asked ?? {};
     return poll?.choices[answer?.choice ?? -1];
   };
-  return { app, play, demonstration, press, answer };
+  return { store, play, demonstration, press, answer };
 }
 
 // E is one of 12 nodes, and a replica of a quarter of the carts.
@@ -53,6 +56,16 @@ test('one press too many does not hide the answer, and hiding a question loses n
   expect(await answer()).toBe('Yes');
 });
 
+test.each([{}, { hinted_handoff: false }])(
+  'with %j, the last question is answered, however long the partition takes to heal',
+  async (settings) => {
+    const { store, play, answer } = await opened(settings);
+    Object.assign(store.state, { question: { index: 5, phase: 'dismissed' } });
+    await play(60_000, { cut: { from: [...'CFIL'], to: [...'ABDEGHJK'] } });
+    expect(await answer()).toBe('From a peer, by gossip');
+  },
+);
+
 test('a kill by hand answers the question, and a second one leaves it without an answer', async () => {
   const { play, demonstration, press } = await opened();
   await press();
@@ -73,4 +86,18 @@ test('a question that no longer suits the run is withdrawn, and asked again once
   await play(20_000, { heal: {} });
   await press();
   expect(demonstration.asked?.poll.step).toBe(1);
+});
+
+test('a stored question goes on, and stored counts last for ten classes', async () => {
+  const { store, answer } = await opened();
+  Object.assign(store.state, { question: SAMPLE.question });
+  expect(await answer()).toBe('Yes');
+
+  const items = new Map([['dynamo-playground.votes', JSON.stringify(SAMPLE.votes)]]);
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  const polls = earlierVotes().flatMap((one) => one.polls);
+  expect(votesCsv(polls)).toContain('"Yes","yes",17');
+  for (const code of '01234567899') storeVotes(code, polls);
+  storeVotes('5', []);
+  expect(earlierVotes().map(({ code }) => code)).toEqual([...'012346789']);
 });

@@ -228,7 +228,7 @@ class ParticipantPanel implements Classroom {
     const delivery = isPending
       ? 'Sending your vote. The server has not confirmed it yet.'
       : 'Your vote was counted. You can still change it.';
-    return html`<h2 class="question" data-announce>${ask.question}</h2>
+    return html`<h2 class="question" data-announce>${tied(ask.question)}</h2>
       <ol class="choices" aria-label="Answers to choose from">
         ${ask.choices.map((text, i) => row(text, i + 1))} ${row('Not sure', 0)}</ol>
       <p data-announce>${

@@ -16,7 +16,7 @@ export function questionPanel(
       ${room.counts?.(i)} ${isTrue ? [sign('ok'), html`<span class="unseen">, this happened</span>`] : nothing}</li>`;
   };
   const result = html`<p data-announce><b>${answer?.reason ?? 'Running…'}</b></p>`;
-  return html`<section class="class-question" aria-label="Question">
+  return html`<section class="class-question" aria-label="Question" tabindex="-1">
     <h2 data-announce>${tied(poll.question)}</h2>
     <ol>${poll.choices.map(choice)} ${choice('Not sure', -1)}</ol>
     ${phase === 'voting' ? room.votes?.() : result}</section>`;

@@ -26,9 +26,9 @@ test('each caption is true of the run, and of the same run under a strict quorum
     [
       /is on A, B and C\./,
       /^C, D and E cannot reach A, B and F/,
-      /succeeded on C and [DE]\./,
+      /^C and [DE] acknowledge/,
       /stale: A and [BF] return “milk, eggs”/,
-      /succeeded too, on A and [BF]\./,
+      /^A and [BF] acknowledge/,
       /A, B and C keep both/,
       /returns (“milk” and “milk, eggs, jam”|“milk, eggs, jam” and “milk”)/,
       /is “milk, eggs, jam”/,

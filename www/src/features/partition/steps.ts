@@ -53,7 +53,7 @@ export const STEPS: readonly Step[] = [
   },
   {
     caption: (cart) =>
-      `The write succeeded on ${quorumOf(cart)}. With one replica of three in reach, a majority quorum would have refused it.`,
+      `${quorumOf(cart)} acknowledge the write: fallback nodes count. With one replica of three in reach, a majority quorum would refuse it.`,
     action: { label: 'Phone: read the cart', command: () => ({ get: PHONE }) },
   },
   {
@@ -63,7 +63,7 @@ export const STEPS: readonly Step[] = [
   },
   {
     caption: (cart) =>
-      `This write succeeded too, on ${quorumOf(cart)}. Each side now has a change that the other has not seen.`,
+      `${quorumOf(cart)} acknowledge first, so this write succeeds too. Each side lacks the other’s change.`,
     action: { label: 'Reconnect', command: () => ({ reconnect: {} }) },
   },
   {

@@ -154,19 +154,24 @@ const join: Maker = (shop, ring, { run, ui, playback }) => {
     text: () =>
       'A holiday rush has begun, so we add machines. How will most nodes learn of a new one?',
     choices: ['An administrator tells each', 'A leader broadcasts it', 'From a peer, by gossip'],
-    isReady: () =>
-      Boolean(shop().report.load) &&
-      (isCutOff(shop()) ||
-        (!hasFault(shop()) &&
-          shop().report.health.status !== 'recovering' &&
-          !growth(shop()).obstacle)),
+    isReady() {
+      const { report, incident } = shop();
+      const isSettled =
+        report.health.status !== 'recovering' || lastingRush(incident) !== undefined;
+      const canGrow = !hasFault(shop()) && isSettled && !growth(shop()).obstacle;
+      return report.load !== undefined && (isCutOff(shop()) || canGrow);
+    },
     async prepare() {
       const { source } = run;
-      const reconnect = isCutOff(shop()) ? [{ reconnect: {} }] : [];
-      for (const command of [...reconnect, { traffic: { requests_per_second: RUSH } }]) {
-        if (run.source === source) await ring.act([command]);
-        if (run.source === source) await playback.seek(run.frame.now + SETTLE_MS);
+      const settle = () => run.source === source && playback.seek(run.frame.now + SETTLE_MS);
+      if (isCutOff(shop())) {
+        await ring.act([{ reconnect: {} }]);
+        for (let ms = 0; ms < PATIENCE_MS; ms += SETTLE_MS) {
+          if (ms === 0 || run.snap?.health?.health.status === 'recovering') await settle();
+        }
       }
+      if (run.source === source) await ring.act([{ traffic: { requests_per_second: RUSH } }]);
+      await settle();
     },
     async act() {
       const { obstacle, commands } = growth(shop());

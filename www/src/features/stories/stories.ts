@@ -257,7 +257,8 @@ export class Storyteller implements Stories {
   /** Leaves, and moves the focus to what replaces the story's buttons. */
   close = async (): Promise<void> => {
     await this.leave();
-    (await this.page.find('.shop-caption, .health'))?.focus({ preventScroll: true });
+    const question = await this.page.find('.class-question');
+    (question ?? (await this.page.find('.shop-caption, .health')))?.focus({ preventScroll: true });
   };
 
   #cancel = (): void => {
