@@ -4,6 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { expectLegible, PHONE } from '../support/drawing';
 import { showView } from '../support/page';
+import { shownText } from '../support/text';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
@@ -70,11 +71,11 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   await showView(friend, 'Number line');
   await field(friend, 'or at').fill('0.8');
   await button(friend, 'Send').click();
-  await expect(friend.getByText('the key at 0.8 are D, A and C')).toBeVisible();
+  await expect(shownText(friend, 'the key at 0.8 are D, A and C')).toBeVisible();
   await showView(friend, 'Ring');
   await friend.getByRole('button', { name: /^Add a node/ }).click();
   await field(friend, 'position').fill('0.75');
-  await expect(friend.getByText('B already has a token there.')).toBeVisible();
+  await expect(shownText(friend, 'B already has a token there.')).toBeVisible();
   await field(friend, 'position').fill('7/8');
   await button(friend, 'Join').click();
   await expect(friend.locator('svg.ring .position').getByText('7/8')).toBeVisible({

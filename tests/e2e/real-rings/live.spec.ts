@@ -6,6 +6,7 @@ import { expectLegible } from '../support/drawing';
 import { keptIn, restoreJournals } from '../support/journals';
 import { Live, SLOW } from '../support/live';
 import { Tab } from '../support/tab';
+import { shownText } from '../support/text';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 750 };
@@ -179,7 +180,7 @@ test('a ring that an earlier release stored opens with its data', async ({ conte
   const later = stored.replace(/}$/, `,"settings":${settings}}`);
   await page.evaluate((text) => localStorage.setItem('dynamo.live', text), later);
   await page.reload();
-  await expect(page.getByText('R = 1, W = 3, primaries only, blocking read repair')).toBeVisible(
+  await expect(shownText(page, 'R = 1, W = 3, primaries only, blocking read repair')).toBeVisible(
     SLOW,
   );
   await new Tab(page).get('value', /has the value: milk$/);

@@ -185,10 +185,9 @@ export class Transitions {
     if (step.ask) {
       const holds = await run.holds(step.ask.choices.map(({ when }) => when));
       trace.truth = holds.filter(Boolean).length === 1 ? holds.indexOf(true) : -1;
-      if (trace.truth < 0)
-        trace.isFaulty =
-          !hasOwnCommands(trace.after, state) &&
-          !state.steps.some((one, at) => one.do && at < state.at && !one.do.solution);
+      // Without a solution, a skipped task leaves another run than its author meant.
+      const mayLackTask = state.steps.slice(0, state.at).some((it) => it.do && !it.do.solution);
+      if (trace.truth < 0) trace.isFaulty = !mayLackTask && !hasOwnCommands(trace.after, state);
       const look = revealedBy(step, trace.truth);
       if (look) run.show(look);
     }
