@@ -50,7 +50,7 @@ for (const query of ['layout=learn', 'live']) {
       const box = await page.locator(`.masthead > ${part}`).boundingBox();
       return { top: box?.y ?? NaN, bottom: (box?.y ?? NaN) + (box?.height ?? NaN) };
     };
-    const subtitle = await bounds('p');
+    const subtitle = await bounds(':is(p, .bar)');
     for (const above of ['h1', '.links']) {
       expect((await bounds(above)).bottom).toBeLessThanOrEqual(subtitle.top);
     }

@@ -47,7 +47,7 @@ export class PartitionFigure {
   }
 
   get caption(): string {
-    return this.#isChanged ? CHANGED : this.#caption;
+    return this.#isChanged ? CHANGED : this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
   }
 
   async next(): Promise<void> {

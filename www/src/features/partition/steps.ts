@@ -20,6 +20,8 @@ export const SCENARIO = {
 export interface Step {
   /** What the run shows before the action. */
   caption(cart: Cart): string;
+  /** The caption while the run is on its way to this step, if that takes long. */
+  meanwhile?: string;
   action?: { label: string; command(cart: Cart): Command };
 }
 
@@ -67,6 +69,7 @@ export const STEPS: readonly Step[] = [
     action: { label: 'Reconnect', command: () => ({ reconnect: {} }) },
   },
   {
+    meanwhile: 'The nodes find each other again, and each fallback node hands its hint over.',
     caption: (cart) =>
       `The hints are delivered. Neither version supersedes the other, so ${listed(cart.replicas.filter(cart.isCurrent))} keep both, as siblings.`,
     action: { label: 'Phone: read again', command: () => ({ get: PHONE }) },
