@@ -99,7 +99,7 @@ async function labelled(page) {
   await (await menuEntry(page, 'Kill E')).click();
   await seek(page, START_MS + 9000);
   await page.locator('.ring .hints').first().waitFor();
-  await label(page, '.nrw', 'Settings', [180, 0]);
+  await label(page, '.nrw', 'Settings', [150, 45]);
   await label(page, '.node.crashed', 'A node that\nis down', [50, 110]);
   await label(page, '.ring .hints', 'Hints for E', [-25, -55]);
   await label(page, '[data-node="8"]', 'A node. The dots\nare carts', [-60, 110]);
