@@ -14,7 +14,7 @@ pub enum Profile {
     Production,
 }
 
-/// A rule that only [`Profile::Production`] has. The numbers refer to `docs/deviations.md`.
+/// A rule that only [`Profile::Production`] has. The numbers refer to the manual's deviations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Rule {
     /// The replica timeout grows with a node's measured round trips. A fixed one would send every

@@ -1,4 +1,4 @@
-// Checks the statements of docs/cloudflare.md on a local workerd.
+// Checks the statements of docs/guides/cloudflare.md on a local workerd.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

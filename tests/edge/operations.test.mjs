@@ -1,4 +1,4 @@
-// The procedures of docs/operations.md on Node processes.
+// The procedures of docs/guides/operations.md on Node processes.
 
 import assert from 'node:assert/strict';
 import { cpSync, rmSync } from 'node:fs';

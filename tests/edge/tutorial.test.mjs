@@ -1,4 +1,4 @@
-// Runs the commands of docs/tutorial.md, and compares their output with the page's. Only the ports
+// Runs the commands of docs/getting-started/tutorial.md, and compares their output with the page's. Only the ports
 // and the folder differ.
 
 import assert from 'node:assert/strict';
@@ -33,7 +33,7 @@ test('every command of the tutorial prints what the tutorial shows', async (t) =
       .replaceAll('.dynamo/tutorial', data)
       .replace(/--name (\w)/g, `$& --data ${data}/$1`)
       .replace(/(?<=:)700[123]/g, (port) => ports[port]);
-  const page = read('tutorial');
+  const page = read('getting-started/tutorial');
 
   // The fourth terminal keeps its variables in a file.
   const state = `${data}/variables`;
@@ -85,7 +85,7 @@ test('every command of the tutorial prints what the tutorial shows', async (t) =
       await stop(name);
       await start(name, nodes.get(name).command);
     }
-    await start('A', /## Replace a node.*?```sh\n(.*?)```/s.exec(read('operations'))[1]);
+    await start('A', /## Replace a node.*?```sh\n(.*?)```/s.exec(read('guides/operations'))[1]);
     const { output } = await type('npm run -s ring -- health --wait 90');
     assert.match(output, /is healthy.\n3 members; 200 of 200 keys/);
   });

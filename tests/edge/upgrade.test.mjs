@@ -1,4 +1,4 @@
-// Upgrades a ring of the last release node by node, as docs/upgrading.md describes.
+// Upgrades a ring of the last release node by node, as docs/guides/upgrading.md describes.
 
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Runs the deployment steps of docs/cloudflare.md, with Wrangler's dry run in place of the upload.
+// Runs the deployment steps of docs/guides/cloudflare.md, with Wrangler's dry run in place of the upload.
 
 import assert from 'node:assert/strict';
 import {
@@ -43,7 +43,9 @@ function builtClone(t) {
 }
 
 test('the documented Cloudflare steps bundle the worker and keep the secret', async (t) => {
-  const [, steps] = /## Deploy\n.*?```sh\n(.*?)```/s.exec(read(inRoot('docs/cloudflare.md')));
+  const [, steps] = /## Deploy\n.*?```sh\n(.*?)```/s.exec(
+    read(inRoot('docs/guides/cloudflare.md')),
+  );
   const clone = builtClone(t);
   const network = offline(t);
   const env = {

@@ -9,7 +9,7 @@ import { inRoot } from '../../tools/lib/paths.mjs';
 import { Program, until } from '../edge/support/programs.mjs';
 import { freePort, Client as HttpClient, SECRET } from '../edge/support/ring.mjs';
 
-const MANUAL = readFileSync(inRoot('docs/api.md'), 'utf8');
+const MANUAL = readFileSync(inRoot('docs/reference/api.md'), 'utf8');
 const [SIM, CLIENT] = [...MANUAL.matchAll(/```js\n(.*?)```\s*```text\n(.*?)```/gs)].map(
   ([, code, output]) => ({ code, output }),
 );

@@ -1,4 +1,4 @@
-// Runs the two scripts of docs/lab.md in a folder that is laid out like Gradescope's.
+// Runs the two scripts of docs/guides/lab.md in a folder that is laid out like Gradescope's.
 
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
 
-const MANUAL = readFileSync(inRoot('docs/lab.md'), 'utf8');
+const MANUAL = readFileSync(inRoot('docs/guides/lab.md'), 'utf8');
 
 /** `place` holds the packed file, and `run` runs a program in an environment without the clone. */
 export function gradescopeTests(place, run) {

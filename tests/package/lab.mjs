@@ -22,7 +22,9 @@ export function labTests(program, folder) {
   };
 
   test('lab grades the manual’s lab file and a solution, both in UTF-16', () => {
-    const [, example] = /```json\n(.*?)```/s.exec(readFileSync(inRoot('docs/lab.md'), 'utf8'));
+    const [, example] = /```json\n(.*?)```/s.exec(
+      readFileSync(inRoot('docs/guides/lab.md'), 'utf8'),
+    );
     const utf16 = (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
     const files = [file('lab.json', utf16(example)), file('cart.js', utf16(TAGGED))];
     const { status, stdout, stderr } = lab(...files, '--seed', 'secret', '--json');

@@ -1,4 +1,4 @@
-// The procedures of docs/operations.md, as steps of a run. Each is carried out as an operator would,
+// The procedures of docs/guides/operations.md, as steps of a run. Each is carried out as an operator would,
 // who believes what the commands say. Other steps add faults, and some procedures have their own.
 
 import fc from 'fast-check';

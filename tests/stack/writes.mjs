@@ -50,7 +50,7 @@ export class Writes extends Map {
   }
 }
 
-/** The weakness of each versioning, as docs/settings.md states it. */
+/** The weakness of each versioning, as docs/reference/settings.md states it. */
 function mayReplace(rival, carrier) {
   if (rival.versioning === 'dotted' || rival.endedAt < carrier.sentAt) return false;
   if (rival.versioning === 'last-write-wins') return true;

@@ -90,5 +90,5 @@ test('every file and scenario exists, and has the item that is said to be in it'
 });
 
 test('only the table of releases names commits', () => {
-  check(/`((?=\w*\d)[\da-f]{7,8})`/g, (_, page) => page === 'docs/upgrading.md');
+  check(/`((?=\w*\d)[\da-f]{7,8})`/g, (_, page) => page === 'docs/guides/upgrading.md');
 });

@@ -50,7 +50,7 @@ export default async function edge(args) {
   chooseRing(flags);
   await provisionBuild();
   await import('miniflare').catch((error) => {
-    const advice = 'Start Node processes instead; see docs/real-rings.md.';
+    const advice = 'Start Node processes instead; see docs/reference/real-rings.md.';
     throw new Trouble(`workerd cannot run here (${error.message.split('\n')[0]}). ${advice}`);
   });
   await ensureWasm();

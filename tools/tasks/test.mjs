@@ -8,7 +8,9 @@ import { runPlan } from '../testing/steps.mjs';
 export default async function test(args) {
   const status = await runPlan(plan(args));
   if (args.length === 0) {
-    console.log('\nThis was the quick tier. CI adds `npm test -- ci`; see docs/testing.md.');
+    console.log(
+      '\nThis was the quick tier. CI adds `npm test -- ci`; see docs/contributing/testing.md.',
+    );
   }
   return status;
 }

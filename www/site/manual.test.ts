@@ -7,21 +7,26 @@ import catalogue from '../content/catalogue.json' with { type: 'json' };
 import glossary from '../content/glossary.json' with { type: 'json' };
 import { withTerms } from './glossary.ts';
 import { renderManual } from './manual.ts';
+import { MOVED_PAGES } from './moved.ts';
 import { publishedAs, ROOT, readText, relink } from './sources.ts';
 
 const files = await renderManual();
 const textOf = (name: string) => String(files.get(name));
 
-test('every page of docs/ is published, so some link from the README leads to it', () => {
-  const pages = readdirSync(join(ROOT, 'docs')).filter((name) => name.endsWith('.md'));
-  expect(pages.filter((name) => !files.has(publishedAs(`docs/${name}`)))).toEqual([]);
+const PAGES = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => `docs/${name.replaceAll('\\', '/')}`);
+
+test('every page of docs/ is published at an address of its own', () => {
+  expect(PAGES.filter((page) => !files.has(publishedAs(page)))).toEqual([]);
+  const addresses = [...PAGES.map(publishedAs), ...Object.keys(MOVED_PAGES)];
+  expect(addresses).toEqual([...new Set(addresses)]);
 });
 
 test('the navigation lists every page of docs/ except the index that it comes from', () => {
   const [navigation = ''] = /<nav id="all-pages".*<\/nav>/.exec(textOf('wire.html')) ?? [];
-  const pages = readdirSync(join(ROOT, 'docs')).filter((name) => name.endsWith('.md'));
-  const missing = pages.filter((name) => !navigation.includes(`"${publishedAs(`docs/${name}`)}"`));
-  expect(missing).toEqual(['README.md']);
+  const missing = PAGES.filter((page) => !navigation.includes(`"${publishedAs(page)}"`));
+  expect(missing).toEqual(['docs/README.md']);
 });
 
 test('every link is relative, and leads to a published file and an existing anchor', () => {
@@ -45,8 +50,8 @@ test('each term and synonym names exactly one entry of the glossary', () => {
 });
 
 test('the glossary’s Markdown has the current definitions', async () => {
-  await expect(withTerms(readText('docs/glossary.md'))).toMatchFileSnapshot(
-    '../../docs/glossary.md',
+  await expect(withTerms(readText('docs/reference/glossary.md'))).toMatchFileSnapshot(
+    '../../docs/reference/glossary.md',
   );
 });
 
@@ -66,11 +71,12 @@ test('each lesson names a function, and the site shows the file that has it', ()
 
 test('links are rewritten, and code that looks like a link is not', () => {
   const code = '`[a](wire.md)`\n```\n[a](wire.md)\n```\n';
-  const links = '[a](wire.md#frames) [b](../README.md) [c](../Cargo.toml) [d](https://a.example)';
+  const links =
+    '[a](wire.md#frames) [b](../../README.md) [c](../../Cargo.toml) [d](https://a.example)';
   const onSite = '[a](wire.html#frames) [b](index.html) [c](source-Cargo-toml.html)';
-  expect(relink('docs/x.md', code + links)).toEqual({
+  expect(relink('docs/contributing/x.md', code + links)).toEqual({
     markdown: `${code}${onSite} [d](https://a.example)`,
-    targets: ['docs/wire.md', 'README.md', 'Cargo.toml'],
+    targets: ['docs/contributing/wire.md', 'README.md', 'Cargo.toml'],
   });
 });
 

@@ -24,9 +24,12 @@ export const readText = (path: string): string =>
 export const isPicture = (path: string): boolean => /\.(gif|png|svg)$/.test(path);
 
 export const isPage = (path: string): boolean =>
-  Object.hasOwn(NAMED_PAGES, path) || /^docs\/[^/]+\.md$/.test(path);
+  Object.hasOwn(NAMED_PAGES, path) || /^docs\/.+\.md$/.test(path);
 
-/** Where a file of the repository is published, relative to `manual/`. The folder is flat. */
+/**
+ * Where a file of the repository is published, relative to `manual/`. The folder is flat, so a page
+ * keeps its address when it moves to another folder of `docs/`.
+ */
 export function publishedAs(path: string): string {
   if (isPage(path)) return NAMED_PAGES[path] ?? `${posix.basename(path, '.md')}.html`;
   if (!isPicture(path)) return sourcePage(path);

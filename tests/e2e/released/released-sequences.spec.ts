@@ -1,6 +1,6 @@
 /**
  * Sequences of documented addresses, attributes and properties show what they showed in a release.
- * docs/writing-tests.md says how to record one.
+ * docs/contributing/writing-tests.md says how to record one.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';

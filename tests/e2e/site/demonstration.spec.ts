@@ -1,4 +1,4 @@
-/** Opens the links of docs/demonstration.md on the site, and checks what the text says of each. */
+/** Opens the links of docs/getting-started/demonstration.md on the site, and checks what the text says of each. */
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';

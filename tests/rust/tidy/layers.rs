@@ -1,4 +1,4 @@
-//! The table of layers in `docs/architecture.md`, and every path of the crate held against it.
+//! Checks every path of the crate against the layers in `docs/contributing/architecture.md`.
 //!
 //! ```text
 //! | L2 | `protocol` | `base` `data` `protocol::message` `protocol::config` |

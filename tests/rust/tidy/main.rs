@@ -29,7 +29,7 @@ fn assert_none(complaints: Vec<String>) {
 
 #[test]
 fn every_use_line_points_downwards_as_the_architecture_page_says() {
-    let page = "docs/architecture.md";
+    let page = "docs/contributing/architecture.md";
     let text = std::fs::read_to_string(root().join(page)).expect("it holds the table of layers");
     let table = layers::Table::parse(&text).unwrap_or_else(|why| panic!("{page}: {why}"));
     assert_none(table.complaints(&rust_sources()));

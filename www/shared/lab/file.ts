@@ -1,4 +1,4 @@
-/** The lab file: cases as data, never code. docs/lab.md describes the format. */
+/** The lab file: cases as data, never code. docs/guides/lab.md describes the format. */
 
 /** A client reads the cart through a node, changes it and writes it back. */
 export type Edit = ({ add: string } | { remove: string }) & { via: string };
