@@ -56,7 +56,7 @@ fn check(start: &Start, founders: &[Founder]) -> Result<(), BadStart> {
         if zones.iter().any(|other| other.is_empty() != zone.is_empty() || look_alike(zone, other))
         {
             let allowed = "a zone for every founder or for none, and no two zones that differ \
-                           only in case, spacing or Unicode form";
+                           only in case, spacing, Unicode form or a full stop";
             return Err(BadStart::Field { field: "zones", found: zones.join(","), allowed });
         }
     }

@@ -46,6 +46,7 @@ pub(crate) fn describe(
     let all = of(&spec.base, &spec.script[..steps]);
     let changes: Vec<Action> = all.iter().filter(|it| it.changes_membership()).cloned().collect();
     let names = |nodes: &[NodeId]| nodes.iter().map(|&node| spec.name(node).into()).collect();
+    let mut latest_shop = None;
     let describe = |action: Action| RunAction {
         kind: action.kind,
         nodes: names(&action.nodes),
@@ -55,7 +56,7 @@ pub(crate) fn describe(
         removed_ms: removal(&action, &changes, has_stayed).map(Instant::as_ms_f64),
         is_own: is_own(action.step),
         fault: action.fault.map(|(_, label)| label),
-        shop: shoppers_after(&spec.script[..=action.step]),
+        shop: shoppers_after(&spec.script[action.step], &mut latest_shop),
     };
     all.into_iter().map(describe).collect()
 }
@@ -85,12 +86,14 @@ pub(crate) fn disturbs(ring: &Setup, command: &AnyCommand) -> bool {
     history.actions.iter().any(|it| it.fault.is_some() || it.changes_membership())
 }
 
-/// Returns the shoppers' settings after the last step of a script, if that step changes them.
-fn shoppers_after(script: &[Step]) -> Option<ShopSettings> {
-    let last = script.last()?.command()?;
-    let Some(Added::Traffic(traffic)) = last.added.as_deref() else { return shop::settings(last) };
-    let shop = script.iter().rev().find_map(|step| shop::settings(step.command()?))?;
-    Some(ShopSettings { requests_per_second: traffic.requests_per_second, ..shop })
+/// Returns the shoppers' settings after a step, if it changes them, and keeps them in `latest`.
+fn shoppers_after(step: &Step, latest: &mut Option<ShopSettings>) -> Option<ShopSettings> {
+    let command = step.command()?;
+    match command.added.as_deref() {
+        Some(Added::Traffic(it)) => latest.as_mut()?.requests_per_second = it.requests_per_second,
+        _ => *latest = Some(shop::settings(command)?),
+    }
+    latest.clone()
 }
 
 impl Action {

@@ -1,5 +1,7 @@
 //! Replays of parts of a run, from which the page makes its stories.
 
+use std::cell::RefCell;
+
 use wasm_bindgen::prelude::*;
 
 use super::Sim;
@@ -14,30 +16,30 @@ use crate::wasm::to_js;
 
 /// It has its own copy of the run, so neither affects the other.
 #[wasm_bindgen]
-pub struct Replay(replay::Replay);
+pub struct Replay(RefCell<replay::Replay>);
 
 #[wasm_bindgen]
 impl Replay {
     /// Runs at most `max_events`. Returns whether it has reached `to_ms`, or has its result.
     pub fn advance(&mut self, to_ms: f64, max_events: u32) -> bool {
-        self.0.advance(Instant::from_ms_f64(to_ms), max_events.into())
+        self.0.get_mut().advance(Instant::from_ms_f64(to_ms), max_events.into())
     }
 
     /// Skips what an earlier replay has already run. Call it before the first `advance`.
     pub fn reuse(&mut self, earlier: &mut Replay) {
-        self.0.reuse(&mut earlier.0);
+        self.0.get_mut().reuse(earlier.0.get_mut());
     }
 
     pub fn now(&self) -> f64 {
-        self.0.now().as_ms_f64()
+        self.0.borrow().now().as_ms_f64()
     }
 
     /// A trace of gossip has only what is new since the last call.
     #[wasm_bindgen(
         unchecked_return_type = "Example | KeyTrace | RecoveryTrace | GossipTrace | null"
     )]
-    pub fn result(&mut self) -> Result<JsValue, JsError> {
-        match self.0.recorder() {
+    pub fn result(&self) -> Result<JsValue, JsError> {
+        match self.0.borrow_mut().recorder() {
             Recorder::Example(search) => to_js(&search.found),
             Recorder::Key(recorder) => to_js(&recorder.trace()),
             Recorder::Gossip(recorder) => to_js(&recorder.take()),
@@ -50,14 +52,14 @@ impl Replay {
 impl Sim {
     /// Searches for the request that raised a count to `ordinal`, by default for the latest.
     #[wasm_bindgen(js_name = findExample)]
-    pub fn find_example(
+    pub fn find_example_by(
         &self,
         count: &str,
         ordinal: Option<u32>,
         is_by_versioning: bool,
     ) -> Option<Replay> {
         let wanted = Wanted::named(count, is_by_versioning)?;
-        self.timeline.find_example(wanted, ordinal).map(Replay)
+        self.timeline.find_example(wanted, ordinal).map(RefCell::new).map(Replay)
     }
 
     /// Searches for the first write from a time on that a fault affects.
@@ -85,6 +87,13 @@ impl Sim {
     }
 
     fn replay(&self, from_ms: f64, recorder: Recorder) -> Replay {
-        Replay(self.timeline.replay(Instant::from_ms_f64(from_ms), recorder))
+        Replay(RefCell::new(self.timeline.replay(Instant::from_ms_f64(from_ms), recorder)))
+    }
+}
+
+impl Sim {
+    /// Like [`Sim::find_example_by`], with stale reads as the versioning judges them.
+    pub fn find_example(&self, count: &str, ordinal: Option<u32>) -> Option<Replay> {
+        self.find_example_by(count, ordinal, true)
     }
 }
