@@ -91,6 +91,15 @@ test('a wrong secret does not displace the copy of a node that has lost its jour
     await b.client.whole(2);
   }
 
+  // Without --join, the node founds an empty ring under the wrong secret.
+  await b.process.stop();
+  rmSync(`${b.data}/journal`);
+  await b.configure({ join: undefined, flags: [...ALONE, '--secret-file', wrong] }).start();
+  await b.process.said(/founds/);
+  await b.process.stop();
+  await b.configure({ join: a.port, flags: ALONE }).start();
+  await b.client.whole(2);
+
   // A secret that the ring accepts still replaces a wrong copy.
   await b.process.stop();
   rmSync(`${b.data}/journal`);

@@ -27,9 +27,13 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
     [stall, stalledChecks] = [cause, cause === stall ? stalledChecks + 1 : 1];
     if (stall && stalledChecks === STALLED_CHECKS) log(stall);
     if (flags.join.length === 0 || status.membership !== 'member') return;
-    const stranger = host.links.nodes().find((id) => status.members.every((one) => one.id !== id));
+    const strangers = host.links
+      .nodes()
+      .filter((id) => status.members.every((one) => one.id !== id));
+    const [stranger] = strangers;
     if (stranger !== undefined && isSoleFounder(status)) host.join(stranger);
-    strangerChecks = stranger === undefined ? 0 : strangerChecks + 1;
+    // A stranger that has dialled this node may be a newcomer whose zone the ring refuses.
+    strangerChecks = strangers.some((id) => host.links.hasDialled(id)) ? strangerChecks + 1 : 0;
     if (strangerChecks === STRANGER_CHECKS && !status.zone_error) {
       log(
         'cannot join: a connected node is in a ring that was founded separately, and rings do ' +

@@ -158,7 +158,9 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       process.exit(1);
     }, 2 * FINISH_MS);
     replaceCopy();
-    const isBlank = isNew && host?.isRunning() && !host.isMember() && !host.hasLeft();
+    // An empty ring under an unproven secret would lock the right secret out of the journal.
+    const isBlank =
+      isNew && host?.isRunning() && (isCopyDue || !(host.isMember() || host.hasLeft()));
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);

@@ -73,7 +73,7 @@ export class Operator {
     }
     if (own.membership !== 'joining' || seeds.length === 0) return status;
     const join_error = own.zone_error ?? this.#host.joinError();
-    const cause = join_error ? `, but ${join_error}` : '';
+    const cause = join_error ? `${own.zone_error ? ':' : ', but'} ${join_error}` : '';
     const problem = `${own.problem}; it is waiting for ${seeds.join(' or ')}${cause}`;
     return { ...status, problem, join_error, waiting_for: seeds };
   }

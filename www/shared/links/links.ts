@@ -241,6 +241,11 @@ export class Links {
     return this.#linkTo(node)?.wire.isChannel ?? false;
   }
 
+  /** Whether this node has opened one of its links to the other. */
+  hasDialled(node: number): boolean {
+    return this.#byNode.get(node)?.some(({ target }) => target) ?? false;
+  }
+
   /** Closes the links to a node, so that it must pass another handshake. */
   disconnect(node: number): void {
     const links = [...this.#all].filter(({ claim }) => claim === node);

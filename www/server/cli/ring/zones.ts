@@ -48,7 +48,7 @@ export function survivalLine({ zones, survives_zone_loss, n }: RingCheck): strin
   const partitions = exposed.reduce((sum, zone) => sum + zone.sole_partitions, 0);
   const advice =
     n === 1
-      ? ' That needs N of 2 or more.'
+      ? ' To survive it, a ring needs N of 2 or more.'
       : zones.length === 1
         ? ' Add a node in another zone.'
         : '';
