@@ -183,3 +183,14 @@ test('a page that was hidden begins a new heartbeat, and replays a removal that 
     await hide(() => scheduler.settle(other.run((commands) => commands.remove('B'))));
     expect((await until(/^All 5 heard it/)).kind).toBe('leave');
   }));
+
+test('a paused picture follows the removal of its dead node', () =>
+  withVisit(ringOf(1), async (one) => {
+    const [other, { player, until }] = [new Page(one.world), await watch(one)];
+    await one.run('kill', () => one.commands.fault('E', 'kill'));
+    await until(/Each decides/);
+    await one.run('pause', () => player.toggle());
+    await one.world.scheduler.settle(other.run((commands) => commands.remove('E')));
+    await one.world.scheduler.pass(3_000);
+    expect(player.frame.kind).toBe('leave');
+  }));

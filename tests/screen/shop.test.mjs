@@ -49,7 +49,7 @@ test('the main button leads through the five things to try', () =>
       Math.max(30, 0.8 * hints),
     );
     await press(one, 'Cut East off');
-    await shown(one, 'East is cut off. .* a longer cut costs more');
+    await shown(one, 'East is cut off. .* a longer partition costs more');
     for (const label of ['Reconnect East', 'Next', 'Grow the ring']) await press(one, label);
     await press(one, 'Next');
     expect(one.shop.situation().zones.map(({ nodes }) => nodes.length)).toEqual([5, 5, 5]);
@@ -268,4 +268,22 @@ test('Ann’s cart stays in view while shoppers run, and they are named', () =>
     await one.run('a cart', () => ring.follow({ kind: 'key', key: 'demo-cart-1' }));
     await world.scheduler.until(() => ring.run.snap.ops[0].key === 'demo-cart-1', 60_000);
     expect(ring.run.snap.ops[0].client).toBe('A shopper');
+  }));
+
+test('a removal ends the news of a join, and leaving the shop ends the search for a write', () =>
+  withShop({}, async (one) => {
+    const { ring, world, commands } = one;
+    await shown(one, 'Kill E');
+    await one.run('join', () => one.shop.act([{ join: { name: 'M', zone: 'West' } }]));
+    await world.scheduler.pass(10_000);
+    expect(ring.replay.news.kind).toBe('join');
+    await one.run('stop the shoppers', () => ring.shoppers.stop());
+    await one.run('remove', () => commands.remove('C'));
+    await world.scheduler.pass(10_000);
+    expect(ring.replay.news?.kind).not.toBe('join');
+
+    const leave = () => perform(ring, commands, { do: 'show-cart' });
+    const search = () => Promise.all([ring.follower.follow(), leave()]);
+    expect(await one.run('search', search)).toBeUndefined();
+    expect(ring.follower.story).toBeNull();
   }));

@@ -72,6 +72,25 @@ test('after a timeout it offers to stop the traffic, which returns with the shop
   expect(rates).toEqual([0, 30]);
 });
 
+test('stepping back stays with the node that is followed', async () => {
+  const { gossip, stories, text } = await explore();
+  for (const about of ['E', 'C']) {
+    await stories.followGossip({ about });
+    await pass(6_000);
+  }
+  while (!gossip.player.isAtFirst) stories.move(-1);
+  expect(text()).toMatch(/^C raises/);
+});
+
+test('a class’s shop stays paused after the picture', async () => {
+  const { app, stories } = await explore();
+  app.ui.room = {};
+  await stories.followGossip();
+  await pass();
+  await stories.leave();
+  expect(app.playback.player.playing).toBe(false);
+});
+
 test('a link of release 0.8 opens the replay of its news, and a bookmark keeps its format', async () => {
   const { app, play, gossip, stories, text } = await explore();
   await app.playback.seek(5_000);

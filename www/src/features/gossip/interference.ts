@@ -67,7 +67,11 @@ export class Interference {
     const traffic = this.controls.traffic() ?? this.#stopped;
     this.#hasSeenTimeout ||= suspecting(frame).some(({ suspicion }) => suspicion?.isTimeout);
     if (!traffic || isAboutMembers(frame)) return undefined;
-    if (!traffic.isOn()) return { label: 'Start the traffic', act: () => traffic.set(true) };
+    const start = () => {
+      this.#stopped = undefined;
+      traffic.set(true);
+    };
+    if (!traffic.isOn()) return { label: 'Start the traffic', act: start };
     const stop = () => {
       this.#stopped = traffic;
       traffic.set(false);

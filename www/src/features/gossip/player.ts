@@ -38,6 +38,8 @@ export class Player {
   #sequence: Sequence | null = null;
   #frames: Frame[] = [];
   #at = -1;
+  /** The last picture of the previous topic, which stays until the first new one is ready. */
+  #leftover: Frame | undefined;
   #shownAt = 0;
   /** How many frames the user has asked for that have not been made yet. */
   #wanted = 0;
@@ -83,7 +85,7 @@ export class Player {
     this.#shownChange = this.ring.latestChange();
     if (!topic.replay || topic.replay.kind === 'fault') this.#usual = subject.name;
     [this.#visibleAt, this.#wasAway] = [performance.now(), false];
-    // The last picture stays until the first new one is ready.
+    this.#leftover = this.frame;
     this.#frames = this.frame ? [this.frame] : [];
     [this.#at, this.#wanted, this.isPlaying] = [this.#frames.length - 1, 1, true];
     this.#tickNow();
@@ -141,8 +143,10 @@ export class Player {
   };
 
   async #advance(sequence: Sequence): Promise<void> {
-    const change = this.isPlaying && (!sequence.replay || sequence.isOver) && this.#unshownChange();
-    if (change) return this.follow(change);
+    const change = (!sequence.replay || sequence.isOver) && this.#unshownChange();
+    // Even a paused picture must not go on with a node that has been removed.
+    if (change && (this.isPlaying || change.about === sequence.subject.name))
+      return this.follow(change);
     const isInterrupted = await sequence.isInterrupted();
     const { frame, isPlaying } = this;
     const isDue = isPlaying && (!frame || performance.now() >= this.#shownAt + holdMs(frame));
@@ -155,6 +159,7 @@ export class Player {
     }
     const next = await sequence.next(isPlaying);
     if (!next || sequence !== this.#sequence) return;
+    if (this.#frames[0] === this.#leftover) this.#frames = [];
     // A dead node's picture only ages, which is not worth a step back.
     const isRepeat = next.phase === this.#frames.at(-1)?.phase && next.phase !== 'spreading';
     this.#frames = [...this.#frames.slice(1 - FRAMES_MAX, isRepeat ? -1 : undefined), next];

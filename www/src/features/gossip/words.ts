@@ -188,6 +188,9 @@ export function sentenceOf(frame: Frame): string {
   const { phase, subject, audience, nodes } = frame;
   if (phase === 'ended') return 'This run has reached its time limit, so no more gossip follows.';
   if (audience.length === 0) {
+    if (nodes.some(({ id, absence }) => id !== subject.id && absence === 'unknown')) {
+      return 'No other node reports gossip to this page.';
+    }
     return nodes.some(({ isOlder }) => isOlder)
       ? 'These nodes do not report gossip. Upgrade them to watch it.'
       : `No other node is running, so none can hear of ${subject.name}.`;

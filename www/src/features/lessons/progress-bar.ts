@@ -16,7 +16,8 @@ export function progressBar({ guide, ui }: Pick<App, 'guide' | 'ui'>): TemplateR
   // A click must not take the focus, or a lecturer's arrow keys would jump over questions.
   const keepFocus = (event: Event) => event.preventDefault();
   const segment = (_: unknown, i: number) => {
-    const isRead = typeof traces[i]?.end_ms === 'number' && !traces[i].isUnread;
+    const { end_ms, isUnread, ending } = traces[i] ?? {};
+    const isRead = typeof end_ms === 'number' && !isUnread && ending !== 'skipped';
     return html`<i class=${i === at ? 'cur' : isRead ? 'done' : ''} title="Step ${i + 1}"
       @click=${() => jump(i)}></i>`;
   };

@@ -57,6 +57,8 @@ export class Follower {
       if (search !== this.#search || !view) return;
       const steps = tellWrite(write, { ring: view.ring, members, placement });
       this.story = { write, ring: view.ring, steps, at: 0 };
+    } catch (error) {
+      if (search === this.#search) throw error;
     } finally {
       if (search === this.#search) this.#search = null;
       ring.update();

@@ -22,6 +22,7 @@ export async function perform(ring: LiveRing, commands: Commands, action: Action
     await commands.run(action.command, 'client' in action ? action.client : ANN);
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
+    if (ring.follower.isSearching) ring.follower.close();
     if (ring.subject.kind !== 'key' || ring.key !== CART) ring.subject = { kind: 'latest' };
     ring.replay.choose(CART);
     await ring.show(CART);

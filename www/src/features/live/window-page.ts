@@ -45,10 +45,11 @@ export class WindowPage {
       return html`<li><b translate="no" class=${node ? `tint-${tint}` : 'is-off'}>${name}</b>
         ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
     };
-    const text =
-      local.names.length > 0
-        ? 'Close this window to cut the power.'
-        : 'Waiting for the shop’s tab to release these nodes…';
+    const idle =
+      names.length > 0
+        ? 'Waiting for the shop’s tab to release these nodes…'
+        : `${zone} has no nodes left. You can close this window.`;
+    const text = local.names.length > 0 ? 'Close this window to cut the power.' : idle;
     return html`<p class="power" data-announce>${text}</p>
       <ul aria-label="Nodes">${names.map(item)}</ul> ${transportTable(transports.rates())}`;
   }

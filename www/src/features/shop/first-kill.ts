@@ -38,7 +38,7 @@ export class FirstKill {
       skip();
       pictures[picture]();
     };
-    const write = `Watch a ${situation.ring.quorum === 'sloppy' ? 'sloppy ' : ''}write`;
+    const write = situation.ring.quorum === 'sloppy' ? 'Watch a sloppy write' : 'Watch a write';
     return { offer: { label: picture === 'write' ? write : 'Who noticed?', act }, skip };
   }
 

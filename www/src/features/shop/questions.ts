@@ -1,4 +1,4 @@
-/** The questions of docs/getting-started/demonstration.md. Each takes its answer from the run, under any settings. */
+/** The demonstration's questions. Each takes its answer from the run, under any settings. */
 
 import { listed } from '../../../shared/prose.ts';
 import { nodesOf } from '../../engine/actions';

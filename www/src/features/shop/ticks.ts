@@ -1,4 +1,7 @@
-/** Keeps the results of the things to try for the life of the tab (`docs/contributing/browser-storage.md`). */
+/**
+ * Keeps the results of the things to try for the life of the tab
+ * (`docs/contributing/browser-storage.md`).
+ */
 
 import { tabMemory } from '../../state/tab-memory';
 

@@ -82,7 +82,7 @@ function growthText({ stale_trend }: HealthReport): string {
   const isMeasured = Math.min(first.reads, latest.reads) >= TREND.reads;
   if (!isMeasured || after < before + TREND.rise) return '';
   const [from, to] = [before, after].map((part) => percent({ part, whole: 1 }));
-  return `a longer cut costs more: recent stale reads rose from ${from} to ${to}.`;
+  return `a longer partition costs more: recent stale reads rose from ${from} to ${to}.`;
 }
 
 export function sentenceOf(situation: ShopSituation): string {

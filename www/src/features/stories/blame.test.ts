@@ -118,8 +118,8 @@ const PAIRS = NAMES.flatMap((first) => NAMES.map((second) => [first, second])).f
     !(isCut(pair[0]) && pair[1] === 'two joins'),
 );
 
-test.each(process.env.ALL_SEEDS ? PAIRS : new Rng('blame').shuffled(PAIRS).slice(0, 4))(
+test.for(process.env.ALL_SEEDS ? PAIRS : new Rng('blame').shuffled(PAIRS).slice(0, 4))(
   'the stories after %s and %s blame what the experiment does',
-  (first, second) => experiment([first, second]),
-  300_000,
+  { timeout: 300_000 },
+  async (pair, { skip }) => skip((await experiment(pair)) === 0, 'neither has a clear effect'),
 );

@@ -340,7 +340,7 @@ export class Oracle {
       },
     ],
     [
-      '^The answer(?: has a later timestamp|’s clock claims)',
+      '^The answer(?: has a later timestamp|’s vector clock claims)',
       () => this.sim.settings().versioning !== 'dotted' && this.#has('^The read of', true),
     ],
     [

@@ -33,6 +33,7 @@ test.each([
 ])(
   'drafts lead to the same example as complete stories, under $settings',
   async ({ settings, fault }) => {
+    expect.hasAssertions();
     const shop = await shopAfter(settings, 10_000, fault, 20_000, { heal: {} }, 5000);
     const find = await shop.finder();
     for (const kind of ['siblings', 'stale', 'missing'] as const) {
@@ -61,7 +62,7 @@ test(
     const ask = vi.spyOn(app.session, 'ask');
     await stories.showExample('missing', Infinity);
     const searches = ask.mock.calls.filter(([, { start }]) => start?.[0] === 'findExample');
-    expect(searches.length).toBeLessThan(4);
+    expect(searches.length).toBeOneOf([1, 2, 3]);
   },
   SLOW,
 );

@@ -106,7 +106,7 @@ function readOfConcurrentVersion(facts: Facts, read: TracedRequest, version: num
   const claim =
     config.versioning === 'last-write-wins'
       ? 'The answer has a later timestamp'
-      : 'The answer’s clock claims to supersede it';
+      : 'The answer’s vector clock claims to supersede it';
   const verdict = `This read is stale: it misses ${versionName(version)}, which is still ${where}. ${claim}, but its writer never saw that version.`;
   const conflict = conflictOf(facts, [version, found], end - BEFORE_MS);
   const causes = holders.flatMap((node) =>

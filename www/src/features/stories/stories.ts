@@ -135,7 +135,9 @@ export class Storyteller implements Stories {
     const { run, ui, playback } = this.app;
     if (!this.isFollowingGossip) {
       await this.leave();
-      this.#beforeGossip = { isPlaying: playback.player.playing || isShop(run), view: ui.view };
+      // A class's shop stays paused on the answer to its question.
+      const isPlaying = playback.player.playing || (isShop(run) && !ui.room);
+      this.#beforeGossip = { isPlaying, view: ui.view };
       await playback.hold();
       ui.showView('');
     }

@@ -6,7 +6,7 @@ import { isLayoutName } from '../../state/layout';
 import type { Destination, LayoutName, Page, Place } from '../../state/place';
 import { VIEWS } from '../views';
 
-/** The parameters that say what is open. docs/guides/layouts.md describes them. */
+/** The parameters that say what is open. docs/reference/addresses.md describes them. */
 export const PLACE_PARAMETERS = [
   'explore',
   'scenario',

@@ -95,6 +95,15 @@ test('jumping earns nothing, and a step that is taken counts wherever the lesson
   expect(progress()).toEqual([length]);
 });
 
+test('a closing summary counts when the reader jumps to it from the step before', async () => {
+  const { app, go } = await openPage();
+  await go(toLesson(13));
+  const { length } = app.guide.steps;
+  while (app.guide.at < length - 2 || app.guide.phase !== 'over') await clickOn(app);
+  await app.guide.jump(length - 1);
+  expect(progress()).toEqual([length]);
+});
+
 test('a skipped task does not count', async () => {
   const { app, go } = await openPage();
   await go(toLesson(3));

@@ -1,4 +1,7 @@
-/** The entries of `localStorage` that make up a learner's progress (`docs/contributing/browser-storage.md`). */
+/**
+ * The entries of `localStorage` that make up a learner's progress
+ * (`docs/contributing/browser-storage.md`).
+ */
 
 export const LESSONS_KEY = 'dynamo-lessons';
 export const LATER_STEPS_KEY = 'dynamo-playground.later-steps';

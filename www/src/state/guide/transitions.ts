@@ -419,9 +419,12 @@ export class Transitions {
   }
 
   #keep(isTaken = !this.#hasJumped): void {
-    const { scenario, at, step, trace, phase, jumpTarget, isList } = this.state;
+    const { scenario, at, step, trace, traces, phase, jumpTarget, isList, isLast } = this.state;
     const isSolved = phase === 'over' && trace?.ending !== 'skipped';
-    const counts = step?.do && !isList ? isSolved : isTaken || typeof trace?.bet === 'number';
+    // A last step without a question has no Next by which a reader who jumped there could take it.
+    const isSummary = isLast && !step?.ask && !traces[at - 1]?.isUnread;
+    const counts =
+      step?.do && !isList ? isSolved : isTaken || isSummary || typeof trace?.bet === 'number';
     if (jumpTarget === null && counts) this.run.keep(scenario.title ?? '', at + 1);
   }
 
