@@ -69,6 +69,8 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await press('Return');
   await hear(/Kill E push button/);
   await act('Kill E', /E is down.* cart change/);
+  await act('Skip', /Who noticed/, BACK);
+  await act('Skip', /Restart E/, BACK);
   await recover('Restart E');
   await act('Switch East off', /East is down.* cart change/);
   await recover('Switch East on');

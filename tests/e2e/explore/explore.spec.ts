@@ -3,7 +3,9 @@
 import { expect, type Page, test } from '@playwright/test';
 import { Playground, preferExplore, SIX_NODES, unfoldTools } from '../support/page';
 
-const CONTROLS = 'button, a, input, select, summary, [role=slider], [role=button]:not(.ring *)';
+/** Skip links appear only when they have the focus. */
+const CONTROLS =
+  'button, a:not(.unseen), input, select, summary, [role=slider], [role=button]:not(.ring *)';
 const controlsIn = (page: Page, part: string) =>
   page.locator(part).locator(CONTROLS).filter({ visible: true });
 
@@ -23,7 +25,7 @@ for (const [width, height] of [
       // The rows of the legend are read as text.
       const rows = await controlsIn(page, '.states').count();
       // A phone adds its tabs to the request form.
-      const limit = isBehindTab ? 27 : 25;
+      const limit = isBehindTab ? 27 : 26;
       expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(limit);
       await expect(controlsIn(page, '.view')).toHaveCount(0);
     }
