@@ -1,4 +1,5 @@
-// `ring health` on Node processes, in the procedures of docs/guides/operations.md that wait with it.
+// `ring health` on Node processes, in the procedures of docs/guides/operations.md that wait with
+// it.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

@@ -32,23 +32,22 @@ test('the commands for real nodes and the stress test work to the letter', async
     .join('')
     .replaceAll('8787', edge)
     .replaceAll('7001', port)
-    .replaceAll('.dynamo/edge', `${data}/edge`);
+    .replaceAll('.dynamo/shop', `${data}/edge`);
   const [begin, secret, put, get, join, stress, ...rest] = here.trim().split('\n');
   assert.deepEqual(rest, [], 'six lines');
   const shell = (line) => new Program(t, 'sh', ['-c', line]);
-  const flags = ` -- --port ${edge} --data ${data}/edge`;
-  const runtime = shell(begin.replace('npm run edge', `$& ${flags}`));
+  const runtime = shell(begin.replace('npm run edge --', `$& --port ${edge}`));
   await runtime.said(/Stop it with Ctrl\+C/, 120_000);
   const nodes = `http://127.0.0.1:${edge}/nodes`;
   const known = readFileSync(`${data}/edge/secret`, 'utf8').trim();
   const client = new Client(`${nodes}/A/rings/edge`, known);
-  await client.whole(6);
+  await client.whole(8);
   const asked = shell(`${secret}\n${put}\n${get}`);
   await asked.over;
   assert.match(asked.out, /hello$/);
   const node = shell(`${join} --data ${data}/N`);
   await node.said(/Node N at/, 60_000);
-  await client.whole(7);
+  await client.whole(9);
 
   const tested = shell(stress);
   assert.equal((await tested.over).code, 0, tested.out);
@@ -60,7 +59,7 @@ test('the commands for real nodes and the stress test work to the letter', async
   const { id } = members.find(({ name }) => name === 'N');
   const inject = (fault) => observer.call(id, 'fault', fault, { gateway });
   const n = new Client(`http://127.0.0.1:${port}/rings/edge`, known);
-  await n.whole(7);
+  await n.whole(9);
   await inject({
     kind: 'partition',
     sides: [[id], members.map((one) => one.id).filter((one) => one !== id)],

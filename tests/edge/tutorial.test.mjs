@@ -1,5 +1,5 @@
-// Runs the commands of docs/getting-started/tutorial.md, and compares their output with the page's. Only the ports
-// and the folder differ.
+// Runs the commands of docs/getting-started/tutorial.md, and compares their output with the page's.
+// Only the ports and the folder differ.
 
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';

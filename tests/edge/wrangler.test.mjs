@@ -1,4 +1,5 @@
-// Runs the deployment steps of docs/guides/cloudflare.md, with Wrangler's dry run in place of the upload.
+// Runs the deployment steps of docs/guides/cloudflare.md, with Wrangler's dry run in place of the
+// upload.
 
 import assert from 'node:assert/strict';
 import {

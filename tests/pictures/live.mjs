@@ -1,17 +1,16 @@
-// The live ring: its first minute, its shop, gossip, and the stress test.
+// The live ring: a data centre's window, gossip, and the stress test.
 
+import sharp from 'sharp';
 import { saveGif, savePng } from './save.mjs';
 
-const BUTTONS = ['Add milk', 'Kill C', 'Add eggs', 'Restart C', 'Add a node'];
-const FRAME_MS = 100;
-const READING_MS = 2800;
-const FRAMES_MAX = 170;
+const FRAME_MS = 400;
+const FRAMES_MAX = 120;
+const READING_MS = 3000;
 
 export async function record(browser, url) {
   for (const [viewport, draw, query = 'live'] of [
-    [{ width: 1040, height: 600 }, firstMinute],
-    [{ width: 1366, height: 720 }, closedWindow, 'live=shop'],
-    [{ width: 1366, height: 720 }, heartbeat, 'live=shop'],
+    [{ width: 1200, height: 720 }, closedWindow, 'live=shop'],
+    [{ width: 1200, height: 720 }, heartbeat, 'live=shop'],
     [{ width: 1280, height: 720 }, stressTest],
   ]) {
     const page = await browser.newPage({ viewport });
@@ -25,41 +24,65 @@ export async function record(browser, url) {
 
 const narrated = (page, name) => page.locator('.narration').getByRole('button', { name });
 
-async function firstMinute(page) {
+/** Records until `isOver(ms)`. Real nodes keep real time, so a frame lasts as long as it took. */
+async function film(page, isOver, shoot = () => page.screenshot()) {
   const frames = [];
-  // Real nodes keep real time, so each frame lasts as long as it took to record.
-  const capture = async (restMs = 0) => {
-    if (frames.length === FRAMES_MAX) {
-      const caption = await page.locator('.narration').innerText();
-      throw new Error(`The first minute stopped at: ${caption}`);
-    }
+  await page.mouse.move(0, 0);
+  for (let [start, isLast] = [Date.now(), false]; !isLast; ) {
+    if (frames.length === FRAMES_MAX) throw new Error('The recorded scene did not end.');
     const began = Date.now();
-    const [shot] = await Promise.all([page.screenshot(), page.waitForTimeout(FRAME_MS)]);
-    frames.push({ shot, ms: Date.now() - began + restMs });
-  };
-  for (const name of BUTTONS) {
-    while (!(await narrated(page, name).isVisible())) await capture();
-    await page.waitForTimeout(800);
-    await capture(READING_MS);
-    await narrated(page, name).dispatchEvent('click');
+    isLast = await isOver(began - start);
+    const [shot] = await Promise.all([shoot(), page.waitForTimeout(FRAME_MS)]);
+    frames.push({ shot, ms: Date.now() - began });
   }
-  await saveGif(frames, 'live-ring');
+  return frames;
+}
+
+/** A headless browser has no desktop, so this lays the second window over the first. */
+async function withWindow(page, popup) {
+  const [back, front] = await Promise.all([page.screenshot(), popup.screenshot()]);
+  const frame = { top: 14, left: 3, right: 3, bottom: 3, background: '#c9d1d9' };
+  const input = await sharp(front).resize({ width: 290 }).extend(frame).toBuffer();
+  return sharp(back)
+    .composite([{ input, left: 6, top: 334 }])
+    .toBuffer();
 }
 
 async function closedWindow(page) {
+  const press = (name) => page.getByRole('button', { name }).last().click();
   await page.locator('.zone-card summary', { hasText: 'East' }).click();
-  for (const name of ['Move to its own window', 'Close East’s window']) {
-    await page.getByRole('button', { name }).click();
-    await page.waitForTimeout(8000);
-  }
+  const [popup] = await Promise.all([page.waitForEvent('popup'), press('Move to its own window')]);
+  await popup.setViewportSize({ width: 380, height: 370 });
+  await page.waitForTimeout(8000);
+  const frames = await film(
+    page,
+    (ms) => ms > READING_MS,
+    () => withWindow(page, popup),
+  );
+  await press('Close East’s window');
+  frames.push(...(await film(page, (ms) => ms > 7000)));
   await savePng(page, 'live-shop');
+  await press('Restart East');
+  frames.push(
+    ...(await film(page, () => page.getByTestId('status').getByText('Recovered').isVisible())),
+  );
+  frames.at(-1).ms += READING_MS;
+  await saveGif(frames, 'live-shop');
 }
 
 async function heartbeat(page) {
+  const heard = (count) => page.getByTestId('count').getByText(`${count} of 11`);
   await page.getByRole('button', { name: 'Follow gossip' }).click();
-  await page.getByTestId('count').getByText('7 of 11').waitFor();
-  await page.waitForTimeout(500);
+  await heard(0).waitFor();
+  const frames = await film(page, () => heard(7).isVisible());
   await savePng(page, 'gossip');
+  frames.push(
+    ...(await film(page, () =>
+      page.locator('.story-caption').getByText('All 11 heard').isVisible(),
+    )),
+  );
+  frames.at(-1).ms += READING_MS;
+  await saveGif(frames, 'gossip');
 }
 
 async function stressTest(page) {

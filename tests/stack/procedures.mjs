@@ -1,5 +1,6 @@
-// The procedures of docs/guides/operations.md, as steps of a run. Each is carried out as an operator would,
-// who believes what the commands say. Other steps add faults, and some procedures have their own.
+// The procedures of docs/guides/operations.md, as steps of a run. Each is carried out as an
+// operator would, who believes what the commands say. Other steps add faults, and some procedures
+// have their own.
 
 import fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';

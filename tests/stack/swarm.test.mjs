@@ -1,4 +1,5 @@
-// The swarm for real rings. `npm run soak -- stack` sets SEEDS; see docs/contributing/writing-tests.md.
+// The swarm for real rings. `npm run soak -- stack` sets SEEDS; see
+// docs/contributing/writing-tests.md.
 
 import { beforeAll, expect, test } from 'vitest';
 import { runSeed } from './run.mjs';

@@ -90,5 +90,19 @@ test('every file and scenario exists, and has the item that is said to be in it'
 });
 
 test('only the table of releases names commits', () => {
-  check(/`((?=\w*\d)[\da-f]{7,8})`/g, (_, page) => page === 'docs/guides/upgrading.md');
+  check(/`((?=\w*\d)[\da-f]{7,8})`/g, (_, page) => page === 'docs/contributing/formats.md');
+});
+
+test('only Upgrading, the changelog and the table of formats name earlier releases', () => {
+  const [, ...earlier] = read('CHANGELOG.md').match(/(?<=^## )[\d.]+/gm);
+  const isAllowed = (number, page) =>
+    !earlier.includes(number) || /(upgrading|formats|CHANGELOG)\.md$/.test(page);
+  check(/(?<![\d.])(\d+\.\d+\.\d+)/g, isAllowed);
+});
+
+test('no page introduces a term of the glossary in italics, as if to define it again', () => {
+  const terms = read('docs/reference/glossary.md')
+    .toLowerCase()
+    .match(/(?<=^### ).*/gm);
+  check(/(?<!\*)\*(\w[\w -]*?)s?\*(?!\*)/g, (term) => !terms.includes(term.toLowerCase()), prose);
 });

@@ -49,7 +49,7 @@ export function manualLayout(page: PageData, contents: readonly Chapter[]): stri
 <nav id="all-pages" class="contents" aria-label="Pages of the manual">${chapters.join('')}</nav>
 </div>`;
   const toContents = '<a class="to-contents" href="#all-pages">Contents</a>';
-  return document(page, moved ? REDIRECT : '', body, toContents);
+  return document(page, REDIRECT, body, toContents);
 }
 
 /** The page at the address `name` of a removed page, whose text is now at `target`. */
@@ -72,7 +72,8 @@ function movedSections(name: string): string {
 export function searchLayout(): string {
   const page = { title: 'Search', permalink: SEARCH, content: '' };
   const body = `<main id="main-text" class="search"><h1>Search</h1>${SEARCH_FORM}
-<p role="status"><noscript>The search needs JavaScript.</noscript></p><ol></ol></main>`;
+<p role="status"><noscript>The search needs JavaScript.</noscript></p><ol></ol>
+<p>The search omits the <a href="contents.html#for-contributors">pages for contributors</a>.</p></main>`;
   return document(page, '<script type="module" src="search.js"></script>', body);
 }
 

@@ -7,7 +7,7 @@ import catalogue from '../content/catalogue.json' with { type: 'json' };
 import glossary from '../content/glossary.json' with { type: 'json' };
 import { withTerms } from './glossary.ts';
 import { renderManual } from './manual.ts';
-import { MOVED_PAGES } from './moved.ts';
+import { MOVED_PAGES, MOVED_SECTIONS } from './moved.ts';
 import { publishedAs, ROOT, readText, relink } from './sources.ts';
 
 const files = await renderManual();
@@ -96,13 +96,14 @@ function open(address: string): string {
     URL,
     addEventListener() {},
     document: {
+      getElementById: (id: string) => textOf(page).includes(` id="${id}"`),
       querySelector: (selector: string) => selected[selector]?.[0],
       querySelectorAll: (selector: string) => selected[selector],
     },
     location: {
       hash: new URL(result).hash,
       replace(url: URL | string) {
-        result = String(url);
+        result = new URL(url, result).href;
       },
     },
   });
@@ -121,6 +122,28 @@ test('every address that a release published still leads to a heading', () => {
     expect(textOf(name)).not.toMatch(/<script(?![^>]* src=)|<style|<[^>]* (on\w+|style)=/);
   }
   expect(dead).toEqual([]);
+});
+
+test('the address of a released search hit leads to its section if the passage is gone', () => {
+  expect(open('capacity.html#load-shedding.2')).toBe('protocol.html#load-shedding');
+  expect(open('capacity.html#adding-nodes.3')).toBe('explore.html#adding-nodes');
+  expect(open('dependencies.html#npm.2')).toBe('dependencies.html#npm');
+  expect(open('classes.html#votes.2')).toBe('classes.html#votes.2');
+});
+
+test('no redirect hides a section that exists', () => {
+  const hidden = Object.entries(MOVED_SECTIONS).flatMap(([page, sections]) =>
+    Object.keys(sections).filter((id) => RegExp(`<h\\d id="${id}"`).test(textOf(page))),
+  );
+  expect(hidden).toEqual([]);
+});
+
+test('the search covers every users’ page, and no contributors’ page', () => {
+  const isSearched = (page: string) => textOf('passages.json').includes(`"${publishedAs(page)}#`);
+  const all = [...PAGES, 'README.md', 'CONTRIBUTING.md'];
+  expect(all.filter(isSearched)).toEqual(
+    all.filter((page) => !/contributing|docs\/README/i.test(page)),
+  );
 });
 
 test('a removed page redirects to its section, and keeps a fragment', () => {

@@ -1,7 +1,7 @@
-/** Renders the README, every file that its links lead to, and the code that lessons name. */
+/** Renders the README, every file that its links lead to, the lessons' code and the examples. */
 
 /// <reference path="./eleventy.d.ts" />
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import catalogue from '../content/catalogue.json' with { type: 'json' };
@@ -34,15 +34,20 @@ const STYLES = {
   'article.css': ['www/src/ui/tints.css', 'www/site/article.css'],
 };
 const SCRIPTS = ['article', 'redirect', 'search'];
-/** Source listings, and pages that only repeat the topics of others. */
-const NOT_SEARCHED = /^(source-|(changelog|contents)\.)/;
+/** The users' pages. The index and the changelog only repeat their topics. */
+const SEARCHED = /^(README|docs\/(getting-started|guides|reference|design)\/.+)\.md$/;
+const EXAMPLES = 'www/content/scenarios';
 
 /** The files of `manual/`, by name. `engineTag` goes into the article's head. */
 export async function renderManual(engineTag = ''): Promise<Map<string, string | Uint8Array>> {
   const files = new Map<string, string | Uint8Array>();
   const pages = new Map<string, string>();
   // A set's iterator also visits what is added meanwhile.
-  const reached = new Set(['README.md', ...catalogue.code.map(({ file }) => file)]);
+  const reached = new Set([
+    'README.md',
+    ...catalogue.code.map(({ file }) => file),
+    ...readdirSync(join(ROOT, EXAMPLES)).map((name) => `${EXAMPLES}/${name}`),
+  ]);
   for (const path of reached) {
     if (isPicture(path)) files.set(publishedAs(path), readFileSync(join(ROOT, path)));
     else if (isPage(path)) {
@@ -51,10 +56,11 @@ export async function renderManual(engineTag = ''): Promise<Map<string, string |
       for (const target of targets) reached.add(target);
     } else pages.set(publishedAs(path), listing(path));
   }
+  const searched = new Set([...reached].filter((path) => SEARCHED.test(path)).map(publishedAs));
   const passages = coursePassages();
   for (const { url, content } of await runEleventy(pages, engineTag)) {
     const name = url.slice(1) || 'index.html';
-    const page = NOT_SEARCHED.test(name) ? undefined : withPassages(name, content);
+    const page = searched.has(name) ? withPassages(name, content) : undefined;
     files.set(name, page?.html ?? content);
     passages.push(...(page?.passages ?? []));
   }

@@ -45,6 +45,23 @@ async function vote(page: Page, phone: Page, question: string, choice: string): 
   await expect(page.locator('.answered')).toContainText('1 vote.');
 }
 
+/** Opens a picture that has no vote, steps to a text with the clicker, and returns to the shop. */
+async function digress(page: Page, name: string, text: string): Promise<void> {
+  const caption = page.locator('.story-caption').getByTestId(/sentence|caption/);
+  await button(page, name).click();
+  await expect(caption).toContainText(/raises|replicas are/, SLOW);
+  for (
+    let shown = await caption.innerText();
+    !shown.includes(text);
+    shown = await caption.innerText()
+  ) {
+    await page.keyboard.press('PageDown');
+    await expect(caption).not.toHaveText(shown);
+  }
+  await page.keyboard.press('Escape');
+  await expect(caption).toBeHidden();
+}
+
 async function downloaded(page: Page, name: string | RegExp): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
   return readFileSync(await file.path(), 'utf8');
@@ -57,7 +74,9 @@ test('a clicker puts each question to the phones, and the run answers it', async
 }) => {
   const phone = await join(browser, await startClass(page, lan));
   await page.keyboard.press('PageDown');
+  await digress(page, 'Follow gossip', 'E is alive');
   for (const [question, answer] of QUESTIONS) {
+    if (question === 'restarts') await digress(page, 'Follow one write', 'fallback node');
     await vote(page, phone, question, answer || 'Dynamo');
     if (!answer) continue;
     await page.keyboard.press('PageDown');

@@ -1,8 +1,7 @@
-/** Opens the links of docs/getting-started/demonstration.md on the site, and checks what the text says of each. */
+/** Opens the links of the manual's demonstration, and checks what the text says of each. */
 
 import { readFileSync } from 'node:fs';
-import { expect, type Page } from '@playwright/test';
-import { test } from '../support/light';
+import { expect, type Page, test } from '@playwright/test';
 import { Playground } from '../support/page';
 
 const SLOW = { timeout: 60_000 };
@@ -38,6 +37,16 @@ test('the kill costs nothing, and its recovery leads on to the partition', async
   await ring.unfold('East');
   await ring.button('Cut off East').click();
   await expect(ring.sentence).toContainText('East is cut off.');
+});
+
+test('a heartbeat spreads, a write goes to a fallback node, and the end is real', async ({
+  page,
+}) => {
+  await follow(page, "E's newest heartbeat spreads", /calls \w, and .* that E is alive/);
+  await follow(page, 'A fallback node stores a hint', /suspects that E has failed.*fallback node/);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.story-caption')).toContainText('F stores a hinted replica');
+  await follow(page, 'the shop on twelve real nodes', /East.*this tab.*BroadcastChannel/s);
 });
 
 test('the partition makes about one read in nine stale', async ({ page }) => {

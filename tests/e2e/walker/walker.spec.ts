@@ -1,4 +1,7 @@
-/** A seeded user wanders through the whole page. docs/contributing/writing-tests.md says how to run more seeds. */
+/**
+ * A seeded user wanders through the whole page. docs/contributing/writing-tests.md says how to run
+ * more seeds.
+ */
 
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
