@@ -49,9 +49,12 @@ test('the commands for real nodes and the stress test work to the letter', async
   await node.said(/Node N at/, 60_000);
   await client.whole(9);
 
-  const tested = shell(stress);
-  assert.equal((await tested.over).code, 0, tested.out);
-  assert.match(tested.out, /No acknowledged write was lost/);
+  // The README leaves the faults out, because a tab's nodes would refuse them.
+  for (const faults of ['', '--faults partition']) {
+    const tested = shell(`${stress} ${faults}`);
+    assert.equal((await tested.over).code, 0, tested.out);
+    assert.match(tested.out, /No acknowledged write was lost/);
+  }
 
   // As on the page, the commands for N go through the node of the link that `npm run edge` prints.
   const { observer, node: gateway } = await observe(t, /&via=(\S+)/.exec(runtime.out)[1], known);
