@@ -65,3 +65,5 @@ test('a node that joined during a partition is not said to be joining after the 
     const isJoining = () => one.narration().statement.is === 'joining';
     expect(await world.scheduler.until(isJoining, 10_000, 20)).toBe(false);
   }));
+
+test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));

@@ -106,7 +106,13 @@ export class Visit {
       peer.free();
       return { machine, report, status, keys };
     });
-    const [latest] = [...disks].sort((a, b) => b.report.view.revision - a.report.view.revision);
+    // Once all other disks are lost, the view of a node that was removed while down is not the ring.
+    const isGone = ({ machine }) => !machine.isRunning && this.removed.has(machine.name);
+    const others = disks.filter((disk) => !isGone(disk));
+    const areErased = others.every(({ status }) => status.members.length === 0);
+    const [latest] = (others.length > 0 && areErased ? others : [...disks]).sort(
+      (a, b) => b.report.view.revision - a.report.view.revision,
+    );
     const isMember = (name) =>
       latest.status.members.some((one) => one.name === name && one.membership === 'member');
     const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');

@@ -2,7 +2,16 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { loadModule } from '../stack/world.mjs';
-import { down, EAST, expectNothingLost, openWindow, press, shown, withShop } from './shop.mjs';
+import {
+  down,
+  EAST,
+  errorOf,
+  expectNothingLost,
+  openWindow,
+  press,
+  shown,
+  withShop,
+} from './shop.mjs';
 import { Visit } from './visit.mjs';
 
 beforeAll(loadModule);
@@ -21,8 +30,13 @@ test.each([...Array(process.env.ALL_SEEDS ? 24 : 2).keys()])(
       const { world, log } = first;
       const { scheduler } = world;
       let [one, opened] = [first, null];
+      // A window that ends before it has taken over leaves the nodes to the one before it.
+      const windows = [];
       const moves = {
-        open: () => (opened = openWindow(world)),
+        open() {
+          opened = openWindow(world);
+          windows.push(opened);
+        },
         close: () => opened?.close(),
         crash: () => opened?.crash(),
         'reload the window': () => [moves.close(), moves.open()],
@@ -39,11 +53,12 @@ test.each([...Array(process.env.ALL_SEEDS ? 24 : 2).keys()])(
         }
         await scheduler.pass(7_000);
         const { absence, place } = one.shop.can.hosts.cards()[2];
-        const runner = { 'this tab': one.ring, 'own window': opened.nodes }[place];
+        const holder = windows.findLast(({ nodes }) => nodes?.local.names.length > 0);
+        const runner = { 'this tab': one.ring, 'own window': holder?.nodes }[place];
         if (absence) expect([absence, down(world)]).toEqual(['window closed', EAST]);
         else expect([down(world), runner.local.names]).toEqual([[], expect.arrayContaining(EAST)]);
         if (absence) await press(one, 'Restart East', 1_000);
-        expect([down(world), one.ring.ui.notice]).toEqual([[], '']);
+        expect([down(world), errorOf(one)]).toEqual([[], '']);
       }
       await expectNothingLost(one);
     }),

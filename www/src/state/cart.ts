@@ -116,6 +116,10 @@ export class Cart {
     if (!last || isFollowed || this.newest.some(({ deleted }) => deleted)) return undefined;
     const older = new Set(earlier.flatMap(({ versions }) => valuesOf(versions)));
     for (const value of valuesOf(last.versions)) older.delete(value);
+    // A later write of hers can be stored although it failed, and can repeat an old value.
+    for (const { value } of this.own.slice(0, this.own.indexOf(last))) {
+      if (value !== undefined) older.delete(valueText(value).slice(0, COMPARED_CHARS));
+    }
     return valuesOf(this.newest).every((value) => older.has(value)) ? last : undefined;
   }
 
