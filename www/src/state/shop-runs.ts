@@ -1,6 +1,6 @@
 /** Opens the simulated shop, and runs a run's commands again under other settings. */
 
-import shop from '../../content/shop.json';
+import shop from '../../content/shop.json' with { type: 'json' };
 import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
 import { subjectOfRerun } from './content/subject';

@@ -1,6 +1,6 @@
 /** The scenario of the busy shop that Explore opens on, and its nodes. */
 
-import shop from '../../../content/shop.json';
+import shop from '../../../content/shop.json' with { type: 'json' };
 import type { NodeForm } from '../../../shared/generated/scenario';
 import type { Command } from '../../engine/actions';
 import type { ScenarioJson } from '../content/scenarios';
