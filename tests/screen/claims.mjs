@@ -173,12 +173,12 @@ export function falseWords(sentence, action, { restarted }) {
 }
 
 /** A client's card shows what it is writing, or else what it last wrote or read. */
-export function falseValue({ requests, key, nodes }, { client, op, sees }) {
+export function falseValue({ requests, key }, { client, op, sees }) {
   const own = requests.filter((one) => one.key === key && (one.client ?? 'Client') === client);
   const [latest] = own;
   if (!sees || latest?.kind !== op.kind || latest.outcome !== op.outcome) return undefined;
   // A dead node records no request, so the picture keeps the one before.
-  if (latest.via !== op.via && nodes[latest.via]?.state === 'down') return undefined;
+  if (latest.error?.startsWith('the node was killed')) return undefined;
   const seen =
     latest.kind === 'put' ? [latest] : own.find(({ outcome }) => outcome === 'ok')?.versions;
   const isTrue = !seen || same(valuesOf(sees), valuesOf(seen));
