@@ -85,9 +85,13 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await recover('Reconnect East', /% of reads were stale.* Recovered/);
   await act('Start the rush', /cannot keep up/);
   const offer = page.locator('.shop-action[aria-disabled=false]');
-  while ((await offer.innerText({ timeout: 60_000 })) === 'Grow the ring')
-    await act('Grow the ring', /nodes/);
-  await recover('End the rush', /\w/);
+  await act('Grow the ring', /15 nodes/);
+  // The button ends the rush as soon as the overload is over, which can be at any moment.
+  while ((await offer.innerText({ timeout: 60_000 })) !== 'Next thing to try') {
+    await press('Return');
+    await hear(/nodes|Next thing to try/);
+  }
+  await act('Next thing to try', /disk/);
   await act('Lose E’s disk', /disk/);
   await recover('Restart E');
   await act('Lose 3 disks', /with a loss/);

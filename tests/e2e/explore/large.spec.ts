@@ -50,7 +50,8 @@ test('a click among a thousand dots means the nearest one, and in the dial none'
   await expect(chosen).toHaveText('Node M');
   const dial = await page.locator('.ring .dial').boundingBox();
   if (!dial) throw new Error('there is no dial');
-  await page.mouse.click(dial.x + dial.width * 0.4, dial.y + dial.height * 0.4);
+  // Below the menu of M.
+  await page.mouse.click(dial.x + dial.width * 0.4, dial.y + dial.height * 0.68);
   await expect(chosen).toHaveText('This ring');
 });
 
