@@ -89,5 +89,6 @@ test('new nodes get the smallest zone, and zones outlast the loss of every journ
   await other.close();
   await page.reload();
   await expect(zones(page)).toHaveText(all, SLOW);
-  await expect(status(page)).toHaveText('Healthy', SLOW);
+  // The page says "Recovered" if its first check came before all nodes had started.
+  await expect(status(page)).toHaveText(/^(Healthy|Recovered)$/, SLOW);
 });
