@@ -5,14 +5,18 @@ import { shoppersOf } from '../state/shop/traffic';
 /** In a larger ring, colours no longer tell nodes apart, and labels have no room. */
 export const SMALL_RING = 12;
 
+const ZONE_TINTS = 6;
+
+/** Data centres have tints of their own, which are numbered downwards from -1. */
+export const tintOfZone = (index: number): number => -1 - (Math.max(0, index) % ZONE_TINTS);
+
+/** Returns the class that sets `--tint`. */
+export const tintClass = (tint: number): string =>
+  tint < 0 ? `tint-zone-${-tint}` : `tint-${tint % SMALL_RING}`;
+
 /** The class that sets `--tint` to a node's colour. A live ring gives `tints`. */
 export const tintOf = (node: number, tints?: readonly number[]): string =>
-  `tint-${(tints?.[node] ?? node) % SMALL_RING}`;
-
-/** The first three are blue, grey and orange, which differ with any colour vision. */
-const ZONE_TINTS = [0, 6, 2, 1, 5, 3, 4, 7, 8, 9, 10, 11];
-
-export const tintOfZone = (index: number): number => ZONE_TINTS[index % SMALL_RING] ?? 0;
+  tintClass(tints?.[node] ?? Math.max(0, node));
 
 /** In a shop with data centres, returns the colour of each node's data centre. */
 export function zoneTints({

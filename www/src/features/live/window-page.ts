@@ -5,7 +5,7 @@ import type { RingLink } from '../../engine/link';
 import { zoneNames } from '../../state/shop/scenario';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
-import { tintOfZone } from '../../ui/tint';
+import { tintClass, tintOfZone } from '../../ui/tint';
 import styles from './live.css?inline';
 import { transportTable } from './transports';
 import { WindowNodes } from './window-nodes';
@@ -42,7 +42,7 @@ export class WindowPage {
     const item = (name: string) => {
       const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
       const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;
-      return html`<li><b translate="no" class=${node ? `tint-${tint}` : 'is-off'}>${name}</b>
+      return html`<li><b translate="no" class=${node ? tintClass(tint) : 'is-off'}>${name}</b>
         ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
     };
     const idle =
