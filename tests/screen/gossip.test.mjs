@@ -47,7 +47,7 @@ function* framesIn(packet) {
 
 /** Opens the picture. `until` checks every frame up to one whose sentence matches. */
 async function watch(one) {
-  const { ring, world } = one;
+  const { world } = one;
   const delivered = [];
   world.network.onDelivery = (receiver, data) => {
     const [id, at_ms] = [world.machine(receiver.name)?.id, performance.now()];
@@ -64,7 +64,7 @@ async function watch(one) {
       return isNamed && it.beats.some((beat) => beat[0] === subject.id && beat[2] === number);
     });
   const errors = [];
-  const player = new Player(ring.gossip, {
+  const player = new Player(one.gossip, {
     isVisible: () => !document.hidden,
     changed() {},
     failed: (it) => errors.push(it),
@@ -139,7 +139,7 @@ test('a failure can be replayed although nobody was watching', () =>
     await one.run('kill', () => one.commands.fault('C', 'kill'));
     await one.world.scheduler.pass(30_000);
     const { player, until } = await watch(one);
-    await one.run('replay', () => player.follow(one.ring.gossip.latestFault()));
+    await one.run('replay', () => player.follow(one.gossip.latestFault()));
     expect((await until(/^C is down/)).audience.filter(({ suspicion }) => suspicion)).toEqual([]);
     expect(
       (await until(/Each decides/)).audience.filter(({ suspicion }) => suspicion),

@@ -1,6 +1,6 @@
 // Reads everything that the page would say about a run, and puts it to the oracle.
 
-import { labelOf, sentenceOf } from '../../www/src/state/sentences';
+import { labelOf, sentenceOf } from '../../www/src/narrator/sentences';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
 import {

@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
-import { WindowNodes } from '../../www/src/features/live/window-nodes';
+import { WindowNodes } from '../../www/src/live/hosting/window-nodes';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
 import { settingsOf, withVisit } from './visit.mjs';

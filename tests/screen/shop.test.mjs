@@ -3,10 +3,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { perform } from '../../www/src/features/live/narration';
-import { routeOf } from '../../www/src/features/live/sample';
 import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
-import { transportsOf } from '../../www/src/features/live/transports';
-import { isTellable } from '../../www/src/features/live/write-story';
+import { routeOf } from '../../www/src/live/observing/sample';
+import { transportsOf } from '../../www/src/live/observing/transports';
+import { isTellable } from '../../www/src/live/observing/write-story';
 import { loadModule } from '../stack/world.mjs';
 import {
   down,

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { initSync } from '../../www/pkg/dynamo_playground.js';
 import { Rng } from '../../www/shared/rng';
 import { answer, nothing } from '../../www/src/engine/world';
+import { narrate } from '../../www/src/narrator/narrator';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
-import { narrate } from '../../www/src/state/narrator';
 import { RunStore } from '../../www/src/state/run-store';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
 

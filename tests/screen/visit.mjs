@@ -4,13 +4,14 @@
 import { expect } from 'vitest';
 import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
-import { Commands } from '../../www/src/features/live/commands';
 import { Confirmations } from '../../www/src/features/live/confirmations';
+import { LiveGossip } from '../../www/src/features/live/gossip';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
 import { RequestForm } from '../../www/src/features/live/request-form';
-import { LiveRing } from '../../www/src/features/live/ring';
 import { LiveShop } from '../../www/src/features/live/shop';
 import { ShopPanels } from '../../www/src/features/shop/panels';
+import { Commands } from '../../www/src/live/acting/commands';
+import { LiveRing } from '../../www/src/live/ring';
 import { headline } from '../../www/src/ui/health-words';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
@@ -72,6 +73,7 @@ export class Visit {
     await world.scheduler.settle(
       thread.run(() => {
         this.ring = new LiveRing({ ...visit, isShop }, () => {});
+        this.gossip = new LiveGossip(this.ring);
         this.commands = new Commands(this.ring);
         this.form = new RequestForm(this.ring, this.commands);
         this.confirmations = new Confirmations(this.ring, this.commands, () => {});
@@ -346,7 +348,7 @@ export class Visit {
       [3, act(`Bob writes through ${name}`, () => commands.request(bob).done)],
       [2, () => this.slowDown(rng.pick(this.truth().replicas))],
       [1, act('follow all keys', () => ring.follow({ kind: 'shop' }))],
-      [1, act('follow gossip', () => ring.gossip.record(ring.member(name).id, 0))],
+      [1, act('follow gossip', () => this.gossip.record(ring.member(name).id, 0))],
       [2, act('add a worker', () => commands.addNode())],
       [
         2,

@@ -1,10 +1,10 @@
 // An observer with the live page's own polling and commands, without its picture.
 
 import { Reports } from '../../www/src/engine/peer/reports';
-import { Client } from '../../www/src/features/live/client';
-import { Commands } from '../../www/src/features/live/commands';
-import { GossipRecording } from '../../www/src/features/live/gossip-recording';
-import { membersOf } from '../../www/src/features/live/members';
+import { Client } from '../../www/src/live/acting/client';
+import { Commands } from '../../www/src/live/acting/commands';
+import { GossipRecording } from '../../www/src/live/observing/gossip-recording';
+import { membersOf } from '../../www/src/live/observing/members';
 import { Thread } from './scheduler.mjs';
 
 export class Page {

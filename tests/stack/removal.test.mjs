@@ -1,7 +1,7 @@
 // Removals whose nodes fail: what waits, what force gives up, and what is said about it.
 
 import { beforeAll, expect, test } from 'vitest';
-import { strandedOf } from '../../www/src/features/live/members';
+import { strandedOf } from '../../www/src/live/observing/members';
 import { addItem, direct } from './clients.mjs';
 import { awaitHealth } from './health.mjs';
 import { converge, runCase } from './run.mjs';

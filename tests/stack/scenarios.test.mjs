@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Links } from '../../www/shared/links/links';
-import { partitionOf } from '../../www/src/features/live/members';
+import { partitionOf } from '../../www/src/live/observing/members';
 import { addItem, direct } from './clients.mjs';
 import { checkBalance, converge, runCase, runSeed } from './run.mjs';
 import { command, steps } from './steps.mjs';

@@ -16,6 +16,11 @@ const BELOW_FEATURES = [
   'state/shop',
   'state/guide',
   'state',
+  'narrator',
+  'live/observing',
+  'live/hosting',
+  'live/acting',
+  'live',
   'ui',
   'ui/ring',
 ];

@@ -18,6 +18,7 @@ export const TIERS = {
   quick: {
     lint: [],
     tools: [
+      'tests/tools/import-cycles.test.mjs',
       'tests/tools/layers.test.mjs',
       'tests/tools/manual.test.mjs',
       'tests/tools/platform.test.mjs',
@@ -64,7 +65,7 @@ export const TIERS = {
       'www/src/shell/simulated-gossip.test.ts',
       'www/src/state/lesson-runner.test.ts',
       'www/src/state/lesson.test.ts',
-      'www/src/state/narrator-cases.test.ts',
+      'www/src/narrator/narrator-cases.test.ts',
     ],
     stack: ['tests/stack/', 'tests/class/'],
     screen: ['tests/screen/'],

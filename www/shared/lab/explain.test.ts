@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Explanation } from './explain.ts';
+import type { Explanation } from './explanation.ts';
 import { type Lab, parseLab } from './file.ts';
 import { STARTER } from './source.ts';
 import { CART, check, solution } from './test-support.ts';

@@ -1,31 +1,11 @@
 /** Explains a failed history: the items of every cart in it, and the first cart that is wrong. */
 
 import { expectedItems, liveAdds, type Write, withPast } from './add-wins.ts';
-import { type Fault, isEdit, itemOf, type Step } from './file.ts';
+import type { Card, Explanation } from './explanation.ts';
+import { isEdit, itemOf, type Step } from './file.ts';
 import type { History } from './history.ts';
 import { problemText } from './report.ts';
 import { type Cart, type Solution, SolutionError, sameItems } from './solution.ts';
-
-/** The result of one call of `merge`, `add` or `remove`. */
-export interface Card {
-  /** Counted from 1. An edit and the merge before it have the same number. */
-  step: number;
-  title: string;
-  via?: string;
-  /** The client's side of a network partition, if there is one. */
-  side?: 'from' | 'to';
-  /** The indices of the cards that this cart was made from. */
-  parents: number[];
-  /** What the solution's `items` returns for the cart, or null if it fails. */
-  items: string[] | null;
-}
-
-export interface Explanation {
-  cards: Card[];
-  faults: { step: number; fault: Fault }[];
-  /** The first wrong card, as an index, and why it is wrong. */
-  wrong: { card: number; expected: string[]; sentence: string };
-}
 
 interface NamedWrite extends Write {
   client: string;

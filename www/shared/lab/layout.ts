@@ -3,7 +3,7 @@
  * partition are side by side. Rows count from 0, and `x` is a percentage of the width.
  */
 
-import type { Card, Explanation } from './explain.ts';
+import type { Card, Explanation } from './explanation.ts';
 
 export interface Place {
   row: number;

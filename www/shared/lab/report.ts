@@ -1,6 +1,6 @@
 /** The tests of a lab, and their results. */
 
-import type { Explanation } from './explain.ts';
+import type { Explanation } from './explanation.ts';
 import type { Lab, Scoring } from './file.ts';
 import type { TraceStep } from './history.ts';
 import { LAWS } from './laws.ts';

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import { checkKey } from '../key.ts';
-import { type Command, FAULT_MS_MAX } from './protocol.ts';
+import { FAULT_MS_MAX } from './fault-time.ts';
 
 const SIDE_MAX = 256;
 const CLIENT_CHARS_MAX = 32;
@@ -71,6 +71,10 @@ const ARGUMENTS = {
 };
 
 export type Arguments = { [K in keyof typeof ARGUMENTS]: z.infer<(typeof ARGUMENTS)[K]> };
+
+export type Command = {
+  [K in keyof Arguments]: { id: number; type: K; args: Arguments[K] };
+}[keyof Arguments];
 
 function invalid(field: PropertyKey, value: unknown, allowed: string): Error {
   const found = JSON.stringify(value)?.slice(0, 60) ?? 'nothing';

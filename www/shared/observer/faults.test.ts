@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FAULT_MS, FAULT_MS_MAX } from './fault-time';
 import { type FaultState, Faults } from './faults';
-import { FAULT_MS, FAULT_MS_MAX, type Fault, type Report } from './protocol';
+import type { Fault, Report } from './protocol';
 import { RingFaults } from './ring-faults';
 
 const sides: [number[], number[]] = [[1], [2]];

@@ -8,8 +8,8 @@ import type { Link, Wire } from '../links/link';
 import type { Links } from '../links/links';
 import type { PeerClass } from '../peer';
 import { NoResponse } from './calls';
+import { FAULT_MS } from './fault-time';
 import { Observer } from './observer';
-import { FAULT_MS } from './protocol';
 
 const Peer = Untyped as unknown as PeerClass;
 const SECRET = '00112233445566778899aabbccddeeff';

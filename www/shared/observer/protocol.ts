@@ -23,10 +23,6 @@ export const OPT_IN: Record<Runtime, string> = {
   'durable-object': 'set ALLOW_FAULTS = "true" in its deployment',
 };
 
-/** How long a kill or a network partition lasts unless the command says otherwise, and at most. */
-export const FAULT_MS = 120_000;
-export const FAULT_MS_MAX = 600_000;
-
 export type Fault = Arguments['fault'];
 export type ReportQuery = Arguments['report'];
 export type ClientRequest = Arguments['request'];
@@ -86,10 +82,6 @@ export interface Commands {
   remove: { in: Arguments['remove']; out: Abandoned | null };
   probe: { in: Arguments['probe']; out: ProbeResult };
 }
-
-export type Command = {
-  [K in keyof Commands]: { id: number; type: K; args: Commands[K]['in'] };
-}[keyof Commands];
 
 export type Result = { id: number; value: unknown } | { id: number; error: string };
 

@@ -2,10 +2,10 @@
 
 import { html, nothing } from 'lit';
 import type { PartitionFigure } from '../features/partition/partition';
+import { narrate } from '../narrator/narrator';
 import type { App } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
 import { isFirstMinute } from '../state/layout';
-import { narrate } from '../state/narrator';
 import { compareUnderPartition, openShop } from '../state/shop-runs';
 import type { Mode } from '../ui/mode';
 import type { Parts } from './parts';

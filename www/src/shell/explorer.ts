@@ -54,10 +54,11 @@ export class LazyExplorer {
   }
 
   async #load(): Promise<Stories> {
-    const [{ Explorer, styles }, shop, stories, gossip] = await Promise.all([
+    const [{ Explorer, styles }, shop, stories, { storyMode }, gossip] = await Promise.all([
       import('../features/health/explorer'),
       import('./simulated-shop'),
       import('../features/stories/stories'),
+      import('../features/stories/mode'),
       import('./simulated-gossip'),
     ]);
     const { app, host, announce } = this;
@@ -67,7 +68,7 @@ export class LazyExplorer {
     const view = gossip.simulatedGossip(app, () => app.ui.guard(storyteller.close()));
     const storyteller: Storyteller = new stories.Storyteller(app, { find, gossip: view });
     app.ui.stories = storyteller;
-    this.storyMode = stories.storyMode(app, storyteller, view);
+    this.storyMode = storyMode(app, storyteller, view);
     this.#explorer = new Explorer(app, host.renderRoot);
     this.#shopPanels = shop.simulatedShop(app, host, announce);
     await this.app.session.pull();

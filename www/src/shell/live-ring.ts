@@ -4,9 +4,9 @@ import type { LitElement } from 'lit';
 import { classCodeOf, type RingLink } from '../engine/link';
 import { GossipScreen, styles as gossipStyles } from '../features/gossip/screen';
 import { LivePage } from '../features/live/page';
-import type { Visit } from '../features/live/ring';
-import { WINDOW_PARAMETER } from '../features/live/window-marks';
 import { WindowPage } from '../features/live/window-page';
+import { WINDOW_PARAMETER } from '../live/hosting/window-marks';
+import type { Visit } from '../live/ring';
 import { announce } from './announce';
 import { liveShop } from './live-shop';
 import type { Playground } from './public';
@@ -38,7 +38,7 @@ export function openRing(
     reopen,
     loadStress: () => import('../features/stress/page'),
     connectShop: (shop, ui) => liveShop(shop, ui, host, speak),
-    connectGossip: (ring, controls) => new GossipScreen(ring, ring.gossip, controls),
+    connectGossip: (ring, gossip, controls) => new GossipScreen(ring, gossip, controls),
     gossipStyles,
   });
   const { ring } = page;

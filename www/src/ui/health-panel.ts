@@ -2,9 +2,10 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { KeyMark, KeyState, LostWrite } from '../engine/types';
+import type { Situation } from '../state/situation';
 import { count, figure, shortened, valueText } from '../state/text';
 import type { Progress } from './health-progress';
-import { headline, reason, type Situation } from './health-words';
+import { headline, reason } from './health-words';
 import { KEY_STATES, shapeOf } from './key-states';
 import { drawOutcome } from './outcome-marks';
 import { sign } from './sign';

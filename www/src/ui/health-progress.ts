@@ -3,8 +3,9 @@
 import { CRASHES, changesMembership, nodesOf } from '../engine/actions';
 import type { News } from '../engine/news';
 import type { LearnedBy, Restored, Suspecting } from '../engine/types';
+import type { Situation } from '../state/situation';
 import { count } from '../state/text';
-import { actionsOfIncident, elapsed, memberCount, type Situation } from './health-words';
+import { actionsOfIncident, elapsed, memberCount } from './health-words';
 import { groupOf } from './node-groups';
 
 export interface Progress {

@@ -3,9 +3,10 @@
 import type { App } from '../state/app';
 import type { Topic } from '../state/gossip';
 import { shoppersOf } from '../state/shop/traffic';
+import type { Situation } from '../state/situation';
 import type { UiState } from '../state/ui-state';
 import type { Offer } from './health-panel';
-import { headline, type Situation } from './health-words';
+import { headline } from './health-words';
 
 /** An offer disappears once it is taken, so the focus moves to the element around it. */
 export function keepingFocus({ label, act }: Offer, host: ParentNode, selector: string): Offer {

@@ -13,9 +13,10 @@ import {
   staleReads,
   wholeMs,
 } from '../state/outcomes';
+import type { Situation } from '../state/situation';
 import type { ExampleKind } from '../state/stories';
 import { figure } from '../state/text';
-import { elapsed, type Situation } from './health-words';
+import { elapsed } from './health-words';
 import type { OutcomeMark } from './outcome-marks';
 
 export interface OutcomeRow {

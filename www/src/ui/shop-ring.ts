@@ -2,9 +2,9 @@
 
 import type { Command } from '../engine/actions';
 import type { Ring, RunSettings } from '../engine/types';
+import type { Situation } from '../state/situation';
 import type { Zone } from '../state/zones';
 import type { Offer } from './health-panel';
-import type { Situation } from './health-words';
 import type { Screen, Widgets } from './mode';
 
 /** The shop's one sentence, and its main button. */

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { ToSeat } from '../../../shared/room-texts';
-import { Cart } from '../../state/cart';
+import { Cart } from '../../narrator/cart';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
 import { GOODS, Shopper } from './cart';

@@ -6,7 +6,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { NODES_MAX, type State, type ToWall } from '../../../shared/room-texts';
 import { type RingLink, writeLink } from '../../engine/link';
-import { Cart } from '../../state/cart';
+import { Cart } from '../../narrator/cart';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { THIS_PAGE } from '../../state/release';

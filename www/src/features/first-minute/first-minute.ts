@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
+import { narrate } from '../../narrator/narrator';
+import { labelOf, sentenceOf } from '../../narrator/sentences';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
 import { isFirstMinute, isLearn } from '../../state/layout';
-import { narrate } from '../../state/narrator';
 import { TO_SHOP, toLesson } from '../../state/place';
-import { labelOf, sentenceOf } from '../../state/sentences';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;

@@ -4,6 +4,7 @@ import { nothing, type TemplateResult } from 'lit';
 import { changesMembership } from '../../engine/actions';
 import type { App } from '../../state/app';
 import { isShop } from '../../state/shop/scenario';
+import type { Situation } from '../../state/situation';
 import { briefPanel, panel } from '../../ui/health-panel';
 import {
   awareness,
@@ -14,7 +15,7 @@ import {
   transfers,
 } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
-import { actionsOfIncident, isOverloaded, type Situation } from '../../ui/health-words';
+import { actionsOfIncident, isOverloaded } from '../../ui/health-words';
 import { gossipOffer, keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';

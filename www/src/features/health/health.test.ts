@@ -7,10 +7,11 @@ import { percent } from '../../state/outcomes';
 import { type Config, SHOP, withPlacement } from '../../state/shop/scenario';
 import { kill, randomCommand, randomSettings, restart, STOP } from '../../state/shop.test-support';
 import { openShop, replay } from '../../state/shop-runs';
+import type { Situation } from '../../state/situation';
 import { openApp } from '../../state/test-engine';
 import { awareness, handoff, repair } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
-import { caption, headline, reason, type Situation } from '../../ui/health-words';
+import { caption, headline, reason } from '../../ui/health-words';
 import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { offersFor } from '../../ui/repairs';
 

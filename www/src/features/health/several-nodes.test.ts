@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
+import type { Situation } from '../../state/situation';
 import { awareness } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
-import { caption, reason, type Situation } from '../../ui/health-words';
+import { caption, reason } from '../../ui/health-words';
 
 const ALL = [...'ABCDEFGHIJKL'];
 const kills = (nodes: Iterable<string>) => [...nodes].map((node) => kill(node));

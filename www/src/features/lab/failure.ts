@@ -1,7 +1,7 @@
 /** Watch it: a failed history as cards, with the first wrong cart marked. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Card, Explanation } from '../../../shared/lab/explain.ts';
+import type { Card, Explanation } from '../../../shared/lab/explanation.ts';
 import type { Fault } from '../../../shared/lab/file.ts';
 import { type Edge, layOut, type Place } from '../../../shared/lab/layout.ts';
 import { sign } from '../../ui/sign';

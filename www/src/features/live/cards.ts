@@ -1,10 +1,10 @@
 /** The shop's cards for a live ring: its data centres or else its hosts, and where their nodes run. */
 
+import { HOSTS, type Member } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
 import type { Zone } from '../../state/zones';
 import type { Card } from '../../ui/shop-ring';
-import { HOSTS, type Member } from './members';
 import type { PowerCuts } from './power-cuts';
-import type { LiveRing } from './ring';
 
 /** A node that does not report stays where it last ran. */
 function placeOf(

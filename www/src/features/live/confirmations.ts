@@ -1,8 +1,8 @@
 /** The actions that the user must confirm: a removal, and a partition that replaces another. */
 
-import { type Commands, RemovalRefused } from './commands';
-import { partitionOf } from './members';
-import type { LiveRing } from './ring';
+import { type Commands, RemovalRefused } from '../../live/acting/commands';
+import { partitionOf } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
 
 export interface Question {
   caption: string;

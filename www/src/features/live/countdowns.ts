@@ -1,12 +1,12 @@
 /** The faults that end by themselves, each with the time that it has left. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { FAULT_MS } from '../../../shared/observer/protocol';
+import { FAULT_MS } from '../../../shared/observer/fault-time';
+import type { Commands } from '../../live/acting/commands';
+import { countdown, partitionOf, restartsAt } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
 import { count } from '../../state/text';
 import { clause, groupOf } from '../../ui/node-groups';
-import type { Commands } from './commands';
-import { countdown, partitionOf, restartsAt } from './members';
-import type { LiveRing } from './ring';
 
 /** How long a kill or a network partition with a time limit lasts, for people. */
 export const FAULT_TIME = count(FAULT_MS / 60_000, 'minute');

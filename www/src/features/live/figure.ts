@@ -1,9 +1,9 @@
 /** The live ring's figure, in which a key's mark selects the key whose copies are shown. */
 
+import type { LiveRing } from '../../live/ring';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
 import type { NodeAction } from '../../ui/view';
-import type { LiveRing } from './ring';
 
 export class LiveFigure extends RingFigure {
   constructor(

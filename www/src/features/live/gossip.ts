@@ -1,5 +1,8 @@
 /** Presents a live ring to the picture of gossip, and remembers the changes that it can replay. */
 
+import { GossipRecording } from '../../live/observing/gossip-recording';
+import { partitionOf } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
 import {
   areSameFaults,
   type Faults,
@@ -9,9 +12,6 @@ import {
 } from '../../state/gossip';
 import type { GossipRing } from '../../ui/gossip-ring';
 import { tintsOf, turnsOf } from '../../ui/ring/turns';
-import { GossipRecording } from './gossip-recording';
-import { partitionOf } from './members';
-import type { LiveRing } from './ring';
 
 const FAULTS_MAX = 64;
 const DEPARTED_MAX = 8;
@@ -31,10 +31,11 @@ export class LiveGossip implements GossipRing {
   #reportedAt = 0;
   #recording: GossipRecording | undefined;
 
-  constructor(private readonly live: LiveRing) {}
+  constructor(private readonly live: LiveRing) {
+    live.on('reported', () => this.#observe());
+  }
 
-  /** Call it whenever the members have reported. */
-  observe(): void {
+  #observe(): void {
     const { members, run, isSettled } = this.live;
     const [before, tints, at_ms] = [this.#members, tintsOf(run.snap), this.now()];
     const turns = run.snap && turnsOf(run.snap.ring, Infinity);

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
+import { CART_RING, SHOP_RING } from '../../live/hosting/stored';
+import type { LiveRing } from '../../live/ring';
 import { count } from '../../state/text';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { header, placeLink, quorumSettings } from '../../ui/header';
-import type { LiveRing } from './ring';
-import { CART_RING, SHOP_RING } from './stored';
 
 const SCREENS = {
   shop: ['A busy shop', 'Shoppers use real nodes while you kill some'],

@@ -1,15 +1,15 @@
 /** Gives the narrator the facts of a live ring, and carries out the action that it offers. */
 
 import type { OpView } from '../../engine/types';
-import { ANN, BOB } from '../../state/cart';
+import type { Commands } from '../../live/acting/commands';
+import type { Member } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
+import { ANN, BOB } from '../../narrator/cart';
+import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
+import type { Action, Narration } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
-import { type LiveFacts, type LiveNode, narrateLive } from '../../state/narrator-live';
-import type { Action, Narration } from '../../state/statements';
 import { focusOf } from '../../ui/ring/focus';
-import type { Commands } from './commands';
 import type { Question } from './confirmations';
-import type { Member } from './members';
-import type { LiveRing } from './ring';
 
 /** A request is reported within this time after its response, or never. */
 const REPORTED_MS = 2_000;

@@ -3,6 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { writeLink } from '../../engine/link';
+import type { Commands } from '../../live/acting/commands';
+import { HOSTS, type Host, type Member, partitionOf } from '../../live/observing/members';
+import { transportsOf } from '../../live/observing/transports';
+import type { LiveRing } from '../../live/ring';
 import { CART } from '../../state/content/scenarios';
 import { zoneNames } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
@@ -10,14 +14,10 @@ import { panel } from '../../ui/health-panel';
 import { headline, reason } from '../../ui/health-words';
 import { modelSentence } from '../../ui/outcomes-words';
 import { tintOf } from '../../ui/tint';
-import type { Commands } from './commands';
 import { countdowns, FAULT_TIME } from './countdowns';
-import { HOSTS, type Host, type Member, partitionOf } from './members';
 import { problems } from './problems';
 import { RequestForm } from './request-form';
-import type { LiveRing } from './ring';
 import { healthOf, shoppersButton } from './shop-widgets';
-import { transportsOf } from './transports';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 

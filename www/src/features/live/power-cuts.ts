@@ -4,13 +4,13 @@ import { html } from 'lit';
 import { listed, plural } from '../../../shared/prose.ts';
 import { isOnLoopback, writeLink } from '../../engine/link';
 import type { RunAction } from '../../engine/types';
+import type { Commands } from '../../live/acting/commands';
+import { WINDOW_PARAMETER } from '../../live/hosting/window-marks';
+import type { Member } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
+import type { Situation } from '../../state/situation';
 import type { Offer } from '../../ui/health-panel';
-import type { Situation } from '../../ui/health-words';
 import type { PowerCut, Prompt } from '../../ui/shop-ring';
-import type { Commands } from './commands';
-import type { Member } from './members';
-import type { LiveRing } from './ring';
-import { WINDOW_PARAMETER } from './window-marks';
 
 /** What the page can do about further windows. */
 export interface Desktop {

@@ -2,10 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { strandedText } from '../../../shared/removal-text';
-import { listOf } from '../../state/sentences';
-import type { Commands } from './commands';
-import { type Member, strandedOf } from './members';
-import type { LiveRing } from './ring';
+import type { Commands } from '../../live/acting/commands';
+import { type Member, strandedOf } from '../../live/observing/members';
+import type { LiveRing } from '../../live/ring';
+import { listOf } from '../../narrator/sentences';
 
 /** Returns why some members cannot connect to others, or nothing. */
 export function conflictText(members: readonly Member[]): string {

@@ -3,12 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { checkKey } from '../../../shared/key';
 import type { OpKind, OpView, Version } from '../../engine/types';
-import { BOB } from '../../state/cart';
+import { type Commands, PAGE_CLIENT } from '../../live/acting/commands';
+import type { LiveRing } from '../../live/ring';
+import { BOB } from '../../narrator/cart';
+import { listOf } from '../../narrator/sentences';
 import { CART } from '../../state/content/scenarios';
-import { listOf } from '../../state/sentences';
 import { count, shortened, valueText } from '../../state/text';
-import { type Commands, PAGE_CLIENT } from './commands';
-import type { LiveRing } from './ring';
 
 const VALUES_CHARS_MAX = 2_000;
 

@@ -2,19 +2,20 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Outcomes } from '../../engine/types';
+import type { Commands } from '../../live/acting/commands';
+import { EXPIRED, LIMIT_MINUTES, type Shoppers } from '../../live/acting/shoppers';
+import { CARTS } from '../../live/observing/carts';
+import type { LiveExample } from '../../live/observing/examples';
+import type { LiveRing } from '../../live/ring';
+import type { Situation } from '../../state/situation';
 import type { Offer, PanelContent } from '../../ui/health-panel';
 import { awareness, handoff, repair } from '../../ui/health-progress';
-import type { Situation } from '../../ui/health-words';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
-import type { Commands } from './commands';
 import { countdowns } from './countdowns';
-import type { LiveExample } from './examples';
 import { perform } from './narration';
 import { problems } from './problems';
-import type { LiveRing } from './ring';
-import { CARTS, EXPIRED, LIMIT_MINUTES, type Shoppers } from './shoppers';
-import { transportTable } from './transports';
+import { transportTable } from './transport-table';
 
 /** Returns what the health panel shows on either screen. */
 export function healthOf(

@@ -2,8 +2,12 @@
 
 import { html, nothing } from 'lit';
 import type { Command } from '../../engine/actions';
-import { sentenceOf } from '../../state/sentences';
-import type { Statement } from '../../state/statements';
+import type { Commands } from '../../live/acting/commands';
+import { EXPIRED } from '../../live/acting/shoppers';
+import { CARTS, cartKey } from '../../live/observing/carts';
+import type { LiveRing } from '../../live/ring';
+import { sentenceOf } from '../../narrator/sentences';
+import type { Statement } from '../../narrator/statements';
 import { shortened } from '../../state/text';
 import { asZones, zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
@@ -12,13 +16,10 @@ import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { cardsOf } from './cards';
-import type { Commands } from './commands';
 import type { Confirmations } from './confirmations';
 import { blackoutOf, narrationOf } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
-import type { LiveRing } from './ring';
 import { activity } from './shop-widgets';
-import { CARTS, cartKey, EXPIRED } from './shoppers';
 
 /** These say why there is no ring to shop in. */
 const OVERRULING: readonly Statement['is'][] = [

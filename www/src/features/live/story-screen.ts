@@ -1,13 +1,13 @@
 /** Opens a followed write, or the picture of gossip. Each has a history entry, so that Back closes it. */
 
 import { html, type TemplateResult } from 'lit';
+import type { FollowedWrite } from '../../live/observing/follower';
+import type { LiveRing } from '../../live/ring';
 import type { Topic } from '../../state/gossip';
 import type { Clicker } from '../../state/keys';
 import type { GossipView } from '../../ui/gossip-ring';
 import type { Screen } from '../../ui/mode';
 import { storyCaption } from '../../ui/story-caption';
-import type { FollowedWrite } from './follower';
-import type { LiveRing } from './ring';
 
 export class StoryScreen {
   #hasEntry = false;

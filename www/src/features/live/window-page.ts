@@ -2,13 +2,13 @@
 
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
 import type { RingLink } from '../../engine/link';
+import { WindowNodes } from '../../live/hosting/window-nodes';
 import { zoneNames } from '../../state/shop/scenario';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
 import { tintClass, tintOfZone } from '../../ui/tint';
 import styles from './live.css?inline';
-import { transportTable } from './transports';
-import { WindowNodes } from './window-nodes';
+import { transportTable } from './transport-table';
 
 export class WindowPage {
   readonly ring: WindowNodes;

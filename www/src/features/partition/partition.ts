@@ -1,8 +1,8 @@
 /** The article's figure of a network partition, which the reader works with one button. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { Cart } from '../../narrator/cart';
 import type { App } from '../../state/app';
-import { Cart } from '../../state/cart';
 import { CART, type ScenarioJson } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 import { tintOf } from '../../ui/tint';

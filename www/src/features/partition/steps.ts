@@ -3,7 +3,7 @@
 import { listed } from '../../../shared/prose.ts';
 import type { Command } from '../../engine/actions';
 import type { OpView } from '../../engine/types';
-import type { Cart } from '../../state/cart';
+import type { Cart } from '../../narrator/cart';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
 import { merged, valueText } from '../../state/text';
 

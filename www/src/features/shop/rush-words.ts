@@ -3,8 +3,9 @@
 import { changesMembership } from '../../engine/actions';
 import { percent } from '../../state/outcomes';
 import { measuredSizes, presentSize } from '../../state/shop/traffic';
+import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
-import { isOverloaded, memberCount, type Situation } from '../../ui/health-words';
+import { isOverloaded, memberCount } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
 
 const SIZES_NAMED = 5;

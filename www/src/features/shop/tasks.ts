@@ -5,15 +5,10 @@ import type { RunAction } from '../../engine/types';
 import { failedChanges } from '../../state/outcomes';
 import { RUSH } from '../../state/shop/scenario';
 import { isUnderLoad } from '../../state/shop/traffic';
+import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
 import { asZones, cutOff, type Zone } from '../../state/zones';
-import {
-  duringIncident,
-  elapsed,
-  hasLostDisk,
-  isOverloaded,
-  type Situation,
-} from '../../ui/health-words';
+import { duringIncident, elapsed, hasLostDisk, isOverloaded } from '../../ui/health-words';
 import type { Abilities, PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { scalingResult } from './rush-words';
 import { costText } from './words';

@@ -1,8 +1,9 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
+import type { Situation } from '../../state/situation';
 import type { Offer } from '../../ui/health-panel';
-import { actionsOfIncident, headline, isOverloaded, type Situation } from '../../ui/health-words';
+import { actionsOfIncident, headline, isOverloaded } from '../../ui/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { FirstKill } from './first-kill';
 import { realTasksFor } from './real-tasks';

@@ -3,15 +3,10 @@
 import type { HealthReport, Outcomes } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import { shoppersOf } from '../../state/shop/traffic';
+import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
 import { isAboutMembership } from '../../ui/health-progress';
-import {
-  caption,
-  duringIncident,
-  hasLostDisk,
-  reason,
-  type Situation,
-} from '../../ui/health-words';
+import { caption, duringIncident, hasLostDisk, reason } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
 import { movedText } from './rush-words';
 

@@ -25,7 +25,6 @@ import { type Bookmark, isBookmark, type Query } from './query';
 import { Cancelled, Replayer } from './replayer';
 import { type Moment, momentOf, type Story } from './story';
 
-export { storyMode } from './mode';
 export { default as styles } from './stories.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;

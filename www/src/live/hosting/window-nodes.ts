@@ -7,10 +7,10 @@ import { peerModule } from '../../engine/peer/module';
 import { inWords } from '../../engine/peer/refused';
 import { Reports } from '../../engine/peer/reports';
 import { UiState } from '../../state/ui-state';
+import { type Member, membersOf } from '../observing/members';
+import { Transports } from '../observing/transports';
 import { RemovedNodes, shareWithNodes } from './joining';
-import { type Member, membersOf } from './members';
 import { ownRingOf } from './stored';
-import { Transports } from './transports';
 import { CLOSED, WindowMarks } from './window-marks';
 
 export class WindowNodes {

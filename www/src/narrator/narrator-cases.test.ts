@@ -5,13 +5,13 @@
 
 import { expect, test } from 'vitest';
 import type { Snapshot } from '../engine/protocol';
-import { CART, FIRST_MINUTE } from './content/scenarios';
+import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import type { RunView } from '../state/run-store';
+import { openApp } from '../state/test-engine';
 import { narrate } from './narrator';
 import { type LiveFacts, narrateLive } from './narrator-live';
-import type { RunView } from './run-store';
 import { labelOf } from './sentences';
 import type { Narration } from './statements';
-import { openApp } from './test-engine';
 
 const request = (kind: string, client: string, more: object) => (via: string) => ({
   [kind]: { key: CART, via, client, ...more },

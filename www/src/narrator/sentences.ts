@@ -2,8 +2,8 @@
 
 import type { Runtime } from '../../shared/observer/protocol';
 import { listed } from '../../shared/prose.ts';
+import { count, duration, shortened } from '../state/text';
 import type { Action, Hint, RequestStatement, Statement } from './statements';
-import { count, duration, shortened } from './text';
 
 /** The name of a client that gave none. The page's own requests always do. */
 export const UNNAMED_CLIENT = 'HTTP client';

@@ -4,9 +4,9 @@ import { OutcomeLedger } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
 import type { Outcomes, RequestOutcome, StaleTrend } from '../../engine/types';
 import { clockText } from '../../state/text';
+import { CARTS, cartKey } from './carts';
 import { RecentExamples } from './examples';
 import type { Write } from './ledger';
-import { CARTS, cartKey } from './shoppers';
 
 const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 

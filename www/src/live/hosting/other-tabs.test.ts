@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Member } from './members';
+import type { Member } from '../observing/members';
 import { CHECK_MS, OtherTabs } from './other-tabs';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import type { Snapshot } from '../engine/protocol';
-import { CART, FIRST_MINUTE } from './content/scenarios';
+import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import { openApp } from '../state/test-engine';
 import { narrate } from './narrator';
 import { labelOf, listOf, sentenceOf } from './sentences';
-import { openApp } from './test-engine';
 
 async function firstMinute() {
   const { run, ui, actions, session, playback } = await openApp();

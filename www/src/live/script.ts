@@ -1,7 +1,7 @@
 /** The state of a live ring, as the scripting API returns it. */
 
-import type { WorldNode, WorldState } from '../../engine/types';
-import type { Member } from './members';
+import type { WorldNode, WorldState } from '../engine/types';
+import type { Member } from './observing/members';
 import type { LiveRing } from './ring';
 
 /** A node of this tab is described in full. Of another, only the key in the picture is known. */

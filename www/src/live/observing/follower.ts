@@ -2,8 +2,8 @@
 
 import type { Ring } from '../../engine/types';
 import { partitionOf } from './members';
+import type { ObservedRing } from './observed-ring';
 import type { RecordedRequest } from './recorder';
-import type { LiveRing } from './ring';
 import { routeOf } from './sample';
 import { isTellable, tellWrite, type WriteStep } from './write-story';
 
@@ -35,7 +35,7 @@ export class Follower {
   /** Identifies the search in progress. */
   #search: object | null = null;
 
-  constructor(private readonly ring: LiveRing) {}
+  constructor(private readonly ring: ObservedRing) {}
 
   get isSearching(): boolean {
     return this.#search !== null;

@@ -3,17 +3,25 @@
 import { checkKey } from '../../../shared/key';
 import type { Sides } from '../../../shared/links/partition';
 import { NoResponse } from '../../../shared/observer/calls';
-import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/protocol';
+import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/fault-time';
 import type { TimedPartition } from '../../../shared/observer/ring-faults';
 import { abandonedText } from '../../../shared/removal-text';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
 import type { OpKind, OpView } from '../../engine/types';
-import { listOf } from '../../state/sentences';
-import type { Request } from './client';
-import { zoneForNewNode } from './joining';
-import { type Member, partitionOf, restartsAt, strandedOf } from './members';
-import type { LiveRing } from './ring';
+import { listOf } from '../../narrator/sentences';
+import { zoneForNewNode } from '../hosting/joining';
+import type { Windows } from '../hosting/windows';
+import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
+import type { ObservedRing } from '../observing/observed-ring';
+import type { Client, Request } from './client';
+
+interface Target extends ObservedRing {
+  readonly client: Client;
+  readonly local: LocalNodes | null;
+  readonly windows: Windows | null;
+  readonly ownName: string;
+}
 
 /** A page adds no node to a ring of this size. */
 export const NODES_MAX = 48;
@@ -36,11 +44,11 @@ function isTrue(field: string, value: unknown): boolean {
 export class RemovalRefused extends Error {}
 
 export class Commands {
-  readonly #ring: LiveRing;
+  readonly #ring: Target;
   /** The zones of the nodes that are being started, and have no name yet. */
   readonly #adding: string[] = [];
 
-  constructor(ring: LiveRing) {
+  constructor(ring: Target) {
     this.#ring = ring;
   }
 

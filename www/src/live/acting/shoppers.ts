@@ -3,7 +3,8 @@
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
 import type { RunAction } from '../../engine/types';
 import { awayOf, SHOP } from '../../state/shop/scenario';
-import type { Ledger, Write } from './ledger';
+import { CARTS, cartKey } from '../observing/carts';
+import type { Ledger, Write } from '../observing/ledger';
 import { Throttle } from './throttle';
 
 export type Send = (request: ClientRequest) => Promise<ClientResponse>;
@@ -25,7 +26,6 @@ export interface ShoppersOptions {
   onExpired(): void;
 }
 
-export const CARTS = 120;
 /** The time limit on another machine's ring, where an hour would use up Cloudflare's free day. */
 export const LIMIT_MINUTES = 5;
 export const EXPIRED = `The shoppers stopped after ${LIMIT_MINUTES} minutes, to limit the server’s costs.`;
@@ -39,10 +39,6 @@ const FILL_BATCH = 6;
 const VISITS_MAX = 32;
 const CHECKOUT_ITEMS = 3;
 const GOODS = ['soap', 'milk', 'bread', 'tea', 'figs', 'rice', 'jam', 'apples'];
-
-export const cartKey = (cart: number): string => `demo-cart-${cart}`;
-
-export const isCartKey = (key: string): boolean => /^demo-cart-\d+$/.test(key);
 
 const below = (bound: number): number => Math.floor(Math.random() * bound);
 

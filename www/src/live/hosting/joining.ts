@@ -5,7 +5,7 @@ import { smallestZone } from '../../../shared/zones';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
 import type { UiState } from '../../state/ui-state';
-import type { Member } from './members';
+import type { Member } from '../observing/members';
 
 /** Returns the smallest zone of a ring that has zones. Nodes that are joining count too. */
 export function zoneForNewNode(

@@ -5,13 +5,13 @@ import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/obse
 import type { Reports } from '../../engine/peer/reports';
 import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
-import type { Situation } from '../../ui/health-words';
+import type { Situation } from '../../state/situation';
 import { ObservedActions, sidesOf } from './actions';
+import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
 import { RecoveryMeter } from './recovery-meter';
-import { isCartKey } from './shoppers';
 
 export interface HealthOptions {
   reports: Reports;

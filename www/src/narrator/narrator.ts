@@ -6,9 +6,9 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
+import { CART } from '../state/content/scenarios';
+import type { RunView } from '../state/run-store';
 import { BOB, Cart } from './cart';
-import { CART } from './content/scenarios';
-import type { RunView } from './run-store';
 import type { Action, CartStatement, Narration, RequestStatement } from './statements';
 
 /** What differs between a simulated and a live ring. */

@@ -1,8 +1,8 @@
 /** Watches the nodes whose journals are in this browser, but which this tab does not run. */
 
 import type { LocalNodes } from '../../engine/peer/local-nodes';
-import { listOf } from '../../state/sentences';
-import type { Member } from './members';
+import { listOf } from '../../narrator/sentences';
+import type { Member } from '../observing/members';
 
 export interface OtherTabsOptions {
   local: Pick<LocalNodes, 'names' | 'journals' | 'lost' | 'list' | 'isHeld' | 'adopt'>;

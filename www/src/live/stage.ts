@@ -1,15 +1,30 @@
 /** Fills the store from which the ring is drawn: with one key, the whole shop, or a story's step. */
 
-import type { Snapshot } from '../../engine/protocol';
-import type { Ring, Version } from '../../engine/types';
-import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
-import { isSame } from '../../state/same';
-import { SHOP } from '../../state/shop/scenario';
-import { Picture, type Sources } from './picture';
-import type { LiveRing } from './ring';
-import { Sample } from './sample';
-import { isCartKey } from './shoppers';
-import { Tints } from './tints';
+import type { Snapshot } from '../engine/protocol';
+import type { Ring, Version } from '../engine/types';
+import type { RingClass } from '../state/classroom';
+import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import type { RunStore } from '../state/run-store';
+import { isSame } from '../state/same';
+import { SHOP } from '../state/shop/scenario';
+import type { Shoppers } from './acting/shoppers';
+import { isCartKey } from './observing/carts';
+import type { Follower } from './observing/follower';
+import type { ObservedRing } from './observing/observed-ring';
+import { Picture, type Sources } from './observing/picture';
+import type { Replay } from './observing/replay';
+import { Sample } from './observing/sample';
+import { Tints } from './observing/tints';
+
+interface StagedRing extends ObservedRing {
+  readonly run: RunStore;
+  readonly replay: Replay;
+  readonly follower: Follower;
+  readonly shoppers: Shoppers;
+  readonly room: RingClass | null;
+  readonly key: string;
+  readonly isShop: boolean;
+}
 
 const NO_REPLAY: Sources['replay'] = {
   requests: [],
@@ -23,7 +38,7 @@ export class Stage {
   readonly #sample = new Sample();
   #picture: Picture | null = null;
 
-  constructor(private readonly live: LiveRing) {}
+  constructor(private readonly live: StagedRing) {}
 
   /** Undefined while the picture shows another key. */
   get cartVersions(): Version[] | undefined {

@@ -17,11 +17,11 @@ import type {
   Version,
   WorldState,
 } from '../../engine/types';
-import { UNNAMED_CLIENT } from '../../state/sentences';
+import { UNNAMED_CLIENT } from '../../narrator/sentences';
 import { nameOf } from '../../state/versions';
+import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
-import { isCartKey } from './shoppers';
 
 export interface Sources {
   /** The newest view that a node has reported. */

@@ -2,11 +2,11 @@
 
 import type { Snapshot } from '../engine/protocol';
 import type { KeyView, OpView, Version } from '../engine/types';
-import { CART } from './content/scenarios';
-import type { RunView } from './run-store';
+import { CART } from '../state/content/scenarios';
+import type { RunView } from '../state/run-store';
+import { merged, valueText } from '../state/text';
+import { nameOf } from '../state/versions';
 import type { Action, Hint } from './statements';
-import { merged, valueText } from './text';
-import { nameOf } from './versions';
 
 export const ANN = 'Ann';
 export const BOB = 'Bob';

@@ -4,12 +4,12 @@ import type { Runtime } from '../../shared/observer/protocol';
 import type { News } from '../engine/news';
 import type { Snapshot } from '../engine/protocol';
 import type { Membership, OpView, Value } from '../engine/types';
+import { CART } from '../state/content/scenarios';
+import type { RunView } from '../state/run-store';
+import { valueText } from '../state/text';
 import { Cart } from './cart';
-import { CART } from './content/scenarios';
 import { narrateCart, requestOf, type Setting, workOf } from './narrator';
-import type { RunView } from './run-store';
 import type { Action, Narration, Statement } from './statements';
-import { valueText } from './text';
 
 /** A member, as it last reported. A field is false or absent if the page does not know it. */
 export interface LiveNode {

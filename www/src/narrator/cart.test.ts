@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
+import { CART } from '../state/content/scenarios';
+import type { RunView } from '../state/run-store';
 import { Cart } from './cart';
-import { CART } from './content/scenarios';
 import { requestOf, workOf } from './narrator';
-import type { RunView } from './run-store';
 
 const version = (value: string, counter = 1) => ({ value, clock: { A: counter } });
 const DELETED = { deleted: true, clock: { A: 9 } };

@@ -1,12 +1,10 @@
 /** Which transports connect the nodes, and how many of their messages each one carries. */
 
-import { html, nothing, type TemplateResult } from 'lit';
 import { COUNTED_MS, type SentCounts } from '../../../shared/links/traffic';
 import type { Report } from '../../../shared/observer/protocol';
-import { count, figure } from '../../state/text';
 import type { Member } from './members';
 
-const NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket' } as const;
+export const NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket' } as const;
 /** A rate is the mean over about this time. */
 const PERIOD_MS = 3_000;
 
@@ -65,13 +63,4 @@ export class Transports {
     }
     return rates;
   }
-}
-
-export function transportTable({ uncounted, ...rates }: Rates): TemplateResult {
-  const row = (kind: keyof SentCounts) =>
-    html`<div data-transport=${kind}><dt translate="no">${NAMES[kind]}</dt>
-      <dd translate="no">${figure(Math.round(rates[kind]))}</dd></div>`;
-  const note = html`<p>This omits ${count(uncounted, 'node')} of an older release.</p>`;
-  return html`<div class="transports"><h2>Messages a second</h2>
-    <dl>${row('channel')}${row('socket')}</dl> ${uncounted > 0 ? note : nothing}</div>`;
 }

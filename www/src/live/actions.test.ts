@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { initSync } from '../../../pkg/dynamo_peer.js';
-import { ObservedActions } from './actions';
-import { connectVisit } from './balancer';
+import { initSync } from '../../pkg/dynamo_peer.js';
+import { connectVisit } from './acting/balancer';
+import { ObservedActions } from './observing/actions';
 
 beforeAll(() => {
-  const module = readFileSync(new URL('../../../pkg/dynamo_peer_bg.wasm', import.meta.url));
+  const module = readFileSync(new URL('../../pkg/dynamo_peer_bg.wasm', import.meta.url));
   initSync({ module });
 });
 

@@ -1,15 +1,16 @@
 /** One visit to a live ring: starts this tab's nodes, observes all nodes, and feeds the picture. */
 
-import type { RingLink } from '../../engine/link';
-import type { News } from '../../engine/news';
-import { RunningElsewhere } from '../../engine/peer/claim';
-import { LocalNodes } from '../../engine/peer/local-nodes';
-import { peerModule } from '../../engine/peer/module';
-import { inWords } from '../../engine/peer/refused';
-import { Reports, type Step } from '../../engine/peer/reports';
-import type { KeyReport } from '../../engine/types';
-import type { RingClass } from '../../state/classroom';
-import { CART } from '../../state/content/scenarios';
+import type { RingLink } from '../engine/link';
+import type { News } from '../engine/news';
+import { RunningElsewhere } from '../engine/peer/claim';
+import { LocalNodes } from '../engine/peer/local-nodes';
+import { peerModule } from '../engine/peer/module';
+import { inWords } from '../engine/peer/refused';
+import { Reports, type Step } from '../engine/peer/reports';
+import type { KeyReport } from '../engine/types';
+import type { RingClass } from '../state/classroom';
+import { CART } from '../state/content/scenarios';
+import { Emitter } from '../state/emitter';
 import {
   forget,
   formerNames,
@@ -17,28 +18,34 @@ import {
   remember,
   rememberNames,
   rememberWatched,
-} from '../../state/rings';
-import { RunStore } from '../../state/run-store';
-import { UiState } from '../../state/ui-state';
-import type { Situation } from '../../ui/health-words';
-import { connectVisit } from './balancer';
-import { Client } from './client';
-import { Follower } from './follower';
-import { LiveGossip } from './gossip';
-import { LiveHealth } from './health';
-import { IDLE_MINUTES, IdleLimit } from './idle-limit';
-import { RemovedNodes, shareWithNodes } from './joining';
-import { Ledger } from './ledger';
-import { type Member, membersOf, partitionOf, strandedOf, withPresumptions } from './members';
-import { OtherTabs } from './other-tabs';
-import { LiveOutcomes } from './outcomes';
-import { Recorder } from './recorder';
-import { Replay } from './replay';
-import { isCartKey, Shoppers } from './shoppers';
+} from '../state/rings';
+import { RunStore } from '../state/run-store';
+import type { Situation } from '../state/situation';
+import { UiState } from '../state/ui-state';
+import { connectVisit } from './acting/balancer';
+import { Client } from './acting/client';
+import { Shoppers } from './acting/shoppers';
+import { RemovedNodes, shareWithNodes } from './hosting/joining';
+import { OtherTabs } from './hosting/other-tabs';
+import { CART_RING, type OwnRing, ownRingOf, SHOP_RING } from './hosting/stored';
+import { Windows } from './hosting/windows';
+import { isCartKey } from './observing/carts';
+import { Follower } from './observing/follower';
+import { LiveHealth } from './observing/health';
+import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
+import { Ledger } from './observing/ledger';
+import {
+  type Member,
+  membersOf,
+  partitionOf,
+  strandedOf,
+  withPresumptions,
+} from './observing/members';
+import { LiveOutcomes } from './observing/outcomes';
+import { Recorder } from './observing/recorder';
+import { Replay } from './observing/replay';
+import { Transports } from './observing/transports';
 import { Stage } from './stage';
-import { CART_RING, type OwnRing, ownRingOf, SHOP_RING } from './stored';
-import { Transports } from './transports';
-import { Windows } from './windows';
 
 /**
  * `own`: this browser's ring, which `?live` opens. `watch`: the ring of a link, of which this tab
@@ -69,7 +76,7 @@ const DISCONNECTED =
   `Nobody has used this page for ${IDLE_MINUTES} minutes. A connected page keeps a ring awake, ` +
   'which uses up Cloudflare’s daily allowance. The ring keeps its data.';
 
-export class LiveRing {
+export class LiveRing extends Emitter<'reported'> {
   readonly run = new RunStore();
   readonly ui = new UiState(true);
   readonly outcomes = new LiveOutcomes(() => this.#versioning);
@@ -93,7 +100,6 @@ export class LiveRing {
   readonly recorder = new Recorder();
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
-  readonly gossip: LiveGossip = new LiveGossip(this);
   readonly stage: Stage = new Stage(this);
   readonly visit: Visit;
   /** Resolves once this tab's nodes run. Rejects with `failure`. */
@@ -141,6 +147,7 @@ export class LiveRing {
 
   /** `reopen` replaces this visit with a new one to the same ring. */
   constructor(visit: Visit, reopen: () => void) {
+    super();
     this.visit = visit;
     this.#reopen = reopen;
     if (visit.isShop) [this.subject, this.#key] = [{ kind: 'shop' }, ''];
@@ -262,7 +269,7 @@ export class LiveRing {
     const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
     if (reports.view && reports.key === this.#key && !awaitsClass)
       this.stage.draw(reports.view.ring);
-    this.gossip.observe();
+    this.emit('reported');
     // A quiet ring causes no updates, so a timer lets the start and pending requests expire.
     const isWaiting = !this.isSettled || run.snap?.ops.some(({ outcome }) => outcome === 'pending');
     clearTimeout(this.#waitTimer);

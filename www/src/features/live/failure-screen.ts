@@ -2,15 +2,15 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { classCodeOf, writeLink } from '../../engine/link';
+import { CHECK_MS } from '../../live/hosting/other-tabs';
+import type { RingPlan } from '../../live/hosting/stored';
+import type { LiveRing } from '../../live/ring';
 import { goToRing } from '../../state/ring-address';
-import { CHECK_MS } from './other-tabs';
-import type { LiveRing } from './ring';
 import { StartOver } from './start-over';
-import type { RingPlan } from './stored';
 
 const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
 
-export class Recovery {
+export class FailureScreen {
   readonly dialog: StartOver;
   readonly #ring: LiveRing;
   readonly #reopen: () => void;
@@ -40,7 +40,7 @@ export class Recovery {
   }
 
   /** Shown in place of the ring. */
-  failure(): TemplateResult {
+  template(): TemplateResult {
     const { link, failure, idleLimit } = this.#ring;
     if (idleLimit.isReached) {
       return html`<div class="failure" role="alert"><h2>This page has disconnected</h2>

@@ -2,7 +2,7 @@
 
 import { nodesIn } from '../../../shared/zones';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
-import type { Member } from './members';
+import type { Member } from '../observing/members';
 import { CLOSED, WindowMarks } from './window-marks';
 
 export interface WindowsOptions {

@@ -4,7 +4,7 @@ import { nodeForVisit } from '../../../pkg/dynamo_peer.js';
 import { sideOf } from '../../../shared/links/partition';
 import type { Reports } from '../../engine/peer/reports';
 import { awayOf, SHOP } from '../../state/shop/scenario';
-import { type Member, partitionOf } from './members';
+import { type Member, partitionOf } from '../observing/members';
 import type { Send } from './shoppers';
 
 const TIMEOUT_MS = 5_000;

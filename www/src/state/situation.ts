@@ -1,0 +1,40 @@
+/** What the page knows of a ring's health and of its latest incident. */
+
+import type { HealthReport, Incident, RunAction } from '../engine/types';
+import type { Zone } from './zones';
+
+export interface Situation {
+  report: HealthReport;
+  now: number;
+  n: number;
+  /** What people call a key. */
+  noun: string;
+  /** The actions so far. */
+  actions: readonly RunAction[];
+  /** The latest one, which may have ended. */
+  incident?: Incident;
+  hasHandoff: boolean;
+  /** Whether a removal waits for the last replica of a partition, as in a live ring. */
+  isProduction?: boolean;
+  /** The members that are up. */
+  running: readonly number[];
+  /** The groups of members that a network partition separates. Empty if it is only partial. */
+  sides: readonly (readonly string[])[];
+  /** The shop's data centres, by which sentences name their nodes. */
+  zones?: readonly Zone[];
+  /** A sentence for each fault that disturbs the ring without blocking it, such as a slow node. */
+  impairments: readonly string[];
+  name(node: number): string;
+  /** What the reports of a live ring leave open. */
+  live?: {
+    /** The members that do not report. */
+    silent: readonly string[];
+    /** The members that are down because their window was closed. */
+    closed?: readonly string[];
+    /** Any other reason why the status may be unknown. */
+    problem: string;
+    isEstimate: boolean;
+    /** The partitions whose keys are not counted, because no replica responds. */
+    uncounted: number;
+  };
+}
