@@ -25,12 +25,33 @@ export async function shown({ panels, world }, pattern) {
   expect(screen()).toMatch(new RegExp(pattern));
 }
 
-/** A worker that ends during an append rightly reports that at its next start. */
-export const errorOf = ({ ring }) =>
-  ring.ui.notice.replace(/^\w+: discarded an incomplete write of .*/, '');
+/** For each machine, what it may report because a fault ended it during an append. */
+const excused = new WeakMap();
+
+function excuseTornWrites(machines) {
+  for (const machine of machines.filter(({ isRunning }) => !isRunning)) {
+    const torn = machine.disk.bytes.length - fromJournal(machine, (peer) => peer.journalKept());
+    if (torn > 0)
+      excused.set(machine, `${machine.name}: discarded an incomplete write of ${torn} `);
+  }
+}
+
+/** Calls `end`, which ends some workers without warning. */
+export function cutPower({ machines }, end) {
+  const running = machines.filter(({ isRunning }) => isRunning);
+  end();
+  excuseTornWrites(running);
+}
+
+/** Returns the page's notice, unless it reports a write that a fault tore. A move is no fault. */
+export function errorOf({ ring: { ui }, world }) {
+  const isExcused = (machine) => excused.has(machine) && ui.notice.startsWith(excused.get(machine));
+  return world.machines.some(isExcused) ? '' : ui.notice;
+}
 
 export async function press(one, label, ms = 0) {
   await shown(one, `\\[${label}`);
+  if (label.startsWith('Restart')) excuseTornWrites(one.world.machines);
   await one.run(label, one.panels.prompt().offer.act);
   await one.world.scheduler.pass(ms);
   expect(errorOf(one)).toBe('');
@@ -42,11 +63,11 @@ export const down = ({ machines }) =>
 /** Opens a data centre's window. `crash` ends it without its last words. */
 export function openWindow(world, zone = 'East') {
   const thread = new Thread(world.scheduler, 'window');
-  const opened = { closed: false, crash: () => thread.end() };
+  const opened = { closed: false, crash: () => cutPower(world, () => thread.end()) };
   opened.close = () =>
     thread.after(0, () => {
       opened.closed = true;
-      opened.nodes.stop();
+      cutPower(world, () => opened.nodes.stop());
       thread.end();
     });
   thread.after(0, () => (opened.nodes = new WindowNodes(world.link, zone, opened.close)));

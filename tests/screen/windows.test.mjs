@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { loadModule } from '../stack/world.mjs';
 import {
+  cutPower,
   down,
   EAST,
   errorOf,
@@ -17,7 +18,7 @@ import { Visit } from './visit.mjs';
 beforeAll(loadModule);
 
 async function reload({ thread, world }) {
-  thread.end();
+  cutPower(world, () => thread.end());
   const next = new Visit(world);
   await next.open(true);
   return next;
