@@ -190,7 +190,9 @@ test('a lost disk is one loss in every design, however often the network is reco
   const commands = [kill('E', 'lose'), isolate('A'), isolate('H'), reconnect('A'), reconnect('H')];
   const kept = shopWith(...commands.map((command, i) => at(i + 1, command)));
   const { pair, text } = await compare(kept, 9000, [{ n: 1, r: 1, w: 1 }]);
-  expect(text).toContain(': E down; disk loss on E; A cut off; H cut off, then healed.');
+  expect(text).toContain(
+    ': E down; disk loss on E; A cut off; H cut off. The replays then end all faults.',
+  );
   const [single, own] = pair.map(({ trials }) => trials[0]);
   expect([single.writesLost > 0, own.writesLost]).toEqual([true, 0]);
   const { reads, reads_after_loss } = single.during;
@@ -202,7 +204,7 @@ test('a lost disk is one loss in every design, however often the network is reco
 
 test('one kill does not separate them, and a fresh fault lasts ten seconds', async () => {
   const { pair, text } = await compare(shopWith(at(2, kill('E'))), 2500);
-  expect(text).toMatch(/^Counted 2\.0 s to 12\.0 s: E down, then healed\./);
+  expect(text).toMatch(/^Counted 2\.0 s to 12\.0 s: E down\. The replays then end all faults\./);
   expect(tradeOff(...pair, METRICS)).toMatch(/^This run does not separate Dynamo from Majority/);
   expect(
     columnsOf(
@@ -314,7 +316,9 @@ test('a rush that ends stop by stop is counted whole, by what was served', async
 test('a short kill during a long partition leaves the whole partition counted', async () => {
   const kept = shopWith(at(3, EAST_CUT_OFF), at(20, kill('E')), at(20.3, restart('E')));
   const { text } = await compare(kept, 25_000);
-  expect(text).toMatch(/^Counted 3\.0 s to 25\.0 s: C, F, I and L cut off; E down, then healed/);
+  expect(text).toMatch(
+    /^Counted 3\.0 s to 25\.0 s: C, F, I and L cut off; E down\. The replays then end all faults/,
+  );
 });
 
 test('during a cut, Dynamo and last write wins have as many stale reads', () => {

@@ -64,7 +64,7 @@ export function planText(plan: Required<Plan>, own: Trial, zones: readonly Zone[
   const { whole } = failedChanges(own.during);
   const sample = whole ? ` Sample: ${count(whole, 'change')}.` : '';
   return (
-    `Counted ${period}: ${causes}${heals ? ', then healed' : ''}. ` +
+    `Counted ${period}: ${causes}. ${heals ? 'The replays then end all faults. ' : ''}` +
     `Siblings, items and losses count until ${time(to_ms)}, ${own.hasRecovered ? 'after' : 'without a full'} recovery.${sample}`
   );
 }

@@ -1,7 +1,7 @@
 /** For tests: what must hold of every frame and of its words, on any ring. */
 
 import type { Frame } from './frame';
-import { countOf, sentenceOf } from './words';
+import { countOf, ruleOf, sentenceOf } from './words';
 
 const WORDS_MAX = 26;
 
@@ -43,5 +43,10 @@ export function flawsOf(frame: Frame): string[] {
     hearings.slice(i).some(({ node }) => node === from),
   );
   if (isEarly && frame.kind !== 'fault') flaws.push('a node tells before it has heard');
+  if (frame.kind === 'heartbeat' && hearings.slice(1).some(({ node }) => node === subject.id))
+    flaws.push('a node hears its own heartbeat');
+  const rules = [true, false].map((hasCards) => ruleOf(frame, hasCards));
+  if (timeouts > 0 && rules.some((rule) => /susp/.test(rule) && !/timeout/.test(rule)))
+    flaws.push('the rule of suspicion omits timeouts');
   return flaws.map((flaw) => `${flaw}: ${text}`);
 }

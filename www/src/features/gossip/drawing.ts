@@ -85,7 +85,8 @@ function drawCard({ g, textPx: px }: Layout, frame: Frame, node: NodeFrame, inde
       transform="translate(${pt(at)})" .style=${`font-size:${px}px`}>
     <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${px / 2.5} />
     <path d=${hasHeart ? HEART : ''} transform="translate(${-(0.35 * text.length + 0.1) * px} ${y}) scale(${px})" />
-    <text x=${hasHeart ? 0.55 * px : 0} y=${y + 0.38 * px}>${text}</text>${below || nothing}</g>`;
+    <text text-decoration=${node.isBeforeRestart ? 'line-through' : nothing}
+      x=${hasHeart ? 0.55 * px : 0} y=${y + 0.38 * px}>${text}</text>${below || nothing}</g>`;
 }
 
 function drawArrows({ g, indices }: Layout, frame: Frame) {

@@ -10,6 +10,8 @@ export interface NodeFrame extends GossipNode {
   /** The newest heartbeat that it has of the followed node, and how long it has had that. */
   number?: number;
   age_ms: number;
+  /** Whether that number belongs to an earlier incarnation, so that a lower one supersedes it. */
+  isBeforeRestart: boolean;
   hasHeard: boolean;
   isUnreachable: boolean;
   suspicion?: { isTimeout: boolean; at_ms: number };
@@ -66,6 +68,7 @@ export function frameOf({ subject, members, knowledge, spread, fresh, ...rest }:
       absence,
       number: heard?.heartbeat.incarnation ? heard.heartbeat.number : undefined,
       age_ms: heard ? Math.max(0, rest.at_ms - heard.at_ms) : 0,
+      isBeforeRestart: heard !== undefined && knowledge.isBeforeRestart(heard.heartbeat),
       hasHeard: !absence && spread.heard.has(node.id),
       isUnreachable: unreachable.has(node.id),
       suspicion: suspicion && { isTimeout: suspicion.by === 'timeout', at_ms: suspicion.at_ms },

@@ -17,7 +17,7 @@ import { curveOf } from './curve';
 import { suspecting } from './frame';
 import { Sequence } from './sequence';
 import { SimulatedGossip } from './simulated';
-import { ruleOf, sentenceOf } from './words';
+import { labelOf, ruleOf, sentenceOf } from './words';
 
 const SLOW = 120_000;
 
@@ -96,6 +96,14 @@ test.each([
     expect(back.frames[0].audience.filter(({ hasHeard }) => hasHeard)).toEqual([]);
     expect(sentenceOf(back.last)).toMatch(/^E is back.*11 nodes heard.*No node suspects E\.$/);
     expect(sentenceOf(back.last)).toMatch(means);
+    expect(last.nodes.filter((it) => it.isBeforeRestart)).toEqual([]);
+    for (const frame of back.frames) {
+      const earlier = frame.audience.filter(({ number }) => number === last.number);
+      expect(frame.nodes.filter((it) => /before the restart/.test(labelOf(frame, it)))).toEqual(
+        earlier,
+      );
+      expect(/before E’s restart/.test(ruleOf(frame, true))).toBe(earlier.length > 0);
+    }
     expect((await spread()).text).not.toMatch(/greet|probe/);
   },
 );
@@ -147,6 +155,33 @@ test('a replay of a join or a removal has the hearings of the event log, and sta
     expect(others(last.hearings)).toEqual(others(log));
     expect([others(log).length, app.run.frame.now]).toEqual([12, now]);
   }
+});
+
+test('a number that was under way when real nodes began to record is not followed', async () => {
+  const nodes = ['E', 'F', 'G'].map((name, id) => ({ id, name, zone: '', tint: id }));
+  const beat = (at_ms, node, number, cause = {}) => {
+    return {
+      kind: 'heartbeat',
+      about: 0,
+      at_ms,
+      node,
+      heartbeat: { incarnation: 1, number },
+      ...cause,
+    };
+  };
+  // An event without a cause is what the node knew when it was first asked.
+  const entries = [
+    { kind: 'faults', at_ms: -1, down: {}, cuts: [] },
+    beat(10, 1, 7),
+    beat(20, 2, 7, { by: 'traffic', from: 1 }),
+    beat(30, 0, 7),
+    beat(900, 0, 8, { by: 'command' }),
+  ];
+  const record = () => async (to_ms) => {
+    return { to_ms, entries: entries.splice(0, entries.filter((it) => it.at_ms <= to_ms).length) };
+  };
+  const frame = await new Sequence({ now: () => 0, nodes: () => nodes, record }, nodes[0]).next();
+  expect(sentenceOf(frame)).toMatch(/^E raises its heartbeat to 8\./);
 });
 
 test('the end of a run ends the picture', async () => {

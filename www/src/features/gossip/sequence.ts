@@ -93,7 +93,8 @@ export class Sequence {
 
   #awaitHeartbeat(): void {
     this.#skip(this.#pending.length);
-    this.#spread = new Spread('heartbeat', this.#at_ms, this.#knowledge);
+    const isReporting = !this.ring.nodes().find(({ id }) => id === this.subject.id)?.isOlder;
+    this.#spread = new Spread('heartbeat', this.#at_ms, this.#knowledge, isReporting);
     this.#phase = 'waiting';
   }
 

@@ -22,6 +22,11 @@ export class Spread {
     readonly kind: SpreadKind,
     public from_ms: number,
     knowledge: Knowledge,
+    /**
+     * Whether only the followed node's raising of its number begins the spread. Real nodes start to
+     * record one after another, so the first number that they report may be under way already.
+     */
+    private readonly awaitsRaise = false,
   ) {
     [this.#knowledge, this.#old] = [knowledge, knowledge.newest()];
   }
@@ -41,6 +46,7 @@ export class Spread {
     if (entry.kind === 'faults' || this.heard.has(entry.node)) return false;
     if (this.kind === 'join' || this.kind === 'leave') return entry.kind === this.kind;
     if (entry.kind !== 'heartbeat') return false;
+    if (this.awaitsRaise && !this.heartbeat && entry.by !== 'command') return false;
     return this.heartbeat
       ? !isNewer(this.heartbeat, entry.heartbeat)
       : isNewer(entry.heartbeat, this.#old);

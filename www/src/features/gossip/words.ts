@@ -220,15 +220,18 @@ export function paceOf({ kind, isReplay }: Frame): string {
 }
 
 /** Explains when a node is suspected. `hasBars` if the nodes have cards. */
-export function ruleOf({ rules, subject: { name } }: Frame, hasBars: boolean): string {
+export function ruleOf({ rules, nodes, subject: { name } }: Frame, hasBars: boolean): string {
+  if (hasBars && nodes.some(({ isBeforeRestart }) => isBeforeRestart))
+    return `Crossed-out numbers are from before ${name}’s restart. Any new number supersedes them.`;
   if (!rules) return '';
   if (!rules.judges_age)
     return 'Failure detection is local here, so only timeouts cause suspicion.';
-  if (rules.is_adaptive) return `${name} is suspected once its number is unusually old.`;
+  if (rules.is_adaptive)
+    return `${name} is suspected after a timeout, or once its number is unusually old.`;
   const limit = duration(rules.suspect_after_ms);
   return hasBars
-    ? `Cards show ${name}’s number and its age. After ${limit}, ${name} is suspected.`
-    : `After ${limit} without news, ${name} is suspected: a dashed outline.`;
+    ? `Cards show ${name}’s number and its age. A timeout, or ${limit} without news, causes suspicion.`
+    : `After a timeout, or ${limit} without news, ${name} is suspected: a dashed outline.`;
 }
 
 /** Says what the dashed arrows are. An older node's message may have been gossip. */
@@ -254,8 +257,11 @@ export function labelOf(frame: Frame, node: NodeFrame): string {
   if (absence || isOlder) return isOlder ? `${state}, reports no gossip` : state;
   const heard = hasHeard ? 'has heard' : 'has not heard';
   if (isAboutMembers(frame)) return `${state}, ${heard}`;
+  const earlier = node.isBeforeRestart ? ' from before the restart' : '';
   const card =
-    number === undefined ? 'no number' : `number ${number}, ${Math.floor(age_ms / 1000)} s old`;
+    number === undefined
+      ? 'no number'
+      : `number ${number}${earlier}, ${Math.floor(age_ms / 1000)} s old`;
   const cause = suspicion?.isTimeout ? 'a timeout' : 'an old heartbeat';
   return `${state}, ${card}, ${suspicion ? `suspects ${frame.subject.name} after ${cause}` : heard}`;
 }
