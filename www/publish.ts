@@ -93,6 +93,21 @@ const first: Plugin = {
   },
 };
 
+const themeScript = (): Promise<string> => standalone('./src/early-theme.ts', 'es2017');
+
+/** A script that blocks the first paint. It loads beside the stylesheet, which does so anyway. */
+const earlyTheme: Plugin = {
+  name: 'early-theme',
+  async renderStart() {
+    this.emitFile({ type: 'asset', name: 'theme.js', source: await themeScript() });
+  },
+  async transformIndexHtml(html, { bundle }) {
+    const file = bundle && Object.keys(bundle).find((name) => name.startsWith('assets/theme-'));
+    const tag = bundle ? `<script src="./${file}">` : `<script>${await themeScript()}`;
+    return html.replace('<link', (link) => `${tag}</script>\n    ${link}`);
+  },
+};
+
 type FirstFrame = typeof import('./src/state/first-frame.ts');
 
 /** Stores the first screen's data in the page. A data block is allowed under any script policy. */
@@ -109,4 +124,4 @@ const firstFrame: Plugin = {
   },
 };
 
-export const site = [preview, manual, offline, first, firstFrame];
+export const site = [preview, manual, offline, first, earlyTheme, firstFrame];

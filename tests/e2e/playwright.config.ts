@@ -29,6 +29,8 @@ const chromium: Project = {
   name: 'chromium',
   use: {
     ...devices['Desktop Chrome'],
+    // The site follows the system. Tests of the other themes choose them.
+    colorScheme: 'dark',
     viewport,
     launchOptions: {
       ...(chromiumPath ? { executablePath: chromiumPath } : {}),

@@ -8,7 +8,7 @@ export async function record(browser, url) {
     ['?lesson=2', 675, lecture],
     ['?practice&question=replicas.7', 470, practice],
   ]) {
-    const page = await browser.newPage({ viewport: { width: 1200, height } });
+    const page = await browser.newPage({ colorScheme: 'dark', viewport: { width: 1200, height } });
     await page.goto(url + address);
     await draw(page);
     await page.close();

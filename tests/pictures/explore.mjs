@@ -14,7 +14,7 @@ export async function record(browser, url) {
 }
 
 async function openShop(browser, url, width) {
-  const page = await browser.newPage({ viewport: { width, height: 720 } });
+  const page = await browser.newPage({ colorScheme: 'dark', viewport: { width, height: 720 } });
   await page.goto(`${url}?explore`);
   await page.getByTestId('status').waitFor();
   await page.getByRole('button', { name: 'Pause' }).click();

@@ -13,7 +13,7 @@ export async function record(browser, url) {
     [{ width: 1200, height: 720 }, heartbeat, 'live=shop'],
     [{ width: 1280, height: 720 }, stressTest],
   ]) {
-    const page = await browser.newPage({ viewport });
+    const page = await browser.newPage({ colorScheme: 'dark', viewport });
     page.setDefaultTimeout(60_000);
     await page.goto(`${url}?${query}`);
     await page.locator('.go[aria-disabled=false]').waitFor();

@@ -131,6 +131,7 @@ export const TIERS = {
       spec('site/first-visit', 'the engine is downloaded first'),
       spec('site/isolation'),
       spec('site/offline', 'a visit gets the published release'),
+      spec('site/theme', 'follows the system'),
       spec('site/webkit'),
       spec('views/compare', 'sloppy beside strict'),
       spec('views/experiments', 'can be cancelled'),

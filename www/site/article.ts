@@ -4,15 +4,15 @@ import type { Excerpt } from '../src/state/ui-state.ts';
 
 const ELEMENT = '../dynamo-playground.js';
 
-const dark = matchMedia('(prefers-color-scheme: dark)');
+const root = document.documentElement;
 
 /** An element starts its simulator when it comes into sight, and pauses when it leaves. */
 function addFigure(figure: HTMLElement): void {
   const excerpt: Excerpt = { name: figure.dataset.name ?? '', stage: Number(figure.dataset.stage) };
   const element = Object.assign(document.createElement('dynamo-playground'), { excerpt });
-  const followTheme = () => element.setAttribute('theme', dark.matches ? 'dark' : 'light');
+  const followTheme = () => element.setAttribute('theme', root.dataset.theme ?? 'light');
   followTheme();
-  dark.addEventListener('change', followTheme);
+  new MutationObserver(followTheme).observe(root, { attributeFilter: ['data-theme'] });
   figure.replaceChildren(element);
 }
 

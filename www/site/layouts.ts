@@ -1,5 +1,6 @@
 /** The HTML around a page of the manual. */
 
+import { THEME_NAMES } from '../src/ui/theme-setting.ts';
 import { MOVED_SECTIONS } from './moved.ts';
 
 export const ARTICLE = 'how-dynamo-works.html';
@@ -20,6 +21,11 @@ export const SEARCH = 'find.html';
 
 const SEARCH_FORM = `<form role="search" action="${SEARCH}"><input type="search" name="q" \
 aria-label="Search" placeholder="Search, or ask a question" maxlength="200"></form>`;
+const THEME_BUTTONS = Object.entries(THEME_NAMES).map(
+  ([choice, name]) => `<button value="${choice}">${name}</button>`,
+);
+const THEME_MENU = `<details class="theme-menu"><summary aria-label="Theme" title="Theme"></summary>\
+<div tabindex="-1">${THEME_BUTTONS.join('')}</div></details>`;
 const ICON = '../icon.svg';
 // A file, because the site's Content-Security-Policy forbids inline scripts.
 const REDIRECT = '<script defer src="redirect.js"></script>';
@@ -87,6 +93,7 @@ export function document(page: PageData, head: string, body: string, extraLink =
 <meta name="color-scheme" content="light dark">
 <title>${escaped(title)} · Dynamo Playground</title>
 <link rel="icon" href="${ICON}">
+<script src="theme.js"></script>
 <link rel="stylesheet" href="manual.css">
 ${head}
 </head>
@@ -95,7 +102,7 @@ ${head}
 <a class="home" href="../"><img src="${ICON}" alt="" width="24" height="24">Dynamo Playground</a>
 <nav aria-label="Site">${link(ARTICLE, 'Dynamo in 15 minutes', page)}
 ${link('index.html', 'Manual', page)} ${link('glossary.html', 'Glossary', page)} ${extraLink}</nav>
-${page.permalink === SEARCH ? '' : SEARCH_FORM}</header>
+${page.permalink === SEARCH ? '' : SEARCH_FORM}${THEME_MENU}</header>
 ${body}
 </body>
 </html>

@@ -30,10 +30,10 @@ import {
 } from './sources.ts';
 
 const STYLES = {
-  'manual.css': ['www/site/manual.css'],
+  'manual.css': ['www/site/manual.css', 'www/src/ui/theme-menu.css'],
   'article.css': ['www/src/ui/tints.css', 'www/site/article.css'],
 };
-const SCRIPTS = ['article', 'redirect', 'search'];
+const SCRIPTS = ['article', 'redirect', 'search', 'theme'];
 /** The users' pages. The index and the changelog only repeat their topics. */
 const SEARCHED = /^(README|docs\/(getting-started|guides|reference|design)\/.+)\.md$/;
 const EXAMPLES = 'www/content/scenarios';

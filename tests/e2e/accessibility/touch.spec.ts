@@ -31,7 +31,10 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await ring.node('C').click();
   await expect(page.getByRole('heading', { name: 'Node C' })).toBeVisible();
   expect(await smallerThan(page, least), 'with a node').toEqual([]);
-  await ring.button('Keyboard shortcuts').click();
+  await page.getByTitle('Theme').click();
+  expect(await smallerThan(page, least), 'with the themes').toEqual([]);
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
   expect(await smallerThan(page, least), 'with the keys').toEqual([]);
   await page.keyboard.press('Escape');
   const tab = (name: string) => page.getByRole('tab', { name, exact: true });
@@ -77,8 +80,6 @@ test.describe('on a phone', () => {
     const ring = await Playground.openRunning(page);
     await page.getByRole('tab', { name: 'Guide' }).tap();
     await expect(ring.button(/^Settings: N 3 R 2 W 2/)).toBeVisible();
-    await page.getByRole('combobox', { name: 'theme' }).selectOption('light');
-    await expect(page.locator('dynamo-playground')).toHaveAttribute('data-theme', 'light');
     await speedSlider(page);
     await ring.button('round').tap();
     await expect(ring.button('round')).toHaveAttribute('aria-pressed', 'true');

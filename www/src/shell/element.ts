@@ -1,5 +1,6 @@
 /** `<dynamo-playground>` with its attributes, for any page. */
 
+import { themeInAddress } from '../ui/theme-setting';
 import { type Params, paramsIn } from './navigation/parameters';
 import { DynamoPlayground as Page } from './playground';
 import type { DynamoPlaygroundElement, Theme } from './public';
@@ -28,8 +29,9 @@ export class DynamoPlayground extends Page implements DynamoPlaygroundElement {
 
   /** Where it is the whole page, its address may also set the theme: `?theme=light`. */
   override connectedCallback(): void {
-    const theme = this.isWhole && new URLSearchParams(location.search).get('theme');
+    const theme = this.isWhole && themeInAddress();
     if (theme) this.setAttribute('theme', theme);
+    if (this.theme && !this.hasUpdated) this.setTheme(this.theme);
     super.connectedCallback();
   }
 

@@ -18,7 +18,7 @@ export function learnHeader(parts: Parts): TemplateResult {
   const middle = html`<p><span>How Amazon’s Dynamo, a key-value store, keeps accepting writes while
       machines fail</span> ${hasManual(app.ui) ? reading : nothing}</p>
     ${hostsClasses(app) && !app.guide.isLesson ? join : nothing}`;
-  return header({ middle, links: links(parts), toggleKeys });
+  return header({ host: parts.host, middle, links: links(parts), toggleKeys });
 }
 
 export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResult {
@@ -33,7 +33,7 @@ export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResul
     ${app.ui.isPhone ? nothing : settingsButton(parts)}
     <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
     ${canLearn(app) && offersLearn ? learn : nothing} ${app.ui.isPhone ? nothing : classButton(parts)}</div>`;
-  return header({ middle, links: links(parts), toggleKeys, look: 'top' });
+  return header({ host: parts.host, middle, links: links(parts), toggleKeys, look: 'top' });
 }
 
 /** A lesson has this button in its own panel. */
@@ -44,10 +44,10 @@ function classButton({ app: { run, ui, guide } }: Parts): TemplateResult | typeo
 }
 
 export const pageHeader = (parts: Parts): TemplateResult =>
-  header({ middle: nothing, links: places(parts), toggleKeys: parts.toggleKeys });
+  header({ host: parts.host, middle: nothing, links: places(parts), toggleKeys: parts.toggleKeys });
 
 export const plainHeader = (parts: Parts): TemplateResult =>
-  header({ middle: nothing, links: links(parts), toggleKeys: parts.toggleKeys });
+  header({ host: parts.host, middle: nothing, links: links(parts), toggleKeys: parts.toggleKeys });
 
 /** A participant follows the class, and a presenter must stay in the simulator. */
 function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {

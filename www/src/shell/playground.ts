@@ -20,7 +20,8 @@ import { type Excerpt, type GuideExit, UiState } from '../state/ui-state';
 import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
 import { followTextScale } from '../ui/text-scale';
-import { THEMES } from '../ui/theme';
+import { themeSettings } from '../ui/theme-menu';
+import { applyToDocument, ThemeSetting } from '../ui/theme-setting';
 import { announce } from './announce';
 import { Announcer } from './announcer';
 import { openExcerpt } from './excerpt';
@@ -36,7 +37,7 @@ import type { Params } from './navigation/parameters';
 import { applyProperties } from './navigation/properties';
 import { Parts } from './parts';
 import { printInLight } from './print';
-import type { Playground, Theme } from './public';
+import type { Playground } from './public';
 import { followVisit } from './ring-visit';
 import styles from './styles.css?inline';
 import { TranslationGuard } from './translation';
@@ -72,7 +73,14 @@ export class DynamoPlayground extends LitElement {
   #stopFollowing: (() => void) | null = null;
   #parts!: Parts;
   #layout = new Layout(() => this.requestUpdate());
-  #theme: Theme = 'dark';
+  readonly #theme = new ThemeSetting(
+    () => this.isWhole && parent === window,
+    (theme) => {
+      this.dataset.theme = theme;
+      if (this.isWhole) applyToDocument(theme);
+      this.#restyled();
+    },
+  );
   #letters = true;
   readonly #announcer = new Announcer(this);
   #translation?: TranslationGuard;
@@ -111,6 +119,8 @@ export class DynamoPlayground extends LitElement {
     super.connectedCallback();
     this.#connection = new AbortController();
     const { signal } = this.#connection;
+    themeSettings.set(this, this.#theme);
+    this.#theme.follow(signal);
     followTextScale(this.renderRoot as ShadowRoot, this.#restyled, signal);
     guardComposition(this, { signal });
     this.#sized.observe(this);
@@ -302,7 +312,6 @@ export class DynamoPlayground extends LitElement {
     return page.template({
       theme: this.#theme,
       letters: this.#letters,
-      setTheme: this.setTheme,
       setLetters: (on) => {
         this.#letters = on;
         this.requestUpdate();
@@ -310,11 +319,9 @@ export class DynamoPlayground extends LitElement {
     });
   }
 
-  protected setTheme = (theme: Theme): void => {
-    this.#theme = THEMES.includes(theme) ? theme : 'dark';
-    this.dataset.theme = this.#theme;
-    this.#restyled();
-  };
+  protected setTheme(name: string): void {
+    this.#theme.setOverride(name);
+  }
 
   #keys = (event: KeyboardEvent): void => {
     const press = pressOf(event);

@@ -2,8 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { handOver } from '../state/tab-memory';
+import { themeMenu, themeSettings } from './theme-menu';
 
 export interface Header {
+  host: HTMLElement;
   title?: string;
   /** What stands between the title and the links. */
   middle: unknown;
@@ -14,11 +16,18 @@ export interface Header {
   look?: string;
 }
 
-export function header({ title, middle, links, toggleKeys, look = '' }: Header): TemplateResult {
+export function header({
+  host,
+  title,
+  middle,
+  links,
+  toggleKeys,
+  look = '',
+}: Header): TemplateResult {
   return html`<header class="masthead ${look}"><h1>${title ?? 'Dynamo Playground'}</h1>
     ${middle}
-    <nav class="links" aria-label="Places">${links}
-      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts and theme"
+    <nav class="links" aria-label="Places">${links} ${themeMenu(host)}
+      <button class="icon" aria-label="Keyboard shortcuts" title="Keyboard shortcuts"
         @click=${toggleKeys}>?</button></nav></header>`;
 }
 
@@ -32,11 +41,15 @@ export const placeLink = (
   html`<a class=${look} href=${placeAddress(query, host)}
     @click=${() => handOver(placeAddress(query, host))}>${name}</a>`;
 
-/** Returns the address with this query, in the theme that the element has now. */
+/** Returns the address with this query. It names a theme that the next page would not find itself. */
 export function placeAddress(query: string, host: HTMLElement): string {
-  const { theme = 'dark' } = host.dataset;
-  return `?${query}${theme === 'dark' ? '' : `&theme=${theme}`}`;
+  const theme = themeSettings.get(host)?.override;
+  return `?${query}${theme ? `&theme=${theme}` : ''}`;
 }
+
+/** As `placeAddress`, for a new window. That is in no frame, so it must be told a frame's theme. */
+export const windowAddress = (query: string, host: HTMLElement): string =>
+  parent === window ? placeAddress(query, host) : `?${query}&theme=${host.dataset.theme}`;
 
 export const current = (isCurrent: boolean): 'page' | typeof nothing =>
   isCurrent ? 'page' : nothing;

@@ -1,7 +1,7 @@
 /** Which key does what, and the page's few settings. */
 
 import { html, type TemplateResult } from 'lit';
-import { THEMES, type Theme } from './theme';
+import { THEME_NAMES, type ThemeChoice, type ThemeSetting } from './theme-setting';
 
 export type KeyRow = readonly [keys: string, action: string];
 
@@ -21,9 +21,8 @@ const KEYS: readonly KeyRow[] = [
 ];
 
 export interface Settings {
-  theme: Theme;
+  theme: ThemeSetting;
   letters: boolean;
-  setTheme(theme: Theme): void;
   setLetters(on: boolean): void;
 }
 
@@ -31,18 +30,22 @@ export const keyRows = (rows = KEYS): TemplateResult => html`<div class="keyhelp
   ${rows.map(([key, what]) => html`<div><kbd>${key}</kbd><span>${what}</span></div>`)}
 </div>`;
 
-export function settingsRows(settings: Settings): TemplateResult {
+/** A presentation has no header, and so needs this way to the themes. */
+function themeRow(setting: ThemeSetting): TemplateResult {
   const choose = (event: Event) =>
-    settings.setTheme((event.target as HTMLSelectElement).value as Theme);
+    setting.choose((event.target as HTMLSelectElement).value as ThemeChoice);
+  const option = (choice: ThemeChoice) =>
+    html`<option value=${choice} .selected=${choice === setting.choice}>${THEME_NAMES[choice]}</option>`;
+  return html`<label class="pick"><span>theme</span><select @change=${choose}
+    >${setting.choices.map(option)}</select></label>`;
+}
+
+export function settingsRows(settings: Settings, more?: TemplateResult): TemplateResult {
   const toggle = (event: Event) => settings.setLetters((event.target as HTMLInputElement).checked);
   return html`<div class="settings">
     <label class="check"><input type="checkbox" .checked=${settings.letters} @change=${toggle} />
       enable single-key shortcuts</label>
-    <label class="pick"><span>theme</span><select @change=${choose}>
-      ${THEMES.map(
-        (theme) =>
-          html`<option value=${theme} .selected=${theme === settings.theme}>${theme}</option>`,
-      )}</select></label>
+    ${more}
   </div>`;
 }
 
@@ -54,6 +57,6 @@ export const keyPanel = (
     class="allkeys" role="dialog" aria-labelledby="keys-title" tabindex="-1">
   <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(rows)}
   <p class="note">Letter shortcuts work while the ring has focus.</p>
-  ${settingsRows(settings)}
+  ${settingsRows(settings, themeRow(settings.theme))}
   <div class="acts2"><button class="btn" @click=${close}>Close</button></div>
 </section>`;

@@ -1,7 +1,7 @@
 /** Opens a data centre's window: small, and beside the page, because a hidden page pauses its shoppers. */
 
 import type { UiState } from '../../state/ui-state';
-import { placeAddress } from '../../ui/header';
+import { windowAddress } from '../../ui/header';
 import type { Desktop } from './power-cuts';
 
 const [WIDTH, HEIGHT] = [340, 400];
@@ -20,7 +20,7 @@ export function desktopOf(host: HTMLElement, ui: UiState): Desktop {
   const touch = matchMedia('(pointer: coarse)');
   return {
     hasWindows: () => !ui.isPhone && !touch.matches,
-    addressOf: (query) => placeAddress(query, host),
+    addressOf: (query) => windowAddress(query, host),
     open: (address) => window.open(address, '_blank', placement()),
   };
 }

@@ -34,13 +34,13 @@ export class LiveHeader {
       <span class="quiet" aria-current="page">Live ring</span>`;
     if (ring.room) {
       const middle = html`<p><span>${this.#note('cart')}</span></p>`;
-      return header({ title: ring.room.title, middle, links: nothing, toggleKeys });
+      return header({ host, title: ring.room.title, middle, links: nothing, toggleKeys });
     }
-    if (screen === 'story') return header({ middle: nothing, links: places, toggleKeys });
+    if (screen === 'story') return header({ host, middle: nothing, links: places, toggleKeys });
     const middle = html`<div class="bar">${this.#menu(screen)}
       <span class="ring-note">${this.#note(screen)}</span>
       ${screen === 'shop' && !ring.ui.isPhone ? this.settings() : nothing}</div>`;
-    return header({ middle, links: places, toggleKeys, look: 'top' });
+    return header({ host, middle, links: places, toggleKeys, look: 'top' });
   }
 
   /** Other settings need a new ring, which the page can start only in place of its own. */
