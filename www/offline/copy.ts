@@ -7,6 +7,8 @@ declare const self: ServiceWorkerGlobalScope;
 const PREFIX = `dynamo-playground ${self.registration.scope} `;
 /** The page stores the engine here, because it has downloaded it already. */
 const HANDOVER = 'dynamo-playground.handover';
+/** Begins the name of a cache that collects a release's files until all have arrived. */
+const PARTIAL = `${PREFIX}partial `;
 /** In a superseded cache: the ids of the tabs that were open when it was superseded. */
 const TABS = '.tabs';
 
@@ -21,10 +23,12 @@ async function digestOf(response: Response): Promise<string> {
 
 export class OfflineCopy {
   readonly #name: string;
+  readonly #partialName: string;
   readonly paths: string[];
 
   constructor(private readonly release: Release) {
     this.#name = PREFIX + release.name;
+    this.#partialName = PARTIAL + release.name;
     this.paths = Object.keys({ ...release.files, ...release.pages });
   }
 
@@ -46,12 +50,13 @@ export class OfflineCopy {
     return assets.every((asset) => html.includes(asset));
   }
 
-  /** Completes the copy. If the host lacks one of the missing files, it rejects and stores none. */
+  /** Completes the copy. If the host lacks one of the missing files, it rejects and adds none. */
   async fill(): Promise<void> {
     const present = await Promise.all(this.paths.map((path) => stored(path, this.#name)));
     if (!present.every(Boolean)) {
+      const partial = await this.#openPartial();
       const files = await Promise.all(
-        this.paths.map(async (path) => [path, await this.#obtain(path)] as const),
+        this.paths.map(async (path) => [path, await this.#obtain(path, partial)] as const),
       );
       // WebKit can ignore writes to the entries that a cache has lost, so this starts a new cache.
       await caches.delete(this.#name);
@@ -61,16 +66,31 @@ export class OfflineCopy {
     // After a rollback, a superseded cache is current again.
     await (await caches.open(this.#name)).delete(TABS);
     await caches.delete(HANDOVER);
+    await caches.delete(this.#partialName);
   }
 
-  async #obtain(path: string): Promise<Response> {
-    // Only a digest proves that another cache has the same content.
-    const local = await stored(path, path in this.release.files ? undefined : this.#name);
-    if (local && (await this.owns(path, local))) return local;
+  /** Also deletes the unfinished downloads of other releases. */
+  async #openPartial(): Promise<Cache> {
+    for (const name of await caches.keys()) {
+      if (name.startsWith(PARTIAL) && name !== this.#partialName) await caches.delete(name);
+    }
+    return caches.open(this.#partialName);
+  }
+
+  async #obtain(path: string, partial: Cache): Promise<Response> {
+    // Only a digest proves that another release's cache has the same content.
+    for (const name of [this.#partialName, path in this.release.files ? undefined : this.#name]) {
+      const local = await stored(path, name);
+      if (local && (await this.owns(path, local))) return local;
+    }
     // Whatever the open page requests meanwhile is more urgent.
     const response = await fetch(path, { cache: 'no-cache', priority: 'low' });
-    if (await this.owns(path, response)) return response;
-    throw new Error(`The host lacks this release’s ${path}. The next visit tries again.`);
+    if (!(await this.owns(path, response))) {
+      throw new Error(`The host lacks this release’s ${path}. The next visit tries again.`);
+    }
+    // Firefox ends a service worker after a minute, so a slow link may need several visits.
+    await partial.put(path, response.clone());
+    return response;
   }
 
   /** Deletes the releases that no open tab can be running, except the one just superseded. */
