@@ -44,7 +44,7 @@ export async function* readRecords(
       const json = line.trim() ? JSON.parse(line) : undefined;
       if (json?.format === HEADER.format) {
         if (isOpen) break;
-        if (json.version !== HEADER.version) throw new Error('this export needs a newer release');
+        if (json.version !== HEADER.version) throw versionError(json.version);
         [keys, isOpen] = [0, true];
       } else if (json?.end === true) {
         if (json.keys !== keys) throw countError(json.keys, keys);
@@ -64,6 +64,14 @@ export async function* readRecords(
   }
   if (isEmpty) throw new BadFlag(`${name} is empty`);
   if (isOpen) throw new BadFlag(`${name} is an incomplete export: its last line is missing`);
+}
+
+function versionError(version: unknown): Error {
+  if (Number.isInteger(version) && Number(version) > HEADER.version) {
+    return new Error('this export needs a newer release');
+  }
+  const found = JSON.stringify(version)?.slice(0, 40) ?? 'missing';
+  return new Error(`the header's "version" must be the number ${HEADER.version}, but is ${found}`);
 }
 
 function countError(expected: unknown, found: number): Error {
