@@ -43,11 +43,21 @@ const unindented: Plugin = {
   },
 };
 
+/** The oldest supported browsers. Lightning CSS expects the major version in the third byte. */
+const OLDEST = { chrome: 117 << 16, firefox: 126 << 16, safari: 17 << 16 };
+
+/** A build rewrites newer CSS, such as `light-dark()`, while it minifies. `npm start` needs this. */
+const loweredCss: Plugin = {
+  name: 'lowered-css',
+  apply: 'serve',
+  config: () => ({ css: { transformer: 'lightningcss', lightningcss: { targets: OLDEST } } }),
+};
+
 export default defineConfig({
   root: here('.'),
   // Relative addresses, so that the built page works under any sub-path of any static host.
   base: './',
-  plugins: [unindented, ...elsewhere, ...site],
+  plugins: [unindented, loweredCss, ...elsewhere, ...site],
   cacheDir: here('../node_modules/.vite'),
   build: {
     outDir: here('../dist'),
