@@ -106,7 +106,7 @@ test('a new seed keeps the run before', async ({ page }) => {
   const ring = await Playground.open(page);
   await ring.put('milk', 'A');
   await newSeed(page);
-  const back = page.getByRole('button', { name: 'A cart in six places, mallard-42' });
+  const back = page.getByRole('button', { name: 'A cart in six places', exact: true });
   await back.click();
   await ring.accepted(/p1/);
   expect(await face(page, (face) => face.scenario())).toContain('mallard-42');

@@ -151,7 +151,7 @@ test('the same fault is replayed under another setting', async ({ page }) => {
   await ring.advance(end - (await now(page)));
   await expect(page.getByRole('region', { name: 'Health' })).toContainText(/no hints.*E is down/s);
   await ring.button('Timeline').click();
-  await ring.button('A busy shop, eider-7').click();
+  await ring.button('A busy shop').click();
   await expect(shownText(page, /^\d+ hints waiting/)).toBeVisible();
 });
 

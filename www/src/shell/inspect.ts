@@ -30,7 +30,7 @@ function screen(app: App, widgets: Widgets): Screen {
   // A lesson asks what will happen, so the panel must not tell.
   const health = () => (isLesson ? nothing : widgets.health({ isCompact: true }));
   const common: Screen = {
-    look: '',
+    look: 'inspecting',
     header: () => widgets.header({ offersLearn: true }),
     caption: widgets.sentence,
     details: () => detailsColumn(health(), widgets.viewDetails(), widgets.inspector()),

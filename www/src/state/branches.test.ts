@@ -7,7 +7,7 @@ const crash = (at_ms: number, node: string) => ({ at_ms, crash: { node } });
 const scenario = (script: object[], seed = 'heron-7'): string =>
   JSON.stringify({ version: 1, seed, script });
 const run = (text: string, end_ms = 12_000): KeptRun => ({
-  name: 'Carts, heron-7',
+  name: 'Carts',
   scenario: text,
   given: 1,
   at_ms: end_ms,
@@ -41,7 +41,7 @@ test('a run of another ring is no future of this one', () => {
   const elsewhere = run(scenario([OWN], 'teal-3'));
   const { futures, others } = branchesOf([elsewhere], scenario([OWN]), acts);
   expect(futures).toEqual([]);
-  expect(others).toEqual([{ run: elsewhere, name: 'Carts, heron-7' }]);
+  expect(others).toEqual([{ run: elsewhere, name: 'Carts' }]);
 });
 
 test('the same run is offered once, and futures of another ring are told apart', () => {
@@ -49,13 +49,16 @@ test('the same run is offered once, and futures of another ring are told apart',
   expect(branchesOf([run(plain)], plain, acts)).toEqual({ futures: [], others: [] });
   const killed = scenario([OWN, crash(1500, 'D')]);
   const { others } = branchesOf([run(plain), run(killed), run(plain)], scenario([], 'x'), acts);
-  expect(others.map(({ name }) => name)).toEqual([
-    'Carts, heron-7',
-    'Carts, heron-7, with “D crashed”',
-  ]);
+  expect(others.map(({ name }) => name)).toEqual(['Carts', 'Carts, with “D crashed”']);
 });
 
 test('an act whose words are not known leaves the run its own name', () => {
   const unknown = run(scenario([OWN, crash(2000, 'A')]));
-  expect(branchesOf([unknown], scenario([OWN]), acts).futures[0]?.name).toBe('Carts, heron-7');
+  expect(branchesOf([unknown], scenario([OWN]), acts).futures[0]?.name).toBe('Carts');
+});
+
+test('runs that differ only in their seeds are numbered, also if a stored name has the seed', () => {
+  const stored = { ...run(scenario([OWN], 'eider-7')), name: 'Carts, eider-7' };
+  const { others } = branchesOf([run(scenario([OWN], 'teal-3')), stored], scenario([OWN]), acts);
+  expect(others.map(({ name }) => name)).toEqual(['Carts, run 2', 'Carts, run 1']);
 });

@@ -32,13 +32,14 @@ export const lineName = (line: Line): string => JSON.stringify(line);
 interface Parsed {
   /** All but what is done to it. */
   ring: string;
+  seed: ScenarioJson['seed'];
   script: readonly Line[];
 }
 
 function parsed(scenario: string): Parsed {
   const { script = [], ...ring } = JSON.parse(scenario) as ScenarioJson;
   const inTime = [...script].sort((one, other) => one.at_ms - other.at_ms);
-  return { ring: JSON.stringify(ring), script: inTime };
+  return { ring: JSON.stringify(ring), seed: ring.seed, script: inTime };
 }
 
 export function branchesOf(left: readonly KeptRun[], shown: string, acts: Acts): Branches {
@@ -49,15 +50,14 @@ export function branchesOf(left: readonly KeptRun[], shown: string, acts: Acts):
   const elsewhere: Parsed[] = [];
   for (const run of left) {
     const there = parsed(run.scenario);
+    const title = titleOf(run, there);
     if (there.ring !== here.ring) {
       // Of several futures of another ring the newest has its name, and the others what differs.
       const newest = elsewhere.find(({ ring }) => ring === there.ring);
       const part = newest && partOf(there.script, newest.script, acts);
       if (newest && !part) continue;
       elsewhere.push(there);
-      others.push(
-        part?.name ? { run, name: `${run.name}, ${part.name}` } : { run, name: run.name },
-      );
+      others.push({ run, name: part?.name ? `${title}, ${part.name}` : title });
       continue;
     }
     const part = partOf(there.script, here.script, acts);
@@ -65,9 +65,24 @@ export function branchesOf(left: readonly KeptRun[], shown: string, acts: Acts):
     if (!part) continue;
     const to_ms = Math.max(run.end_ms ?? 0, run.at_ms);
     const { from_ms, name } = part;
-    futures.push({ run, from_ms: Math.min(from_ms, to_ms), to_ms, name: name || run.name });
+    futures.push({ run, from_ms: Math.min(from_ms, to_ms), to_ms, name: name || title });
   }
-  return { futures, others };
+  return { futures, others: numbered(others) };
+}
+
+/** Releases up to 0.9.0 stored names that end in the run's seed. */
+function titleOf({ name }: KeptRun, { seed }: Parsed): string {
+  const suffix = `, ${seed}`;
+  return name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
+}
+
+/** Numbers runs of the same name, from the oldest, which is the last. */
+function numbered(runs: Branches['others']): Branches['others'] {
+  return runs.map((one) => {
+    const same = runs.filter(({ name }) => name === one.name);
+    const name = `${one.name}, run ${same.length - same.indexOf(one)}`;
+    return same.length > 1 ? { ...one, name } : one;
+  });
 }
 
 /**

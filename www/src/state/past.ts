@@ -163,7 +163,6 @@ export class Past {
   #title(): string {
     const { ring } = this.#app.run.snap ?? {};
     const settings = isShop(this.#app.run) ? changedSettings(this.#app.run.source) : [];
-    const details = settings.length > 0 ? settings : [ring?.seed];
-    return [ring?.title || 'A ring', ...details].filter(Boolean).join(', ');
+    return [ring?.title || 'A ring', ...settings].filter(Boolean).join(', ');
   }
 }

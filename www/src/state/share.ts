@@ -247,7 +247,7 @@ function runAt(
   scenario: ScenarioJson,
   { given = scenario.script?.length ?? 0, ...moment }: Partial<KeptRun> & { at_ms: number },
 ): KeptRun {
-  const name = [scenario.title || 'A ring', scenario.seed].filter(Boolean).join(', ');
+  const name = scenario.title || 'A ring';
   return { name, scenario: JSON.stringify(scenario), given, ...moment };
 }
 

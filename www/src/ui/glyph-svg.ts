@@ -32,6 +32,3 @@ export function inlineGlyph(glyph: Glyph, o: GlyphOptions = {}): TemplateResult 
 
 export const diamond = (scale = 1): SVGTemplateResult =>
   svg`<path class="dia" d="M0 ${-13 * scale}L${10 * scale} 0L0 ${13 * scale}L${-10 * scale} 0Z" />`;
-
-export const inlineDiamond = (): TemplateResult =>
-  html`<svg class="gl" viewBox="-14 -14 28 28" aria-hidden="true">${diamond(0.92)}</svg>`;

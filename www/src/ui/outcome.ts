@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { OpView } from '../engine/types';
 import { count, duration } from '../state/text';
-import { sign } from './sign';
+import { markIcon } from './marks';
 
 export function outcome(op: OpView): TemplateResult {
   const living = op.versions.filter((version) => !version.deleted).length;
@@ -12,13 +12,14 @@ export function outcome(op: OpView): TemplateResult {
     case 'pending':
       return html`${tallyWords(op)}`;
     case 'ok':
-      if (op.kind !== 'get') return html`${sign('ok')}accepted${time}`;
-      if (op.stale) return html`${sign('old')}${living ? 'stale' : 'stale, not found'}${time}`;
-      return html`${sign('ok')}${count(living, 'version')}${living > 1 ? '' : time}`;
+      if (op.kind !== 'get') return html`${markIcon('succeeded')}accepted${time}`;
+      if (op.stale)
+        return html`${markIcon('stale')}${living ? 'stale' : 'stale, not found'}${time}`;
+      return html`${markIcon(living > 1 ? 'siblings' : 'succeeded')}${count(living, 'version')}${living > 1 ? '' : time}`;
     case 'refused':
-      return html`${sign('bad')}refused${time}`;
+      return html`${markIcon('failed')}refused${time}`;
     case 'timeout':
-      return html`${sign('bad')}timed out${time}`;
+      return html`${markIcon('failed')}timed out${time}`;
   }
 }
 

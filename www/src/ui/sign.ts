@@ -2,13 +2,12 @@
 
 import { html, svg, type TemplateResult } from 'lit';
 
-export type SignKind = 'ok' | 'bad' | 'wait' | 'count' | 'off' | 'tomb' | 'old';
+export type SignKind = 'ok' | 'bad' | 'wait' | 'off' | 'tomb' | 'old';
 
 const PATHS: Record<SignKind, string> = {
   ok: 'M2 6.5L5 9.3L10 3',
   bad: 'M2.5 2.5L9.5 9.5M2.5 9.5L9.5 2.5',
   wait: 'M10.4 6A4.4 4.4 0 1 1 1.6 6A4.4 4.4 0 1 1 10.4 6M6 3.4V6L8 7.2',
-  count: 'M2 4H10M2 8H10M4.6 2L3.8 10M8.2 2L7.4 10',
   off: 'M2.5 6H9.5',
   old: 'M6 1.8V7M6 9.6V10',
   tomb: 'M2.3 11V5A3.7 3.7 0 0 1 9.7 5V11ZM6 3.6V8.4M4.3 5.2H7.7',

@@ -10,6 +10,7 @@ import { hasWorkload } from '../../state/shop/traffic';
 import type { ExampleKind } from '../../state/stories';
 import { foremost } from '../../state/telling';
 import { valueText } from '../../state/text';
+import { type Mark, markIcon } from '../../ui/marks';
 import { reveal } from '../../ui/reveal';
 import { type SignKind, sign } from '../../ui/sign';
 
@@ -17,6 +18,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
 
 interface Row {
   sign: SignKind;
+  /** Takes the place of the sign, for something that has been counted. */
+  mark?: Mark;
   name: string;
   detail: string;
   /** Leads to where it happened. */
@@ -43,12 +46,12 @@ const words = (name: string): string => {
   return text.charAt(0).toUpperCase() + text.slice(1);
 };
 
-const COUNTED: readonly [string, string][] = [
-  ['siblings_seen', 'Siblings seen'],
-  ['stale_reads', 'Stale reads'],
-  ['false_suspicions', 'False suspicions'],
-  ['false_dominance', 'Overwritten unread'],
-  ['false_siblings', 'False siblings'],
+const COUNTED: readonly [string, string, Mark][] = [
+  ['siblings_seen', 'Siblings seen', 'siblings'],
+  ['stale_reads', 'Stale reads', 'stale'],
+  ['false_suspicions', 'False suspicions', 'suspected'],
+  ['false_dominance', 'Overwritten unread', 'lost'],
+  ['false_siblings', 'False siblings', 'siblings'],
 ];
 
 const EXAMPLES: Record<string, ExampleKind> = {
@@ -116,15 +119,12 @@ export interface CheckTally {
   bad: number;
   /** Checks that were violated in a way that the settings allow. */
   excused: number;
-  counted: number;
 }
 
 export function tallyOf(app: Deps): CheckTally {
   const all = rows(app);
   const of = (kind: SignKind) => all.filter((row) => row.sign === kind).length;
-  const counters = app.run.snap?.state.counters ?? {};
-  const counted = COUNTED.reduce((sum, [name]) => sum + (counters[name] ?? 0), 0);
-  return { ok: of('ok'), wait: of('wait'), bad: of('bad'), excused: of('old'), counted };
+  return { ok: of('ok'), wait: of('wait'), bad: of('bad'), excused: of('old') };
 }
 
 /** What the sign says, for whoever does not see it; a count and an unarmed check say it all. */
@@ -133,20 +133,16 @@ const HEARD: Partial<Record<SignKind, string>> = {
   wait: 'waiting, ',
 };
 
-/** A figure whose sign says what it counts; whoever does not see the sign hears the word. */
-const figure = (kind: 'ok' | 'wait' | 'count', n: number, word: string): TemplateResult =>
-  html`${sign(kind)}<span class="n">${n}<span class="unseen"> ${word}</span></span>`;
+function verdictOf({ bad, excused, ok, wait }: CheckTally): [SignKind, string] {
+  if (bad) return ['bad', `${bad} failed`];
+  if (excused) return ['old', `${excused} not met`];
+  if (wait) return ['wait', `${wait} waiting`];
+  return ok ? ['ok', `${ok} passing`] : ['off', 'none run yet'];
+}
 
 export function checksSummary(app: Deps): TemplateResult {
-  if (app.run.fatal) return html`Checks ${sign('bad')}<span class="n">stopped</span>`;
-  const tally = tallyOf(app);
-  if (tally.bad) return html`Checks ${sign('bad')}<span class="n">${tally.bad} failed</span>`;
-  if (tally.excused)
-    return html`Checks ${sign('old')}<span class="n">${tally.excused} not met</span>`;
-  if (!tally.ok && !tally.wait)
-    return html`Checks ${sign('off')}<span class="n">none run yet</span>`;
-  return html`Checks ${figure('ok', tally.ok, 'hold')} ${figure('wait', tally.wait, 'waiting')}
-    ${figure('count', tally.counted, 'counted')}`;
+  const [kind, text] = app.run.fatal ? (['bad', 'stopped'] as const) : verdictOf(tallyOf(app));
+  return html`Checks <span class="n">${sign(kind)} ${text}</span>`;
 }
 
 /** The list is folded unless `isOpen`; its heading has the tally. */
@@ -160,7 +156,7 @@ export function checksBox(app: Deps, isOpen = false): TemplateResult {
       ? html`<button class="link" title="Go to where it happened" @click=${() => go(show())}
           >${r.name}</button>`
       : html`<span>${r.name}</span>`;
-    return html`<div class="chk" role="listitem">${sign(r.sign)}${name}
+    return html`<div class="chk" role="listitem">${r.mark ? markIcon(r.mark) : sign(r.sign)}${name}
       <span class="d"><span class="unseen">${HEARD[r.sign] ?? ''}</span>${r.detail}</span></div>`;
   };
   const last = (name: string) => async () => {
@@ -177,9 +173,10 @@ export function checksBox(app: Deps, isOpen = false): TemplateResult {
     ><summary><h3>${checksSummary(app)}</h3></summary>
     <p class="since">checked since</p>
     <div role="list" aria-label="Checks">${rows(app).map(row)}
-    ${counted.map(([name, text]) =>
+    ${counted.map(([name, text, mark]) =>
       row({
-        sign: 'count',
+        sign: 'off',
+        mark: counters[name] ? mark : undefined,
         name: text,
         detail: String(counters[name]),
         ...(counters[name] ? { show: last(name) } : {}),

@@ -7,11 +7,9 @@ import { isShop } from '../../state/shop/scenario';
 import { clockText, count } from '../../state/text';
 import { history, type Versioning } from '../../state/versions';
 import { cards, covered, disagreement, marked } from '../../ui/cards';
-import { inlineDiamond, inlineGlyph } from '../../ui/glyph-svg';
-import { GLYPHS, HINT } from '../../ui/glyphs';
+import { markIcon } from '../../ui/marks';
 import { stateWord } from '../../ui/names';
 import { nodeTag } from '../../ui/node-tag';
-import { sign } from '../../ui/sign';
 import { hintWhy } from './node-tab';
 import { why } from './why';
 import { outside } from './whynot';
@@ -27,7 +25,6 @@ const distinct = (versions: readonly Version[]): Version[] =>
 
 /** One line for a node: its replica, its hints for others, and whether it is there to be asked. */
 function row(app: Deps, view: KeyView, node: number): TemplateResult {
-  const glyph = GLYPHS[HINT];
   const n = app.run.snap?.ring.n ?? 0;
   const place = view.walk.find((step) => step.node === node && step.place)?.place;
   const mine = view.holders.filter((holder) => holder.node === node);
@@ -41,14 +38,14 @@ function row(app: Deps, view: KeyView, node: number): TemplateResult {
   const onDisk = mine.length ? 'on disk,' : '';
   return html`<div class="rr">${number}<b>${nodeTag(app.run, node)}</b><span class="what">
     ${distinct(replica?.versions ?? []).map(marked)}
-    ${replica && replica.versions.length > 1 ? count(replica.versions.length, 'sibling') : nothing}
+    ${replica && replica.versions.length > 1 ? html`<span>${markIcon('siblings')} ${count(replica.versions.length, 'sibling')}</span>` : nothing}
     ${hints.map((hint) => {
       const owner = hint.hint_for === undefined ? '' : app.run.nodeName(hint.hint_for);
-      return html`${glyph ? inlineGlyph(glyph, { letter: owner }) : nothing}
-        ${hint.versions.map(marked)} for ${owner}, stored ${hintWhy(app, node, owner, view.key)}`;
+      return html`${markIcon('hint')}
+        ${hint.versions.map(marked)} hint for ${owner} ${hintWhy(app, node, owner, view.key)}`;
     })}
     ${mine.length ? nothing : 'nothing'}
-    ${state === 'up' ? nothing : html`${onDisk} ${sign('bad')} ${state}`}
+    ${state === 'up' ? nothing : html`${onDisk} ${state === 'crashed' ? markIcon('down') : nothing} ${state}`}
   </span></div>`;
 }
 
@@ -80,7 +77,7 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
   const ring = app.run.snap?.ring;
   if (!view || !ring)
     return html`<p class="note">Write a key, or click its diamond, to inspect it.</p>`;
-  return html`<div><div class="ih">${inlineDiamond()}
+  return html`<div><div class="ih">${markIcon('key')}
       <h2><code>${app.run.keyName(view.key)}</code></h2></div>
       <p class="isub">partition ${view.partition} of ${ring.partitions}, at
         <code>${view.position.slice(0, 8)}…</code></p></div>

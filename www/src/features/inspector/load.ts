@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Latencies, LoadView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { milliseconds, seconds } from '../../state/text';
-import { sign } from '../../ui/sign';
+import { markIcon } from '../../ui/marks';
 import { why } from './why';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
@@ -50,7 +50,7 @@ function failures(app: Deps): TemplateResult | typeof nothing {
   return html`<ul class="failed" aria-label="Failed requests">${failed.map(
     (op) => html`<li><time>${seconds(op.started_ms)}</time> <span><button class="link"
       @click=${() => app.ui.select({ tab: 'op', op: op.id })}>${op.id}</button> ${op.kind}
-      ${sign('bad')} ${op.definite ? 'refused' : 'timed out'}
+      ${markIcon('failed')} ${op.definite ? 'refused' : 'timed out'}
       ${why(app, { op: op.id }, `did ${op.id} fail`)}</span></li>`,
   )}</ul>`;
 }

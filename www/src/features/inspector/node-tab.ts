@@ -6,8 +6,7 @@ import type { Change, NodeView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { count, seconds, valueText } from '../../state/text';
 import { valued } from '../../ui/cards';
-import { inlineGlyph } from '../../ui/glyph-svg';
-import { GLYPHS, HINT } from '../../ui/glyphs';
+import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { sign } from '../../ui/sign';
 import type { Leaver } from './leave';
@@ -63,8 +62,11 @@ function stateWords(view: NodeView): unknown {
   const kept = view.state === 'crashed' ? ', disk kept' : '';
   const ill = view.disk && view.disk !== 'well' ? `, disk ${view.disk}` : kept;
   const disk = view.disk_lost ? ', disk lost' : ill;
-  const kind = view.state === 'up' ? 'ok' : view.state === 'crashed' ? 'bad' : 'off';
-  return html`${sign(kind)}${view.state}${disk}`;
+  const mark =
+    view.state === 'crashed'
+      ? markIcon(view.disk_lost ? 'diskLost' : 'down')
+      : sign(view.state === 'up' ? 'ok' : 'off');
+  return html`${mark}${view.state}${disk}`;
 }
 
 /** What a crash would take with it. */
@@ -88,7 +90,7 @@ export function storedRows(app: Deps, view: NodeView): TemplateResult {
         @click=${() => app.ui.select({ tab: 'key', key: valueText(entry.key) })}
         >${app.run.keyName(valueText(entry.key))}</button>
         <span class="what">${entry.versions.map(valued)}${
-          entry.versions.length > 1 ? 'siblings' : nothing
+          entry.versions.length > 1 ? html`<span>${markIcon('siblings')} siblings</span>` : nothing
         }</span></div>`,
     )}
     ${more > 0 ? html`<p class="note">and ${more} more</p>` : nothing}</section>`;
@@ -100,12 +102,11 @@ export function hintWhy(app: Deps, holder: number, target: string, key: string) 
 }
 
 export function hintRows(app: Deps, view: NodeView): TemplateResult | typeof nothing {
-  const glyph = GLYPHS[HINT];
-  if (!view.hints.length || !glyph) return nothing;
+  if (!view.hints.length) return nothing;
   return html`<section><h3>Holds ${count(view.hints.length, 'hint')}</h3>
     ${view.hints.map(
       (hint) => html`<div class="rr two"><span class="what"
-          >${inlineGlyph(glyph, { letter: hint.for })} for ${hint.for}</span>
+          >${markIcon('hint')} for ${hint.for}</span>
         <span class="what"><code>${app.run.keyName(valueText(hint.key))}</code
           >${hint.versions.map(valued)}
           ${hintWhy(app, view.index, hint.for, valueText(hint.key))}</span></div>`,

@@ -8,9 +8,9 @@ import { duration, seconds, valueText } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
+import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { outcome } from '../../ui/outcome';
-import { sign } from '../../ui/sign';
 import { why } from './why';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
@@ -54,7 +54,7 @@ export function opTab(app: Deps): TemplateResult {
       op.versions.length
         ? html`<section class=${op.stale ? 'stale' : ''}><h3>Result</h3>${
             op.stale
-              ? html`<p class="note">${sign('old')}Stale: this read missed an acknowledged
+              ? html`<p class="note">${markIcon('stale')} Stale: this read missed an acknowledged
                 write.</p>`
               : nothing
           }${cards(op.versions, ops, compares)}</section>`

@@ -52,7 +52,7 @@ export function verdict(nodes: readonly Named[]): string {
 
 const pip = (what: string): TemplateResult =>
   html`<svg viewBox="-8 -8 16 16" aria-hidden="true">${
-    what === 'unknown' ? svg`<text y="5">?</text>` : beliefSign(what)
+    what === 'unknown' ? svg`<text y="5">–</text>` : beliefSign(what)
   }</svg>`;
 
 class Membership implements View {

@@ -36,7 +36,7 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'past' | 'guide' |
 const KEY_STEP_MS = 1000;
 /** Before there is a lane to measure. */
 const LANE_PX = 900;
-const LETTER_PX = 7;
+const LETTER_PX = 8.5;
 /** Nobody reads thousandths that change faster, and each change is laid out and painted. */
 const CLOCK_MS = 100;
 /**
