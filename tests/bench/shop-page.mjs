@@ -10,7 +10,7 @@ export async function newPage(browser, options = {}) {
 
 /** Waits until all carts are stored, and the ring is healthy. */
 export async function healthy(page) {
-  await page.locator('.marks .replicated[data-count="120"]').waitFor();
+  await page.locator('.marks [data-mark="whole"][data-count="120"]').waitFor();
   await page
     .getByTestId('status')
     .getByText(/^(Healthy|Recovered)$/)

@@ -39,12 +39,10 @@ test('a partition leads to the table, to two rings, and back, without scrolling'
   page,
 }) => {
   const ring = await split(page);
-  await expect(page.locator('.sampled.notable').first()).toBeVisible();
-  await expect(page.locator('.series .saw-stale')).toHaveAttribute('d', /^M/);
-  const legend = page.locator('.states li', { hasText: 'with siblings' }).locator('b');
-  await expect(page.locator('.sibling-marks')).toHaveAttribute(
-    'data-count',
-    `${await legend.textContent()}`,
+  await expect(page.locator('.followed')).toBeVisible();
+  await expect(page.locator('.series .means-inconsistent').nth(1)).toHaveAttribute('d', /^M/);
+  await expect(page.locator('.ring .centre')).toHaveAccessibleName(
+    /^0 of \d+ cart changes failed, \d+ stale reads$/,
   );
   for (const name of ['Guide', 'Inspector']) {
     expect(await overflow(page.getByRole('complementary', { name }))).toBe(0);
@@ -197,5 +195,5 @@ test('after a lesson the shop has its own speed, and so shows requests', async (
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Reader.open(page, lessonNumber(2).title);
   await new Playground(page).button('Explore').click();
-  await expect(page.locator('.sampled .leg').first()).toBeAttached();
+  await expect(page.locator('.request-outcome').first()).toBeAttached();
 });

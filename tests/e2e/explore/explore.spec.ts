@@ -22,12 +22,14 @@ for (const [width, height] of [
       const isBehindTab = address === SIX_NODES && width < 720;
       const ready = isBehindTab ? page.getByRole('form') : page.getByTestId('status');
       await expect(ready).toBeAttached();
-      // The rows of the legend are read as text.
-      const rows = await controlsIn(page, '.states').count();
+      // The entries of the key are read as text.
+      const rows = await controlsIn(page, '.mark-key').count();
       // A phone adds its tabs to the request form.
       const limit = isBehindTab ? 27 : 26;
       expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(limit);
-      await expect(controlsIn(page, '.view')).toHaveCount(0);
+      await expect(controlsIn(page, '.view')).toHaveCount(
+        await controlsIn(page, '.view > .mark-key').count(),
+      );
     }
   });
 }

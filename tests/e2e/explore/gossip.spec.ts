@@ -43,7 +43,7 @@ test('a worker that restarts greets the others, which is not called gossip', asy
   await gossip.press('Kill C');
   await gossip.says(/^C is down/);
   await gossip.press('Restart C');
-  await expect(page.locator('.spread-legend')).toContainText(/greeting.*not gossip/, {
+  await expect(page.locator('.mark-key')).toContainText(/greeting.*not gossip/, {
     timeout: 60_000,
   });
   await page.evaluate('history.back()');

@@ -106,8 +106,7 @@ test('a cart shows its history and its cause', async ({ page }) => {
   const ring = await pausedShop(page);
   await ring.act('E', 'Kill E');
   await ring.advance(12_000);
-  await ring.unfold('Details');
-  await page.getByRole('button', { name: /with a copy in a hint/ }).click();
+  await page.getByRole('button', { name: /with fewer$/ }).click();
   await expect(page.locator('.strips .strip-span-hint').first()).toBeInViewport();
   await page.getByRole('button', { name: 'Why? is a copy in a hint' }).click();
   await page.getByRole('button', { name: /The cause: you killed E/ }).click();

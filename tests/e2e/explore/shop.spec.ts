@@ -8,7 +8,7 @@ import { wordsOnScreen } from '../support/words';
 
 const status = (page: Page) => page.getByTestId('status');
 const now = (page: Page) => face(page, async (it) => (await it.state()).now_ms);
-const marks = (page: Page, state: string) => page.locator(`.marks .${state}`);
+const marks = (page: Page, mark: string) => page.locator(`.marks [data-mark="${mark}"]`);
 
 /** Opens the shop paused, with E down for some seconds. */
 async function degraded(page: Page): Promise<Playground> {
@@ -52,15 +52,15 @@ for (const [where, screen] of Object.entries(SCREENS)) {
       await ring.button('Explore').click();
       await expect(status(page)).toHaveText('Healthy');
       await expect(page).toHaveURL(/\?explore$/);
-      await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+      await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120');
       await ring.act('E', 'Kill E');
       await expect(status(page)).toHaveText('Degraded');
       await expect(status(page)).toBeInViewport();
       await expect(page.locator('.ring .hints').first()).toBeInViewport();
-      await expect(marks(page, 'hinted')).not.toHaveAttribute('data-count', '0');
+      await expect(marks(page, 'short')).not.toHaveAttribute('data-count', '0');
       await ring.act('E', 'Restart E');
       await expect(status(page)).toHaveText('Recovered');
-      await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+      await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120');
       await page.goBack();
       await expect(ring.button('Add milk')).toBeVisible();
     });
@@ -98,17 +98,18 @@ test('by keyboard, a screen reader hears each fault, its cost and the recovery',
 
 test('a key shows its replicas, by its mark or by its state', async ({ page }) => {
   const ring = await degraded(page);
-  await ring.unfold('Details');
-  await page.getByRole('button', { name: /with a copy in a hint$/ }).click();
+  await page.getByRole('button', { name: /with fewer$/ }).click();
   await expect(page.locator('.label.is-hint')).toContainText('hint for E');
   await expect(page.locator('.label[data-of="E"]')).toContainText('down');
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(page.locator('.label')).toHaveCount(0);
-  const spot = await marks(page, 'under_replicated').evaluate((path: SVGPathElement) => {
-    const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM() ?? undefined);
-    return { x, y: y + 4 };
-  });
+  const spot = await marks(page, 'whole')
+    .locator('path')
+    .evaluate((path: SVGPathElement) => {
+      const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM() ?? undefined);
+      return { x, y: y + 4 };
+    });
   await page.mouse.click(spot.x, spot.y);
   await expect(page.locator('.label.stored')).toHaveCount(3);
   await expect(ring.node('E')).toBeVisible();

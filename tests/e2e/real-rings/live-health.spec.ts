@@ -7,15 +7,15 @@ import { LiveShop } from '../support/live-shop';
 import { Machine } from '../support/nodes';
 
 const status = (page: Page) => page.getByTestId('status');
-const marks = (page: Page, state: string) => page.locator(`.marks .${state}`);
+const marks = (page: Page, mark: string) => page.locator(`.marks [data-mark="${mark}"]`);
 
 async function killUnderLoad({ page }: Live): Promise<void> {
   const live = new LiveShop(page);
   await page.getByRole('button', { name: 'Start the shoppers' }).click();
-  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
+  await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120', SLOW);
   await live.choose('C', 'Lose the disk');
   await expect(status(page)).toHaveText('Degraded');
-  await expect(marks(page, 'under_replicated')).not.toHaveAttribute('data-count', '0', SLOW);
+  await expect(marks(page, 'short')).not.toHaveAttribute('data-count', '0', SLOW);
   await expect(page.locator('.ring .hints').first()).toBeVisible(SLOW);
   const shoppers = page.getByRole('group', { name: 'What shoppers saw' });
   await expect(shoppers).toContainText(/[1-9]\d* reads answered since the disk loss/, SLOW);
@@ -24,7 +24,7 @@ async function killUnderLoad({ page }: Live): Promise<void> {
   await page.getByRole('button', { name: 'Stop the shoppers' }).click();
   await live.press('Restart C');
   await expect(status(page)).toHaveText('Recovered', SLOW);
-  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120');
+  await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120');
 }
 
 test('a worker is killed under load, and every key recovers', async ({ page }) => {
@@ -33,11 +33,10 @@ test('a worker is killed under load, and every key recovers', async ({ page }) =
   const { nodes } = await live.state();
   expect(Object.values(nodes).flatMap(({ keys }) => Object.keys(keys))).toHaveLength(3 * 120);
   expect(await violations(page)).toEqual([]);
-  await page.getByText('Details', { exact: true }).click();
-  await page.getByRole('button', { name: /on all 3 replicas$/ }).click();
+  await page.getByRole('button', { name: /with 3 replicas$/ }).click();
   await expect(page.locator('.label.stored')).toHaveCount(3, SLOW);
   await page.getByRole('button', { name: 'Show all carts' }).click();
-  await expect(marks(page, 'replicated')).toHaveAttribute('data-count', '120', SLOW);
+  await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120', SLOW);
 });
 
 test('the same works on Durable Objects that the page watches', async ({ page }) => {
@@ -58,7 +57,7 @@ test('the other nodes keep their colours when one is removed', async ({ page }) 
     const classes = await Promise.all(
       [...'BCDEF'].map((it) => live.node(it).getAttribute('class')),
     );
-    return classes.map((one) => /tint-\d+/.exec(one ?? '')?.[0]);
+    return classes.map((one) => /tint-\S+/.exec(one ?? '')?.[0]);
   };
   const before = await tints();
   await live.choose('A', 'Remove from the ring');

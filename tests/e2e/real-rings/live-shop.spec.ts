@@ -23,7 +23,7 @@ test('a data centre’s window closes, and the shop goes on', async ({ page, bro
   await window.close();
   await expect(shop.caption).toContainText('East’s window is closed.', SLOW);
   await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(15);
-  await expect(page.locator('.sampled .to-fallback').first()).toBeAttached(SLOW);
+  await expect(page.locator('.followed .arrow.hinted').first()).toBeAttached(SLOW);
   await expect(shop.rate('socket')).toHaveText('0');
   await shop.expectWords(120);
   const workers = page.workers().filter((worker) => !worker.url().includes('painter'));

@@ -193,7 +193,7 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
   }
   await pair.resize(LAPTOP);
   await pair.click('Start the shoppers');
-  await pair.find('.sampled');
+  await pair.find('.request-outcome');
   await pair.click('More actions', 'summary');
   await pair.click('Stop the shoppers');
   for (const size of [PHONE, LAPTOP]) {

@@ -6,7 +6,7 @@ export function wordsOnScreen(app: Element): { count: number; small: string[] } 
   const texts = document.createTreeWalker(app, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const { parentElement: box, textContent } = texts.currentNode;
-    if (!box?.checkVisibility() || box.closest('.unseen')) continue;
+    if (!box?.checkVisibility() || box.closest('.unseen, .mark-key')) continue;
     const words = textContent?.match(/\S*[a-z]\S*/g) ?? [];
     found.count += words.length;
     if (Number.parseFloat(getComputedStyle(box).fontSize) < 16) found.small.push(...words);

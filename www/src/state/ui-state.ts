@@ -65,7 +65,7 @@ export interface Spotlight {
   quorum?: { title: string; need: number; nodes: number[] };
   /** The arrows of all steps. Cards keep clear of them, so that they need not move. */
   paths?: Spotlight['edges'];
-  /** The nodes that get a halo. */
+  /** The nodes that get an outline. */
   marked?: number[];
   /** The nodes that get a card even if they store nothing of the key. */
   asked?: number[];

@@ -1,13 +1,13 @@
 /** The panel that shows a ring's status, the progress of its recovery, and its losses. */
 
-import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { KeyMark, KeyState, LostWrite } from '../engine/types';
+import { html, nothing, type TemplateResult } from 'lit';
+import type { LostWrite } from '../engine/types';
 import type { Situation } from '../state/situation';
 import { count, figure, shortened, valueText } from '../state/text';
 import type { Progress } from './health-progress';
 import { headline, reason } from './health-words';
-import { KEY_STATES, shapeOf } from './key-states';
-import { drawOutcome } from './outcome-marks';
+import { stateEntries } from './key-states';
+import { markKey } from './mark-key';
 import { sign } from './sign';
 
 export interface Offer {
@@ -30,47 +30,12 @@ export interface PanelContent {
 
 const ADVICE = 'Dynamo does not replace a dead node by itself.';
 
-function stateWords(state: KeyState, n: number): string {
-  const words: Record<KeyState, string> = {
-    replicated: n === 1 ? 'on their replica' : `on all ${n} replicas`,
-    hinted: 'with a copy in a hint',
-    under_replicated: n === 1 ? 'not on their replica' : `with fewer than ${n} copies`,
-    offline: 'only on nodes that are down',
-    lost: 'lost',
-  };
-  return words[state];
-}
-
 const uncounted = (partitions: number): string =>
   `No replica of ${count(partitions, 'partition')} responds. Their keys may be missing here.`;
 
-function legend({ situation, selectedKey, showKey }: PanelContent): TemplateResult {
-  const { report, n, noun, live } = situation;
-  const { keys } = report.health;
-  const entry = (shape: unknown, total: number, text: string, marks: readonly KeyMark[]) => {
-    const next = marks[(marks.findIndex(({ key }) => key === selectedKey) + 1) % marks.length];
-    return html`<li><button aria-disabled=${!next} title=${next ? `Show such a ${noun}` : nothing}
-      @click=${() => next && showKey(next.key)}><svg viewBox="-8 -8 16 16" aria-hidden="true"
-      >${shape}</svg> <b>${figure(total)}</b> <span>${text}</span></button></li>`;
-  };
-  const row = (state: KeyState) => {
-    const shape = svg`<path class="state ${state}" d=${shapeOf(state, 0, 0, 6.5)} />`;
-    const marks = report.keys.filter((mark) => mark.state === state);
-    return entry(shape, keys[state], stateWords(state, n), marks);
-  };
-  const divergent = report.keys.filter(({ angle }) => report.siblings.includes(angle));
-  const siblings = report.siblings.length
-    ? entry(
-        drawOutcome('siblings'),
-        report.siblings.length,
-        'of the above with siblings',
-        divergent,
-      )
-    : nothing;
-  const shown = KEY_STATES.filter((state) => state !== 'offline' || keys.offline > 0);
+function caveats({ report, noun, live }: Situation): TemplateResult {
   const ranges = html`<p class="detail">Each mark shows the worst state in a range of ${noun}s.</p>`;
-  return html`<ul class="states" aria-label="The ${noun}s by state">${shown.map(row)}${siblings}</ul>
-    ${report.ranges.length ? ranges : nothing}
+  return html`${report.ranges.length ? ranges : nothing}
     ${live?.isEstimate ? html`<p class="detail">These counts are estimates.</p>` : nothing}
     ${live?.uncounted ? html`<p class="detail">${uncounted(live.uncounted)}</p>` : nothing}`;
 }
@@ -108,7 +73,7 @@ function keysAndLosses(content: PanelContent): TemplateResult {
   const { report, noun } = content.situation;
   const lost = Math.max(report.health.keys.lost, report.lost.length);
   const { discarded } = report.health;
-  return html`${legend(content)} ${content.outcomes}
+  return html`${caveats(content.situation)} ${content.outcomes}
     ${losses(`Lost writes of ${count(lost, noun)}`, report.lost, lost, content)}
     ${losses(`${count(discarded, 'write')} discarded by the versioning`, report.discarded, discarded, content)}`;
 }
@@ -135,7 +100,11 @@ export function statusCard(
 
 export function panel(content: PanelContent): TemplateResult {
   const { situation, isCompact } = content;
-  const body = [mechanisms(content), keysAndLosses(content)];
+  const body = [
+    mechanisms(content),
+    markKey(stateEntries(situation, content)),
+    keysAndLosses(content),
+  ];
   return statusCard(situation, isCompact ? 'compact' : '', [
     causeAndOffers(content),
     isCompact ? html`<details><summary>Keys and repair</summary>${body}</details>` : body,

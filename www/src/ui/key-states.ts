@@ -1,6 +1,10 @@
-/** The shape of each state of a key. Its colour is in `ring/marks.css`. */
+/** The mark of each state of a key, and the entries that count those marks. */
 
-import type { KeyState } from '../engine/types';
+import { plural } from '../../shared/prose.ts';
+import type { HealthReport, KeyState } from '../engine/types';
+import { count } from '../state/text';
+import type { KeyEntry } from './mark-key';
+import { MARKS } from './marks';
 
 /** From the best to the worst. */
 export const KEY_STATES: readonly KeyState[] = [
@@ -11,23 +15,44 @@ export const KEY_STATES: readonly KeyState[] = [
   'lost',
 ];
 
-/** Returns the path of a state's shape, about `2 * r` across. */
-export function shapeOf(state: KeyState, x: number, y: number, r: number): string {
-  const n = (factor: number) => (r * factor).toFixed(1);
-  const from = (dx: number, dy: number) => `M${(x + r * dx).toFixed(1)} ${(y + r * dy).toFixed(1)}`;
-  const circle = (size: number) =>
-    `${from(-size, 0)}a${n(size)} ${n(size)} 0 1 0 ${n(2 * size)} 0` +
-    `a${n(size)} ${n(size)} 0 1 0 ${n(-2 * size)} 0`;
-  switch (state) {
-    case 'replicated':
-      return circle(0.62);
-    case 'hinted':
-      return `${from(-0.85, -0.85)}h${n(1.7)}v${n(1.7)}h${n(-1.7)}z`;
-    case 'under_replicated':
-      return `${from(0, -1.05)}l${n(1.1)} ${n(1.95)}h${n(-2.2)}z`;
-    case 'offline':
-      return circle(0.8);
-    case 'lost':
-      return `${from(-0.8, -0.8)}l${n(1.6)} ${n(1.6)}m0 ${n(-1.6)}l${n(-1.6)} ${n(1.6)}`;
-  }
+export const STATE_MARKS = ['whole', 'short', 'unreachable', 'lost'] as const;
+type StateMark = (typeof STATE_MARKS)[number];
+
+export const MARK_OF_STATE: Record<KeyState, StateMark> = {
+  replicated: 'whole',
+  hinted: 'short',
+  under_replicated: 'short',
+  offline: 'unreachable',
+  lost: 'lost',
+};
+
+export interface KeyChoice {
+  selectedKey: string;
+  showKey(key: string): void;
+}
+
+/** Returns an entry for each mark that some key has. With `choice`, a click shows the next such key. */
+export function stateEntries(
+  { report, n, noun }: { report: HealthReport; n: number; noun: string },
+  choice?: KeyChoice,
+): KeyEntry[] {
+  const { keys } = report.health;
+  const statesOf = (mark: StateMark) => KEY_STATES.filter((state) => MARK_OF_STATE[state] === mark);
+  const totalOf = (mark: StateMark) => statesOf(mark).reduce((sum, state) => sum + keys[state], 0);
+  const words: Partial<Record<StateMark, string>> = {
+    whole: `with ${count(n, 'replica')}`,
+    ...(keys.replicated > 0 && { short: 'with fewer' }),
+  };
+  return STATE_MARKS.filter(totalOf).map((mark, i) => {
+    const such = statesOf(mark).flatMap((state) => report.keys.filter((it) => it.state === state));
+    const next = such[(such.findIndex(({ key }) => key === choice?.selectedKey) + 1) % such.length];
+    const text = words[mark] ?? MARKS[mark].name;
+    return {
+      marks: [mark],
+      count: totalOf(mark),
+      text: i === 0 ? `${plural(totalOf(mark), noun)} ${text}` : text,
+      action: choice &&
+        next && { title: `Show such a ${noun}`, act: () => choice.showKey(next.key) },
+    };
+  });
 }

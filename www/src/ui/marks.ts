@@ -46,6 +46,8 @@ const DEFINITIONS = {
   },
   unreachable: { name: 'unreachable', meaning: 'failure', line: 'm-4.2-4.2h8.4v8.4h-8.4z' },
   cut: { name: 'partition', meaning: 'failure', line: 'm-8 0h5.5m5 0h5.5' },
+  dropped: { name: 'message lost', meaning: 'failure', ...DASHED_ARROW },
+  hinted: { name: 'hinted write', meaning: 'waiting', ...DASHED_ARROW },
   hint: {
     name: 'hint',
     meaning: 'waiting',
@@ -88,10 +90,14 @@ const DEFINITIONS = {
     solid: circle(7.5),
     cutout: 'm-3.5 .3l2.4 2.5l4.6-5.3',
   },
-  request: { name: 'request', meaning: 'request', ...ARROW },
+  request: { name: 'request or reply', meaning: 'request', ...ARROW },
+  forwarded: { name: 'other message', meaning: 'quiet', ...ARROW },
+  copied: { name: 'replica copied', meaning: 'ink', ...ARROW },
+  selected: { name: 'in focus', meaning: 'ink', line: circle(7) },
   key: { name: 'key', meaning: 'ink', solid: 'm0-7.5l5.5 7.5l-5.5 7.5l-5.5-7.5z' },
   whole: { name: 'fully replicated', meaning: 'quiet', solid: circle(4) },
-  busy: { name: 'load', meaning: 'ink', line: 'm-8-3h16v6h-16z', solid: 'm-8-3h10v6h-10z' },
+  meter: { name: 'meter', meaning: 'ink', line: 'm-8-3h16v6h-16z', solid: 'm-8-3h10v6h-10z' },
+  saturated: { name: 'at full load', meaning: 'waiting', solid: 'm-9-3.5h18v7h-18z' },
   latency: { name: 'latency', meaning: 'quiet', line: `${circle(6)}m0-3v3h2.6` },
 } satisfies Record<string, Definition>;
 

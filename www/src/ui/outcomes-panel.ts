@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ExampleKind } from '../state/stories';
 import { figure } from '../state/text';
-import { drawOutcome, type OutcomeMark } from './outcome-marks';
+import { colourOf, markIcon } from './marks';
+import { markOfOutcome, type OutcomeMark } from './outcome-marks';
 import type { KeyFigure, OutcomeRow, OutcomeWords } from './outcomes-words';
 
 /** What a click on a count does. */
@@ -27,10 +28,12 @@ function opener(
 }
 
 const segment = ({ mark, count }: OutcomeRow): TemplateResult | typeof nothing =>
-  count ? html`<i class="saw-${mark}" .style=${`flex-grow:${count}`}></i>` : nothing;
+  count
+    ? html`<i class=${colourOf(markOfOutcome(mark))} .style=${`flex-grow:${count}`}></i>`
+    : nothing;
 
 const labelled = (mark: OutcomeMark, value: string, text: string): TemplateResult =>
-  html`<svg viewBox="-8 -8 16 16" aria-hidden="true">${drawOutcome(mark)}</svg>
+  html`${markIcon(markOfOutcome(mark))}
     <b translate="no">${value}</b> <span>${text}</span>`;
 
 function counts(words: OutcomeWords, examples: Examples): TemplateResult {

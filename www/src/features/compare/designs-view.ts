@@ -36,10 +36,13 @@ const isAboutReplicas = (incident?: Disturbances): boolean =>
   isRush(incident) || Boolean(incident?.causes.every(isCrash));
 
 /** What the clients of one ring have seen up to the playhead. */
-function runningCounts({ snap }: RunView, now: number): TemplateResult {
+function runningCounts(run: RunView, now: number): TemplateResult {
+  const { snap } = run;
   const outcomes = snap?.health?.outcomes;
   // After a long run, the other ring needs seconds to reach the present.
   if (!outcomes || snap.now < now - LAG_MAX_MS) return html`<p class="so-far">Catching up…</p>`;
+  // A shop's ring has the counts in its centre.
+  if (isShop(run)) return html`<p class="so-far">${elapsed(outcomes.from_ms)} to now</p>`;
   const changes = failedChanges(outcomes);
   const failures =
     changes.whole > 0

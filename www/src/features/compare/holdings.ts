@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RunView } from '../../state/run-store';
+import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import type { Label } from '../../ui/ring/label';
 import { clientLabels, replicaLabels } from '../../ui/ring/labels';
@@ -19,8 +20,8 @@ export function holdings(run: RunView): TemplateResult | typeof nothing {
   </ul>`;
 }
 
-function row(who: unknown, { of, look, lines }: Label, noteKind: string): TemplateResult {
+function row(who: unknown, { of, look, lines, mark }: Label, noteKind: string): TemplateResult {
   const textOf = (kind: string) => lines.flatMap((line) => (line.kind === kind ? line.text : []));
   return html`<li class=${look} data-of=${of}><span>${who}</span>
-    <b>${textOf('datum').join(' | ')}</b> <small>${textOf(noteKind)}</small></li>`;
+    <b>${textOf('datum').join(' | ')}</b> <small>${mark && markIcon(mark)} ${textOf(noteKind)}</small></li>`;
 }

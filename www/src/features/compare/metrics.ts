@@ -14,6 +14,7 @@ import {
 } from '../../state/outcomes';
 import { figure } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
+import type { Mark } from '../../ui/marks';
 import type { Trial } from './replay';
 
 export interface Cell {
@@ -32,7 +33,7 @@ export interface Metric {
   title: string;
   /** What the column counts, for a newcomer. */
   meaning: string;
-  look: string;
+  mark?: Mark;
   /** What follows a figure in a sentence. Only latencies have it. */
   unit?: string;
   /** How a sentence says that a design has less of it, and more. */
@@ -81,7 +82,7 @@ function latency(percentile: keyof LatencyPercentiles) {
       note: `(${wholeMs(read)})`,
     };
   };
-  return { meaning: 'write (read), ms', unit: ' ms', look: '', scale: 0, cellOf };
+  return { meaning: 'write (read), ms', unit: ' ms', scale: 0, cellOf };
 }
 
 /** A design can favour reads over writes, and its stale reads are a share of the answered ones. */
@@ -107,14 +108,14 @@ function total(noun: string, field: 'writesLost' | 'itemsReturned') {
 const RETURNED: Metric = {
   title: 'Items back',
   meaning: 'after checkout',
-  look: 'saw-returned',
+  mark: 'returned',
   ...total('items back', 'itemsReturned'),
 };
 
 const FAILED_CHANGES: Metric = {
   title: 'Failed changes',
   meaning: 'refused or timed out',
-  look: 'saw-failed',
+  mark: 'failed',
   ...failures('failed changes', failedChanges),
 };
 
@@ -129,7 +130,7 @@ const FAILED_REQUESTS: Metric = {
 export const SERVED: Metric = {
   title: 'Served',
   meaning: 'requests',
-  look: 'saw-current',
+  mark: 'succeeded',
   less: 'more requests served',
   more: 'fewer requests served',
   noise: 0.02,
@@ -148,7 +149,7 @@ export const SERVED: Metric = {
 export const RECOVERY: Metric = {
   title: 'Recovery',
   meaning: 'after the last fault',
-  look: '',
+
   less: 'a quicker recovery',
   more: 'a slower recovery',
   noise: 3000,
@@ -164,20 +165,20 @@ const ANOMALIES: readonly Metric[] = [
   {
     title: 'Stale reads',
     meaning: 'missed a write',
-    look: 'saw-stale',
+    mark: 'stale',
     ...share('stale reads', ({ during }) => staleReads(during)),
   },
   {
     title: 'Siblings',
     meaning: 'reads to merge',
-    look: 'saw-siblings',
+    mark: 'siblings',
     ...share('siblings', ({ siblings }) => siblings),
     noise: 0.005,
   },
   {
     title: 'Lost writes',
     meaning: 'acknowledged',
-    look: 'saw-lost',
+    mark: 'lost',
     ...total('lost writes', 'writesLost'),
   },
 ];

@@ -1,6 +1,7 @@
 /** The table of designs. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { colourOf, markIcon } from '../../ui/marks';
 import type { Cell, Metric } from './metrics';
 import type { Trial } from './replay';
 
@@ -13,6 +14,12 @@ export interface TableRow {
   actions?: unknown;
 }
 
+const lookOf = ({ mark }: Metric): string => (mark ? colourOf(mark) : '');
+
+const heading = (metric: Metric): TemplateResult =>
+  html`<th scope="col" class=${lookOf(metric)}>${metric.mark && markIcon(metric.mark)} ${metric.title}
+    <small>${metric.meaning}</small></th>`;
+
 function cell(metric: Metric, trial: Trial | undefined, all: readonly Trial[]): TemplateResult {
   const { value, text, detail, note, fill }: Cell = trial
     ? metric.cellOf(trial)
@@ -20,7 +27,7 @@ function cell(metric: Metric, trial: Trial | undefined, all: readonly Trial[]): 
   const most = Math.max(metric.scale, ...all.map((other) => metric.cellOf(other).value || 0));
   const length = fill ?? value / most;
   const width = length > 0 ? `max(3px, ${(100 * length).toFixed(1)}%)` : '0';
-  return html`<td class="${metric.look} ${length > 0 ? '' : 'is-zero'}" title=${detail || nothing}><b>${text}</b>
+  return html`<td class="${lookOf(metric)} ${length > 0 ? '' : 'is-zero'}" title=${detail || nothing}><b>${text}</b>
     <small>${note}</small><i .style=${`width:${width}`}></i></td>`;
 }
 
@@ -38,7 +45,7 @@ export function designTable(rows: readonly TableRow[], columns: readonly Metric[
       ${hasActions ? html`<td class="row-actions">${actions}</td>` : nothing}</tr>`;
   return html`<table aria-label="Designs" .style=${`--columns:${columns.length}`}>
     <thead><tr><th scope="col"><span class="unseen">Design</span></th>
-      ${columns.map(({ title, meaning, look }) => html`<th scope="col" class=${look}>${title} <small>${meaning}</small></th>`)}
+      ${columns.map(heading)}
       ${hasActions ? html`<th scope="col" class="row-actions"><span class="unseen">Actions</span></th>` : nothing}
     </tr></thead><tbody>${rows.map(row)}</tbody></table>`;
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import * as z from 'zod/mini';
 import { count } from '../../state/text';
+import { markIcon } from '../../ui/marks';
 import { sign } from '../../ui/sign';
 import styles from './detector.css?inline';
 import {
@@ -63,7 +64,7 @@ function lane(name: string, watch: Watch, setup: DetectorSetup, isDead: boolean)
     <div class="figure-plot ${tintFor(name)}" role="img"
       aria-label=${times ? `A suspects ${name} at ${times}` : `A never suspects ${name}`}>
       ${setup.isLocal ? nothing : silence(watch, setup.timeout)} ${outages}
-      ${suspicions.map((span) => stretch(isDead ? 'suspicion' : 'suspicion mistaken', span, html`<b>${verdict}</b>`))}
+      ${suspicions.map((span) => stretch(isDead ? 'suspicion' : 'suspicion mistaken', span, html`<b>${markIcon('suspected')}${verdict}</b>`))}
       ${heartbeats.map((at) => mark(at))} ${requests.map(({ at, isAnswered }) => mark(at, isAnswered))}
     </div>`;
 }

@@ -3,7 +3,9 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Cut } from '../../engine/types';
+import { drawMark } from '../../ui/marks';
 import { drawEdge } from '../../ui/ring/activity';
+import { drawBreaks } from '../../ui/ring/cuts';
 import {
   type Box,
   type Geometry,
@@ -13,8 +15,9 @@ import {
   polar,
   pt,
 } from '../../ui/ring/geometry';
+import { drawKnowledge } from '../../ui/ring/gossip';
 import { drawDot, drawNode } from '../../ui/ring/nodes';
-import { type Frame, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
+import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
 import { labelOf } from './words';
 
 export interface Layout {
@@ -27,11 +30,10 @@ export interface Layout {
 
 /** In multiples of the text's size. */
 const CARD = { width: 4.7, height: 2.6 };
-/** Between a disc and its card lie the outlines for news and for a partition. */
+/** Between a disc and its card. */
 const GAP_PX = 11;
 /** A smaller disc has no room for a letter. */
 const DISC_MIN_PX = 9;
-const HEART = 'M0 .42C-.75 -.1 -.42 -.66 0 -.24C.42 -.66 .75 -.1 0 .42Z';
 
 /** Gossip ignores tokens, so the nodes stand evenly apart, in the ring's order. */
 export function layOut(box: Box, frame: Frame, indexOf: (name: string) => number): Layout {
@@ -72,31 +74,42 @@ function drawCard({ g, textPx: px }: Layout, frame: Frame, node: NodeFrame, inde
   const [width, height, way] = [CARD.width * px, CARD.height * px, polar(nodeTurn(g, index), 1)];
   const reach = (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
   const at = polar(nodeTurn(g, index), g.orbit + g.disc + GAP_PX + reach);
-  const { judges_age, is_adaptive, suspect_after_ms = 1 } = frame.rules ?? {};
-  const hasBar = judges_age && !is_adaptive && node.id !== frame.subject.id && number !== undefined;
+  const { suspect_after_ms = 1 } = frame.rules ?? {};
+  const hasBar = hasAgeBars(frame) && node.id !== frame.subject.id && number !== undefined;
   const bar = (look: string, share: number) =>
     svg`<rect class=${look} x=${-1.85 * px} y=${0.55 * px} height=${0.35 * px} rx="2" width=${3.7 * px * share} />`;
   const below = suspicion
     ? svg`<text class="reason" y=${px}>${suspicion.isTimeout ? 'timeout' : 'old'}</text>`
     : hasBar && [bar('track', 1), bar('age', Math.min(1, age_ms / suspect_after_ms))];
-  const [text, y] = [`${number ?? '?'}`, below ? -0.5 * px : 0];
-  const hasHeart = text.length <= 4;
+  const { name } = frame.subject;
+  const text = suspicion ? `${name.length <= 4 ? name : ''}?` : `${number ?? '–'}`;
+  const [hasHeart, y] = [!suspicion && text.length <= 4, below ? -0.5 * px : 0];
   return svg`<g class="beat-card ${suspicion ? 'suspects' : hasHeard ? 'heard' : ''}" aria-hidden="true"
       transform="translate(${pt(at)})" .style=${`font-size:${px}px`}>
     <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${px / 2.5} />
-    <path d=${hasHeart ? HEART : ''} transform="translate(${-(0.35 * text.length + 0.1) * px} ${y}) scale(${px})" />
-    <text text-decoration=${node.isBeforeRestart ? 'line-through' : nothing}
+    ${hasHeart ? drawMark('heartbeat', { x: -(0.35 * text.length + 0.1) * px, y }, px) : nothing}
+    <text text-decoration=${node.isBeforeRestart && !suspicion ? 'line-through' : nothing}
       x=${hasHeart ? 0.55 * px : 0} y=${y + 0.38 * px}>${text}</text>${below || nothing}</g>`;
 }
 
-function drawArrows({ g, indices }: Layout, frame: Frame) {
-  const { hearings, phase, from_ms, audience } = frame;
+/** Returns the hearings that have an arrow. */
+export function toldOf(frame: Frame): Hearing[] {
+  const { hearings, audience } = frame;
   // Once the last number has spread, its arrows would suggest that suspicion is passed on.
   const hasSpread =
     audience.every(({ hasHeard }) => hasHeard) && !hearings.some(({ isFresh }) => isFresh);
-  if (isAboutSilence(frame) && hasSpread) return nothing;
+  return isAboutSilence(frame) && hasSpread
+    ? []
+    : hearings.filter(({ from }) => from !== undefined);
+}
+
+export const hasAgeBars = ({ rules }: Frame): boolean =>
+  Boolean(rules?.judges_age && !rules.is_adaptive);
+
+function drawArrows({ g, indices }: Layout, frame: Frame) {
+  const { phase, from_ms } = frame;
   return repeat(
-    hearings,
+    toldOf(frame),
     ({ node }) => `${from_ms} ${node}`,
     ({ node, from = -1, means, isFresh }) => {
       const [teller, hearer] = [indices.get(from), indices.get(node)];
@@ -114,15 +127,16 @@ export const fenced = (cuts: readonly Cut[]): number[] =>
 
 /** `tabStop` is the name of the node that the Tab key reaches. */
 export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTemplateResult {
-  const [{ g, indices, textPx }, cutOff] = [layout, new Set(fenced(frame.faults.cuts))];
+  const { g, indices, textPx } = layout;
+  const indicesOf = (ids: readonly number[]) => ids.flatMap((id) => indices.get(id) ?? []);
+  const order = indicesOf(frame.nodes.map(({ id }) => id));
+  const breaks = frame.faults.cuts.map((cut) => drawBreaks(g, order, indicesOf(fenced([cut]))));
   const margin = Math.min(4.5, g.disc / 5);
   const drawOne = (node: NodeFrame) => {
     const { id, name, absence, hasHeard, isOlder } = node;
     const [index = 0, isSubject] = [indices.get(id), id === frame.subject.id];
     const { x, y } = nodeAt(g, index);
     const own = isSubject && g.dots ? { ...g, dots: false, disc: DISC_MIN_PX } : g;
-    const outline = (look: string, gap: number) =>
-      svg`<circle class=${look} cx=${x} cy=${y} r=${own.disc + gap} />`;
     const state = node.suspicion && !isAboutMembers(frame) ? 'suspects' : hasHeard && 'heard';
     const disc = (own.dots ? drawDot : drawNode)(own, {
       ...{
@@ -136,14 +150,16 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
       ...{ diskLost: false, selected: false, place: 0, stand: false, queue: 0 },
     });
     return [
-      state || (isSubject && !absence)
-        ? outline(`outline ${isSubject ? 'subject' : state}`, margin)
+      isSubject && !absence
+        ? svg`<circle class="in-focus" cx=${x} cy=${y} r=${own.disc + margin} />`
         : nothing,
-      cutOff.has(id) ? outline('outline fence', 2.2 * margin) : nothing,
       disc,
+      state && !textPx && !isSubject
+        ? drawKnowledge(g, index, state === 'suspects' ? frame.subject.name : undefined)
+        : nothing,
       textPx && !absence && !isOlder ? drawCard(layout, frame, node, index) : nothing,
     ];
   };
-  return svg`<circle class="orbit" r=${g.orbit} />${drawArrows(layout, frame)}
+  return svg`<circle class="orbit" r=${g.orbit} />${breaks}${drawArrows(layout, frame)}
     ${repeat(frame.nodes, ({ id }) => id, drawOne)}`;
 }

@@ -8,14 +8,12 @@ import { isSame } from '../../state/same';
 import type { GossipControls, GossipRing, GossipView } from '../../ui/gossip-ring';
 import type { Offer } from '../../ui/health-panel';
 import type { Screen } from '../../ui/mode';
-import { groupOf } from '../../ui/node-groups';
 import { countCard } from './curve';
-import { fenced } from './drawing';
 import { type Frame, isAboutMembers } from './frame';
 import { Interference } from './interference';
 import { Player } from './player';
 import { GossipStage } from './stage';
-import { olderNodes, otherArrows, ruleOf, sentenceOf } from './words';
+import { olderNodes, ruleOf, sentenceOf } from './words';
 
 export { default as styles } from './gossip.css?inline';
 
@@ -138,7 +136,7 @@ export class GossipScreen implements GossipView {
     return html`<aside class="story-side" aria-label="Gossip"><h2>${this.#topics()}</h2>
       ${frame ? countCard(frame) : nothing}
       ${button({ label, act: () => controls.exit() }, 'btn story-exit')}
-      ${frame ? [this.offers(frame).map((offer) => button(offer)), this.#legend(frame)] : nothing}</aside>`;
+      ${frame ? [this.offers(frame).map((offer) => button(offer)), this.#rule(frame)] : nothing}</aside>`;
   }
 
   #topics(): TemplateResult {
@@ -156,16 +154,9 @@ export class GossipScreen implements GossipView {
       >${topics.map((it) => html`<option .selected=${isSame(it, shown)}>${titleOf(it)}</option>`)}</select>`;
   }
 
-  #legend(frame: Frame): TemplateResult {
-    const { nodes, faults } = frame;
-    const cutOff = fenced(faults.cuts);
-    const names = nodes.flatMap(({ id, name }) => (cutOff.includes(id) ? name : []));
-    const cut = faults.cuts.every(({ one_way }) => one_way) ? 'One-way partition' : 'Partition';
-    const line = (text: string | false, look = '') =>
-      text ? html`<p class=${look}>${text}</p>` : nothing;
-    return html`<div class="spread-legend">
-      ${line(olderNodes(frame) || (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards)))}
-      ${line(otherArrows(frame), 'not-gossip')}
-      ${line(names.length > 0 && `${cut}: ${groupOf(names)}`, 'story-partition')}</div>`;
+  #rule(frame: Frame): TemplateResult | typeof nothing {
+    const text =
+      olderNodes(frame) || (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards));
+    return text ? html`<p class="spread-rule">${text}</p>` : nothing;
   }
 }

@@ -4,11 +4,13 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
 import type { App } from '../../state/app';
+import { markKey } from '../../ui/mark-key';
 import { NodeMenu } from '../../ui/ring/node-menu';
 import { textScale } from '../../ui/text-scale';
 import type { NodeAction } from '../../ui/view';
 import { drawFrame, type Layout, layOut } from './drawing';
 import type { Frame } from './frame';
+import { FULL_KEY_PX, keyOf } from './key';
 
 const MOVES: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
@@ -43,12 +45,12 @@ export class GossipStage {
     queueMicrotask(() => this.#view && layout && this.#menu.rendered(this.#view, layout.g));
     const tabStop = frame?.nodes.find(({ name }) => name === this.#focused) ?? frame?.subject;
     const draw = () => (frame && layout ? drawFrame(layout, frame, tabStop?.name ?? '') : nothing);
-    return html`<div class="view" ${ref(this.#attach)}>
+    return html`<div class="view has-key" ${ref(this.#attach)}>
       <svg class="ring spread ${layout?.g.dots ? 'dots' : ''}" role="group" aria-label="What each node has heard"
         viewBox="${-box.width / 2} ${-box.height / 2} ${box.width} ${box.height}"
         @click=${this.#choose} @keydown=${this.#onKey} @focusin=${this.#onFocus}
         >${guard([frame, tabStop, run.frame.nodes, ...Object.values(box)], draw)}</svg>
-      ${this.#menu.template()}</div>`;
+      ${this.#menu.template()} ${frame ? markKey(keyOf(frame, this.hasCards, box.width < FULL_KEY_PX)) : nothing}</div>`;
   }
 
   #attach = (view?: Element): void => {

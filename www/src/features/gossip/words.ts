@@ -229,9 +229,7 @@ export function ruleOf({ rules, nodes, subject: { name } }: Frame, hasBars: bool
   if (rules.is_adaptive)
     return `${name} is suspected after a timeout, or once its number is unusually old.`;
   const limit = duration(rules.suspect_after_ms);
-  return hasBars
-    ? `Cards show ${name}’s number and its age. A timeout, or ${limit} without news, causes suspicion.`
-    : `After a timeout, or ${limit} without news, ${name} is suspected: a dashed outline.`;
+  return `After a timeout, or ${limit} without news, ${name} is suspected.`;
 }
 
 /** Says what the dashed arrows are. An older node's message may have been gossip. */

@@ -18,6 +18,10 @@ export class LiveFigure extends RingFigure {
     return this.ring.isShop;
   }
 
+  protected override showKey(key: string): void {
+    this.ring.ui.guard(this.ring.show(key));
+  }
+
   protected override chooseMark(at: Point): boolean {
     const { ring } = this;
     if (!ring.isShop || ring.follower.story) return false;

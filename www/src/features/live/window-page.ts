@@ -6,6 +6,7 @@ import { WindowNodes } from '../../live/hosting/window-nodes';
 import { zoneNames } from '../../state/shop/scenario';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
+import { markIcon } from '../../ui/marks';
 import { tintClass, tintOfZone } from '../../ui/tint';
 import styles from './live.css?inline';
 import { transportTable } from './transport-table';
@@ -42,7 +43,7 @@ export class WindowPage {
     const item = (name: string) => {
       const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
       const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;
-      return html`<li><b translate="no" class=${node ? tintClass(tint) : 'is-off'}>${name}</b>
+      return html`<li><b translate="no" class=${node ? tintClass(tint) : 'down-disc'}>${name}${node ? '' : markIcon('down')}</b>
         ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
     };
     const idle =

@@ -4,7 +4,8 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import { positionAt, tokensOf } from '../../../shared/positions.ts';
 import type { HashSpace, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
-import { shapeOf } from '../../ui/key-states';
+import { MARK_OF_STATE } from '../../ui/key-states';
+import { drawMark } from '../../ui/marks';
 import { lookOf } from '../../ui/names';
 import { marksOf } from '../../ui/ring/marks';
 import { tintsOf } from '../../ui/ring/turns';
@@ -71,7 +72,7 @@ export function cartLine(
     return svg`<g class="line-cart" data-cart=${key} @click=${() => key && ui.select({ key })}>
       <title>${key}</title>
       <circle class=${key === shown?.key ? 'line-chosen' : ''} cx=${x} cy=${y} r=${mark * 1.4} />
-      <path class="state ${state}" d=${shapeOf(state, x, y, mark)} /></g>`;
+      ${drawMark(MARK_OF_STATE[state], { x, y }, 2.7 * mark)}</g>`;
   });
   const pointer = ({ key, angle }: KeyView) => {
     const x = xOf(positionAt(space, angle));

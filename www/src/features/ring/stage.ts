@@ -82,6 +82,14 @@ export class Stage extends RingFigure implements View {
     return !this.#isBare;
   }
 
+  protected override get isCompared(): boolean {
+    return this.#isBare;
+  }
+
+  protected override get speed(): number {
+    return this.#app.playback.player.rate / 1000;
+  }
+
   /** Newcomers read in the empty middle what to try, where that has room for words. */
   get tellsFirst(): boolean {
     return !this.#app.ui.isPhone;
@@ -122,7 +130,7 @@ export class Stage extends RingFigure implements View {
   // ── drawing ─────────────────────────────────────────────────────────────────────────────────
 
   override template(): TemplateResult {
-    return html`<div class="view" ${ref(this.view)}
+    return html`<div class=${this.viewClass} ${ref(this.view)}
         @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up}
         @pointercancel=${this.#cancel}>
         ${this.layers()} ${this.isPlain ? nothing : this.#exploreOverlays()}

@@ -6,6 +6,7 @@ import { shoppersOf } from '../../state/shop/traffic';
 import { asZones, cutOff, reconnections, type Zone } from '../../state/zones';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import type { Offer } from '../../ui/health-panel';
+import { markIcon } from '../../ui/marks';
 import { modelSentence } from '../../ui/outcomes-words';
 import type { Card, ShopRing, ShopSituation, ShopWidgets } from '../../ui/shop-ring';
 import { tintOf } from '../../ui/tint';
@@ -52,7 +53,7 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
       situation.tints,
     );
   const disc = (node: string) =>
-    html`<span translate="no" class="zone-node ${tint(node)} ${down.has(node) ? 'is-dead' : ''}">${node}</span> `;
+    html`<span translate="no" class="zone-node ${down.has(node) ? 'down-disc' : tint(node)}">${node}${down.has(node) ? markIcon('down') : nothing}</span> `;
   const entry = ([label, commands]: [string, Command[]]) =>
     html`<button class="btn" aria-label="${label} ${name}" @click=${() => ring.act(commands)}
       >${label}</button>`;

@@ -6,6 +6,7 @@ import { isShop } from '../../state/shop/scenario';
 import type { GossipView } from '../../ui/gossip-ring';
 import type { Offer } from '../../ui/health-panel';
 import { situationOf } from '../../ui/health-situation';
+import { markIcon } from '../../ui/marks';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
 import { quorumCards } from '../../ui/ring/quorum-cards';
@@ -27,7 +28,7 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
   const history = html`<details @toggle=${toggle}><summary>History</summary>${stories.strips()}</details>`;
   return html`<aside class="story-side" aria-label=${story.title}><h2>${story.title}</h2>
     ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.anotherOffer())}
-    ${sides.length > 1 ? html`<p class="story-partition">${partitionText(sides, zones)}</p>` : nothing}
+    ${sides.length > 1 ? html`<p class="story-partition">${markIcon('cut')} ${partitionText(sides, zones)}</p>` : nothing}
     ${quorumCards(run, step.spotlight)} ${button(stories.hintOffer(), 'hint-offer')}
     ${story.key ? history : nothing}</aside>`;
 }

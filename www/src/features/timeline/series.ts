@@ -1,11 +1,12 @@
 /** Draws the outcomes of requests and the unrepaired keys of a run over time. */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { HealthSample, HealthSeries, RunAction } from '../../engine/types';
+import type { HealthSample, HealthSeries, RequestOutcome, RunAction } from '../../engine/types';
 import { percent, sumOf } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
-import { lastingRush, servedShare, shoppersOf } from '../../state/shop/traffic';
-import { OUTCOMES } from '../../ui/outcome-marks';
+import { hasSentTraffic, lastingRush, servedShare, shoppersOf } from '../../state/shop/traffic';
+import { colourOf } from '../../ui/marks';
+import { markOfOutcome, OUTCOMES } from '../../ui/outcome-marks';
 import type { TimeWindow } from './lanes';
 
 const WIDTH = 1000;
@@ -51,6 +52,10 @@ function draw(series: HealthSeries, { from, span }: TimeWindow, lane: Lane): Tem
     ${lane.line ? svg`<path class="demand" d=${lane.line} />` : nothing}</svg></div>`;
 }
 
+/** Ordinary requests have no colour, so that the others stand out. */
+const lookOf = (outcome: RequestOutcome): string =>
+  outcome === 'current' ? 'ordinary' : colourOf(markOfOutcome(outcome));
+
 /** The worst outcomes are at the bottom, where their heights are easiest to compare. */
 const UPWARDS = OUTCOMES.toReversed();
 
@@ -75,7 +80,7 @@ function rushLane(
     return i === 0 ? `M${x(from_ms)} ${y}` : `H${x(from_ms)}V${y}`;
   });
   return {
-    looks: OUTCOMES.map((outcome) => `saw-${outcome}`),
+    looks: OUTCOMES.map(lookOf),
     partsOf: ({ requests }) => OUTCOMES.map((outcome) => requests[outcome]),
     ...{ most, fill: 0.75, least: LEAST / 4 },
     line: steps.length > 0 ? `${steps.join('')}H${x(end_ms)}` : '',
@@ -87,7 +92,7 @@ export function rushLegend({ snap, actions, incident }: RunView): TemplateResult
   if (!snap?.health?.load || !snap.series || !lastingRush(incident)) return nothing;
   return html`<span class="rush-legend">
     <span title="On average. A shopper whose read fails sends no write.">asked ${shoppersOf(actions)?.requests_per_second}/s</span>
-    <span>served ${percent({ part: servedShare(snap.health, incident), whole: 1 })}</span></span>`;
+    <span>served ${percent({ part: servedShare(snap.health, incident), whole: Number(hasSentTraffic(actions, snap.now)) })}</span></span>`;
 }
 
 export function seriesLanes(
@@ -103,15 +108,15 @@ export function seriesLanes(
   const { samples } = series;
   const totals = samples.map(({ requests }) => sumOf(requests)).sort((a, b) => a - b);
   const outcomes: Lane = {
-    looks: UPWARDS.map((outcome) => `saw-${outcome}`),
+    looks: UPWARDS.map(lookOf),
     partsOf: ({ requests }) => UPWARDS.map((outcome) => requests[outcome]),
     // A burst, such as the one that fills the carts, would flatten all other bars.
     most: Math.max(1, (totals[Math.floor((totals.length - 1) * 0.75)] ?? 0) * 1.25),
     fill: 0.75,
   };
   const keys: Lane = {
-    looks: ['hinted', 'short'],
-    partsOf: ({ hinted, short }) => [hinted, short],
+    looks: [colourOf('short')],
+    partsOf: ({ hinted, short }) => [hinted + short],
     most: Math.max(1, ...samples.map(({ hinted, short }) => hinted + short)),
     fill: 1.02,
   };

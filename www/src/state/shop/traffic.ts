@@ -13,6 +13,12 @@ export const hasWorkload = ({ scheduled }: { scheduled: readonly RunAction[] }):
 export const shoppersOf = (actions: readonly RunAction[]): RunAction['shop'] =>
   actions.findLast(({ shop }) => shop)?.shop;
 
+/** Until the present traffic has run for this long, the served share describes the previous one. */
+const SENT_MS = 1000;
+
+export const hasSentTraffic = (actions: readonly RunAction[], now_ms: number): boolean =>
+  now_ms - (actions.findLast(({ shop }) => shop)?.from_ms ?? 0) >= SENT_MS;
+
 export const lastingRush = (incident: Incident | undefined): Rush | undefined =>
   incident?.rushes.find(({ to_ms }) => to_ms === undefined);
 

@@ -15,7 +15,7 @@ import {
 import { nearestIn } from './placement';
 import type { Box } from './words';
 
-function arrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
+export function drawArrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
   const degrees = (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
   return svg`<g class="arrow ${look}"><path class="shaft" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
     <path class="tip" d="M2 0L-9 -5V5Z"
@@ -29,7 +29,7 @@ function towards(from: Point, to: Point, distance: number): Point {
 
 /** An arrow between two nodes. It bends away from both the ring and the text in the centre. */
 export const drawEdge = (g: Geometry, from: number, to: number, look: string): SVGTemplateResult =>
-  arrow(edgeCurve(g, from, to), look, g.dots ? 0.55 : g.k);
+  drawArrow(edgeCurve(g, from, to), look, g.dots ? 0.55 : g.k);
 
 export function edgeCurve(g: Geometry, from: number, to: number): Curve {
   const [a, b] = [nodeAt(g, from), nodeAt(g, to)];
@@ -67,7 +67,7 @@ export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: 
   if (isBeside) bends.unshift({ x: start.x * 0.17 + at.x * 0.6, y: start.y });
   const c = bends.reduce((best, one) => (clearance(one) > clearance(best) ? one : best));
   const [a, b] = [towards(start, c, 5), towards(at, c, g.disc + 7)];
-  return arrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
+  return drawArrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
 }
 
 /** A figure in the centre, with a few words below it. */

@@ -2,6 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Belief } from '../../engine/types';
+import { drawMark } from '../marks';
 import { envelopeAt } from './extras';
 import {
   type Geometry,
@@ -16,8 +17,7 @@ import {
 
 export function beliefSign(belief: string, r = 5.2, x = 0, y = 0): SVGTemplateResult {
   if (belief === 'up') return svg`<circle class="b-up" cx=${x} cy=${y} r=${r} />`;
-  return svg`<circle class="b-ring" cx=${x} cy=${y} r=${r} />
-    <path class="b-half" d="M${x} ${y - r}A${r} ${r} 0 0 0 ${x} ${y + r}Z" />`;
+  return drawMark('suspected', { x, y }, 2.5 * r);
 }
 
 /** Where not all are told, there are too many to be lettered. */

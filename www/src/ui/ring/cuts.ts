@@ -1,10 +1,20 @@
 /** Cuts drawn as lines across the dial; a one-way cut is a gate with one arrowhead. Clogs are drawn
- * alike in broken lines: what is sent there comes, but late. */
+ * alike in amber dots: what is sent there comes, but late. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Cut } from '../../engine/types';
 import { drawEdge, edgeCurve } from './activity';
-import { clockwise, type Geometry, nodeAt, type Point, polar, pt, split, turnAt } from './geometry';
+import {
+  clockwise,
+  type Geometry,
+  nodeAt,
+  nodeTurn,
+  type Point,
+  polar,
+  pt,
+  split,
+  turnAt,
+} from './geometry';
 
 /** Runs of neighbours on the circle: [first, last], last may exceed the number of nodes. */
 function runs(members: ReadonlySet<number>, n: number): [number, number][] {
@@ -18,22 +28,11 @@ function runs(members: ReadonlySet<number>, n: number): [number, number][] {
   return found;
 }
 
-function ticks(at: Point, angle: number): SVGTemplateResult[] {
-  const along = { x: Math.cos(angle), y: Math.sin(angle) };
-  return [-26, 0, 26].map((d) => {
-    const x = at.x + along.x * d;
-    const y = at.y + along.y * d;
-    const slant = { x: along.x * 3 - along.y * 9, y: along.y * 3 + along.x * 9 };
-    const tick = `M${x - slant.x} ${y - slant.y}L${x + slant.x} ${y + slant.y}`;
-    return svg`<path class="cutt" d=${tick} />`;
-  });
-}
-
 /** Passes along the arrow; the gate stands across the way that is shut. */
 function gate(at: Point, angle: number): SVGTemplateResult {
   const degrees = (angle * 180) / Math.PI;
   return svg`<g transform="translate(${pt(at)}) rotate(${degrees})">
-    <path class="cutl" d="M-30 0H24" /><path class="cuta" d="M34 0L20 -7V7Z" />
+    <path class="cutt" d="M-30 0H24" /><path class="cuta" d="M34 0L20 -7V7Z" />
     <path class="cutt" d="M-8 -12H8M-8 12H8" /></g>`;
 }
 
@@ -45,12 +44,11 @@ function severed(g: Geometry, run: [number, number], cut: Cut, fromSide: boolean
   const q = polar(b, r);
   const middle = { x: (p.x + q.x) / 4, y: (p.y + q.y) / 4 };
   const outwards = ((a + b) / 2 - 0.25) * Math.PI * 2;
-  const along = Math.atan2(q.y - p.y, q.x - p.x);
   // What still passes goes from the `to` side to the `from` side.
   const passes = fromSide ? outwards : outwards + Math.PI;
   const name = caption(g, split({ a: p, c: { x: 0, y: 0 }, b: q }, 0.17).at, 'partition');
   return svg`<path class="cutl" d="M${pt(p)}Q0 0 ${pt(q)}" />
-    ${cut.one_way ? gate(middle, passes) : g.onCircle ? name : ticks(middle, along)}`;
+    ${cut.one_way ? gate(middle, passes) : g.onCircle ? name : nothing}`;
 }
 
 const captionSize = (g: Geometry): number =>
@@ -110,20 +108,34 @@ export function drawCuts(
     if (look === 'clog' || g.dots) return lines;
     // Several lines would suggest more than two sides.
     const hasLines = lines.length === 1 || cut.one_way;
-    return svg`<g>${region(g, cut.from)}${region(g, cut.to)}</g>${hasLines ? lines : nothing}`;
+    return svg`<g>${region(g, cut.from)}${region(g, cut.to)}</g>${hasLines ? lines : drawBreaks(g, order, cut.from)}`;
   })}</g>`;
 }
 
-/** Like `drawCuts`, but encircles each node of a side that is scattered, as a data centre is. */
+/** Draws a dashed line across the ring wherever two neighbours in `order` are on different sides. */
+export function drawBreaks(
+  g: Geometry,
+  order: readonly number[],
+  side: readonly number[],
+): SVGTemplateResult {
+  const [members, half] = [new Set(side), Math.max(12, g.disc * 1.15)];
+  const lines = order.map((node, i) => {
+    const next = order[(i + 1) % order.length] ?? node;
+    if (members.has(node) === members.has(next)) return '';
+    const turn = nodeTurn(g, node) + ((nodeTurn(g, next) - nodeTurn(g, node) + 1) % 1) / 2;
+    return `M${pt(polar(turn, g.orbit - half))}L${pt(polar(turn, g.orbit + half / 2))}`;
+  });
+  return svg`<path class="cut-gap" d=${g.onCircle ? lines.join('') : ''} /><path class="cutl" d=${lines.join('')} />`;
+}
+
+/** Like `drawCuts`, but only breaks the ring around a side that is scattered, as a data centre is. */
 export function drawShopCuts(g: Geometry, cuts: readonly Cut[]): unknown[] {
   const order = cuts.length > 0 ? clockwise(g) : [];
-  const fence = ({ x, y }: Point) =>
-    svg`<circle class="cutl" cx=${x} cy=${y} r=${g.disc + (g.dots ? 2 : 8)} />`;
   return cuts.map((cut) => {
     const side = cut.from.length <= cut.to.length ? cut.from : cut.to;
     const isScattered = runs(new Set(side.map((node) => order.indexOf(node))), g.nodes).length > 1;
     if (!isScattered || cut.one_way) return drawCuts(g, [cut]);
-    return svg`<g class="cut" aria-hidden="true">${side.map((node) => fence(nodeAt(g, node)))}</g>`;
+    return svg`<g class="cut" aria-hidden="true">${drawBreaks(g, order, side)}</g>`;
   });
 }
 

@@ -13,6 +13,7 @@ import type { App } from '../../state/app';
 import { busyPercent } from '../../state/capacity';
 import { reused } from '../../state/same';
 import { isShop, ONE_TOKEN_MAX } from '../../state/shop/scenario';
+import { markKey } from '../mark-key';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
@@ -23,6 +24,7 @@ import { RANKS } from './crowd';
 import { drawCuts, drawShopCuts } from './cuts';
 import { describeRing } from './description';
 import { drawStacks, holdersOutside, type Stack, stacksOf } from './extras';
+import { FollowedRequest } from './followed-request';
 import {
   cardHeadroom,
   type Geometry,
@@ -43,12 +45,15 @@ import { Painter } from './painter';
 import { readPalette } from './palette';
 import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
+import { type ShopPicture, shopPicture } from './shop-picture';
 import { givenTurns, tintsOf, turnsOf } from './turns';
 import type { Box } from './words';
 import { drawZones, zoneBoxes } from './zones';
 
 type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 
+/** A narrower stage has no room for the key's explanations. */
+const FULL_KEY_PX = 660;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';
@@ -70,6 +75,7 @@ export class RingFigure {
   readonly #app: Deps;
   readonly #canvas: Ref<HTMLCanvasElement> = createRef();
   readonly #watch = new ResizeObserver(() => this.#measure());
+  readonly #follower = new FollowedRequest();
   #painter: Painter | null = null;
   #centre: Box | null = null;
   #measured: Geometry | null = null;
@@ -124,7 +130,7 @@ export class RingFigure {
   }
 
   template(): TemplateResult {
-    return html`<div class="view" ${ref(this.view)}>${this.layers()}</div>`;
+    return html`<div class=${this.viewClass} ${ref(this.view)}>${this.layers()}</div>`;
   }
 
   // ── what a subclass may change ──────────────────────────────────────────────────────────────
@@ -142,6 +148,20 @@ export class RingFigure {
   /** Whether every key has a mark. */
   protected get hasMarks(): boolean {
     return this.isOverview || !this.isPlain;
+  }
+
+  /** Whether it stands beside the ring of another design. */
+  protected get isCompared(): boolean {
+    return false;
+  }
+
+  /** The run's time that passes in one unit of real time. */
+  protected get speed(): number {
+    return 1;
+  }
+
+  protected showKey(key: string): void {
+    this.#app.ui.select({ tab: 'key', key });
   }
 
   /** Whether cards stand beside the nodes. */
@@ -195,10 +215,39 @@ export class RingFigure {
 
   // ── drawing ─────────────────────────────────────────────────────────────────────────────────
 
+  /** On a phone, a story's cards need the room. */
+  get #hasKey(): boolean {
+    const { isPhone, spotlight } = this.#app.ui;
+    return this.isOverview && !(isPhone && spotlight);
+  }
+
+  protected get viewClass(): string {
+    return this.#hasKey ? 'view has-key' : 'view';
+  }
+
   protected layers(): TemplateResult {
     const { snap } = this.#app.run;
+    const shop = this.#shopPicture();
     return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
-      ${snap ? this.#ring(snap) : nothing} ${this.menu.template()}`;
+      ${snap ? this.#ring(snap, shop) : nothing} ${this.menu.template()}
+      ${shop && this.#hasKey ? markKey(shop.key) : nothing}`;
+  }
+
+  #shopPicture(): ShopPicture | undefined {
+    const { run, ui } = this.#app;
+    if (!this.isOverview || !run.snap?.health) return undefined;
+    const g = this.geometry();
+    return shopPicture(run, run.snap.health, {
+      spotlight: ui.spotlight,
+      hasCards: this.keyView !== null,
+      hasDots: g.dots,
+      isBrief: g.width < FULL_KEY_PX * g.textScale,
+      isCompared: this.isCompared,
+      follower: this.#follower,
+      speed: this.speed,
+      selectedKey: ui.selection.key,
+      showKey: (key) => this.showKey(key),
+    });
   }
 
   protected geometry(): Geometry {
@@ -239,7 +288,7 @@ export class RingFigure {
     this.#app.ui.changed();
   }
 
-  #ring(snap: Snapshot): TemplateResult {
+  #ring(snap: Snapshot, shop?: ShopPicture): TemplateResult {
     const { selection } = this.#app.ui;
     const g = this.geometry();
     const { ring } = snap;
@@ -250,7 +299,6 @@ export class RingFigure {
     const beliefs = g.plain ? [] : snap.beliefs;
     const { isOverview } = this;
     const { run, ui } = this.#app;
-    const overview = isOverview && !view && snap.health;
     const stacks = isOverview ? [] : this.#stacks();
     const numbers = isOverview ? [] : tokenNumbers(g, ring, view, stacks, run.labels);
     const taken = [
@@ -283,7 +331,7 @@ export class RingFigure {
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
       ${ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing}
-      ${overview ? drawOverview(g, run, overview, ui.spotlight !== null) : annotations(this.#app, g, view, taken, this.hasLabels)}
+      ${shop && !view ? drawOverview(g, shop) : annotations(this.#app, g, view, taken, this.hasLabels)}
       ${isOverview && g.dots ? this.#labelDots(g) : nothing}
       ${keys.map((key, i) =>
         drawKey(g, {

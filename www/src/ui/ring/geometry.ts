@@ -134,7 +134,7 @@ export function ontoCircle(
   // Labels need room either beside the ring, or above and below it. Marks need it all around.
   const beside = Math.min(g.height * 0.375, g.width * 0.24);
   const orbit = isOverview
-    ? Math.min(Math.min(g.height, g.width) * 0.36, g.height / 2 - headroom)
+    ? Math.min(Math.min(g.height, g.width) * 0.375, g.height / 2 - headroom)
     : Math.max(beside, Math.min(g.height * 0.3, g.width * 0.37));
   const sorted = [...tokens].sort((a, b) => a - b);
   const gap = Math.min(...sorted.map((turn, i) => (turn - (sorted.at(i - 1) ?? 0) + 1) % 1));
@@ -168,6 +168,10 @@ export function cardHeadroom({
 /** Half of the smallest stage on whose dial there is room for words and counts. */
 const WORDS_FROM_PX = 120;
 export const hasWords = (g: Geometry): boolean => g.s >= WORDS_FROM_PX;
+
+/** Inside a ring with a smaller radius, words and counts must be brief. */
+const NARROW_PX = 130;
+export const isNarrow = (g: Geometry): boolean => g.orbit < NARROW_PX;
 
 export interface Cell {
   from: number;

@@ -3,6 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Informed, News } from '../../engine/news';
 import type { LearnedBy, LogEvent } from '../../engine/types';
+import { colourOf, drawBadge } from '../marks';
 import { drawEdge } from './activity';
 import { type Geometry, nodeAt, pt } from './geometry';
 
@@ -15,6 +16,8 @@ const PHRASES: Record<News['kind'], (name: string) => string> = {
 /** One round of gossip. An edge fades within it. */
 const ROUND_MS = 1000;
 const FADED = 0.14;
+/** A tag with a name would hide a smaller disc. */
+const TAGGED_DISC_PX = 16;
 
 /** Returns the opacity of an edge that is this much older than the newest. */
 export const opacityOf = (age_ms: number): number => Math.max(FADED, 1 - age_ms / ROUND_MS);
@@ -67,22 +70,36 @@ function curve(news: News, size: number): SVGTemplateResult {
   return svg`<rect class="knock" x=${-size * 3.7} y=${-size * 4.2} width=${size * 7.4}
       height=${size * 6.8} rx=${size} />
     <path class="limit" d=${line(bottom - height) + line(bottom)} />
-    <path class="gossip-curve" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
+    <path class="gossip-curve ${colourOf(news.kind === 'failure' ? 'suspected' : 'gossip')}" d="M${-width / 2} ${bottom}${points.map((one) => `L${one}`).join('')}" />`;
+}
+
+/** Marks a node that has heard some news with a heart, and one that suspects `suspect` with "E?". */
+export function drawKnowledge(g: Geometry, node: number, suspect?: string): SVGTemplateResult {
+  const { x, y } = nodeAt(g, node);
+  const mark = suspect === undefined ? 'heartbeat' : 'suspected';
+  if (g.dots) return drawBadge(mark, { x, y }, 2 * g.disc + 3);
+  const size = Math.max(12, g.disc * 0.62);
+  const at = { x: x - g.disc * 0.8, y: y - g.disc * 0.8 };
+  if (suspect === undefined || suspect.length > 2 || g.disc < TAGGED_DISC_PX)
+    return drawBadge(mark, at, size * 1.1);
+  const width = size * (1.2 + 0.65 * suspect.length);
+  return svg`<g class="suspicion" transform="translate(${pt(at)})">
+    <rect x=${-width / 2} y=${-size * 0.68} width=${width} height=${size * 1.36} rx=${size * 0.4} />
+    <text translate="no" y=${size * 0.36} .style=${`font-size:${size}px`}>${suspect}?</text></g>`;
 }
 
 /** Draws who knows the news and who told whom. With `hasVeils`, the other nodes are dimmed. */
-export function drawInformed(g: Geometry, news: News, hasVeils: boolean): SVGTemplateResult {
+function drawInformed(g: Geometry, news: News, name: string, hasVeils: boolean): SVGTemplateResult {
   return svg`<g class="news ${news.kind} ${g.dots ? 'dots' : ''} ${g.isSmall ? '' : 'large'}">
     ${news.informed.map((one) => edge(g, one, news.updated_ms))}
     ${(hasVeils ? news.uninformed : []).map((node) => {
       const { x, y } = nodeAt(g, node);
       return svg`<circle class="veil" cx=${x} cy=${y} r=${g.disc + 1} />`;
     })}
-    ${news.informed.map(({ node }) => {
-      const { x, y } = nodeAt(g, node);
-      return svg`<circle class="halo" data-informed=${node} cx=${x} cy=${y}
-        r=${g.disc + (g.dots ? 0.5 : 4)} />`;
-    })}</g>`;
+    ${news.informed.map(
+      ({ node }) => svg`<g data-informed=${node} aria-hidden="true"
+        >${drawKnowledge(g, node, news.kind === 'failure' ? name : undefined)}</g>`,
+    )}</g>`;
 }
 
 function evidenceOf({ informed }: News): string {
@@ -99,7 +116,7 @@ export function drawNews(g: Geometry, news: News, name: string, size: number): S
   const elapsed = news.spread_ms ? `after ${(news.spread_ms / 1000).toFixed(1)} s` : '';
   const note = news.kind === 'failure' ? evidenceOf(news) : elapsed;
   const hasCurve = !g.isSmall && news.informed.length > 0 && g.orbit > size * 8;
-  return svg`${drawInformed(g, news, g.plain || !g.isSmall)}
+  return svg`${drawInformed(g, news, name, g.plain || !g.isSmall)}
     <g class="centre" role="img" aria-label="${count} ${phrase}">
       ${hasCurve ? curve(news, size) : nothing}
       <text class="figure" y="-2" .style=${`font-size:${size * 1.4}px`}>${count}</text>

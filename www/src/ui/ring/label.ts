@@ -1,6 +1,7 @@
 /** A card on the stage: a few lines of text, sized to fit. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { drawBadge, type Mark } from '../marks';
 import type { Size } from './placement';
 import type { Box } from './words';
 
@@ -17,6 +18,8 @@ export interface Label {
   /** CSS classes. */
   look: string;
   lines: Line[];
+  /** Stands on the card's upper right corner. */
+  mark?: Mark;
   /** The length of a bar below the text, from 0 to 1. */
   bar?: number;
   /** Whether a person is drawn before the first line. */
@@ -108,6 +111,7 @@ export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult
       aria-label="${label.of}: ${label.spoken}"
       transform="translate(${Math.round(left)} ${Math.round(top)})">
     <rect class="plate" width=${width} height=${height} rx=${padding * 0.9} />
+    ${label.mark ? drawBadge(label.mark, { x: width - 2, y: 2 }, Math.max(12, padding * 1.6)) : nothing}
     ${label.lines.map(
       (line) => svg`${drawMark(line, padding)}<text class="l ${line.kind}"
         translate=${line.kind === 'datum' || line.kind === 'detail' ? 'no' : nothing} x=${padding + line.indent}

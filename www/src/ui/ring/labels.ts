@@ -64,7 +64,7 @@ const SHORTER: readonly [RegExp, string][] = [
   [/^✕ lost from memory/, '✕ lost'],
   [/^✕ its disk failed/, ''],
   [/^was restored from a backup/, 'was restored'],
-  [/^✕ deleted, but back/, '✕ is back'],
+  [/^deleted, but back/, 'is back'],
   [/^◌ only in/, '◌ in'],
   [/^previous read/, 'was'],
   [/^missed the other write/, 'missed a write'],
@@ -110,6 +110,12 @@ function lossText({ loss }: CopyStatement): string {
   return loss.is === 'buffer' ? '✕ lost from memory' : `✕ lost: ${readable(loss.write.value)}`;
 }
 
+function markOf({ state, isResurrected }: CopyStatement): Label['mark'] {
+  if (isResurrected) return 'returned';
+  if (state === 'concurrent') return 'siblings';
+  return state === 'stale' ? state : undefined;
+}
+
 /** One label for each node that stores the key, or should. */
 export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
   const live = run.snap?.live;
@@ -139,6 +145,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     return {
       node,
       of: run.nodeName(node),
+      mark: markOf(copy),
       look: `stored is-${state} ${tintOf(node, tintsOf(run.snap))} ${isHint ? 'is-hint' : ''}
         ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
@@ -151,7 +158,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
         ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),
         ...remark(copy.isRestored ? 'was restored from a backup' : ''),
-        ...remark(copy.isResurrected ? '✕ deleted, but back' : ''),
+        ...remark(copy.isResurrected ? 'deleted, but back' : ''),
         ...remark(lossText(copy)),
         ...remark(suspicionOf(run, node)),
       ],
@@ -200,7 +207,7 @@ function resultOf(op: OpView, hasLatency: boolean, isLost: boolean): string {
   if (outcome === 'pending') return kind === 'get' ? 'Reading…' : 'Saving…';
   if (outcome !== 'ok') return outcome === 'timeout' ? '✕ Timed out' : '✕ Rejected';
   if (isLost && (stale || kind === 'put')) return '✕ Saved write is lost';
-  if (stale) return '! Stale read';
+  if (stale) return 'Stale read';
   if (kind === 'get' && versions.length > 1) return `✓ Read ${versions.length} versions`;
   return `✓ ${kind === 'get' ? 'Read' : 'Saved'}${hasLatency ? ` in ${duration(latency_ms)}` : ''}`;
 }
@@ -218,7 +225,8 @@ export function clientLabel(statement: ClientStatement, hasLatency = false): Cli
     first,
     of: client,
     hasFigure: true,
-    look: `client is-${op?.stale || isLost ? 'stale' : (op?.outcome ?? 'idle')}`,
+    look: `client is-${isLost ? 'lost' : op?.stale ? 'stale' : (op?.outcome ?? 'idle')}`,
+    mark: op?.stale && !isLost ? 'stale' : (sees?.length ?? 0) > 1 ? 'siblings' : undefined,
     lines: [
       { kind: 'role', text: client },
       ...valueLines(sees ?? [{ value: '…' }]),

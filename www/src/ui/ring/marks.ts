@@ -2,8 +2,9 @@
 
 import { type SVGTemplateResult, svg } from 'lit';
 import type { HealthReport, KeyCounts, KeyMark } from '../../engine/types';
-import { KEY_STATES, shapeOf } from '../key-states';
-import { type Geometry, nodeAt, type Point, polar, pt } from './geometry';
+import { KEY_STATES, MARK_OF_STATE, STATE_MARKS } from '../key-states';
+import { drawMarks } from '../marks';
+import { type Geometry, nodeAt, type Point, polar } from './geometry';
 
 /** Half the width of a mark. */
 const sizeOf = (g: Geometry): number => Math.max(3.2, Math.min(8, g.s / 48));
@@ -51,7 +52,7 @@ export class Marks {
   #places: Point[] = [];
   #laidOutFor: { g: Geometry | null; angles: string } = { g: null, angles: '' };
 
-  /** The panel and the Tables view tell a screen reader the same. */
+  /** The key and the Tables view tell a screen reader the same. */
   draw(g: Geometry, report: HealthReport, isDimmed: boolean): SVGTemplateResult {
     const marks = marksOf(report);
     const angles = marks.map(({ angle }) => angle);
@@ -60,24 +61,12 @@ export class Marks {
       this.#places = layOut(g, angles);
     }
     this.#marks = marks;
+    const shapes = marks.map(({ state }) => MARK_OF_STATE[state]);
     return svg`<g class="marks ${isDimmed ? 'dimmed' : ''}" aria-hidden="true"
-      >${this.#siblings(g, report)}${KEY_STATES.map((state) => {
-        const places = this.#places.filter((_, i) => marks[i]?.state === state);
-        const path = places.map(({ x, y }) => shapeOf(state, x, y, sizeOf(g))).join('');
-        return svg`<path class="state ${state}" data-count=${places.length} d=${path} />`;
+      >${STATE_MARKS.map((mark) => {
+        const places = this.#places.filter((_, i) => shapes[i] === mark);
+        return drawMarks(mark, places, 2.9 * sizeOf(g));
       })}</g>`;
-  }
-
-  /** Draws a diamond behind the mark of each key, or range, that has siblings. */
-  #siblings(g: Geometry, { siblings, ranges }: HealthReport): SVGTemplateResult {
-    const markAngle = (angle: number) =>
-      ranges.length ? (Math.floor(angle * ranges.length) + 0.5) / ranges.length : angle;
-    const angles = new Set(siblings.map(markAngle));
-    const places = this.#places.filter((_, i) => angles.has(this.#marks[i]?.angle ?? -1));
-    const r = Math.round(sizeOf(g) * 14) / 10;
-    const path = places.map((at) => `M${pt(at)}m0 ${-r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`);
-    return svg`<path class="sibling-marks saw-siblings" data-count=${places.length}
-      d=${path.join('')} />`;
   }
 
   /** Returns the key whose mark is nearest to a point, or '' if none is within reach. */

@@ -1,9 +1,10 @@
 /** Nodes on the orbit: the drawing is the truth. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { drawBadge } from '../marks';
 import type { NodeLook } from '../names';
 import { tintOf } from '../tint';
-import { arc, type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
+import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 
 export interface NodeDrawing {
   index: number;
@@ -43,13 +44,13 @@ function crashedBody(index: number, d: number): SVGTemplateResult {
     <circle class="disc-edge" r=${d} /><circle class="xback" r=${d * 0.5} />`;
 }
 
-function badge(look: NodeLook, d: number) {
+function badge({ look, diskLost }: NodeDrawing, d: number) {
   const at = `translate(${d * 0.74} ${-d * 0.74})`;
   const r = d * 0.33;
   const m = d * 0.13;
   if (look === 'crashed') {
-    return svg`<g class="xbadge" transform=${at}><circle r=${r} />
-      <path d="M${-m} ${-m}L${m} ${m}M${-m} ${m}L${m} ${-m}" /></g>`;
+    const size = diskLost ? Math.max(13, d * 0.9) : d * 0.7;
+    return drawBadge(diskLost ? 'diskLost' : 'down', { x: d * 0.76, y: -d * 0.76 }, size);
   }
   if (look === 'unknown') {
     return svg`<g class="qbadge" transform=${at}><circle r=${r} />
@@ -100,9 +101,10 @@ function queueLine(g: Geometry, { queue }: NodeDrawing) {
     }</g>`;
 }
 
-const SATURATED = 90;
+/** In percent. */
+export const SATURATED = 90;
 
-/** A meter across the foot of the disc. Outlines mean that a node is cut off, or knows some news. */
+/** A meter across the foot of the disc. */
 function busyMeter({ disc }: Geometry, { busy }: NodeDrawing) {
   if (busy === undefined) return nothing;
   const [width, height] = [disc * 1.8, Math.max(5, disc * 0.4)];
@@ -116,23 +118,20 @@ export function nodeBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   const d = g.disc;
   // A tab's name may be a word: it is set as wide as the disc.
   const type = Math.max(11, d * Math.min(0.76 * g.textScale, 1.1, 1.8 / node.name.length));
-  const [from, to] = node.diskLost ? [35 / 360, 325 / 360] : [0, 0.99999];
-  return svg`<circle class="knock" r=${d + 5} />
-    ${
-      node.diskLost
-        ? svg`<circle class="disc-fill" r=${d} /><path class="disc-open" d=${arc(from, to, d)} />`
-        : svg`<circle class="disc" r=${d} />`
-    }
-    ${node.look === 'crashed' ? crashedBody(node.index, d) : nothing}
+  // Hatching stands for the data on a stopped disk, so a node without its disk is empty.
+  return svg`<circle class="knock" r=${d + 5} /><circle class="disc ${node.diskLost ? 'erased' : ''}" r=${d} />
+    ${node.look === 'crashed' && !node.diskLost ? crashedBody(node.index, d) : nothing}
     <text translate="no" class="nl" y=${(type * 0.35).toFixed(1)}
       .style=${`font-size:${type.toFixed(1)}px`}>${node.name}</text>
-    ${badge(node.look, d)}`;
+    ${badge(node, d)}`;
 }
 
 /** A dot, and its state as a sign of its own: shape first, then hue. */
 function dotBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   const d = g.disc;
   const m = d * 0.55;
+  if (node.look === 'crashed' && node.diskLost)
+    return drawBadge('diskLost', { x: 0, y: 0 }, 2 * d + 5);
   if (node.look === 'crashed') {
     return svg`<circle class="dot" r=${d + 1.5} />
       <path class="dotx" d="M${-m} ${-m}L${m} ${m}M${-m} ${m}L${m} ${-m}" />`;

@@ -1,76 +1,69 @@
-/** Draws the whole ring's recovery: hints at their holders, suspicions, and the count of whole keys. */
+/** Draws the inside of the shop's ring: hints at their holders, a request, and the large number. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import type { HealthReport, HintGroup } from '../../engine/types';
-import { deliverable } from '../../state/handoffs';
-import { percent } from '../../state/outcomes';
+import { guard } from 'lit/directives/guard.js';
+import { keyed } from 'lit/directives/keyed.js';
+import type { HintGroup } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { nounOf } from '../../state/shop/scenario';
-import { isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
-import { figure } from '../../state/text';
+import { count } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
-import { KEY_STATES } from '../key-states';
-import { drawCount, drawEdge, drawQuorum } from './activity';
-import { type Geometry, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';
-import { drawInformed } from './gossip';
-import { drawRequests } from './requests';
-
-/** With more handoffs at once, their arrows would hide the ring. */
-const ARROWS_MAX = 16;
-
-/** In a ring with a smaller radius, the count and the envelopes would overlap at full length. */
-const NARROW_PX = 130;
+import { drawMark } from '../marks';
+import { drawArrow, drawEdge, drawQuorum } from './activity';
+import { type Geometry, isNarrow, nodeAt, type Point } from './geometry';
+import { drawHints, placeHints } from './hint-counts';
+import type { LargeNumber } from './large-number';
+import { drawFollowed, drawOutcome } from './requests';
+import { route } from './routes';
+import type { ShopPicture } from './shop-picture';
 
 const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
 
-/** With `isStill`, it leaves all arrows to a story. */
-export function drawOverview(
+/** The mean width of a character, relative to the font size. */
+const CHARACTER = 0.54;
+
+function drawNumber(
   g: Geometry,
-  run: RunView,
-  report: HealthReport,
-  isStill = false,
+  { value, words, brief, staleReads }: LargeNumber,
 ): SVGTemplateResult {
-  const { keys, status } = report.health;
-  const news = run.snap?.news;
-  const isFlowing = !isStill && status === 'recovering' && run.settings.hinted_handoff;
-  const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
-  const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
-  const noun = `${nounOf(run)}s`;
-  const words = g.orbit < NARROW_PX ? 'replicated' : `${noun} fully replicated`;
-  const replicated = `${figure(keys.replicated)} of ${figure(total)}`;
-  const asked = shoppersOf(run.actions)?.requests_per_second;
-  const [count, subject] =
-    asked && !isStill && isUnderLoad(report, run.incident)
-      ? [
-          `${percent({ part: servedShare(report, run.incident), whole: 1 })} served`,
-          `of ${figure(asked)}${g.orbit < NARROW_PX ? '' : ' requests'} a second`,
-        ]
-      : [replicated, words];
-  return svg`<g class="overview">${!isStill && news?.kind === 'failure' ? drawInformed(g, news, false) : nothing}
-    ${isStill ? nothing : drawRequests(g, run)}
-    ${handoffs.map(({ holder, target }) => drawEdge(g, holder, target, 'hinted flowing'))}
-    ${g.dots ? nothing : drawHints(g, report.hints)}
-    ${drawCount(count, subject, textSize(g))}</g>`;
+  const fitting = (g.orbit * (isNarrow(g) ? 1.15 : 1)) / (CHARACTER * value.length);
+  const large = Math.max(14, Math.min(g.orbit / 4.6, fitting));
+  const small = Math.max(isNarrow(g) ? 11 : 16, g.orbit / 11.5);
+  const price = staleReads ? count(staleReads, 'stale read') : '';
+  const mark = { x: (-small * CHARACTER * price.length) / 2, y: small * 2.45 };
+  return svg`<g class="centre" role="img" aria-label="${value} ${words}${price && `, ${price}`}">
+    <text class="figure" y="-2" .style=${`font-size:${large}px`}>${value}</text>
+    <text y=${small * 1.35} .style=${`font-size:${small}px`}>${isNarrow(g) ? brief : words}</text>
+    ${
+      price
+        ? svg`<text class="l stale-count" x=${mark.x + small * 0.8} y=${small * 2.8}
+            .style=${`font-size:${small}px`}>${price}</text>${drawMark('stale', mark, small)}`
+        : nothing
+    }</g>`;
 }
 
-/** Draws an envelope with a count on the inner side of each node that stores hints. */
-function drawHints(g: Geometry, groups: readonly HintGroup[]): SVGTemplateResult[] {
-  const counts = new Map<number, number>();
-  for (const { holder, count } of groups) counts.set(holder, (counts.get(holder) ?? 0) + count);
-  const size = Math.max(11, Math.min(24, g.disc * 0.58));
-  const icon = g.orbit < NARROW_PX ? 0 : 1.36;
-  return [...counts].map(([holder, count]) => {
-    const [width, height] = [size * (0.54 + icon + 0.66 * String(count).length), size * 1.5];
-    const way = polar(nodeTurn(g, holder), 1);
-    const inset = g.disc + 5 + (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
-    const [left, w, h] = [size * 0.35 - width / 2, size, size * 0.7];
-    const envelope = `M${left} ${-h / 2}h${w}v${h}h${-w}zl${w / 2} ${h * 0.6}l${w / 2} ${-h * 0.6}`;
-    return svg`<g class="hints" aria-hidden="true" data-holder=${holder}
-        transform="translate(${pt(polar(nodeTurn(g, holder), g.orbit - inset))})">
-      <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.3} />
-      <path d=${icon ? envelope : ''} />
-      <text translate="no" x=${(size * icon) / 2} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text></g>`;
-  });
+export function drawOverview(g: Geometry, picture: ShopPicture): SVGTemplateResult {
+  const { number, followed, handoffs = [], ticks = [] } = picture;
+  const hints = placeHints(g, picture.hints);
+  const extra = number.staleReads ? g.orbit * 0.14 : 0;
+  const centre = { x: 0, y: extra / 2, width: g.orbit * 0.9, height: g.orbit * 0.34 + extra };
+  const obstacles = { hints, centre };
+  const handoff = ({ holder, target }: HintGroup) =>
+    drawArrow(
+      route(g, obstacles, { node: holder, isHint: true }, { node: target }),
+      'hinted flowing',
+      g.k,
+    );
+  const arrows = () => [
+    followed ? keyed(followed.id, drawFollowed(g, followed, obstacles)) : nothing,
+    handoffs.map(handoff),
+  ];
+  const layout = [
+    hints.map((it) => [it.holder, it.width]),
+    handoffs.map((it) => [it.holder, it.target]),
+  ].join(' ');
+  return svg`<g class="overview">${drawHints(g, hints)} ${guard([g, followed, layout], arrows)}
+    <g aria-hidden="true">${ticks.map((request) => drawOutcome(g, request))}</g>
+    ${drawNumber(g, number)}</g>`;
 }
 
 /** Draws one step of a story. */
@@ -80,8 +73,9 @@ export function drawSpotlight(
   { edges, quorum, marked = [] }: Spotlight,
 ) {
   const replies = quorum?.nodes.map((node) => ({ node, name: run.nodeName(node) })) ?? [];
-  const halo = ({ x, y }: Point) => svg`<circle class="halo" cx=${x} cy=${y} r=${g.disc + 5} />`;
+  const outline = ({ x, y }: Point) =>
+    svg`<circle class="in-focus" cx=${x} cy=${y} r=${g.disc + 5} />`;
   return svg`<g class="overview spotlight">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
-    ${marked.map((node) => halo(nodeAt(g, node)))}
+    ${marked.map((node) => outline(nodeAt(g, node)))}
     ${quorum ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85) : nothing}</g>`;
 }

@@ -1,54 +1,66 @@
-/** Draws a sample of the shop's requests, each from its coordinator to the nodes that it asked. */
+/** Draws the shop's requests: a tick for an ordinary one, and the arrows of one that is followed. */
 
-import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { repeat } from 'lit/directives/repeat.js';
+import { type SVGTemplateResult, svg } from 'lit';
 import type { SampledRequest } from '../../engine/types';
-import type { RunView } from '../../state/run-store';
-import { drawOutcome } from '../outcome-marks';
-import { edgeCurve } from './activity';
-import { type Geometry, nodeAt, pt } from './geometry';
+import { drawBadge } from '../marks';
+import { markOfOutcome } from '../outcome-marks';
+import { drawArrow } from './activity';
+import { type Curve, type Geometry, nodeAt, nodeTurn, polar } from './geometry';
+import { type Obstacles, route } from './routes';
 
-/** A request fades during the last part of its time in the sample. */
-const FADING = 0.35;
+/** A dash and its gap. */
+const DASH_PX = 14;
 
-function drawRequest(
-  g: Geometry,
-  request: SampledRequest,
-  isDown: (node: number) => boolean,
-): SVGTemplateResult {
-  const { node, outcome, age, is_read, replicas, fallbacks, unreached } = request;
-  const isHinted = outcome === 'current' && !is_read && fallbacks.length > 0;
-  const look = isHinted ? 'with-hint' : outcome === 'current' ? 'routine' : 'notable';
-  const legs = (targets: readonly number[], kind: string) =>
-    targets
-      .filter((to) => to !== node)
-      .map((to) => {
-        const { a, c, b } = edgeCurve(g, node, to);
-        const end = kind === 'unreached' ? 'm-4-4l8 8m0-8l-8 8' : 'h0.01';
-        return svg`<g class="leg ${kind}"><path pathLength="1" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
-        <path d="M${pt(b)}${end}" /></g>`;
-      });
-  // In a partition most writes leave hints, and their lines across it would hide the ring.
-  const passed = isHinted ? unreached.filter(isDown) : [];
-  const { x, y } = nodeAt(g, node);
-  const corner = { x: x + g.disc * 0.8, y: y - g.disc * 0.8 };
-  const badge = svg`<g transform="translate(${pt(corner)}) scale(${Math.max(0.9, g.disc / 17)})">
-    <circle r="8" />${drawOutcome(outcome)}</g>`;
-  return svg`<g class="sampled ${look} saw-${outcome}"
-      opacity=${Math.min(1, (1 - age) / FADING).toFixed(1)}>
-    ${legs(outcome === 'failed' ? unreached : passed, 'unreached')}
-    ${legs(replicas, 'to-replica')} ${legs(fallbacks, 'to-fallback')}
-    ${look === 'notable' ? badge : nothing}</g>`;
+export interface Leg {
+  to: number;
+  look: 'request' | 'hinted' | 'blocked';
 }
 
-/** The panel gives a screen reader the same outcomes as counts. */
-export function drawRequests(g: Geometry, run: RunView): SVGTemplateResult {
-  const { answers, health } = run.snap ?? {};
-  const isDown = (node: number) =>
-    health?.health.outstanding.down.includes(run.nodeName(node)) ?? false;
-  return svg`<g aria-hidden="true">${repeat(
-    answers?.requestSample ?? [],
-    ({ id }) => id,
-    (request) => drawRequest(g, request, isDown),
-  )}</g>`;
+/** Returns the messages from a request's coordinator to other nodes. */
+export function legsOf(request: SampledRequest): Leg[] {
+  const { node, outcome, is_read, replicas, fallbacks, unreached } = request;
+  const legs = (targets: readonly number[], look: Leg['look']) =>
+    targets.filter((to) => to !== node).map((to) => ({ to, look }));
+  return [
+    ...legs(replicas, 'request'),
+    ...legs(fallbacks, is_read ? 'request' : 'hinted'),
+    ...legs(outcome === 'failed' ? unreached : [], 'blocked'),
+  ];
+}
+
+/** Draws a request's outcome at its coordinator: on the inner side, and clear of an envelope. */
+export function drawOutcome(g: Geometry, { node, outcome }: SampledRequest): SVGTemplateResult {
+  const size = Math.max(12, g.disc * 0.72);
+  const [at, way] = [
+    nodeAt(g, node),
+    polar(nodeTurn(g, node) + (g.onCircle ? 0.69 : 0.5), g.disc + size * 0.2),
+  ];
+  return svg`<g class="request-outcome">${drawBadge(markOfOutcome(outcome), { x: at.x + way.x, y: at.y + way.y }, size)}</g>`;
+}
+
+/** Returns the style by which an arrow grows: its dashes, and then a gap as long as the arrow. */
+function growth({ a, c, b }: Curve, isDashed: boolean): string {
+  const dashes = Math.ceil(
+    (Math.hypot(c.x - a.x, c.y - a.y) + Math.hypot(b.x - c.x, b.y - c.y)) / DASH_PX,
+  );
+  const length = dashes * DASH_PX;
+  const pattern = isDashed ? `${'9 5 '.repeat(dashes)}0` : length;
+  return `--length:${length}px;--dashes:${pattern} ${length}`;
+}
+
+export function drawFollowed(
+  g: Geometry,
+  request: SampledRequest,
+  obstacles: Obstacles,
+): SVGTemplateResult {
+  const arrows = legsOf(request).map(({ to, look }) => {
+    const curve = route(
+      g,
+      obstacles,
+      { node: request.node },
+      { node: to, isHint: look === 'hinted' },
+    );
+    return svg`<g .style=${growth(curve, look !== 'request')}>${drawArrow(curve, look, g.k * 1.1)}</g>`;
+  });
+  return svg`<g class="followed" aria-hidden="true">${arrows}${drawOutcome(g, request)}</g>`;
 }

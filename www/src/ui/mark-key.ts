@@ -1,0 +1,29 @@
+/** The key of a drawing: it names and counts the marks that the drawing has now. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { figure } from '../state/text';
+import { MARKS, type Mark, markIcon } from './marks';
+
+export interface KeyEntry {
+  marks: [Mark, ...Mark[]];
+  count?: number;
+  /** By default, the name of the first mark. */
+  text?: string;
+  action?: { title: string; act(): void };
+}
+
+/** A drawing that needs more entries shows too much. */
+export const ENTRIES_MAX = 5;
+
+function entry({ marks, count, text = MARKS[marks[0]].name, action }: KeyEntry): TemplateResult {
+  const content = html`${guard(marks, () => marks.map(markIcon))}
+    ${count === undefined ? nothing : html`<b translate="no">${figure(count)}</b>`} <span>${text}</span>`;
+  return html`<li data-entry=${marks[0]}>${
+    action ? html`<button title=${action.title} @click=${action.act}>${content}</button>` : content
+  }</li>`;
+}
+
+export const markKey = (entries: readonly KeyEntry[]): TemplateResult =>
+  html`<ul class="mark-key" aria-label="Marks on the ring">${repeat(entries, ({ marks }) => marks[0], entry)}</ul>`;

@@ -1,0 +1,51 @@
+/** Draws an envelope with a count on the inner side of each node that stores hints. */
+
+import { type SVGTemplateResult, svg } from 'lit';
+import type { HintGroup } from '../../engine/types';
+import { drawMark } from '../marks';
+import { type Geometry, isNarrow, nodeTurn, type Point, polar, pt } from './geometry';
+import type { Size } from './placement';
+
+export interface HintCount extends Point, Size {
+  holder: number;
+  count: number;
+  /** Where room is short, there is only an envelope, and the key has the total. */
+  hasFigure: boolean;
+}
+
+const fontSize = (g: Geometry): number => Math.max(11, Math.min(24, g.disc * 0.6));
+
+export function placeHints(g: Geometry, groups: readonly HintGroup[]): HintCount[] {
+  const counts = new Map<number, number>();
+  for (const { holder, count } of groups) counts.set(holder, (counts.get(holder) ?? 0) + count);
+  const size = fontSize(g);
+  const hasFigure = !isNarrow(g) && (2 * Math.PI * g.orbit) / g.nodes > 4.5 * size;
+  return [...(g.dots ? [] : counts)].map(([holder, count]) => {
+    const width = size * (hasFigure ? 2.1 + 0.64 * String(count).length : 1.3);
+    const height = size * (hasFigure ? 1.6 : 1);
+    const way = polar(nodeTurn(g, holder), 1);
+    const inset = g.disc + 3 + (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
+    return {
+      ...polar(nodeTurn(g, holder), g.orbit - inset),
+      width,
+      height,
+      holder,
+      count,
+      hasFigure,
+    };
+  });
+}
+
+export function drawHints(g: Geometry, hints: readonly HintCount[]): SVGTemplateResult[] {
+  const size = fontSize(g);
+  const plate = ({ width, height, count }: HintCount) =>
+    svg`<rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.4} />
+      ${drawMark('hint', { x: size * 0.9 - width / 2, y: 0 }, size)}
+      <text translate="no" x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text>`;
+  return hints.map(
+    (
+      hint,
+    ) => svg`<g class="hints" aria-hidden="true" data-holder=${hint.holder} transform="translate(${pt(hint)})"
+      >${hint.hasFigure ? plate(hint) : drawMark('hint', undefined, hint.width)}</g>`,
+  );
+}

@@ -1,0 +1,67 @@
+/** Chooses the figure in the centre of the shop's ring: the one that matters now. */
+
+import type { HealthReport } from '../../engine/types';
+import { failedChanges, percent, staleReads } from '../../state/outcomes';
+import type { RunView } from '../../state/run-store';
+import { nounOf } from '../../state/shop/scenario';
+import { hasSentTraffic, isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
+import { figure } from '../../state/text';
+import { KEY_STATES } from '../key-states';
+
+export interface LargeNumber {
+  value: string;
+  words: string;
+  /** Replaces the words in a narrow ring. */
+  brief: string;
+  /** The price of the changes that did not fail. */
+  staleReads?: number;
+}
+
+/** A ring that is `compared` with another keeps an incident's cost after the incident. */
+export type Purpose = 'shop' | 'story' | 'compared';
+
+const share = (part: number, whole: number): string => `${figure(part)} of ${figure(whole)}`;
+
+export const hasFault = ({ incident }: RunView, { health }: HealthReport): boolean =>
+  health.status === 'degraded' || Boolean(incident?.causes.some((it) => it.to_ms === undefined));
+
+function failures({ outcomes }: HealthReport): LargeNumber {
+  const { part, whole } = failedChanges(outcomes);
+  return {
+    value: share(part, whole),
+    words: 'cart changes failed',
+    brief: 'changes failed',
+    staleReads: staleReads(outcomes).part,
+  };
+}
+
+function served(run: RunView, report: HealthReport, asked: number): LargeNumber {
+  const rate = figure(asked);
+  if (!hasSentTraffic(run.actions, run.snap?.now ?? 0))
+    return { value: rate, words: 'requests a second to serve', brief: 'a second to serve' };
+  return {
+    value: `${percent({ part: servedShare(report, run.incident), whole: 1 })} served`,
+    words: `of ${rate} requests a second`,
+    brief: `of ${rate} a second`,
+  };
+}
+
+export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose): LargeNumber {
+  const [{ keys, status }, nouns] = [report.health, `${nounOf(run)}s`];
+  const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
+  const asked = shoppersOf(run.actions)?.requests_per_second ?? 0;
+  const hasChanges = (asked > 0 && nouns === 'carts') || failedChanges(report.outcomes).whole > 0;
+  if (purpose !== 'story') {
+    if (asked > 0 && status !== 'degraded' && isUnderLoad(report, run.incident))
+      return served(run, report, asked);
+    if (purpose === 'compared') return failures(report);
+    if (keys.lost > 0 && report.outcomes.writes_lost > 0)
+      return { value: share(keys.lost, total), words: `${nouns} lost`, brief: `${nouns} lost` };
+    if (hasChanges && hasFault(run, report)) return failures(report);
+  }
+  return {
+    value: share(keys.replicated, total),
+    words: `${nouns} fully replicated`,
+    brief: 'replicated',
+  };
+}

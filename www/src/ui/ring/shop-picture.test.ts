@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { pausedShop } from '../../state/paused-shop.test-support';
+import type { Config } from '../../state/shop/scenario';
+import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
+import { ENTRIES_MAX } from '../mark-key';
+import { MARKS } from '../marks';
+import { FOLLOWED_MS, FollowedRequest } from './followed-request';
+import { shopPicture, type Viewing } from './shop-picture';
+
+async function watchedShop(settings?: Config) {
+  const { app, play } = await pausedShop(settings);
+  app.ui.questions = () => ({ requestSample: ['requestSample'] });
+  await play(4000);
+  const viewing: Viewing = {
+    ...{ spotlight: null, hasCards: false, hasDots: false, isBrief: false, isCompared: false },
+    ...{ follower: new FollowedRequest(), speed: 1, selectedKey: '', showKey: () => {} },
+  };
+  const picture = (changes?: Partial<Viewing>) =>
+    shopPicture(app.run, app.run.snap!.health!, { ...viewing, ...changes });
+  const number = (changes?: Partial<Viewing>) => {
+    const { value, words } = picture(changes).number;
+    return `${value} ${words}`;
+  };
+  return { run: app.run, play, picture, number };
+}
+
+test('apart from arrows, no shape has two meanings', () => {
+  const marks = Object.values(MARKS).filter(({ solid }) => solid !== MARKS.request.solid);
+  const shapes = marks.map(({ solid, line, cutout }) => [solid, line, cutout].join());
+  const meanings = marks.map(({ meaning }) => meaning);
+  expect(shapes.map((shape) => meanings[shapes.indexOf(shape)])).toEqual(meanings);
+});
+
+test.each([
+  ['no fault', [], 'whole succeeded'],
+  ['a kill', [kill('E')], 'down whole short hint'],
+  ['an outage', [...'CFIL'].map((node) => kill(node)), 'down short hint'],
+  ['three kills', [...'EFG'].map((node) => kill(node)), 'whole short unreachable hint'],
+  ['a lost disk', [kill('E', 'lose')], 'diskLost whole short hint'],
+  [
+    'three lost disks',
+    [...'EFG'].map((node) => kill(node, 'lose')),
+    'diskLost whole short lost hint',
+  ],
+  ['a partition', [EAST_CUT_OFF], 'cut whole short hint'],
+])('with %s, the key counts every cart and every hint', async (_, commands, expected) => {
+  const { run, play, picture } = await watchedShop();
+  await play(8000, ...commands);
+  const { key } = picture();
+  const sum = (...names: string[]) =>
+    key.reduce((all, { marks, count = 0 }) => all + (names.includes(marks[0]) ? count : 0), 0);
+  expect(key.map(({ marks }) => marks[0]).join(' ')).toContain(expected);
+  expect(key.length).toBeLessThanOrEqual(ENTRIES_MAX);
+  expect(sum('whole', 'short', 'unreachable', 'lost')).toBe(120);
+  expect(sum('hint')).toBe(
+    Object.values(run.snap!.state.nodes).flatMap(({ hints }) => hints).length,
+  );
+});
+
+test('one affected request stays for long enough, and never reaches a dead node', async () => {
+  const { run, play, picture } = await watchedShop();
+  expect(picture().followed).toBeUndefined();
+  await play(8000, kill('E'), kill('F'));
+  const first = picture().followed!;
+  expect(first.unreached.map((node) => run.nodeName(node)).join('')).toMatch(/^[EF]+$/);
+  await play(FOLLOWED_MS - 100);
+  expect(picture().followed).toBe(first);
+  await play(200);
+  const second = picture().followed!;
+  expect(second.id).not.toBe(first.id);
+  await play(1, kill(run.nodeName(second.fallbacks[0]!)));
+  expect(picture().followed?.id).not.toBe(second.id);
+});
+
+test('the large number follows an incident, and keeps its cost side by side', async () => {
+  const { play, number } = await watchedShop({ quorum: 'strict' });
+  const FAILURES = /^[1-9]\d+ of \d+ cart changes failed$/;
+  await play(15_000, kill('E'), kill('F'));
+  expect(number()).toMatch(FAILURES);
+  await play(200, restart('E'), restart('F'));
+  await play(30_000);
+  expect(number()).toBe('120 of 120 carts fully replicated');
+  expect(number({ isCompared: true })).toMatch(FAILURES);
+  await play(1000, ...[...'EFG'].map((node) => kill(node, 'lose')));
+  expect(number()).toBe('10 of 120 carts lost');
+});
+
+test('no share of a traffic is served before it has been sent', async () => {
+  const { play, number } = await watchedShop();
+  await play(0, traffic(560));
+  expect(number()).toBe('560 requests a second to serve');
+  await play(4000);
+  expect(number()).toMatch(/^\d\d% served of 560 requests a second$/);
+});
