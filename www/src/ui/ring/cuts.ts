@@ -128,14 +128,21 @@ export function drawBreaks(
   return svg`<path class="cut-gap" d=${g.onCircle ? lines.join('') : ''} /><path class="cutl" d=${lines.join('')} />`;
 }
 
-/** Like `drawCuts`, but only breaks the ring around a side that is scattered, as a data centre is. */
+/** Draws one line between two sides, or breaks the ring around a scattered one, such as a data centre. */
 export function drawShopCuts(g: Geometry, cuts: readonly Cut[]): unknown[] {
   const order = cuts.length > 0 ? clockwise(g) : [];
+  const wall = ([first, last]: [number, number]) => {
+    const [p, q] = [first - 0.5, last + 0.5].map((place) =>
+      pt(polar(turnAt(g, place), g.out + g.disc / 2)),
+    );
+    return svg`<path class="cutl" d="M${p}Q0 0 ${q}" />`;
+  };
   return cuts.map((cut) => {
     const side = cut.from.length <= cut.to.length ? cut.from : cut.to;
-    const isScattered = runs(new Set(side.map((node) => order.indexOf(node))), g.nodes).length > 1;
-    if (!isScattered || cut.one_way) return drawCuts(g, [cut]);
-    return svg`<g class="cut" aria-hidden="true">${drawBreaks(g, order, side)}</g>`;
+    const parts = runs(new Set(side.map((node) => order.indexOf(node))), g.nodes);
+    const [isScattered, isPartial] = [parts.length > 1, cut.from.length + cut.to.length < g.nodes];
+    if (cut.one_way || (isPartial && !isScattered)) return drawCuts(g, [cut]);
+    return svg`<g class="cut" aria-hidden="true">${isScattered ? drawBreaks(g, order, side) : parts.map(wall)}</g>`;
   });
 }
 

@@ -53,7 +53,7 @@ import { drawZones, zoneBoxes } from './zones';
 type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 
 /** A narrower stage has no room for the key's explanations. */
-const FULL_KEY_PX = 660;
+const FULL_KEY_PX = 610;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';

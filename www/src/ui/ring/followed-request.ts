@@ -30,7 +30,9 @@ const obscurity = (run: RunView, { node, fallbacks }: SampledRequest): number =>
 export class FollowedRequest {
   #request?: SampledRequest;
   #since_ms = 0;
-  /** A load, a rewind or another set of nodes makes the request obsolete. */
+  /** The affected requests that were sampled while this one was shown, by their ids. */
+  readonly #waiting = new Map<string, SampledRequest>();
+  /** A load, a rewind or another set of nodes makes all requests obsolete. */
   #context = '';
 
   /** `speed` is the run's time that passes in one unit of real time. */
@@ -39,16 +41,19 @@ export class FollowedRequest {
     sample: readonly SampledRequest[],
     speed: number,
   ): SampledRequest | undefined {
-    const [last, now] = [this.#request, run.snap?.now ?? 0];
+    const [last, now, waiting] = [this.#request, run.snap?.now ?? 0, this.#waiting];
     const context = `${run.epoch} ${run.frame.nodes}`;
-    const isRecent =
-      now >= this.#since_ms && now < this.#since_ms + FOLLOWED_MS * Math.max(1, speed);
-    if (last && isRecent && context === this.#context && isStillPossible(run, last)) return last;
-    const affected = sample
-      .filter(isAffected)
+    const turns = (now - this.#since_ms) / (FOLLOWED_MS * Math.max(1, speed));
+    const hasJumped = context !== this.#context || turns < 0 || turns > 2;
+    if (hasJumped) waiting.clear();
+    for (const request of sample.filter(isAffected)) waiting.set(request.id, request);
+    if (last && !hasJumped && turns < 1 && isStillPossible(run, last)) return last;
+    const choices = [...waiting.values()]
+      .filter((request) => (hasJumped || request.id !== last?.id) && isStillPossible(run, request))
       .sort((one, other) => obscurity(run, one) - obscurity(run, other));
+    waiting.clear();
     // Outcomes take turns, so that a rare one is seen too.
-    this.#request = affected.find(({ outcome }) => outcome !== last?.outcome) ?? affected[0];
+    this.#request = choices.find(({ outcome }) => outcome !== last?.outcome) ?? choices[0];
     [this.#since_ms, this.#context] = [now, context];
     return this.#request;
   }

@@ -170,7 +170,7 @@ const WORDS_FROM_PX = 120;
 export const hasWords = (g: Geometry): boolean => g.s >= WORDS_FROM_PX;
 
 /** Inside a ring with a smaller radius, words and counts must be brief. */
-const NARROW_PX = 130;
+const NARROW_PX = 160;
 export const isNarrow = (g: Geometry): boolean => g.orbit < NARROW_PX;
 
 export interface Cell {

@@ -5,7 +5,7 @@ import type { Informed, News } from '../../engine/news';
 import type { LearnedBy, LogEvent } from '../../engine/types';
 import { colourOf, drawBadge } from '../marks';
 import { drawEdge } from './activity';
-import { type Geometry, nodeAt, pt } from './geometry';
+import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 
 const PHRASES: Record<News['kind'], (name: string) => string> = {
   join: (name) => `know ${name} joined`,
@@ -16,7 +16,7 @@ const PHRASES: Record<News['kind'], (name: string) => string> = {
 /** One round of gossip. An edge fades within it. */
 const ROUND_MS = 1000;
 const FADED = 0.14;
-/** A tag with a name would hide a smaller disc. */
+/** A mark would hide a smaller disc, and so stands outside it. */
 const TAGGED_DISC_PX = 16;
 
 /** Returns the opacity of an edge that is this much older than the newest. */
@@ -79,7 +79,9 @@ export function drawKnowledge(g: Geometry, node: number, suspect?: string): SVGT
   const mark = suspect === undefined ? 'heartbeat' : 'suspected';
   if (g.dots) return drawBadge(mark, { x, y }, 2 * g.disc + 3);
   const size = Math.max(12, g.disc * 0.62);
-  const at = { x: x - g.disc * 0.8, y: y - g.disc * 0.8 };
+  const corner = { x: x - g.disc * 0.8, y: y - g.disc * 0.8 };
+  const at =
+    g.disc < TAGGED_DISC_PX ? polar(nodeTurn(g, node), g.orbit + g.disc + size * 0.6) : corner;
   if (suspect === undefined || suspect.length > 2 || g.disc < TAGGED_DISC_PX)
     return drawBadge(mark, at, size * 1.1);
   const width = size * (1.2 + 0.65 * suspect.length);

@@ -25,9 +25,9 @@ function drawNumber(
   g: Geometry,
   { value, words, brief, staleReads }: LargeNumber,
 ): SVGTemplateResult {
-  const fitting = (g.orbit * (isNarrow(g) ? 1.15 : 1)) / (CHARACTER * value.length);
+  const fitting = g.orbit / (CHARACTER * value.length);
   const large = Math.max(14, Math.min(g.orbit / 4.6, fitting));
-  const small = Math.max(isNarrow(g) ? 11 : 16, g.orbit / 11.5);
+  const small = Math.max(11, Math.min(16, g.orbit / 8.2), g.orbit / 11.5);
   const price = staleReads ? count(staleReads, 'stale read') : '';
   const mark = { x: (-small * CHARACTER * price.length) / 2, y: small * 2.45 };
   return svg`<g class="centre" role="img" aria-label="${value} ${words}${price && `, ${price}`}">
