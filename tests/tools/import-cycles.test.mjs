@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -29,7 +30,7 @@ const RULES = {
 
 test('the only circle of imports is a planted one', (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'cycles-'));
-  t.after(() => rmSync(copy, { recursive: true }));
+  t.after(() => rm(copy, { recursive: true }));
   for (const file of [...filesUnder('www', '.ts'), ...filesUnder('tools', '.mjs')]) {
     if (EXEMPT.includes(file) || file.includes('/node_modules/')) continue;
     mkdirSync(join(copy, dirname(file)), { recursive: true });

@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
@@ -69,8 +70,8 @@ test('every folder of the page has a place in the layers', () => {
 
 test('every planted upward or cross-feature import is rejected', (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'layers-'));
-  t.after(() => rmSync(copy, { recursive: true }));
-  cpSync(inRoot('.biome.json'), join(copy, '.biome.json'));
+  t.after(() => rm(copy, { recursive: true }));
+  copyFileSync(inRoot('.biome.json'), join(copy, '.biome.json'));
   const planted = STACKS.flatMap((stack) =>
     stack.flatMap((from, i) =>
       stack.slice(i + 1).flatMap((to) => {

@@ -3,31 +3,46 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import * as fs from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import { filesUnder } from '../../tools/lib/files.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
 
-/** Like cargo with misleading modification times, the fake keeps any output that exists. */
+/**
+ * The fake cargo puts each artifact at a random path, which only its messages reveal. Like cargo with
+ * misleading modification times, it reuses any earlier compilation until that is cleaned.
+ */
 const PROGRAMS = {
   rustc: 'echo "rustc $FAKE_VERSION"',
   cargo: String.raw`
-    target=$PWD/target
+    target=$(printenv CARGO_TARGET_DIR || echo "$PWD/target")
     for word; do
       case $last in
         --target-dir) target=$word;; --profile) profile=$word;; --features) feature=$word;;
       esac
+      case $word in --message-format=json*) json=yes;; esac
       last=$word
     done
-    out=$target/wasm32-unknown-unknown/$profile/deps/dynamo_playground.wasm
-    mkdir -p "$(dirname "$out")" "$target/bindgen"
+    build=$(printenv CARGO_BUILD_BUILD_DIR || echo "$target")
+    mkdir -p "$target" "$build"
+    out=$(mktemp -d "$target/XXXXXX") unit=$build/$(echo "$profile" | cksum) fresh=true
+    artifact() {
+      [ -z "$json" ] || printf '{"reason":"compiler-artifact","target":{"name":"%s"},%s}\n' "$@"
+    }
     case "$*" in
-      metadata*) echo "{\"target_directory\": \"$target\"}";;
-      build*) cp "$(command -v bindgen)" "$target/bindgen/";;
-      *--version*) ;;
-      *) [ -e "$out" ] || { echo compiled; echo "$(cat src/lib.rs) $feature" > "$out"; }
-         eval "$MEANWHILE";;
+      metadata*) printf '{"target_directory":"%s","build_directory":"%s"}' "$target" "$build";;
+      clean*) rm -f "$unit";;
+      build*) cp "$(command -v bindgen)" "$out/a"; artifact bindgen "\"executable\":\"$out/a\"";;
+      *--version*) [ -z "$DEMANDS_OUTPUT" ];;
+      *) [ -e "$unit" ] || { fresh=false; echo compiled >&2; echo "$(cat src/lib.rs) $feature" > "$unit"; }
+         [ $fresh = true ] || eval "$MEANWHILE" || exit
+         cp "$unit" "$out/a.wasm"
+         echo 'printed by a macro'
+         artifact serde '"filenames":["serde.wasm"],"fresh":true'
+         artifact dynamo_playground "\"filenames\":[\"$out/a.dwp\",\"$out/a.wasm\"],\"fresh\":$fresh";;
     esac`,
   bindgen: String.raw`
     echo "// $(cat "$1")" > "$2/$3.js"
@@ -56,15 +71,17 @@ function write(path, text, flag = 'w') {
 /** Returns clones of one user, whose cache is empty. */
 function clones(t, count) {
   const home = fs.mkdtempSync(join(tmpdir(), 'modules-'));
-  t.after(() => fs.rmSync(home, { recursive: true }));
+  t.after(() => rm(home, { recursive: true }));
   for (const [name, text] of Object.entries(PROGRAMS)) {
     write(join(home, 'bin', name), `#!/bin/sh\n${text}\n`);
   }
   return Array.from({ length: count }, (_, i) => {
-    const cwd = join(home, 'work', `clone ${i}`);
-    fs.cpSync(inRoot('tools/lib'), join(cwd, 'tools/lib'), { recursive: true });
+    const cwd = join(home, 'work', `José ${i}`);
+    for (const path of filesUnder('tools/lib'))
+      write(join(cwd, path), fs.readFileSync(inRoot(path)));
     for (const [path, text] of Object.entries(FILES)) write(join(cwd, path), text);
     return {
+      home,
       write: (path, text, flag) => write(join(cwd, path), text, flag),
       /** Returns the source and the features from which the peer module was built. */
       peer: () => /\/\/ (.*)/.exec(fs.readFileSync(join(cwd, 'www/pkg/dynamo_peer.js'), 'utf8'))[1],
@@ -72,8 +89,8 @@ function clones(t, count) {
       async run(call, variables = {}) {
         const env = { HOME: home, PATH: `${home}/bin:${process.env.PATH}`, ...variables };
         const args = ['-e', `import('./tools/lib/wasm.mjs').then((it) => it.${call})`];
-        const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env });
-        return stdout.match(/^compiled$/gm)?.length ?? 0;
+        const { stderr } = await promisify(execFile)(process.execPath, args, { cwd, env });
+        return stderr.match(/^compiled$/gm)?.length ?? 0;
       },
     };
   });
@@ -129,4 +146,27 @@ test('concurrent builds leave a usable entry', async (t) => {
   const [first, second] = await Promise.all([a, a, b].map((clone) => clone.run(RELEASE)));
   assert.equal(Math.min(first, second), 0);
   assert.deepEqual([await c.run(RELEASE), c.peer()], [0, 'first peer']);
+});
+
+for (const name of ['CARGO_TARGET_DIR', 'CARGO_BUILD_BUILD_DIR']) {
+  test(`clones that share ${name} each get the modules of their own source`, async (t) => {
+    const [a, b] = clones(t, 2);
+    b.write('src/lib.rs', 'second');
+    const variables = { [name]: join(a.home, 'shared é') };
+    for (const [call, features] of [
+      [QUICK, 'world,peer,swarm'],
+      [RELEASE, 'peer'],
+    ]) {
+      await Promise.all([a, b].map((clone) => clone.run(call, variables)));
+      assert.deepEqual([a.peer(), b.peer()], [`first ${features}`, `second ${features}`]);
+    }
+  });
+}
+
+test('the release modules build even if cargo refuses to compile only their dependencies', async (t) => {
+  const [clone] = clones(t, 1);
+  assert.deepEqual(
+    [await clone.run(RELEASE, { DEMANDS_OUTPUT: '1' }), clone.peer()],
+    [3, 'first peer'],
+  );
 });

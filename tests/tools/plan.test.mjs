@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -74,7 +75,7 @@ test('a test in no tier, a row without a test and a repeated row each fail the r
 
 test('tests are found by their file name or attribute, outside built and installed files', (t) => {
   const base = mkdtempSync(join(tmpdir(), 'inventory-'));
-  t.after(() => rmSync(base, { recursive: true }));
+  t.after(() => rm(base, { recursive: true }));
   const tests = {
     'docs/a.rs': 'mod tests {\n    #[test]\n    fn a() {}\n}',
     'tests/b.rs': '#[wasm_bindgen_test]\nfn b() {}',

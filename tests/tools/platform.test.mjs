@@ -51,3 +51,13 @@ test('no test reads the symbolic links in tests/, which Git for Windows writes a
   const readers = sources.filter((path) => throughLink.test(readFileSync(inRoot(path), 'utf8')));
   assert.deepEqual(readers, []);
 });
+
+// On Windows, under a path such as `José`, `cpSync` crashes some versions of Node 22 and 24, and
+// `rmSync` deletes nothing. `cp` and `rm` of node:fs/promises are implemented differently.
+test('the tools, the product and the tests’ helpers call neither cpSync nor rmSync', () => {
+  const callers = ['tools', 'www', 'tests/tools', 'tests/edge/support', 'tests/e2e/support']
+    .flatMap((folder) => filesUnder(folder))
+    .filter((path) => /\.(mjs|ts)$/.test(path) && !/node_modules/.test(path))
+    .filter((path) => /\b(cp|rm)Sync\(/.test(readFileSync(inRoot(path), 'utf8')));
+  assert.deepEqual(callers, []);
+});

@@ -3,9 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, test } from 'node:test';
+import { filesUnder } from '../../tools/lib/files.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { folder } from '../edge/support/programs.mjs';
 
@@ -44,7 +45,7 @@ function run(t, programs, { code = PROVISION_RUST, platform = 'darwin', path = [
   for (const [name, text] of REMOTE) write(`remote/${name}`, `#!/bin/sh\n${text}`);
   for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/sh\n${text}`);
   for (const name of ['tools/lib', 'tools/provision', 'rust-toolchain.toml']) {
-    cpSync(inRoot(name), join(home, name), { recursive: true });
+    for (const file of filesUnder(name)) write(file, readFileSync(inRoot(file)));
   }
   mkdirSync(join(home, 'bin'), { recursive: true });
   for (const name of ['sh', 'cp', 'mkdir']) symlinkSync(`/bin/${name}`, join(home, 'bin', name));

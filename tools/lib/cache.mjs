@@ -7,6 +7,7 @@
 
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -44,12 +45,12 @@ export function readEntry(folder, key) {
  * @param {string} key
  * @param {Files} files
  */
-export function writeEntry(folder, key, files) {
+export async function writeEntry(folder, key, files) {
   const rows = files.map(([name, content]) => [name, content.toString('base64')]);
   const partial = join(folder, `${randomUUID()}.partial`);
   try {
     fs.mkdirSync(folder, { recursive: true });
-    makeRoom(folder, key);
+    await makeRoom(folder, key);
     fs.writeFileSync(partial, gzipSync(JSON.stringify(rows), { level: 1 }));
     fs.renameSync(partial, join(folder, key));
   } catch (error) {
@@ -62,12 +63,12 @@ export function writeEntry(folder, key, files) {
  * @param {string} folder
  * @param {string} key The entry that is about to be written.
  */
-function makeRoom(folder, key) {
+async function makeRoom(folder, key) {
   const others = fs
     .readdirSync(folder)
     .filter((name) => name !== key)
     .map((name) => join(folder, name))
     .map((path) => ({ path, used: fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
     .sort((a, b) => b.used - a.used);
-  for (const { path } of others.slice(ENTRIES_MAX - 1)) fs.rmSync(path, { force: true });
+  for (const { path } of others.slice(ENTRIES_MAX - 1)) await rm(path, { force: true });
 }

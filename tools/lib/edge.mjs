@@ -1,6 +1,7 @@
 // The hosts of www/server as programs: bundled into target/edge, each beside copies of the modules.
 
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { renameWithRetriesSync } from '../../www/server/adapters/node/rename.mjs';
 import { fingerprint } from './files.mjs';
@@ -59,13 +60,13 @@ async function bundle(entry, name, options) {
   const stamp = `${FOLDER}/${name}.stamp`;
   const inputs = fingerprint([entry, ...INPUTS]);
   if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== inputs) {
-    rmSync(stamp, { force: true });
+    await rm(stamp, { force: true });
     await compile(entry, name, outDir, options);
     writeFileSync(`${outDir}/${name}.stamp`, inputs);
     written.push(`${name}.mjs`, `${name}.stamp`);
   }
   for (const file of written) renameWithRetriesSync(`${outDir}/${file}`, `${FOLDER}/${file}`);
-  rmSync(outDir, { recursive: true });
+  await rm(outDir, { recursive: true });
   return `${FOLDER}/${name}.mjs`;
 }
 

@@ -2,7 +2,7 @@
 // Serialises the build steps of commands that run at once, such as `npm start` and `npm test`.
 // It uses no package, because it also guards their installation.
 
-import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inRoot } from './paths.mjs';
 
@@ -30,7 +30,7 @@ export async function withLock(name, work, folder = inRoot('target/locks')) {
   try {
     return await work();
   } finally {
-    rmSync(file, { force: true });
+    unlock(file);
   }
 }
 
@@ -44,8 +44,17 @@ function tryLock(file) {
     return true;
   } catch (error) {
     if (error.code !== 'EEXIST') throw error;
-    if (isAbandoned(file)) rmSync(file, { force: true });
+    if (isAbandoned(file)) unlock(file);
     return false;
+  }
+}
+
+/** @param {string} file Another process may have deleted it already. */
+function unlock(file) {
+  try {
+    unlinkSync(file);
+  } catch (error) {
+    if (error.code !== 'ENOENT') throw error;
   }
 }
 

@@ -1,7 +1,8 @@
 // @ts-check
 // Builds lib/: the package's command, its headless API and their types.
 
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { inRoot, root } from './paths.mjs';
 import { tool } from './process.mjs';
 import { Trouble } from './trouble.mjs';
@@ -11,7 +12,7 @@ const TYPED = ['www/src/shell/public.ts', 'www/api/sim.ts', 'www/api/client.ts']
 
 /** Needs dist/, which has the package's only copy of each wasm module. */
 export async function buildCommand() {
-  rmSync(FOLDER, { recursive: true, force: true });
+  await rm(FOLDER, { recursive: true, force: true });
   await bundle('command', 'www/server/cli/commands/main.ts', { minify: true });
   await bundle('lab-worker', 'www/server/cli/lab/worker.ts', { minify: true });
   // Each is one file, so that a browser can import it without a bundler.

@@ -1,11 +1,12 @@
 // @ts-check
 // The built page in dist/.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { provisionBuild } from '../provision/all.mjs';
 import { fingerprint } from './files.mjs';
 import { withLock } from './lock.mjs';
-import { inRoot } from './paths.mjs';
+import { dist, inRoot } from './paths.mjs';
 import { tool } from './process.mjs';
 import { Trouble } from './trouble.mjs';
 import { ensureWasm } from './wasm.mjs';
@@ -25,6 +26,10 @@ export async function buildPage(url) {
 
 /** With the modules that stand in www/pkg. */
 export async function writePage(url) {
+  // Vite would empty the folder with `rmSync`, which fails on Windows under a path such as `José`.
+  for (const name of existsSync(dist) ? readdirSync(dist) : []) {
+    if (name !== '.git') await rm(`${dist}/${name}`, { recursive: true, force: true });
+  }
   const args = ['build', 'www', '--config', 'www/vite.config.ts', '--logLevel', 'warn'];
   const env = url ? { SITE_URL: url } : {};
   if ((await tool('vite', args, { env })) !== 0)

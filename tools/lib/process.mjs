@@ -80,17 +80,32 @@ export function inBackground(write, signal) {
 }
 
 /** Runs a program with our terminal and keeps what it printed: `{ code, out }`. */
-export function tee(command, args, { env = {}, cwd = root } = {}) {
+export function tee(command, args, options = {}) {
+  return output(command, args, { ...options, isShown: true });
+}
+
+/**
+ * Runs a program whose errors go to our terminal, and returns its standard output.
+ * @param {string} command
+ * @param {string[]} args
+ * @returns {ReturnType<Exec>}
+ */
+export function output(
+  command,
+  args,
+  { env = {}, cwd = root, isBehind = false, isShown = false } = {},
+) {
   return new Promise((resolve, reject) => {
     const child = spawn(...invocation(command, args), {
       cwd,
       env: { ...process.env, ...env },
       stdio: ['inherit', 'pipe', 'inherit'],
     });
+    if (isBehind && child.pid) setPriority(child.pid, BEHIND);
     let out = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
       out += text;
-      process.stdout.write(text);
+      if (isShown) process.stdout.write(text);
     });
     child.on('error', reject);
     child.on('close', (code, signal) => resolve({ code: signal ? 1 : (code ?? 1), out }));

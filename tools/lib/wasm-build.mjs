@@ -1,11 +1,13 @@
 // @ts-check
 // Compiles the wasm modules and their JavaScript bindings into www/pkg.
 
-import { cpSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
+import { buildArtifact } from './cargo.mjs';
 import { withLock } from './lock.mjs';
-import { exe, inRoot, modules, pkg, wasmFile, wasmTarget } from './paths.mjs';
-import { must } from './process.mjs';
-import { targetFolder } from './target.mjs';
+import { inRoot, modules, pkg, wasmFile, wasmTarget } from './paths.mjs';
+import { must, output } from './process.mjs';
+import { cargoMetadata } from './target.mjs';
 
 /** @typedef {(typeof modules)[number]} Module */
 /**
@@ -55,8 +57,8 @@ export function buildQuick({ isBehind, isIncremental }) {
  */
 function buildOnce(build, outputs) {
   if (!build.isBehind) console.log('Building the wasm module …');
-  return inTargetFolder(async (target) => {
-    const [file, bindgen] = await all([compile(build, target), buildBindgen(target)]);
+  return withCargoFolders(async () => {
+    const [file, bindgen] = await all([compile(build), buildBindgen()]);
     const [first, ...others] = outputs;
     await bind(bindgen, file, first);
     for (const other of others) copyModule(first, other);
@@ -66,7 +68,7 @@ function buildOnce(build, outputs) {
 /** @type {(from: Module, to: Module) => void} */
 function copyModule(from, to) {
   for (const ending of ENDINGS)
-    cpSync(`${pkg}/${from.name}${ending}`, `${pkg}/${to.name}${ending}`);
+    copyFileSync(`${pkg}/${from.name}${ending}`, `${pkg}/${to.name}${ending}`);
   const script = readFileSync(`${pkg}/${to.name}.js`, 'utf8');
   writeFileSync(
     `${pkg}/${to.name}.js`,
@@ -80,71 +82,90 @@ function copyModule(from, to) {
  */
 export function buildRelease() {
   console.log('Building the release wasm modules …');
-  return inTargetFolder(async (target) => {
-    const env = { CARGO_INCREMENTAL: '0' };
-    const shared = `${target}/modules/dependencies`;
-    // With `--version`, rustc skips the crate itself.
-    const dependencies = compile({ ...modules[0], env, rustc: ['--version'] }, shared);
-    const [bindgen] = await all([buildBindgen(target), dependencies]);
+  return withCargoFolders(async (folder) => {
+    const shared = `${folder}/modules/dependencies`;
+    const [bindgen] = await all([buildBindgen(), compileDependencies(shared)]);
     await all(
       modules.map(async (one) => {
-        const own = `${target}/modules/${one.feature}`;
-        rmSync(own, { recursive: true, force: true });
-        cpSync(shared, own, { recursive: true, preserveTimestamps: true });
-        await bind(bindgen, await compile({ ...one, env }, own), one);
-        rmSync(own, { recursive: true });
+        const own = `${folder}/modules/${one.feature}`;
+        await rm(own, { recursive: true, force: true });
+        await cp(shared, own, { recursive: true, preserveTimestamps: true });
+        await bind(bindgen, await compile({ ...one, env: confinedTo(own) }), one);
+        await rm(own, { recursive: true });
         await optimise(one);
       }),
     );
   });
 }
 
+/** Returns the variables that keep a whole build in one folder, whatever the user has configured. */
+const confinedTo = (/** @type {string} */ folder) => ({
+  CARGO_TARGET_DIR: folder,
+  CARGO_BUILD_BUILD_DIR: folder,
+  CARGO_INCREMENTAL: '0',
+});
+
 /**
- * Clones that share `CARGO_TARGET_DIR` take turns, or one could cache the other's module.
- * @param {(target: string) => Promise<void>} work
+ * Cargo has no command for this, but rustc skips the crate when it gets `--version`. That only saves
+ * time, so a failure is ignored: each module's build compiles what is missing, and reports errors.
+ * @param {string} folder
  */
-function inTargetFolder(work) {
-  const target = targetFolder();
-  return withLock('wasm-target', () => work(target), `${target}/locks`);
+async function compileDependencies(folder) {
+  mkdirSync(folder, { recursive: true });
+  const args = cargoArguments({ ...modules[0], rustc: ['--version'] });
+  await output('cargo', args, { env: confinedTo(folder) });
+}
+
+/**
+ * Clones that share either of Cargo's folders take turns, or one could cache the other's module.
+ * @param {(folder: string) => Promise<void>} work Receives the folder for intermediate files.
+ */
+function withCargoFolders(work) {
+  const { target_directory: target, build_directory: build = target } = cargoMetadata();
+  const inner = () => withLock('wasm-build', () => work(build), `${build}/locks`);
+  return withLock('wasm-target', inner, `${target}/locks`);
 }
 
 /**
  * Like `Promise.all`, but waits after a failure, so that no program outlives the lock.
- * @type {<T>(jobs: Promise<T>[]) => Promise<T[]>}
+ * @type {<T extends unknown[] | []>(jobs: T) => Promise<{ [K in keyof T]: Awaited<T[K]> }>}
  */
 const all = (jobs) => Promise.allSettled(jobs).then(() => Promise.all(jobs));
 
+/** @type {(build: Build) => string[]} */
+const cargoArguments = ({ feature, profile, rustc = [], isBehind }) => [
+  // Cargo skips link-time optimisation if it also builds an rlib.
+  ...['rustc', '--lib', '--crate-type', 'cdylib', '--no-default-features', '--features', feature],
+  ...['--profile', profile, '--target', wasmTarget, ...(isBehind ? ['--quiet'] : [])],
+  ...['--', ...rustc, ...(feature === 'peer' ? [] : SIMD)],
+];
+
 /**
  * @param {Build} build
- * @param {string} target
  * @returns {Promise<string>} The path of the compiled module.
  */
-async function compile({ feature, profile, rustc = [], env, isBehind }, target) {
-  const file = `${target}/${wasmTarget}/${profile}/deps/dynamo_playground.wasm`;
-  // Cargo compares modification times, so it could take a changed source for an unchanged one.
-  rmSync(file, { force: true });
-  const args = [
-    ...(isBehind ? ['--quiet'] : []),
-    // Cargo skips link-time optimisation if it also builds an rlib.
-    ...['rustc', '--lib', '--crate-type', 'cdylib', '--no-default-features', '--features', feature],
-    ...['--profile', profile, '--target', wasmTarget, '--target-dir', target],
-    ...['--', ...rustc, ...(feature === 'peer' ? [] : SIMD)],
-  ];
-  await must('cargo', args, 'A wasm module failed to build; see above.', { env, isBehind });
-  return file;
+async function compile(build) {
+  const { profile, env, isBehind } = build;
+  const run = () => buildArtifact('dynamo_playground', cargoArguments(build), { env, isBehind });
+  let artifact = await run();
+  // Cargo compares modification times, so it may have taken a changed source for an unchanged one.
+  if (artifact.fresh) {
+    const what = ['-p', 'dynamo-playground', '--profile', profile, '--target', wasmTarget];
+    await must('cargo', ['clean', '--quiet', ...what], undefined, { env });
+    artifact = await run();
+  }
+  return artifact.filenames.find((file) => file.endsWith('.wasm'));
 }
 
 /**
  * Runs at low priority: it is needed last, and can use the core that the crate leaves idle.
- * @param {string} target
  * @returns {Promise<string>} The program's path.
  */
-async function buildBindgen(target) {
+async function buildBindgen() {
   // Like the crate, it is always compiled again. That takes a second.
   utimesSync(inRoot('tools/bindgen/src/main.rs'), new Date(), new Date());
   const args = ['build', '--quiet', '-p', 'bindgen', '--profile', 'bindgen'];
-  await must('cargo', args, 'tools/bindgen failed to build; see above.', { isBehind: true });
-  return `${target}/bindgen/bindgen${exe}`;
+  return (await buildArtifact('bindgen', args, { isBehind: true })).executable;
 }
 
 /**

@@ -2,7 +2,8 @@
 // Keeps www/pkg up to date, from the user's cache or else by a build. One crate gives three modules,
 // so that the simulation does not download what real rings or experiments need.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { cacheFolder, readEntry, writeEntry } from './cache.mjs';
 import { writeEach } from './each.mjs';
 import { writeLimits } from './limits.mjs';
@@ -36,7 +37,7 @@ export function ensureWasm({ optimised = false, afresh = false, isBehind = false
     const wanted = { inputs: inputsHash(), optimised };
     if (!afresh && isPresent(wanted)) return writeDerived();
     if (!afresh && (await restore(wanted))) return;
-    rmSync(STAMP, { force: true });
+    await rm(STAMP, { force: true });
     // Somebody who has changed the crate once will do so again.
     await (optimised ? buildRelease() : buildQuick({ isBehind, isIncremental: hasEveryModule() }));
     await complete();
@@ -45,7 +46,7 @@ export function ensureWasm({ optimised = false, afresh = false, isBehind = false
     writeFileSync(STAMP, JSON.stringify(wanted));
     /** @type {import('./cache.mjs').Files} */
     const files = OUTPUTS.map((name) => [name, readFileSync(`${pkg}/${name}`)]);
-    writeEntry(cacheOf(wanted), wanted.inputs, files);
+    await writeEntry(cacheOf(wanted), wanted.inputs, files);
   });
 }
 
@@ -57,7 +58,7 @@ export async function ensureWorld() {
   const isFirst = await withLock(LOCK, async () => {
     if (hasEveryModule()) return false;
     if (await restore({ inputs: inputsHash(), optimised: false })) return false;
-    rmSync(STAMP, { force: true });
+    await rm(STAMP, { force: true });
     await buildFirst();
     writeNames();
     await checkModule(modules[0]);
@@ -87,7 +88,7 @@ async function restore(wanted) {
     const files = readEntry(cacheOf(stamp), stamp.inputs);
     if (!files) continue;
     console.error(`Using the wasm modules cached in ${cacheOf(stamp)}`);
-    rmSync(STAMP, { force: true });
+    await rm(STAMP, { force: true });
     mkdirSync(pkg, { recursive: true });
     for (const [name, content] of files) writeFileSync(`${pkg}/${name}`, content);
     await complete();

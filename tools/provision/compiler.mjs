@@ -1,7 +1,8 @@
 // @ts-check
 // Checks for the linker with which rustc builds programs for this machine.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { capture, which } from '../lib/process.mjs';
@@ -32,12 +33,12 @@ function installLine() {
 }
 
 /** Links an empty program, because Microsoft's linker is not on PATH: rustc searches for it. */
-export function demandWindowsLinker() {
+export async function demandWindowsLinker() {
   const folder = mkdtempSync(join(tmpdir(), 'linker-'));
   const source = join(folder, 'empty.rs');
   writeFileSync(source, 'fn main() {}');
   const { ok, err } = capture('rustc', [source, '--out-dir', folder]);
-  rmSync(folder, { recursive: true, maxRetries: 5 });
+  await rm(folder, { recursive: true, maxRetries: 5 });
   if (ok) return;
   throw new Trouble(
     `Rust cannot link a program (${err.split(/\r?\n/)[0]}). ` +

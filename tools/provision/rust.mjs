@@ -23,7 +23,7 @@ export async function provisionRust() {
     const problem = isOwnChoice ? whyUnusable() : undefined;
     if (!isOwnChoice || problem) await usePinned(problem);
   });
-  if (process.platform === 'win32') demandWindowsLinker();
+  if (process.platform === 'win32') await demandWindowsLinker();
 }
 
 /**

@@ -1,7 +1,8 @@
 // @ts-check
 // Installs rustup with its own installer, if the user agrees.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { must, which } from '../lib/process.mjs';
@@ -37,7 +38,7 @@ export async function installRustup(version, reason) {
     const env = { RUSTUP_INIT_SKIP_PATH_CHECK: 'yes' };
     await must(program, [...script, ...args], `The Rust installer failed. ${advice}`, { env });
   } finally {
-    rmSync(folder, { recursive: true, maxRetries: 5 });
+    await rm(folder, { recursive: true, maxRetries: 5 });
   }
 }
 

@@ -1,7 +1,7 @@
 // npm asks for it before it packs: `npm pack`, or an install from a git address. It asks the same
 // after `npm ci` and `npm install` in a clone: there is nothing to pack, so nothing is built.
 
-import { cpSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { buildCommand } from '../lib/package.mjs';
 import { writePage } from '../lib/page.mjs';
 import { pkg } from '../lib/paths.mjs';
@@ -14,7 +14,7 @@ export default async function prepare() {
   const { DYNAMO_BUILT: built } = process.env;
   if (built) {
     // Tests name a folder with the modules of the same sources: nothing is compiled twice.
-    if (built !== pkg) cpSync(built, pkg, { recursive: true });
+    if (built !== pkg) await cp(built, pkg, { recursive: true });
   } else {
     try {
       await provisionBuild();

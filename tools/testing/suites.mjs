@@ -86,7 +86,7 @@ function accessTests(files, args) {
   return 0;
 }
 
-/** The slowest file installs from git, and so compiles the release modules. */
+/** The slowest file compiles the quick and the release modules, with their dependencies. */
 const FILE_LIMIT_MS = 25 * 60_000;
 
 /**

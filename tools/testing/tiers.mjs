@@ -180,6 +180,7 @@ export const TIERS = {
 
   // Needed only before a release: `npm run verify`.
   release: {
+    tools: ['tests/tools/unusual-clone.test.mjs'],
     // CI runs these with fewer seeds.
     seeds: [
       'tests/screen/',

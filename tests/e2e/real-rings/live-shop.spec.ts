@@ -57,7 +57,7 @@ test('East serves alone while the edge server is stopped', async ({ page }) => {
     await start();
     await expect(shop.status).toHaveText('Recovered', { timeout: 180_000 });
   } finally {
-    machine.end();
+    await machine.end();
   }
 });
 

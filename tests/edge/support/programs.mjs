@@ -1,7 +1,8 @@
 // Programs of the tests: started, waited for, ended. Every wait has an end.
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../../tools/lib/paths.mjs';
@@ -17,7 +18,7 @@ export function folder(t) {
     if (process.platform === 'win32') {
       for (const program of programsOfTest.get(t) ?? []) await program.kill();
     }
-    rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+    await rm(path, { recursive: true, force: true, maxRetries: 5 });
   });
   return path;
 }

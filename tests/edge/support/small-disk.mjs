@@ -1,7 +1,7 @@
 // A disk of its own for one folder, which can be filled to its last byte.
 
 import { spawnSync } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, unlinkSync, writeSync } from 'node:fs';
 
 const SIZE_MIB = 800;
 const PIECE = Buffer.alloc(1 << 20, 1);
@@ -30,6 +30,6 @@ export class SmallDisk {
   }
 
   free() {
-    rmSync(this.filler);
+    unlinkSync(this.filler);
   }
 }

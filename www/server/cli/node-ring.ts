@@ -1,6 +1,7 @@
 /** One node of a real ring under Node: its journal is a file, its links are WebSockets. */
 
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
@@ -165,7 +166,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);
     // No ring accepted the secret that this run has stored: it may be mistyped.
-    if (isBlank && hasWrittenSecret) rmSync(join(data, 'secret'), { force: true });
+    if (isBlank && hasWrittenSecret) await rm(join(data, 'secret'), { force: true });
     await journal.close();
     process.exit(status);
   }

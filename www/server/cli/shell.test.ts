@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -19,7 +20,7 @@ for (const [program, shell, print] of [
   const canRun = process.platform !== 'win32' && !spawnSync(program, ['-c', 'exit'], { env }).error;
   test.runIf(canRun)(`${program} reads each argument as it was meant`, () => {
     const folder = mkdtempSync(join(tmpdir(), 'shell-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    onTestFinished(() => rm(folder, { recursive: true }));
     const file = join(folder, AWKWARD);
     writeFileSync(file, 'stored\n');
     const words = [AWKWARD, 'a b', 'http://[::1]:1/', '@-'];

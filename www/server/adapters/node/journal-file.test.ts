@@ -5,11 +5,11 @@ import {
   mkdtempSync,
   readFileSync,
   renameSync,
-  rmSync,
   statSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -23,7 +23,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dynamo-journal-'));
 });
 
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rm(folder, { recursive: true }));
 
 test('what was appended is there when it is loaded again, in order', async () => {
   const journal = new JournalFile(join(folder, 'new', 'A'));
@@ -124,7 +124,7 @@ test('an append that has found no room can be repeated', async () => {
 });
 
 const TAMPERING: Record<string, (path: string) => void> = {
-  deleted: (path) => rmSync(path, { force: true }),
+  deleted: (path) => existsSync(path) && unlinkSync(path),
   'replaced by a file of the same length': (path) => {
     writeFileSync(`${path}.copy`, readFileSync(path));
     renameSync(`${path}.copy`, path);

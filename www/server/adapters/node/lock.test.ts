@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,7 +16,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dynamo-lock-'));
   path = join(folder, 'lock');
   // This runs after the test's own clean-up: Windows cannot remove a folder with an open file.
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => rm(folder, { recursive: true }));
 });
 
 const unsupported: TryLock = () => {
@@ -99,7 +100,7 @@ onLinux('without the system’s locks, a holder that can be seen keeps the folde
 });
 
 test.for([
-  ['deleted', undefined, () => rmSync(path)],
+  ['deleted', undefined, () => unlinkSync(path)],
   ['not supported', unsupported, moveHolder],
 ] as const)(
   'a holder whose lock is %s finds out that it is taken over',

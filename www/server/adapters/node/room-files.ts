@@ -1,6 +1,6 @@
 /** Stores each class of a Node server in a file, which only its user may read. */
 
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { CLASS_MS_MAX } from '../../../shared/room-texts.ts';
 import type { RoomStore } from '../../classroom/record.ts';
@@ -28,7 +28,7 @@ export function roomFiles(folder: string, port: number): RoomStore {
     const [[, owner, partial] = [], path] = [NAME.exec(name) ?? undefined, join(folder, name)];
     if (!owner) return [];
     const writtenAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-    if (writtenAt < Date.now() - CLASS_MS_MAX) rmSync(path, { force: true });
+    if (writtenAt < Date.now() - CLASS_MS_MAX) remove(path);
     else if (Number(owner) === port && !partial) return [readFileSync(path, 'utf8')];
     return [];
   };
@@ -39,6 +39,15 @@ export function roomFiles(folder: string, port: number): RoomStore {
         makeFolder(folder);
         writeWhole(pathOf(code), text, 0o600);
       }),
-    remove: (code) => attempt(() => rmSync(pathOf(code), { force: true })),
+    remove: (code) => attempt(() => remove(pathOf(code))),
   };
+}
+
+/** Deletes a file, unless it is gone already. */
+function remove(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
 }

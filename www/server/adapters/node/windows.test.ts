@@ -1,7 +1,7 @@
 /** Storage under the rules of Windows, imitated so that these tests run on every system. */
 
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { type FileHandle, open, rename } from 'node:fs/promises';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync } from 'node:fs';
+import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve, win32 } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -23,10 +23,10 @@ let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dynamo windows-'));
   const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-  return () => {
+  return async () => {
     platform.mockRestore();
     vi.resetAllMocks();
-    rmSync(folder, { recursive: true });
+    await rm(folder, { recursive: true });
   };
 });
 
