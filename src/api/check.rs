@@ -1,7 +1,9 @@
 //! The result of a health check of a real ring.
 
 use super::Membership;
-use super::health::{HealthStatus, HintGroup, KeyCounts, KeyMark, Outstanding, Suspecting};
+use super::health::{
+    HealthStatus, HintGroup, KeyCounts, KeyMark, LostWrite, Outstanding, Suspecting,
+};
 use super::zones::ZoneStatus;
 
 api! {
@@ -97,6 +99,31 @@ api! {
         /// No node has it, or a version that supersedes it.
         Missing,
         Unknown,
+    }
+
+    /// An acknowledged put of the page.
+    #[derive(serde::Deserialize)]
+    pub struct PageWrite {
+        pub key: String,
+        pub value: String,
+        pub client: Option<String>,
+        pub context: String,
+        /// Tells it from another write of the same value, where the versioning allows that.
+        pub clock: Option<String>,
+    }
+
+    /// What a client was shown of a version.
+    #[derive(serde::Deserialize)]
+    pub struct ShownVersion {
+        pub value: String,
+        pub clock: String,
+    }
+
+    /// The page's writes that no longer exist, as in a `HealthReport`.
+    pub struct PageLosses {
+        pub lost: Vec<LostWrite>,
+        pub discarded: Vec<LostWrite>,
+        pub discards: u64,
     }
 
     /// The records that each mechanism has moved at a node since it started.

@@ -5,7 +5,7 @@ use super::capacity::{Rebalancing, RingLoad};
 use super::outcomes::{OutcomeCounts, Outcomes, StaleTrend};
 
 api! {
-    #[derive(Copy, Default, PartialEq, Eq)]
+    #[derive(Copy, Default, PartialEq, Eq, serde::Deserialize)]
     #[serde(rename_all = "snake_case")]
     pub enum HealthStatus {
         /// Nothing is outstanding.
@@ -36,7 +36,7 @@ api! {
         Lost,
     }
 
-    #[derive(Copy, Default, PartialEq, Eq)]
+    #[derive(Copy, Default, PartialEq, Eq, serde::Deserialize)]
     pub struct KeyCounts {
         pub replicated: u32,
         pub hinted: u32,
@@ -45,7 +45,7 @@ api! {
         pub lost: u32,
     }
 
-    #[derive(PartialEq)]
+    #[derive(PartialEq, serde::Deserialize)]
     pub struct RingHealth {
         pub status: HealthStatus,
         pub keys: KeyCounts,
@@ -57,7 +57,7 @@ api! {
     }
 
     /// The reasons for a ring's status.
-    #[derive(Default, PartialEq)]
+    #[derive(Default, PartialEq, serde::Deserialize)]
     pub struct Outstanding {
         /// The members that have crashed or are paused.
         pub down: Vec<String>,
@@ -95,6 +95,36 @@ api! {
         /// The records that have moved to a new replica after a join or a removal.
         pub transferred: u64,
         pub restored: Restored,
+        /// Whether no action explains it. It is then forgotten when it ends.
+        pub is_passing: bool,
+        /// For a passing recovery: the one that has ended before it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub previous: Option<Box<RingRecovery>>,
+        /// At present or, once the faults have ended, at the end of the worst of them.
+        pub noticed: Noticed,
+        /// The nodes that have stored hints.
+        pub hint_holders: Vec<u32>,
+        pub repairs: RepairCounts,
+    }
+
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct Noticed {
+        /// The running members that suspect all members that are down or, if none is, a running one.
+        pub aware: u32,
+        /// Zero if no member was asked during a fault.
+        pub running: u32,
+    }
+
+    /// A key needs repair if a replica lacks one of its writes, and no hint will bring that.
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct RepairCounts {
+        pub waiting: u32,
+        /// The keys that needed repair, and that a copy or a new write has completed.
+        pub done: u32,
+        /// The keys with a replica that is down, but has all their writes.
+        pub intact: u32,
+        /// False if more keys may need repair, because a real node could not be asked.
+        pub is_complete: bool,
     }
 
     /// The keys that have regained all their replicas in a recovery, by what supplied the last.
@@ -116,6 +146,9 @@ api! {
         /// Null for a delete.
         pub value: Option<Value>,
         pub at_ms: f64,
+        /// Only a live ring names the client.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub client: Option<String>,
     }
 
     pub struct KeyMark {
@@ -200,6 +233,17 @@ impl KeyCounts {
 
     pub fn add(&mut self, state: KeyState) {
         *self.of(state) += 1;
+    }
+}
+
+impl Restored {
+    pub fn add_all(&mut self, other: Restored) {
+        self.restart += other.restart;
+        self.handoff += other.handoff;
+        self.read_repair += other.read_repair;
+        self.anti_entropy += other.anti_entropy;
+        self.transfer += other.transfer;
+        self.write += other.write;
     }
 }
 

@@ -1,4 +1,5 @@
-//! L4: divides a ring's actions into incidents. The simulator and the live ring share it.
+//! L4: divides a ring's actions into incidents, and follows their recoveries and losses. The
+//! simulator and the live ring share it.
 //!
 //! ```text
 //!   partition ─────────────────────────        rush 280 ──── 140 ── 70 ─
@@ -6,6 +7,12 @@
 //!   └──────────── one incident ───────────┘    └───── one incident ─────┘  └────┘
 //! ```
 
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub mod acknowledged;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub mod losses;
+pub mod recovery;
+pub mod repairs;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 

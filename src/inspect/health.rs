@@ -1,9 +1,8 @@
 //! Describes the health of a simulated ring for the page.
 
-use crate::api::health::{HealthReport, HintGroup, KeyCounts, KeyMark, LostWrite, Suspecting};
+use crate::api::health::{HealthReport, HintGroup, KeyCounts, KeyMark, Suspecting};
 use crate::base::blob::Key;
-use crate::base::time::Instant;
-use crate::data::version::Version;
+use crate::incidents::losses;
 use crate::protocol::message::Suspicion;
 use crate::sim::world::World;
 
@@ -13,8 +12,6 @@ const NODES_MAX: usize = 40;
 const RANGES: usize = 120;
 /// The most groups of hints, and the most suspicions, that are listed.
 const LISTED_MAX: usize = 500;
-/// The most bytes of a lost value that are shown.
-const VALUE_BYTES_MAX: usize = 200;
 
 pub fn report(world: &World) -> HealthReport {
     let assessment = world.health();
@@ -51,11 +48,8 @@ pub fn report(world: &World) -> HealthReport {
         recovery: assessment.recovery().cloned(),
         hints: hints.take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
-        lost: assessment.losses().map(|(key, (write, at))| lost_write(key, write, *at)).collect(),
-        discarded: assessment
-            .discarded()
-            .map(|(key, write, at)| lost_write(key, write, *at))
-            .collect(),
+        lost: assessment.losses().destroyed().map(losses::describe).collect(),
+        discarded: assessment.losses().discarded().map(losses::describe).collect(),
         keys,
         ranges,
         siblings: assessment.keys_with_siblings().iter().map(Key::turn).collect(),
@@ -65,16 +59,6 @@ pub fn report(world: &World) -> HealthReport {
         rebalancing: assessment.rebalancing(),
         health: assessment.health,
     }
-}
-
-fn lost_write(key: &Key, write: &Version, at: Instant) -> LostWrite {
-    let bytes = &write.content.value[..];
-    let end = match std::str::from_utf8(bytes) {
-        Ok(text) => text.floor_char_boundary(VALUE_BYTES_MAX),
-        Err(_) => bytes.len().min(VALUE_BYTES_MAX),
-    };
-    let value = (!write.content.is_tombstone).then(|| bytes[..end].into());
-    LostWrite { key: text(key), value, at_ms: at.as_ms_f64() }
 }
 
 pub(super) fn text(key: &Key) -> String {

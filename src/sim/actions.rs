@@ -1,5 +1,7 @@
 //! The one interpreter of scripts: what each command has done, to which nodes, and until when.
 
+mod recent;
+
 use crate::api::actions::{ActionKind, RunAction, ShopSettings};
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
@@ -10,6 +12,7 @@ use crate::sim::verbs::crash::{CRASHED, DiskFate};
 use crate::sim::verbs::message::HandWord;
 use crate::sim::verbs::reconnect::is_same_set;
 use crate::sim::verbs::{Added, AnyCommand, Change, Command, Kind, shop};
+pub(crate) use recent::RecentActions;
 
 /// The effect of a command. See [`RunAction`](crate::api::actions::RunAction) for the fields.
 #[derive(Clone, Debug)]
@@ -43,7 +46,15 @@ pub(crate) fn describe(
     has_stayed: &dyn Fn(NodeId, Instant) -> bool,
     is_own: &dyn Fn(usize) -> bool,
 ) -> Vec<RunAction> {
-    let all = of(&spec.base, &spec.script[..steps]);
+    describe_all(spec, of(&spec.base, &spec.script[..steps]), has_stayed, is_own)
+}
+
+fn describe_all(
+    spec: &Spec,
+    all: Vec<Action>,
+    has_stayed: &dyn Fn(NodeId, Instant) -> bool,
+    is_own: &dyn Fn(usize) -> bool,
+) -> Vec<RunAction> {
     let changes: Vec<Action> = all.iter().filter(|it| it.changes_membership()).cloned().collect();
     let names = |nodes: &[NodeId]| nodes.iter().map(|&node| spec.name(node).into()).collect();
     let mut latest_shop = None;
@@ -165,7 +176,7 @@ fn kind_of(command: &Command) -> Option<ActionKind> {
     })
 }
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 struct History {
     actions: Vec<Action>,
     /// The indices of the faults that last: few, however long the run.

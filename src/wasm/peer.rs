@@ -4,9 +4,11 @@
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
 mod check;
+mod losses;
 mod observer;
 mod operator;
 mod outcomes;
+mod recovery;
 mod shop;
 mod zones;
 

@@ -84,7 +84,7 @@ async function real(page, { begin, end }) {
     await issue(begin);
     await sleep(DETECTED_MS);
     await page
-      .locator('.mechanisms')
+      .locator('.incident')
       .getByText(/^[1-9]\d* of \d+ suspect [A-La]/)
       .first()
       .waitFor({ timeout: 10_000 });

@@ -48,7 +48,7 @@ function record({ ring, world }, isLastWriteWins) {
     const unseen = cart.writes.filter((write) => write.isOk && !cart.read.includes(write));
     // A discarded write counts as lost instead, but the page finds that out by polling.
     const kept = isLastWriteWins ? stored(world, key, unseen) : unseen;
-    const listed = ring.ledger.writes.filter((write) => write.key === key && !write.isRead);
+    const listed = ring.ledger.unseen(key, []);
     const missed = unseen.filter(
       (it) => kept.includes(it) || listed.some(({ clock }) => clock === it.clock),
     );
@@ -157,7 +157,7 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
       12_000,
     );
     const later = check(faultAt).outcomes;
-    expect(later.writes_lost).toBeGreaterThanOrEqual(ring.ledger.lost.size);
+    expect(later.writes_lost).toBeGreaterThanOrEqual(ring.ledger.losses.lost.length);
     expect(later.reads_after_loss).toBeGreaterThan(0);
   });
 });

@@ -89,7 +89,7 @@ export async function expectNothingLost(one) {
   await world.scheduler.pass(6_000);
   await shown(one, 'No shoppers are running');
   const stores = world.machines.map((it) => fromJournal(it, (peer) => peer.state().keys));
-  const due = ring.ledger.writes.filter(({ isRead }) => !isRead);
+  const due = ring.situation.report.keys.flatMap(({ key }) => ring.ledger.unseen(key, []));
   const holders = ({ key, value }) =>
     stores.filter((it) => it[key]?.some((v) => v.value === value));
   expect(due.length).toBeGreaterThan(100);

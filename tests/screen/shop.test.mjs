@@ -7,6 +7,7 @@ import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { routeOf } from '../../www/src/live/observing/sample';
 import { transportsOf } from '../../www/src/live/observing/transports';
 import { isTellable } from '../../www/src/live/observing/write-story';
+import { reason } from '../../www/src/ui/health-words';
 import { loadModule } from '../stack/world.mjs';
 import {
   down,
@@ -34,10 +35,13 @@ test('the main button leads through the five things to try', () =>
     expect(ring.outcomes.counts.changes.acknowledged).toBeLessThan(20);
     await press(one, 'Kill E', 5_000);
     expect(down(world)).toEqual(['E']);
-    for (const label of ['Restart E', 'Next', 'Move East']) await press(one, label);
+    for (const label of ['Restart E', 'Next']) await press(one, label);
+    const { recovery } = ring.situation.report;
+    await press(one, 'Move East');
     const { failed } = ring.outcomes.counts.reads;
     await world.scheduler.pass(7_000);
     expect([ring.outcomes.counts.reads.failed, down(world)]).toEqual([failed, []]);
+    expect(ring.situation.report.recovery).toEqual(recovery);
     expect(cards(one)).toEqual(['West: this tab', 'Central: this tab', 'East: own window']);
     await press(one, 'Close East’s window', 12_000);
     await shown(one, '^East’s window is closed.');
@@ -99,6 +103,7 @@ test('East joins the edge, serves alone, and the rates are those of the packets'
     expect(changes).toSatisfy(({ failed, acknowledged }) => failed <= 2 && acknowledged > 60);
     for (const server of servers) server.start();
     await shown(one, 'Next thing');
+    expect(reason(ring.situation)).toBe('A to H restarted.');
     await one.run('grow', () => one.shop.act([{ join: { zone: 'West' } }]));
     await world.scheduler.pass(1_000);
     await press(one, 'Next thing');
@@ -133,6 +138,31 @@ test('the things to try are those that the ring allows, and a lost write is a re
     await one.world.scheduler.pass(3_000);
     const [, lost] = /^(\d+) carts lost/.exec(things.results.get('Lose a disk'));
     expect(Number(lost)).toSatisfy((carts) => carts > length / 2 && carts <= length);
+  }));
+
+test('a data centre keeps its place, its colour and its shoppers when nodes leave and join', () =>
+  withShop({}, async (one) => {
+    const { ring, shop, world, commands, panels } = one;
+    const looks = () => {
+      const { zones, tints } = shop.situation();
+      return zones.map(({ name }) => [
+        name,
+        tints[ring.members.findIndex((it) => it.zone === name)],
+      ]);
+    };
+    await shown(one, 'Kill E');
+    const [before, said] = [looks(), new Set()];
+    ring.ui.on('change', () => said.add(panels.prompt().text));
+    await one.run('remove', () => commands.remove('A'));
+    await press(one, 'Next');
+    await one.run('join', () => commands.addNode('Arctic'));
+    await world.scheduler.pass(12_000);
+    expect(looks()).toEqual([...before, ['Arctic', expect.any(Number)]]);
+    const isAtHome = ({ key, via }) =>
+      ring.members.find(({ id }) => id === via).zone === before[key.split('-').at(-1) % 3][0];
+    const { requests } = ring.recorder;
+    expect(requests.filter(isAtHome).length).toBeGreaterThan(0.75 * requests.length);
+    expect([...said].join()).not.toContain('ask another');
   }));
 
 const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 3).keys()];

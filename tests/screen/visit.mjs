@@ -81,6 +81,7 @@ export class Visit {
         this.panels = new ShopPanels(this.shop, {
           changed() {},
           announce() {},
+          isOnlyRush: () => false,
           say: this.ring.ui.say,
         });
         this.ring.ui.on('change', () => this.ring.isShop && this.panels.observe());

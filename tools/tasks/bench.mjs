@@ -23,6 +23,7 @@ const BENCHMARKS = {
   growth: { needs: [buildProgram] },
   search: { needs: [buildProgram, releaseModules] },
   history: { needs: [releaseModules] },
+  faults: { needs: [releaseModules], key: 'faults' },
   shop: { needs: [releaseModules], key: 'shop' },
   rush: { needs: [releaseModules], key: 'rush' },
   ring: { needs: [releaseModules], key: 'ring' },

@@ -63,7 +63,17 @@ impl Copies {
     /// A tombstone that was garbage-collected counts like one that is stored.
     fn are_in(&self, is_counted: impl Fn(NodeId, Role) -> bool) -> bool {
         let counted = self.stored.iter().filter(|copy| is_counted(copy.0, copy.1));
-        let merged = counted.map(|copy| copy.2.clone()).reduce(|mut all, record| {
+        self.are_among(counted.map(|copy| &copy.2))
+    }
+
+    /// Returns whether the node would have every required version once it had received some hints.
+    pub fn would_have<'r>(&'r self, node: NodeId, hints: impl Iterator<Item = &'r Record>) -> bool {
+        let own = self.stored.iter().filter(|it| it.0 == node && !matches!(it.1, Role::HintFor(_)));
+        self.are_among(own.map(|copy| &copy.2).chain(hints))
+    }
+
+    fn are_among<'r>(&self, records: impl Iterator<Item = &'r Record>) -> bool {
+        let merged = records.cloned().reduce(|mut all, record| {
             all.join(&record);
             all
         });

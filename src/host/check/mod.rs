@@ -13,6 +13,7 @@
 
 mod copies;
 mod descent;
+mod findings;
 mod tally;
 mod verdict;
 

@@ -117,6 +117,13 @@ impl Check {
         self.layout().has_anti_entropy || self.nodes[&node].state().is_refilling
     }
 
+    /// Returns what has become of each known write. Call it only if the check was possible.
+    pub fn fates(&self) -> Vec<WriteFate> {
+        let mut fates = Vec::new();
+        self.known_states(&mut fates);
+        fates
+    }
+
     /// Returns the keys that are offline or lost, by what the caller knows.
     fn known_states(&self, fates: &mut Vec<WriteFate>) -> BTreeMap<&Key, KeyState> {
         let mut states = BTreeMap::new();
@@ -155,7 +162,7 @@ impl Check {
         }
     }
 
-    fn may_hide_data(&self, node: NodeId) -> bool {
+    pub(super) fn may_hide_data(&self, node: NodeId) -> bool {
         match self.nodes.get(&node).and_then(|witness| witness.absence.as_ref()) {
             Some((Absence::Down, _)) => true,
             Some((Absence::Silent | Absence::Incompatible, _)) => self.is_required(node),

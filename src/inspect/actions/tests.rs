@@ -5,6 +5,7 @@ use crate::api::EventKind;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::protocol::profile::Profile;
+use crate::sim::actions::{RecentActions, describe};
 use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;
 use crate::sim::swarm::draw;
@@ -186,4 +187,49 @@ fn the_counts_and_the_recovery_begin_with_the_latest_incident_in_hostile_runs() 
         }
     }
     assert!(begun > 40, "{begun}");
+}
+
+/// The oracle interprets the whole script again after each step.
+#[test]
+fn a_few_recent_actions_tell_when_an_incident_begins() {
+    let mut begun = 0;
+    for seed in 0..40 {
+        let (mut rng, mut at_ms) = (Rng::from_u64(seed), 0.0);
+        let shop = |rate| json!({ "shop": { "carts": 1, "requests_per_second": rate } });
+        let script = Vec::from_iter((0..300).map(|step| {
+            let (node, rate) = (NAMES[rng.index(2)], [0, 30, 30, 70][rng.index(4)]);
+            let mut entry = match rng.index(15) {
+                _ if step % 100 == 0 => shop(rate),
+                0 => erase(node),
+                1 => json!({ "crash": { "node": node } }),
+                2 => isolate(node),
+                3 => json!({ "clog": { "from": [node], "to": ["H"], "for_ms": 10 } }),
+                4 => json!({ "leave": { "node": node } }),
+                5 => json!({ "join": { "name": node, "via": "H" } }),
+                6 | 7 => json!({ "traffic": { "requests_per_second": rate } }),
+                8 | 9 => json!({ "restart": { "node": node } }),
+                10 => json!({ "reconnect": {} }),
+                _ => json!({ "heal": {} }),
+            };
+            at_ms += [0.0, 0.5, 5.0, 5.0][rng.index(4)];
+            entry["at_ms"] = json!(at_ms);
+            entry
+        }));
+        let json =
+            json!({ "version": 1, "config": { "nodes": 8 }, "script": script, "until_ms": 9_000 });
+        let spec = Scenario::from_json(&json.to_string()).unwrap().spec();
+        let mut recent = RecentActions::default();
+        for steps in (1..=script.len()).filter(|_| rng.index(4) > 0) {
+            recent.advance(&spec, steps);
+            let now_ms = spec.script[steps - 1].at.as_ms_f64();
+            let begins =
+                |all: &[_]| incidents::of(all).last().is_some_and(|it| it.from_ms == now_ms);
+            let few = recent.describe(&spec, &|_, _| false);
+            let all = describe(&spec, steps, &|_, _| false, &|_| false);
+            assert_eq!(begins(&few), begins(&all), "seed {seed}, step {steps}");
+            assert!(few.len() < 30, "seed {seed}: {}", few.len());
+            begun += u32::from(begins(&all));
+        }
+    }
+    assert!(begun > 500, "{begun}");
 }

@@ -40,7 +40,7 @@ impl Peer {
 
 /// One health check. Call `nextRound` and pass on the responses, until there is no next round.
 #[wasm_bindgen]
-pub struct HealthCheck(Check);
+pub struct HealthCheck(pub(super) Check);
 
 #[wasm_bindgen]
 impl HealthCheck {

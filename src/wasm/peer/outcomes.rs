@@ -117,7 +117,7 @@ impl OutcomeLedger {
 }
 
 /// A read that has found nothing has an empty context.
-fn clock_of(key: &str, context: &str) -> Result<Clock, JsError> {
+pub(super) fn clock_of(key: &str, context: &str) -> Result<Clock, JsError> {
     if context.is_empty() {
         return Ok(Clock::default());
     }

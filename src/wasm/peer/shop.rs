@@ -27,7 +27,8 @@ struct Member {
 }
 
 /// Returns the index of the member that a visit to a cart uses, unless no member is ready. The
-/// share `away` of all visits goes through another zone than the cart's own.
+/// share `away` of all visits goes through another zone than the cart's own. Carts take turns
+/// among the zones `homes`, or else among all.
 #[wasm_bindgen(js_name = nodeForVisit)]
 pub fn node_for_visit(
     #[wasm_bindgen(
@@ -37,18 +38,24 @@ pub fn node_for_visit(
     cart: u32,
     away: f64,
     seed: u32,
+    homes: Option<Vec<String>>,
 ) -> Result<Option<u32>, JsError> {
     let members: Vec<Member> = serde_wasm_bindgen::from_value(members).map_err(said)?;
-    let nodes = Vec::from_iter(members.iter().map(|Member { zone, is_ready, .. }| Candidate {
+    // A placeholder keeps each home in its place, even after its last node has left.
+    let homes = homes.unwrap_or_default();
+    let places = homes.iter().map(|zone| Candidate {
         zone,
         is_founder: true,
-        is_member: true,
-        is_ready: *is_ready,
-    }));
-    let is_cut = |one: NodeId, other: NodeId| {
-        members[one.index()].side.zip(members[other.index()].side).is_some_and(|(a, b)| a != b)
-    };
+        is_member: false,
+        is_ready: false,
+    });
+    let nodes =
+        Vec::from_iter(places.chain(members.iter().map(|Member { zone, is_ready, .. }| {
+            Candidate { zone, is_founder: homes.is_empty(), is_member: true, is_ready: *is_ready }
+        })));
+    let side = |node: NodeId| members[node.index() - homes.len()].side;
+    let is_cut = |one, other| side(one).zip(side(other)).is_some_and(|(a, b)| a != b);
     let (pools, rng) = (Pools::new(&nodes, &is_cut), &mut Rng::from_u64(seed.into()));
     let pool = pools.for_visit(cart, rng.chance(Probability::from_f64(away)), rng);
-    Ok(pick(pool.iter(), rng).map(|node| node.0))
+    Ok(pick(pool.iter(), rng).map(|node| node.0 - homes.len() as u32))
 }

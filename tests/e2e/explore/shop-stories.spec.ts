@@ -46,7 +46,7 @@ test('a clicker steps through a detection, a write, its hint and the recovery', 
   await ring.act('E', 'Kill E');
   await ring.advance(15_000);
   const gossip = new Gossip(page);
-  await gossip.press('Detection');
+  await gossip.press('The nodes noticed');
   await expect(page.locator('.spread-count')).toContainText('Replay');
   await gossip.stepTo(/Each decides/);
   await expect(page.getByTestId('count')).toHaveText('11 of 11 suspect E');

@@ -85,7 +85,7 @@ test('by keyboard, a screen reader hears each fault, its cost and the recovery',
     await page.keyboard.press(key);
   }
   await hears(/Degraded\..* E is down\./);
-  await expect(shownText(page, /^\d+ hints waiting/)).toBeVisible();
+  await expect(shownText(page, /^Hints wait$/)).toBeVisible();
   for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
   await hears(/Recovered\./);
   await page.locator('summary', { hasText: 'East' }).focus();
@@ -93,7 +93,7 @@ test('by keyboard, a screen reader hears each fault, its cost and the recovery',
   await hears(/East is cut off\..* stale reads/);
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
   await hears(/\d% of reads were stale\. Recover/);
-  expect(await spoken()).not.toContain('hints waiting');
+  expect(await spoken()).not.toContain('Hints wait');
 });
 
 test('a key shows its replicas, by its mark or by its state', async ({ page }) => {
@@ -150,10 +150,10 @@ test('the same fault is replayed under another setting', async ({ page }) => {
   await ring.button('Replay my actions').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await ring.advance(end - (await now(page)));
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText(/no hints.*E is down/s);
+  await expect(page.getByRole('region', { name: 'Health' })).toContainText(/need repair.*E is down/s);
   await ring.button('Timeline').click();
   await ring.button('A busy shop').click();
-  await expect(shownText(page, /^\d+ hints waiting/)).toBeVisible();
+  await expect(shownText(page, /^Hints wait$/)).toBeVisible();
 });
 
 test('a click picks a node for a partition, and its menu reconnects it alone', async ({ page }) => {
@@ -182,7 +182,7 @@ test('every step of the things to try has few words, large enough for a class', 
   await face(page, (it) => it.seek(3000));
   const next = 'Next thing to try';
   for (const label of [
-    ...['Kill E', 'Skip', 'Restart E', next, 'Switch East off', 'Switch East on', next],
+    ...['Kill E', 'Skip', 'Restart E', next, 'Switch East off', 'Restart East', next],
     ...['Cut East off', 'Compare with Majority', 'Back to the ring', 'Reconnect East', next],
     ...['Start the rush', ...Array(3).fill('Grow the ring'), 'Add 3 nodes', 'End the rush', next],
     ...['Lose E’s disk', 'Restart E', next, 'Lose 3 disks', 'Restart all 3'],
@@ -222,7 +222,7 @@ test('by keyboard, the traffic overloads the ring, and nodes come and go', async
   await ring.button('Add 3 nodes').press('Enter');
   await expect(page.locator('.zone-node')).toHaveCount(15);
   await ring.advance(10_000);
-  await expect(page.locator('.mechanisms')).toContainText(/Gossip\s+14 of 14 know . joined/);
+  await expect(page.locator('.incident')).toContainText(/Gossip spread it\s+15 of 15 views agree/);
   expect(await violations(page)).toEqual([]);
   await traffic.press('Home');
   await ring.button('Remove 3').press('Enter');

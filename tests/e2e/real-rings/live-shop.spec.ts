@@ -36,7 +36,7 @@ test('a data centre’s window closes, and the shop goes on', async ({ page, bro
   await page.evaluate('history.back()');
   await shop.press('Restart East');
   await expect(shop.status).toHaveText('Recovered', SLOW);
-  await expect(page.locator('.mechanisms')).toContainText(/\d hints delivered/);
+  await expect(page.locator('.incident')).toContainText(/\d hints delivered/);
 });
 
 test('East serves alone while the edge server is stopped', async ({ page }) => {

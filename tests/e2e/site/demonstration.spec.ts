@@ -87,7 +87,7 @@ test('three more nodes serve more of the rush, and gossip has spread the news', 
   page,
 }) => {
   await follow(page, 'fifteen serve about 85%', /7[3-7]% by 12 nodes, 8[3-7]% by 15/);
-  await new Playground(page).button('Gossip').click();
+  await new Playground(page).button('Gossip spread it').click();
   await expect(page.locator('.story-caption')).toContainText(/records that [MNO] has joined/, SLOW);
   await page.getByLabel('Next step').click({ clickCount: 8 });
   await expect(page.locator('.arrow.gossip').first()).toBeAttached(SLOW);

@@ -974,6 +974,10 @@ export interface LostWrite {
      */
     value: Value | null;
     at_ms: number;
+    /**
+     * Only a live ring names the client.
+     */
+    client?: string;
 }
 
 /**
@@ -1190,6 +1194,17 @@ export interface NodeView {
     yields?: Throttle;
 }
 
+export interface Noticed {
+    /**
+     * The running members that suspect all members that are down or, if none is, a running one.
+     */
+    aware: number;
+    /**
+     * Zero if no member was asked during a fault.
+     */
+    running: number;
+}
+
 export type OpKind = "put" | "get" | "delete";
 
 /**
@@ -1327,6 +1342,29 @@ export interface Outstanding {
 export interface Packet {
     to: number;
     bytes: Bytes;
+}
+
+/**
+ * The page's writes that no longer exist, as in a `HealthReport`.
+ */
+export interface PageLosses {
+    lost: LostWrite[];
+    discarded: LostWrite[];
+    discards: number;
+}
+
+/**
+ * An acknowledged put of the page.
+ */
+export interface PageWrite {
+    key: string;
+    value: string;
+    client: string | null;
+    context: string;
+    /**
+     * Tells it from another write of the same value, where the versioning allows that.
+     */
+    clock: string | null;
 }
 
 /**
@@ -1496,6 +1534,25 @@ export interface RefusedKey {
 export interface RemovalResult {
     node: number;
     refusal: string | null;
+}
+
+/**
+ * A key needs repair if a replica lacks one of its writes, and no hint will bring that.
+ */
+export interface RepairCounts {
+    waiting: number;
+    /**
+     * The keys that needed repair, and that a copy or a new write has completed.
+     */
+    done: number;
+    /**
+     * The keys with a replica that is down, but has all their writes.
+     */
+    intact: number;
+    /**
+     * False if more keys may need repair, because a real node could not be asked.
+     */
+    is_complete: boolean;
 }
 
 /**
@@ -1760,6 +1817,23 @@ export interface RingRecovery {
      */
     transferred: number;
     restored: Restored;
+    /**
+     * Whether no action explains it. It is then forgotten when it ends.
+     */
+    is_passing: boolean;
+    /**
+     * For a passing recovery: the one that has ended before it.
+     */
+    previous?: RingRecovery;
+    /**
+     * At present or, once the faults have ended, at the end of the worst of them.
+     */
+    noticed: Noticed;
+    /**
+     * The nodes that have stored hints.
+     */
+    hint_holders: number[];
+    repairs: RepairCounts;
 }
 
 /**
@@ -2075,6 +2149,14 @@ export interface ShopSettings {
     carts: number;
     requests_per_second: number;
     away?: number;
+}
+
+/**
+ * What a client was shown of a version.
+ */
+export interface ShownVersion {
+    value: string;
+    clock: string;
 }
 
 /**

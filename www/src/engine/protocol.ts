@@ -138,6 +138,8 @@ export interface Snapshot {
 
 /** What the picture of a live ring shows in addition. Nodes are given by their index. */
 export interface LiveFacts {
+  /** The order of the zones. A live ring does not list its former members, which would give it. */
+  zones: string[];
   /** Where each node runs, in a word or two. Empty if that is unknown. */
   places: string[];
   /** The nodes that have not reported what they store of the selected key. */

@@ -45,6 +45,7 @@ import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { Replay } from './observing/replay';
 import { Transports } from './observing/transports';
+import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
 
 /**
@@ -80,11 +81,11 @@ export class LiveRing extends Emitter<'reported'> {
   readonly run = new RunStore();
   readonly ui = new UiState(true);
   readonly outcomes = new LiveOutcomes(() => this.#versioning);
-  readonly ledger = new Ledger(this.outcomes, () => this.#versioning === 'last-write-wins');
+  readonly ledger = new Ledger(this.outcomes, () => this.#versioning);
   readonly client = new Client(this.ledger);
   readonly shoppers = new Shoppers({
     ledger: this.ledger,
-    connect: (cart) => connectVisit(this.reports, this.members, cart),
+    connect: (cart) => connectVisit(this.reports, this.members, cart, this.zones.homes),
     onResponse: (request, beganAt, ...response) => {
       const outcome = this.outcomes.onResponse(request, beganAt, ...response);
       this.recorder.onVerdict({ op: request.op, key: request.key, beganAt, outcome });
@@ -93,6 +94,7 @@ export class LiveRing extends Emitter<'reported'> {
       this.outcomes.onFilled();
       this.health?.hurry();
     },
+    onError: this.ui.say,
     onExpired: () => this.ui.changed(),
   });
   readonly idleLimit = new IdleLimit(() => this.fail(DISCONNECTED));
@@ -117,6 +119,7 @@ export class LiveRing extends Emitter<'reported'> {
   situation: Situation | null = null;
   room: RingClass | null = null;
   members: Member[] = [];
+  zones = new ZoneOrder();
   subject: Subject = { kind: 'latest' };
   /** The node of a tab that has joined. */
   ownName = '';
@@ -255,6 +258,7 @@ export class LiveRing extends Emitter<'reported'> {
       if (this.visit.kind === 'watch' && !this.visit.isClass) rememberWatched(this.visit.link);
       if (this.visit.kind === 'own' && this.visit.isShop) this.shoppers.start(false);
     }
+    this.zones.update(this.members, this.isSettled);
     this.#noteFaults();
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
@@ -308,6 +312,7 @@ export class LiveRing extends Emitter<'reported'> {
     const link =
       visit.kind === 'own' ? (visit.isShop ? SHOP_RING : CART_RING).get().link : visit.link;
     const own = ownRingOf(link);
+    this.zones = new ZoneOrder(own?.get().zones);
     const former = formerNames(link.ring);
     const changed = (): void => {
       rememberNames(link.ring, local.names);

@@ -15,6 +15,7 @@ import { Picture, type Sources } from './observing/picture';
 import type { Replay } from './observing/replay';
 import { Sample } from './observing/sample';
 import { Tints } from './observing/tints';
+import type { ZoneOrder } from './observing/zone-order';
 
 interface StagedRing extends ObservedRing {
   readonly run: RunStore;
@@ -22,6 +23,7 @@ interface StagedRing extends ObservedRing {
   readonly follower: Follower;
   readonly shoppers: Shoppers;
   readonly room: RingClass | null;
+  readonly zones: ZoneOrder;
   readonly key: string;
   readonly isShop: boolean;
 }
@@ -101,6 +103,7 @@ export class Stage {
       names: reports?.names ?? new Map(),
       replay: isShop && key ? NO_REPLAY : replay,
       tints: this.#tints.of(members.map(({ name }) => name)),
+      zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,
       mask: (text) => room?.mask?.(text) ?? text,
     };

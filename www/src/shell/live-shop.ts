@@ -3,6 +3,7 @@
 import type { LitElement } from 'lit';
 import { ShopPanels, styles } from '../features/shop/panels';
 import { shopScreen } from '../features/shop/screen';
+import { LIVE_TICKS } from '../features/shop/ticks';
 import type { UiState } from '../state/ui-state';
 import { adopt } from '../ui/adopt';
 import type { Region } from '../ui/mode';
@@ -18,7 +19,7 @@ export function liveShop(
 ): ShopView {
   const changed = () => host.requestUpdate();
   const panels = new ShopPanels(ring, {
-    keepsResults: true,
+    resultsKey: LIVE_TICKS,
     isWatching: () => false,
     isOnlyRush: () => false,
     changed,

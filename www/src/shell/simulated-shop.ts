@@ -3,6 +3,7 @@
 import type { KeyView } from '../engine/types';
 import { ShopPanels } from '../features/shop/panels';
 import { shopQuestions } from '../features/shop/questions';
+import { SIMULATED_TICKS } from '../features/shop/ticks';
 import type { App } from '../state/app';
 import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
@@ -23,7 +24,7 @@ function placementOffer(app: App): Offer | undefined {
   return nodeCount(config) > ONE_TOKEN_MAX ? undefined : { label, act };
 }
 
-export function simulatedRing(app: App): ShopRing {
+export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
   const { run, ui, session, actions, playback } = app;
   const openTable = async () => {
     if (ui.stories?.isOpen || ui.stories?.isSearching) await ui.stories.leave();
@@ -39,9 +40,13 @@ export function simulatedRing(app: App): ShopRing {
       const replicas = walk.filter(({ place = Infinity }) => place <= run.settings.n);
       return replicas.map(({ node }) => run.nodeName(node));
     },
-    repairs: () => (run.snap?.health ? offersFor(app, run.snap.health.health) : []),
+    repairs() {
+      const situation = situationOf(run);
+      return situation ? offersFor(app, situation) : [];
+    },
     startOver: () => ui.guard(openShop(app)),
     can: {
+      otherShop,
       setTraffic: true,
       compare: { isOpen: () => ui.view === 'compare', open: () => ui.guard(openTable()) },
       clock: {
@@ -69,13 +74,13 @@ export function simulatedShop(
   announce: (sentence: string) => void,
 ): ShopPanels {
   const { run, ui, session } = app;
-  const ring = simulatedRing(app);
   // A class and an embedded shop must stay in the simulator.
-  ring.can.otherShop = () =>
-    ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null;
+  const ring = simulatedRing(app, () =>
+    ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null,
+  );
   ui.shopQuestions = shopQuestions(ring, app);
   const panels = new ShopPanels(ring, {
-    keepsResults: ui.isWhole,
+    resultsKey: ui.isWhole ? SIMULATED_TICKS : undefined,
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,
     changed: () => ui.changed(),

@@ -14,6 +14,10 @@ export interface Situation {
   /** The latest one, which may have ended. */
   incident?: Incident;
   hasHandoff: boolean;
+  /** Whether the page shows the time of the run, so that a sentence can name a moment. */
+  hasTimeline?: boolean;
+  /** Whether the page knows every client's writes, and what stopped nodes store. */
+  seesAllDisks?: boolean;
   /** Whether a removal waits for the last replica of a partition, as in a live ring. */
   isProduction?: boolean;
   /** The members that are up. */

@@ -12,8 +12,8 @@ export interface Zone {
 }
 
 /** Leaves out the nodes that were removed, and zones that have no other. */
-export function zonesOf(ring: Ring): Zone[] {
-  const zones = new Map(zoneNames(ring.nodes).map((name) => [name, [] as string[]]));
+export function zonesOf(ring: Ring, order?: readonly string[]): Zone[] {
+  const zones = new Map(zoneNames(ring.nodes, order).map((name) => [name, [] as string[]]));
   for (const { name, zone } of ring.nodes) if (!hasLeft(ring, name)) zones.get(zone)?.push(name);
   return [...zones].flatMap(([name, nodes]) => (nodes.length > 0 ? { name, nodes } : []));
 }

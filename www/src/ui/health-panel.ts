@@ -1,11 +1,11 @@
-/** The panel that shows a ring's status, the progress of its recovery, and its losses. */
+/** The panel that shows a ring's status, the steps of its latest incident, and its losses. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LostWrite } from '../engine/types';
 import type { Situation } from '../state/situation';
 import { count, figure, shortened, valueText } from '../state/text';
-import type { Progress } from './health-progress';
 import { headline, reason } from './health-words';
+import { repairNote, type Step, type StepPicture } from './incident-steps';
 import { stateEntries } from './key-states';
 import { markKey } from './mark-key';
 import { sign } from './sign';
@@ -17,7 +17,9 @@ export interface Offer {
 
 export interface PanelContent {
   situation: Situation;
-  progress: readonly Progress[];
+  steps: readonly Step[];
+  /** Opens those pictures of a step that the ring can show now. */
+  pictures: Partial<Record<StepPicture, () => unknown>>;
   /** What would end the fault, or finish the recovery. */
   offers: readonly Offer[];
   /** What clients saw, unless that has a panel of its own. */
@@ -40,14 +42,32 @@ function caveats({ report, noun, live }: Situation): TemplateResult {
     ${live?.uncounted ? html`<p class="detail">${uncounted(live.uncounted)}</p>` : nothing}`;
 }
 
-const bar = ({ name, text, done, detail, follow }: Progress, i: number): TemplateResult =>
-  html`<li class="mechanism-${i}">${
-    follow
-      ? html`<button class="follow-news" title="Replay how each node found out" @click=${follow}>${name}</button>`
-      : html`<b>${name}</b>`
-  } <span>${text}</span>
-    <i aria-hidden="true"><i .style=${`width:${(done * 100).toFixed(1)}%`}></i></i>
-    ${detail ? html`<span class="detail">${detail}</span>` : nothing}</li>`;
+const PICTURE_TITLES: Record<StepPicture, string> = {
+  key: 'Show an affected key',
+  news: 'Replay how each node found out',
+  write: 'Follow one write',
+  failure: 'Show a failed request',
+  recovery: 'Replay the recovery',
+};
+
+function stepList({ situation, steps, pictures, showKey }: PanelContent) {
+  if (steps.length === 0) return nothing;
+  const { keys } = situation.report;
+  const affected =
+    keys.find((it) => it.state === 'under_replicated') ??
+    keys.find((it) => it.state !== 'replicated');
+  const opens = { key: affected && (() => showKey(affected.key)), ...pictures };
+  const current = steps.findLastIndex(({ state }) => state === 'current');
+  const item = ({ title, details, state, picture }: Step, i: number) => {
+    const name =
+      picture && opens[picture]
+        ? html`<button class="follow-${picture}" title=${PICTURE_TITLES[picture]} @click=${() => opens[picture]?.()}>${title}</button>`
+        : html`<b>${title}</b>`;
+    return html`<li data-state=${state} aria-current=${i === current ? 'step' : nothing}
+      >${name} ${details.map((text) => html`<span>${text}</span> `)}</li>`;
+  };
+  return html`<ol class="incident" aria-label="Steps of the incident">${steps.map(item)}</ol>`;
+}
 
 function losses(title: string, writes: readonly LostWrite[], total: number, content: PanelContent) {
   if (total === 0) return nothing;
@@ -64,11 +84,6 @@ function losses(title: string, writes: readonly LostWrite[], total: number, cont
 const button = ({ label, act }: Offer): TemplateResult =>
   html`<button class="btn" @click=${act}>${label}</button>`;
 
-const mechanisms = ({ situation, progress }: PanelContent): TemplateResult | typeof nothing =>
-  situation.report.recovery && progress.length > 0
-    ? html`<ul class="mechanisms" aria-label="Progress">${progress.map(bar)}</ul>`
-    : nothing;
-
 function keysAndLosses(content: PanelContent): TemplateResult {
   const { report, noun } = content.situation;
   const lost = Math.max(report.health.keys.lost, report.lost.length);
@@ -81,7 +96,7 @@ function keysAndLosses(content: PanelContent): TemplateResult {
 function causeAndOffers({ situation, offers, isCompact }: PanelContent): TemplateResult {
   const hasAdvice = situation.report.health.outstanding.down.length > 0 && !isCompact;
   return html`<p class="reason">${reason(situation)}</p>
-    ${hasAdvice ? html`<p class="detail advice">${ADVICE}</p>` : nothing}
+    ${hasAdvice ? html`<p class="detail advice">${repairNote(situation)} ${ADVICE}</p>` : nothing}
     ${offers.length ? html`<div class="button-row">${offers.map(button)}</div>` : nothing}`;
 }
 
@@ -101,7 +116,7 @@ export function statusCard(
 export function panel(content: PanelContent): TemplateResult {
   const { situation, isCompact } = content;
   const body = [
-    mechanisms(content),
+    stepList(content),
     markKey(stateEntries(situation, content)),
     keysAndLosses(content),
   ];
@@ -111,12 +126,12 @@ export function panel(content: PanelContent): TemplateResult {
   ]);
 }
 
-/** The shop's panel shows the progress and a way to watch it. Its caption has the cause. */
+/** The shop's panel shows the steps and ways to watch them. Its caption has the cause. */
 export const briefPanel = (content: PanelContent, stories: readonly Offer[]): TemplateResult =>
   statusCard(
     content.situation,
     'brief',
-    html`${mechanisms(content)}
+    html`${stepList(content)}
     <div class="card-end">${stories.map(button)}<details><summary>Details</summary>
       ${causeAndOffers(content)} ${keysAndLosses(content)}</details></div>`,
   );

@@ -1,31 +1,23 @@
 /** Collects what the panel's words depend on from a simulated run. */
 
-import { nodeOf, nodesOf } from '../engine/actions';
-import type { ActionKind, RunAction } from '../engine/types';
+import { nodeOf } from '../engine/actions';
+import type { RunAction } from '../engine/types';
 import { hasLeft } from '../state/members';
 import type { RunView } from '../state/run-store';
 import { nounOf } from '../state/shop/scenario';
 import { shoppersOf } from '../state/shop/traffic';
 import { zonesOf } from '../state/zones';
+import { clausesOf } from './cause-words';
 import { clause, sidesOf } from './node-groups';
 import type { ShopSituation } from './shop-ring';
 import { zoneTints } from './tint';
 
-const NETWORK_FAULTS: readonly ActionKind[] = ['latency', 'loss', 'duplicates', 'damage'];
-
 function impairmentsOf(faults: readonly RunAction[], members: number): string[] {
   const lasting = faults.filter(({ to_ms }) => to_ms === undefined);
-  const sentence = (kinds: ActionKind[], one: string, many: string) => {
-    const nodes = nodesOf(lasting, ...kinds);
-    return nodes.length > 0 ? `${clause(nodes, one, many, members)}.` : '';
-  };
-  return [
-    sentence(['slow'], 'is slow', 'are slow'),
-    sentence(['full-disk', 'failing-disk', 'slow-disk'], 'has a faulty disk', 'have faulty disks'),
-    lasting.some(({ kind }) => NETWORK_FAULTS.includes(kind))
-      ? 'Network conditions have changed.'
-      : '',
-  ].filter(Boolean);
+  const clauses = clausesOf(lasting, 'impairs', (nodes, [one, many]) =>
+    clause(nodes, one, many, members),
+  );
+  return clauses.map((text) => `${text}.`);
 }
 
 export function situationOf(run: RunView): ShopSituation | null {
@@ -50,6 +42,8 @@ export function situationOf(run: RunView): ShopSituation | null {
     settings: run.settings,
     tints: zoneTints(run.snap),
     isProduction: run.settings.profile === 'production',
+    hasTimeline: true,
+    seesAllDisks: true,
     hasHandoff: run.settings.hinted_handoff,
     running: running.map(({ index }) => index),
     sides: sidesOf(ring.cuts, indices).map((side) => side.map(name)),

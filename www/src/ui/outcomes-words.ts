@@ -1,7 +1,7 @@
 /** Puts the outcomes of requests into words, for simulated and live rings. */
 
 import { plural } from '../../shared/prose.ts';
-import type { ActionKind, LatencyPercentiles, Outcomes, ShopSettings } from '../engine/types';
+import type { LatencyPercentiles, Outcomes, ShopSettings } from '../engine/types';
 import {
   answeredReads,
   failedChanges,
@@ -16,6 +16,7 @@ import {
 import type { Situation } from '../state/situation';
 import type { ExampleKind } from '../state/stories';
 import { figure } from '../state/text';
+import { wordsOf } from './cause-words';
 import { elapsed } from './health-words';
 import type { OutcomeMark } from './outcome-marks';
 
@@ -50,24 +51,16 @@ export interface OutcomeWords {
   notes: string[];
 }
 
-/** What to call the first cause of an incident. */
-const NAMES: Partial<Record<ActionKind, string>> = {
-  kill: 'kill',
-  restore: 'kill',
-  erase: 'disk loss',
-  cut: 'partition',
-  join: 'join',
-  leave: 'removal',
-};
-
 /** Returns since when a report's outcomes are counted. */
-export function periodOf({ report, incident, now, live }: Situation): string {
+export function periodOf({ report, incident, now, hasTimeline }: Situation): string {
   const { from_ms } = report.outcomes;
   if (from_ms === 0) return 'since the start';
   const [cause, rush] = [incident?.causes[0], incident?.rushes[0]];
   const isRush = rush !== undefined && rush.from_ms === incident?.from_ms;
-  const time = live ? `${elapsed(Math.max(0, now - from_ms))} ago` : `at ${elapsed(from_ms)}`;
-  return `since the ${isRush ? 'rush' : ((cause && NAMES[cause.kind]) ?? 'fault')} ${time}`;
+  const time = hasTimeline
+    ? `at ${elapsed(from_ms)}`
+    : `${elapsed(Math.max(0, now - from_ms))} ago`;
+  return `since the ${isRush ? 'rush' : cause ? wordsOf(cause).noun : 'fault'} ${time}`;
 }
 
 /** From this share of stale reads or siblings on, among this many reads, they need an explanation. */

@@ -58,6 +58,8 @@ export interface ShopRing {
 /** What only some rings can do. The screen leaves out the controls for the rest. */
 export interface Abilities {
   setTraffic?: boolean;
+  /** Whether a node can come back without the page's help. */
+  returnUnaided?: boolean;
   /** The table of designs. */
   compare?: { isOpen(): boolean; open(): void };
   /** Virtual time, which can stand still and has an end. */
@@ -106,8 +108,8 @@ export interface ShopView {
 }
 
 export interface ShopPage {
-  /** Whether results last for the tab, as they do unless the shop is embedded. */
-  readonly keepsResults: boolean;
+  /** Where the tab stores the results of the things to try. An embedded shop stores none. */
+  readonly resultsKey?: string;
   /** Whether the visitor only watches, as a participant of a class does. */
   isWatching(): boolean;
   /** Whether the rush is the only thing to try, as in the article's figure. */

@@ -2,12 +2,13 @@
 
 use super::key::{Assessor, KeyHealth};
 use super::lost_writes::LostWrites;
-use crate::api::health::KeyCounts;
+use crate::api::health::{KeyCounts, Restored};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::version::Version;
+use crate::incidents::losses::Loss;
 use crate::sim::world::World;
 
 /// The most earlier writes that are remembered of a key whose writes are always in flight.
@@ -94,15 +95,15 @@ impl Census {
         self.changed.or_insert_with(key.clone(), Change::default)
     }
 
-    /// Brings every key up to date. Returns the mechanism of each that has become replicated.
-    pub fn refresh(&mut self, world: &World, at: Instant) -> Vec<Mechanism> {
+    /// Brings every key up to date. Counts those that have become replicated.
+    pub fn refresh(&mut self, world: &World, at: Instant) -> Restored {
         let now = Conditions::of(world, at);
         let before = self.conditions.replace(now);
         let has_moved = before.is_some_and(|before| before.view != now.view);
         let default = if has_moved { Mechanism::Transfer } else { Mechanism::Restart };
         let (assessor, owed) = (Assessor::new(world, at), world.seen.oracle.owed());
         let changed = std::mem::take(&mut self.changed);
-        let mut restored = Vec::new();
+        let mut restored = Restored::default();
         let unchanged = Change::default();
         let every = (before != Some(now)).then(|| owed.all().map(|(key, _)| key));
         let others = every.into_iter().flatten().filter(|key| !changed.contains_key(key));
@@ -116,6 +117,10 @@ impl Census {
             for write in health.iter().flat_map(|health| &health.lost) {
                 self.lost_writes.watch(&world.seen.oracle, key, write);
             }
+            // Under last write wins, the next write would hide this loss.
+            if let Some(write) = health.as_ref().and_then(|health| health.lost.last()) {
+                self.lost_writes.losses.add(Loss::Destroyed, key, write, at);
+            }
             self.lost_writes.refresh(world, key, at);
             match (self.siblings.binary_search(key), assessor.has_siblings(key)) {
                 (Err(index), true) => self.siblings.insert(index, key.clone()),
@@ -125,7 +130,14 @@ impl Census {
             match health {
                 Some(health) => _ = self.impaired.insert(key.clone(), health),
                 None if self.impaired.remove(key).is_some() && !owed.of_key(key).is_empty() => {
-                    restored.push(change.mechanism.unwrap_or(default));
+                    *match change.mechanism.unwrap_or(default) {
+                        Mechanism::Restart => &mut restored.restart,
+                        Mechanism::Handoff => &mut restored.handoff,
+                        Mechanism::ReadRepair => &mut restored.read_repair,
+                        Mechanism::AntiEntropy => &mut restored.anti_entropy,
+                        Mechanism::Transfer => &mut restored.transfer,
+                        Mechanism::Write => &mut restored.write,
+                    } += 1;
                 }
                 None => {}
             }

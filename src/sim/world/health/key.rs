@@ -10,6 +10,7 @@ use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::version::{Record, Version};
+use crate::incidents::repairs::{Need, Replica};
 use crate::protocol::message::{Input, Message};
 use crate::sim::world::World;
 
@@ -23,6 +24,7 @@ pub(super) struct KeyHealth {
     /// The replicas that are down, or lack one of the other writes.
     pub lacking: SmallVec<[NodeId; 3]>,
     pub obstacle: Option<Obstacle>,
+    pub need: Need,
 }
 
 /// Why no background work will complete a key's replicas.
@@ -39,7 +41,7 @@ pub(super) enum Obstacle {
 /// A write on its way to a running node.
 struct InFlight<'w> {
     to: NodeId,
-    is_hint: bool,
+    hint_for: Option<NodeId>,
     record: &'w Record,
 }
 
@@ -107,8 +109,8 @@ impl<'w> Assessor<'w> {
                 if let Message::Store { key, siblings: record, stands_in_for, .. } = message
                     && world.machine(to).is_up()
                 {
-                    let is_hint = stands_in_for.is_some_and(|absent| absent != to);
-                    all.or_insert_with(key, Vec::new).push(InFlight { to, is_hint, record });
+                    let hint_for = stands_in_for.filter(|&absent| absent != to);
+                    all.or_insert_with(key, Vec::new).push(InFlight { to, hint_for, record });
                 }
             }
             all
@@ -160,7 +162,38 @@ impl Subject<'_, '_> {
             replicas.iter().copied().filter(|&node| !has(node, &writes, false)).collect();
         let gaps = lacking.iter().flat_map(|&node| writes.iter().map(move |&write| (node, write)));
         let obstacle = gaps.filter_map(|(node, write)| self.obstacle(node, write)).max();
-        Some(KeyHealth { state, lost, is_offline, lacking, obstacle })
+        let need = match writes.is_empty() {
+            true => Need::Lost,
+            false => Need::of(lacking.iter().map(|&node| self.replica(node, &writes))),
+        };
+        Some(KeyHealth { state, lost, is_offline, lacking, obstacle, need })
+    }
+
+    fn replica(&self, node: NodeId, writes: &[&Version]) -> Replica {
+        let lacks = |write: &&&Version| {
+            !self.stores(node, write, false) && !self.receives(node, write, false)
+        };
+        let mut missing = writes.iter().filter(lacks).peekable();
+        Replica {
+            is_up: self.assessor.world.machine(node).is_up(),
+            has_writes: Some(missing.peek().is_none()),
+            is_hinted: missing.all(|write| self.is_hinted_for(node, write)),
+        }
+    }
+
+    /// Returns whether hinted handoff will bring the write to a replica.
+    fn is_hinted_for(&self, replica: NodeId, write: &Version) -> bool {
+        let world = self.assessor.world;
+        let brings = |(target, record): (NodeId, &Record)| {
+            (target == replica || !world.replicas_of(self.key).contains(&target))
+                && record.survives(write)
+        };
+        let mut stored =
+            world.participants().flat_map(|it| world.machine(it).disk.hints_of(self.key));
+        let sent = self.assessor.in_flight(self.key).iter();
+        world.setup.base.config.hinted_handoff
+            && (stored.any(brings)
+                || sent.filter_map(|it| Some((it.hint_for?, it.record))).any(brings))
     }
 
     fn stores(&self, node: NodeId, write: &Version, with_hints: bool) -> bool {
@@ -170,7 +203,8 @@ impl Subject<'_, '_> {
     fn arriving(&self, node: NodeId, with_hints: bool) -> impl Iterator<Item = &Record> {
         let all = self.assessor.in_flight(self.key);
         self.is_in_flight.set(self.is_in_flight.get() || !all.is_empty());
-        let to_node = all.iter().filter(move |it| it.to == node && (with_hints || !it.is_hint));
+        let to_node =
+            all.iter().filter(move |it| it.to == node && (with_hints || it.hint_for.is_none()));
         to_node.map(|it| it.record)
     }
 

@@ -4,20 +4,14 @@
 //! acknowledged write descends from are counted, so a lost cart counts once and not for each write
 //! in its past.
 
-use std::collections::VecDeque;
-use std::rc::Rc;
-
 use crate::base::blob::Key;
 use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::version::{Record, Version};
+use crate::incidents::losses::{Evidence, Loss, Losses};
 use crate::sim::oracle::Oracle;
 use crate::sim::oracle::owed::{KEYS_MAX, VERSIONS_MAX};
 use crate::sim::world::World;
-
-/// The most discarded writes that are listed, and the most bytes of their values.
-const LISTED_MAX: usize = 200;
-const LISTED_BYTES_MAX: usize = 1 << 20;
 
 #[derive(Clone, Debug)]
 struct Watched {
@@ -31,10 +25,7 @@ pub(super) struct LostWrites {
     /// The writes that are destroyed, or that a concurrent write is about to replace.
     watched: Map<Key, Vec<Watched>>,
     pub destroyed: u64,
-    /// The writes that the versioning has replaced with one whose client did not know them.
-    pub discarded: u64,
-    /// The newest of those, oldest first, each with the time at which it was discarded.
-    pub listed: Rc<VecDeque<(Key, Version, Instant)>>,
+    pub losses: Losses<Version>,
 }
 
 /// Returns whether `new` is `old`, or its client knew `old`. If that is forgotten, the versioning
@@ -73,12 +64,7 @@ impl LostWrites {
             let read = watched.extract_if(.., |it| was_read(&it.write, it.is_destroyed));
             self.destroyed -= read.filter(|it| it.is_destroyed).count() as u64;
         }
-        while let Some(index) =
-            self.listed.iter().position(|(other, old, _)| other == key && was_read(old, true))
-        {
-            Rc::make_mut(&mut self.listed).remove(index);
-            self.discarded -= 1;
-        }
+        self.losses.forget_discarded(key, |old| was_read(old, true));
         for old in oracle.owed().of_key(key).iter().map(|it| &it.version) {
             if oracle.owed().supersedes(old, new) {
                 self.watch(oracle, key, new);
@@ -98,12 +84,15 @@ impl LostWrites {
         let is_deleted = oracle.owed().of_key(key).is_empty();
         watched.retain_mut(|Watched { write, is_destroyed }| {
             let mut versions = copies.iter().flat_map(|record| record.versions());
-            let is_gone = !versions.any(|it| continues(oracle, key, it, write, *is_destroyed));
-            let is_replaced = is_deleted || copies.iter().any(|it| it.survives(write));
-            if is_gone && is_replaced && !*is_destroyed {
-                self.discard(key, write, at);
+            let may_survive = versions.any(|it| continues(oracle, key, it, write, *is_destroyed));
+            let is_replaced =
+                !*is_destroyed && (is_deleted || copies.iter().any(|it| it.survives(write)));
+            let loss = Evidence { may_survive, is_replaced }.loss();
+            if loss == Some(Loss::Discarded) {
+                self.losses.add(Loss::Discarded, key, write, at);
                 return false;
             }
+            let is_gone = loss.is_some();
             self.destroyed = self.destroyed + u64::from(is_gone) - u64::from(*is_destroyed);
             *is_destroyed = is_gone;
             true
@@ -113,13 +102,11 @@ impl LostWrites {
         }
     }
 
-    fn discard(&mut self, key: &Key, write: &Version, at: Instant) {
-        self.discarded += 1;
-        let listed = Rc::make_mut(&mut self.listed);
-        listed.push_back((key.clone(), write.clone(), at));
-        let mut bytes: usize = listed.iter().map(|(_, write, _)| write.content.bytes()).sum();
-        while listed.len() > LISTED_MAX || listed.len() > 1 && bytes > LISTED_BYTES_MAX {
-            bytes -= listed.pop_front().map_or(0, |(_, write, _)| write.content.bytes());
-        }
+    /// Forgets the losses that a restored backup has undone.
+    pub fn forget_found(&mut self, world: &World) {
+        self.losses.forget_destroyed(|key, write| {
+            let mut copies = world.machines.iter().flat_map(|machine| machine.disk.copies_of(key));
+            copies.any(|record| record.versions().contains(write))
+        });
     }
 }

@@ -1,13 +1,14 @@
 //! The health of a simulated ring: the state of each key, the ring's status, and what clients got.
 //!
 //! ```text
-//!   disks, writes in flight ──▶ key ──▶ census ──▶ status ──▶ history
+//!   disks, writes in flight ──▶ key ──▶ census ──▶ status ──▶ recovery, history
 //! ```
 //!
 //! A world monitors its health only on request. It then checks at fixed times and after each
 //! command. A query works on a copy, so it cannot change the history.
 
 mod census;
+mod findings;
 mod gossip_tap;
 mod history;
 mod key;
@@ -30,11 +31,13 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Version, Versioning};
 use crate::data::view::View;
+use crate::incidents::losses::Losses;
+use crate::incidents::recovery::{Observation, RecoveryMeter, Work};
 use crate::incidents::{self, TOGETHER_MS};
 use crate::node::NodeView;
 use crate::outcomes::tally::{Anomalies, Finished};
 use crate::protocol::message::{Input, Message, Outbox, Write};
-use crate::sim::actions;
+use crate::sim::actions::{self, RecentActions};
 use crate::sim::counters::Counters;
 use crate::sim::log::Log;
 use crate::sim::spec::Spec;
@@ -55,6 +58,10 @@ const TICK: Span = Span::from_ms(100);
 pub(super) struct Monitor {
     census: Census,
     history: History,
+    recovery: RecoveryMeter,
+    /// The hints delivered and the records transferred until the previous check.
+    moved: [u64; 2],
+    actions: Rc<RecentActions>,
     /// Whether it has seen the run from its start.
     is_complete: bool,
     pub requests: Requests,
@@ -95,6 +102,9 @@ impl Monitor {
         Monitor {
             census: Census::default(),
             history: History::starting(world),
+            recovery: RecoveryMeter::default(),
+            moved: [0; 2],
+            actions: Rc::default(),
             is_complete: world.events == 0 && world.next_action == 0,
             requests: Requests::starting(world.now, Anomalies { items_returned, writes_lost: 0 }),
             disturbed_ms: None,
@@ -152,7 +162,7 @@ impl Monitor {
 
     fn anomalies(&self, counters: &Counters) -> Anomalies {
         let lost = &self.census.lost_writes;
-        let writes_lost = lost.destroyed + lost.discarded;
+        let writes_lost = lost.destroyed + lost.losses.discards();
         Anomalies { items_returned: counters.items_returned, writes_lost }
     }
 
@@ -183,20 +193,33 @@ impl Monitor {
         if self.disturbed_ms.is_some_and(|ms| now_ms < ms + TOGETHER_MS) {
             return;
         }
-        let actions = world.actions_of(&world.setup, world.next_action, &|_| false);
+        let recent = Rc::make_mut(&mut self.actions);
+        recent.advance(&world.setup, world.next_action);
+        let actions = recent.describe(&world.setup, &|node, at| world.has_stayed(node, at));
         let Some(latest) = incidents::of(&actions).pop() else { return };
         self.disturbed_ms = latest.causes.last().map(|cause| cause.from_ms);
         if latest.from_ms == now_ms {
             self.requests.on_incident(world.now, self.anomalies(world.counters()));
-            self.history.on_incident();
+            self.recovery.on_incident();
         }
     }
 
     fn check(&mut self, world: &World, at: Instant, tick: Instant) -> RingHealth {
         let restored = self.census.refresh(world, at);
         let health = world.assess_ring(&self.census, at);
-        self.history.record_losses(&self.census, at);
-        self.history.observe(world, (at, tick), &health, &restored, self.load.is_overloaded());
+        self.history.on_keys(health.keys);
+        let now = [world.counters().hints_delivered, world.counters().records_transferred];
+        let before = std::mem::replace(&mut self.moved, now);
+        let [hints_delivered, transferred] = [now[0] - before[0], now[1] - before[1]];
+        self.recovery.observe(Observation {
+            at,
+            dated: tick,
+            next_check: tick_after(at),
+            health: &health,
+            is_impaired: world.is_impaired() || self.load.is_overloaded(),
+            work: Work { hints_delivered, transferred, restored },
+            findings: Some(world.recovery_findings(&self.census, &health)),
+        });
         health
     }
 
@@ -252,8 +275,12 @@ impl World {
         steps: usize,
         is_own: &dyn Fn(usize) -> bool,
     ) -> Vec<RunAction> {
-        let has_stayed = |node, at| at <= self.now && self.truth().has_joined(node);
-        actions::describe(spec, steps, &has_stayed, is_own)
+        actions::describe(spec, steps, &|node, at| self.has_stayed(node, at), is_own)
+    }
+
+    /// Returns whether a node is still a member although it was to leave at some time.
+    fn has_stayed(&self, node: NodeId, at: Instant) -> bool {
+        at <= self.now && self.truth().has_joined(node)
     }
 
     /// Call it before a command takes effect.
@@ -315,8 +342,8 @@ impl World {
     pub(super) fn check_health_after_command(&mut self) {
         let Some(mut monitor) = self.seen.monitor.take() else { return };
         monitor.census.invalidate();
-        monitor.history.on_command();
-        monitor.history.forget_found(self);
+        monitor.recovery.on_action(self.now);
+        monitor.census.lost_writes.forget_found(self);
         monitor.check(self, self.now, self.seen.next_check);
         self.seen.monitor = Some(monitor);
     }
@@ -334,12 +361,12 @@ impl World {
 
     /// Returns whether the ring has yet to become healthy again.
     pub(super) fn is_unwell(&self) -> bool {
-        let recovery = self.seen.monitor.as_ref().and_then(|it| it.history.recovery.as_ref());
+        let recovery = self.seen.monitor.as_ref().and_then(|it| it.recovery.latest());
         recovery.is_some_and(|recovery| recovery.ended_ms.is_none())
     }
 
     pub(super) fn has_lost_write(&self, key: &Key) -> bool {
-        self.seen.monitor.as_ref().is_some_and(|it| it.history.losses.contains_key(key))
+        self.seen.monitor.as_ref().is_some_and(|it| it.census.lost_writes.losses.has_destroyed(key))
     }
 
     /// Returns whether every acknowledged write of the key is known to exist, or to have been
@@ -385,11 +412,6 @@ impl Assessment<'_> {
         &self.monitor.census.siblings
     }
 
-    /// Returns the newest acknowledged writes that the versioning has discarded, oldest first.
-    pub fn discarded(&self) -> impl Iterator<Item = &(Key, Version, Instant)> {
-        self.monitor.census.lost_writes.listed.iter()
-    }
-
     pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {
         // Both are in key order, and every impaired key is tracked.
         let mut impaired = self.monitor.census.impaired.iter().peekable();
@@ -400,10 +422,10 @@ impl Assessment<'_> {
     }
 
     pub fn recovery(&self) -> Option<&RingRecovery> {
-        self.monitor.history.recovery.as_ref()
+        self.monitor.recovery.latest()
     }
 
-    pub fn losses(&self) -> impl Iterator<Item = (&Key, &(Version, Instant))> {
-        self.monitor.history.losses.iter()
+    pub fn losses(&self) -> &Losses<Version> {
+        &self.monitor.census.lost_writes.losses
     }
 }

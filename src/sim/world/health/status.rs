@@ -62,7 +62,7 @@ impl World {
         }
         let is_stuck = is_offline || self.is_removal_stuck();
         let status = if is_stuck { HealthStatus::Degraded } else { outstanding.status(has_work) };
-        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.discarded);
+        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.losses.discards());
         RingHealth { status, keys, hints, discarded, outstanding }
     }
 
@@ -129,7 +129,7 @@ impl World {
         self.nodes().filter(|&node| self.is_participant(node))
     }
 
-    fn is_participant(&self, node: NodeId) -> bool {
+    pub(super) fn is_participant(&self, node: NodeId) -> bool {
         let truth = self.truth();
         truth.has_joined(node) || self.machine(node).node.is_some() && truth.member(node).is_some()
     }

@@ -243,6 +243,32 @@ fn a_recovery_counts_its_hints_and_credits_each_key_to_one_mechanism() {
     }
 }
 
+/// The oracle compares the disk of the stopped node with what it stores in the end.
+#[test]
+fn the_keys_that_need_repair_are_those_that_change_on_the_replica_without_a_hint() {
+    let variants = [json!({}), json!({ "quorum": "strict" }), json!({ "hinted_handoff": false })];
+    for (settings, disk) in variants.iter().flat_map(|it| [(it, "keep"), (it, "lose")]) {
+        let stop = json!({ "at_ms": 4_000, "shop": { "carts": 40, "requests_per_second": 0 } });
+        let mut world = shop(settings.clone(), &[&outage(disk)[..], &[stop]].concat());
+        world.run_to(at(5_999), u64::MAX);
+        let (before, c) = (world.clone(), world.nodes().nth(2).expect("C exists"));
+        world.run_to(at(100_000), u64::MAX);
+        let (kept, changed): (Vec<_>, Vec<_>) =
+            world.replicas(c).into_iter().partition(|it| before.replicas(c).contains(it));
+        let hints = Vec::from_iter(before.nodes().flat_map(|node| before.hints(node)));
+        let is_hinted =
+            |key| settings["hinted_handoff"] != false && hints.iter().any(|it| it.1 == key);
+        let copied = changed.iter().filter(|it| !is_hinted(it.0)).count() as u32;
+        let [promised, found] = [&before, &world].map(|it| it.health().recovery().unwrap().repairs);
+        assert_eq!(
+            (promised.waiting, promised.intact, found.done, found.waiting),
+            (copied, kept.len() as u32, copied, 0),
+            "{settings} {disk}"
+        );
+        assert_eq!(copied == 0, disk == "keep" && *settings == variants[0]);
+    }
+}
+
 #[test]
 fn a_loss_is_remembered_after_last_write_wins_has_overwritten_it() {
     let crash = |node| json!({ "at_ms": 2_000, "crash": { "node": node, "disk": "lose" } });
@@ -254,7 +280,7 @@ fn a_loss_is_remembered_after_last_write_wins_has_overwritten_it() {
     world.run_to(at(100_000), u64::MAX);
     let assessment = world.health();
     assert!(lost > 0);
-    assert_eq!((assessment.health.keys.lost, assessment.losses().count()), (0, lost));
+    assert_eq!((assessment.health.keys.lost, assessment.losses().destroyed().count()), (0, lost));
 }
 
 #[test]
@@ -272,7 +298,7 @@ fn only_acknowledged_writes_that_nobody_had_read_count_as_discarded() {
         let mut world = shop(json!({ "versioning": versioning }), &entries);
         world.run_to(at(60_000), u64::MAX);
         let assessment = world.health();
-        let values = assessment.discarded().map(|(_, write, _)| &write.content.value[..]);
+        let values = assessment.losses().discarded().map(|(_, write, _)| &write.content.value[..]);
         assert!(values.eq(expected.iter().map(|it| it.as_bytes())), "{versioning}");
         assert_eq!(world.health().health.discarded, expected.len() as u64);
     }

@@ -1,21 +1,13 @@
 /** Connects the health panel and the outcomes to a simulated run. */
 
 import { nothing, type TemplateResult } from 'lit';
-import { changesMembership } from '../../engine/actions';
 import type { App } from '../../state/app';
+import { failedRequests } from '../../state/outcomes';
 import { isShop } from '../../state/shop/scenario';
 import type { Situation } from '../../state/situation';
-import { briefPanel, panel } from '../../ui/health-panel';
-import {
-  awareness,
-  handoff,
-  isAboutMembership,
-  type Progress,
-  repair,
-  transfers,
-} from '../../ui/health-progress';
+import { briefPanel, type PanelContent, panel } from '../../ui/health-panel';
 import { situationOf } from '../../ui/health-situation';
-import { actionsOfIncident, isOverloaded } from '../../ui/health-words';
+import { incidentSteps } from '../../ui/incident-steps';
 import { gossipOffer, keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
@@ -36,16 +28,16 @@ export class Explorer {
     const { run, ui } = this.app;
     const situation = situationOf(this.app.run);
     if (!situation || !run.snap) return nothing;
-    const { report } = situation;
     const showKey = (key: string) => ui.select({ tab: 'key', key });
-    const repairs = offersFor(this.app, report.health);
+    const repairs = offersFor(this.app, situation);
     const replay = recoveryOffer(ui, situation);
     const gossip = gossipOffer(this.app);
     // The shop has the first repair as its main button.
     const offers = isCompact ? [...repairs, ...replay, ...gossip] : repairs.slice(1);
     const content = {
       situation,
-      progress: this.#progress(situation),
+      steps: incidentSteps(situation, run.snap.news ?? null),
+      pictures: gossip.length > 0 ? this.#pictures(situation) : {},
       offers: offers.map((offer) => keepingFocus(offer, this.host, '.health')),
       showKey,
       selectedKey: ui.selection.key,
@@ -57,20 +49,16 @@ export class Explorer {
       : briefPanel(content, [...writeOffer(ui, situation), ...replay, ...gossip]);
   }
 
-  #progress(situation: Situation): Progress[] {
-    const { run, ui } = this.app;
-    const { stories } = ui;
-    const actions = actionsOfIncident(situation).filter(({ shop }) => !shop);
-    // A rush alone gives these mechanisms next to nothing to do.
-    if (actions.length === 0 && isOverloaded(situation)) return [];
-    const canFollow = stories && gossipOffer(this.app).length > 0;
-    const first = {
-      ...awareness(situation, run.snap?.news ?? null),
-      follow: canFollow && actions.length > 0 ? () => ui.guard(stories.followNews()) : undefined,
+  #pictures(situation: Situation): PanelContent['pictures'] {
+    const { ui } = this.app;
+    const [{ stories }, failed] = [ui, failedRequests(situation.report.outcomes).part];
+    if (!stories) return {};
+    return {
+      news: () => ui.guard(stories.followNews()),
+      write: writeOffer(ui, situation)[0]?.act,
+      failure: () => ui.guard(stories.showExample('failed', failed)),
+      recovery: recoveryOffer(ui, situation)[0]?.act,
     };
-    return isAboutMembership(situation) && actions.every(changesMembership)
-      ? [first, ...transfers(situation)]
-      : [first, handoff(situation), repair(situation)];
   }
 
   outcomes(footer: unknown = nothing): TemplateResult | undefined {

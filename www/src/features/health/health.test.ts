@@ -9,11 +9,16 @@ import { kill, randomCommand, randomSettings, restart, STOP } from '../../state/
 import { openShop, replay } from '../../state/shop-runs';
 import type { Situation } from '../../state/situation';
 import { openApp } from '../../state/test-engine';
-import { awareness, handoff, repair } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
 import { caption, headline, reason } from '../../ui/health-words';
+import { incidentSteps, repairNote } from '../../ui/incident-steps';
 import { outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { offersFor } from '../../ui/repairs';
+
+const stepsOf = (situation: Situation) =>
+  incidentSteps(situation, null).map(
+    ({ state, title, details }) => `${state} ${title}: ${details}`,
+  );
 
 async function shop(settings: Config = {}) {
   const app = await openApp();
@@ -25,26 +30,41 @@ async function shop(settings: Config = {}) {
     for (const command of commands) await app.actions.command(command);
   };
   const status = () => Object.values(headline(situation())).slice(0, 2).filter(Boolean).join(', ');
-  const offers = () => offersFor(app, situation().report.health);
+  const offers = () => offersFor(app, situation());
   return { app, situation, pass, act, status, offers };
 }
 
 test('a kill degrades the ring, and its recovery stays on the panel', async () => {
-  const { situation, pass, act, status, offers } = await shop();
-  expect(status()).toBe('Healthy');
+  const { app, situation, pass, act, status, offers } = await shop();
+  expect([status(), stepsOf(situation())]).toEqual(['Healthy', []]);
   await act(kill('E'));
-  await pass(8000);
+  await pass(14_000);
   const hints = situation().report.health.hints;
   expect([status(), reason(situation())]).toEqual(['Degraded', 'E is down.']);
   expect(caption(situation())).toBe('F, G and H store hinted replicas for E.');
-  expect(handoff(situation()).text).toBe(`${hints} hints waiting`);
+  expect(stepsOf(situation())).toEqual([
+    'done E went down: 14 s ago',
+    'done The nodes noticed: 11 of 11 suspect E',
+    `current Hints wait: ${hints}, on F, G and H`,
+    'later E catches up: after a restart',
+  ]);
+  const intact = Object.keys(app.run.snap.state.nodes.E.keys).length - hints;
+  expect(repairNote(situation())).toBe(
+    `${intact} carts are intact on a node that is down. No cart needs repair.`,
+  );
   expect(offers().map(({ label }) => label)).toEqual(['Restart E', 'Remove E for good']);
   await act(STOP);
   await offers()[0]?.act();
   expect([status(), reason(situation())]).toEqual(['Recovering', 'E restarted with its disk.']);
+  expect(stepsOf(situation())[3]).toBe(`current E catches up: 0 of ${hints} hints delivered`);
   await pass(600_000);
   expect(status()).toBe('Recovered');
-  expect(handoff(situation()).text).toBe(`${hints} hints delivered`);
+  expect(stepsOf(situation())).toEqual([
+    'done E went down: for 14 s',
+    'done The nodes noticed: 11 of 11 nodes',
+    `done Hints waited: ${hints}, on F, G and H`,
+    `done E caught up: ${hints} hints delivered`,
+  ]);
 });
 
 test.each([{}, { anti_entropy: false, read_repair: false }])(
@@ -56,6 +76,7 @@ test.each([{}, { anti_entropy: false, read_repair: false }])(
       await pass(4000);
       expect(headline(situation()).time).toBe('for 4.0 s');
       const { hinted, under_replicated } = situation().report.health.keys;
+      expect(stepsOf(situation())[2]).toContain(` ${under_replicated} carts need repair`);
       await act(restart(node));
       const restarted = app.run.frame.now;
       while (status() !== 'Recovered') await pass(1000);
@@ -63,10 +84,10 @@ test.each([{}, { anti_entropy: false, read_repair: false }])(
         /^in (?:(\d+) min )?([\d.]+) s$/.exec(headline(situation()).time) ?? [];
       const late = (app.run.frame.now - restarted) / 1000 - Number(minutes) * 60 - Number(seconds);
       expect(late > -0.11 && late < 1.01, `${late} s`).toBe(true);
-      const copied = Number(/^(\d+) carts copied$/.exec(repair(situation()).text)?.[1]);
-      const handedOff = situation().report.recovery?.restored.handoff ?? 0;
-      // A node that still suspects the replica may leave another hint for a restored cart.
-      expect([0, 1, 2]).toContain(copied + handedOff - hinted - under_replicated);
+      const [, repaired] = /refilled .*?(\d+) carts repaired/.exec(stepsOf(situation())[3]);
+      // A node that still suspects the replica may leave a hint that brings the whole cart.
+      const laterHints = situation().report.recovery.hints_delivered - hinted;
+      expect(under_replicated - Number(repaired)).toSatisfy((n) => n >= 0 && n <= laterHints);
     }
   },
 );
@@ -98,6 +119,9 @@ test('a loss is named in the same line as the recovery', async () => {
   const between = keys.filter(({ angle }) => angle > 0.001 && angle < 1 / 12).map(({ key }) => key);
   expect(lost.map(({ key }) => key).sort()).toEqual(between.sort());
   expect(status()).toBe(`Recovered, ${between.length} carts lost`);
+  await act(kill('H'), restart('H'));
+  await pass(15_000);
+  expect(caption(situation())).toMatch(/^Every surviving cart has its 3 replicas again/);
 });
 
 test('if nothing can finish a recovery, the panel offers a replay with what can', async () => {
@@ -141,10 +165,11 @@ test.each([...Array(12).keys()])('the words agree with the nodes (seed %i)', asy
     await pass(rng.pick([100, 700, 3000, 20_000]) ?? 0);
     const snap = app.run.snap as Snapshot;
     const now = situation();
-    const rows = [awareness(now, snap.news ?? null), handoff(now), repair(now)];
+    const rows = [incidentSteps(now, snap.news ?? null), repairNote(now)];
     const words = JSON.stringify([headline(now), reason(now), caption(now), rows]);
     expect(words).not.toMatch(/undefined|null|NaN|Infinity|[ "]-\d|\b1 \w+s\b(?<!ss)| {2}/);
-    for (const { done } of rows) expect(done >= 0 && done <= 1, words).toBe(true);
+    for (const [, part, whole] of words.matchAll(/(\d+) of (\d+)/g))
+      expect(Number(part), words).toBeLessThanOrEqual(Number(whole));
     const nodes = Object.entries(snap.state.nodes);
     const members = nodes.filter(
       ([name]) => !snap.ring.changes?.some((one) => one.node === name && one.change === 'left'),

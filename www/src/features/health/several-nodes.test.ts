@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
 import type { Situation } from '../../state/situation';
-import { awareness } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
 import { caption, reason } from '../../ui/health-words';
+import { incidentSteps } from '../../ui/incident-steps';
 
 const ALL = [...'ABCDEFGHIJKL'];
 const kills = (nodes: Iterable<string>) => [...nodes].map((node) => kill(node));
@@ -17,7 +17,8 @@ async function after(faults: object[], repairs: object[] = []) {
   await play(6000, ...faults);
   await play(0, ...repairs);
   const situation = situationOf(app.run) as Situation;
-  return { situation, row: awareness(situation, app.run.snap?.news ?? null) };
+  const steps = incidentSteps(situation, app.run.snap?.news ?? null);
+  return { situation, steps: steps.map(({ title, details }) => `${title}: ${details}`) };
 }
 
 test.each<[string, object[], object[]?]>([
@@ -51,15 +52,24 @@ test('the end of a partition is named beside a restart', async () => {
   expect(reason(situation)).toBe('The network was healed. B restarted with its disk.');
 });
 
-test('the caption and the gossip row cover every fault', async () => {
+test('the caption and the steps cover every fault', async () => {
   const none = await after(kills(ALL));
-  expect([caption(none.situation), none.row.text]).toEqual([
+  expect([caption(none.situation), none.steps[1]]).toEqual([
     'No node is running, so every request fails.',
-    'no node is running',
+    'Failure detection: no node responds',
   ]);
   const both = await after([...kills('BC'), HALVES]);
   expect(caption(both.situation)).toMatch(/^With a partition and B and C down,/);
-  expect(both.row.detail).toContain('10 of 10 suspect a live node');
+  expect(both.steps[0]).toBe('B and C went down. The network split: 6 s ago');
+  const { running, report, name } = (await after(kills('BCH'))).situation;
+  const aware = running.filter(
+    (node) =>
+      report.suspicions.filter((it) => it.node === node && 'BCH'.includes(name(it.whom))).length ===
+      3,
+  );
   const back = await after(kills('BCH'), [...'BCH'].map(restart));
-  expect(back.row.text).toBe('3 of 12 know B, C and H are up');
+  expect(back.steps.slice(0, 2)).toEqual([
+    'B, C and H went down: for 6 s',
+    `Failure detection: ${aware.length} of 9 nodes noticed`,
+  ]);
 });

@@ -55,7 +55,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       ? { name: ownName, isLeaving: own?.membership === 'leaving' }
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
-    discarded: ring.ledger.discarded.findLast(({ key }) => key === CART),
+    discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
     leavers: leaversOf(ring),
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,

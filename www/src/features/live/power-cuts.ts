@@ -84,7 +84,7 @@ export class PowerCuts {
 
   window({ incident }: Situation): PowerCut | undefined {
     const { windows, members } = this.ring;
-    const zones = zonesOf(members);
+    const zones = this.ring.zones.names.filter((zone) => zonesOf(members).includes(zone));
     const away = zones.findLast((zone) => windows?.of(zone) === 'open');
     if (windows && away) {
       const opened = this.#opened.get(away);

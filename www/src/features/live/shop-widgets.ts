@@ -9,7 +9,7 @@ import type { LiveExample } from '../../live/observing/examples';
 import type { LiveRing } from '../../live/ring';
 import type { Situation } from '../../state/situation';
 import type { Offer, PanelContent } from '../../ui/health-panel';
-import { awareness, handoff, repair } from '../../ui/health-progress';
+import { incidentSteps } from '../../ui/incident-steps';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { countdowns } from './countdowns';
@@ -22,17 +22,14 @@ export function healthOf(
   ring: LiveRing,
   situation: Situation,
   offers: readonly Offer[],
-  follow?: () => void,
+  pictures: PanelContent['pictures'] = {},
 ): PanelContent {
   const { ui, run, key, isShop } = ring;
   return {
     situation,
     offers,
-    progress: [
-      { ...awareness(situation, run.snap?.news ?? null), follow },
-      handoff(situation),
-      repair(situation),
-    ],
+    steps: incidentSteps(situation, run.snap?.news ?? null),
+    pictures,
     showKey: (key) => ui.guard(isShop ? ring.show(key) : ring.follow({ kind: 'key', key })),
     selectedKey: key,
     isCompact: !isShop,

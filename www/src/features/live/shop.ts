@@ -8,10 +8,11 @@ import { CARTS, cartKey } from '../../live/observing/carts';
 import type { LiveRing } from '../../live/ring';
 import { sentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
+import { FAULTS } from '../../state/faults';
+import { remediesFor } from '../../state/remedies';
 import { shortened } from '../../state/text';
-import { asZones, zonesOf } from '../../state/zones';
+import { zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
-import { actionsOfIncident } from '../../ui/health-words';
 import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
@@ -34,7 +35,7 @@ const OVERRULING: readonly Statement['is'][] = [
 
 export class LiveShop implements ShopRing {
   readonly can: Abilities;
-  startOver?: () => void;
+  readonly startOver?: () => void;
   readonly #powerCuts: PowerCuts;
 
   constructor(
@@ -42,6 +43,10 @@ export class LiveShop implements ShopRing {
     private readonly commands: Commands,
     private readonly confirmations: Confirmations,
     desktop: Desktop,
+    {
+      startOver,
+      ...links
+    }: Pick<ShopRing & Abilities, 'startOver' | 'pictures' | 'otherShop'> = {},
   ) {
     this.#powerCuts = new PowerCuts(ring, commands, desktop);
     const hosts = {
@@ -49,7 +54,8 @@ export class LiveShop implements ShopRing {
       activity: () => activity(ring, commands),
       interruption: () => this.question() ?? this.#connection() ?? this.#pause(),
     };
-    this.can = { hosts };
+    this.can = { hosts, returnUnaided: true, ...links };
+    this.startOver = startOver;
   }
 
   situation(): ShopSituation | null {
@@ -60,7 +66,7 @@ export class LiveShop implements ShopRing {
       ...situation,
       ring,
       actions: [shoppers.action, ...situation.actions],
-      zones: zonesOf(ring),
+      zones: zonesOf(ring, this.ring.zones.names),
       tints: tintsOf(run.snap),
       crashed: members.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
       settings: run.settings,
@@ -86,31 +92,15 @@ export class LiveShop implements ShopRing {
   repairs(): Offer[] {
     const [situation, { commands }] = [this.situation(), this];
     if (!situation) return [];
-    const { zones = [], sides, report, incident } = situation;
-    const offer = (label: string, all: Command[]): Offer => ({ label, act: () => this.act(all) });
     const down = this.ring.members.flatMap((one) => {
       const mayRestart = one.state === 'killed' && one.observed?.report?.acceptsFaults;
       return mayRestart || commands.canAdopt(one) ? one.name : [];
     });
-    const zoneOf = (nodes: readonly string[]) => zones.find((it) => asZones([it], nodes)[0])?.name;
-    const offers: Offer[] = [];
-    if (down.length > 0) {
-      const whom = zoneOf(down) ?? [down[0], 'both'][down.length - 1] ?? `all ${down.length}`;
-      offers.push(
-        offer(
-          `Restart ${whom}`,
-          down.map((node) => ({ restart: { node } })),
-        ),
-      );
+    const remedies = remediesFor(situation, new Map(down.map((node) => [node, FAULTS.kill.undo])));
+    if (situation.report.health.outstanding.missing_members > 0 && !commands.isAdding) {
+      remedies.push({ label: 'Add a node', commands: [{ join: { name: '' } }] });
     }
-    if (report.health.outstanding.is_partitioned) {
-      const zone = sides.map(zoneOf).find(Boolean);
-      offers.push(offer(zone ? `Reconnect ${zone}` : 'Heal the network', [{ heal: {} }]));
-      // The first offer undoes the latest fault.
-      if (incident?.causes.at(-1)?.kind === 'cut') offers.reverse();
-    }
-    const mayAdd = report.health.outstanding.missing_members > 0 && !commands.isAdding;
-    return mayAdd ? [...offers, offer('Add a node', [{ join: { name: '' } }])] : offers;
+    return remedies.map((it) => ({ label: it.label, act: () => this.act(it.commands) }));
   }
 
   async #run(all: readonly Command[]): Promise<void> {
@@ -184,7 +174,7 @@ export class LiveShop implements ShopRing {
     if (
       shoppers.throttle.isLowered &&
       status === 'recovering' &&
-      !actionsOfIncident(situation)[0]
+      situation.report.recovery?.is_passing
     ) {
       return { text: 'This device is too busy, so its nodes respond late. No node has failed.' };
     }

@@ -3,7 +3,6 @@
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
 import type { RingLink } from '../../engine/link';
 import { WindowNodes } from '../../live/hosting/window-nodes';
-import { zoneNames } from '../../state/shop/scenario';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
 import { markIcon } from '../../ui/marks';
@@ -39,7 +38,7 @@ export class WindowPage {
 
   #nodes(): TemplateResult {
     const { zone, names, members, local, transports } = this.ring;
-    const tint = tintOfZone(zoneNames(members).indexOf(zone));
+    const tint = tintOfZone(this.ring.zones.names.indexOf(zone));
     const item = (name: string) => {
       const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
       const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;

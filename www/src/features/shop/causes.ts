@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
+import { FAULTS } from '../../state/faults';
 import { shoppersOf } from '../../state/shop/traffic';
 import { asZones, cutOff, reconnections, type Zone } from '../../state/zones';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
@@ -32,8 +33,8 @@ export function zoneActions(
   return [
     ...(nodes.length < all.length ? [network] : []),
     running.length > 0
-      ? ['Switch off', running.map((node) => ({ crash: { node } }))]
-      : ['Switch on', nodes.map((node) => ({ restart: { node } }))],
+      ? ['Switch off', FAULTS.kill.begin.commands(running)]
+      : ['Switch on', FAULTS.kill.undo.commands(nodes)],
   ];
 }
 

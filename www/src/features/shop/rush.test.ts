@@ -8,9 +8,9 @@ import { RUSH, SHOP, withPlacement } from '../../state/shop/scenario';
 import { servedShare } from '../../state/shop/traffic';
 import { EAST_CUT_OFF, kill, traffic } from '../../state/shop.test-support';
 import { replay } from '../../state/shop-runs';
-import { awareness } from '../../ui/health-progress';
 import { situationOf } from '../../ui/health-situation';
 import { headline } from '../../ui/health-words';
+import { incidentSteps } from '../../ui/incident-steps';
 import { scalingResult } from './rush-words';
 import { growth, shrinkage } from './scaling';
 import { sentenceOf } from './words';
@@ -146,7 +146,16 @@ test('the result agrees with the counts of requests, and with what the new nodes
   expect(scalingResult(situation())).toContain(
     `${Math.round(100 * servedShare(run.snap.health, run.incident))}% by 15. The last join moved ${stored.length} of 360`,
   );
-  expect(awareness(situation(), run.snap.news)).toMatchObject({ name: 'Gossip', done: 1 });
+  expect(
+    incidentSteps(situation(), run.snap.news).flatMap((it) => [it.title, ...it.details]),
+  ).toEqual(
+    expect.arrayContaining([
+      `to ${RUSH} requests/s`,
+      'M, N and O joined',
+      '15 of 15 views agree',
+      `${stored.length} replicas moved`,
+    ]),
+  );
   await play(4000, traffic(30));
   expect(headline(situation()).word).toBe('Recovered');
 });
@@ -170,14 +179,14 @@ test('nodes are added beside the fullest, removed, added again, and replayed', a
   expect(growth(situationOf(app.run)).obstacle).toContain('partition');
 });
 
-test('with the traffic off, heartbeats reveal a kill, and the bar is not called gossip', async () => {
+test('with the traffic off, heartbeats reveal a kill, and the step is not called gossip', async () => {
   const { app, play } = await pausedShop({ anti_entropy: false });
   await play(1000, traffic(0));
   await play(20_000, kill('E'));
   const [situation, { snap }] = [situationOf(app.run), app.run];
   expect(sentenceOf(situation)).toContain('11 nodes noticed: gossip brought no');
-  expect(awareness(situation, snap.news)).toMatchObject({
-    name: 'Detection',
-    text: '11 of 11 suspect E',
+  expect(incidentSteps(situation, snap.news)[1]).toMatchObject({
+    title: 'The nodes noticed',
+    details: ['11 of 11 suspect E'],
   });
 });

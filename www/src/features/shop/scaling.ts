@@ -4,7 +4,6 @@ import type { Command } from '../../engine/actions';
 import type { RingNode } from '../../engine/types';
 import { hasLeft } from '../../state/members';
 import { count } from '../../state/text';
-import { joinObstacle } from '../../state/zones';
 import { freeName } from '../../ui/names';
 import type { ShopSituation } from '../../ui/shop-ring';
 
@@ -15,7 +14,7 @@ export interface Scaling {
   obstacle: string;
 }
 
-type Shop = Pick<ShopSituation, 'ring' | 'running' | 'actions' | 'report' | 'live'>;
+type Shop = Pick<ShopSituation, 'ring' | 'running' | 'actions' | 'report' | 'room'>;
 
 /** Enough for twice a rush. */
 const ADDED_MAX = 36;
@@ -74,10 +73,9 @@ export function growth(shop: Shop): Scaling {
     return { join: { name, via, zone: zone || undefined, tokens: range && [range.token] } };
   });
   const obstacle =
-    (shop.live && ring.cuts.length > 0 && 'End the network partition first.') ||
-    joinObstacle(ring) ||
+    (ring.cuts.length > 0 && 'End the network partition first.') ||
     (commands.some(({ join }) => !join?.via) && 'Restart a node in each data centre first.') ||
-    (!shop.live &&
+    (shop.room === undefined &&
       groups.flatMap(({ added }) => added).length >= ADDED_MAX &&
       `This button adds up to ${ADDED_MAX} nodes. The settings allow a larger ring.`) ||
     '';

@@ -19,7 +19,7 @@ test('the main button alone leads through all six things', async () => {
   await recover('Restart E');
   await press('Switch East off', 6000);
   expect(prompt().text).toMatch(/^East is down\./);
-  await recover('Switch East on');
+  await recover('Restart East');
   await press('Cut East off', 15_000);
   const { current, siblings, stale, missing } = situation().report.outcomes.reads;
   const share = Math.round((100 * (stale + missing)) / (current + siblings + stale + missing));
@@ -68,7 +68,7 @@ test.each([false, true])('one copy would lack the carts named (virtual: %s)', as
     const carts = Object.keys(single.app.run.snap.state.nodes[node].keys).length;
     const { play, prompt } = await shop(config);
     await play(2000, kill(node));
-    expect(prompt().text).toContain(`with one copy, ${carts} carts would be unreachable`);
+    expect(prompt().text).toContain(`without replication, ${carts} carts would be unreachable`);
   }
 });
 

@@ -2,14 +2,21 @@
 
 import { type Command, isCrash, nodesOf } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
+import { FAULTS } from '../../state/faults';
 import { failedChanges } from '../../state/outcomes';
 import { RUSH } from '../../state/shop/scenario';
 import { isUnderLoad } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
 import { asZones, cutOff, type Zone } from '../../state/zones';
-import { duringIncident, elapsed, hasLostDisk, isOverloaded } from '../../ui/health-words';
-import type { Abilities, PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import {
+  duringIncident,
+  elapsed,
+  everyKey,
+  hasLostDisk,
+  isOverloaded,
+} from '../../ui/health-words';
+import type { PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { scalingResult } from './rush-words';
 import { costText } from './words';
 
@@ -80,8 +87,8 @@ export const KILL: Task = {
   title: 'Kill a node',
   invitation: (situation) => ({
     text: `Each dot is a cart, stored on ${count(situation.n, 'node')}. Click a node and kill it: will shoppers notice?`,
-    label: `Kill ${someNode(situation)}`,
-    commands: () => [{ crash: { node: someNode(situation) } }],
+    label: FAULTS.kill.begin.label(someNode(situation)),
+    commands: () => FAULTS.kill.begin.commands([someNode(situation)]),
   }),
   isBegun: (situation) => killed(situation).length === 1,
   result: costOfFault,
@@ -90,9 +97,9 @@ export const KILL: Task = {
 export const LOSE_ZONE: Task = {
   title: 'Lose a data centre',
   invitation: (situation) => ({
-    text: 'A whole data centre loses power. Can the rest of the ring serve its shoppers?',
+    text: 'If a whole data centre loses power, can the rest of the ring serve its shoppers?',
     label: `Switch ${lastZone(situation).name} off`,
-    commands: () => lastZone(situation).nodes.map((node) => ({ crash: { node } })),
+    commands: () => FAULTS.kill.begin.commands(lastZone(situation).nodes),
   }),
   isBegun: (situation) => isOneZone(situation, killed(situation)),
   result: costOfFault,
@@ -101,7 +108,7 @@ export const LOSE_ZONE: Task = {
 export const CUT_OFF_ZONE: Task = {
   title: 'Cut off a data centre',
   invitation: (situation) => ({
-    text: 'A data centre keeps its shoppers, but cannot reach the others. What does that cost?',
+    text: 'What does it cost if a data centre keeps its shoppers, but cannot reach the others?',
     label: `Cut ${lastZone(situation).name} off`,
     commands: () => [cutOff(situation.ring.nodes, lastZone(situation).name)],
   }),
@@ -115,11 +122,11 @@ export const CUT_OFF_ZONE: Task = {
 export const SPLIT: Task = {
   title: 'Split the ring',
   invitation: ({ ring: { nodes } }) => ({
-    text: 'Two halves of the ring cannot reach each other. What does that cost shoppers?',
+    text: 'What does it cost shoppers if two halves of the ring cannot reach each other?',
     label: 'Split it in half',
     commands() {
       const [names, half] = [nodes.map(({ name }) => name), nodes.length >> 1];
-      return [{ cut: { from: names.slice(0, half), to: names.slice(half) } }];
+      return FAULTS.cut.begin.commands(names.slice(0, half), { others: names.slice(half) });
     },
   }),
   isBegun: (situation) => onlyCut(situation) !== undefined,
@@ -129,7 +136,7 @@ export const SPLIT: Task = {
 export const SERVE_RUSH: Task = {
   title: 'Serve a holiday rush',
   invitation: () => ({
-    text: `A holiday rush brings ${RUSH} requests a second. These machines are slow on purpose: can they keep up?`,
+    text: `A holiday rush would bring ${RUSH} requests a second. These machines are slow on purpose: can they keep up?`,
     label: 'Start the rush',
     commands: () => [{ traffic: { requests_per_second: RUSH } }],
   }),
@@ -148,9 +155,9 @@ const isLastRepaired = (situation: Situation): boolean =>
 export const LOSE_DISK: Task = {
   title: 'Lose a disk',
   invitation: (situation) => ({
-    text: 'A node loses everything that it stored. When it restarts, can repair refill it?',
+    text: 'If a node loses everything that it stored, can repair refill it?',
     label: `Lose ${someNode(situation)}’s disk`,
-    commands: () => [{ crash: { node: someNode(situation), disk: 'lose' } }],
+    commands: () => FAULTS.erase.begin.commands([someNode(situation)]),
   }),
   isBegun: (situation) => hasLostDisk(situation) && !hasLoss(situation),
   result(situation) {
@@ -158,31 +165,21 @@ export const LOSE_DISK: Task = {
     // The time runs from the end of the last fault, so another one would falsify it.
     const isAlone = only(situation, isCrash).length > 0 && isLastRepaired(situation);
     if (!isAlone || typeof ended_ms !== 'number' || typeof recovery_ms !== 'number') return '';
-    return `Every cart had its replicas again in ${elapsed(ended_ms - recovery_ms)}.`;
+    return `${everyKey(situation)} had its replicas again in ${elapsed(ended_ms - recovery_ms)}.`;
   },
 };
 
 export const LOSE_CART: Task = {
   title: 'Lose a cart for good',
   invitation: ({ n }) => ({
-    text: 'Every replica of a cart loses its disk at once. Can anything bring the cart back?',
+    text: 'If every replica of a cart loses its disk at once, can anything bring the cart back?',
     label: `Lose ${count(n, 'disk')}`,
-    commands: async (ring) =>
-      (await ring.replicasOf(0)).map((node) => ({ crash: { node, disk: 'lose' } })),
+    commands: async (ring) => FAULTS.erase.begin.commands(await ring.replicasOf(0)),
   }),
   isBegun: hasLoss,
   result: (situation) =>
     `${count(duringIncident(situation, situation.report.lost).length, 'cart')} lost acknowledged writes.`,
 };
-
-export const tasksFor = ({ zones = [], report }: Situation, can: Abilities): readonly Task[] => [
-  KILL,
-  ...(zones.length > 1 ? [LOSE_ZONE, CUT_OFF_ZONE] : [SPLIT]),
-  // A shop of an earlier release has no capacity.
-  ...(can.setTraffic && report.load ? [SERVE_RUSH] : []),
-  LOSE_DISK,
-  LOSE_CART,
-];
 
 /** Whether a task's next step is the table, because a majority pays differently for its fault. */
 export const leadsToTable = (task: Task): boolean => task === CUT_OFF_ZONE || task === SPLIT;

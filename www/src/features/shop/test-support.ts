@@ -9,7 +9,6 @@ import type { ShopPage, ShopSituation } from '../../ui/shop-ring';
 import { ThingsToTry } from './things-to-try';
 
 export const QUIET_PAGE: ShopPage = {
-  keepsResults: false,
   isWatching: () => false,
   isOnlyRush: () => false,
   changed() {},

@@ -1,15 +1,16 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
+import { HEAL } from '../../state/faults';
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import type { Offer } from '../../ui/health-panel';
-import { actionsOfIncident, headline, isOverloaded } from '../../ui/health-words';
+import { headline, isOverloaded } from '../../ui/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { FirstKill } from './first-kill';
-import { realTasksFor } from './real-tasks';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
-import { KILL, leadsToTable, SERVE_RUSH, type Task, tasksFor } from './tasks';
+import { tasksFor } from './task-list';
+import { KILL, leadsToTable, SERVE_RUSH, type Task } from './tasks';
 import { loadTicks, saveTicks } from './ticks';
 import { sentenceOf } from './words';
 
@@ -26,12 +27,8 @@ export class ThingsToTry {
     private readonly ring: ShopRing,
     private readonly page: ShopPage,
   ) {
-    this.results = page.keepsResults ? loadTicks(this.#isReal) : new Map();
+    this.results = page.resultsKey ? loadTicks(page.resultsKey) : new Map();
     this.#firstKill = new FirstKill(ring, page, this.results.has(KILL.title));
-  }
-
-  get #isReal(): boolean {
-    return this.ring.can.hosts !== undefined;
   }
 
   /** Call it when another run has replaced the ring's. */
@@ -46,7 +43,7 @@ export class ThingsToTry {
       const result = task.isBegun(situation) && task.result(situation);
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
-      if (this.page.keepsResults) saveTicks(this.results, this.#isReal);
+      if (this.page.resultsKey) saveTicks(this.results, this.page.resultsKey);
     }
   }
 
@@ -56,7 +53,6 @@ export class ThingsToTry {
   }
 
   tasks(situation: ShopSituation): readonly Task[] {
-    if (this.#isReal) return realTasksFor(situation);
     return this.page.isOnlyRush() ? [SERVE_RUSH] : tasksFor(situation, this.ring.can);
   }
 
@@ -93,10 +89,10 @@ export class ThingsToTry {
     }
     const task = this.current(situation);
     const isPrepared = task.powerCut?.(situation)?.isUnderway;
-    // A real message can be late at any time. The brief recovery must not take the button away.
-    const isPassing = this.#isReal && word === 'Recovering' && !actionsOfIncident(situation)[0];
+    // A message can be late at any time. The brief recovery must not take the button away.
+    const isPassing = word === 'Recovering' && report.recovery?.is_passing;
     const isOver = word === 'Recovered' || isPassing;
-    const isNew = this.#isChosen(situation) || (this.#isReal && !incident);
+    const isNew = this.#isChosen(situation) || !incident;
     if (word === 'Healthy' || (isOver && isNew) || (isPrepared && word !== 'Degraded')) {
       return this.#invitation(situation);
     }
@@ -104,7 +100,7 @@ export class ThingsToTry {
     const text = sentenceOf(situation);
     const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);
     if (picture) return { text, ...picture };
-    if (offer || word === 'Recovering' || !this.#isReal) return { text, offer };
+    if (offer || word === 'Recovering' || !this.ring.can.returnUnaided) return { text, offer };
     const remedy = task.isBegun(situation) && task.result(situation) && task.remedy;
     return { text: remedy ? `${text} ${remedy}` : text, waiting: 'Waiting…' };
   }
@@ -147,11 +143,10 @@ export class ThingsToTry {
       return { label: 'Compare with Majority', act: compare.open };
     }
     if (['degraded', 'unknown'].includes(situation.report.health.status)) {
-      // A real node may return without the page's help.
-      return ring.repairs()[0] ?? (this.#isReal ? undefined : this.#startOver);
+      return ring.repairs()[0] ?? (ring.can.returnUnaided ? undefined : this.#startOver);
     }
     if (situation.impairments.length > 0) {
-      return { label: 'Heal all faults', act: () => ring.act([{ heal: {} }]) };
+      return { label: HEAL.label(), act: () => ring.act(HEAL.commands()) };
     }
     return this.#resume('Let it recover');
   }

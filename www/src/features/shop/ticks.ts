@@ -6,13 +6,14 @@
 import { tabMemory } from '../../state/tab-memory';
 
 /** A simulated result must not tick the same task on real nodes. */
-const storedAs = (isReal: boolean): string => `dynamo-playground.tried${isReal ? '-live' : ''}`;
+export const SIMULATED_TICKS = 'dynamo-playground.tried';
+export const LIVE_TICKS = 'dynamo-playground.tried-live';
 
 /** Returns each result by the title of its task, including tasks that only earlier releases had. */
-export function loadTicks(isReal = false): Map<string, string> {
+export function loadTicks(storedAs: string): Map<string, string> {
   try {
     const stored: Record<string, unknown> = JSON.parse(
-      tabMemory().store?.getItem(storedAs(isReal)) ?? '{}',
+      tabMemory().store?.getItem(storedAs) ?? '{}',
     );
     return new Map(
       Object.entries(stored).flatMap(([title, result]) =>
@@ -24,9 +25,9 @@ export function loadTicks(isReal = false): Map<string, string> {
   }
 }
 
-export function saveTicks(results: ReadonlyMap<string, string>, isReal = false): void {
+export function saveTicks(results: ReadonlyMap<string, string>, storedAs: string): void {
   try {
-    tabMemory().store?.setItem(storedAs(isReal), JSON.stringify(Object.fromEntries(results)));
+    tabMemory().store?.setItem(storedAs, JSON.stringify(Object.fromEntries(results)));
   } catch {
     // Without storage, the ticks last until the next reload.
   }

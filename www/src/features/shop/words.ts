@@ -5,8 +5,13 @@ import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
-import { isAboutMembership } from '../../ui/health-progress';
-import { caption, duringIncident, hasLostDisk, reason } from '../../ui/health-words';
+import {
+  caption,
+  duringIncident,
+  hasLostDisk,
+  isAboutMembership,
+  reason,
+} from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
 import { movedText } from './rush-words';
 
@@ -116,6 +121,6 @@ export function sentenceOf(situation: ShopSituation): string {
   const isPlainOutage = n > 1 && isHarmless && !is_partitioned && !hasLostDisk(situation);
   const carts = isPlainOutage ? unreachableWithOneCopy(situation) : 0;
   return carts > 0
-    ? `${cause} ${whole(failureText(outcomes, true))}; with one copy, ${count(carts, 'cart')} would be unreachable.`
+    ? `${cause} ${whole(failureText(outcomes, true))}; without replication, ${count(carts, 'cart')} would be unreachable.`
     : `${cause} ${whole(costText(outcomes, true))}`;
 }

@@ -1,6 +1,7 @@
 /** The actions of a run that can cause an anomaly, and which of them stood between two nodes. */
 
 import type { ActionKind, RunAction } from '../../engine/types';
+import { FAULTS, faultOf } from '../../state/faults';
 import type { RunView } from '../../state/run-store';
 
 const HARMLESS = [
@@ -39,7 +40,9 @@ export interface Cause {
 }
 
 /** The kinds that take a node down. */
-export const OUTAGES: readonly CauseKind[] = ['kill', 'erase', 'restore', 'pause', 'failing-disk'];
+export const OUTAGES = (Object.keys(FAULTS) as CauseKind[]).filter(
+  (kind) => faultOf({ kind })?.returns,
+);
 export const DELAYS: readonly CauseKind[] = [
   'pause',
   'clog',

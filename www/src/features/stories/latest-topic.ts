@@ -1,11 +1,11 @@
-/** Chooses the news that a click on the health panel's first bar replays. */
+/** Chooses the news that a click on an incident's step of detection or gossip replays. */
 
 import type { Topic } from '../../state/gossip';
 import { OUTAGES } from './actions';
 import type { Moment } from './story';
 
 /**
- * Returns what that bar counts: a node that is down, else a partition, else the latest change.
+ * Returns what that step counts: a node that is down, else a partition, else the latest change.
  * Among simultaneous ones, that of the node `preferred` wins.
  */
 export function latestTopic(

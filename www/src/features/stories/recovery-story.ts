@@ -7,6 +7,7 @@ import type {
   RecoveryTrace,
   RecoveryWork,
 } from '../../engine/types';
+import { faultOf, type Phrase } from '../../state/faults';
 import { count, shortened } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
 import type { CauseKind } from './actions';
@@ -44,11 +45,7 @@ const REPAIRS: Partial<Record<RecoveryWork, string>> = {
   anti_entropy: 'anti-entropy',
   transfer: 'transfer',
 };
-const ENDINGS: Partial<Record<CauseKind, [string, string]>> = {
-  kill: ['restarts with its disk', 'restart with their disks'],
-  erase: ['restarts with an empty disk', 'restart with empty disks'],
-  restore: ['restarts from a backup', 'restart from backups'],
-  pause: ['resumes', 'resume'],
+const ENDINGS: Partial<Record<CauseKind, Phrase>> = {
   join: ['joins the ring', 'join the ring'],
   leave: ['is removed from the ring', 'are removed from the ring'],
 };
@@ -137,7 +134,8 @@ function remedyText(moment: Moment, [from_ms, to_ms]: [number, number]): string 
   const ownNodes = (all: typeof group) =>
     all.flatMap(({ nodes, others }) => (others.length ? [] : nodes));
   const clauses = kinds.map(([kind, all]) => {
-    const [one, many] = ENDINGS[kind] ?? ['works normally again', 'work normally again'];
+    const [one, many = one] = faultOf({ kind })?.returns ??
+      ENDINGS[kind] ?? ['works normally again', 'work normally again'];
     const nodes = ownNodes(all);
     if (kind === 'traffic') return 'The rush ends.';
     return nodes.length

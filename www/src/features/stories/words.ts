@@ -2,6 +2,7 @@
 
 import { listed } from '../../../shared/prose.ts';
 import type { TracedRequest } from '../../engine/types';
+import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
 import { shortened } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
 import type { Cause, CauseKind } from './actions';
@@ -95,22 +96,7 @@ export function wordsOf(facts: Facts): Words {
 }
 
 /** What was done to one node, and to several. */
-const VERBS: Record<CauseKind, [string, string?]> = {
-  kill: ['killed'],
-  erase: ['erased the disk of', 'erased the disks of'],
-  restore: ['restored an old backup on', 'restored old backups on'],
-  pause: ['paused'],
-  slow: ['slowed down'],
-  skew: ['moved the clock of', 'moved the clocks of'],
-  'full-disk': ['filled the disk of', 'filled the disks of'],
-  'failing-disk': ['broke the disk of', 'broke the disks of'],
-  'slow-disk': ['slowed the disk of', 'slowed the disks of'],
-  cut: ['partitioned the network'],
-  clog: ['clogged the network'],
-  message: ['stopped a message'],
-  loss: ['made the network lose messages'],
-  damage: ['made the network damage messages'],
-  latency: ['changed the network’s latency'],
+const VERBS: Record<Exclude<CauseKind, FaultKind>, Phrase> = {
   traffic: ['raised the traffic'],
   join: ['added'],
   leave: ['removed'],
@@ -120,7 +106,7 @@ const VERBS: Record<CauseKind, [string, string?]> = {
 function clauseOf(moment: Moment, causes: readonly Cause[], at_ms: number): string {
   const actions = distinct(causes.map(({ action }) => action));
   const [{ kind, nodes, others, isOwn }] = actions as [Cause['action']];
-  const [one, many = one] = VERBS[kind];
+  const [one, many = one]: Phrase = isFault(kind) ? FAULTS[kind].caused : VERBS[kind];
   const when = ({ from_ms, to_ms }: Cause['action']): string => {
     const hasEnded = from_ms < to_ms && to_ms <= at_ms && kind !== 'erase' && kind !== 'restore';
     return `at ${elapsed(from_ms)}${hasEnded ? ` (until ${elapsed(to_ms)})` : ''}`;

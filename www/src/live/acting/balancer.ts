@@ -14,6 +14,7 @@ export function connectVisit(
   reports: Reports | null,
   members: readonly Member[],
   cart: number,
+  homes: string[],
 ): Send {
   const partition = partitionOf(members);
   const candidates = members.map(({ id, observed, absence }) => ({
@@ -23,7 +24,7 @@ export function connectVisit(
     side: partition && sideOf(partition, id),
   }));
   const seed = Math.random() * 2 ** 32;
-  const node = members[nodeForVisit(candidates, cart, awayOf(SHOP) ?? 0, seed) ?? -1];
+  const node = members[nodeForVisit(candidates, cart, awayOf(SHOP) ?? 0, seed, homes) ?? -1];
   return async (request) => {
     if (!reports || !node) throw new Error('No node is running.');
     return reports.call(node.id, 'request', request, TIMEOUT_MS);

@@ -5,11 +5,14 @@ import type { Sides } from '../../../shared/links/partition';
 import { NoResponse } from '../../../shared/observer/calls';
 import { FAULT_MS, FAULT_MS_MAX } from '../../../shared/observer/fault-time';
 import type { TimedPartition } from '../../../shared/observer/ring-faults';
+import { listed } from '../../../shared/prose.ts';
 import { abandonedText } from '../../../shared/removal-text';
+import type { Command } from '../../engine/actions';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import type { Reports } from '../../engine/peer/reports';
 import type { OpKind, OpView } from '../../engine/types';
 import { listOf } from '../../narrator/sentences';
+import type { LiveFaultVerb } from '../../state/faults';
 import { zoneForNewNode } from '../hosting/joining';
 import type { Windows } from '../hosting/windows';
 import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
@@ -22,6 +25,11 @@ interface Target extends ObservedRing {
   readonly windows: Windows | null;
   readonly ownName: string;
 }
+
+type Verb = OpKind | LiveFaultVerb | 'heal' | 'join' | 'leave';
+/** A script may omit any field. */
+type Form<V extends Verb> = Partial<NonNullable<Command[V]>> & { force?: unknown };
+type Handlers = { [V in Verb]: (form: Form<V>, client: string) => string | Promise<void> };
 
 /** A page adds no node to a ring of this size. */
 export const NODES_MAX = 48;
@@ -52,26 +60,35 @@ export class Commands {
     this.#ring = ring;
   }
 
+  readonly #handlers: Handlers = {
+    put: (form, client) => this.#send('put', form, client),
+    get: (form, client) => this.#send('get', form, client),
+    delete: (form, client) => this.#send('delete', form, client),
+    crash: ({ node = '', disk }) => this.fault(node, disk === 'lose' ? 'lose-disk' : 'kill'),
+    restart: ({ node = '' }) => this.restart(node),
+    cut: ({ from = [], to = [] }) => this.partition(from, to),
+    reconnect: ({ nodes }) => this.reconnect(nodes),
+    heal: () => this.heal(),
+    join: ({ zone }) => this.addNode(zone ?? undefined),
+    leave: ({ node = '', force = false }) => this.remove(node, isTrue('force', force)),
+  };
+
   /** Runs a scenario command. Returns the name of a request, without waiting for it. */
-  async run(entry: object, client = PAGE_CLIENT): Promise<string> {
-    const [[verb, form] = ['nothing', {}]] = Object.entries(entry);
-    const { node = '', disk, force = false, from = [], to = [] } = form ?? {};
-    if (verb === 'put' || verb === 'get' || verb === 'delete') {
-      const { key, value, context, via } = form ?? {};
-      return this.request({ kind: verb as OpKind, key, value, context, via, client }).op.id;
-    }
-    if (verb === 'crash') await this.fault(node, disk === 'lose' ? 'lose-disk' : 'kill');
-    else if (verb === 'restart') await this.restart(node);
-    else if (verb === 'cut') await this.partition(from, to);
-    else if (verb === 'heal') await this.heal();
-    else if (verb === 'reconnect') await this.reconnect(form?.nodes);
-    else if (verb === 'join') await this.addNode(form?.zone);
-    else if (verb === 'leave') await this.remove(node, isTrue('force', force));
-    else {
-      const allowed = 'put, get, delete, crash, restart, cut, reconnect, heal, join and leave';
+  async run(command: Command, client = PAGE_CLIENT): Promise<string> {
+    const [verb = 'nothing'] = Object.keys(command);
+    if (!Object.hasOwn(this.#handlers, verb)) {
+      const allowed = listed(Object.keys(this.#handlers));
       throw new Error(`command: found ${verb}, allowed ${allowed} in a live ring`);
     }
-    return '';
+    const handle = <V extends Verb>(it: V) =>
+      this.#handlers[it]((command[it] ?? {}) as Form<V>, client);
+    return (await handle(verb as Verb)) ?? '';
+  }
+
+  /** The node validates the fields. */
+  #send(kind: OpKind, form: Form<OpKind>, client: string): string {
+    const { key, value, context, via } = form as Request;
+    return this.request({ kind, key, value, context, via, client }).op.id;
   }
 
   /** Sends a request to `via` if the page has a link to it, and otherwise to any running node. */

@@ -1,10 +1,10 @@
 /** Clients that keep a live ring busy, as the shoppers of Explore do. */
 
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
-import type { RunAction } from '../../engine/types';
+import type { PageWrite, RunAction } from '../../engine/types';
 import { awayOf, SHOP } from '../../state/shop/scenario';
 import { CARTS, cartKey } from '../observing/carts';
-import type { Ledger, Write } from '../observing/ledger';
+import type { Ledger } from '../observing/ledger';
 import { Throttle } from './throttle';
 
 export type Send = (request: ClientRequest) => Promise<ClientResponse>;
@@ -19,11 +19,13 @@ export interface ShoppersOptions {
     began_ms: number,
     response: ClientResponse,
     isChange: boolean,
-    unseen: readonly Write[],
+    unseen: readonly PageWrite[],
   ): void;
   /** Every cart has had its first visit. */
   onFilled(): void;
   onExpired(): void;
+  /** The page itself has failed during a visit. */
+  onError(error: unknown): void;
 }
 
 /** The time limit on another machine's ring, where an hour would use up Cloudflare's free day. */
@@ -129,16 +131,25 @@ export class Shoppers {
   async #visit(cart: number, writes: boolean): Promise<void> {
     if (this.#visited.has(cart)) return;
     this.#visited.add(cart);
+    try {
+      await this.#shop(cart, writes);
+    } catch (error) {
+      this.#options.onError(error);
+    } finally {
+      this.#visited.delete(cart);
+    }
+  }
+
+  async #shop(cart: number, writes: boolean): Promise<void> {
     const [key, send] = [cartKey(cart), this.#options.connect(cart)];
     const read = await this.#request(send, { op: 'get', key }, writes);
     if (read && writes) {
       const seen = read.versions.flatMap(({ value }) => (typeof value === 'string' ? value : []));
       const value = changed(seen);
-      const acknowledge = this.#options.ledger.onPut({ key, value }, read.versions);
+      const acknowledge = this.#options.ledger.onPut({ key, value, client: null }, read.versions);
       const put = await this.#request(send, { op: 'put', key, value, context: read.context }, true);
       if (put?.context) acknowledge(put.context, put.versions[0]);
     }
-    this.#visited.delete(cart);
   }
 
   async #request(

@@ -7,6 +7,7 @@ import { letters } from '../../engine/peer/names';
 import { RingStore } from '../../engine/peer/ring-store';
 import { ZoneStore } from '../../engine/peer/zone-store';
 import { forget } from '../../state/rings';
+import { SHOP_ZONES } from '../observing/zone-order';
 import { WindowMarks } from './window-marks';
 
 const NO_STORAGE =
@@ -110,8 +111,6 @@ export class OwnRing {
     return ring;
   }
 }
-
-export const SHOP_ZONES = ['West', 'Central', 'East'];
 
 export const CART_RING = new OwnRing('dynamo.live', 'live', { nodes: 6, zones: [] });
 export const SHOP_RING = new OwnRing('dynamo.live-shop', 'live=shop', {

@@ -9,6 +9,7 @@ import { Reports } from '../../engine/peer/reports';
 import { UiState } from '../../state/ui-state';
 import { type Member, membersOf } from '../observing/members';
 import { Transports } from '../observing/transports';
+import { ZoneOrder } from '../observing/zone-order';
 import { RemovedNodes, shareWithNodes } from './joining';
 import { ownRingOf } from './stored';
 import { CLOSED, WindowMarks } from './window-marks';
@@ -17,6 +18,7 @@ export class WindowNodes {
   readonly ui = new UiState(true);
   readonly transports = new Transports();
   readonly local: LocalNodes;
+  readonly zones: ZoneOrder;
   readonly ready: Promise<void>;
   /** All members of the ring. Only those of this window report to it. */
   members: Member[] = [];
@@ -39,6 +41,7 @@ export class WindowNodes {
     this.#marks = new WindowMarks(link.ring);
     this.local = new LocalNodes(link, { changed: this.#update, warn: this.ui.say }, true);
     this.local.settings = ownRingOf(link)?.get().settings;
+    this.zones = new ZoneOrder(ownRingOf(link)?.get().zones);
     this.ready = this.#start(link).catch(this.#fail);
   }
 
@@ -96,6 +99,7 @@ export class WindowNodes {
     const [{ local, ui }, reports] = [this, this.#reports];
     if (!reports || this.#isStopped) return;
     this.members = membersOf(reports, local.names);
+    this.zones.update(this.members, this.members.length > 0);
     for (const name of this.#removed.find(local, reports)) ui.guard(local.delete(name));
     shareWithNodes(local, reports, this.members, ui);
     ui.changed();

@@ -43,6 +43,10 @@ export class ObservedActions {
   incident: Incident | undefined;
   /** When a member's state, the membership or the network last changed. */
   changedAt = 0;
+  /** When such a change last was an action. A move to another window is none. */
+  actedAt = 0;
+  /** Each member's incarnation when it last ran. */
+  readonly #incarnations = new Map<string, number | undefined>();
   #states: Map<string, string> | null = null;
   #sides = '';
 
@@ -63,9 +67,11 @@ export class ObservedActions {
     for (const node of left) {
       const crash = this.#crashOf(node);
       if (crash) crash.to_ms = now;
+      this.#incarnations.delete(node);
       this.#add('leave', [node], now);
     }
     if (this.#sides !== sidesBefore) this.#onSides(sides, now);
+    if (this.all.length > length || changed.some(isErased)) this.actedAt = now;
     if (before || this.all.length > length) this.changedAt = now;
     this.#derive();
     return this.changedAt === now;
@@ -80,9 +86,12 @@ export class ObservedActions {
   #onState(member: Member, isUnresponsive: boolean, now: number): void {
     const { name, state } = member;
     const crash = this.#crashOf(name);
+    const { incarnation } = member.observed?.report ?? {};
+    const hasRestarted = incarnation !== (this.#incarnations.get(name) ?? incarnation);
+    if (state === 'up') this.#incarnations.set(name, incarnation);
     if (state === 'up' && crash) {
       crash.to_ms = now;
-      this.#add(crash.kind === 'pause' ? 'resume' : 'restart', [name], now);
+      this.#add(crash.kind === 'pause' && !hasRestarted ? 'resume' : 'restart', [name], now);
     } else if (isUnresponsive && !crash) {
       this.#begin('pause', [[name]], `${name} does not respond`, now);
     } else if (state === 'killed' && crash?.kind === 'pause') {

@@ -1,6 +1,6 @@
 /** Checks a live ring's health again and again, and describes it as the simulator does. */
 
-import { HealthCheck } from '../../../pkg/dynamo_peer.js';
+import { HealthCheck, LiveRecovery } from '../../../pkg/dynamo_peer.js';
 import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/observer/health-check';
 import type { Reports } from '../../engine/peer/reports';
 import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
@@ -11,7 +11,6 @@ import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
-import { RecoveryMeter } from './recovery-meter';
 
 export interface HealthOptions {
   reports: Reports;
@@ -35,7 +34,7 @@ const VALID_MS = 15_000;
 
 export class LiveHealth {
   readonly #actions = new ObservedActions();
-  readonly #meter = new RecoveryMeter();
+  readonly #meter = new LiveRecovery();
   readonly #options: HealthOptions;
   #members: readonly Member[] = [];
   #last: { result: RingCheck; picture: CheckPicture; startedAt: number } | null = null;
@@ -61,13 +60,12 @@ export class LiveHealth {
     this.#members = members;
     const [actions, now] = [this.#actions, performance.now()];
     const hasChanged = actions.onMembers(members, now);
-    if (hasChanged && actions.incident?.from_ms === now) {
-      this.#options.outcomes.countFrom(now);
-      this.#meter.onIncident();
-    }
+    const beginsIncident = hasChanged && actions.incident?.from_ms === now;
+    if (beginsIncident) this.#options.outcomes.countFrom(now);
+    if (hasChanged && actions.actedAt === now) this.#meter.onAction(now, beginsIncident);
     if (hasChanged) this.#options.outcomes.restartTrend();
     const health = hasChanged && this.#health();
-    if (health) this.#meter.onHealth(health, now, now);
+    if (health) this.#meter.onHealth(now, health);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
     if (hasChanged || hasWoken || this.#state === 'new') this.hurry();
   }
@@ -95,13 +93,17 @@ export class LiveHealth {
       node: index(it.node),
       whom: index(it.whom),
     }));
+    const recovery = this.#meter.latest();
+    for (const one of [recovery, recovery?.previous]) {
+      if (one) one.hint_holders = one.hint_holders.map(index).filter((node) => node >= 0);
+    }
     return {
       health,
-      recovery: structuredClone(this.#meter.recovery),
+      recovery,
       hints: hints.filter(({ holder, target }) => holder >= 0 && target >= 0),
       suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
-      lost: [...ledger.lost.values()],
-      discarded: ledger.discarded,
+      lost: ledger.losses.lost,
+      discarded: ledger.losses.discarded,
       keys: listsKeys() ? picture.keys : [],
       ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
@@ -160,7 +162,7 @@ export class LiveHealth {
     const suspicious = isCurrent ? result.outstanding.suspicious : wary.length;
     const outstanding = { ...result.outstanding, down, is_partitioned, suspicious };
     const { keys, hints } = result;
-    return { status, keys, hints, discarded: this.#options.ledger.discards, outstanding };
+    return { status, keys, hints, discarded: this.#options.ledger.losses.discards, outstanding };
   }
 
   #schedule(ms: number): void {
@@ -178,7 +180,7 @@ export class LiveHealth {
     await this.#check(startedAt);
     if (this.#state !== 'checking') return;
     const health = this.#health();
-    if (health) this.#meter.onHealth(health, performance.now(), this.#actions.changedAt);
+    if (health && this.#failure) this.#meter.onHealth(performance.now(), health);
     const isRecovering = health?.status === 'recovering';
     const isWatched = isRecovering || (listsKeys() && health?.status !== 'healthy');
     const watched = isRecovering ? RECOVERY_MS : FAULT_MS;
@@ -191,7 +193,7 @@ export class LiveHealth {
   }
 
   async #check(startedAt: number): Promise<void> {
-    const { reports, ledger, listsKeys, lossAt } = this.#options;
+    const { ledger, listsKeys, lossAt } = this.#options;
     const running = this.#members.filter(
       (it) => it.observed?.report?.node?.membership === 'member',
     );
@@ -199,26 +201,18 @@ export class LiveHealth {
     const [entry] = running.sort((one, other) => revision(other) - revision(one));
     if (!entry) return this.#onNoMember();
     const check = new HealthCheck(entry.id, listsKeys());
-    const writes = ledger.writes.map((write) => ({
-      write,
-      mayBeLost: lossAt() > write.acknowledgedAt,
-    }));
     try {
-      for (const { write, mayBeLost } of writes) {
-        check.addWrite(write.key, write.value, write.context, mayBeLost);
-      }
-      for (const key of ledger.lost.keys()) check.addKey(key, true);
+      ledger.beforeCheck(check, lossAt());
       for (const { key } of this.#last?.picture.keys ?? []) check.addKey(key, false);
       await runCheck(check, this.#sendProbe);
       const [result, picture] = [check.result(), check.picture()];
-      this.#failure = result.members === 0 ? (result.problem ?? '') : '';
+      // The result's own reason advises an operator, whereas the page simply asks again.
+      this.#failure = result.members === 0 ? 'the page is asking another node' : '';
       if (this.#failure) return;
-      const mayDiscard = reports.view?.settings?.versioning !== 'dotted';
-      for (const [i, { write, mayBeLost }] of writes.entries()) {
-        ledger.onFate(write, picture.fates[i] ?? 'unknown', { mayBeLost, mayDiscard });
-      }
-      this.#meter.onRepairs(picture.repairs);
+      ledger.afterCheck(check);
       this.#last = { result, picture, startedAt };
+      const health = startedAt >= this.#actions.changedAt && this.#health();
+      if (health) this.#meter.onCheck(performance.now(), health, check);
     } finally {
       check.free();
     }

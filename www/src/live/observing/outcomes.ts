@@ -2,11 +2,10 @@
 
 import { OutcomeLedger } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
-import type { Outcomes, RequestOutcome, StaleTrend } from '../../engine/types';
+import type { Outcomes, PageWrite, RequestOutcome, StaleTrend } from '../../engine/types';
 import { clockText } from '../../state/text';
 import { CARTS, cartKey } from './carts';
 import { RecentExamples } from './examples';
-import type { Write } from './ledger';
 
 const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 
@@ -55,7 +54,7 @@ export class LiveOutcomes {
     began_ms: number,
     response: ClientResponse,
     isChange: boolean,
-    unseen: readonly Write[],
+    unseen: readonly PageWrite[],
   ): RequestOutcome {
     if (response.outcome !== 'ok') {
       this.#ledger.onFailure(op === 'get', isChange);
@@ -80,7 +79,7 @@ export class LiveOutcomes {
     return read?.outcome ?? 'current';
   }
 
-  onLoss({ key, value, context }: Write): void {
+  onLoss({ key, value, context }: PageWrite): void {
     if (KEYS.includes(key)) this.examples.onLoss(key, value);
     this.#opened?.onLoss(key, context);
   }

@@ -35,6 +35,7 @@ export interface Sources {
   key: string;
   /** The number of each member's colour. */
   tints: number[];
+  zones: string[];
   /** When a node was last killed or restarted, or the network was partitioned or healed. */
   faultAt: number;
   /** The shop colours nodes by their zones, and its cards say where they run. */
@@ -101,6 +102,7 @@ export class Picture {
         unreported: members.flatMap((_, node) => (copies[node] ? [] : node)),
         dots: this.#dots(),
         tints: this.#sources.tints,
+        zones: this.#sources.zones,
       },
     };
   }

@@ -27,9 +27,15 @@ export const nounOf = (run: { source: ScenarioJson }): string => (isShop(run) ? 
 export const awayOf = ({ script = [] }: ScenarioJson): number | undefined =>
   (script as Entry[]).find(({ shop }) => shop)?.shop?.away ?? undefined;
 
-/** Returns the zones in the order of their nodes; none unless there are several, all with names. */
-export function zoneNames(nodes: readonly { zone?: string | null }[]): string[] {
-  const names = [...new Set(nodes.map(({ zone }) => zone ?? ''))];
+/**
+ * Returns the zones in the `given` order, and then in that of their nodes. Returns none unless there
+ * are several, all with names.
+ */
+export function zoneNames(
+  nodes: readonly { zone?: string | null }[],
+  given: readonly string[] = [],
+): string[] {
+  const names = [...new Set([...given, ...nodes.map(({ zone }) => zone ?? '')])];
   return names.length > 1 && !names.includes('') ? names : [];
 }
 

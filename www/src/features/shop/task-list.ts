@@ -1,8 +1,8 @@
-/** The things to try on real nodes: those of the simulated shop that they allow, and their own. */
+/** Chooses the things to try by what a ring can do, and adapts them where it can do less or more. */
 
 import { count } from '../../state/text';
 import { hasLostDisk, memberCount } from '../../ui/health-words';
-import type { ShopSituation } from '../../ui/shop-ring';
+import type { Abilities, ShopSituation } from '../../ui/shop-ring';
 import { growth } from './scaling';
 import {
   CUT_OFF_ZONE,
@@ -12,6 +12,7 @@ import {
   LOSE_DISK,
   LOSE_ZONE,
   only,
+  SERVE_RUSH,
   SPLIT,
   type Task,
 } from './tasks';
@@ -36,7 +37,7 @@ const STOP_SERVER: Task = {
 const ADD_NODES: Task = {
   title: 'Add nodes',
   invitation: (situation) => ({
-    text: 'New nodes join, and take over some of the carts. Will shoppers notice?',
+    text: 'If new nodes join and take over some of the carts, will shoppers notice?',
     label: 'Grow the ring',
     commands: () => growth(situation).commands,
   }),
@@ -55,16 +56,21 @@ const LOSE_ANY_DISK: Task = {
   result: (situation) => (LOSE_CART.isBegun(situation) ? LOSE_CART : LOSE_DISK).result(situation),
 };
 
-export function realTasksFor(situation: ShopSituation): readonly Task[] {
+export function tasksFor(situation: ShopSituation, can: Abilities): readonly Task[] {
   const { zones = [], powerCuts, room = 0, refusingFaults = [] } = situation;
-  const mayKill = refusingFaults.length < memberCount(situation);
+  const mayKill = refusingFaults.length < Math.max(1, memberCount(situation));
   const mayGrow = room >= Math.max(1, zones.length) || ADD_NODES.isBegun(situation);
-  const ofWholeRing = zones.length > 1 ? [CLOSE_ZONE, CUT_OFF_ZONE] : [SPLIT];
+  const ofWholeRing =
+    zones.length > 1 ? [powerCuts ? CLOSE_ZONE : LOSE_ZONE, CUT_OFF_ZONE] : [SPLIT];
+  // Only a run that can be rewound invites a loss.
+  const ofDisks = can.clock ? [LOSE_DISK, LOSE_CART] : [LOSE_ANY_DISK];
   return [
     ...(powerCuts?.server ? [STOP_SERVER] : []),
     ...(mayKill ? [KILL] : []),
     ...(refusingFaults.length === 0 ? ofWholeRing : []),
-    ...(mayGrow || !mayKill ? [ADD_NODES] : []),
-    ...(mayKill ? [LOSE_ANY_DISK] : []),
+    // A shop of an earlier release has no capacity.
+    ...(can.setTraffic && situation.report.load ? [SERVE_RUSH] : []),
+    ...(!can.setTraffic && (mayGrow || !mayKill) ? [ADD_NODES] : []),
+    ...(mayKill ? ofDisks : []),
   ];
 }

@@ -1,0 +1,234 @@
+/** Tells an incident as its steps: what happened, who has noticed, what waits, and the catching up. */
+
+import { plural } from '../../shared/prose.ts';
+import { changesMembership, nodeOf, nodesOf } from '../engine/actions';
+import type { News } from '../engine/news';
+import type { Incident, RingRecovery, RunAction, Rush } from '../engine/types';
+import { faultOf } from '../state/faults';
+import { type Progress, workOf } from '../state/shop/progress';
+import type { Situation } from '../state/situation';
+import { count } from '../state/text';
+import { asZones } from '../state/zones';
+import { clausesOf } from './cause-words';
+import {
+  actionsOfIncident,
+  elapsed,
+  isAboutMembership,
+  isOverloaded,
+  zoneClause,
+} from './health-words';
+import { groupOf } from './node-groups';
+
+/** An affected key, how the news spread, one write, one failed request, or the whole recovery. */
+export type StepPicture = 'key' | 'news' | 'write' | 'failure' | 'recovery';
+
+export interface Step {
+  title: string;
+  details: string[];
+  state: 'done' | 'current' | 'later';
+  picture?: StepPicture;
+}
+
+interface Account extends Situation {
+  incident: Incident;
+  recovery: RingRecovery;
+  phase: 'fault' | 'recovery' | 'over';
+}
+
+const CAUSES_NAMED = 2;
+
+const seconds = (ms: number): string => elapsed(Math.round(ms)).replace(/(?<!^0)\.\d/, '');
+
+function namesOf({ zones = [] }: Situation, nodes: readonly string[]): string {
+  const whole = asZones(zones, nodes);
+  return groupOf(whole.length > 0 ? whole : nodes);
+}
+
+/** Returns the members that have been down during the incident. */
+function absentees({ causes }: Incident): string[] {
+  const removed = nodesOf(causes, 'leave');
+  const nodes = causes.flatMap((it) => (faultOf(it)?.returns ? nodeOf(it) : []));
+  return [...new Set(nodes)].filter((node) => !removed.includes(node)).sort();
+}
+
+function happened(account: Account, causes: readonly RunAction[]): Step {
+  const clauses = clausesOf(causes, 'began', (nodes, phrase) =>
+    zoneClause(account, nodes, ...phrase),
+  );
+  const more = clauses.length > CAUSES_NAMED ? ', and more' : '';
+  const from_ms = causes[0]?.from_ms ?? 0;
+  const to_ms = Math.max(...causes.map((it) => it.to_ms ?? Infinity));
+  const time =
+    to_ms > account.now
+      ? `${seconds(account.now - from_ms)} ago`
+      : `for ${seconds(to_ms - from_ms)}`;
+  // A lost disk, a join and a removal have no duration.
+  const hasTime = to_ms > account.now || causes.every((it) => it.fault && it.kind !== 'erase');
+  return {
+    title: `${clauses.slice(0, CAUSES_NAMED).join('. ')}${more}`,
+    details: hasTime ? [time] : [],
+    state: 'done',
+    picture: account.phase === 'over' ? undefined : 'key',
+  };
+}
+
+/** Nobody announces a failure: each node finds out by itself (§4.8.3). */
+function detection(account: Account): Step[] {
+  const { aware, running } = account.recovery.noticed;
+  const { down, is_partitioned } = account.report.health.outstanding;
+  const isLasting = account.phase === 'fault' && (down.length > 0 || is_partitioned);
+  if (running === 0 && !isLasting) return [];
+  const whom = down.length > 0 ? namesOf(account, down) : 'a running node';
+  const counted = `${aware} of ${running} ${isLasting ? `suspect ${whom}` : 'nodes'}`;
+  const unasked = account.running.length > 0 ? 'asking the nodes' : 'no node responds';
+  const hasSpread = running > 0 && aware === running;
+  return [
+    {
+      title: hasSpread ? 'The nodes noticed' : 'Failure detection',
+      details: [running > 0 ? `${counted}${isLasting || hasSpread ? '' : ' noticed'}` : unasked],
+      state: hasSpread || !isLasting ? 'done' : 'current',
+      picture: 'news',
+    },
+  ];
+}
+
+/** Returns how many keys need repair, or nothing if none is known to. */
+function repairNeeded({ recovery, noun, phase }: Account): string[] {
+  const { waiting, done, is_complete } = recovery.repairs;
+  const keys = phase === 'fault' ? waiting : waiting + done;
+  const need = phase === 'fault' ? plural(keys, 'needs', 'need') : 'needed';
+  if (keys === 0) return [];
+  return [is_complete ? `${count(keys, noun)} ${need} repair` : `Some ${noun}s need repair`];
+}
+
+function waiting(account: Account): Step {
+  const { report, recovery, phase, hasHandoff, incident, name } = account;
+  const isNow = phase === 'fault' || !hasHandoff;
+  const hints = isNow
+    ? report.health.hints
+    : workOf(report).find((it) => it.kind === 'hints')?.total;
+  const holders = isNow ? report.hints.map(({ holder }) => holder) : recovery.hint_holders;
+  const where = holders.length > 0 ? `, on ${groupOf([...new Set(holders.map(name))].sort())}` : '';
+  const step = {
+    state: phase === 'fault' ? 'current' : 'done',
+    picture: phase === 'fault' ? 'write' : 'recovery',
+  } as const;
+  const [repair] = repairNeeded(account);
+  if (repair && (!hints || nodesOf(incident.causes, 'erase').length > 0)) {
+    const details = hints ? [`${count(hints, 'hint')}${where}`] : [];
+    return { ...step, title: repair, details, picture: phase === 'over' ? 'recovery' : 'key' };
+  }
+  if (!hints)
+    return { ...step, title: phase === 'over' ? 'No hints' : 'No hints so far', details: [] };
+  const title = hasHandoff ? `Hints ${isNow ? 'wait' : 'waited'}` : 'Hints stay: handoff is off';
+  return { ...step, title, details: [`${hints}${where}`, ...(repair && isNow ? [repair] : [])] };
+}
+
+function progressText({ kind, done, total }: Progress, noun: string): string {
+  const [what, verb] = (
+    {
+      hints: ['hint', 'delivered'],
+      repair: [noun, 'repaired'],
+      transfer: ['replica', 'moved'],
+    } as const
+  )[kind];
+  const isPart = total !== null && done < total;
+  return `${isPart ? `${done} of ${count(total, what)}` : count(done, what)} ${verb}`;
+}
+
+function progress(account: Account, title: string): Step {
+  const { report, noun, hasHandoff, phase } = account;
+  const work = workOf(report).filter(({ kind }) => kind !== 'hints' || hasHandoff);
+  const details = work.map((one) => progressText(one, noun));
+  return phase === 'over'
+    ? { title, details, state: 'done', picture: 'recovery' }
+    : { title, details, state: 'current', picture: 'key' };
+}
+
+function catchingUp(account: Account): Step {
+  const { incident, phase, report } = account;
+  const { down, is_partitioned } = report.health.outstanding;
+  const nodes = phase === 'fault' ? down : absentees(incident);
+  const erased = nodesOf(incident.causes, 'erase');
+  const [one, many] = phase === 'over' ? ['caught up'] : ['catches up', 'catch up'];
+  const isOfNodes = nodes.length > 0 && incident.causes.every(nodeOf);
+  let title = isOfNodes ? zoneClause(account, nodes, one, many) : `The replicas ${many ?? one}`;
+  if (isOfNodes && nodes.every((node) => erased.includes(node)) && repairNeeded(account)[0]) {
+    title = `Replicas ${phase === 'over' ? 'refilled' : 'refill'} ${namesOf(account, nodes)}`;
+  }
+  if (phase !== 'fault') return progress(account, title);
+  const areCrashed = incident.causes.every((it) => faultOf(it)?.undo.id === 'restart');
+  const end = areCrashed ? 'a restart' : is_partitioned && !down[0] ? 'reconnecting' : 'the fault';
+  return { title, details: [`after ${end}`], state: 'later' };
+}
+
+/** Joins and removals spread by gossip (§4.8.1). */
+function membership(account: Account, news: News | null): Step[] {
+  const { report, running, phase, name } = account;
+  const stale = phase === 'over' ? 0 : report.health.outstanding.stale_views;
+  const isNews = phase !== 'over' && (news?.kind === 'join' || news?.kind === 'leave');
+  const [known, all] = isNews
+    ? [news.informed.length, news.informed.length + news.uninformed.length]
+    : [Math.max(0, running.length - stale), running.length];
+  const what = isNews
+    ? `know ${name(news.about)} ${news.kind === 'join' ? 'joined' : 'left'}`
+    : 'views agree';
+  const state = known < all ? 'current' : 'done';
+  const title = known < all ? 'Gossip spreads it' : 'Gossip spread it';
+  return [
+    { title, details: [`${known} of ${all} ${what}`], state, picture: 'news' },
+    progress(account, `Ranges ${phase === 'over' ? 'changed' : 'change'} hands`),
+  ];
+}
+
+const rise = ({ peak }: Rush): Step => ({
+  title: 'Traffic rose',
+  details: [`to ${peak} requests/s`],
+  state: 'done',
+});
+
+function rushSteps(situation: Situation, rush: Rush): Step[] {
+  if (rush.to_ms !== undefined) {
+    const details = [`after ${seconds(rush.to_ms - rush.from_ms)}`];
+    return [rise(rush), { title: 'Traffic fell', details, state: 'done' }];
+  }
+  const load: Step = isOverloaded(situation)
+    ? { title: 'Busy nodes fail requests', details: [], state: 'current', picture: 'failure' }
+    : { title: 'No overload now', details: [], state: 'current' };
+  return [rise(rush), load, { title: 'New nodes can help', details: [], state: 'later' }];
+}
+
+/** Returns no steps before the first incident. A passing recovery leaves them as they were. */
+export function incidentSteps(present: Situation, news: News | null): Step[] {
+  const { incident, report } = present;
+  const recovery =
+    (report.recovery?.is_passing ? report.recovery.previous : report.recovery) ?? null;
+  const situation = { ...present, report: { ...report, recovery } };
+  const rush = incident?.rushes.at(-1);
+  if (!incident?.causes[0] || !recovery || !actionsOfIncident(situation)[0]) {
+    return rush ? rushSteps(situation, rush) : [];
+  }
+  const { status, outstanding } = report.health;
+  const isChange = incident.causes.every(changesMembership) || isAboutMembership(situation);
+  // An overload keeps the recovery open, although the other causes may have been dealt with.
+  const hasFault = incident.causes.some(({ to_ms = Infinity }) => to_ms > present.now);
+  const isCaughtUp = isChange
+    ? outstanding.moving + outstanding.stale_views === 0
+    : status === 'healthy';
+  const isOver = recovery.ended_ms !== null || (isOverloaded(situation) && isCaughtUp && !hasFault);
+  const phase = isOver ? 'over' : hasFault ? 'fault' : 'recovery';
+  const account: Account = { ...situation, incident, recovery, phase };
+  const first = happened(account, incident.causes);
+  if (isChange) return [...(rush ? [rise(rush)] : []), first, ...membership(account, news)];
+  return [first, ...detection(account), waiting(account), catchingUp(account)];
+}
+
+/** Says which of the keys that are short of a replica need repair, and which only wait. */
+export function repairNote({ report: { recovery, health }, noun }: Situation): string {
+  if (!recovery || health.outstanding.down.length === 0) return '';
+  const { waiting, intact, is_complete } = recovery.repairs;
+  if (!is_complete) return `Which ${noun}s need repair is known only once their replicas respond.`;
+  const need = `${waiting ? count(waiting, noun) : `No ${noun}`} ${waiting > 1 ? 'need' : 'needs'} repair.`;
+  const kept = `${count(intact, noun)} ${plural(intact, 'is', 'are')} intact on a node that is down.`;
+  return intact > 0 ? `${kept} ${need}` : need;
+}
