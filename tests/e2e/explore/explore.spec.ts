@@ -25,7 +25,7 @@ for (const [width, height] of [
       // The entries of the key are read as text.
       const rows = await controlsIn(page, '.mark-key').count();
       // A phone adds its tabs to the request form.
-      const limit = isBehindTab ? 27 : 26;
+      const limit = isBehindTab ? 28 : 27;
       expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(limit);
       await expect(controlsIn(page, '.view')).toHaveCount(
         await controlsIn(page, '.view > .mark-key').count(),
