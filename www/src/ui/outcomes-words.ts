@@ -107,7 +107,7 @@ function figuresOf(outcomes: Outcomes): KeyFigure[] {
         ]
       : [];
   return [
-    share('failed', 'failed', failedChanges(outcomes), 'cart changes failed'),
+    share('failed', 'failed', failedChanges(outcomes), 'changes failed'),
     share('stale', 'stale_or_missing', staleReads(outcomes), 'stale reads'),
     share('siblings', 'siblings', readsWithSiblings(outcomes), 'reads with siblings'),
     {

@@ -111,7 +111,7 @@ export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult
       aria-label="${label.of}: ${label.spoken}"
       transform="translate(${Math.round(left)} ${Math.round(top)})">
     <rect class="plate" width=${width} height=${height} rx=${padding * 0.9} />
-    ${label.mark ? drawBadge(label.mark, { x: width - 2, y: 2 }, Math.max(12, padding * 1.6)) : nothing}
+    ${label.mark ? drawBadge(label.mark, { x: width - padding / 2, y: 2 }, Math.max(12, padding * 1.6)) : nothing}
     ${label.lines.map(
       (line) => svg`${drawMark(line, padding)}<text class="l ${line.kind}"
         translate=${line.kind === 'datum' || line.kind === 'detail' ? 'no' : nothing} x=${padding + line.indent}

@@ -1,8 +1,10 @@
 /** Chooses the figure in the centre of the shop's ring: the one that matters now. */
 
+import { plural } from '../../../shared/prose.ts';
 import type { HealthReport } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
+import { type Progress, progressOf } from '../../state/shop/progress';
 import { nounOf } from '../../state/shop/scenario';
 import { hasSentTraffic, isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { figure } from '../../state/text';
@@ -46,6 +48,12 @@ function served(run: RunView, report: HealthReport, asked: number): LargeNumber 
   };
 }
 
+function caughtUp({ kind, done, total }: Progress, noun: string): LargeNumber {
+  const subject = plural(total ?? done, { hints: 'hint', repair: noun, transfer: 'replica' }[kind]);
+  const words = `${subject} ${{ hints: 'delivered', repair: 'repaired', transfer: 'moved' }[kind]}`;
+  return { value: total === null ? figure(done) : share(done, total), words, brief: words };
+}
+
 export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose): LargeNumber {
   const [{ keys, status }, nouns] = [report.health, `${nounOf(run)}s`];
   const total = KEY_STATES.reduce((sum, state) => sum + keys[state], 0);
@@ -55,10 +63,12 @@ export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose
     if (asked > 0 && status !== 'degraded' && isUnderLoad(report, run.incident))
       return served(run, report, asked);
     if (purpose === 'compared') return failures(report);
-    if (keys.lost > 0 && report.outcomes.writes_lost > 0)
+    if (status !== 'recovering' && keys.lost > 0 && report.outcomes.writes_lost > 0)
       return { value: share(keys.lost, total), words: `${nouns} lost`, brief: `${nouns} lost` };
     if (hasChanges && hasFault(run, report)) return failures(report);
   }
+  const progress = status === 'recovering' && progressOf(report);
+  if (progress) return caughtUp(progress, nounOf(run));
   return {
     value: share(keys.replicated, total),
     words: `${nouns} fully replicated`,

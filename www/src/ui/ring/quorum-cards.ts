@@ -9,7 +9,7 @@ import { tintsOf } from './turns';
 
 export function quorumCards(run: RunView, { quorums }: Spotlight): TemplateResult | typeof nothing {
   const card = ({ title, look, nodes, fallbacks }: QuorumCard) =>
-    html`<li class="quorum-card ${look}"><b>${look === 'stale-read' ? markIcon('stale') : nothing} ${title}</b> ${nodes.map(
+    html`<li class="quorum-card ${look}"><b>${look === 'stale-read' ? markIcon('stale') : nothing}${title}</b> ${nodes.map(
       (node) => html`<span><i class=${tintOf(node, tintsOf(run.snap))}>${run.nodeName(node)}</i>
         ${fallbacks.includes(node) ? 'fallback' : 'replica'}</span> `,
     )}</li>`;

@@ -78,11 +78,22 @@ test('the large number follows an incident, and keeps its cost side by side', as
   await play(15_000, kill('E'), kill('F'));
   expect(number()).toMatch(FAILURES);
   await play(200, restart('E'), restart('F'));
+  expect(number()).toMatch(/^\d+ of [1-9]\d* hints delivered$/);
   await play(30_000);
   expect(number()).toBe('120 of 120 carts fully replicated');
   expect(number({ isCompared: true })).toMatch(FAILURES);
   await play(1000, ...[...'EFG'].map((node) => kill(node, 'lose')));
   expect(number()).toBe('10 of 120 carts lost');
+});
+
+test('the large number counts the repairs after a lost disk, and the transfers after a join', async () => {
+  const { play, number } = await watchedShop();
+  await play(500, kill('E', 'lose'));
+  await play(300, restart('E'));
+  expect(number()).toMatch(/^\d+ of 2\d carts repaired$/);
+  await play(30_000);
+  await play(300, { join: { name: 'M', zone: 'West', tokens: [100] } });
+  expect(number()).toMatch(/^\d+ of [1-9]\d* replicas moved$/);
 });
 
 test('no share of a traffic is served before it has been sent', async () => {
