@@ -177,11 +177,12 @@ export function falseValue({ requests, key }, { client, op, sees }) {
   const own = requests.filter((one) => one.key === key && (one.client ?? 'Client') === client);
   const [latest] = own;
   if (!sees || latest?.kind !== op.kind || latest.outcome !== op.outcome) return undefined;
-  // A dead node records no request, so the picture keeps the one before.
-  if (latest.error?.startsWith('the node was killed')) return undefined;
-  const seen =
-    latest.kind === 'put' ? [latest] : own.find(({ outcome }) => outcome === 'ok')?.versions;
-  const isTrue = !seen || same(valuesOf(sees), valuesOf(seen));
+  // A dead node records no request, so the picture may keep the last one that a node did record.
+  const recorded = own.findIndex(({ error }) => !error?.startsWith('the node was killed'));
+  const isTrue = own.slice(0, recorded < 0 ? undefined : recorded + 1).some((one) => {
+    const seen = one.kind === 'put' ? [one] : own.find(({ outcome }) => outcome === 'ok')?.versions;
+    return one.kind === op.kind && (!seen || same(valuesOf(sees), valuesOf(seen)));
+  });
   return isTrue ? undefined : `the card of ${client} shows ${JSON.stringify(sees)}`;
 }
 
