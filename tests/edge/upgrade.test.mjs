@@ -103,7 +103,8 @@ test('a ring of the last release is upgraded under load, without a failed reques
   t.diagnostic(`${3 * load.expected.size} requests`);
 });
 
-test('a node of the last release cannot enter a ring with zones, nor let one in', async (t) => {
+test('a node of 0.8.0 cannot enter a ring with zones, nor let one in', async (t) => {
+  const program = releasedProgram('31ccc51a');
   const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });
   const stranger = new Member(t, 'D', { ...b.options, port: await freePort(), zone: '', program });
   await stranger.start();

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 
-const RELEASE = '31ccc51';
+const RELEASE = '8a4de52';
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */
 export function assertReleased(name, facts, { atLeast }) {

@@ -13,7 +13,9 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "31ccc51a";
+const RELEASED_COMMIT: &str = "8a4de527";
+/// The module `wasm` is compiled only for this target.
+const WASM: &str = "wasm32-unknown-unknown";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
@@ -34,17 +36,29 @@ fn released_sources() -> PathBuf {
     folder
 }
 
-/// Rustdoc's output for the release and for today. Both are built in one folder, so in turn.
-static APIS: LazyLock<[Value; 2]> =
-    LazyLock::new(|| [documented(&released_sources()), documented(&root())]);
+/// Rustdoc's output for one target.
+struct Apis {
+    released: Value,
+    current: Value,
+}
 
-fn documented(sources: &Path) -> Value {
+/// For this machine and for wasm. All are built in one folder, so in turn.
+static APIS: LazyLock<[Apis; 2]> = LazyLock::new(|| {
+    let sources = released_sources();
+    [None, Some(WASM)].map(|triple| Apis {
+        released: documented(&sources, triple),
+        current: documented(&root(), triple),
+    })
+});
+
+fn documented(sources: &Path, triple: Option<&str>) -> Value {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let path = target.join("doc/dynamo_playground.json");
+    let path = target.join(triple.unwrap_or_default()).join("doc/dynamo_playground.json");
     // Both versions write this file, and Cargo documents the crate again if it is missing.
     _ = fs::remove_file(&path);
     let mut rustdoc = Command::new(env!("CARGO"));
     rustdoc.args(["rustdoc", "--quiet", "--lib", "-Zunstable-options", "--output-format=json"]);
+    rustdoc.args(triple.map(|triple| format!("--target={triple}")));
     // The JSON format is unstable, but `rust-toolchain.toml` pins the compiler.
     rustdoc.arg("--target-dir").arg(target).env("RUSTC_BOOTSTRAP", "1").current_dir(sources);
     run(rustdoc.args(["--", "--document-hidden-items"]), "");
@@ -62,8 +76,8 @@ fn root_items(json: &Value) -> impl Iterator<Item = (&Value, &Value)> {
 
 /// Lists what the released names at the root lead to. A type is printed under its shortest path,
 /// so a new export would look like a change to every signature that has it.
-fn listing(whole: &Value) -> BTreeSet<String> {
-    let is_released = |name| root_items(&APIS[0]).any(|(_, released)| released == name);
+fn listing(whole: &Value, release: &Value) -> BTreeSet<String> {
+    let is_released = |name| root_items(release).any(|(_, released)| released == name);
     let ids = root_items(whole).filter(|&(_, name)| is_released(name)).map(|(id, _)| id.clone());
     let mut json = whole.clone();
     json["index"][whole["root"].to_string()]["inner"]["module"]["items"] = ids.collect();
@@ -105,9 +119,14 @@ fn closed_list(json: &Value, item: &Value) -> Option<String> {
 
 #[test]
 fn everything_that_was_released_is_still_there() {
-    let [released, current] = APIS.each_ref().map(listing);
-    assert!(released.len() > 5_000, "only {} lines were listed", released.len());
-    let lost: Vec<_> = released.difference(&current).collect();
+    let mut lost = BTreeSet::new();
+    for (apis, sample) in APIS.iter().zip(["sim::world::World", "wasm::peer::Peer::node"]) {
+        let [released, current] =
+            [&apis.released, &apis.current].map(|api| listing(api, &apis.released));
+        assert!(released.len() > 5_000, "only {} lines were listed", released.len());
+        assert!(released.iter().any(|line| line.contains(sample)), "{sample} was not listed");
+        lost.extend(released.difference(&current).cloned());
+    }
     assert!(
         lost.is_empty(),
         "this change breaks programs written for {RELEASED_COMMIT}: {lost:#?}"
@@ -116,5 +135,5 @@ fn everything_that_was_released_is_still_there() {
 
 #[test]
 fn every_type_in_the_documented_signatures_is_exported_and_documented() {
-    assert_eq!(front::gaps(&APIS[1]), BTreeSet::new(), "see the exports in src/lib.rs");
+    assert_eq!(front::gaps(&APIS[0].current), BTreeSet::new(), "see the exports in src/lib.rs");
 }
