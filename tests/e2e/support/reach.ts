@@ -51,7 +51,7 @@ export async function unreachableControls(host: Element, within = '*'): Promise<
   for (const control of root.querySelectorAll<HTMLElement>(find)) {
     if (!control.checkVisibility({ visibilityProperty: true }) || !control.closest(within))
       continue;
-    const sign = control.querySelector('.disc, .dot, .dia');
+    const sign = control.querySelector('.disc, .dot, .dia, [data-mark]');
     const outer = around(control);
     reveal(control, outer);
     const box = (sign ?? control).getBoundingClientRect();

@@ -2,6 +2,7 @@
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import type { Glyph } from './glyphs';
+import { MARKS } from './marks';
 
 export interface GlyphOptions {
   x?: number;
@@ -31,4 +32,4 @@ export function inlineGlyph(glyph: Glyph, o: GlyphOptions = {}): TemplateResult 
 }
 
 export const diamond = (scale = 1): SVGTemplateResult =>
-  svg`<path class="dia" d="M0 ${-13 * scale}L${10 * scale} 0L0 ${13 * scale}L${-10 * scale} 0Z" />`;
+  svg`<path class="dia" d="M0 0${MARKS.key.solid}" transform="scale(${1.75 * scale})" vector-effect="non-scaling-stroke" />`;

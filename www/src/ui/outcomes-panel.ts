@@ -66,9 +66,9 @@ function keyFigures(words: OutcomeWords, examples: Examples, action: unknown): T
   );
   return html`<p class="period">${words.period}</p>
     <ul class="key-figures">${words.figures.map(row)}</ul>
-    ${words.remark ? html`<p class="remark">${words.remark}</p>` : nothing}
     <div class="card-end">${action}<details><summary>Counts</summary>
-      ${counts(words, isListed ? { ...examples, list: nothing } : examples)}</details></div>`;
+      ${counts(words, isListed ? { ...examples, list: nothing } : examples)}
+      ${words.remark ? html`<p class="remark">${words.remark}</p>` : nothing}</details></div>`;
 }
 
 export function outcomesPanel(

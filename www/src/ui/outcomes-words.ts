@@ -40,7 +40,7 @@ export interface OutcomeWords {
   period: string;
   /** Only a shop has them. They then stand in front of the counts below. */
   figures: KeyFigure[];
-  /** Stands below the figures. */
+  /** Stands below the counts. */
   remark?: string;
   summary: string;
   /** What the answered reads returned. */

@@ -70,7 +70,7 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
     </details></li>`;
 }
 
-function rareActions(ring: ShopRing, widgets: Tools): TemplateResult {
+function rareActions(ring: ShopRing, widgets: Tools, model: string): TemplateResult {
   const placement = ring.can.switchPlacement?.();
   const title = 'Replay this run with the other placement (§4.2)';
   const closeForm = ({ target }: Event) =>
@@ -81,7 +81,7 @@ function rareActions(ring: ShopRing, widgets: Tools): TemplateResult {
       ${placement && html`<button class="btn" title=${title} @click=${placement.act}>${placement.label}</button>`}
       ${ring.startOver && html`<button class="btn" @click=${ring.startOver}>Start over</button>`}
       ${ring.can.compare && ring.can.otherShop?.()}</div>
-    ${widgets.checks?.()}</details>`;
+    ${model && html`<p class="shop-model">${model}</p>`} ${widgets.checks?.()}</details>`;
 }
 
 export function causes(
@@ -97,6 +97,6 @@ export function causes(
   return html`<section class="causes" aria-label="Causes">
     <h2>${zones.length > 0 ? 'Data centres' : hosts ? 'Hosts' : 'One data centre'}</h2>
     ${cards.length > 0 ? html`<ul class="zone-list">${cards.map((zone) => card(ring, situation, zone))}</ul>` : nothing}
-    ${hosts?.activity() ?? html`<p class="shop-model">${model}</p>`}
-    ${capacity} ${rareActions(ring, widgets)}</section>`;
+    ${hosts?.activity()}
+    ${capacity} ${rareActions(ring, widgets, hosts ? '' : model)}</section>`;
 }

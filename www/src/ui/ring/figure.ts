@@ -237,6 +237,7 @@ export class RingFigure {
     const { run, ui } = this.#app;
     if (!this.isOverview || !run.snap?.health) return undefined;
     const g = this.geometry();
+    const choice = { selectedKey: ui.selection.key, showKey: (key: string) => this.showKey(key) };
     return shopPicture(run, run.snap.health, {
       spotlight: ui.spotlight,
       hasCards: this.keyView !== null,
@@ -245,8 +246,7 @@ export class RingFigure {
       isCompared: this.isCompared,
       follower: this.#follower,
       speed: this.speed,
-      selectedKey: ui.selection.key,
-      showKey: (key) => this.showKey(key),
+      choice: ui.spotlight || ui.excerpt || this.isCompared ? undefined : choice,
     });
   }
 

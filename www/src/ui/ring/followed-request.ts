@@ -12,16 +12,21 @@ export const isAffected = ({ outcome, is_read, fallbacks }: Omit<SampledRequest,
 const separates = ({ from, to }: Cut, one: number, other: number): boolean =>
   (from.includes(one) && to.includes(other)) || (from.includes(other) && to.includes(one));
 
-/** Requests are drawn late, so one from before a fault could seem to reach a dead node. */
-export function isStillPossible(
-  run: RunView,
-  { node, replicas, fallbacks }: SampledRequest,
-): boolean {
-  const cuts = run.snap?.ring.cuts ?? [];
-  return [node, ...replicas, ...fallbacks].every(
-    (other) => run.frame.nodeState(other) === 0 && !cuts.some((cut) => separates(cut, node, other)),
-  );
-}
+const canReach = (run: RunView, from: number, to: number): boolean =>
+  run.frame.nodeState(to) === 0 && !run.snap?.ring.cuts?.some((cut) => separates(cut, from, to));
+
+/**
+ * Returns the sampled requests that agree with the ring as it is now. They are drawn late, so one
+ * from before a fault could seem to reach a dead node. And a request that fails at once hears from
+ * no replica, but only those that it cannot reach are its cause.
+ */
+export const drawable = (run: RunView, sample: readonly SampledRequest[]): SampledRequest[] =>
+  sample
+    .filter((request) => isStillPossible(run, request))
+    .map((it) => ({ ...it, unreached: it.unreached.filter((to) => !canReach(run, it.node, to)) }));
+
+const isStillPossible = (run: RunView, { node, replicas, fallbacks }: SampledRequest): boolean =>
+  [node, ...replicas, ...fallbacks].every((other) => canReach(run, node, other));
 
 /** A hint that the coordinator keeps itself has no arrow, and its envelope hides the start of others. */
 const obscurity = (run: RunView, { node, fallbacks }: SampledRequest): number =>

@@ -1,7 +1,7 @@
 /** Nodes on the orbit: the drawing is the truth. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { drawBadge } from '../marks';
+import { drawBadge, drawMark } from '../marks';
 import type { NodeLook } from '../names';
 import { tintOf } from '../tint';
 import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
@@ -130,12 +130,8 @@ export function nodeBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
 function dotBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   const d = g.disc;
   const m = d * 0.55;
-  if (node.look === 'crashed' && node.diskLost)
-    return drawBadge('diskLost', { x: 0, y: 0 }, 2 * d + 5);
-  if (node.look === 'crashed') {
-    return svg`<circle class="dot" r=${d + 1.5} />
-      <path class="dotx" d="M${-m} ${-m}L${m} ${m}M${-m} ${m}L${m} ${-m}" />`;
-  }
+  if (node.look === 'crashed')
+    return drawMark(node.diskLost ? 'diskLost' : 'down', undefined, 2 * d + 5);
   if (node.look === 'paused') {
     return svg`<circle class="dot" r=${d + 1.5} />
       <path class="dotx" d="M${-m * 0.7} ${-m}V${m}M${m * 0.7} ${-m}V${m}" />`;

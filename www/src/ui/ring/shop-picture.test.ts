@@ -13,7 +13,7 @@ async function watchedShop(settings?: Config) {
   await play(4000);
   const viewing: Viewing = {
     ...{ spotlight: null, hasCards: false, hasDots: false, isBrief: false, isCompared: false },
-    ...{ follower: new FollowedRequest(), speed: 1, selectedKey: '', showKey: () => {} },
+    ...{ follower: new FollowedRequest(), speed: 1 },
   };
   const picture = (changes?: Partial<Viewing>) =>
     shopPicture(app.run, app.run.snap!.health!, { ...viewing, ...changes });
@@ -70,6 +70,19 @@ test('one affected request stays for long enough, and never reaches a dead node'
   expect(second.id).not.toBe(first.id);
   await play(1, kill(run.nodeName(second.fallbacks[0]!)));
   expect(picture().followed?.id).not.toBe(second.id);
+});
+
+test('a failed request is blocked only towards the other side of a partition', async () => {
+  const { run, play, picture } = await watchedShop({ quorum: 'strict' });
+  const isEast = (node: number) => 'CFIL'.includes(run.nodeName(node));
+  await play(12_000, EAST_CUT_OFF);
+  const crossings: boolean[] = [];
+  for (let turn = 0; turn < 4; turn++) {
+    await play(FOLLOWED_MS);
+    const { node, outcome, unreached } = picture().followed!;
+    if (outcome === 'failed') crossings.push(...unreached.map((to) => isEast(to) !== isEast(node)));
+  }
+  expect(new Set(crossings)).toEqual(new Set([true]));
 });
 
 test('the large number follows an incident, and keeps its cost side by side', async () => {

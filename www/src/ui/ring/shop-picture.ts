@@ -8,14 +8,16 @@ import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
 import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
-import { type FollowedRequest, isAffected, isStillPossible } from './followed-request';
+import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import { hasFault, type LargeNumber, largeNumber } from './large-number';
 import { faultEntries, hintEntries, loadEntries, requestEntry, storyEntries } from './shop-key';
 
 /** With more handoffs at once, their arrows would hide the ring. */
 const ARROWS_MAX = 16;
 
-export interface Viewing extends KeyChoice {
+export interface Viewing {
+  /** Absent where the key offers no cart to show. */
+  choice?: KeyChoice;
   spotlight: Spotlight | null;
   /** Whether the cards of the selected key take the place of everything inside the ring. */
   hasCards: boolean;
@@ -51,8 +53,9 @@ function activityOf(
     !isTroubled && report.health.status === 'recovering' && run.settings.hinted_handoff;
   const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
   if (handoffs.length > 0) return { handoffs, entries: [{ marks: ['hinted'], text: 'handoff' }] };
-  const sample = run.snap?.answers?.requestSample?.filter((it) => isStillPossible(run, it));
-  if (!sample) return { entries: [] };
+  const sampled = run.snap?.answers?.requestSample;
+  if (!sampled) return { entries: [] };
+  const sample = drawable(run, sampled);
   // A rush alone is about the requests that are not served.
   const candidates = sample.filter(({ outcome }) => hasFault(run, report) || outcome === 'failed');
   const followed = isTroubled && follower.current(run, candidates, speed);
@@ -71,10 +74,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const { spotlight, hasCards, hasDots, isCompared } = viewing;
   const isBrief = viewing.isBrief || spotlight !== null;
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
-  const carts =
-    spotlight && hasCards
-      ? []
-      : stateEntries(subject, spotlight || isCompared ? undefined : viewing);
+  const carts = spotlight && hasCards ? [] : stateEntries(subject, viewing.choice);
   const hints = hasCards || hasDots ? [] : report.hints;
   const states = [
     ...faultEntries(run, isBrief),
