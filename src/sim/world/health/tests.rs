@@ -246,7 +246,8 @@ fn a_recovery_counts_its_hints_and_credits_each_key_to_one_mechanism() {
 /// The oracle compares the disk of the stopped node with what it stores in the end.
 #[test]
 fn the_keys_that_need_repair_are_those_that_change_on_the_replica_without_a_hint() {
-    let variants = [json!({}), json!({ "quorum": "strict" }), json!({ "hinted_handoff": false })];
+    let variants =
+        [json!({}), json!({ "quorum": "primaries" }), json!({ "hinted_handoff": false })];
     for (settings, disk) in variants.iter().flat_map(|it| [(it, "keep"), (it, "lose")]) {
         let stop = json!({ "at_ms": 4_000, "shop": { "carts": 40, "requests_per_second": 0 } });
         let mut world = shop(settings.clone(), &[&outage(disk)[..], &[stop]].concat());
