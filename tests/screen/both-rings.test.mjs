@@ -6,7 +6,8 @@ import { EAST_CUT_OFF, kill } from '../../www/src/state/shop.test-support';
 import { caption, headline, reason } from '../../www/src/ui/health-words';
 import { incidentSteps, repairNote } from '../../www/src/ui/incident-steps';
 import { loadModule } from '../stack/world.mjs';
-import { EAST, shown, withShop } from './shop.mjs';
+import { EAST, EDGE, shown, withShop } from './shop.mjs';
+import { settingsOf } from './visit.mjs';
 
 beforeAll(loadModule);
 
@@ -81,3 +82,15 @@ test.each(Object.keys(FAULTS))('both panels tell %s alike', async (fault) => {
     expect(real).toEqual(simulated);
   });
 });
+
+test('without hinted handoff, a hint spares no cart of a real node its repair', () =>
+  withShop({ ...EDGE, settings: { ...settingsOf(0), hinted_handoff: false } }, async (one) => {
+    const { ring, world } = one;
+    await one.run('shop', () => ring.startShoppers());
+    await world.scheduler.pass(4_000);
+    const { keys } = ring.member('E').observed.report.node;
+    await one.run('erase', () => one.shop.act([kill('E', 'lose')]));
+    await world.scheduler.pass(5_000);
+    const { health, recovery } = ring.situation.report;
+    expect([health.hints > 0, recovery.repairs.waiting]).toEqual([true, keys]);
+  }));

@@ -8,6 +8,7 @@ import { routeOf } from '../../www/src/live/observing/sample';
 import { transportsOf } from '../../www/src/live/observing/transports';
 import { isTellable } from '../../www/src/live/observing/write-story';
 import { reason } from '../../www/src/ui/health-words';
+import { incidentSteps } from '../../www/src/ui/incident-steps';
 import { loadModule } from '../stack/world.mjs';
 import {
   down,
@@ -37,11 +38,17 @@ test('the main button leads through the five things to try', () =>
     expect(down(world)).toEqual(['E']);
     for (const label of ['Restart E', 'Next']) await press(one, label);
     const { recovery } = ring.situation.report;
+    const told = new Set();
+    const tell = () => told.add(JSON.stringify(incidentSteps(one.shop.situation(), null)));
+    tell();
+    ring.on('reported', tell);
     await press(one, 'Move East');
     const { failed } = ring.outcomes.counts.reads;
     await world.scheduler.pass(7_000);
     expect([ring.outcomes.counts.reads.failed, down(world)]).toEqual([failed, []]);
+    ring.off('reported', tell);
     expect(ring.situation.report.recovery).toEqual(recovery);
+    expect([...told]).toHaveLength(1);
     expect(cards(one)).toEqual(['West: this tab', 'Central: this tab', 'East: own window']);
     await press(one, 'Close East’s window', 12_000);
     await shown(one, '^East’s window is closed.');

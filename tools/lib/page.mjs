@@ -24,12 +24,20 @@ export async function buildPage(url) {
   await writePage(url);
 }
 
+/**
+ * Keeps the checkout from which a site may be published. Vite would use `rmSync`, which fails on
+ * Windows under a path such as `José`.
+ * @param {string} folder
+ */
+export async function emptySite(folder) {
+  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
+    if (name !== '.git') await rm(`${folder}/${name}`, { recursive: true, force: true });
+  }
+}
+
 /** With the modules that stand in www/pkg. */
 export async function writePage(url) {
-  // Vite would empty the folder with `rmSync`, which fails on Windows under a path such as `José`.
-  for (const name of existsSync(dist) ? readdirSync(dist) : []) {
-    if (name !== '.git') await rm(`${dist}/${name}`, { recursive: true, force: true });
-  }
+  await emptySite(dist);
   const args = ['build', 'www', '--config', 'www/vite.config.ts', '--logLevel', 'warn'];
   const env = url ? { SITE_URL: url } : {};
   if ((await tool('vite', args, { env })) !== 0)

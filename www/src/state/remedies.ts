@@ -21,8 +21,9 @@ export function remediesFor(
   const [first] = down;
   if (first) {
     const several = zoneOf([...down.keys()]) ?? (down.size === 2 ? 'both' : `all ${down.size}`);
+    const control = new Set(down.values()).size === 1 ? first[1] : FAULTS.kill.undo;
     remedies.push({
-      label: down.size === 1 ? first[1].label(first[0]) : FAULTS.kill.undo.label(several),
+      label: control.label(down.size === 1 ? first[0] : several),
       commands: [...down].flatMap(([node, undo]) => undo.commands([node])),
     });
   }

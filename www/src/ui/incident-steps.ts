@@ -4,8 +4,8 @@ import { plural } from '../../shared/prose.ts';
 import { changesMembership, nodeOf, nodesOf } from '../engine/actions';
 import type { News } from '../engine/news';
 import type { Incident, RingRecovery, RunAction, Rush } from '../engine/types';
-import { faultOf } from '../state/faults';
-import { type Progress, workOf } from '../state/shop/progress';
+import { FAULTS, faultOf } from '../state/faults';
+import { type Progress, wordsOfWork, workOf } from '../state/shop/progress';
 import type { Situation } from '../state/situation';
 import { count } from '../state/text';
 import { asZones } from '../state/zones';
@@ -36,8 +36,18 @@ interface Account extends Situation {
 }
 
 const CAUSES_NAMED = 2;
+/** One time describes several faults only if they began and ended this close to each other. */
+const TOGETHER_MS = 1000;
 
 const seconds = (ms: number): string => elapsed(Math.round(ms)).replace(/(?<!^0)\.\d/, '');
+
+const isLasting = ({ now }: Situation, { to_ms = Infinity }: RunAction): boolean => to_ms > now;
+
+/** Whether all nodes reach each other, but no enabled mechanism will finish the recovery. */
+function isStuck({ report: { recovery, health } }: Situation): boolean {
+  const { need_handoff, need_anti_entropy } = health.outstanding;
+  return recovery?.recovery_ms !== null && need_handoff + need_anti_entropy > 0;
+}
 
 function namesOf({ zones = [] }: Situation, nodes: readonly string[]): string {
   const whole = asZones(zones, nodes);
@@ -64,9 +74,12 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
       : `for ${seconds(to_ms - from_ms)}`;
   // A lost disk, a join and a removal have no duration.
   const hasTime = to_ms > account.now || causes.every((it) => it.fault && it.kind !== 'erase');
+  const areTogether = causes.every(
+    (it) => it.from_ms < from_ms + TOGETHER_MS && (it.to_ms ?? Infinity) >= to_ms - TOGETHER_MS,
+  );
   return {
     title: `${clauses.slice(0, CAUSES_NAMED).join('. ')}${more}`,
-    details: hasTime ? [time] : [],
+    details: hasTime && areTogether ? [time] : [],
     state: 'done',
     picture: account.phase === 'over' ? undefined : 'key',
   };
@@ -76,17 +89,18 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
 function detection(account: Account): Step[] {
   const { aware, running } = account.recovery.noticed;
   const { down, is_partitioned } = account.report.health.outstanding;
-  const isLasting = account.phase === 'fault' && (down.length > 0 || is_partitioned);
-  if (running === 0 && !isLasting) return [];
+  const isNow = account.phase === 'fault' && (down.length > 0 || is_partitioned);
+  if (running === 0 && !isNow) return [];
   const whom = down.length > 0 ? namesOf(account, down) : 'a running node';
-  const counted = `${aware} of ${running} ${isLasting ? `suspect ${whom}` : 'nodes'}`;
+  const counted = `${aware} of ${running} ${isNow ? `suspect ${whom}` : 'nodes'}`;
+  const noticed = account.incident.causes.length > 1 ? ' noticed all of it' : ' noticed';
   const unasked = account.running.length > 0 ? 'asking the nodes' : 'no node responds';
   const hasSpread = running > 0 && aware === running;
   return [
     {
       title: hasSpread ? 'The nodes noticed' : 'Failure detection',
-      details: [running > 0 ? `${counted}${isLasting || hasSpread ? '' : ' noticed'}` : unasked],
-      state: hasSpread || !isLasting ? 'done' : 'current',
+      details: [running > 0 ? `${counted}${isNow || hasSpread ? '' : noticed}` : unasked],
+      state: hasSpread || !isNow ? 'done' : 'current',
       picture: 'news',
     },
   ];
@@ -106,7 +120,7 @@ function waiting(account: Account): Step {
   const isNow = phase === 'fault' || !hasHandoff;
   const hints = isNow
     ? report.health.hints
-    : workOf(report).find((it) => it.kind === 'hints')?.total;
+    : workOf(report, hasHandoff).find((it) => it.kind === 'hints')?.total;
   const holders = isNow ? report.hints.map(({ holder }) => holder) : recovery.hint_holders;
   const where = holders.length > 0 ? `, on ${groupOf([...new Set(holders.map(name))].sort())}` : '';
   const step = {
@@ -118,27 +132,20 @@ function waiting(account: Account): Step {
     const details = hints ? [`${count(hints, 'hint')}${where}`] : [];
     return { ...step, title: repair, details, picture: phase === 'over' ? 'recovery' : 'key' };
   }
-  if (!hints)
-    return { ...step, title: phase === 'over' ? 'No hints' : 'No hints so far', details: [] };
+  if (!hints) return { ...step, title: 'No hints', details: [] };
   const title = hasHandoff ? `Hints ${isNow ? 'wait' : 'waited'}` : 'Hints stay: handoff is off';
   return { ...step, title, details: [`${hints}${where}`, ...(repair && isNow ? [repair] : [])] };
 }
 
 function progressText({ kind, done, total }: Progress, noun: string): string {
-  const [what, verb] = (
-    {
-      hints: ['hint', 'delivered'],
-      repair: [noun, 'repaired'],
-      transfer: ['replica', 'moved'],
-    } as const
-  )[kind];
+  const [what, verb] = wordsOfWork(kind, noun);
   const isPart = total !== null && done < total;
   return `${isPart ? `${done} of ${count(total, what)}` : count(done, what)} ${verb}`;
 }
 
 function progress(account: Account, title: string): Step {
   const { report, noun, hasHandoff, phase } = account;
-  const work = workOf(report).filter(({ kind }) => kind !== 'hints' || hasHandoff);
+  const work = workOf(report, hasHandoff);
   const details = work.map((one) => progressText(one, noun));
   return phase === 'over'
     ? { title, details, state: 'done', picture: 'recovery' }
@@ -147,7 +154,7 @@ function progress(account: Account, title: string): Step {
 
 function catchingUp(account: Account): Step {
   const { incident, phase, report } = account;
-  const { down, is_partitioned } = report.health.outstanding;
+  const { down } = report.health.outstanding;
   const nodes = phase === 'fault' ? down : absentees(incident);
   const erased = nodesOf(incident.causes, 'erase');
   const [one, many] = phase === 'over' ? ['caught up'] : ['catches up', 'catch up'];
@@ -157,9 +164,26 @@ function catchingUp(account: Account): Step {
     title = `Replicas ${phase === 'over' ? 'refilled' : 'refill'} ${namesOf(account, nodes)}`;
   }
   if (phase !== 'fault') return progress(account, title);
-  const areCrashed = incident.causes.every((it) => faultOf(it)?.undo.id === 'restart');
-  const end = areCrashed ? 'a restart' : is_partitioned && !down[0] ? 'reconnecting' : 'the fault';
-  return { title, details: [`after ${end}`], state: 'later' };
+  // The nodes that are back catch up, although another fault lasts.
+  const { details } = progress(account, title);
+  if (
+    details[0] &&
+    incident.causes.some((it) => it.fault && !isLasting(account, it)) &&
+    !isStuck(account)
+  ) {
+    return progress(account, 'The replicas catch up');
+  }
+  return { title, details: [conditionOf(account)], state: 'later' };
+}
+
+/** Returns what must happen before the replicas can catch up. */
+function conditionOf(account: Account): string {
+  if (isStuck(account)) return 'only if repair is enabled';
+  const lasting = account.incident.causes.filter((it) => isLasting(account, it));
+  const [undo, another] = new Set(lasting.map((it) => faultOf(it)?.undo));
+  if (another) return 'after the faults';
+  if (undo === FAULTS.cut.undo) return 'after reconnecting';
+  return undo === FAULTS.kill.undo ? 'after a restart' : 'after the fault';
 }
 
 /** Joins and removals spread by gossip (§4.8.1). */
@@ -198,6 +222,24 @@ function rushSteps(situation: Situation, rush: Rush): Step[] {
   return [rise(rush), load, { title: 'New nodes can help', details: [], state: 'later' }];
 }
 
+function phaseOf(
+  situation: Situation,
+  recovery: RingRecovery,
+  isChange: boolean,
+): Account['phase'] {
+  if (recovery.ended_ms !== null) return 'over';
+  if (recovery.recovery_ms !== null) return isStuck(situation) ? 'fault' : 'recovery';
+  // An overload or a slow node keeps the recovery open after the other causes have been dealt with.
+  const { status, outstanding } = situation.report.health;
+  if (status === 'degraded') return 'fault';
+  if (isChange)
+    return status === 'unknown' || outstanding.moving + outstanding.stale_views > 0
+      ? 'recovery'
+      : 'over';
+  if (situation.incident?.causes.some((it) => isLasting(situation, it))) return 'fault';
+  return status === 'healthy' ? 'over' : 'recovery';
+}
+
 /** Returns no steps before the first incident. A passing recovery leaves them as they were. */
 export function incidentSteps(present: Situation, news: News | null): Step[] {
   const { incident, report } = present;
@@ -208,18 +250,12 @@ export function incidentSteps(present: Situation, news: News | null): Step[] {
   if (!incident?.causes[0] || !recovery || !actionsOfIncident(situation)[0]) {
     return rush ? rushSteps(situation, rush) : [];
   }
-  const { status, outstanding } = report.health;
   const isChange = incident.causes.every(changesMembership) || isAboutMembership(situation);
-  // An overload keeps the recovery open, although the other causes may have been dealt with.
-  const hasFault = incident.causes.some(({ to_ms = Infinity }) => to_ms > present.now);
-  const isCaughtUp = isChange
-    ? outstanding.moving + outstanding.stale_views === 0
-    : status === 'healthy';
-  const isOver = recovery.ended_ms !== null || (isOverloaded(situation) && isCaughtUp && !hasFault);
-  const phase = isOver ? 'over' : hasFault ? 'fault' : 'recovery';
+  const phase = phaseOf(situation, recovery, isChange);
   const account: Account = { ...situation, incident, recovery, phase };
   const first = happened(account, incident.causes);
   if (isChange) return [...(rush ? [rise(rush)] : []), first, ...membership(account, news)];
+  if (phase === 'over' && rush && rush.to_ms === undefined) return rushSteps(situation, rush);
   return [first, ...detection(account), waiting(account), catchingUp(account)];
 }
 

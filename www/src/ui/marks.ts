@@ -31,6 +31,7 @@ const cross = (r: number): string =>
   `m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
 const CROSSED_DISC = { solid: circle(7.5), cutout: cross(2.8) };
+const HEART = 'm0 6.7c-12-8.3-6.7-17.3 0-10.5c6.7-6.8 12 2.2 0 10.5z';
 const ARROW = { line: 'm-7.5 0h9', solid: 'm8.5 0l-8-4.5v9z' };
 const DASHED_ARROW = { ...ARROW, line: 'm-10 0h2m4 0h2' };
 
@@ -71,11 +72,8 @@ const DEFINITIONS = {
     meaning: 'inconsistent',
     line: 'm-4.5-2.5a5 5 0 1 1 .5 5.5m-1-9v4h4',
   },
-  heartbeat: {
-    name: 'heartbeat',
-    meaning: 'gossip',
-    solid: 'm0 6.7c-12-8.3-6.7-17.3 0-10.5c6.7-6.8 12 2.2 0 10.5z',
-  },
+  heartbeat: { name: 'heartbeat', meaning: 'gossip', solid: HEART },
+  unheard: { name: 'not yet', meaning: 'quiet', line: HEART },
   gossip: { name: 'told by gossip', meaning: 'gossip', ...ARROW },
   told: { name: 'told by another message', meaning: 'quiet', ...DASHED_ARROW },
   suspected: {

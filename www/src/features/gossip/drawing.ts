@@ -87,7 +87,7 @@ function drawCard({ g, textPx: px }: Layout, frame: Frame, node: NodeFrame, inde
   return svg`<g class="beat-card ${suspicion ? 'suspects' : hasHeard ? 'heard' : ''}" aria-hidden="true"
       transform="translate(${pt(at)})" .style=${`font-size:${px}px`}>
     <rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${px / 2.5} />
-    ${hasHeart ? drawMark('heartbeat', { x: -(0.35 * text.length + 0.1) * px, y }, px) : nothing}
+    ${hasHeart ? drawMark(hasHeard ? 'heartbeat' : 'unheard', { x: -(0.35 * text.length + 0.1) * px, y }, px) : nothing}
     <text text-decoration=${node.isBeforeRestart && !suspicion ? 'line-through' : nothing}
       x=${hasHeart ? 0.55 * px : 0} y=${y + 0.38 * px}>${text}</text>${below || nothing}</g>`;
 }

@@ -29,12 +29,16 @@ export function keyOf(frame: Frame, hasCards: boolean, isBrief: boolean): KeyEnt
   const entries: (KeyEntry | false)[] = [
     cutOff.length > 0 && { marks: ['cut'], text: `${groupOf(cutOff)} cut off${way}` },
     hasHearts && hearts,
+    hasCards && heard < trusting.length && { marks: ['unheard'], count: trusting.length - heard },
     suspicious.length > 0 && {
       marks: ['suspected'],
       count: suspicious.length,
       text: `${suspicious.length === 1 ? 'suspects' : 'suspect'} ${subject.name}`,
     },
-    told.some(({ means }) => means === 'gossip') && { marks: ['gossip'] },
+    told.some(({ means }) => means === 'gossip') && {
+      marks: ['gossip'],
+      text: isBrief ? undefined : 'told by gossip (older ones fade)',
+    },
     told.some(({ means }) => means !== 'gossip') && { marks: ['told'], text: otherArrows(frame) },
     down > 0 && { marks: ['down'], count: down },
     hasCards &&

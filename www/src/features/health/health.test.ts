@@ -38,7 +38,9 @@ test('a kill degrades the ring, and its recovery stays on the panel', async () =
   const { app, situation, pass, act, status, offers } = await shop();
   expect([status(), stepsOf(situation())]).toEqual(['Healthy', []]);
   await act(kill('E'));
-  await pass(14_000);
+  await pass(13_000);
+  await act(STOP);
+  await pass(1000);
   const hints = situation().report.health.hints;
   expect([status(), reason(situation())]).toEqual(['Degraded', 'E is down.']);
   expect(caption(situation())).toBe('F, G and H store hinted replicas for E.');
@@ -53,7 +55,6 @@ test('a kill degrades the ring, and its recovery stays on the panel', async () =
     `${intact} carts are intact on a node that is down. No cart needs repair.`,
   );
   expect(offers().map(({ label }) => label)).toEqual(['Restart E', 'Remove E for good']);
-  await act(STOP);
   await offers()[0]?.act();
   expect([status(), reason(situation())]).toEqual(['Recovering', 'E restarted with its disk.']);
   expect(stepsOf(situation())[3]).toBe(`current E catches up: 0 of ${hints} hints delivered`);

@@ -9,8 +9,21 @@ export interface Progress {
   total: number | null;
 }
 
+/** Returns what a kind of work counts, and what it does to that. `noun` is the word for a key. */
+export const wordsOfWork = (kind: Progress['kind'], noun: string): readonly [string, string] =>
+  (
+    ({
+      hints: ['hint', 'delivered'],
+      repair: [noun, 'repaired'],
+      transfer: ['replica', 'moved'],
+    }) as const
+  )[kind];
+
 /** Returns each kind of work that the latest recovery has had. Its figures are final once it ends. */
-export function workOf({ recovery, health, rebalancing }: HealthReport): Progress[] {
+export function workOf(
+  { recovery, health, rebalancing }: HealthReport,
+  hasHandoff: boolean,
+): Progress[] {
   if (!recovery) return [];
   const { hints_delivered, repairs, transferred, ended_ms } = recovery;
   const [hints, moving] = ended_ms === null ? [health.hints, health.outstanding.moving] : [0, 0];
@@ -19,7 +32,7 @@ export function workOf({ recovery, health, rebalancing }: HealthReport): Progres
     const { moved: done = transferred, waiting = 0 } = rebalancing ?? {};
     work.push({ kind: 'transfer', done, total: rebalancing || !moving ? done + waiting : null });
   }
-  if (hints_delivered + hints > 0) {
+  if (hasHandoff && hints_delivered + hints > 0) {
     work.push({ kind: 'hints', done: hints_delivered, total: hints_delivered + hints });
   }
   const { done, waiting, is_complete } = repairs;
@@ -29,8 +42,8 @@ export function workOf({ recovery, health, rebalancing }: HealthReport): Progres
 }
 
 /** Returns the largest work that is unfinished, or else the largest. */
-export function progressOf(report: HealthReport): Progress | null {
+export function progressOf(report: HealthReport, hasHandoff: boolean): Progress | null {
   const size = ({ total }: Progress) => total ?? Number.MAX_SAFE_INTEGER;
-  const work = workOf(report).sort((one, other) => size(other) - size(one));
+  const work = workOf(report, hasHandoff).sort((one, other) => size(other) - size(one));
   return work.find(({ done, total }) => done !== total) ?? work[0] ?? null;
 }

@@ -141,7 +141,7 @@ export function drawShopCuts(g: Geometry, cuts: readonly Cut[]): unknown[] {
     const side = cut.from.length <= cut.to.length ? cut.from : cut.to;
     const parts = runs(new Set(side.map((node) => order.indexOf(node))), g.nodes);
     const [isScattered, isPartial] = [parts.length > 1, cut.from.length + cut.to.length < g.nodes];
-    if (cut.one_way || (isPartial && !isScattered)) return drawCuts(g, [cut]);
+    if (cut.one_way || isPartial) return drawCuts(g, [cut]);
     return svg`<g class="cut" aria-hidden="true">${isScattered ? drawBreaks(g, order, side) : parts.map(wall)}</g>`;
   });
 }

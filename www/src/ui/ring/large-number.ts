@@ -4,7 +4,7 @@ import { plural } from '../../../shared/prose.ts';
 import type { HealthReport } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
-import { type Progress, progressOf } from '../../state/shop/progress';
+import { type Progress, progressOf, wordsOfWork } from '../../state/shop/progress';
 import { nounOf } from '../../state/shop/scenario';
 import { hasSentTraffic, isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { figure } from '../../state/text';
@@ -24,8 +24,10 @@ export type Purpose = 'shop' | 'story' | 'compared';
 
 const share = (part: number, whole: number): string => `${figure(part)} of ${figure(whole)}`;
 
-export const hasFault = ({ incident }: RunView, { health }: HealthReport): boolean =>
-  health.status === 'degraded' || Boolean(incident?.causes.some((it) => it.to_ms === undefined));
+export const hasFault = ({ incident }: RunView, { health, recovery }: HealthReport): boolean =>
+  health.status === 'degraded' ||
+  (recovery?.recovery_ms === null &&
+    Boolean(incident?.causes.some((it) => it.to_ms === undefined)));
 
 function failures({ outcomes }: HealthReport): LargeNumber {
   const { part, whole } = failedChanges(outcomes);
@@ -49,8 +51,8 @@ function served(run: RunView, report: HealthReport, asked: number): LargeNumber 
 }
 
 function caughtUp({ kind, done, total }: Progress, noun: string): LargeNumber {
-  const subject = plural(total ?? done, { hints: 'hint', repair: noun, transfer: 'replica' }[kind]);
-  const words = `${subject} ${{ hints: 'delivered', repair: 'repaired', transfer: 'moved' }[kind]}`;
+  const [what, verb] = wordsOfWork(kind, noun);
+  const words = `${plural(total ?? done, what)} ${verb}`;
   return { value: total === null ? figure(done) : share(done, total), words, brief: words };
 }
 
@@ -62,12 +64,12 @@ export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose
   if (purpose !== 'story') {
     if (asked > 0 && status !== 'degraded' && isUnderLoad(report, run.incident))
       return served(run, report, asked);
-    if (purpose === 'compared') return failures(report);
+    if (purpose === 'compared' && hasChanges) return failures(report);
     if (status !== 'recovering' && keys.lost > 0 && report.outcomes.writes_lost > 0)
       return { value: share(keys.lost, total), words: `${nouns} lost`, brief: `${nouns} lost` };
     if (hasChanges && hasFault(run, report)) return failures(report);
   }
-  const progress = status === 'recovering' && progressOf(report);
+  const progress = status === 'recovering' && progressOf(report, run.settings.hinted_handoff);
   if (progress) return caughtUp(progress, nounOf(run));
   return {
     value: share(keys.replicated, total),

@@ -4,7 +4,8 @@ import type { Config } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
 import { ENTRIES_MAX } from '../mark-key';
 import { MARKS } from '../marks';
-import { FOLLOWED_MS, FollowedRequest } from './followed-request';
+import { FOLLOWED_MS, FollowedRequest, isStillPossible } from './followed-request';
+import { placeHints } from './hint-counts';
 import { shopPicture, type Viewing } from './shop-picture';
 
 async function watchedShop(settings?: Config) {
@@ -115,4 +116,27 @@ test('no share of a traffic is served before it has been sent', async () => {
   expect(number()).toBe('560 requests a second to serve');
   await play(4000);
   expect(number()).toMatch(/^\d\d% served of 560 requests a second$/);
+});
+
+test('after an earlier loss, the large number is about the present fault', async () => {
+  const { play, number } = await watchedShop();
+  await play(1000, ...[...'EFG'].map((node) => kill(node, 'lose')), { heal: {} });
+  await play(2000, kill('A'));
+  expect(number()).toMatch(/cart changes failed$/);
+});
+
+test('no request is drawn across a cut, and a node behind it is not said to be away', async () => {
+  const { run, play, picture } = await watchedShop();
+  await play(4000, { cut: { from: ['A'], to: [...'BCDEFGHIJKL'] } });
+  const reaches = (node, other) => isStillPossible(run, { node, replicas: [other], fallbacks: [] });
+  expect([reaches(0, 1), reaches(1, 0), reaches(1, 2)]).toEqual([false, false, true]);
+  expect(picture().key.map(({ text }) => text)).toContain('hints: writes kept for A');
+});
+
+test('an envelope counts all the hints of its holder', async () => {
+  const { run, play, picture } = await watchedShop();
+  await play(8000, ...[...'CFIL'].map((node) => kill(node)));
+  const envelopes = placeHints({ nodes: 12, orbit: 200, disc: 20 }, picture().hints);
+  expect(envelopes.length).toBeLessThan(picture().hints.length);
+  for (const { holder, count } of envelopes) expect(count).toBe(run.frame.nodeHints(holder));
 });
