@@ -56,7 +56,10 @@ test('a partition leads to the table, to two rings, and back, without scrolling'
   const figures = await cells(page, /^Majority/).allInnerTexts();
   for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   const other = view(page).getByRole('region', { name: 'Majority' });
-  await expect(other).toContainText(/[1-9]\d+ failed changes,\s+0 stale reads/, SLOW);
+  await expect(other.locator('.centre')).toHaveAccessibleName(
+    /^[1-9]\d+ of \d+ cart changes failed, 0 stale reads$/,
+    SLOW,
+  );
   await expect(cells(page, /^Majority/)).toHaveText(figures, { useInnerText: true });
   expect(await overflow(view(page))).toBe(0);
 

@@ -29,13 +29,14 @@ export const hasFault = ({ incident }: RunView, { health, recovery }: HealthRepo
   (recovery?.recovery_ms === null &&
     Boolean(incident?.causes.some((it) => it.to_ms === undefined)));
 
-function failures({ outcomes }: HealthReport): LargeNumber {
+function failures({ outcomes }: HealthReport, purpose: Purpose): LargeNumber {
   const { part, whole } = failedChanges(outcomes);
+  const stale = staleReads(outcomes).part;
   return {
     value: share(part, whole),
     words: 'cart changes failed',
     brief: 'changes failed',
-    staleReads: staleReads(outcomes).part,
+    staleReads: stale > 0 || purpose === 'compared' ? stale : undefined,
   };
 }
 
@@ -64,10 +65,10 @@ export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose
   if (purpose !== 'story') {
     if (asked > 0 && status !== 'degraded' && isUnderLoad(report, run.incident))
       return served(run, report, asked);
-    if (purpose === 'compared' && hasChanges) return failures(report);
+    if (purpose === 'compared' && hasChanges) return failures(report, purpose);
     if (status !== 'recovering' && keys.lost > 0 && report.outcomes.writes_lost > 0)
       return { value: share(keys.lost, total), words: `${nouns} lost`, brief: `${nouns} lost` };
-    if (hasChanges && hasFault(run, report)) return failures(report);
+    if (hasChanges && hasFault(run, report)) return failures(report, purpose);
   }
   const progress = status === 'recovering' && progressOf(report, run.settings.hinted_handoff);
   if (progress) return caughtUp(progress, nounOf(run));

@@ -28,7 +28,7 @@ function drawNumber(
   const fitting = g.orbit / (CHARACTER * value.length);
   const large = Math.max(14, Math.min(g.orbit / 4.6, fitting));
   const small = Math.max(11, Math.min(16, g.orbit / 8.2), g.orbit / 11.5);
-  const price = staleReads ? count(staleReads, 'stale read') : '';
+  const price = staleReads === undefined ? '' : count(staleReads, 'stale read');
   const mark = { x: (-small * CHARACTER * price.length) / 2, y: small * 2.45 };
   return svg`<g class="centre" role="img" aria-label="${value} ${words}${price && `, ${price}`}">
     <text class="figure" y="-2" .style=${`font-size:${large}px`}>${value}</text>
@@ -44,7 +44,7 @@ function drawNumber(
 export function drawOverview(g: Geometry, picture: ShopPicture): SVGTemplateResult {
   const { number, followed, handoffs = [], ticks = [] } = picture;
   const hints = placeHints(g, picture.hints);
-  const extra = number.staleReads ? g.orbit * 0.14 : 0;
+  const extra = number.staleReads === undefined ? 0 : g.orbit * 0.14;
   const centre = { x: 0, y: extra / 2, width: g.orbit * 0.9, height: g.orbit * 0.34 + extra };
   const obstacles = { hints, centre };
   const handoff = ({ holder, target }: HintGroup) =>

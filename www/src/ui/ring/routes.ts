@@ -1,7 +1,7 @@
 /** Bends the shop's arrows around the nodes, their envelopes and the large number. */
 
 import { edgeCurve } from './activity';
-import { type Curve, type Geometry, nodeAt, type Point, split } from './geometry';
+import { type Curve, type Geometry, nodeAt, nodeTurn, type Point, polar, split } from './geometry';
 import type { HintCount } from './hint-counts';
 import type { Size } from './placement';
 
@@ -45,9 +45,12 @@ export function route(g: Geometry, { hints, centre }: Obstacles, from: End, to: 
   const boxes = [centre, ...hints];
   const isHidden = (at: Point) =>
     boxes.some((box) => covers(box, at)) || discs.some((disc) => isOnDisc(disc, at));
-  const [a, b] = [placeOf(from), placeOf(to)];
-  const inwards = Math.sign(a.x * b.y - a.y * b.x) || 1;
-  for (const bend of BENDS) {
+  const [origin, b] = [placeOf(from), placeOf(to)];
+  const inwards = Math.sign(origin.x * b.y - origin.y * b.x) || 1;
+  // An arrow can also leave by the side of its disc, and so clear the envelope.
+  const side = polar(nodeTurn(g, from.node) + inwards / 4, g.disc);
+  const starts = from.isHint ? [origin] : [origin, { x: origin.x + side.x, y: origin.y + side.y }];
+  for (const { a, bend } of starts.flatMap((a) => BENDS.map((bend) => ({ a, bend })))) {
     const c = {
       x: (a.x + b.x) / 2 - (b.y - a.y) * bend * inwards,
       y: (a.y + b.y) / 2 + (b.x - a.x) * bend * inwards,
