@@ -25,8 +25,10 @@ export const drawable = (run: RunView, sample: readonly SampledRequest[]): Sampl
     .filter((request) => isStillPossible(run, request))
     .map((it) => ({ ...it, unreached: it.unreached.filter((to) => !canReach(run, it.node, to)) }));
 
-const isStillPossible = (run: RunView, { node, replicas, fallbacks }: SampledRequest): boolean =>
-  [node, ...replicas, ...fallbacks].every((other) => canReach(run, node, other));
+export const isStillPossible = (
+  run: RunView,
+  { node, replicas, fallbacks }: SampledRequest,
+): boolean => [node, ...replicas, ...fallbacks].every((other) => canReach(run, node, other));
 
 /** A hint that the coordinator keeps itself has no arrow, and its envelope hides the start of others. */
 const obscurity = (run: RunView, { node, fallbacks }: SampledRequest): number =>
