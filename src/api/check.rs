@@ -4,7 +4,7 @@ use super::Membership;
 use super::health::{
     HealthStatus, HintGroup, KeyCounts, KeyMark, LostWrite, Outstanding, Suspecting,
 };
-use super::zones::ZoneStatus;
+use super::zones::{ZoneLoss, ZoneStatus};
 
 api! {
     #[derive(Default)]
@@ -30,6 +30,10 @@ api! {
         /// Whether every key would survive the loss of any one zone. Null without zones, or if the
         /// replicas are spread well but the ring is not healthy, so that some may lack a write.
         pub survives_zone_loss: Option<bool>,
+        /// Null without zones.
+        pub zone_loss: Option<ZoneLoss>,
+        /// The removed nodes that keep data which could bring deleted keys back. It does not count.
+        pub withholding: Vec<String>,
     }
 
     pub struct NodeCheck {

@@ -65,6 +65,8 @@ api! {
         pub zones: Vec<ZoneStatus>,
         /// Why the ring refuses or ignores the zone that this node was started with.
         pub zone_error: Option<String>,
+        /// Whether this removed node keeps its data, which could bring deleted keys back.
+        pub is_withholding: bool,
     }
 
     /// A node that cannot connect to this one, because its settings or its release differ.

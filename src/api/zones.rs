@@ -17,4 +17,31 @@ api! {
         /// joins can create one.
         pub resembles: Option<String>,
     }
+
+    /// What the loss of a zone depends on, besides the placement of replicas.
+    pub struct ZoneLoss {
+        /// Whether every key would survive the loss of any one zone, the remaining members would
+        /// reach each other, and none was started in another zone. Null if that is not known.
+        pub is_tolerated: Option<bool>,
+        pub relays: Vec<ZoneRelay>,
+        pub misplaced: Vec<MisplacedNode>,
+        /// The running members whose links are unknown, as with release 0.9.0, or that reach
+        /// another only through a node outside the ring.
+        pub unchecked: Vec<String>,
+    }
+
+    /// A zone without which some members of other zones cannot reach each other.
+    pub struct ZoneRelay {
+        pub zone: String,
+        pub nodes: Vec<String>,
+        /// Those of them that advertise an address. Browser tabs have none, and need a relay.
+        pub undialled: Vec<String>,
+    }
+
+    /// A member that was started with another zone than the ring has for it.
+    pub struct MisplacedNode {
+        pub name: String,
+        pub zone: String,
+        pub started_in: String,
+    }
 }

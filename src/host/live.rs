@@ -212,6 +212,7 @@ impl Host {
         let mut node = Node::new(me, config, recovered, seed);
         node.set_full_nodes(&[]);
         node.set_zone_balancing(true);
+        node.guard_late_return(now.wall);
         let mut host = Host {
             me,
             ring,
@@ -294,6 +295,7 @@ impl Host {
                 }
             } else {
                 match wire::decode_body(body) {
+                    Ok(Message::Join { .. }) if self.defers_joins(now) => self.counts.taken += 1,
                     Ok(message) if header.from != self.me => {
                         self.counts.taken += 1;
                         self.note_sender(header.from);
@@ -423,6 +425,9 @@ impl Host {
         }
         leaving.replies.append(&mut out.replies);
         for (to, message) in out.sends.drain(..) {
+            if matches!(message, Message::Repair { .. }) && !self.node.may_repair(to) {
+                continue;
+            }
             let mut bytes = Vec::new();
             let frame = Frame { ring: self.ring, from: self.me, to, message };
             match wire::encode(&frame, &mut bytes) {

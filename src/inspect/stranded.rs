@@ -40,6 +40,7 @@ impl PeerView<'_> {
             is_cut_off: self.host.is_cut_off(),
             zones: zone_statuses(self.host.view().membership()),
             zone_error: self.host.zone_error(),
+            is_withholding: self.host.is_withholding(),
         }
     }
 

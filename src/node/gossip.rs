@@ -29,6 +29,7 @@ impl Node {
             out.notice(|| Notice::GossipRound { with: peer });
             out.send(peer, Message::Digest { beats: self.membership.digest(), view });
         }
+        self.confirm_members(now, out);
         self.probe_suspects(out);
         self.refill_round(out);
         self.ask_to_join(out);
@@ -39,12 +40,19 @@ impl Node {
     /// Sends a member this node's heartbeat, and then a probe. Its response shows that it has seen
     /// the heartbeat, and so knows that this node is back.
     pub(crate) fn introduce(&mut self, to: NodeId, out: &mut Outbox) {
-        let membership = &mut self.membership;
+        let membership = &self.membership;
         if membership.own_row().is_some() && membership.roster().index_of(to).is_some() {
-            let (beats, view) = (membership.digest(), membership.view().digest());
-            out.send(to, Message::Digest { beats, view });
+            // The probe of an unconfirmed member comes with a digest anyway.
+            if !self.late_return.is_unconfirmed(to) {
+                self.send_digest(to, out);
+            }
             self.probe(to, out);
         }
+    }
+
+    pub(super) fn send_digest(&mut self, to: NodeId, out: &mut Outbox) {
+        let (beats, view) = (self.membership.digest(), self.membership.view().digest());
+        out.send(to, Message::Digest { beats, view });
     }
 
     /// Any other member, or a seed that is none by what is known here.

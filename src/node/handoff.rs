@@ -104,7 +104,7 @@ impl Node {
             let is_value =
                 |to, key: &Key| self.hints.get(to, key).is_some_and(|hint| !hint.is_deleted());
             let turn = |to, key: &Key| match self.flow.links.get(to) {
-                _ if !is_back(to) => Turn::Skip,
+                _ if !is_back(to) || !self.late_return.may_repair(to) => Turn::Skip,
                 Some(link) if link.refuses_values(now) && is_value(to, key) => Turn::Skip,
                 Some(link) if !link.has_room(now) => Turn::Wait,
                 _ => Turn::Send,
@@ -198,6 +198,9 @@ impl Node {
     /// Hints for a node that is no home of their keys any more go to the present homes (§4.6), to
     /// each: which of the places they stand for is not known here.
     pub(super) fn redirect_hints(&mut self, out: &mut Outbox) {
+        if self.late_return.is_late() {
+            return;
+        }
         let ring = self.membership.view().ring();
         let is_astray =
             |target: NodeId, key: &Key| !ring.is_home(ring.partition_of(key.position()), target);

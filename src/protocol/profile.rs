@@ -52,6 +52,9 @@ pub(crate) enum Rule {
     RefillBeforeTransfer,
     /// A transfer goes around a key with too many siblings, so that one key blocks no join (D7).
     TransferAroundRefusedKeys,
+    /// A moving partition stays in as many zones as it has before or afterwards, whichever is
+    /// fewer. Otherwise a stalled join can leave all its replicas in one zone (D38).
+    KeepZonesWhileMoving,
     /// Tokens move until the members store equally many replicas, which equal numbers of tokens
     /// do not ensure (D10).
     BalanceReplicas,

@@ -100,6 +100,18 @@ test('a wrong secret does not displace the copy of a node that has lost its jour
   await b.configure({ join: a.port, flags: ALONE }).start();
   await b.client.whole(2);
 
+  // If it is killed instead, that ring's journal stays, and the error says what to do.
+  await b.process.stop();
+  rmSync(`${b.data}/journal`);
+  await b.configure({ join: undefined, flags: [...ALONE, '--secret-file', wrong] }).start();
+  await new Client(b.client.url, WRONG).put('k', 'milk');
+  await b.process.kill();
+  b.configure({ join: a.port, flags: ALONE });
+  await assert.rejects(b.start(), /move it out of the data folder/);
+  rmSync(`${b.data}/journal`);
+  await b.start();
+  await b.client.whole(2);
+
   // A secret that the ring accepts still replaces a wrong copy.
   await b.process.stop();
   rmSync(`${b.data}/journal`);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { Member, ringOf } from './support/members.mjs';
-import { ring } from './support/operator.mjs';
+import { ring, statusWhen } from './support/operator.mjs';
 import { sleep, until } from './support/programs.mjs';
 import { releasedProgram } from './support/released.mjs';
 import { freePort, gone, read } from './support/ring.mjs';
@@ -126,4 +126,46 @@ test('a node of 0.8.0 cannot enter a ring with zones, nor let one in', async (t)
   const zoned = new Member(t, 'B', { ...old.options, program: undefined, port: await freePort() });
   await zoned.configure({ join: old.port, zone: 'West' }).start();
   await zoned.process.said(/Zones need release 0\.9\.0/);
+});
+
+test('a ring with zones is upgraded while nodes join, and loses nothing', async (t) => {
+  const members = await ringOf(t, [...'ABCD'], { zones: ['West', 'East'], program, timers });
+  const [a, b, c, d] = members;
+  const written = new Map();
+  const write = async ({ client }, count, bytes) => {
+    for (let i = 0; i < count; i++) {
+      const key = `k${written.size}`;
+      written.set(key, key.padEnd(bytes, '.'));
+      assert.equal((await client.put(key, written.get(key))).status, 204);
+    }
+  };
+  const join = async (name, options) => {
+    const member = new Member(t, name, { ...d.options, port: await freePort(), ...options });
+    members.push(member);
+    await member.start();
+    await statusWhen(member.client, ({ membership }) => membership === 'member');
+    return member;
+  };
+  const upgrade = async (member) => {
+    await statusWhen(member.client, ({ moving_partitions }) => moving_partitions > 0);
+    await member.process.stop();
+    member.client = undefined;
+    await member.configure({ program: undefined, flags: [] }).start();
+    await statusWhen(member.client, ({ problem }) => problem === null);
+    await write(member, 20, 50);
+  };
+  await untilHealthy(a);
+  await write(a, 300, 30_000);
+  // E has no room for its share, so its join lasts until its own turn.
+  const e = await join('E', { zone: 'East', flags: ['--store-mib', '1'] });
+  for (const member of [a, b]) await upgrade(member);
+  // Half of the givers now pair the replicas by zone, and half by their order.
+  const [f] = await Promise.all([
+    join('F', { zone: 'West' }),
+    join('G', { zone: 'West', program: undefined }),
+  ]);
+  for (const member of [c, d, f, e]) await upgrade(member);
+  assert.match((await untilHealthy(a)).stdout, /^Every key would survive/m);
+  for (const [key, value] of written)
+    assert.deepEqual((await read(a.client, key)).values, [value], key);
 });

@@ -48,6 +48,7 @@ test('Node processes lose a zone with its disks, and refuse a zone that does not
   await d.process.said(/"East" is ignored, because the ring has D in "West".*ring remove D/);
   const health = JSON.parse((await ring(a.client, [...WAIT, '--json'])).stdout);
   assert.deepEqual(layoutOf(health), ['Central: B,E', 'East: C,F', 'West: A,D']);
+  assert.deepEqual(health.zone_loss.misplaced, [{ name: 'D', zone: 'West', started_in: 'East' }]);
   assert.equal(await storedKeys([a.client, d.client]), health.keys.replicated);
   await update(a.client, 'two', 'three');
   assert.doesNotMatch(a.process.out, /zone/);
@@ -68,6 +69,23 @@ test('Node processes lose a zone with its disks, and refuse a zone that does not
   for (const text of [stdout, (await ring(b.client, WAIT)).stdout]) {
     assert.match(text, /^Warning: East has only 1 node, .* 128 partitions, against 64 in Central/m);
   }
+});
+
+test('a founder that has lost its disk forms no second ring with its neighbour', async (t) => {
+  const flags = ['--n', '2', '--r', '1', '--w', '2'];
+  const [a, b, c] = await ringOf(t, [...'ABC'], { zones: ['West', 'East'], flags, timers: TIMERS });
+  await ring(b.client, WAIT);
+  await update(b.client, null, 'one');
+  for (const { process } of [a, b, c]) await process.kill();
+  for (const member of [a, c]) {
+    rmSync(member.data, { recursive: true });
+    await member.configure({ timers: `${TIMERS},grace_ms=600000` }).start();
+  }
+  await c.process.said(/still waiting for .* to admit this node/, 60_000);
+  assert.equal((await c.client.get(KEYS[0])).status, 503);
+  await b.start();
+  await ring(c.client, WAIT);
+  await update(c.client, 'one', 'two');
 });
 
 test('a ring in one zone is healthy, but would not survive the loss of it', async (t) => {

@@ -153,7 +153,7 @@ export class Server extends Machine {
   }
 
   /** Does nothing if the server is running, or its folder was deleted. */
-  start() {
+  start({ handsOver, zone: givenZone } = {}) {
     const { name, world, founders, address } = this;
     if (this.thread?.isEnded === false || !world.machines.includes(this)) return;
     const { config } = world;
@@ -168,7 +168,7 @@ export class Server extends Machine {
     const { targets } = this;
     // An operator leaves out `--zone` at every other restart of a process.
     const hasFlag = this.#starts++ % 2 === 0 || founders || this.keepsFaults || this.needsZone;
-    const zone = hasFlag ? this.zone : undefined;
+    const zone = givenZone ?? (hasFlag ? this.zone : undefined);
     return thread.run(async () => {
       const founder_zones = founders?.map((founder) => world.zoneFor(founder) ?? '');
       const own = { ...RING, name, address, config, zone, founder_zones };
@@ -185,6 +185,7 @@ export class Server extends Machine {
         connect: dial,
         targets,
         siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
+        handsOver,
         rejoins: this.runtime === 'process',
         faults: this.keepsFaults ? this.#faults : undefined,
         faultTarget: { store: (state) => (this.#faults = state) },

@@ -70,6 +70,8 @@ export class Network {
   listeners = new Map();
   /** The frames that are being lost: `{ percent, names }`. Without names, on all links. */
   loss = null;
+  /** Says whether one thread cannot dial another, given their names. */
+  isFirewalled = () => false;
   /** Called for every packet that a thread sends, and for every message that joins a queue. */
   onPacket = () => {};
   onQueue = () => {};
@@ -168,6 +170,8 @@ class Socket extends Endpoint {
   connect(listener) {
     if (this.readyState !== CONNECTING) return;
     if (!listener || listener.thread.isEnded) return this.#onClose(1006);
+    if (this.network.isFirewalled(this.thread.name, listener.thread.name))
+      return this.#onClose(1006);
     const other = new Socket(this.network, listener.thread);
     [this.#other, other.#other, other.readyState] = [other, this, OPEN];
     this.reach(other, 8, () => {

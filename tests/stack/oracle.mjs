@@ -32,7 +32,7 @@ export class Oracle {
   #trace = createHash('md5');
   /** What `#copiesOn` has found, by the journal's bytes. */
   #copies = new WeakMap();
-  #diskLostAt = -1;
+  diskLostAt = -1;
 
   constructor(world) {
     this.world = world;
@@ -44,14 +44,23 @@ export class Oracle {
     world.network.onQueue = (sender, receiver, data) => this.#onQueue(sender, receiver, data);
   }
 
-  /** Returns a replacement that shows the oracle every packet that reaches a node. */
+  /** Returns replacements that show the oracle every received packet, and every request to join. */
   globals() {
-    const [oracle, { receive }] = [this, Peer.prototype];
+    const [oracle, { receive, join }] = [this, Peer.prototype];
     function checked(packet) {
       oracle.#checkCrossing(this.node(), Peer.sender(packet), 'received a packet from');
+      oracle.onReceived?.(this.node(), Peer.sender(packet));
       return receive.call(this, packet);
     }
-    return [[Peer.prototype, 'receive', checked]];
+    function noted(via) {
+      const machine = oracle.world.machines.find(({ id }) => id === this.node());
+      if (machine?.removal && !this.isMember()) machine.removal.hasAskedToJoin = true;
+      return join.call(this, via);
+    }
+    return [
+      [Peer.prototype, 'receive', checked],
+      [Peer.prototype, 'join', noted],
+    ];
   }
 
   digest() {
@@ -168,7 +177,7 @@ export class Oracle {
     const { machines, config } = this.world;
     const disks = machines.map((machine) => ({ ...this.#copiesOn(machine), machine }));
     if (
-      this.#diskLostAt >= askedAt ||
+      this.diskLostAt >= askedAt ||
       machines.some(({ disk }) => disk.hasLatentDamage) ||
       disks.some(
         ({ isMoving, machine }) =>
@@ -231,6 +240,7 @@ export class Oracle {
   }
 
   #excuse(write) {
+    if (write.mustSurvive) return;
     if (write.outcome === 'ok' && !write.mayBeLost) this.counts.excused += 1;
     write.mayBeLost = true;
   }
@@ -240,7 +250,7 @@ export class Oracle {
    * over does not count if the lost disk had the write too: it may have confirmed the handover.
    */
   #onDiskLost(machine, restored = new Set()) {
-    this.#diskLostAt = this.scheduler.now;
+    this.diskLostAt = this.scheduler.now;
     this.world.mayBeForgotten = new Set(this.world.discarded);
     const { all: lost, replicasOf } = this.#copiesOn(machine);
     const disks = this.#copiesBeside(machine);

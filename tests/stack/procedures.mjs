@@ -51,9 +51,9 @@ function discard({ world, oracle }, machine) {
   oracle.onDiscarded(machine, world.abandoned.has(machine.name));
   world.discard(machine);
   // It may have joined again across a partition, which the node that was asked could not know.
-  // Or it has restarted since, and its request to join is still on its way.
-  const hasRestarted = machine.removal && machine.removal.thread !== machine.thread;
-  if (machine.removal?.wasRemoved || hasRestarted) world.mayBeForgotten.add(machine.name);
+  // Or it has asked to join since, and the request is still on its way.
+  const { wasRemoved, hasAskedToJoin } = machine.removal ?? {};
+  if (wasRemoved || hasAskedToJoin) world.mayBeForgotten.add(machine.name);
   // Restoring every node to an earlier membership would mean removing this one again.
   for (const other of world.machines) other.backup = undefined;
 }
@@ -77,12 +77,29 @@ export function attend({ world, oracle }) {
     machine.start();
   }
   forceForgottenRemovals(world);
+  attendLateReturns(world, oracle);
   // A removed node that knows none of the present members never learns of its removal.
   for (const machine of serversOf(world).filter(isMember)) {
     const others = machine.status().members.filter(({ id }) => id !== machine.id);
     const isOrphan = others.every(({ name }) => world.discarded.includes(name));
     if (isOrphan && world.machines.some((one) => isRemoved(machine, one))) {
       discard({ world, oracle }, machine);
+    }
+  }
+}
+
+/** Starts a server that withholds its data with `--hand-over`, and clears a worker's storage. */
+function attendLateReturns(world, oracle) {
+  for (const machine of world.machines.filter((one) => one.status()?.is_withholding)) {
+    oracle.count('late return of a removed node');
+    if (machine.runtime === 'worker') {
+      oracle.stopTab();
+      oracle.onDiscarded(machine, world.abandoned.has(machine.name));
+      machine.disk.replace(Buffer.alloc(0));
+      world.reloadTab();
+    } else {
+      oracle.stop(machine);
+      machine.start({ handsOver: true });
     }
   }
 }
@@ -119,7 +136,7 @@ export function remove(run, machine, via, isForced) {
     oracle.count(refusal ? 'removal refused' : isForced ? 'forced removal' : 'removal');
     if (abandoned) oracle.count('partitions abandoned');
     for (const name of abandoned?.nodes ?? []) world.abandoned.add(name);
-    if (!refusal) machine.removal = { via, wasRemoved, thread: machine.thread };
+    if (!refusal) machine.removal = { ...machine.removal, via, wasRemoved };
   };
   machine.wasAskedToLeave = true;
   const removal = thread.run(() => host.operator.remove(machine.id, isForced));

@@ -5,11 +5,13 @@ import { addItem, direct } from './clients.mjs';
 import { checkRecovery, keepAsking } from './health.mjs';
 import { checkReplicas, heldForOthers, limits, mergeNamedKeys, namedKeys } from './limits.mjs';
 import { Oracle } from './oracle.mjs';
+import { Passes } from './passes.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
 import { deployment, modes, quorum } from './settings.mjs';
 import { command, STEPS, steps } from './steps.mjs';
 import { checkQuiet, checkSlowRecovery, traffic } from './traffic.mjs';
 import { replace, World } from './world.mjs';
+import { checkVerdict, loseZoneInMove } from './zone-loss.mjs';
 import { checkZones, loseZone, stepsOf, ZONE_STEPS, zones } from './zones.mjs';
 
 const RECOVERY_MS = 180_000;
@@ -75,7 +77,11 @@ export async function runCase(given, script = async () => {}) {
     await world.scheduler.pass(world.scheduler.rng.below(40));
     oracle.check();
   };
-  const restore = replace([...world.globals(), ...oracle.globals()]);
+  const restore = replace([
+    ...world.globals(),
+    ...oracle.globals(),
+    ...new Passes(world, oracle).globals(),
+  ]);
   try {
     world.found();
     await converge(world);
@@ -92,7 +98,7 @@ export async function runCase(given, script = async () => {}) {
     for (const one of stepsOf(given)) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
-    const members = await convergeWithQuorum(world);
+    let members = await convergeWithQuorum(world);
     stopAsking?.();
     await checkReplicas(world, members);
     // The checks below read every value within the request timeout.
@@ -108,14 +114,17 @@ export async function runCase(given, script = async () => {}) {
     if (given.zones) await checkZones({ world, oracle }, members);
     // Random tokens are not balanced.
     else if ((world.config.partitioning?.strategy ?? 3) === 3) checkBalance(members[0].status());
-    const hasLostZone =
-      given.zones && (await loseZone({ world, oracle, take }, members, given.zones.lost));
+    const run = { world, oracle, take };
+    const hasLostZone = given.zones?.move
+      ? await loseZoneInMove(run, members, given.zones)
+      : given.zones && (await loseZone(run, members, given.zones.lost));
     world.mustServe = false;
-    if (hasLostZone) await checkZoneRecovery(world, oracle);
+    if (hasLostZone) members = await checkZoneRecovery(world, oracle);
     oracle.check();
     if (given.traffic) await checkSlowRecovery({ world, oracle }, members, converge);
     // Every drawn case has this field. The others save the time.
     if ('traffic' in given) await checkQuiet({ world, oracle });
+    if (given.zones) await checkVerdict(run, await converge(world), given.zones);
     await world.scheduler.pass(0);
     return { digest: oracle.digest(), counts: oracle.counts };
   } catch (error) {
@@ -137,6 +146,8 @@ async function checkZoneRecovery(world, oracle) {
   await checkZones({ world, oracle }, members);
   await checkService(world, oracle, members);
   world.mustServe = false;
+  for (const write of oracle.writes.values()) write.mustSurvive = false;
+  return members;
 }
 
 function describe(machine) {
@@ -204,6 +215,7 @@ function unrest(world) {
       .join();
   for (const status of statuses) {
     const { node, membership } = status;
+    if (status.is_withholding) return `${node} withholds its data`;
     const isStuck = status.refused_keys.length > 0 && holdsOnlyNamedKeys(world, node);
     const hints = config.hinted_handoff === false || isStuck ? 0 : status.hints;
     const keys = isStuck ? 0 : status.keys;

@@ -17,7 +17,9 @@ const JUDGED = [
   'write of a healthy ring',
   ...[1, 2, 3, 4].map((count) => `zones = ${count}`),
   ...['outage of a zone', 'removal of the last node of a zone'],
-  ...['loss of a zone', 'service without a zone'],
+  ...['loss of a zone', 'service without a zone', 'loss of a zone during transfers'],
+  ...['pass of a replica', 'concurrent pass under the same tokens'],
+  ...[true, false, 'misplaced node', 'relay'].map((verdict) => `verdict on zones: ${verdict}`),
   ...['large value', 'quiet ring', 'slow read: timeout'],
   ...['outage', 'lost disk', 'join'].map((fault) => `slow recovery: ${fault}`),
 ];

@@ -26,7 +26,7 @@ function nodesOf({ machines }, index) {
 }
 
 /** Takes a step for one machine. A step first discards removed nodes, which shifts the indices. */
-async function strike(run, machine, step) {
+export async function strike(run, machine, step) {
   discardRemoved(run);
   const node = run.world.machines.indexOf(machine);
   if (node >= 0) await run.take({ ...step, node });
@@ -82,12 +82,32 @@ const zoneStep = fc.oneof(
   ),
 );
 
+/** What is under way when a zone is lost at the end, and for how long it has been. */
+const move = fc.option(
+  fc.record(
+    {
+      joins: fc.array(zone, { minLength: 1, maxLength: 3 }),
+      removed: fc.constantFrom('none', 'none', 'running', 'dead'),
+      node: fc.nat(11),
+      ms: fc.constantFrom(30, 300, 1_500, 4_000),
+    },
+    PLAIN,
+  ),
+  { freq: 2, nil: undefined },
+);
+
+/** An operator's mistake, which health must notice. */
+const mistake = fc.constantFrom(undefined, 'firewall', 'firewall', 'wrong zone');
+
 /** Two thirds of the rings have one to four zones. `ofNodes` has the zone of each machine. */
 export const zones = fc.option(
   fc.constantFrom(1, 2, 3, 3, 4).chain((count) => {
     const name = fc.constantFrom(...NAMES.slice(0, count));
     const ofNodes = fc.array(name, { minLength: MACHINES, maxLength: MACHINES });
-    return fc.record({ ofNodes, steps: fc.array(zoneStep, { maxLength: 4 }), lost: zone }, PLAIN);
+    return fc.record(
+      { ofNodes, steps: fc.array(zoneStep, { maxLength: 4 }), lost: zone, move, mistake },
+      PLAIN,
+    );
   }),
   { freq: 3, nil: undefined },
 );
@@ -174,6 +194,7 @@ export async function loseZone(run, members, index) {
   const lost = due.filter((item) => oracle.writes.get(item).mayBeLost);
   if (lost.length > 0) throw new Error(`the last copies of ${lost} were on ${names}`);
   oracle.count('loss of a zone');
+  if (!health.zone_loss.is_tolerated) return true;
   if (replicas_elsewhere < Math.max(config.r, config.w)) return true;
   const via = direct(members.find(({ name }) => !names.includes(name)));
   const serve = async (key) => {

@@ -29,6 +29,7 @@ const BENCHMARKS = {
   ring: { needs: [releaseModules], key: 'ring' },
   health: { needs: [releaseModules], key: 'health' },
   zones: { needs: [releaseModules], key: 'zones' },
+  joins: { needs: [releaseModules], flags: ['baseline', 'runs'] },
   against: { needs: [releaseModules], flags: ['baseline'] },
   hall: { needs: [ensureWasm], key: 'hall' },
   links: { needs: [releaseModules] },

@@ -62,9 +62,10 @@ export interface HealthCheck {
   nextRound(): CheckRound | null;
   onResponse(node: number, response: string, isPartitioned: boolean): void;
   onDamage(node: number, at: number, count: number, wasAtStart: boolean, isRepaired: boolean): void;
+  onLocation(node: number, zone: string, links: Uint32Array, sockets: Uint32Array): void;
   onAbsence(
     node: number,
-    kind: 'silent' | 'down' | 'erased' | 'incompatible',
+    kind: 'silent' | 'down' | 'erased' | 'incompatible' | 'withholding',
     problem: string,
   ): void;
   /** Whether a node has restarted, or has changed its view, during the check. */
@@ -121,6 +122,8 @@ export interface Peer {
   setFormerMembers(names: string[], zones?: string[]): void;
   /** Says why the ring refuses or ignores the zone that this node was started with. */
   zoneError(): string | undefined;
+  /** Returns the zone with which the node was started, or an empty name. */
+  givenZone(): string;
   /** Whether this node's hello says that the ring has zones. */
   claimsZones(): boolean;
   /** Passes on what a rejection says about zones. Returns whether the node believes it. */
@@ -129,6 +132,12 @@ export interface Peer {
   takeUnzonedLinks(): ArrayLike<number>;
   /** Makes the node join again whenever another node removes it. */
   resistRemoval(): void;
+  /** Whether this removed node keeps its data, which could bring deleted keys back. */
+  isWithholding(): boolean;
+  /** Makes a removed node hand over all its data, however late it has returned. */
+  handOverAll(): void;
+  /** Makes a founder admit no node for so long, unless a member of an existing ring contacts it. */
+  deferJoins(ms: number): void;
   /** Returns why not even `leave` can remove this member. */
   checkRemoval(node: number): string | undefined;
   /** Like `leave`, but takes turns with other nodes, and refuses to lose keys or a quorum. */

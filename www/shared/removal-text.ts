@@ -1,6 +1,7 @@
 /** How logs, commands and the page describe the partitions that a removal waits for or gives up. */
 
 import type { Abandoned, Stranded } from './generated/api.ts';
+import type { Runtime } from './observer/protocol.ts';
 import { counted, listed } from './prose.ts';
 
 const partitionsOf = (count: number): string => counted(count, 'partition');
@@ -18,3 +19,21 @@ export function abandonedText({ nodes, partitions }: Abandoned): string {
     `${listed(nodes)}. The keys are lost unless ${restarts} data`
   );
 }
+
+const AT_RISK = 'to hand the data over at that risk, as for a write that reached no other node';
+
+/** What can be done with a removed node that has returned late. */
+const WITHHOLDING_ADVICE: Record<Runtime, string> = {
+  process: `Stop it, or start it once with --hand-over ${AT_RISK}`,
+  'durable-object': `Delete it from NODES, or deploy once with HAND_OVER = "true" ${AT_RISK}`,
+  worker: 'To join again, open the ring’s link with &as= and a new name',
+};
+
+export const withholdingText = (runtime: Runtime): string =>
+  'it was removed so long ago that its data could bring deleted keys back. It keeps its hints, ' +
+  `and the partitions of which the ring has another replica. ${WITHHOLDING_ADVICE[runtime]}`;
+
+/** The same for the commands, which do not know where the node runs. */
+export const withholdingLine = (name: string): string =>
+  `${name} was removed, and keeps data that could bring deleted keys back. Stop it, or use ` +
+  `--hand-over (HAND_OVER on Cloudflare) ${AT_RISK}.`;

@@ -16,6 +16,7 @@ mod descent;
 mod findings;
 mod tally;
 mod verdict;
+mod zone_loss;
 
 use std::collections::BTreeMap;
 
@@ -28,6 +29,7 @@ use crate::host::live::probe::ENTRIES_MAX;
 use crate::wire::probe::{Finding, Layout, NodeState, Probe, Response};
 use copies::Copies;
 use descent::Descent;
+pub use zone_loss::Location;
 
 /// The pauses before each question about the keys that still lack a replica.
 const PAUSES_MS: [u32; 5] = [0, 20, 80, 200, 400];
@@ -48,6 +50,8 @@ pub enum Absence {
     Erased,
     /// It runs, but with a release or settings that keep it from connecting.
     Incompatible,
+    /// It was removed, and keeps its data out of the ring.
+    Withholding,
 }
 
 #[derive(Debug, Default)]
@@ -58,6 +62,7 @@ struct Witness {
     first: NodeState,
     last: Option<NodeState>,
     damage: Option<JournalDamage>,
+    location: Option<Location>,
 }
 
 /// What the caller knows of a key.

@@ -165,7 +165,9 @@ impl Check {
     pub(super) fn may_hide_data(&self, node: NodeId) -> bool {
         match self.nodes.get(&node).and_then(|witness| witness.absence.as_ref()) {
             Some((Absence::Down, _)) => true,
-            Some((Absence::Silent | Absence::Incompatible, _)) => self.is_required(node),
+            Some((Absence::Silent | Absence::Incompatible | Absence::Withholding, _)) => {
+                self.is_required(node)
+            }
             Some((Absence::Erased, _)) | None => false,
         }
     }

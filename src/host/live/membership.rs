@@ -8,6 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::data::view::{View, WEIGHT_ONE};
 use crate::host::founders::{Founder, founding_view};
+use crate::node::Passes;
 use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer};
 use crate::wire;
 
@@ -21,6 +22,8 @@ pub(super) struct OwnMembership {
     /// Whether the node undoes a removal that it did not ask for.
     resists_removal: bool,
     has_asked_to_leave: bool,
+    /// Until when a sole founder admits no node.
+    defers_joins_until: Option<Instant>,
 }
 
 /// Finds out whether all members of a ring have lost their disks.
@@ -53,6 +56,37 @@ impl Host {
             let newcomer = self.newcomer();
             self.give(now, Input::Admin(Admin::JoinThrough { via, newcomer }));
         }
+    }
+
+    /// Makes a founder admit no node for a while, unless a member of an existing ring contacts it.
+    /// Nodes that have lost their disks with it would otherwise form a second, empty ring.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn defer_joins(&mut self, until: Instant) {
+        self.membership.defers_joins_until = Some(until);
+    }
+
+    pub(super) fn defers_joins(&self, now: Now) -> bool {
+        self.membership.defers_joins_until.is_some_and(|until| now.monotonic < until)
+            && self.view().membership().sole_founder().is_some()
+    }
+
+    /// Returns whether the node keeps data that could bring deleted keys back, because it has
+    /// returned later than `reap_after` after its removal. It has then handed over the partitions
+    /// whose replicas have all left, and can be stopped.
+    pub fn is_withholding(&self) -> bool {
+        self.node.is_withholding()
+    }
+
+    /// Makes a removed node hand over all its data, however late it has returned. Keys that were
+    /// deleted in its absence may come back.
+    pub fn hand_over_all(&mut self) {
+        self.node.hand_over_all();
+    }
+
+    /// See [`crate::Node::take_passes`].
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn take_passes(&mut self) -> Vec<Passes> {
+        self.node.take_passes()
     }
 
     /// Takes a member out of the ring. Its partitions move once a replica can send them.

@@ -79,6 +79,12 @@ impl Host {
         }
     }
 
+    /// Returns the zone with which the node was started, or an empty name.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn given_zone(&self) -> &str {
+        &self.zone.given
+    }
+
     /// Returns whether the node's hello says that the ring has zones.
     pub(crate) fn claims_zones(&self) -> bool {
         let view = self.view().membership();

@@ -195,6 +195,22 @@ effects! {
         bench.node.take_partial_chunk().is_some_and(|chunk| chunk.refused == [key])
     }
 
+    KeepZonesWhileMoving: fn a_replica_passes_to_a_node_of_its_own_zone() {
+        let mut bench = production(B, |_| {});
+        let mut entries = bench.node.view().membership().entries().clone();
+        for member in &mut entries.members {
+            member.zone = if [B, E].contains(&member.node) { "East" } else { "West" }.into();
+        }
+        // The first partition moves from A, B and C to A, D and E.
+        entries.tokens = [A, D, E, B, C].map(|owner| Token { version: 2, owner }).into();
+        let view = View::of(entries).unwrap().into();
+        bench.receive(C, Message::View { view, asks: Asks::Nothing });
+        let duty = bench.node.moving.duties[0].clone();
+        bench.node.abandon(bench.now, &[(duty.partition, B)], &mut bench.out);
+        assert!(bench.node.ring().is_home(duty.partition, duty.receivers[0]));
+        duty.receivers == [E]
+    }
+
     BalanceReplicas: fn an_uneven_ring_is_balanced() {
         let mut bench = production(A, |_| {});
         bench.pass(2_000);

@@ -39,7 +39,7 @@ pub(crate) fn duties_with_records(
     pair_places(ring, partition, own, is_first_up(homes, own, is_down), &replaces)
 }
 
-fn is_first_up(homes: &[NodeId], own: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> bool {
+pub(super) fn is_first_up(homes: &[NodeId], own: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> bool {
     homes.iter().find(|&&node| node == own || !is_down(node)) == Some(&own)
 }
 

@@ -7,7 +7,7 @@ use crate::api::check::{CheckRound, JournalDamage, NodeProbe};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::version::{Content, Version};
-use crate::host::check::{Absence, Check, Knowledge};
+use crate::host::check::{Absence, Check, Knowledge, Location};
 use crate::wasm::{said, to_js};
 use crate::wire::{self, probe};
 
@@ -110,11 +110,21 @@ impl HealthCheck {
             .on_damage(NodeId(node), JournalDamage { at, count, was_found_at_start, is_repaired });
     }
 
+    /// Passes on the zone that a node was started with, its links, and those that are sockets.
+    #[wasm_bindgen(js_name = onLocation)]
+    pub fn on_location(&mut self, node: u32, zone: String, links: &[u32], sockets: &[u32]) {
+        let [links, sockets] =
+            [links, sockets].map(|ids| ids.iter().copied().map(NodeId).collect());
+        self.0.on_location(NodeId(node), Location { zone, links, sockets });
+    }
+
     #[wasm_bindgen(js_name = onAbsence)]
     pub fn on_absence(
         &mut self,
         node: u32,
-        #[wasm_bindgen(unchecked_param_type = "'silent' | 'down' | 'erased' | 'incompatible'")]
+        #[wasm_bindgen(
+            unchecked_param_type = "'silent' | 'down' | 'erased' | 'incompatible' | 'withholding'"
+        )]
         kind: &str,
         problem: String,
     ) {
@@ -122,6 +132,7 @@ impl HealthCheck {
             "down" => Absence::Down,
             "erased" => Absence::Erased,
             "incompatible" => Absence::Incompatible,
+            "withholding" => Absence::Withholding,
             _ => Absence::Silent,
         };
         self.0.on_absence(NodeId(node), absence, problem);

@@ -6,6 +6,7 @@ use super::Peer;
 use crate::api::observer::RemovalResult;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::time::Span;
 use crate::host::ScanQuery;
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -40,6 +41,24 @@ impl Peer {
     #[wasm_bindgen(js_name = setLimits, skip_typescript)]
     pub fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
         self.host.set_limits(siblings, records, hints);
+    }
+
+    /// Whether this removed node keeps its data, which could bring deleted keys back.
+    #[wasm_bindgen(js_name = isWithholding)]
+    pub fn is_withholding(&self) -> bool {
+        self.host.is_withholding()
+    }
+
+    /// Makes a removed node hand over all its data, however late it has returned.
+    #[wasm_bindgen(js_name = handOverAll)]
+    pub fn hand_over_all(&mut self) {
+        self.host.hand_over_all();
+    }
+
+    /// Makes a founder admit no node for so long, unless a member of an existing ring contacts it.
+    #[wasm_bindgen(js_name = deferJoins)]
+    pub fn defer_joins(&mut self, ms: u32) {
+        self.host.defer_joins(clock::now().monotonic + Span::from_ms(ms.into()));
     }
 
     /// Returns the replicas of a key.

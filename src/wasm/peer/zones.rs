@@ -3,7 +3,22 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
+use crate::base::id::NodeId;
+use crate::data::view::Home;
 use crate::host::founders::Founder;
+use crate::node::Passes;
+use crate::wasm::to_js;
+
+/// What a node has changed of one partition's replicas, and what it knew then.
+#[derive(serde::Serialize)]
+struct Pass<'p> {
+    /// The end of the partition's range, rounded.
+    partition: f64,
+    before: &'p [Home],
+    after: &'p [Home],
+    targets: &'p [NodeId],
+    lost: &'p [NodeId],
+}
 
 #[wasm_bindgen]
 impl Peer {
@@ -18,6 +33,28 @@ impl Peer {
     #[wasm_bindgen(js_name = zoneError)]
     pub fn zone_error(&self) -> Option<String> {
         self.host.zone_error()
+    }
+
+    /// Returns the zone with which the node was started, or an empty name.
+    #[wasm_bindgen(js_name = givenZone)]
+    pub fn given_zone(&self) -> String {
+        self.host.given_zone().into()
+    }
+
+    /// Returns the replicas that the node has passed on since the last call, for tests.
+    #[wasm_bindgen(js_name = takePasses, skip_typescript)]
+    pub fn take_passes(&mut self) -> Result<JsValue, JsError> {
+        let changes = self.host.take_passes();
+        let passes = changes.iter().flat_map(|Passes { before, after, lost }| {
+            before.ring().partitions().map(|partition| Pass {
+                partition: before.ring().range(partition).end as f64,
+                before: before.places(partition),
+                after: after.places(partition),
+                targets: before.ring().targets(partition),
+                lost,
+            })
+        });
+        to_js(&passes.filter(|pass| pass.before != pass.after).collect::<Vec<_>>())
     }
 
     /// Whether this node's hello says that the ring has zones.

@@ -43,8 +43,8 @@ export class Member {
     return this;
   }
 
-  async start(runtime = [process.execPath]) {
-    const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: this.options.timers };
+  async start(runtime = [process.execPath], timers = this.options.timers) {
+    const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: timers };
     const [command, ...before] = runtime;
     const program = this.options.program ?? (await nodeProgram());
     this.process = new Program(this.t, command, [...before, program, ...this.args], env);
@@ -61,7 +61,8 @@ export async function ringOf(t, names, { runtimes = {}, zones = [], ...options }
     const join = members[0]?.port;
     const own = { port: await freePort(), data, join, zone: zones[members.length % zones.length] };
     const member = new Member(t, name, { timers, ...options, ...own });
-    await member.start(runtimes[name]);
+    // The founder would admit nobody during its grace period.
+    await member.start(runtimes[name], [member.options.timers, NO_GRACE].join());
     members.push(member);
   }
   for (const { client } of members) await client.whole(names.length);

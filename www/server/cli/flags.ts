@@ -30,6 +30,7 @@ export interface NodeFlags {
   storeMib: number;
   advertise?: string;
   allowsFaults: boolean;
+  handsOver: boolean;
   /** As a scenario's; only what was given. */
   config: Record<string, number | string | boolean>;
 }
@@ -66,6 +67,8 @@ export const usage = (
   --lan                allow a --listen address other than loopback
   --allow-faults       let anybody with the secret kill this node, erase its journal and
                        partition it, as the Live ring page does
+  --hand-over          let a removed node hand over all its data, however late it returns.
+                       Keys that were deleted in its absence may come back
   --world              serve POST /run instead, which runs a scenario and returns its result
 
 These settings must be the same on every node. A node stores them, and uses them again if you
@@ -97,6 +100,7 @@ const OPTIONS = {
   origin: { type: 'string', multiple: true },
   lan: { type: 'boolean' },
   'allow-faults': { type: 'boolean' },
+  'hand-over': { type: 'boolean' },
   world: { type: 'boolean' },
 } as const;
 
@@ -116,6 +120,7 @@ const NODES_OWN = [
   'quorum',
   'read-repair',
   'allow-faults',
+  'hand-over',
 ] as const;
 
 const RING = /^[a-z0-9-]{1,32}$/;
@@ -168,9 +173,20 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     config[mode] = value;
   }
   const allowsFaults = values['allow-faults'] ?? false;
+  const permissions = { allowsFaults, handsOver: values['hand-over'] ?? false };
   const storeMib = storeMibOf(values['store-mib'] ?? `${STORE_MIB_MAX}`);
   const network = { zone, listen, join, origins, advertise };
-  return { kind: 'node', ring, name, ...network, secretFile, data, storeMib, config, allowsFaults };
+  return {
+    kind: 'node',
+    ring,
+    name,
+    ...network,
+    secretFile,
+    data,
+    storeMib,
+    config,
+    ...permissions,
+  };
 }
 
 /** Parses the value of `--store-mib`. */

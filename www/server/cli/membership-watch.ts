@@ -12,6 +12,8 @@ const INTERVAL_MS = 1_000;
 const STRANGER_CHECKS = 10;
 /** A join or a transfer that waits for the same node for this many checks is logged. */
 const STALLED_CHECKS = 5;
+/** A founder admits nobody during its grace period, so a connected node waits longer. */
+const UNADMITTED_CHECKS = 8;
 
 export function watchMembership(host: PeerHost, flags: NodeFlags): void {
   const log = (line: string) => console.error(`${flags.name}: ${line}`);
@@ -23,9 +25,12 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
     const status = host.operator.status();
     for (const line of changes(before, status)) log(line);
     before = status;
-    const cause = stallOf(status, host.links.nodes().length > 0);
+    const isConnected = host.links.nodes().length > 0;
+    const cause = stallOf(status, isConnected);
+    const limit =
+      isConnected && status.membership === 'joining' ? UNADMITTED_CHECKS : STALLED_CHECKS;
     [stall, stalledChecks] = [cause, cause === stall ? stalledChecks + 1 : 1];
-    if (stall && stalledChecks === STALLED_CHECKS) log(stall);
+    if (stall && stalledChecks === limit) log(stall);
     if (flags.join.length === 0 || status.membership !== 'member') return;
     const strangers = host.links
       .nodes()
@@ -62,14 +67,16 @@ function stallOf(status: Status, isConnected: boolean): string | null {
     : `cannot connect to ${seeds}, and keeps trying; check --join, and that the node there runs`;
 }
 
-function* changes(before: RingStatus | undefined, now: RingStatus): Generator<string> {
+function* changes(before: RingStatus | undefined, now: Status): Generator<string> {
   if (now.is_refilling !== (before?.is_refilling ?? false)) {
     yield now.is_refilling
       ? 'its storage was lost or is out of date; refilling from the other replicas'
       : 'the refill is complete';
   }
   if (now.membership === before?.membership) return;
-  if (now.membership === 'leaving') yield 'leaving the ring; keep it running to transfer its data';
+  // The host logs why a node withholds its data.
+  if (now.membership === 'leaving' && !now.is_withholding)
+    yield 'leaving the ring; keep it running to transfer its data';
   if (now.membership === 'removed')
     yield 'removed from the ring; it holds no data and can be stopped';
 }

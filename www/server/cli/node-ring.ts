@@ -11,7 +11,7 @@ import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
 import { acceptSockets, dial } from '../adapters/node/sockets.ts';
 import { notYet } from '../http/answer.ts';
-import { withGracePeriod } from '../http/grace-period.ts';
+import { GRACE_MS, withGracePeriod } from '../http/grace-period.ts';
 import { LOOPBACK } from '../http/origins.ts';
 import { ringApi } from '../http/routes/api.ts';
 import type { RingNode } from '../http/service.ts';
@@ -34,9 +34,9 @@ const CHECK_MS = 1_000;
 const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
-  const { ring, name, zone, data, allowsFaults } = flags;
+  const { ring, name, zone, data, allowsFaults, handsOver } = flags;
   const {
-    grace_ms,
+    grace_ms = GRACE_MS,
     stall_ms,
     drain_ms = DRAIN_MS,
     ...timers
@@ -76,16 +76,21 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const own = { ring, secret, name, zone, address, kept_mib_max: flags.storeMib };
   const options = (mayFound: boolean) =>
     JSON.stringify({ ...own, found: found && mayFound, config });
+  // A founder that has just generated its secret cannot belong to another ring.
+  const mayHaveRing = () =>
+    (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
   host = await PeerHost.start({
     ring,
     secret,
     name,
     runtime: 'process',
     allowsFaults,
+    handsOver,
     make: (bytes, mayFound) => {
       isNew = bytes.length === 0;
       const peer = open(bytes, options(mayFound));
       checkJoin(flags, peer.status());
+      if (mayHaveRing()) peer.deferJoins(grace_ms);
       // The stored settings must outlast an injected loss of the disk.
       config = { ...peer.settings(), ...timers };
       // Store the secret after the journal has accepted it, and before the first append.
@@ -112,10 +117,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   if (!isCopyDue) hasWrittenSecret ||= copySecret(flags, secret);
   replaceCopy();
   setInterval(replaceCopy, CHECK_MS).unref();
-  // A founder that has just generated its secret cannot belong to another ring.
-  const mayHaveRing = (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
   served =
-    mayHaveRing && isSoleFounder(host.operator.status())
+    mayHaveRing() && isSoleFounder(host.operator.status())
       ? withGracePeriod(host, isSoleFounder, grace_ms)
       : host;
   watchMembership(host, flags);

@@ -5,7 +5,7 @@ import { REDIAL_MS_MAX } from '../../shared/links/dialler.ts';
 import type { RingNode } from './service.ts';
 
 /** Long enough for the members of an existing ring to redial this node and probe it. */
-const GRACE_MS = REDIAL_MS_MAX + 2_000;
+export const GRACE_MS = REDIAL_MS_MAX + 2_000;
 
 /**
  * Wraps a founder that may belong to an existing ring. During its first seconds it delays scans,

@@ -1028,6 +1028,15 @@ export interface MessageView {
     text?: string;
 }
 
+/**
+ * A member that was started with another zone than the ring has for it.
+ */
+export interface MisplacedNode {
+    name: string;
+    zone: string;
+    started_in: string;
+}
+
 export interface Move {
     /**
      * The partition's number after the change.
@@ -1737,6 +1746,14 @@ export interface RingCheck {
      * replicas are spread well but the ring is not healthy, so that some may lack a write.
      */
     survives_zone_loss: boolean | null;
+    /**
+     * Null without zones.
+     */
+    zone_loss: ZoneLoss | null;
+    /**
+     * The removed nodes that keep data which could bring deleted keys back. It does not count.
+     */
+    withholding: string[];
 }
 
 export interface RingHealth {
@@ -2253,6 +2270,10 @@ export interface StatusDetails {
      * Why the ring refuses or ignores the zone that this node was started with.
      */
     zone_error: string | null;
+    /**
+     * Whether this removed node keeps its data, which could bring deleted keys back.
+     */
+    is_withholding: boolean;
 }
 
 export interface StoredHint {
@@ -2670,6 +2691,36 @@ export type WriteFate = "stored" | "superseded" | "offline" | "missing" | "unkno
  * Why replicas did not store a write.
  */
 export type WriteRefusal = { kind: "full-disks"; nodes: string[] } | { kind: "refused-key"; key: Bytes; nodes: string[] };
+
+/**
+ * What the loss of a zone depends on, besides the placement of replicas.
+ */
+export interface ZoneLoss {
+    /**
+     * Whether every key would survive the loss of any one zone, the remaining members would
+     * reach each other, and none was started in another zone. Null if that is not known.
+     */
+    is_tolerated: boolean | null;
+    relays: ZoneRelay[];
+    misplaced: MisplacedNode[];
+    /**
+     * The running members whose links are unknown, as with release 0.9.0, or that reach
+     * another only through a node outside the ring.
+     */
+    unchecked: string[];
+}
+
+/**
+ * A zone without which some members of other zones cannot reach each other.
+ */
+export interface ZoneRelay {
+    zone: string;
+    nodes: string[];
+    /**
+     * Those of them that advertise an address. Browser tabs have none, and need a relay.
+     */
+    undialled: string[];
+}
 
 export interface ZoneStatus {
     name: string;

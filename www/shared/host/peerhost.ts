@@ -10,6 +10,7 @@ import { withZoneAdvice } from '../links/rejection.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
+import { withholdingText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { type NodeZones, zonesOfNodes } from '../zones.ts';
 import { Driver, type JournalWriter } from './driver.ts';
@@ -18,6 +19,7 @@ import { OutageLog } from './outages.ts';
 import { Refusals, withAdvice } from './refusals.ts';
 import { failed, REQUESTS_MAX, Requests } from './requests.ts';
 import { type JournalReader, Scrubber } from './scrubber.ts';
+import { Undialled } from './undialled.ts';
 import { viewOf } from './view.ts';
 
 export interface Journal extends JournalWriter, JournalReader {
@@ -43,6 +45,8 @@ export interface HostOptions extends AgentOptions {
   onTaken?: () => void;
   /** Whether a node that was removed before this start joins again. */
   rejoins?: boolean;
+  /** Whether a removed node hands over all its data, however late it has returned. */
+  handsOver?: boolean;
   /** The member to join through. Any linked node serves if that one has not done so soon. */
   seed?: number;
   /** The members that an earlier host of this node knew, in case all have lost their disks. */
@@ -134,6 +138,7 @@ export class PeerHost {
 
   #linkOwner(): LinkOwner {
     const { packets, secret, onTaken } = this.#options;
+    const undialled = new Undialled();
     return {
       isReady: () => this.#peer !== null,
       node: () => this.id,
@@ -144,7 +149,9 @@ export class PeerHost {
       receive: (packet) => this.#call((peer) => peer.receive(packet)),
       greetObserver: (hello) => checkObserverHello(hello, secret),
       envelope: (bytes, link) => this.#agent.receive(bytes, link),
+      relayed: (node) => this.#tellOnce(undialled.onRelayed(node, this.#dials)),
       linked: (node) => {
+        undialled.onLinked(node);
         if (this.#peer) this.#call((peer) => peer.linked(node));
         if (this.#seeds().includes(node)) this.join(node);
       },
@@ -339,6 +346,7 @@ export class PeerHost {
       zonesOfNodes(this.#formerMembers, this.#formerZones),
     );
     if (this.#options.classRole) peer.resistRemoval();
+    if (this.#options.handsOver) peer.handOverAll();
     return peer;
   }
 
@@ -373,6 +381,8 @@ export class PeerHost {
         this.#refusals.update(peer);
         outages?.update(peer);
         this.#tellOnce(peer.zoneError());
+        if (!isMember && peer.isWithholding())
+          this.#tellOnce(withholdingText(this.#options.runtime));
       },
       stallMs,
       onStall: () => {

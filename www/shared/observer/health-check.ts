@@ -28,10 +28,15 @@ export async function runCheck(check: HealthCheck, send: SendProbe): Promise<voi
     else if (typeof result === 'string') check.onAbsence(node, 'silent', result);
     else if ('response' in result) {
       check.onResponse(node, result.response, result.isPartitioned);
+      if (result.location) {
+        const { zone, links, sockets } = result.location;
+        check.onLocation(node, zone, Uint32Array.from(links), Uint32Array.from(sockets));
+      }
       if (!result.damage) return;
       const { at, count, was_found_at_start, is_repaired } = result.damage;
       check.onDamage(node, at, count, was_found_at_start, is_repaired);
     } else if (result.isIncompatible) check.onAbsence(node, 'incompatible', result.problem);
+    else if (result.isWithholding) check.onAbsence(node, 'withholding', result.problem);
     else check.onAbsence(node, result.isDiskLost ? 'erased' : 'down', result.problem);
   };
   for (let round = check.nextRound(); round; round = check.nextRound()) {

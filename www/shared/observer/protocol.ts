@@ -69,10 +69,15 @@ export interface ClientResponse {
   receipt?: Receipt;
 }
 
+/** The zone that a node was started with, and its links. Releases up to 0.9.0 do not report it. */
+export interface NodeLocation extends Required<Pick<Report, 'links' | 'sockets'>> {
+  zone: string;
+}
+
 /** A node's response to a probe of a health check, or why it has none. */
 export type ProbeResult =
-  | { response: string; isPartitioned: boolean; damage?: JournalDamage }
-  | { problem: string; isDiskLost: boolean; isIncompatible?: boolean };
+  | { response: string; isPartitioned: boolean; damage?: JournalDamage; location?: NodeLocation }
+  | { problem: string; isDiskLost: boolean; isIncompatible?: boolean; isWithholding?: boolean };
 
 export interface Commands {
   report: { in: ReportQuery; out: Report };

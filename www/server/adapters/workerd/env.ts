@@ -36,6 +36,8 @@ export interface Env {
   STORE_MIB?: string;
   /** `true` lets anybody with the secret kill nodes, erase their journals and partition them. */
   ALLOW_FAULTS?: string | boolean;
+  /** `true` lets a removed node hand over all its data, however late it has returned. */
+  HAND_OVER?: string | boolean;
 }
 
 /** The path at which an object receives the ring's deadline. The gateway does not forward it. */

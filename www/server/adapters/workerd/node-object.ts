@@ -260,6 +260,7 @@ export class NodeObject extends DurableObject<Env> {
       name,
       runtime: 'durable-object',
       allowsFaults: allowsFaults(env),
+      handsOver: String(env.HAND_OVER) === 'true',
       siblingPaths: nodes(env).map((one) => socketPath(env, one)),
       faults: this.#storedFaults(),
       faultTarget: { store: (state) => ctx.storage.kv.put(FAULTS, state) },

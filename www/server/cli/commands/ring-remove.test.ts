@@ -19,3 +19,18 @@ test.each([
   await main(['N']);
   expect(warn).toHaveBeenLastCalledWith(expect.stringMatching(warning));
 });
+
+test('a removal warns at once of the zone whose last node must take over', async () => {
+  const request = async (method: string) => ({
+    members: [],
+    zones: [
+      { name: 'East', members: ['C'], partitions_per_node: method === 'DELETE' ? 128 : 64 },
+      { name: 'West', members: ['A', 'D'], partitions_per_node: method === 'DELETE' ? 70 : 64 },
+    ],
+  });
+  vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
+  vi.spyOn(console, 'log').mockReturnValue();
+  const warn = vi.spyOn(console, 'error').mockReturnValue();
+  await main(['F', '--no-wait']);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/128 .* of 64\. Check the room on C/)]]);
+});

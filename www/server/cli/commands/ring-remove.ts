@@ -10,6 +10,7 @@ import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client
 import { count, Progress } from '../ring/progress.ts';
 import { refusedKeyLines } from '../ring/refused-keys.ts';
 import { waitingForDown } from '../ring/waiting.ts';
+import { growthWarnings } from '../ring/zones.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} NODE [OPTIONS]
 
@@ -40,20 +41,22 @@ export async function main(args: string[]): Promise<void> {
   const client = await RingClient.connect(values);
   const progress = new Progress();
   let hasAbandoned = false;
-  const remove = async (): Promise<void> => {
+  const remove = async (): Promise<Status> => {
     const path = `/members/${encodeURIComponent(name)}?force=${values.force}`;
-    const { abandoned } = await client.request<Removal>('DELETE', path);
-    if (!abandoned) return;
+    const { abandoned, ...status } = await client.request<Removal & Status>('DELETE', path);
+    if (!abandoned) return status;
     hasAbandoned = true;
     progress.clear();
     console.log(`The ${abandonedText(abandoned)}.`);
+    return status;
   };
   // A quick removal ends before the first poll, and nobody monitors a removed node.
   const before = await client.request<Status>('GET', '/members');
   const wasDownBefore = before.members.some(
     (one) => one.name === name && one.membership !== 'removed' && !one.is_up,
   );
-  await remove();
+  const { zones } = await remove();
+  for (const warning of growthWarnings(before.zones, zones)) console.error(warning);
   if (values['no-wait']) return console.log(`${name} is leaving. Follow it with \`ring status\`.`);
   const done = follow(client, name, progress, values.force ? remove : undefined);
   const { status, wasDown = wasDownBefore } = await done.finally(() => progress.clear());
@@ -83,7 +86,7 @@ async function follow(
   client: RingClient,
   name: string,
   progress: Progress,
-  force?: () => Promise<void>,
+  force?: () => Promise<unknown>,
 ): Promise<{ status: Status; wasDown?: boolean }> {
   let [fewest, movedAt, forcedAt] = [Infinity, performance.now(), 0];
   let wasDown: boolean | undefined;

@@ -2,7 +2,9 @@
 
 import type { MemberStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
-import { fullText } from '../../../shared/refusal-text.ts';
+import { listed } from '../../../shared/prose.ts';
+import { fullLine } from '../../../shared/refusal-text.ts';
+import { withholdingLine } from '../../../shared/removal-text.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { damageLine } from '../ring/damage.ts';
@@ -29,7 +31,7 @@ export async function main(args: string[]): Promise<void> {
 
 function report(status: Status): string {
   const { ring, node, n, r, w, keys, hints, problem, conflicts = [], full_nodes = [] } = status;
-  const { zones = [], zone_error } = status;
+  const { zones = [], zone_error, waiting_for = [] } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
   const rows = members.map((one) => [
     one.name,
@@ -52,14 +54,15 @@ function report(status: Status): string {
   }
   const waiting = waitingForDown(status);
   if (waiting) lines.push(`Transfers are ${waiting}.`);
+  else if (waiting_for.length > 0) lines.push(`Transfers are waiting for ${listed(waiting_for)}.`);
   if (members.length < n) lines.push(`Keys have fewer than ${n} replicas until more nodes join.`);
   lines.push(...zoneWarnings(zones));
   if (zone_error && !problem?.includes(zone_error)) lines.push(`Warning: ${zone_error}.`);
   if (status.journal_damage) lines.push(damageLine(node, status.journal_damage));
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
-  if (full_nodes.length > 0)
-    lines.push(`Writes are refused: ${fullText(full_nodes, status.full_causes)}.`);
+  if (full_nodes.length > 0) lines.push(fullLine(full_nodes, status.full_causes));
   lines.push(...refusedKeyLines(status));
+  if (status.is_withholding) lines.push(withholdingLine(node));
   if (problem) lines.push(`${node} cannot serve: ${problem}.`);
   return lines.join('\n');
 }

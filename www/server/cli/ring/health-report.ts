@@ -2,11 +2,12 @@
 
 import type { FullNode, NodeCheck, RingCheck } from '../../../shared/generated/api.ts';
 import { listed } from '../../../shared/prose.ts';
-import { fullText } from '../../../shared/refusal-text.ts';
+import { fullLine } from '../../../shared/refusal-text.ts';
+import { withholdingLine } from '../../../shared/removal-text.ts';
 import { damageLine } from './damage.ts';
 import { count } from './progress.ts';
 import { table } from './table.ts';
-import { survivalLine, withZones, zoneWarnings } from './zones.ts';
+import { withZones, zoneLossLines, zoneWarnings } from './zones.ts';
 
 export type Health = RingCheck & { ring: string; full_causes?: FullNode[] };
 
@@ -38,7 +39,15 @@ function keysLine({ keys, n, members, is_exact }: Health): string {
 }
 
 function remarks(health: Health): string[] {
-  const { outstanding, offline_partitions, n, status, nodes, zones = [] } = health;
+  const {
+    outstanding,
+    offline_partitions,
+    n,
+    status,
+    nodes,
+    zones = [],
+    withholding = [],
+  } = health;
   const incompatible = nodes.flatMap((node) => (node.is_incompatible ? node.name : []));
   const down = outstanding.down.filter((name) => !incompatible.includes(name));
   const { full, refused, moving, missing_members } = outstanding;
@@ -54,14 +63,15 @@ function remarks(health: Health): string[] {
     offline_partitions > 0 &&
       `No replica of ${count(offline_partitions, 'partition')} responded; their keys are not counted.`,
     missing_members > 0 && `Add ${count(missing_members, 'node')}, so that the ring has N = ${n}.`,
-    full.length > 0 && `Writes are refused: ${fullText(full, health.full_causes)}.`,
+    full.length > 0 && fullLine(full, health.full_causes),
     refused.length > 0 &&
       `Replicas refuse versions of ${listed(refused.map((key) => JSON.stringify(key)))}; ` +
         '`ring status` says how to merge them.',
     stuck(need_handoff, 'Hinted handoff'),
     stuck(need_anti_entropy, 'Anti-entropy'),
     moving > 0 && `Rebalancing: ${count(moving, 'partition')} still to move.`,
-    zones.length > 0 && survivalLine(health),
+    ...withholding.map(withholdingLine),
+    ...(zones.length > 0 ? zoneLossLines(health) : []),
     ...zoneWarnings(zones),
     status === 'healthy' && 'A write that was lost from all its replicas cannot be detected.',
   ]);

@@ -83,6 +83,7 @@ const STATUS = {
   members: { type: 'array', items: MEMBER },
   zones: ZONES,
   zone_error: TEXT_OR_NULL,
+  is_withholding: 'boolean',
   reachable_replicas: 'integer',
   moving_partitions: 'integer',
   waiting_for: NAMES,

@@ -23,6 +23,15 @@ const NODE = object({
   is_incompatible: 'boolean',
   journal_damage: JOURNAL_DAMAGE,
 });
+const ZONE_LOSS = object({
+  is_tolerated: { type: ['boolean', 'null'] },
+  relays: { type: 'array', items: object({ zone: 'string', nodes: NAMES, undialled: NAMES }) },
+  misplaced: {
+    type: 'array',
+    items: object({ name: 'string', zone: 'string', started_in: 'string' }),
+  },
+  unchecked: NAMES,
+});
 const content = asJson(
   object({
     ring: 'string',
@@ -42,6 +51,8 @@ const content = asJson(
     nodes: { type: 'array', items: NODE },
     zones: ZONES,
     survives_zone_loss: { type: ['boolean', 'null'] },
+    zone_loss: { ...ZONE_LOSS, type: ['object', 'null'] },
+    withholding: NAMES,
     full_causes: FULL_CAUSES,
   }),
 );
