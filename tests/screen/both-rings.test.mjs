@@ -24,7 +24,7 @@ const FAULTS = {
 
 /** Each reason for a difference, with the words that it explains. */
 const DIFFERENCES = {
-  'Real nodes have many tokens, so other nodes hold the hints.': /, on [^;]*/,
+  'The carts have other keys, so other nodes hold their hints.': /, on [^;]*/,
   'For the same reason, a cart has other replicas.': /\b[A-L], [A-L] and [A-L]\b/,
   'A page knows only its own writes to real nodes.': / of this page/,
   'Nobody can read the disk of a stopped real node.':
