@@ -66,7 +66,7 @@ function stepList({ situation, steps, pictures, showKey }: PanelContent) {
     return html`<li data-state=${state} aria-current=${i === current ? 'step' : nothing}
       >${name} ${details.map((text) => html`<span>${text}</span> `)}</li>`;
   };
-  return html`<ol class="incident" aria-label="Steps of the incident">${steps.map(item)}</ol>`;
+  return html`<ol class="incident" aria-label="Progress">${steps.map(item)}</ol>`;
 }
 
 function losses(title: string, writes: readonly LostWrite[], total: number, content: PanelContent) {
