@@ -1,11 +1,12 @@
 // What `ring health` says about the loss of a zone, against where the keys' replicas are.
 
 import { beforeAll, expect, test } from 'vitest';
+import { HealthCheck } from '../../www/pkg/dynamo_peer.js';
 import { report } from '../../www/server/cli/ring/health-report';
 import { waitingForDown } from '../../www/server/cli/ring/waiting';
 import { askHealth } from './health.mjs';
 import { ring, runCase } from './run.mjs';
-import { loadModule } from './world.mjs';
+import { loadModule, replace } from './world.mjs';
 import { firewall } from './zone-loss.mjs';
 
 beforeAll(loadModule);
@@ -116,4 +117,21 @@ test('tabs of two browsers rely on their server, which is no mistake', () =>
     for (const zone of ['Central', 'East']) world.addWorker({ config: world.config, zone });
     await world.scheduler.pass(15_000);
     await expectDoubt(run, /^B and C have no address, like all browser tabs, and rely on West/m);
+  }));
+
+test('nothing is promised for nodes that report no links, as in release 0.9.0', () =>
+  runCase(inZones('West Central East'), async (run) => {
+    const restore = replace([[HealthCheck.prototype, 'onLocation', () => {}]]);
+    await expectDoubt(run, /^The links of A, B and C could not be checked/m).finally(restore);
+  }));
+
+test('a link that fails briefly, again and again, is not blamed on an address', () =>
+  runCase(inZones('West Central East'), async ({ world }) => {
+    for (let outage = 0; outage < 6; outage++) {
+      const open = await firewall(world, (...pair) => pair.every(({ name }) => name !== 'A'));
+      await world.scheduler.pass(2_000);
+      open();
+      await world.scheduler.pass(6_000);
+    }
+    expect(world.lines.filter((line) => line.includes('--advertise'))).toEqual([]);
   }));

@@ -16,7 +16,7 @@ export function abandonedText({ nodes, partitions }: Abandoned): string {
   const restarts = nodes.length === 1 ? 'it restarts with its' : 'they restart with their';
   return (
     `forced removal gave up ${partitionsOf(partitions)}, whose only complete replicas are on ` +
-    `${listed(nodes)}. The keys are lost unless ${restarts} data`
+    `${listed(nodes)}. The keys are lost unless ${restarts} data, which may need --hand-over`
   );
 }
 
@@ -31,7 +31,7 @@ const WITHHOLDING_ADVICE: Record<Runtime, string> = {
 
 export const withholdingText = (runtime: Runtime): string =>
   'it was removed so long ago that its data could bring deleted keys back. It keeps its hints, ' +
-  `and the partitions of which the ring has another replica. ${WITHHOLDING_ADVICE[runtime]}`;
+  `and the partitions that other members are responsible for. Keep its journal in case keys are missing. ${WITHHOLDING_ADVICE[runtime]}`;
 
 /** The same for the commands, which do not know where the node runs. */
 export const withholdingLine = (name: string): string =>
