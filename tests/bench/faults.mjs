@@ -30,8 +30,8 @@ function processorMs(kills, isMonitored) {
 }
 
 export function measure() {
-  // The first run warms the compiler up.
-  processorMs(KILLS[0], true);
+  // The optimising compiler's threads would otherwise count toward the first result.
+  for (const isMonitored of [false, true, false, true]) processorMs(KILLS[1], isMonitored);
   return KILLS.map((kills) => ({
     kills,
     plain_ms: processorMs(kills, false),

@@ -67,3 +67,18 @@ test('a node that joined during a partition is not said to be joining after the 
   }));
 
 test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));
+
+test('a removed node that keeps its data is not said to transfer it', () =>
+  withVisit({ seed: 0, hosts: 'durable-object', settings: settingsOf(0) }, async (one) => {
+    const { ring, commands, world } = one;
+    await one.press();
+    await world.scheduler.pass(5_000);
+    const name = one.truth().replicas.find((it) => it !== 'A');
+    const { id } = ring.member(name);
+    await one.run('kill', () => commands.fault(name, 'kill'));
+    await one.run('remove', () => commands.remove(name));
+    // The kill ends by itself after two minutes.
+    await world.scheduler.pass(140_000);
+    expect(ring.reports.nodes.get(id).report.isWithholding).toBe(true);
+    expect(one.narration().statement.is).not.toBe('leaving');
+  }));

@@ -150,7 +150,9 @@ test('the same fault is replayed under another setting', async ({ page }) => {
   await ring.button('Replay my actions').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await ring.advance(end - (await now(page)));
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText(/need repair.*E is down/s);
+  await expect(page.getByRole('region', { name: 'Health' })).toContainText(
+    /need repair.*E is down/s,
+  );
   await ring.button('Timeline').click();
   await ring.button('A busy shop').click();
   await expect(shownText(page, /^Hints wait$/)).toBeVisible();

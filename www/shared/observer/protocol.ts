@@ -53,6 +53,8 @@ export interface Report extends FaultStatus {
   siblingPaths: string[];
   /** The nodes that cannot connect to it. Releases up to 0.5.0 do not report them. */
   conflicts?: Conflict[];
+  /** Set if it was removed so long ago that it keeps its data, which could revive deleted keys. */
+  isWithholding?: true;
   /** The names that clients gave, by the number of their request. */
   clients: Record<number, string>;
   /** Null while the node is not running. */

@@ -70,7 +70,7 @@ export type RingStatement =
   | { is: 'refused'; address: string; reason: string }
   | { is: 'suspended'; nodes: string[] }
   | { is: 'unknown'; nodes: string[] }
-  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
+  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' | 'withholding' }
   /** Every running node has lost its disk. */
   | { is: 'no-ring' }
   | { is: 'too-small'; members: number; r: number; w: number }

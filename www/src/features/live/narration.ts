@@ -41,7 +41,7 @@ export function classCaption(ring: LiveRing, commands: Commands): string {
 function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
   const { visit, link, reports, local, ownName, replay, run, ui } = ring;
   const [[address, reason] = []] = reports?.refusals ?? [];
-  const own = reports?.nodes.get(local?.supervisor(ownName)?.started?.id ?? -1)?.report?.node;
+  const own = reports?.nodes.get(local?.supervisor(ownName)?.started?.id ?? -1)?.report;
   const last = ring.client.requests.find(({ client }) => client === ANN || client === BOB);
   const [shown] = run.snap?.ops ?? [];
   return {
@@ -52,7 +52,11 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     refusal: address && reason ? { address, reason } : undefined,
     suspended: ring.otherTabs?.unresponsive ?? [],
     ownNode: local?.names.includes(ownName)
-      ? { name: ownName, isLeaving: own?.membership === 'leaving' }
+      ? {
+          name: ownName,
+          isLeaving: own?.node?.membership === 'leaving',
+          isWithholding: own?.isWithholding,
+        }
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
     discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
@@ -88,7 +92,7 @@ function nodeOf(ring: LiveRing, commands: Commands, member: Member): LiveNode {
 
 function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
   return [...(reports?.nodes.values() ?? [])].flatMap(({ id, report }) => {
-    const isTransferring = report?.node?.membership === 'leaving';
+    const isTransferring = report?.node?.membership === 'leaving' && !report.isWithholding;
     const isKilled = report?.killed?.isDiskLost === false && members.every((one) => one.id !== id);
     return report && (isTransferring || isKilled) ? { name: report.name, isTransferring } : [];
   });
