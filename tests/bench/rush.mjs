@@ -36,7 +36,9 @@ async function memoryOfLongRun() {
 async function inPage(rush) {
   const { playground, shadowRoot } = document.querySelector('dynamo-playground');
   const until = async (selector, pattern = /./) => {
+    const end = performance.now() + 60_000;
     while (!pattern.test(shadowRoot.querySelector(selector)?.textContent ?? '')) {
+      if (performance.now() > end) throw new Error(`${selector} never showed ${pattern}`);
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
     return shadowRoot.querySelector(selector);
@@ -66,7 +68,7 @@ async function inPage(rush) {
     '[data-figure=siblings] button',
     '.follow-news',
   ]) {
-    stories.push(await timed(opener, '.story-next:focus'));
+    stories.push(await timed(opener, '.story-next:focus, [data-testid=count]'));
     await timed('.story-exit', '.shop-caption');
   }
   const table = await timed('.to-designs', '.designs tbody', /^[^…]+$/);
