@@ -121,7 +121,13 @@ test('on a low phone, the last picture of a write keeps its cards apart', async 
   await page.getByRole('tab', { name: 'Health' }).click();
   await ring.button('Follow one write').click();
   await page.locator('.story-next').waitFor();
-  for (let step = 0; step < 12; step++) await page.keyboard.press('PageDown');
+  // A press after the last step would close the story.
+  const caption = page.locator('.story-caption');
+  while ((await page.locator('.story-next').innerText()).includes('Next')) {
+    const before = await caption.textContent();
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => caption.textContent()).not.toBe(before);
+  }
   await expect(page.locator('.hint-offer')).toBeVisible();
   await expectLegible(page, 'one-write');
 });
