@@ -5,6 +5,7 @@ import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { startPeer } from '../wasm/support/load.mjs';
+import { NO_GRACE } from './support/members.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -21,7 +22,7 @@ const HOSTS = {
   async Node(t) {
     const at = `127.0.0.1:${await freePort()}`;
     const flags = ['--ring', 'edge', '--name', 'A', '--listen', at, '--data', folder(t)];
-    const env = { DYNAMO_SECRET: SECRET };
+    const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: NO_GRACE };
     const program = new Program(t, process.execPath, [programs.node, ...flags], env);
     await program.said(/Node A at/);
     return `${at}/rings/edge`;

@@ -21,7 +21,12 @@ function agentWith(allowsFaults = false) {
     out.push({ route, ...header, ...decodeBody(body) });
   };
   let requests = 0;
-  const peer = { get: vi.fn(() => ++requests), watch: vi.fn(), report: vi.fn() };
+  const peer = {
+    get: vi.fn(() => ++requests),
+    watch: vi.fn(),
+    report: vi.fn(),
+    isWithholding: () => false,
+  };
   const node = { peer, incarnation: 5, reply: { outcome: 'get' } as object };
   const host = {
     links: {
