@@ -173,7 +173,7 @@ api! {
         pub is_timeout: bool,
     }
 
-    /// All that the page shows of a ring's health.
+    /// All that the page shows of a ring's health. A shop's keys do not include a visitor's own.
     pub struct HealthReport {
         pub health: RingHealth,
         /// The latest one, which may have ended.
@@ -194,6 +194,10 @@ api! {
         pub outcomes: Outcomes,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub stale_trend: Option<StaleTrend>,
+        /// The accepted changes among `outcomes` whose node reached fewer than R or W replicas.
+        /// Absent unless the quorum is sloppy, and reachability was known for each change.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub saved_changes: Option<u32>,
         /// Present if the machines have a service time.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub load: Option<RingLoad>,

@@ -15,13 +15,18 @@ const LISTED_MAX: usize = 500;
 
 pub fn report(world: &World) -> HealthReport {
     let assessment = world.health();
-    let KeyCounts { replicated, hinted, under_replicated, offline, lost } = assessment.health.keys;
+    let is_counted = |key: &Key| !world.is_visitors_key(key);
+    let mut health = assessment.health.clone();
+    for (_, state) in assessment.keys().filter(|(key, _)| !is_counted(key)) {
+        *health.keys.of(state) -= 1;
+    }
+    let KeyCounts { replicated, hinted, under_replicated, offline, lost } = health.keys;
     let count = replicated + hinted + under_replicated + offline + lost;
     let (mut keys, mut ranges) = (Vec::new(), Vec::new());
     if count > KEYS_MAX || count > 0 && world.node_count() > NODES_MAX {
         ranges.resize(RANGES, KeyCounts::default());
     }
-    for (key, state) in assessment.keys() {
+    for (key, state) in assessment.keys().filter(|(key, _)| is_counted(key)) {
         let angle = key.turn();
         match ranges.get_mut((angle * RANGES as f64) as usize) {
             Some(range) => range.add(state),
@@ -44,20 +49,23 @@ pub fn report(world: &World) -> HealthReport {
             is_timeout: why == Suspicion::Silent,
         })
     });
+    let lost = assessment.losses().destroyed().map(losses::describe);
+    let siblings = assessment.keys_with_siblings().iter().filter(|key| is_counted(key));
     HealthReport {
         recovery: assessment.recovery().cloned(),
         hints: hints.take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
-        lost: assessment.losses().destroyed().map(losses::describe).collect(),
+        lost: lost.filter(|write| is_counted(&Key::new(write.key.as_bytes()))).collect(),
         discarded: assessment.losses().discarded().map(losses::describe).collect(),
         keys,
         ranges,
-        siblings: assessment.keys_with_siblings().iter().map(Key::turn).collect(),
+        siblings: siblings.map(Key::turn).collect(),
         outcomes: assessment.outcomes_of_incident(),
         stale_trend: assessment.stale_trend(),
+        saved_changes: assessment.saved_changes(),
         load: assessment.load(),
         rebalancing: assessment.rebalancing(),
-        health: assessment.health,
+        health,
     }
 }
 

@@ -36,7 +36,7 @@ test('the main button leads through the five things to try', () =>
     expect(ring.outcomes.counts.changes.acknowledged).toBeLessThan(20);
     await press(one, 'Kill E', 5_000);
     expect(down(world)).toEqual(['E']);
-    for (const label of ['Restart E', 'Next']) await press(one, label);
+    for (const label of ['Kill . too', 'Restart both', 'Next']) await press(one, label);
     const { recovery } = ring.situation.report;
     const told = new Set();
     const tell = () => told.add(JSON.stringify(incidentSteps(one.shop.situation(), null)));

@@ -285,6 +285,8 @@ impl World {
         let is_stale = self.observe_end(number, flight.kind, is_change, flight.started, reply);
         if !is_ok {
             self.monitor_failure(flight.via);
+        } else if is_change && flight.kind != OpKind::Get {
+            self.monitor_accepted_change(&flight);
         }
         let items = match reply {
             Some(reply) if is_ok => self.load_learns(number, &mut flight, reply, is_stale),

@@ -65,6 +65,12 @@ impl World {
         self.loads.all.iter().any(|load| load.plan.is_cart && load.keys.contains(key))
     }
 
+    /// Returns whether the run is a shop, and the key belongs to none of its workloads.
+    pub(crate) fn is_visitors_key(&self, key: &Key) -> bool {
+        self.loads.all.iter().any(|load| load.plan.is_shop())
+            && !self.loads.all.iter().any(|load| load.keys.contains(key))
+    }
+
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn observe_read(&mut self, request: u64, key: &Key) {
         if let Some(due) = self.seen.oracle().and_then(|oracle| oracle.owed().snapshot(key)) {

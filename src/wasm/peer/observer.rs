@@ -63,3 +63,9 @@ pub fn newest_versions(stamps: Vec<String>) -> Vec<String> {
 pub fn dot(stamp: &str) -> Vec<f64> {
     dot_of(stamp).map_or(Vec::new(), |dot| vec![dot.actor.node.0.into(), dot.counter as f64])
 }
+
+/// Returns a key's MD5 hash in hex.
+#[wasm_bindgen(js_name = keyHash)]
+pub fn key_hash(key: &str) -> String {
+    format!("{:032x}", Key::new(key.as_bytes()).position().0)
+}

@@ -5,6 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use super::check::HealthCheck;
 use crate::api::check::NodeRepairs;
+use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::incidents::recovery::{Findings, Observation, RecoveryMeter, Work};
 use crate::wasm::{said, to_js};
@@ -18,6 +19,7 @@ pub struct LiveRecovery {
     meter: RecoveryMeter,
     /// Oldest first. A node that has missed a check keeps its entry, so nothing counts twice.
     counters: Vec<NodeRepairs>,
+    ignored: Vec<Key>,
 }
 
 #[wasm_bindgen]
@@ -38,6 +40,11 @@ impl LiveRecovery {
             self.meter.on_incident();
         }
         self.meter.on_action(Instant::from_ms_f64(ms));
+    }
+
+    /// Leaves exactly these keys out of the counts of repairs, from the next check on.
+    pub fn ignore(&mut self, keys: Vec<String>) {
+        self.ignored = keys.iter().map(|key| Key::new(key.as_bytes())).collect();
     }
 
     /// Takes in the health that the members' reports suggest before the next check.
@@ -70,7 +77,11 @@ impl LiveRecovery {
             self.counters.push(now);
         }
         self.counters.drain(..self.counters.len().saturating_sub(COUNTERS_MAX));
-        self.observe(ms, health, work, check.0.recovery_findings())
+        let mut findings = check.0.recovery_findings();
+        if let Some(findings) = &mut findings {
+            findings.needs.retain(|(key, _)| !self.ignored.contains(key));
+        }
+        self.observe(ms, health, work, findings)
     }
 
     fn observe(

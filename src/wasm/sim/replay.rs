@@ -65,7 +65,15 @@ impl Sim {
     /// Searches for the first write from a time on that a fault affects.
     #[wasm_bindgen(js_name = findAffectedWrite)]
     pub fn find_affected_write(&self, from_ms: f64) -> Replay {
-        self.replay(from_ms, Recorder::Example(ExampleSearch::of_affected_write()))
+        self.find_write(from_ms, false, false)
+    }
+
+    /// Like `findAffectedWrite`. With `lacks_quorum`, the write reaches fewer than W replicas. With
+    /// `is_plain`, its value is not empty, and its key has no hint yet.
+    #[wasm_bindgen(js_name = findWrite)]
+    pub fn find_write(&self, from_ms: f64, lacks_quorum: bool, is_plain: bool) -> Replay {
+        let search = ExampleSearch::of_affected_write(lacks_quorum, is_plain);
+        self.replay(from_ms, Recorder::Example(search))
     }
 
     #[wasm_bindgen(js_name = traceKey)]

@@ -426,7 +426,7 @@ export interface HashSpace {
 }
 
 /**
- * All that the page shows of a ring's health.
+ * All that the page shows of a ring's health. A shop's keys do not include a visitor's own.
  */
 export interface HealthReport {
     health: RingHealth;
@@ -461,6 +461,11 @@ export interface HealthReport {
      */
     outcomes: Outcomes;
     stale_trend?: StaleTrend;
+    /**
+     * The accepted changes among `outcomes` whose node reached fewer than R or W replicas.
+     * Absent unless the quorum is sloppy, and reachability was known for each change.
+     */
+    saved_changes?: number;
     /**
      * Present if the machines have a service time.
      */

@@ -44,6 +44,7 @@ import {
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { Replay } from './observing/replay';
+import { SavedChanges } from './observing/saved-changes';
 import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
@@ -82,10 +83,14 @@ export class LiveRing extends Emitter<'reported'> {
   readonly ui = new UiState(true);
   readonly outcomes = new LiveOutcomes(() => this.#versioning);
   readonly ledger = new Ledger(this.outcomes, () => this.#versioning);
+  readonly saved: SavedChanges = new SavedChanges(this);
   readonly client = new Client(this.ledger);
   readonly shoppers = new Shoppers({
     ledger: this.ledger,
-    connect: (cart) => connectVisit(this.reports, this.members, cart, this.zones.homes),
+    connect: (cart) =>
+      connectVisit(this.reports, this.members, cart, this.zones.homes, (key, via) =>
+        this.saved.onAccepted(key, via),
+      ),
     onResponse: (request, beganAt, ...response) => {
       const outcome = this.outcomes.onResponse(request, beganAt, ...response);
       this.recorder.onVerdict({ op: request.op, key: request.key, beganAt, outcome });
@@ -386,6 +391,7 @@ export class LiveRing extends Emitter<'reported'> {
     if (this.reports.isMetered) this.idleLimit.start();
     if (this.visit.kind !== 'own' && this.visit.isClass) return;
     this.health = new LiveHealth({
+      saved: this.saved,
       reports: this.reports,
       ledger: this.ledger,
       outcomes: this.outcomes,

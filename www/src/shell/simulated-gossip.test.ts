@@ -119,6 +119,8 @@ test('after a kill, the main button offers a write and then detection, each once
     await play(100, kill('A'));
     await play(20_000, restart('A'));
     await play(1_000, kill('G'));
+    expect(panels.prompt().offer.label).toBe('Kill H too');
+    panels.prompt().skip();
     const seen = [];
     while (panels.prompt().skip && way !== 'ignore') {
       (way === 'skip' ? panels.prompt().skip : panels.prompt().offer.act)();

@@ -129,7 +129,10 @@ impl Census {
             }
             match health {
                 Some(health) => _ = self.impaired.insert(key.clone(), health),
-                None if self.impaired.remove(key).is_some() && !owed.of_key(key).is_empty() => {
+                None if self.impaired.remove(key).is_some()
+                    && !owed.of_key(key).is_empty()
+                    && !world.is_visitors_key(key) =>
+                {
                     *match change.mechanism.unwrap_or(default) {
                         Mechanism::Restart => &mut restored.restart,
                         Mechanism::Handoff => &mut restored.handoff,

@@ -11,7 +11,8 @@ impl World {
         census: &'c Census,
         health: &RingHealth,
     ) -> Findings<'c> {
-        let needs = census.impaired.iter().map(|(key, it)| (key, it.need)).collect();
+        let counted = census.impaired.iter().filter(|(key, _)| !self.is_visitors_key(key));
+        let needs = counted.map(|(key, it)| (key, it.need)).collect();
         let mut findings = Findings { needs, ..Findings::default() };
         if health.hints > 0 {
             let holders = self.participants().filter(|&node| !self.hint_store(node).is_empty());

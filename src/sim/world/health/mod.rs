@@ -16,6 +16,7 @@ mod load;
 mod lost_writes;
 mod news;
 mod requests;
+mod sloppy;
 mod status;
 mod tap;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -31,6 +31,8 @@ pub(in crate::sim::world) struct Requests {
     pub trend: TrendMeter,
     /// The counts after each of the latest stale reads that simply returned an older version.
     pub plain_stale_reads: [Option<StaleCounts>; 4],
+    /// The incident's accepted changes that a strict quorum would have refused, if that is known.
+    pub saved_changes: Option<u32>,
     /// The reads of `total` as the versioning judges them, and how many lacked only lost writes.
     by_versioning: (OutcomeCounts, u32),
     /// The key and the start of the latest reads that only the true history shows to be stale.
@@ -44,6 +46,7 @@ impl Requests {
             since_incident: Tally::starting(at, earlier),
             trend: TrendMeter::starting(at),
             plain_stale_reads: [None; 4],
+            saved_changes: Some(0),
             by_versioning: Default::default(),
             hidden: VecDeque::new(),
         }
@@ -55,6 +58,7 @@ impl Requests {
 
     pub fn on_incident(&mut self, at: Instant, earlier: Anomalies) {
         self.since_incident = Tally::starting(at, earlier);
+        self.saved_changes = Some(0);
     }
 
     pub fn restart_trend(&mut self, at: Instant) {

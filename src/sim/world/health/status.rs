@@ -145,7 +145,6 @@ impl World {
     }
 
     /// Returns whether a request and its response would both get through now.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
     pub(crate) fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let is_open = |from, to| self.links.is_open(self.now, from, to);
         self.machine(to).is_up() && (from == to || is_open(from, to) && is_open(to, from))

@@ -89,9 +89,18 @@ impl Wanted {
     }
 }
 
+/// What a followed write must show, besides a replica that its client's node cannot reach.
+#[derive(Clone, Copy, Debug)]
+struct WantedWrite {
+    /// Fewer than W replicas are reachable.
+    lacks_quorum: bool,
+    /// Its value is not empty, and no node stores a hint for its key yet.
+    is_plain: bool,
+}
+
 enum Goal {
     Count { wanted: Wanted, reached: u32, target: u32 },
-    AffectedWrite,
+    AffectedWrite(WantedWrite),
 }
 
 pub(crate) struct ExampleSearch {
@@ -108,8 +117,9 @@ impl ExampleSearch {
     }
 
     /// Searches for a write of a key that has a replica which its client's node cannot reach.
-    pub fn of_affected_write() -> ExampleSearch {
-        ExampleSearch { goal: Goal::AffectedWrite, is_over: false, found: None }
+    pub fn of_affected_write(lacks_quorum: bool, is_plain: bool) -> ExampleSearch {
+        let wanted = WantedWrite { lacks_quorum, is_plain };
+        ExampleSearch { goal: Goal::AffectedWrite(wanted), is_over: false, found: None }
     }
 
     /// Returns whether a search from this world would still find the request.
@@ -136,15 +146,15 @@ impl ExampleSearch {
                 (&What::Answered { op }, Goal::Count { wanted, .. }) if self.is_over => {
                     (op, world.record(op).filter(|request| wanted.fits(world, request))?)
                 }
-                (&What::Asked { op }, Goal::AffectedWrite) => {
-                    (op, world.record(op).filter(|request| is_affected_write(world, request))?)
+                (&What::Asked { op }, Goal::AffectedWrite(wanted)) => {
+                    (op, world.record(op).filter(|request| wanted.fits(world, request))?)
                 }
                 _ => return None,
             };
             let (key, started_ms) = (text(&request.key), request.started.as_ms_f64());
             let plain = match self.goal {
                 Goal::Count { wanted, .. } => wanted.plain(world),
-                Goal::AffectedWrite => Vec::new(),
+                Goal::AffectedWrite(_) => Vec::new(),
             };
             Some(Example { op, key, started_ms, ordinal, earlier, plain })
         });
@@ -152,8 +162,16 @@ impl ExampleSearch {
     }
 }
 
-fn is_affected_write(world: &World, request: &OpRecord) -> bool {
-    let replicas = world.replicas_of(&request.key);
-    let misses_one = |via| replicas.iter().any(|&replica| !world.can_reach(via, replica));
-    request.kind == OpKind::Put && request.via.is_some_and(misses_one)
+impl WantedWrite {
+    fn fits(self, world: &World, request: &OpRecord) -> bool {
+        let OpRecord { kind: OpKind::Put, via: Some(via), key, value, need, .. } = request else {
+            return false;
+        };
+        let reachable = world.reachable_replicas(*via, key);
+        let has_hint = |node| world.hint_store(node).of_key(key).next().is_some();
+        let has_value = value.as_ref().is_some_and(|value| !value.is_empty());
+        reachable < world.replicas_of(key).len()
+            && (!self.lacks_quorum || reachable < *need as usize)
+            && (!self.is_plain || has_value && !world.participants().any(has_hint))
+    }
 }

@@ -38,6 +38,7 @@ function recounter(scenario: string) {
       failed: added('failed'),
       changes: added('failed') + added('acknowledged'),
       stale: (100 * (added('stale_reads') - added('reads_after_loss'))) / added('gets_answered'),
+      staleReads: added('stale_reads') - added('reads_after_loss'),
       served: (added('gets_answered') + added('puts_acknowledged')) / ((to_ms - from_ms) / 1000),
     };
   };
@@ -66,6 +67,8 @@ function check(text: string, shop, now: number, disturbed_ms: number) {
     [/some cart changes failed/i, () => all.failed > 1],
     [/^(\d+) cart changes failed/, (count) => Number(count) === all.failed],
     [/(\S+)% of cart changes/, (share) => isNear(share, (100 * all.failed) / all.changes)],
+    [/Dynamo accepted (\d+) change/, (count) => Number(count) === snap.health.saved_changes],
+    [/(\d+) stale read/, (count) => Number(count) === all.staleReads],
     [/no read was stale/, () => all.stale === 0],
     [/shoppers saw stale reads/, () => all.stale > 0],
     [/(\S+)% of reads were stale/, (share) => isNear(share, all.stale)],
@@ -123,7 +126,7 @@ test.each(TITLES)(
     await shop.play(6000, restart('K'));
     const { text } = shop.prompt();
     if (!title.includes('rush')) check(text, shop, START_MS + 20_000, START_MS + 14_000);
-    expect(/cart change/.test(text)).toBe(text.includes('In this whole incident'));
+    expect(/cart change|accepted/.test(text)).toBe(text.includes('In this whole incident'));
     expect(shop.situation().report.outcomes.from_ms).toBeCloseTo(START_MS);
     expect(shop.things.results).toEqual(before);
     await shop.play(60_000, { heal: {} }, traffic(30));

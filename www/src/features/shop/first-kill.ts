@@ -1,15 +1,41 @@
-/** After the first kill, the main button leads to a sloppy write, and then to failure detection. */
+/** After the first kill, the main button leads to a second, a sloppy write, and failure detection. */
 
+import { FAULTS } from '../../state/faults';
 import { shoppersOf } from '../../state/shop/traffic';
+import type { Offer } from '../../ui/health-panel';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { KILL } from './tasks';
 
-type Picture = 'write' | 'detection';
+const STEPS = ['neighbour', 'write', 'detection'] as const;
+type Step = (typeof STEPS)[number];
+
+/**
+ * Returns the node that most often follows the one that is down in a preference list. Returns
+ * nothing unless it takes just this second kill to make changes depend on fallback nodes.
+ */
+export function neighbourToKill(situation: ShopSituation): string | undefined {
+  const { ring, crashed, running, name, zones = [], refusingFaults = [] } = situation;
+  const need = Math.max(ring.r, ring.w);
+  const isDecisive = ring.quorum === 'sloppy' && ring.n > 2 && need === ring.n - 1;
+  const [down, another] = crashed;
+  if (!isDecisive || !down || another || running.length <= need) return undefined;
+  // A preference list skips the nodes of a zone that it already has.
+  const zone = zones.length > 1 ? zones.find(({ nodes }) => nodes.includes(down)) : undefined;
+  const skipped = zone?.nodes ?? [down];
+  const owners = ring.owners.flatMap((node) => (node === null ? [] : name(node)));
+  const twice = [...owners, ...owners];
+  const followers = new Map<string, number>();
+  for (const [at, owner] of owners.entries()) {
+    const next = owner === down && twice.find((node, i) => i > at && !skipped.includes(node));
+    if (next && !refusingFaults.includes(next)) followers.set(next, (followers.get(next) ?? 0) + 1);
+  }
+  return [...followers].sort(([, one], [, other]) => other - one)[0]?.[0];
+}
 
 export class FirstKill {
-  #unseen: Picture[];
+  #unseen: readonly Step[];
   /** It is not offered again after this kill, even if the visitor has ignored it. */
-  #offered: Picture | undefined;
+  #offered: Step | undefined;
 
   /** `isOver` if the visitor has killed a node before. */
   constructor(
@@ -17,32 +43,56 @@ export class FirstKill {
     private readonly page: ShopPage,
     isOver: boolean,
   ) {
-    this.#unseen = isOver ? [] : ['write', 'detection'];
+    this.#unseen = isOver ? [] : STEPS;
+  }
+
+  /** Offers every step again after the next kill. */
+  restart(): void {
+    [this.#unseen, this.#offered] = [STEPS, undefined];
   }
 
   observe(situation: ShopSituation): void {
-    if (!this.#lasts(situation)) this.#unseen = this.#unseen.filter((it) => it !== this.#offered);
+    if (!this.#lasts(situation)) this.#drop(this.#offered);
+    else if (situation.crashed.length > 1) this.#drop('neighbour');
   }
 
   step(situation: ShopSituation): Pick<Prompt, 'offer' | 'skip'> | undefined {
-    const pictures = this.#lasts(situation) && this.ring.can.pictures?.();
-    const hasWrites = shoppersOf(situation.actions)?.requests_per_second;
-    const picture = this.#unseen.find((it) => it !== 'write' || hasWrites);
-    if (!pictures || !picture) return undefined;
-    this.#offered = picture;
-    const skip = () => {
-      this.#unseen = this.#unseen.filter((it) => it !== picture);
-      this.page.changed();
-    };
-    const act = () => {
-      skip();
-      pictures[picture]();
-    };
-    const write = situation.ring.quorum === 'sloppy' ? 'Watch a sloppy write' : 'Watch a write';
-    return { offer: { label: picture === 'write' ? write : 'Who noticed?', act }, skip };
+    for (const step of this.#lasts(situation) ? this.#unseen : []) {
+      const offer = this.#offer(step, situation);
+      if (!offer) continue;
+      this.#offered = step;
+      const skip = () => {
+        this.#drop(step);
+        this.page.changed();
+      };
+      const act = () => {
+        // A kill stays on offer until the ring shows it, so that no write is followed too early.
+        if (step !== 'neighbour') skip();
+        return offer.act();
+      };
+      return { offer: { label: offer.label, act }, skip };
+    }
+    return undefined;
+  }
+
+  #offer(step: Step, situation: ShopSituation): Offer | undefined {
+    const pictures = this.ring.can.pictures?.();
+    if (step === 'detection') return pictures && { label: 'Who noticed?', act: pictures.detection };
+    if (!shoppersOf(situation.actions)?.requests_per_second) return undefined;
+    if (step === 'write') {
+      const label = situation.ring.quorum === 'sloppy' ? 'Watch a sloppy write' : 'Watch a write';
+      return pictures && { label, act: pictures.write };
+    }
+    const [node, { begin }] = [neighbourToKill(situation), FAULTS.kill];
+    if (!node) return undefined;
+    return { label: `${begin.label(node)} too`, act: () => this.ring.act(begin.commands([node])) };
+  }
+
+  #drop(step: Step | undefined): void {
+    this.#unseen = this.#unseen.filter((it) => it !== step);
   }
 
   #lasts(situation: ShopSituation): boolean {
-    return KILL.isBegun(situation) && situation.crashed.length === 1;
+    return KILL.isBegun(situation) && situation.crashed.length > 0;
   }
 }

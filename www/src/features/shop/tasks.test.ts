@@ -10,13 +10,14 @@ import { ThingsToTry } from './things-to-try';
 import { costText } from './words';
 
 test('the main button alone leads through all six things', async () => {
-  const { app, situation, prompt, press, done } = await shop();
+  const { app, things, situation, prompt, press, done } = await shop();
   const recover = async (label) => {
     await press(label, 30_000);
     await press('Next thing to try');
   };
   await press('Kill E', 6000);
-  await recover('Restart E');
+  await press('Kill F too', 6000);
+  await recover('Restart both');
   await press('Switch East off', 6000);
   expect(prompt().text).toMatch(/^East is down\./);
   await recover('Restart East');
@@ -25,6 +26,9 @@ test('the main button alone leads through all six things', async () => {
   const share = Math.round((100 * (stale + missing)) / (current + siblings + stale + missing));
   expect(prompt().text).toMatch(/^East is cut off\. \D* shoppers saw stale reads\.$/);
   expect(costText(situation().report.outcomes)).toContain(` ${share}% of reads were stale`);
+  expect(things.results.get('Cut off a data centre')).toMatch(
+    /stale\. Dynamo accepted .* refused\.$/,
+  );
   await press('Compare with Majority');
   expect(app.ui.view).toBe('compare');
   await recover('Reconnect East');

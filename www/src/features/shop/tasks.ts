@@ -18,7 +18,7 @@ import {
 } from '../../ui/health-words';
 import type { PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { scalingResult } from './rush-words';
-import { costText } from './words';
+import { costText, gainText, savedText } from './words';
 
 export interface Invitation {
   text: string;
@@ -37,7 +37,7 @@ export interface Task {
   /** Whether the latest incident is this task's. */
   isBegun(situation: Situation): boolean;
   /** Once it has begun: returns what the run has shown, or '' if the task is not done. */
-  result(situation: Situation): string;
+  result(situation: ShopSituation): string;
 }
 
 /** Fewer cart changes than these give no meaningful share. */
@@ -83,6 +83,11 @@ export function costOfFault(situation: Situation): string {
   return isLasting && isMeasured && !isOverloaded(situation) ? costText(report.outcomes) : '';
 }
 
+function resultOfCut(situation: ShopSituation): string {
+  const cost = costOfFault(situation);
+  return cost && `${cost} ${gainText(situation)}`.trim();
+}
+
 export const KILL: Task = {
   title: 'Kill a node',
   invitation: (situation) => ({
@@ -90,8 +95,17 @@ export const KILL: Task = {
     label: FAULTS.kill.begin.label(someNode(situation)),
     commands: () => FAULTS.kill.begin.commands([someNode(situation)]),
   }),
-  isBegun: (situation) => killed(situation).length === 1,
-  result: costOfFault,
+  isBegun(situation) {
+    const nodes = killed(situation);
+    return nodes.length === 1 || (nodes.length === 2 && !isOneZone(situation, nodes));
+  },
+  result(situation) {
+    const [nodes, cost] = [killed(situation), costOfFault(situation)];
+    if (nodes.length === 1) return cost;
+    // The title speaks of one node, so the result of two names them.
+    const saved = cost && savedText(situation);
+    return saved && `With ${nodes.join(' and ')} down, ${saved}`;
+  },
 };
 
 export const LOSE_ZONE: Task = {
@@ -116,7 +130,7 @@ export const CUT_OFF_ZONE: Task = {
     const cut = onlyCut(situation);
     return cut !== undefined && [cut.nodes, cut.others].some((side) => isOneZone(situation, side));
   },
-  result: costOfFault,
+  result: resultOfCut,
 };
 
 export const SPLIT: Task = {
@@ -130,7 +144,7 @@ export const SPLIT: Task = {
     },
   }),
   isBegun: (situation) => onlyCut(situation) !== undefined,
-  result: costOfFault,
+  result: resultOfCut,
 };
 
 export const SERVE_RUSH: Task = {

@@ -111,7 +111,10 @@ export class ThingsToTry {
     const powerCut = task.powerCut?.(situation);
     if (powerCut) return powerCut;
     const { text, label, commands } = task.invitation(situation);
-    const act = async () => ring.act(await commands(ring));
+    const act = async () => {
+      if (task === KILL) this.#firstKill.restart();
+      await ring.act(await commands(ring));
+    };
     return { text, offer: { label, act: () => act().catch(page.say) } };
   }
 

@@ -2,6 +2,7 @@
 
 import type { HealthReport, Outcomes } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
+import { strictQuorumName } from '../../state/quorum-name';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
@@ -35,6 +36,26 @@ export function costText(outcomes: Outcomes, isRunning = false): string {
   const some = isRunning ? 'shoppers saw stale reads' : `${percent(stale)} of reads were stale`;
   const isTrade = outcomes.changes.failed > 0 !== stale.part > 0;
   return `${failureText(outcomes, isRunning)}, ${isTrade ? 'but' : 'and'} ${stale.part ? some : 'no read was stale'}.`;
+}
+
+/** Says what the sloppy quorum has saved. Returns '' unless that is known, and outweighs the failures. */
+export function gainText({ ring, report }: ShopSituation, ending = '.'): string {
+  const { saved_changes: saved = 0, outcomes } = report;
+  if (saved <= outcomes.changes.failed) return '';
+  return `Dynamo accepted ${count(saved, 'change')} that a ${strictQuorumName(ring)} quorum would have refused${ending}`;
+}
+
+/** Like `gainText`, with any stale reads. */
+export function savedText(situation: ShopSituation): string {
+  const { ring, report } = situation;
+  const stale = staleReads(report.outcomes).part;
+  if (stale === 0) return gainText(situation);
+  // Small quorums and lost disks cause stale reads under a strict quorum too.
+  const isPrice = ring.r + ring.w > ring.n && !hasLostDisk(situation);
+  return gainText(
+    situation,
+    `${isPrice ? ', at the cost of' : '. Shoppers saw'} ${count(stale, 'stale read')}.`,
+  );
 }
 
 /** Counts the carts whose first replica is down. With N = 1 that would be their only one. */
@@ -117,6 +138,9 @@ export function sentenceOf(situation: ShopSituation): string {
     const link = outcomes.changes.failed > 0 ? 'and' : 'but';
     return `${cause} ${whole(failureText(outcomes, true))}, ${link} ${growth}`;
   }
+  // A partition alone leads to the comparison of designs, whose answer this would give away.
+  const saved = down.length > 0 && savedText(situation);
+  if (saved) return `${cause} ${isMixed ? 'In this whole incident, ' : ''}${saved}`;
   const isHarmless = outcomes.changes.failed <= FEW && staleReads(outcomes).part === 0;
   const isPlainOutage = n > 1 && isHarmless && !is_partitioned && !hasLostDisk(situation);
   const carts = isPlainOutage ? unreachableWithOneCopy(situation) : 0;

@@ -143,6 +143,20 @@ export class Claims {
       },
     ],
     [
+      '^With (\\d) replicas?, a strict quorum would have accepted',
+      (replicas) => Number(replicas) >= this.sim.ring().w,
+    ],
+    [
+      '^A strict quorum would have refused .* W = (\\d), but (?:only (\\d)|no) replica',
+      (need, reached = '0') => {
+        const { n, w, cuts } = this.sim.ring();
+        const { nodes } = this.sim.state();
+        const own = this.sim.key(this.story.key).walk.filter(({ place = n + 1 }) => place <= n);
+        const up = own.filter(({ node }) => nodes[nameOf(node)]?.state === 'up');
+        return Number(need) === w && Number(reached) < w && (cuts.length > 0 || up.length < w);
+      },
+    ],
+    [
       '^(That is|Only) a sloppy quorum',
       (word) => (word !== 'Only') === (this.sim.ring().quorum === 'sloppy'),
     ],

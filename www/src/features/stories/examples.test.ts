@@ -90,7 +90,7 @@ async function checkAll({ app, finder }: Shop, rng: Rng) {
       oracle.sim.key(key).holders.find(({ kind }) => kind === 'hint') ?? {};
     if (target !== undefined) check(await find.hint({ holder, target, key }), true, 'a hint');
   }
-  const write = report.health.status === 'degraded' && (await find.nextWrite());
+  const write = report.health.status === 'degraded' && (await find.clearestWrite(0));
   if (write) oracle.check(write);
   oracle.sim.free();
   expect(await app.session.ask('digest', {})).toBe(digest);

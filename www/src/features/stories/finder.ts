@@ -39,6 +39,16 @@ export const AHEAD_MS = 30_000;
 type Tell<T> = (facts: Facts) => T;
 type FollowedWrite = Story & { hint?: Hint };
 
+interface WantedWrite {
+  /** Fewer than W replicas are reachable. */
+  lacksQuorum: boolean;
+  /** Its value is not empty, and its key has no hint yet. */
+  isPlain: boolean;
+}
+
+/** A write that follows a stale read makes a sibling, which outweighs other complications. */
+const AFTER_STALE_READ = 10;
+
 /** Returns a draft of a story that is complete already. */
 const draftOf = <T extends Story>(story: T | null): (Draft<T> & T) | null =>
   story && { ...story, least: story.complications ?? 0, complete: async () => story };
@@ -144,25 +154,60 @@ export class Finder {
   }
 
   /** Returns one of the next writes that a fault will affect if nobody acts, and a hint that it leaves. */
-  async nextWrite(): Promise<FollowedWrite | null> {
-    const after = async (ms: number) => draftOf(await this.#writeAfter(ms));
-    const first = await after(this.moment.now);
+  nextWrite(): Promise<FollowedWrite | null> {
+    return this.#plainestWrite(this.moment.now, { lacksQuorum: false, isPlain: false });
+  }
+
+  /**
+   * Like `nextWrite`, but prefers a write that needs a fallback node, and then one that adds to a
+   * key without a hint. Late in a fault every key has one, so it also looks back as far as `after_ms`.
+   */
+  async clearestWrite(after_ms: number): Promise<FollowedWrite | null> {
+    const { now, isSloppy, actions, timeout_ms } = this.moment;
+    const needy = { lacksQuorum: true, isPlain: false };
+    const lacksQuorum = isSloppy && (await this.#findWrite(now, now + AHEAD_MS, needy)) !== null;
+    const changes = actions.map(({ from_ms, to_ms }) => (to_ms <= now ? to_ms : from_ms));
+    // The first writes after a fault wait for timeouts.
+    const past_ms = Math.max(after_ms, Math.max(0, ...changes) + timeout_ms);
+    const plain = { lacksQuorum, isPlain: true };
+    return (
+      (await this.#plainestWrite(now, plain)) ??
+      (past_ms < now ? await this.#plainestWrite(past_ms, plain) : null) ??
+      this.#plainestWrite(now, { lacksQuorum, isPlain: false })
+    );
+  }
+
+  async #plainestWrite(from_ms: number, wanted: WantedWrite): Promise<FollowedWrite | null> {
+    const after = async (ms: number) =>
+      draftOf(await this.#writeIn(ms, from_ms + AHEAD_MS, wanted));
+    const first = await after(from_ms);
     return first && plainestOf(first, ({ steps }: Story) => after(steps.at(-1)?.at_ms ?? 0));
   }
 
-  async #writeAfter(from_ms: number): Promise<FollowedWrite | null> {
-    const { now, timeout_ms } = this.moment;
-    const found = await this.replayer.run<Example | null>(
-      ['findAffectedWrite', from_ms + 1e-3],
-      now + AHEAD_MS,
+  #findWrite(from_ms: number, to_ms: number, { lacksQuorum, isPlain }: WantedWrite) {
+    return this.replayer.run<Example | null>(
+      ['findWrite', from_ms + 1e-3, lacksQuorum, isPlain],
+      to_ms,
     );
+  }
+
+  async #writeIn(
+    from_ms: number,
+    to_ms: number,
+    wanted: WantedWrite,
+  ): Promise<FollowedWrite | null> {
+    const { timeout_ms } = this.moment;
+    const found = await this.#findWrite(from_ms, to_ms, wanted);
     if (!found) return null;
     const { key, op, started_ms } = found;
     const facts = await this.#trace(key, started_ms - timeout_ms, started_ms + 2 * timeout_ms);
     const write = facts.request(op);
     const call = write?.calls.find((one) => one.fallback_for !== null && one.answered_ms !== null);
     const hint = call && { holder: call.node, target: call.fallback_for ?? -1, key };
-    return write ? { ...staged(facts, followedWrite(facts, write)), hint } : null;
+    if (!write) return null;
+    const { complications = 0, ...story } = staged(facts, followedWrite(facts, write));
+    const isMisled = wanted.isPlain && Boolean(facts.request(write.context_of)?.lacks.length);
+    return { ...story, hint, complications: complications + (isMisled ? AFTER_STALE_READ : 0) };
   }
 
   async nextHandoff(hint: Hint): Promise<Story | null> {

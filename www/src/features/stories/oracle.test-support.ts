@@ -19,7 +19,7 @@ const PIECE = 1000;
 
 /** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
 const RULES =
-  /^(The paper lets|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+  /^(The paper lets|The sloppy quorum saved|The hints? still matter|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
 
 export class Oracle {
   readonly sim: Sim;

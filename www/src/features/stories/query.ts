@@ -16,7 +16,8 @@ export type Query =
       /** Absent in the links of release 0.8, whose ordinals count reads as the versioning judges them. */
       byHistory?: true;
     }
-  | { is: 'write' }
+  /** The links of releases up to 0.9 lack `after_ms`, and mean the next write that a fault affects. */
+  | { is: 'write'; after_ms?: number }
   | { is: 'handoff'; hint: Hint }
   | { is: 'recovery' }
   | { is: 'why'; about: About };
@@ -44,6 +45,8 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
         typeof query.kind === 'string' && numbers.every((it) => it === undefined || isCount(it))
       );
     }
+    case 'write':
+      return query.after_ms === undefined || Number.isFinite(query.after_ms);
     case 'handoff':
       return isHint(query.hint);
     case 'why': {
@@ -62,7 +65,7 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
       );
     }
     default:
-      return ['write', 'recovery', 'news'].includes(query?.is ?? '');
+      return ['recovery', 'news'].includes(query?.is ?? '');
   }
 }
 

@@ -5,7 +5,14 @@ import { count, duration, shortened } from '../../state/text';
 import { blocking } from './actions';
 import { ofBacklog, ofDelay, ofFailure, ofMiss, ofOutage } from './causes';
 import { distinct, endOf, type Facts } from './facts';
-import { complicationsOf, fallbacksOf, quorumPicture, roleOfHints, whyNoOverlap } from './quorums';
+import {
+  complicationsOf,
+  fallbacksOf,
+  quorumPicture,
+  roleOfHints,
+  verdictOn,
+  whyNoOverlap,
+} from './quorums';
 import { hasResponded, pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
 import { type Step, type Story, step } from './story';
 import { REASONS } from './strips';
@@ -273,9 +280,9 @@ export function followedWrite(facts: Facts, write: TracedRequest): Story {
   }
   const role = roleOfHints(facts, write);
   const { quorums } = quorumPicture(facts, write);
-  if (role)
+  for (const text of [role, verdictOn(facts, write)].filter(Boolean))
     steps.push(
-      step(at_ms, role, { ...pictureOf(facts, write, at_ms), quorum: undefined, quorums }),
+      step(at_ms, text, { ...pictureOf(facts, write, at_ms), quorum: undefined, quorums }),
     );
   const complications = complicationsOf(facts, write) + Number(facts.moment.isSloppy && !role);
   return { title: 'One write', key: facts.trace.key, steps, complications };

@@ -176,7 +176,7 @@ test(
     expect(textOf(write)).toMatch(
       /suspects that E has failed.*[FGH] stores a hinted replica .* reach E/s,
     );
-    expect(write.steps.at(-1).text).toMatch(/^E is down, so the fallback node . .* sloppy quorum/);
+    expect(write.steps.at(-2).text).toMatch(/^E is down, so the fallback node . .* sloppy quorum/);
     expect(textOf(write)).not.toMatch(/as (a|the) fallback node/);
     await app.playback.seek(write?.steps.at(-1)?.at_ms ?? 0);
     await run(restart('E'));

@@ -123,7 +123,7 @@ export class Storyteller implements Stories {
   }
 
   followWrite(): Promise<void> {
-    return this.#show({ is: 'write' });
+    return this.#show({ is: 'write', after_ms: 0 });
   }
 
   followNews(): Promise<void> {
@@ -174,8 +174,13 @@ export class Storyteller implements Stories {
     switch (query.is) {
       case 'example':
         return this.#example(query, finder);
-      case 'write':
-        return answer(await finder.nextWrite(), query);
+      case 'write': {
+        const { after_ms } = query;
+        const story = await (after_ms === undefined
+          ? finder.nextWrite()
+          : finder.clearestWrite(after_ms));
+        return answer(story, { is: 'write', after_ms: story?.steps.at(-1)?.at_ms });
+      }
       case 'handoff':
         return answer(await finder.nextHandoff(query.hint));
       case 'recovery':

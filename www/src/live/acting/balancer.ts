@@ -15,6 +15,7 @@ export function connectVisit(
   members: readonly Member[],
   cart: number,
   homes: string[],
+  onWritten: (key: string, via: number) => void,
 ): Send {
   const partition = partitionOf(members);
   const candidates = members.map(({ id, observed, absence }) => ({
@@ -27,6 +28,8 @@ export function connectVisit(
   const node = members[nodeForVisit(candidates, cart, awayOf(SHOP) ?? 0, seed, homes) ?? -1];
   return async (request) => {
     if (!reports || !node) throw new Error('No node is running.');
-    return reports.call(node.id, 'request', request, TIMEOUT_MS);
+    const response = await reports.call(node.id, 'request', request, TIMEOUT_MS);
+    if (request.op === 'put' && response.outcome === 'ok') onWritten(request.key, node.id);
+    return response;
   };
 }

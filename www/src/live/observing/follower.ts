@@ -3,7 +3,7 @@
 import type { Ring } from '../../engine/types';
 import { partitionOf } from './members';
 import type { ObservedRing } from './observed-ring';
-import type { RecordedRequest } from './recorder';
+import { eventsOf, type RecordedRequest } from './recorder';
 import { routeOf } from './sample';
 import { isTellable, tellWrite, type WriteStep } from './write-story';
 
@@ -20,14 +20,23 @@ export interface FollowedWrite {
   at: number;
 }
 
-/** A story is plainest if the write succeeds, and a fallback node is not also its coordinator. */
-function plainestOf(writes: readonly RecordedRequest[]): RecordedRequest | undefined {
-  const isCoordinatedBy = (role: 'replicas' | 'fallbacks', write: RecordedRequest) => {
-    const route = routeOf(write);
-    return route[role].includes(route.node);
-  };
-  const plain = writes.filter((it) => it.outcome !== 'failed' && !isCoordinatedBy('fallbacks', it));
-  return plain.findLast((it) => isCoordinatedBy('replicas', it)) ?? plain.at(-1);
+/** A write that ranks below this is worth showing without waiting for a better one. */
+const CLEAR = 2;
+
+/** Ranks a write as an example; the lowest is best. It should have fewer replicas than `wanted`. */
+export function rankOf(write: RecordedRequest, wanted: number): number {
+  const { node, replicas, fallbacks } = routeOf(write);
+  const earlier = eventsOf(write.steps, 'change').flatMap(({ before }) => before);
+  // Each flaw outweighs all those after it.
+  const flaws = [
+    write.outcome === 'failed',
+    replicas.length >= wanted,
+    !write.value,
+    earlier.some(({ hint_for }) => hint_for !== null),
+    fallbacks.includes(node),
+    !replicas.includes(node),
+  ];
+  return flaws.reduce((rank, has) => 2 * rank + Number(has), 0);
 }
 
 export class Follower {
@@ -55,7 +64,8 @@ export class Follower {
       const [members, view] = [ring.members, ring.reports?.view];
       const placement = await ring.placementOf(write.key);
       if (search !== this.#search || !view) return;
-      const steps = tellWrite(write, { ring: view.ring, members, placement });
+      const hasHandoff = ring.situation?.hasHandoff ?? false;
+      const steps = tellWrite(write, { ring: view.ring, members, placement, hasHandoff });
       this.story = { write, ring: view.ring, steps, at: 0 };
     } catch (error) {
       if (search === this.#search) throw error;
@@ -86,10 +96,18 @@ export class Follower {
         .filter((one) => one.beganAt > since && one !== this.story?.write && isTellable(one))
         .filter(({ steps }) => steps.every(({ node }) => isMember(node)));
       const hasFault = members.some(({ state }) => state !== 'up') || partitionOf(members) !== null;
-      const n = reports?.view?.ring.n ?? 0;
+      const { n = 0, w = 0, quorum } = reports?.view?.ring ?? {};
       const apt = writes.filter((one) => routeOf(one).replicas.length < n === hasFault);
       const isLate = performance.now() > end;
-      const write = plainestOf(apt) ?? (isLate && (apt.at(-1) ?? writes.at(-1)));
+      // Just after a fault, the count of saved changes may still be about to rise.
+      const isFresh = performance.now() < since + SEARCH_MS;
+      const mayLackQuorum =
+        members.filter(({ state }) => state !== 'up').length > n - w || partitionOf(members);
+      const expectsSaved =
+        quorum === 'sloppy' && mayLackQuorum && (isFresh || situation?.report.saved_changes !== 0);
+      const rank = (one: RecordedRequest) => rankOf(one, expectsSaved ? w : Infinity);
+      const best = apt.sort((one, other) => rank(other) - rank(one)).at(-1);
+      const write = isLate ? (best ?? writes.at(-1)) : best && rank(best) < CLEAR && best;
       if (write) return write;
       if (isLate) throw new Error(NONE_FOUND);
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));

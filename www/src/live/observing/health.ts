@@ -11,11 +11,13 @@ import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
+import type { SavedChanges } from './saved-changes';
 
 export interface HealthOptions {
   reports: Reports;
   ledger: Ledger;
   outcomes: LiveOutcomes;
+  saved: SavedChanges;
   /** Whether the picture shows every key. */
   listsKeys(): boolean;
   /** When data could last have been lost: by an erased disk, or a removal. */
@@ -62,6 +64,7 @@ export class LiveHealth {
     const hasChanged = actions.onMembers(members, now);
     const beginsIncident = hasChanged && actions.incident?.from_ms === now;
     if (beginsIncident) this.#options.outcomes.countFrom(now);
+    if (beginsIncident) this.#options.saved.restart();
     if (hasChanged && actions.actedAt === now) this.#meter.onAction(now, beginsIncident);
     if (hasChanged) this.#options.outcomes.restartTrend();
     const health = hasChanged && this.#health();
@@ -108,6 +111,7 @@ export class LiveHealth {
       ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
       outcomes: outcomes.counts,
+      saved_changes: this.#options.saved.count,
       stale_trend: outcomes.staleTrend,
     };
   }

@@ -3,11 +3,13 @@
 import { separates } from '../../../shared/links/partition';
 import { listed, plural } from '../../../shared/prose.ts';
 import type { KeyReport, ReportedCopy, Ring, TracedMessage } from '../../engine/types';
+import { strictVerdict } from '../../state/strict-verdict';
 import { duration, shortened, valueText } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { contents } from './examples';
 import { type Member, partitionOf } from './members';
 import { eventsOf, KIND, type RecordedRequest } from './recorder';
+import { reachableReplicas } from './saved-changes';
 import { transportTo } from './transports';
 
 /** The ring at the time of the write. */
@@ -15,6 +17,7 @@ export interface Setting {
   ring: Ring;
   members: readonly Member[];
   placement: KeyReport;
+  hasHandoff: boolean;
 }
 
 export interface WriteStep {
@@ -142,6 +145,17 @@ class WriteStory {
         ? `The write failed after ${duration(latencyMs)}, but its copies remain.`
         : `The write succeeded in ${duration(latencyMs)}: ${this.#names(...this.#counted)} acknowledged it.`;
     this.#add(result + rest, holders, this.#sent);
+    const { ring, members, placement, hasHandoff } = this.setting;
+    if (outcome === 'failed' || ring.quorum !== 'sloppy') return;
+    const verdict = strictVerdict({
+      w: this.#need,
+      acknowledged: eventsOf(steps, 'acknowledgement').length - hints.length,
+      reachable: reachableReplicas(members, this.#coordinator, placement.replicas),
+      hints: hints.length,
+      absent: owners,
+      hasHandoff,
+    });
+    if (verdict) this.#add(verdict, holders, this.#sent);
   }
 
   #copyFor(owner: number | null): string {

@@ -1,0 +1,128 @@
+// What the shop on real nodes says of its sloppy quorum, against the requests and the journals.
+
+import { beforeAll, expect, test } from 'vitest';
+import { rankOf } from '../../www/src/live/observing/follower';
+import { SavedChanges } from '../../www/src/live/observing/saved-changes';
+import { EAST_CUT_OFF } from '../../www/src/state/shop.test-support';
+import { loadModule } from '../stack/world.mjs';
+import { down, EAST, fromJournal, press, shown, withShop } from './shop.mjs';
+
+beforeAll(loadModule);
+
+test('the count and the followed write agree with where the carts are stored', () =>
+  withShop({}, async (one) => {
+    const { ring, world } = one;
+    await shown(one, 'Kill E');
+    await world.scheduler.pass(1_000);
+    const stores = world.machines.map((it) => [
+      it.name,
+      fromJournal(it, (peer) => peer.state().keys),
+    ]);
+    let [expected, isCut] = [0, false];
+    const call = ring.reports.call.bind(ring.reports);
+    ring.reports.call = async (node, type, request, ...rest) => {
+      const response = await call(node, type, request, ...rest);
+      if (request.op !== 'put' || response.outcome !== 'ok') return response;
+      const isNear = (name) =>
+        !isCut || EAST.includes(name) === EAST.includes(ring.reports.names.get(node));
+      const reachable = stores.filter(
+        ([name, keys]) => keys[request.key] && isNear(name) && !down(world).includes(name),
+      );
+      expected += Number(reachable.length < 2);
+      return response;
+    };
+    const ending = async () => {
+      await one.run('follow', () => ring.follower.follow());
+      const { steps, write } = ring.follower.story;
+      await one.run('close', () => ring.follower.close());
+      expect(write.value).not.toBe('');
+      return steps.at(-1).text;
+    };
+    const expectSaved = async () => {
+      expect(await ending()).toMatch(
+        /^A strict quorum would have refused this write: W = 2, but only 1 replica/,
+      );
+      await world.scheduler.pass(8_000);
+      const text = isCut
+        ? one.panels.things.results.get('Cut off a data centre')
+        : one.panels.prompt().text;
+      const [, said] = /accepted (\d+) changes that a majority/.exec(text);
+      expect(expected).toBeGreaterThan(4);
+      expect(Math.abs(said - expected)).toBeLessThanOrEqual(2);
+    };
+    await press(one, 'Kill E', 2_000);
+    expect(await ending()).toMatch(
+      /^With 2 replicas, .* an extra copy, from which E will catch up\.$/,
+    );
+    expect(ring.situation.report.saved_changes).toBe(0);
+    await press(one, 'Kill . too', 500);
+    await expectSaved();
+    for (const label of ['Restart both', 'Next']) await press(one, label);
+    await one.run('cut', () => one.shop.act([EAST_CUT_OFF]));
+    [expected, isCut] = [0, true];
+    await world.scheduler.pass(500);
+    await expectSaved();
+  }));
+
+function counter(states, settings) {
+  const ring = {
+    members: states.split(' ').map((state, id) => ({ id, state })),
+    reports: { view: { revision: 1, ring: { n: 3, r: 2, w: 2, quorum: 'sloppy', ...settings } } },
+    placementOf: async () => ({ replicas: [0, 1, 2] }),
+  };
+  return { ring, saved: new SavedChanges(ring) };
+}
+
+test.each([
+  ['up killed killed', {}, 1],
+  ['up up killed killed', {}, 0],
+  ['up up killed', { r: 3 }, 1],
+  ['up up killed', { w: 3 }, 1],
+  ['up up unknown', {}, 0],
+  ['up killed unknown', {}, undefined],
+  ['up killed killed', { quorum: 'strict' }, undefined],
+])('a change among %s with %o counts as %s', async (states, settings, expected) => {
+  const { saved } = counter(states, settings);
+  await saved.onAccepted('cart', 0);
+  expect(saved.count).toBe(expected);
+});
+
+test('a cart’s replicas are asked for once in each view, and an incident restarts the count', async () => {
+  const { ring, saved } = counter('up killed killed');
+  const accept = () => saved.onAccepted('cart', 0).then(() => saved.count);
+  await accept();
+  ring.placementOf = () => Promise.reject(new Error('No node is running.'));
+  expect(await accept()).toBe(2);
+  const late = accept();
+  saved.restart();
+  expect(await late).toBe(0);
+  ring.reports.view.revision += 1;
+  expect(await accept()).toBeUndefined();
+  saved.restart();
+  expect(saved.count).toBe(0);
+});
+
+test('a recorded write ranks by its gravest flaw', () => {
+  const rank = ({ via = 0, hint_for = null, second = 8, ...rest }) => {
+    const details = [
+      ...[null, second, 9].map((stands_in_for, node) => ({
+        type: 'acknowledgement',
+        node,
+        stands_in_for,
+      })),
+      { type: 'change', before: [{ hint_for: null }, { hint_for }] },
+    ];
+    const steps = details.map((detail) => ({ node: via, event: { detail } }));
+    return rankOf({ via, steps, value: 'milk', outcome: 'current', ...rest }, 2);
+  };
+  const writes = [
+    {},
+    { via: 5 },
+    { via: 1 },
+    { hint_for: 8 },
+    { value: '' },
+    { second: null },
+    { outcome: 'failed' },
+  ];
+  expect(writes.map(rank)).toEqual([0, 1, 3, 4, 8, 16, 32]);
+});
