@@ -74,6 +74,20 @@ test('the main button leads through the five things to try', () =>
     await expectNothingLost(one);
   }));
 
+test('after a window that cannot run its nodes, the data centre is switched off instead', () =>
+  withShop({}, async (one) => {
+    one.desktop.open = () => ({ closed: false });
+    await shown(one, 'Kill E');
+    const [{ things }, situation] = [one.panels, one.shop.situation()];
+    things.choose(
+      things.tasks(situation).find(({ powerCut }) => powerCut),
+      situation,
+    );
+    await press(one, 'Move East', 15_000);
+    await press(one, 'Switch East off', 1_000);
+    expect(down(one.world)).toEqual(EAST);
+  }));
+
 test('East joins the edge, serves alone, and the rates are those of the packets', () =>
   withShop(EDGE, async (one) => {
     const { ring, world } = one;

@@ -132,3 +132,23 @@ test('Safari warns a student who has progress to lose', async ({ page }) => {
   await warning.getByRole('button', { name: 'Save it as a file' }).click();
   await expect(page.getByRole('heading', { name: 'My progress' })).toBeVisible();
 });
+
+test('a teacher finds homework and the lecture without unfolding or scrolling', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?scenarios');
+  await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Explore');
+  await button(page, /^Course:/).click();
+  await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Course');
+  await expect(page.locator('.ways-in h3')).toHaveText(['Read', 'Learn', 'Teach']);
+  for (const name of [/^Practice$/, /^Open a class/])
+    await expect(button(page, name)).toBeInViewport();
+  await button(page, /^Set homework/).click();
+  await expect(button(page, /^Print the answer key/)).toBeVisible();
+  await page.goBack();
+  await button(page, /^Present a lecture/).click();
+  await expect(page.locator('.wall')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.app :focus-visible')).toHaveCSS('box-shadow', 'none');
+});

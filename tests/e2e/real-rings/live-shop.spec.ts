@@ -20,6 +20,7 @@ test('a data centre’s window closes, and the shop goes on', async ({ page, bro
   await expect(window.getByRole('main')).toContainText(POWER, SLOW);
   await expect(window.getByRole('listitem')).toHaveText(Array(4).fill(/[1-9]\d* keys/), SLOW);
   await expect(shop.main).toHaveText('Close East’s window', SLOW);
+  await expect(window.getByRole('main')).not.toContainText('Switch back');
   await window.close();
   await expect(shop.caption).toContainText('East’s window is closed.', SLOW);
   await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(15);
@@ -90,6 +91,7 @@ test('a blocked window is a link, and Start over ends it', async ({ page, contex
   await page.getByRole('link', { name: 'Open West' }).click();
   const window = await opened;
   await expect(window.getByRole('main')).toContainText(POWER, SLOW);
+  await expect(window.getByRole('main')).toContainText('Switch back to that tab');
   expect(await violations(window)).toEqual([]);
   await page.getByText('More actions').click();
   await shop.startOver({ Nodes: '6' });

@@ -9,6 +9,7 @@ import { courseOf } from '../features/course/lessons';
 import { type Contents, courseMap, gallery, matches } from '../features/course/pages';
 import { findPassages, passageList } from '../features/course/passages';
 import { revision } from '../features/course/revision';
+import { teachingOf } from '../features/course/teaching';
 import { owned } from '../features/editor/own';
 import { EXPERIMENTS } from '../features/experiments/experiments';
 import { PUZZLES, progressText, scoreOf } from '../features/puzzles/catalogue';
@@ -69,12 +70,13 @@ class Directory {
     const hasEntries = ({ entries }: Group) => entries.length > 0;
     return {
       course,
+      teaching: teachingOf(this.parts.app.ui),
       beyond: [
         this.#figures(),
         this.#practice(),
         this.#puzzles(),
         ...this.tools(),
-        this.#more(course.lecture),
+        this.#classes(),
       ].filter(hasEntries),
       topics: [this.#freePlay(), ...topics, this.#rings()].filter(hasEntries),
     };
@@ -155,7 +157,6 @@ class Directory {
     const rows = [
       ['', 'Questions', 'Endless exam questions, marked by the simulator'],
       ['problem', 'Enter a problem', 'Turn the tokens of your homework into a ring'],
-      ['set', 'Make a set', 'A link for a class, and a sheet to print with its answer key'],
     ] as const;
     const entries = rows.map(([page, name, about]) =>
       this.#entry(name, about, { page: { kind: 'practice', name: page } }),
@@ -185,13 +186,9 @@ class Directory {
     return { name: 'Experiments', entries };
   }
 
-  #more(lecture: Entry): Group {
+  #classes(): Group {
     const { ui } = this.parts.app;
-    const about = 'Students follow along and vote by phone';
-    const classes = [
-      this.#action('Open a class', about, () => ui.emit('class')),
-      this.#joinClass(),
-    ];
+    const classes = [this.#joinClass()];
     if (earlierVotes().length > 0) {
       const download = async () => {
         const { downloadVotes } = await import('../features/classroom/votes-csv');
@@ -207,7 +204,7 @@ class Directory {
         open,
       });
     }
-    return { name: 'Teach', entries: [lecture, ...(ui.isWhole ? classes : [])] };
+    return { name: 'Classes', entries: ui.isWhole ? classes : [] };
   }
 
   #joinClass(code = ''): Entry {

@@ -54,13 +54,15 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
   const { ui } = app;
   if (ui.room?.title) return nothing;
   const { page, subject } = ui.place;
-  const isExploring = !page && !isLearn(app) && subject.kind !== 'lesson';
-  const ring = isExploring && subject.kind === 'shop' && { view: '', draft: null, story: null };
+  const isExploring = page ? page.kind === 'scenarios' : !isLearn(app) && subject.kind !== 'lesson';
+  const ring = !page &&
+    isExploring &&
+    subject.kind === 'shop' && { view: '', draft: null, story: null };
   const resume = resumer(app);
   return html`${resume ? html`<button class="btn" @click=${resume}>Resume class</button>` : nothing}
     <button class="quiet to-course" aria-haspopup="dialog"
       aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring)}
-      aria-label="Course: lessons, puzzles and the lab"
+      aria-label="Course: lessons, practice and teaching"
       @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
     <button class="quiet" aria-current=${current(isExploring)}
       @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>

@@ -9,6 +9,7 @@ import type { Destination, LayoutName, Place } from './place';
 import type { RunQuestion } from './run-question';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
+import type { Teaching } from './teaching';
 import { notLoaded } from './text';
 import { NeedsUpdate } from './update';
 
@@ -127,6 +128,7 @@ export class UiState extends Emitter<UiEvent> {
   /** While a form asks for nodes: those that the user has picked, in the form or on the ring. */
   picked: Set<number> | null = null;
   room: Classroom | null = null;
+  teaching: Teaching = {};
   /** The step that was opened from the list of questions to revise, such as `6.4`. */
   revisedStep = '';
   /** Where the last step of a guide leads, if not to the course. */

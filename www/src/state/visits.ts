@@ -3,6 +3,7 @@
 import { isSameSubject, type Subject } from './content/subject';
 import type { Place } from './place';
 import { isRun, type KeptRun } from './runs';
+import type { Teaching } from './teaching';
 
 export interface Visit extends Omit<Place, 'page'> {
   run: KeptRun;
@@ -12,6 +13,7 @@ export interface Visit extends Omit<Place, 'page'> {
   /** The key that the user has selected. */
   key?: string;
   story?: object;
+  teaching?: Teaching;
   /** A checksum of the file from which the run was fetched. */
   checksum?: string;
 }

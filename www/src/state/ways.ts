@@ -43,13 +43,12 @@ export async function onward(app: Deps): Promise<void> {
   }
   if (!guide.isLast || guide.phase !== 'over') return guide.next();
   if (app.ui.guideExit) return app.ui.guideExit.leave();
-  const { LECTURE, lessonAfter } = await import('./content/lessons');
-  const next = lessonAfter(guide.lesson);
-  if (guide.lesson === String(LECTURE) && !guide.isPresented) {
-    return app.ui.go({ page: { kind: 'revise' } });
-  }
-  const isEnd = !next || (guide.isPresented && next.number === LECTURE + 1);
-  if (!isEnd) return app.ui.go({ ...toLesson(next.number), isFresh: guide.isPresented });
+  const { LECTURE, lectureAfter, lessonAfter } = await import('./content/lessons');
+  const [{ lesson, isPresented }, { isShortLecture }] = [guide, app.ui.teaching];
+  if (lesson === String(LECTURE) && !isPresented) return app.ui.go({ page: { kind: 'revise' } });
+  const next = isPresented ? lectureAfter(lesson, isShortLecture) : lessonAfter(lesson);
+  const lecture = isPresented && { isFresh: true, isShortLecture };
+  if (next) return app.ui.go({ ...toLesson(next.number), ...lecture });
   guide.present(false);
   await app.ui.go({ page: { kind: 'course' } });
 }

@@ -3,13 +3,15 @@
 import { Socket } from '../../../pkg/dynamo_peer.js';
 import type { Link, Wire } from '../../../shared/links/link';
 import type { Connect } from '../../../shared/links/links';
+import { SocketGate } from '../socket-gate';
 
 const CONNECT_MS = 10_000;
 /** The close code of a connection that was lost without a close frame. */
 const ABNORMAL = 1006;
 
-/** With `silenceMs`, a socket on which nothing arrives for that long counts as lost. */
-export const dialWithin =
+const gate = new SocketGate();
+
+const openWithin =
   (silenceMs?: number): Connect =>
   (target, failed, links) => {
     let socket: Socket | null = null;
@@ -51,6 +53,17 @@ export const dialWithin =
       links.turnedAway(target, error instanceof Error ? error.message : String(error));
       queueMicrotask(giveUp);
     }
+  };
+
+/** With `silenceMs`, a socket on which nothing arrives for that long counts as lost. */
+export const dialWithin =
+  (silenceMs?: number): Connect =>
+  (target, failed, links) => {
+    const onFailed = () => {
+      gate.onFailed(target.address);
+      failed();
+    };
+    gate.pass(target.address, () => openWithin(silenceMs)(target, onFailed, links), failed);
   };
 
 export const dial: Connect = dialWithin();

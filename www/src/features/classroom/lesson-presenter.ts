@@ -138,7 +138,8 @@ class LessonPresenter implements Classroom {
   #followLesson = (): void => {
     const { phase, trace, jumpTarget, at } = this.#app.guide;
     if (jumpTarget !== null) return;
-    const place = { subject: this.#app.run.subject, step: at };
+    const { isShortLecture = false } = this.#app.ui.teaching;
+    const place = { subject: this.#app.run.subject, step: at, isShortLecture };
     if (!isSame(place, this.#presenter.state.place)) this.#presenter.update({ place });
     this.demonstration.observe();
     const [question, { asked }] = [this.#question, this.demonstration];

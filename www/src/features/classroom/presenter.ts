@@ -35,7 +35,7 @@ export interface Stored {
   votes: PollHistory;
   /** Where a new tab resumes: in the ring of this link, or else at this step. */
   ring?: string;
-  place?: Pick<Destination, 'subject' | 'step'>;
+  place?: Pick<Destination, 'subject' | 'step' | 'isShortLecture'>;
   /** The latest question that the class was asked about the shop. */
   question?: AskedQuestion;
 }

@@ -96,3 +96,14 @@ test('a page that was removed does not reconnect', async () => {
   await vi.advanceTimersByTimeAsync(60_000);
   expect([sockets.length, lost.mock.calls]).toEqual([1, [[ROOM_CLOSE.out, true]]]);
 });
+
+test('in Firefox, no further socket fails while the server is away', async () => {
+  vi.stubGlobal('navigator', { userAgent: 'Firefox/140.0' });
+  connect();
+  sockets[0]?.onclose?.({ code: 1006 });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(sockets).toHaveLength(1);
+  vi.stubGlobal('fetch', async () => ({}));
+  await vi.advanceTimersToNextTimerAsync();
+  expect(sockets).toHaveLength(2);
+});

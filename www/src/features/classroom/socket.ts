@@ -1,6 +1,7 @@
 /** A WebSocket to a room. It is replaced if it closes, or if the server does not confirm a message. */
 
 import { ROOM_CLOSE } from '../../../shared/room-texts';
+import { SocketGate } from '../../engine/socket-gate';
 import { deleteExpired, loadShared, randomId, storeShared } from './storage';
 
 const CONNECT_MS = 10_000;
@@ -49,6 +50,7 @@ export class RoomSocket {
   readonly #handlers: Handlers;
   readonly #tab = randomId();
   #socket: WebSocket | null = null;
+  readonly #gate = new SocketGate();
   #isAccepted = false;
   #retries = 0;
   /** The connection's timeout, the next heartbeat or the next retry. */
@@ -110,19 +112,30 @@ export class RoomSocket {
     return loadShared(`tab.${this.#handlers.role}`);
   }
 
+  get #url(): string {
+    return location.origin.replace(/^http/, 'ws') + this.#path;
+  }
+
+  #retry(): void {
+    const ifWaiting = (act: () => void) => () => this.#isEnded || this.#socket || act();
+    this.#gate.pass(
+      this.#url,
+      ifWaiting(() => this.#open()),
+      ifWaiting(() => this.#lost(ABNORMAL)),
+    );
+  }
+
   #open(): void {
     this.#release();
     if (!this.hasRole) {
       this.#lost(ROOM_CLOSE.superseded);
       return;
     }
-    const [url, pass] = [
-      location.origin.replace(/^http/, 'ws') + this.#path,
-      this.#handlers.pass?.(),
-    ];
+    const [url, pass] = [this.#url, this.#handlers.pass?.()];
     const socket = new WebSocket(pass ? `${url}?pass=${pass}` : url);
     let hasOpened = false;
     const failed = (code: number) => {
+      if (!hasOpened) this.#gate.onFailed(url);
       if (!hasOpened && this.#retries < QUICK.retries) void this.#tryHttp();
       this.#lost(code);
     };
@@ -191,7 +204,7 @@ export class RoomSocket {
     const isReplaced = code === ROOM_CLOSE.superseded && this.#owner !== this.#tab;
     if (isReplaced || FINAL.includes(code)) this.end();
     else if (this.#retries < (document.hidden ? QUICK.retries : RETRIES_MAX)) {
-      this.#timer = setTimeout(() => this.#open(), retryDelay(this.#retries++));
+      this.#timer = setTimeout(() => this.#retry(), retryDelay(this.#retries++));
     }
     this.#handlers.lost(code, this.#isEnded);
   }

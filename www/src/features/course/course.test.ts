@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
 import { TERM } from '../../state/content/format';
 import { entryOf } from '../../state/content/glossary';
-import { LECTURE, LESSONS, type Lesson } from '../../state/content/lessons';
+import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';
 import { search } from './entry';
@@ -56,10 +56,18 @@ test('no lesson has more steps than in 0.4.0, so a finished one stays finished',
   expect(LESSONS.filter(({ steps }, i) => steps > (released[i] ?? 13))).toEqual([]);
 });
 
-test('the core course takes no longer than that of 0.5.0', () => {
-  const minutes = LESSONS.slice(0, LECTURE).reduce((sum, lesson) => sum + lesson.minutes, 0);
-  expect(minutes).toBeLessThanOrEqual(66);
-});
+test.each([
+  [true, [1, 2, 5, 6], 45],
+  [false, [1, 2, 3, 4, 5, 6, 7], 66],
+])(
+  'a lecture that is short (%s) has the lessons %j, within %i minutes',
+  (isShort, numbers, most) => {
+    const all: Lesson[] = [];
+    for (let one = LESSONS[0]; one; one = lectureAfter(String(one.number), isShort)) all.push(one);
+    expect(all.map(({ number }) => number)).toEqual(numbers);
+    expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(most);
+  },
+);
 
 test('every term that a lesson marks is in the glossary', () => {
   const marks = LESSONS.flatMap(({ scenario }) => [...JSON.stringify(scenario).matchAll(TERM)]);

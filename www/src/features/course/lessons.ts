@@ -11,7 +11,10 @@ import type { Entry, Group } from './entry';
 
 type Deps = Pick<App, 'ui'>;
 
-const CORE_MINUTES = LESSONS.slice(0, LECTURE).reduce((sum, lesson) => sum + lesson.minutes, 0);
+export const CORE_MINUTES = LESSONS.slice(0, LECTURE).reduce(
+  (sum, lesson) => sum + lesson.minutes,
+  0,
+);
 
 export interface Course {
   units: Group[];
@@ -24,7 +27,6 @@ export interface Course {
   isStarted: boolean;
   /** Absent when all lessons are done. */
   next?: Entry;
-  lecture: Entry;
 }
 
 export function courseOf(app: Deps): Course {
@@ -68,15 +70,5 @@ export function courseOf(app: Deps): Course {
     missed: LESSONS.reduce((sum, lesson) => sum + missedIn(lesson), 0),
     isStarted,
     next: next && { ...next, name: `${verb}: ${next.name}` },
-    lecture: lectureOf(app),
-  };
-}
-
-function lectureOf(app: Deps): Entry {
-  return {
-    name: 'Present a lecture',
-    about: `Lessons 1 to ${LECTURE} for a projector, about ${CORE_MINUTES} minutes`,
-    keywords: 'teach',
-    open: app.ui.link({ ...toLesson(1), isFresh: true, isPresented: true }),
   };
 }

@@ -1,7 +1,6 @@
 /** The course map and the gallery of scenarios. One search covers both. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { TO_SHOP } from '../../state/place';
 import { count } from '../../state/text';
 import type { UiState } from '../../state/ui-state';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
@@ -12,25 +11,27 @@ import type { Course } from './lessons';
 
 export interface Contents {
   course: Course;
+  teaching: Group;
   /** Puzzles, the lab, tools and the like, below the units. */
   beyond: readonly Group[];
   /** The gallery. */
   topics: readonly Group[];
 }
 
-/** The three ways to learn, as at the end of the first minute. */
-function paths(ui: UiState, { summary, path, next, missed }: Course): TemplateResult {
-  const article = html`<section><h3>${ARTICLE_TITLE}</h3>
-    <p>The whole design on one page, with figures to work by hand.</p>
+/** The three ways in: read, learn and teach. */
+function paths(ui: UiState, { course, teaching }: Contents): TemplateResult {
+  const { summary, path, next, missed } = course;
+  const article = html`<section class="group"><h3>Read</h3>
+    <p>“${ARTICLE_TITLE}” has the whole design on one page, with figures to work by hand.</p>
     <a class="btn" href=${ARTICLE}>Read the article</a></section>`;
   const revise = html`<button class="btn" @click=${ui.link({ page: { kind: 'revise' } })}
     >${missed ? `Revise ${count(missed, 'question')}` : 'What to revise'}</button>`;
   return html`<div class="ways-in">${hasManual(ui) ? article : nothing}
-    <section><h3>The course</h3><p><span>${summary}</span>. ${path}</p>
+    <section class="group"><h3>Learn</h3><p><span>${summary}</span>. ${path}</p>
       ${next ? html`<button class="go" @click=${next.open}>${next.name}</button>` : nothing}
-      ${missed || !next ? revise : nothing}</section>
-    <section><h3>Explore</h3><p>Kill nodes, cut off a data centre, and serve a holiday rush.</p>
-      <button class="btn" @click=${ui.link(TO_SHOP)}>Open the shop</button></section></div>`;
+      <div class="exercises"><button class="btn" @click=${ui.link({ page: { kind: 'practice', name: '' } })}
+        >Practice</button> ${missed || !next ? revise : nothing}</div></section>
+    ${card(teaching, { isCompact: true })}</div>`;
 }
 
 function progressWarning(ui: UiState, { isStarted }: Course): TemplateResult | typeof nothing {
@@ -42,17 +43,18 @@ function progressWarning(ui: UiState, { isStarted }: Course): TemplateResult | t
 
 export function courseMap(
   ui: UiState,
-  { course, beyond }: Contents,
+  contents: Contents,
   fold: { isOpen: boolean },
 ): TemplateResult {
+  const { course, beyond } = contents;
   const cards = course.units.map((unit, i) => card(unit, { isCompact: true, picture: emblem(i) }));
   const toggled = ({ target }: Event) => {
     fold.isOpen = (target as HTMLDetailsElement).open;
   };
-  return html`${paths(ui, course)} ${progressWarning(ui, course)}
+  return html`${paths(ui, contents)} ${progressWarning(ui, course)}
     <div class="units">${cards}</div>
     <details class="map-tools" .open=${fold.isOpen} @toggle=${toggled}>
-      <summary>Practice, puzzles, tools and teaching</summary>
+      <summary>Figures, puzzles and tools</summary>
       <div class="beyond">${beyond.map((group) => card(group, { isCompact: true }))}</div></details>`;
 }
 
@@ -61,10 +63,12 @@ export const gallery = (topics: readonly Group[]): TemplateResult =>
 
 /** Returns the groups that match, with those of the open page first. */
 export function matches(contents: Contents, query: string, isGallery: boolean): Group[] {
-  const { course, beyond, topics } = contents;
+  const { course, teaching, beyond, topics } = contents;
   const lessons = { name: 'Lessons', entries: course.units.flatMap(({ entries }) => entries) };
   return search(
-    isGallery ? [...topics, lessons, ...beyond] : [lessons, ...beyond, ...topics],
+    isGallery
+      ? [...topics, lessons, teaching, ...beyond]
+      : [lessons, teaching, ...beyond, ...topics],
     query,
   );
 }

@@ -3,7 +3,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
-import { LECTURE, lessonAfter, lessonOf } from '../../state/content/lessons';
+import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { actionFor } from '../../state/keys';
 import { typedNumber } from '../../state/typed-number';
 import { clickOn } from '../../state/ways';
@@ -124,17 +124,14 @@ function count(app: Deps, choice: number, event: Event): void {
 }
 
 const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
-  task
-    ? html`<h2>${task.task}</h2><p class="answer"><b>Hint.</b> ${plain(task.hint)}</p>`
-    : nothing;
+  task ? html`<h2>${task.task}</h2><p class="answer"><b>Tip.</b> ${plain(task.hint)}</p>` : nothing;
 
-function next({ guide }: Deps): TemplateResult {
+function next({ guide, ui }: Deps): TemplateResult {
   const { steps, at } = guide;
   const step = steps[at + 1];
   if (!step) {
-    const after = lessonAfter(guide.lesson);
-    const isEnd = !after || after.number === LECTURE + 1;
-    return html`<p>${isEnd ? 'The end.' : `Lesson ${after.number}: ${after.title}`}</p>`;
+    const after = lectureAfter(guide.lesson, ui.teaching.isShortLecture);
+    return html`<p>${after ? `Lesson ${after.number}: ${after.title}` : 'The end.'}</p>`;
   }
   const more = step.ask?.question ?? step.do?.task;
   return html`<p>${plain(step.say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;

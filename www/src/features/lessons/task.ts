@@ -38,9 +38,9 @@ export function task(app: Deps, step: Step): TemplateResult | typeof nothing {
 
 function hint({ guide: { attempt }, ui }: Deps, { hint }: Task): TemplateResult {
   if (attempt?.isHinted) {
-    return html`<p class="hint" data-announce ${ref(revealed)}><b>Hint.</b> ${withTerms(ui, hint)}</p>`;
+    return html`<p class="hint" data-announce ${ref(revealed)}><b>Tip.</b> ${withTerms(ui, hint)}</p>`;
   }
-  return html`<p><button class="link" @click=${() => attempt?.hint()}>Show a hint</button></p>`;
+  return html`<p><button class="link" @click=${() => attempt?.hint()}>Show a tip</button></p>`;
 }
 
 function progress({ guide }: Deps, step: Step): TemplateResult | typeof nothing {

@@ -5,22 +5,77 @@ import { windowAddress } from '../../ui/header';
 import type { Desktop } from './power-cuts';
 
 const [WIDTH, HEIGHT] = [340, 400];
-/** Leaves the page's sentence in sight below the window. */
-const BOTTOM_GAP = 150;
+/** A window's title and address come on top of the height that it is given. */
+const TITLE_HEIGHT = 70;
 
-/** Without room on the right, it covers the lower part of the page's left column. */
-function placement(): string {
-  const right = screenX + outerWidth;
-  const left = right + WIDTH <= screen.availWidth ? right : screenX;
-  const top = screenY + Math.max(0, outerHeight - HEIGHT - BOTTOM_GAP);
-  return `popup,width=${WIDTH},height=${HEIGHT},left=${left},top=${top}`;
+type Box = Record<'left' | 'top' | 'right' | 'bottom', number>;
+
+/** All in the coordinates of the desktop, which a second screen does not start at 0. */
+export interface Surroundings {
+  screen: Pick<Box, 'left' | 'right'>;
+  browser: Box;
+  /** The data centre's card, and the top of the page's sentence. Both must stay in sight. */
+  card: Box;
+  sentenceTop: number;
+}
+
+/** Without room beside the browser, it covers the card's column, above or below the card. */
+export function placement({ screen, browser, card, sentenceTop }: Surroundings) {
+  const beside = [browser.right, browser.left - WIDTH].find(
+    (left) => left >= screen.left && left + WIDTH <= screen.right,
+  );
+  if (beside !== undefined) return { left: beside, top: browser.top, width: WIDTH, height: HEIGHT };
+  const [above, below] = [card.top - browser.top, sentenceTop - card.bottom];
+  return {
+    left: browser.left,
+    top: above > below ? browser.top : card.bottom,
+    width: Math.min(WIDTH, card.right - browser.left),
+    height: Math.min(HEIGHT, Math.max(above, below) - TITLE_HEIGHT),
+  };
+}
+
+function surroundingsOf({ shadowRoot }: HTMLElement, zone: string): Surroundings {
+  const { availLeft = 0, availWidth } = screen as Screen & { availLeft?: number };
+  const browser = {
+    left: screenX,
+    top: screenY,
+    right: screenX + outerWidth,
+    bottom: screenY + outerHeight,
+  };
+  // The page measures in zoomed pixels, and the desktop does not.
+  const zoom = outerWidth / innerWidth;
+  const x = (inPage: number) => browser.left + inPage * zoom;
+  const y = (inPage: number) => browser.bottom - (innerHeight - inPage) * zoom;
+  const cards = [...(shadowRoot?.querySelectorAll('.zone-card') ?? [])];
+  const card = cards.find((one) => one.querySelector('b')?.textContent === zone);
+  // A narrow page has its cards in a drawer.
+  const { left, top, right, bottom } = card?.getBoundingClientRect() ?? new DOMRect(0, 0, WIDTH, 0);
+  const sentence = shadowRoot?.querySelector('.shop-caption')?.getBoundingClientRect();
+  return {
+    screen: { left: availLeft, right: availLeft + availWidth },
+    browser,
+    card: { left: x(left), top: y(top), right: x(right), bottom: y(bottom) },
+    sentenceTop: y(sentence?.top ?? innerHeight),
+  };
+}
+
+/** Within another site, a frame has storage of its own, so a window would not find its journals. */
+export function sharesStorage(frame: Window): boolean {
+  // Only a frame of the same origin as its parent can see its element.
+  return frame.parent === frame || (frame.frameElement !== null && sharesStorage(frame.parent));
 }
 
 export function desktopOf(host: HTMLElement, ui: UiState): Desktop {
-  const touch = matchMedia('(pointer: coarse)');
+  // In full screen, macOS opens a tab instead of a window.
+  const showsOnePage = matchMedia('(pointer: coarse), (display-mode: fullscreen)');
+  const isShared = sharesStorage(window);
   return {
-    hasWindows: () => !ui.isPhone && !touch.matches,
+    hasWindows: () => isShared && !ui.isPhone && !showsOnePage.matches,
     addressOf: (query) => windowAddress(query, host),
-    open: (address) => window.open(address, '_blank', placement()),
+    open(address, zone) {
+      const box = Object.entries(placement(surroundingsOf(host, zone)));
+      const features = box.map(([name, value]) => `${name}=${Math.round(value)}`);
+      return window.open(address, '_blank', `popup,${features.join()}`);
+    },
   };
 }

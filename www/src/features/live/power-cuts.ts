@@ -14,12 +14,12 @@ import type { PowerCut, Prompt } from '../../ui/shop-ring';
 
 /** What the page can do about further windows. */
 export interface Desktop {
-  /** False on a phone or a tablet, which would hide the shop and suspend one of the two. */
+  /** False where a window would hide the shop, or could not open its journals. */
   hasWindows(): boolean;
   /** Returns the address of this page with another query. */
   addressOf(query: string): string;
   /** Returns null if the browser has blocked the window. */
-  open(address: string): Pick<Window, 'close' | 'closed'> | null;
+  open(address: string, zone: string): Pick<Window, 'close' | 'closed'> | null;
 }
 
 /** The tab's data centre takes the first of these names that the server does not use. */
@@ -97,7 +97,8 @@ export class PowerCuts {
       };
     }
     const zone = zones.findLast((one) => this.moveOffer(one));
-    if (!zone) return undefined;
+    // After a window that never took its nodes, the main button switches the data centre off.
+    if (!zone || this.#opening) return undefined;
     return {
       text: `Give ${zone} a window of its own, so that you can really cut its power.`,
       offer: { label: `Move ${zone} to a window`, act: () => this.#open(zone) },
@@ -152,7 +153,7 @@ export class PowerCuts {
   }
 
   #open(zone: string): void {
-    this.#opened.set(zone, this.desktop.open(this.#addressOf(zone)));
+    this.#opened.set(zone, this.desktop.open(this.#addressOf(zone), zone));
     this.#opening = { zone, at: performance.now() };
     this.ring.ui.changed();
   }

@@ -10,6 +10,19 @@ import { tintClass, tintOfZone } from '../../ui/tint';
 import styles from './live.css?inline';
 import { transportTable } from './transport-table';
 
+const SHOP_IS_HIDDEN =
+  'The shop pauses while its tab is hidden. Switch back to that tab to watch it.';
+
+/** A browser may open a tab instead of a window. A link always does, and has no opener. */
+function hidesShop(): boolean {
+  try {
+    return window.opener?.document.hidden ?? true;
+  } catch {
+    // The shop's tab has gone to another site.
+    return false;
+  }
+}
+
 export class WindowPage {
   readonly ring: WindowNodes;
   readonly #removeStyles: () => void;
@@ -51,6 +64,7 @@ export class WindowPage {
         : `${zone} has no nodes left. You can close this window.`;
     const text = local.names.length > 0 ? 'Close this window to cut the power.' : idle;
     return html`<p class="power" data-announce>${text}</p>
+      ${hidesShop() ? html`<p data-announce>${SHOP_IS_HIDDEN}</p>` : nothing}
       <ul aria-label="Nodes">${names.map(item)}</ul> ${transportTable(transports.rates())}`;
   }
 }

@@ -244,7 +244,7 @@ export class Play {
     const showMe = html`<button class="btn" @click=${this.#showMe}>Show me</button>`;
     return html`${this.#isSecret ? askForAnswer(this.#commit) : nothing}
       <div class="helps">
-        <button class="btn" aria-expanded=${this.#isHinted} @click=${hint}>Hint</button>
+        <button class="btn" aria-expanded=${this.#isHinted} @click=${hint}>Tip</button>
         ${this.#isSecret ? nothing : showMe}${startOver}</div>
       <p data-announce>${this.#isHinted ? texts?.hint : nothing}</p>
       ${this.#wantsSolution || this.#best.error ? progressOf(this.#best) : nothing}

@@ -38,7 +38,9 @@ export class CapacityControls {
     return html`<div class="traffic"><b>Traffic</b> <span>${rateText(rate)}</span>
       <input type="range" aria-label="Traffic" aria-valuetext=${rateText(rate)} min="0"
         max=${RATES.length - 1} .value=${live(String(stop))}
-        @input=${this.#preview} @change=${this.#commit} @blur=${this.#discard} /></div>`;
+        @input=${this.#preview} @change=${this.#commit} @blur=${this.#discard} />
+      <span class="rush-mark" aria-hidden="true" .style=${`--at:${RATES.indexOf(RUSH) / (RATES.length - 1)}`}
+        >rush</span></div>`;
   }
 
   #button({ label, commands, obstacle }: Scaling): TemplateResult {

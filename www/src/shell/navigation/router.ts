@@ -118,6 +118,7 @@ export class Router {
       isPlaying: this.#isPlaying,
       key: ui.isKeyChosen ? ui.selection.key : undefined,
       story: ui.stories?.bookmark(),
+      teaching: ui.teaching,
       checksum: this.#checksum,
     };
   }
@@ -188,6 +189,7 @@ export class Router {
     const { ui, past } = this.app;
     await this.#leaveStage(here);
     const layout = to.layout ?? visit?.layout ?? start.layout ?? ui.layout;
+    ui.teaching = { isShortLecture: to.isShortLecture };
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
     try {
@@ -226,6 +228,7 @@ export class Router {
     }
     past.identify(visit.run);
     this.#checksum = visit.checksum;
+    ui.teaching = visit.teaching ?? {};
     ui.adjust({ layout, view });
     if (key && key !== ui.selection.key) ui.select({ tab: 'key', key });
     if (visit.isPlaying && !guide.isLesson) playback.play();

@@ -1,0 +1,45 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { SocketGate } from './socket-gate';
+
+const ADDRESS = 'ws://127.0.0.1:8787/rings/shop/socket?node=A';
+
+vi.useFakeTimers({ toFake: ['performance'] });
+afterEach(() => vi.unstubAllGlobals());
+
+function afterFailure(userAgent: string, address = ADDRESS) {
+  const [gate, fetch] = [new SocketGate(), vi.fn().mockRejectedValue(new TypeError('refused'))];
+  vi.stubGlobal('navigator', { userAgent });
+  vi.stubGlobal('fetch', fetch);
+  gate.onFailed(address);
+  const opens = (to = address) =>
+    new Promise((resolve) =>
+      gate.pass(
+        to,
+        () => resolve(true),
+        () => resolve(false),
+      ),
+    );
+  return { fetch, opens };
+}
+
+test.each([
+  [ADDRESS, 'http://127.0.0.1:8787/'],
+  ['wss://localhost?pass=secret', 'https://localhost/'],
+])('Firefox opens %s again only once %s responds', async (address, server) => {
+  const { fetch, opens } = afterFailure('Gecko/20100101 Firefox/140.0', address);
+  expect([await opens(), await opens('ws://127.0.0.1:7001/')]).toEqual([false, true]);
+  expect(fetch.mock.calls).toMatchObject([
+    [server, { method: 'HEAD', mode: 'no-cors', cache: 'no-store' }],
+  ]);
+  fetch.mockResolvedValue({ ok: false });
+  expect(await opens()).toBe(true);
+});
+
+test('a blocked request holds the socket back for two minutes, and only in Firefox', async () => {
+  const { opens } = afterFailure('Firefox/140.0');
+  vi.advanceTimersByTime(119_999);
+  expect(await opens()).toBe(false);
+  vi.advanceTimersByTime(1);
+  expect(await opens()).toBe(true);
+  expect(await afterFailure('(KHTML, like Gecko) Chrome/140.0').opens()).toBe(true);
+});

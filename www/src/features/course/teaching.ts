@@ -1,0 +1,42 @@
+/** What the course map offers a teacher. */
+
+import { listed } from '../../../shared/prose.ts';
+import { LECTURE, SHORT_LECTURE } from '../../state/content/lessons';
+import { toLesson } from '../../state/place';
+import type { UiState } from '../../state/ui-state';
+import type { Entry, Group } from './entry';
+import { CORE_MINUTES } from './lessons';
+
+export function teachingOf(ui: UiState): Group {
+  const lecture = (isShortLecture: boolean) =>
+    ui.link({ ...toLesson(1), isFresh: true, isPresented: true, isShortLecture });
+  const openClass: Entry = {
+    name: 'Open a class',
+    about: 'Students follow along and vote by phone',
+    status: 'votes by phone',
+    open: () => ui.guard(ui.go({}).then(() => ui.emit('class'))),
+  };
+  const entries: Entry[] = [
+    {
+      name: 'Present a lecture',
+      about: `Lessons ${listed(SHORT_LECTURE.map(String))} for a projector`,
+      status: '45 min',
+      open: lecture(true),
+    },
+    {
+      name: 'Present the whole core',
+      about: `Lessons 1 to ${LECTURE} for a projector`,
+      keywords: 'lecture',
+      status: `${CORE_MINUTES} min`,
+      open: lecture(false),
+    },
+    ...(ui.isWhole && !ui.room ? [openClass] : []),
+    {
+      name: 'Set homework',
+      about: 'Make a set of questions, with its answer key',
+      status: 'link or sheet',
+      open: ui.link({ page: { kind: 'practice', name: 'set' } }),
+    },
+  ];
+  return { name: 'Teach', entries };
+}

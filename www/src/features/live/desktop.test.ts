@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { placement, sharesStorage } from './desktop';
+
+/** On a second screen, from 2000 to 4000. A card is 80 high, and the sentence begins at 700. */
+const placed = (left: number, right: number, cardTop = 300, cardWidth = 280) =>
+  Object.values(
+    placement({
+      screen: { left: 2000, right: 4000 },
+      browser: { left, right, top: 20, bottom: 800 },
+      card: { left, right: left + cardWidth, top: cardTop, bottom: cardTop + 80 },
+      sentenceTop: 700,
+    }),
+  );
+
+test('a window opens beside the browser if its own screen has the room', () => {
+  expect(placed(2340, 3660)).toEqual([3660, 20, 340, 400]);
+  expect(placed(2340, 3661)).toEqual([2000, 20, 340, 400]);
+});
+
+test('otherwise it covers neither its card, nor the ring, nor the sentence', () => {
+  expect(placed(2339, 3661)).toEqual([2339, 380, 280, 250]);
+  expect(placed(2000, 4000, 400)).toEqual([2000, 20, 280, 310]);
+  expect(placed(2000, 4000, 100, 500)).toEqual([2000, 180, 340, 400]);
+});
+
+test('a frame shares its storage only if every page around it has its origin', () => {
+  const top = {} as Window;
+  Object.assign(top, { parent: top, frameElement: null });
+  const own = (parent: Window) => ({ parent, frameElement: {} }) as Window;
+  const foreign = { parent: top, frameElement: null } as Window;
+  expect([top, own(own(top)), foreign, own(foreign)].map(sharesStorage)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+});

@@ -1,0 +1,26 @@
+import { expect, test, vi } from 'vitest';
+import type { Member } from '../../live/observing/members';
+import { endedFaults, storeEndedFaults } from './ended-faults';
+
+const items = new Map<string, string>();
+vi.stubGlobal('sessionStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+const CUT = { report: { partitionSerial: 1, partition: { sides: [[0], [1, 2]] } } };
+
+test.each([
+  ['AB', 'ABC', false, 'the outage of A and B.'],
+  ['', 'ABC', true, 'the network partition.'],
+  ['A', 'ABC', true, 'the outage of A, and the network partition.'],
+  ['AB', 'BC', true, 'the outage of B.'],
+  ['', 'ABC', false, ''],
+])(
+  'with "%s" killed, "%s" in the tab and a partition %s, leaving ends %s',
+  (killed, local, isCut, ended) => {
+    const members = [...'ABC'].map((name, id) => {
+      const state = killed.includes(name) ? 'killed' : 'up';
+      return { id, name, state, isLocal: local.includes(name), observed: isCut ? CUT : undefined };
+    });
+    storeEndedFaults('shop', members as Member[]);
+    expect(endedFaults('shop').replace(/^This tab.* That ended /, '')).toBe(ended);
+    expect(endedFaults('other')).toBe('');
+  },
+);

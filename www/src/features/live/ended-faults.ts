@@ -1,0 +1,37 @@
+/** A tab's nodes start anew with each visit, which ends their faults. The next visit says so. */
+
+import { listed } from '../../../shared/prose.ts';
+import { type Member, partitionOf } from '../../live/observing/members';
+
+const keyOf = (ring: string): string => `dynamo.ended.${ring}`;
+
+function noticeOf(members: readonly Member[]): string {
+  const killed = members.flatMap((it) => (it.isLocal && it.state === 'killed' ? it.name : []));
+  // A node elsewhere remembers the partition.
+  const isHealed = partitionOf(members) && members.every(({ isLocal }) => isLocal);
+  const faults = [
+    ...(killed.length > 0 ? [`the outage of ${listed(killed)}`] : []),
+    ...(isHealed ? ['the network partition'] : []),
+  ].join(', and ');
+  return (
+    faults &&
+    `This tab’s nodes stopped when you left the page, and have restarted. That ended ${faults}.`
+  );
+}
+
+export function storeEndedFaults(ring: string, members: readonly Member[]): void {
+  try {
+    sessionStorage.setItem(keyOf(ring), noticeOf(members));
+  } catch {
+    // Leaving must not fail because the storage is unavailable or full.
+  }
+}
+
+/** Returns the notice for the previous visit, or '' if that left no fault. */
+export function endedFaults(ring: string): string {
+  try {
+    return sessionStorage.getItem(keyOf(ring)) ?? '';
+  } catch {
+    return '';
+  }
+}
