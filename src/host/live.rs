@@ -400,7 +400,9 @@ impl Host {
             trace.on_input(&input);
         }
         self.gossip.on_input(&input);
+        self.node.check_suspension(now.wall);
         self.node.handle(now, input, &mut self.outbox);
+        self.node.defer_stored_versions(now.monotonic, &mut self.outbox);
         if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {
             self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
         }
@@ -425,9 +427,6 @@ impl Host {
         }
         leaving.replies.append(&mut out.replies);
         for (to, message) in out.sends.drain(..) {
-            if matches!(message, Message::Repair { .. }) && !self.node.may_repair(to) {
-                continue;
-            }
             let mut bytes = Vec::new();
             let frame = Frame { ring: self.ring, from: self.me, to, message };
             match wire::encode(&frame, &mut bytes) {

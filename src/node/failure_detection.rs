@@ -59,10 +59,6 @@ impl Node {
 
     /// Sends a probe. Flow control relies on their numbers rising.
     pub(super) fn probe(&mut self, to: NodeId, out: &mut Outbox) {
-        // A member whose view differs then sends it before its response.
-        if self.late_return.is_unconfirmed(to) {
-            self.send_digest(to, out);
-        }
         out.send(to, Message::Probe { request: self.request_id(self.next_probe) });
         self.next_probe = self.next_probe.wrapping_add(1);
     }

@@ -40,19 +40,12 @@ impl Node {
     /// Sends a member this node's heartbeat, and then a probe. Its response shows that it has seen
     /// the heartbeat, and so knows that this node is back.
     pub(crate) fn introduce(&mut self, to: NodeId, out: &mut Outbox) {
-        let membership = &self.membership;
+        let membership = &mut self.membership;
         if membership.own_row().is_some() && membership.roster().index_of(to).is_some() {
-            // The probe of an unconfirmed member comes with a digest anyway.
-            if !self.late_return.is_unconfirmed(to) {
-                self.send_digest(to, out);
-            }
+            let (beats, view) = (membership.digest(), membership.view().digest());
+            out.send(to, Message::Digest { beats, view });
             self.probe(to, out);
         }
-    }
-
-    pub(super) fn send_digest(&mut self, to: NodeId, out: &mut Outbox) {
-        let (beats, view) = (self.membership.digest(), self.membership.view().digest());
-        out.send(to, Message::Digest { beats, view });
     }
 
     /// Any other member, or a seed that is none by what is known here.
@@ -94,6 +87,9 @@ impl Node {
         }
         let mine = self.membership.view();
         let is_same = mine.digest() == view || is_planted(Fault::ViewNotTold);
+        if is_same {
+            self.late_return.confirm(from);
+        }
         // Who has left, and waits to be sure that all it knows is known, hears that it is.
         let is_leaver = self.membership.roster().index_of(from).is_none();
         if !is_same || is_leaver && mine.member(from).is_some() {

@@ -104,7 +104,7 @@ impl Node {
             let is_value =
                 |to, key: &Key| self.hints.get(to, key).is_some_and(|hint| !hint.is_deleted());
             let turn = |to, key: &Key| match self.flow.links.get(to) {
-                _ if !is_back(to) || !self.late_return.may_repair(to) => Turn::Skip,
+                _ if !is_back(to) || !self.late_return.may_hand_off(to) => Turn::Skip,
                 Some(link) if link.refuses_values(now) && is_value(to, key) => Turn::Skip,
                 Some(link) if !link.has_room(now) => Turn::Wait,
                 _ => Turn::Send,

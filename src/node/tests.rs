@@ -13,6 +13,7 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 
 mod fallback_reads;
 mod flow;
+mod late_return;
 #[cfg(not(target_arch = "wasm32"))]
 mod limits;
 mod moving;

@@ -34,6 +34,10 @@ const ABSENCES = {
     oracle.stop(machine);
     return () => machine.start();
   },
+  suspended(_, { thread }) {
+    thread.pause();
+    return () => thread.resume();
+  },
   'cut off': ({ world }, machine) => firewall(world, (...pair) => pair.includes(machine)),
 };
 
