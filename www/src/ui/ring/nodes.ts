@@ -145,11 +145,22 @@ const marks = (d: number): SVGTemplateResult => svg`
     <circle class="chosen" r=${d + 5} fill="none" />
     <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
 
+/** Dots are too many for a tint each. */
+const hasZoneTint = ({ tints }: Geometry, { index }: NodeDrawing): boolean =>
+  (tints?.[index] ?? 0) < 0;
+
+/** Shown on hover or focus, in a shop or a live ring. It stands outside all rows of dots. */
+function dotName(g: Geometry, { index, name }: NodeDrawing) {
+  if (!g.tints) return nothing;
+  const at = polar(nodeTurn(g, index), g.disc + (g.rows - 1) * g.rowApart + 22);
+  return svg`<text translate="no" class="dot-name" transform="translate(${pt(at)})">${name}</text>`;
+}
+
 const classes = (g: Geometry, node: NodeDrawing): string =>
   [
     'node',
     node.look,
-    g.dots ? '' : tintOf(node.index, g.tints),
+    g.dots && !hasZoneTint(g, node) ? '' : tintOf(node.index, g.tints),
     node.selected ? 'sel' : '',
     node.isBystander ? 'bystander' : '',
   ].join(' ');
@@ -165,7 +176,7 @@ export function drawDot(g: Geometry, node: NodeDrawing): SVGTemplateResult {
       aria-label=${node.label} aria-pressed=${node.selected} data-node=${node.index}
       transform=${moved(g, node)}><circle class="hit" r=${node.hit} />${dotBody(g, node)}${
         node.selected || node.stop ? marks(g.disc) : nothing
-      }${placeBadge(g, node)}</g>`;
+      }${placeBadge(g, node)}${dotName(g, node)}</g>`;
 }
 
 export function drawNode(g: Geometry, node: NodeDrawing): SVGTemplateResult {
