@@ -132,12 +132,21 @@ api! {
 
     /// The records that each mechanism has moved at a node since it started.
     pub struct NodeRepairs {
+        pub node: u32,
         /// Differs for each node, and for each of its starts.
         pub incarnation: String,
         pub handoff: u32,
         pub read_repair: u32,
         pub anti_entropy: u32,
         pub transfer: u32,
+    }
+
+    /// What one node has done between two checks.
+    pub struct NodeWork {
+        pub node: u32,
+        pub hints_delivered: u32,
+        /// The records that it has received as a range's new replica.
+        pub transferred: u32,
     }
 
     /// The probes that a check sends next, after a pause.

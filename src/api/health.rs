@@ -2,7 +2,7 @@
 
 use super::Value;
 use super::capacity::{Rebalancing, RingLoad};
-use super::outcomes::{OutcomeCounts, Outcomes, StaleTrend};
+use super::outcomes::{OutcomeCounts, Outcomes, SideOutcomes, StaleTrend};
 
 api! {
     #[derive(Copy, Default, PartialEq, Eq, serde::Deserialize)]
@@ -190,6 +190,8 @@ api! {
         pub ranges: Vec<KeyCounts>,
         /// The positions of the keys that have siblings, as fractions of the circle.
         pub siblings: Vec<f64>,
+        /// For `from` and `to` of the ring's first cut. Empty if it has none.
+        pub sides: Vec<SideOutcomes>,
         /// Since the latest incident began. A read is also stale here if the versioning hides that.
         pub outcomes: Outcomes,
         #[serde(skip_serializing_if = "Option::is_none")]

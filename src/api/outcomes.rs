@@ -62,6 +62,18 @@ api! {
         pub write_latency: Option<LatencyPercentiles>,
     }
 
+    /// The requests that arrived on one side of a cut, and have finished since it began.
+    #[derive(Default)]
+    pub struct SideOutcomes {
+        pub changes: WriteCounts,
+        /// As in [`Outcomes::reads_lacking_stored_write`].
+        pub stale_reads: u32,
+        /// In a simulated run: the latest few, by their ordinals among all its stale reads.
+        pub stale_examples: Vec<u32>,
+        /// The same for the failed changes, among all failed requests.
+        pub failed_examples: Vec<u32>,
+    }
+
     /// The stale reads in the first 20 seconds after the latest action, and in the latest 20.
     pub struct StaleTrend {
         pub first: StaleShare,

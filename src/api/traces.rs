@@ -1,7 +1,6 @@
 //! What a replay of a part of a run has recorded. Nodes are given by their index, and versions by
 //! their index in [`KeyTrace::versions`].
 
-use super::news::Learning;
 use super::outcomes::RequestOutcome;
 
 api! {
@@ -176,29 +175,29 @@ api! {
     #[serde(rename_all = "snake_case")]
     pub enum RecoveryWork {
         Handoff,
-        ReadRepair,
-        AntiEntropy,
+        /// By read repair or anti-entropy.
+        Repair,
         Transfer,
-        /// A client has read siblings, and sends the merged value through the node `to`. The node `from`
-        /// has answered that read.
-        Merge,
     }
 
-    /// One record has reached the node `to`.
+    /// Records have reached the node `to`.
     pub struct RecoveryEvent {
         pub at_ms: f64,
         pub work: RecoveryWork,
-        pub key: String,
-        /// The same as `to` if no other node has sent it.
         pub from: u32,
         pub to: u32,
+        /// Only a transfer has none, or several.
+        pub records: u32,
+        /// Where a transferred range starts and ends, as fractions of the circle.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub range: Option<(f64, f64)>,
     }
 
     #[derive(Default)]
     pub struct RecoveryTrace {
+        pub from_ms: f64,
         pub events: Vec<RecoveryEvent>,
-        pub news: Vec<Learning>,
-        /// Whether it ends early, because it has reached its size limit.
-        pub is_truncated: bool,
+        /// When the ring was healthy again, which ends the trace.
+        pub ended_ms: Option<f64>,
     }
 }

@@ -63,6 +63,7 @@ pub fn report(world: &World) -> HealthReport {
         outcomes: assessment.outcomes_of_incident(),
         stale_trend: assessment.stale_trend(),
         saved_changes: assessment.saved_changes(),
+        sides: assessment.sides(),
         load: assessment.load(),
         rebalancing: assessment.rebalancing(),
         health,

@@ -134,6 +134,11 @@ impl Cut {
         nodes(&self.to)
     }
 
+    /// Returns 0 for a node of `from`, and 1 for a node of `to`.
+    pub(crate) fn side_of(&self, node: NodeId) -> Option<usize> {
+        [&self.from, &self.to].iter().position(|side| side.get(node.index()) == Some(&true))
+    }
+
     fn stops(&self, from: NodeId, to: NodeId) -> bool {
         // Who joined after the cut was made is on neither side of it.
         let is_in = |set: &[bool], node: NodeId| set.get(node.index()).is_some_and(|&is_in| is_in);

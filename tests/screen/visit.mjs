@@ -83,6 +83,7 @@ export class Visit {
           announce() {},
           isOnlyRush: () => false,
           say: this.ring.ui.say,
+          recovery: () => this.ring.recovery,
         });
         this.ring.ui.on('change', () => this.ring.isShop && this.panels.observe());
         thread.cleanups.add(() => this.ring.stop());

@@ -254,8 +254,8 @@ impl World {
 
     fn finish_with(&mut self, op: usize, outcome: Outcome, reply: Option<&Reply>, cause: u64) {
         let now = self.now;
-        let OpRecord { kind, started, .. } = self.seen.ops[op];
-        let is_stale = self.observe_end(op as u64, kind, false, started, reply);
+        let OpRecord { kind, via, started, .. } = self.seen.ops[op];
+        let is_stale = self.observe_end(op as u64, kind, false, (via, started), reply);
         let record = &mut self.seen.ops[op];
         record.is_stale = is_stale;
         record.finished = Some(now);

@@ -282,7 +282,8 @@ impl World {
         let is_ok = outcome == Outcome::Ok;
         let is_change =
             load.plan.is_cart && (flight.kind != OpKind::Get || flight.errand == Errand::ToChange);
-        let is_stale = self.observe_end(number, flight.kind, is_change, flight.started, reply);
+        let is_stale =
+            self.observe_end(number, flight.kind, is_change, (flight.via, flight.started), reply);
         if !is_ok {
             self.monitor_failure(flight.via);
         } else if is_change && flight.kind != OpKind::Get {

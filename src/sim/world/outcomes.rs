@@ -8,6 +8,7 @@ use std::rc::Rc;
 use crate::api::outcomes::RequestOutcome;
 use crate::api::traces::ReturnedItem;
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Dot, Version};
@@ -112,10 +113,10 @@ impl World {
         request: u64,
         kind: OpKind,
         is_change: bool,
-        began: Instant,
+        (via, began): (Option<NodeId>, Instant),
         reply: Option<&Reply>,
     ) -> bool {
-        !self.seen.is_blind && self.count_outcome(request, kind, is_change, began, reply)
+        !self.seen.is_blind && self.count_outcome(request, kind, is_change, (via, began), reply)
     }
 
     fn count_outcome(
@@ -123,7 +124,7 @@ impl World {
         request: u64,
         kind: OpKind,
         is_change: bool,
-        began: Instant,
+        (via, began): (Option<NodeId>, Instant),
         reply: Option<&Reply>,
     ) -> bool {
         let pending = self.seen.requests.pending.remove(&request);
@@ -165,7 +166,7 @@ impl World {
         if self.seen.monitor.is_some() {
             let (is_read, latency) = (kind == OpKind::Get, self.now - began);
             let by_versioning = Finished { is_read, is_change, outcome, latency, is_after_loss };
-            self.monitor_request((request, began), by_versioning, reply, is_plain);
+            self.monitor_request((request, via, began), by_versioning, reply, is_plain);
         }
         is_stale
     }
@@ -173,7 +174,7 @@ impl World {
     /// Judges a request again, by what its key's writers had seen, and counts both verdicts.
     fn monitor_request(
         &mut self,
-        (request, began): (u64, Instant),
+        (request, via, began): (u64, Option<NodeId>, Instant),
         by_versioning: Finished,
         reply: Option<&Reply>,
         is_plain: bool,
@@ -195,6 +196,9 @@ impl World {
         }
         let Some(monitor) = &mut self.seen.monitor else { return };
         monitor.on_request(self.now, by_versioning, by_history);
+        if let Some(via) = via {
+            monitor.cut_sides.add(via, by_history, monitor.requests.total.requests());
+        }
         if is_plain && !by_history.is_after_loss {
             monitor.requests.on_plain_stale_read();
         }

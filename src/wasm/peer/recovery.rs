@@ -4,7 +4,7 @@ use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
 
 use super::check::HealthCheck;
-use crate::api::check::NodeRepairs;
+use crate::api::check::{NodeRepairs, NodeWork};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::incidents::recovery::{Findings, Observation, RecoveryMeter, Work};
@@ -57,22 +57,26 @@ impl LiveRecovery {
         self.observe(ms, health, Work::default(), None)
     }
 
-    /// Takes in a check that began after the ring's latest change.
-    #[wasm_bindgen(js_name = onCheck)]
+    /// Takes in a check that began after the ring's latest change. Returns each node's work.
+    #[wasm_bindgen(js_name = onCheck, unchecked_return_type = "NodeWork[]")]
     pub fn on_check(
         &mut self,
         ms: f64,
         #[wasm_bindgen(unchecked_param_type = "RingHealth")] health: JsValue,
         check: &HealthCheck,
-    ) -> Result<(), JsError> {
+    ) -> Result<JsValue, JsError> {
+        let mut nodes = Vec::new();
         let (mut work, is_first) = (Work::default(), self.counters.is_empty());
         for now in check.0.repairs() {
             let before =
                 self.counters.extract_if(.., |it| it.incarnation == now.incarnation).next();
             let (handoff, transfer) = before.map_or((0, 0), |it| (it.handoff, it.transfer));
             if !is_first {
-                work.hints_delivered += u64::from(now.handoff.saturating_sub(handoff));
-                work.transferred += u64::from(now.transfer.saturating_sub(transfer));
+                let hints_delivered = now.handoff.saturating_sub(handoff);
+                let transferred = now.transfer.saturating_sub(transfer);
+                work.hints_delivered += u64::from(hints_delivered);
+                work.transferred += u64::from(transferred);
+                nodes.push(NodeWork { node: now.node, hints_delivered, transferred });
             }
             self.counters.push(now);
         }
@@ -81,7 +85,8 @@ impl LiveRecovery {
         if let Some(findings) = &mut findings {
             findings.needs.retain(|(key, _)| !self.ignored.contains(key));
         }
-        self.observe(ms, health, work, findings)
+        self.observe(ms, health, work, findings)?;
+        to_js(&nodes)
     }
 
     fn observe(

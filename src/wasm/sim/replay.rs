@@ -5,12 +5,11 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
 use super::Sim;
-use crate::api::traces::RecoveryTrace;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::sim::world::replay::{
-    self, ExampleSearch, GossipRecorder, KeyRecorder, Recorder, Wanted,
+    self, ExampleSearch, GossipRecorder, KeyRecorder, Recorder, RecoveryRecorder, Wanted,
 };
 use crate::wasm::to_js;
 
@@ -43,7 +42,7 @@ impl Replay {
             Recorder::Example(search) => to_js(&search.found),
             Recorder::Key(recorder) => to_js(&recorder.trace()),
             Recorder::Gossip(recorder) => to_js(&recorder.take()),
-            Recorder::Recovery(trace) => to_js(trace),
+            Recorder::Recovery(recorder) => to_js(&recorder.trace),
         }
     }
 }
@@ -85,7 +84,7 @@ impl Sim {
 
     #[wasm_bindgen(js_name = traceRecovery)]
     pub fn trace_recovery(&self, from_ms: f64) -> Replay {
-        self.replay(from_ms, Recorder::Recovery(RecoveryTrace::default()))
+        self.replay(from_ms, Recorder::Recovery(RecoveryRecorder::starting(from_ms)))
     }
 
     /// Records what the nodes learn about one of them.

@@ -39,9 +39,7 @@ async function watch(page: Page, name: string | RegExp, title: string): Promise<
   return captions.join(' ').replaceAll(/\s/g, ' ');
 }
 
-test('a clicker steps through a detection, a write, its hint and the recovery', async ({
-  page,
-}) => {
+test('a clicker steps through a detection, a write and its hint', async ({ page }) => {
   const ring = await pausedShop(page);
   await ring.act('E', 'Kill E');
   await ring.advance(15_000);
@@ -58,9 +56,6 @@ test('a clicker steps through a detection, a write, its hint and the recovery', 
   await watch(page, 'Follow its hint as E restarts', 'A hinted handoff');
   await expect(page.locator('.label.is-hint')).toHaveCount(0);
   await ring.button('Back to the shop').click();
-  const recovery = await watch(page, 'Watch it again, slowly', 'The recovery');
-  expect(recovery).toMatch(/^E restarts.*11 nodes will learn.*hands cart-\d+ to E/);
-  await page.keyboard.press('PageDown');
   await expect(ring.button('Pause')).toBeVisible();
 });
 

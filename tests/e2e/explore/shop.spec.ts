@@ -184,7 +184,16 @@ test('every step of the things to try has few words, large enough for a class', 
   await face(page, (it) => it.seek(3000));
   const next = 'Next thing to try';
   for (const label of [
-    ...['Kill E', 'Kill F too', 'Skip', 'Restart both', next, 'Switch East off', 'Restart East', next],
+    ...[
+      'Kill E',
+      'Kill F too',
+      'Skip',
+      'Restart both',
+      next,
+      'Switch East off',
+      'Restart East',
+      next,
+    ],
     ...['Cut East off', 'Compare with Majority', 'Back to the ring', 'Reconnect East', next],
     ...['Start the rush', ...Array(3).fill('Grow the ring'), 'Add 3 nodes', 'End the rush', next],
     ...['Lose E’s disk', 'Restart E', next, 'Lose 3 disks', 'Restart all 3'],

@@ -457,6 +457,10 @@ export interface HealthReport {
      */
     siblings: number[];
     /**
+     * For `from` and `to` of the ring's first cut. Empty if it has none.
+     */
+    sides: SideOutcomes[];
+    /**
      * Since the latest incident began. A read is also stale here if the versioning hides that.
      */
     outcomes: Outcomes;
@@ -1112,6 +1116,7 @@ export interface NodeProbe {
  * The records that each mechanism has moved at a node since it started.
  */
 export interface NodeRepairs {
+    node: number;
     /**
      * Differs for each node, and for each of its starts.
      */
@@ -1206,6 +1211,18 @@ export interface NodeView {
      */
     phi?: Entries<Decimal>;
     yields?: Throttle;
+}
+
+/**
+ * What one node has done between two checks.
+ */
+export interface NodeWork {
+    node: number;
+    hints_delivered: number;
+    /**
+     * The records that it has received as a range's new replica.
+     */
+    transferred: number;
 }
 
 export interface Noticed {
@@ -1499,29 +1516,33 @@ export interface Receipt {
 }
 
 /**
- * One record has reached the node `to`.
+ * Records have reached the node `to`.
  */
 export interface RecoveryEvent {
     at_ms: number;
     work: RecoveryWork;
-    key: string;
-    /**
-     * The same as `to` if no other node has sent it.
-     */
     from: number;
     to: number;
+    /**
+     * Only a transfer has none, or several.
+     */
+    records: number;
+    /**
+     * Where a transferred range starts and ends, as fractions of the circle.
+     */
+    range?: [number, number];
 }
 
 export interface RecoveryTrace {
+    from_ms: number;
     events: RecoveryEvent[];
-    news: Learning[];
     /**
-     * Whether it ends early, because it has reached its size limit.
+     * When the ring was healthy again, which ends the trace.
      */
-    is_truncated: boolean;
+    ended_ms: number | null;
 }
 
-export type RecoveryWork = "handoff" | "read_repair" | "anti_entropy" | "transfer" | "merge";
+export type RecoveryWork = "handoff" | "repair" | "transfer";
 
 /**
  * A node forwarded the request, or replaced a silent replica with a fallback node.
@@ -2179,6 +2200,25 @@ export interface ShopSettings {
 export interface ShownVersion {
     value: string;
     clock: string;
+}
+
+/**
+ * The requests that arrived on one side of a cut, and have finished since it began.
+ */
+export interface SideOutcomes {
+    changes: WriteCounts;
+    /**
+     * As in [`Outcomes::reads_lacking_stored_write`].
+     */
+    stale_reads: number;
+    /**
+     * In a simulated run: the latest few, by their ordinals among all its stale reads.
+     */
+    stale_examples: number[];
+    /**
+     * The same for the failed changes, among all failed requests.
+     */
+    failed_examples: number[];
 }
 
 /**

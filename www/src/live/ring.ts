@@ -43,6 +43,7 @@ import {
 } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
+import { RecoveryReplay } from './observing/recovery-replay';
 import { Replay } from './observing/replay';
 import { SavedChanges } from './observing/saved-changes';
 import { Transports } from './observing/transports';
@@ -107,6 +108,7 @@ export class LiveRing extends Emitter<'reported'> {
   readonly recorder = new Recorder();
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
+  readonly recovery: RecoveryReplay = new RecoveryReplay(this);
   readonly stage: Stage = new Stage(this);
   readonly visit: Visit;
   /** Resolves once this tab's nodes run. Rejects with `failure`. */
@@ -158,6 +160,7 @@ export class LiveRing extends Emitter<'reported'> {
     super();
     this.visit = visit;
     this.#reopen = reopen;
+    this.ui.recovery = this.recovery;
     if (visit.isShop) [this.subject, this.#key] = [{ kind: 'shop' }, ''];
     this.replay = new Replay({
       wantsKey: (key, isRequest) =>
@@ -267,7 +270,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.#noteFaults();
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
-    this.situation = this.health?.situation() ?? null;
+    this.situation = this.recovery.situation(this.health?.situation() ?? null);
     for (const name of this.#removed.find(local, reports)) {
       ui.guard(local.delete(name));
       if (name === this.ownName) forget(this.link?.ring ?? '');
@@ -283,7 +286,7 @@ export class LiveRing extends Emitter<'reported'> {
     const isWaiting = !this.isSettled || run.snap?.ops.some(({ outcome }) => outcome === 'pending');
     clearTimeout(this.#waitTimer);
     if (isWaiting) this.#waitTimer = setTimeout(this.#updateSoon, WAIT_MS);
-    if (this.isShop && !reports.isQuiet) this.#updateSoon();
+    if (this.isShop && (!reports.isQuiet || this.recovery.showing)) this.#updateSoon();
     ui.changed();
   }
 

@@ -68,6 +68,7 @@ export class LazyExplorer {
     const view = gossip.simulatedGossip(app, () => app.ui.guard(storyteller.close()));
     const storyteller: Storyteller = new stories.Storyteller(app, { find, gossip: view });
     app.ui.stories = storyteller;
+    app.ui.recovery = new shop.SlowMotion(app);
     this.storyMode = storyMode(app, storyteller, view);
     this.#explorer = new Explorer(app, host.renderRoot);
     this.#shopPanels = shop.simulatedShop(app, host, announce);

@@ -37,7 +37,11 @@ export function face(shown: () => App | undefined): Playground {
     load: (scenario) => act((app) => app.actions.load(scenario as ScenarioJson | string)),
     command: (command) => act((app) => app.actions.command(command)),
     seek: (ms) => act((app) => app.playback.seek(ms)),
-    run: () => act((app) => app.playback.play()),
+    run: () =>
+      act(async ({ ui, playback }) => {
+        await ui.recovery?.leave();
+        playback.play();
+      }),
     pause: () => act((app) => app.playback.pause()),
     next: () => act((app) => app.playback.beats.next()),
     step: (kind) => act((app) => app.playback.step(kind)),

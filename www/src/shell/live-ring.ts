@@ -73,6 +73,7 @@ function scripting(ready: Promise<void>, use: () => Promise<LivePage>): Playgrou
     ready,
     command: async (command) => {
       const page = await use();
+      page.ring.recovery.isScripted = true;
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
     state: () => use().then((page) => page.state()),

@@ -25,6 +25,7 @@ export function liveShop(
     changed,
     say: ui.say,
     announce,
+    recovery: () => ui.recovery,
   });
   const sheet = new Sheet(changed);
   sheet.choose('shoppers');

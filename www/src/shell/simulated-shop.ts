@@ -14,6 +14,7 @@ import { gossipOffer } from '../ui/offers';
 import { offersFor } from '../ui/repairs';
 import type { ShopRing } from '../ui/shop-ring';
 
+export { SlowMotion } from '../features/recovery/slow-motion';
 export { styles } from '../features/shop/panels';
 
 function placementOffer(app: App): Offer | undefined {
@@ -86,6 +87,7 @@ export function simulatedShop(
     changed: () => ui.changed(),
     say: (notice) => ui.say(notice),
     announce,
+    recovery: () => ui.recovery,
   });
   // A story visits the past, which is no news.
   const isPresent = () => !ui.stories?.isOpen || ui.stories.isFollowingGossip;

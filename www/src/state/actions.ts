@@ -103,7 +103,8 @@ export class Actions {
       await this.#pendingLoad;
     } else if (!run.kept) await session.settled();
     // A story only visits the past, so the command belongs to the moment at which it was opened.
-    const { stories } = this.app.ui;
+    const { stories, recovery } = this.app.ui;
+    if (recovery?.showing) await recovery.leave();
     if (stories?.isOpen && !stories.isFollowingGossip) await stories.leave();
     playback.beats.interrupt();
     const abandoned = past.parting();
@@ -122,11 +123,12 @@ export class Actions {
     return moved.name;
   }
 
-  /** Like `command`, but shows an error as the notice instead of throwing it. */
+  /** Issues a command of the visitor's. It shows an error as the notice instead of throwing it. */
   async act(command: Command, further?: readonly Command[]): Promise<string> {
     try {
       this.app.ui.notice = '';
-      return await this.command(command, further);
+      const issue = () => this.command(command, further);
+      return await (this.app.ui.recovery?.watch?.(issue) ?? issue());
     } catch (error) {
       this.app.ui.say(error);
       return '';

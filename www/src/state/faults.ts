@@ -54,8 +54,8 @@ export interface Fault {
   began: Phrase;
   /** "E is slow". Null if it blocks the ring, or leaves it healthy. */
   impairs: Phrase | null;
-  /** "E restarts with its disk". Null if it takes no node down. */
-  returns: Phrase | null;
+  /** Whether its node is down while it lasts. */
+  stopsNode: boolean;
 }
 
 /** A machine of the shop would saturate at the larger factor, and be avoided like a dead one. */
@@ -80,7 +80,7 @@ const SIMULATED = {
   isLive: false,
   noun: 'fault',
   impairs: null,
-  returns: null,
+  stopsNode: false,
 } satisfies Partial<Fault>;
 
 const OF_NETWORK = { ...SIMULATED, impairs: ['is impaired'] } satisfies Partial<Fault>;
@@ -110,7 +110,7 @@ export const FAULTS = {
     caused: ['killed'],
     began: ['went down'],
     impairs: null,
-    returns: ['restarts with its disk', 'restart with their disks'],
+    stopsNode: true,
   },
   pause: {
     ...SIMULATED,
@@ -122,7 +122,7 @@ export const FAULTS = {
     },
     caused: ['paused'],
     began: ['stopped responding'],
-    returns: ['resumes', 'resume'],
+    stopsNode: true,
   },
   erase: {
     begin: {
@@ -138,7 +138,7 @@ export const FAULTS = {
     caused: ['erased the disk of', 'erased the disks of'],
     began: ['lost its disk', 'lost their disks'],
     impairs: null,
-    returns: ['restarts with an empty disk', 'restart with empty disks'],
+    stopsNode: true,
   },
   restore: {
     ...SIMULATED,
@@ -146,7 +146,7 @@ export const FAULTS = {
     noun: 'kill',
     caused: ['restored an old backup on', 'restored old backups on'],
     began: ['fell back to a backup', 'fell back to backups'],
-    returns: ['restarts from a backup', 'restart from backups'],
+    stopsNode: true,
   },
   cut: {
     begin: {
@@ -169,7 +169,7 @@ export const FAULTS = {
     caused: ['partitioned the network'],
     began: ['split'],
     impairs: null,
-    returns: null,
+    stopsNode: false,
   },
   slow: {
     ...SIMULATED,
@@ -204,7 +204,7 @@ export const FAULTS = {
     ...OF_DISK,
     caused: ['broke the disk of', 'broke the disks of'],
     began: ['got a failing disk', 'got failing disks'],
-    returns: ['has its disk repaired', 'have their disks repaired'],
+    stopsNode: true,
   },
   'slow-disk': {
     ...OF_DISK,

@@ -15,7 +15,8 @@ import type { UiState } from './ui-state';
 /** Events within this many seconds on screen compete for one caption. */
 const CAPTION_S = 0.6;
 
-export class Playback extends Emitter<'play' | 'pause' | 'goal'> {
+/** `steered` says that a time or a speed was chosen. */
+export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'steered'> {
   readonly player: Player;
   readonly beats: Beats;
   /** Called on every animation frame, in no particular order. */
@@ -94,6 +95,7 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal'> {
   }
 
   setRate(rate: number): void {
+    this.emit('steered');
     this.player.rate = rate;
     this.beats.isChosen = false;
     this.ui.changed();
@@ -123,6 +125,7 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal'> {
   }
 
   seek(ms: number): Promise<void> {
+    this.emit('steered');
     this.beats.stop();
     return this.goTo(ms);
   }

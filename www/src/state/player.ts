@@ -37,6 +37,8 @@ export class Player {
   #way: Way | null = null;
   #arrived: () => void = () => {};
   rate = 100;
+  /** Replaces the chosen rate during slow motion. */
+  temporaryRate: number | null = null;
   #world: World;
   #request = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -139,7 +141,7 @@ export class Player {
       }
       if (isThere) this.#due = this.#way.after(animationMode() === 'skip' ? Infinity : passed);
     } else {
-      const step = (passed * this.rate) / 1000;
+      const step = (passed * (this.temporaryRate ?? this.rate)) / 1000;
       // Where the engine cannot keep up the picture runs late; it does not pile up a debt.
       this.#due = Math.min(Math.max(this.#due, now) + step, now + Math.max(step * 4, 1));
       if (this.#busy) return;

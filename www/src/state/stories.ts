@@ -26,11 +26,12 @@ export interface Stories {
   readonly home_ms: number | undefined;
   /** Shows a recent example. `count` says how many of the latest the user may page through. */
   showExample(kind: ExampleKind, count: number): Promise<void>;
+  /** Like `showExample`, for the examples with these ordinals. */
+  showExampleAmong(kind: ExampleKind, ordinals: number[]): Promise<void>;
   followWrite(): Promise<void>;
   followGossip(topic?: Topic): Promise<void>;
   /** Shows how each node has learned of the latest join, removal, failure or recovery. */
   followNews(): Promise<void>;
-  replayRecovery(): Promise<void>;
   /** Returns null if only the event log explains the subject. */
   explain(about: About): Promise<Explanation | null>;
   /** Returns the open story and its step as JSON, which `reopen` takes. */

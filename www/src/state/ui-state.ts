@@ -6,6 +6,7 @@ import type { Classroom } from './classroom';
 import { OWN } from './content/subject';
 import { Emitter } from './emitter';
 import type { Destination, LayoutName, Place } from './place';
+import type { RecoveryPlayer } from './recovery';
 import type { RunQuestion } from './run-question';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
@@ -112,6 +113,7 @@ export class UiState extends Emitter<UiEvent> {
   series: Ask['series'];
   /** Set once Explore has loaded. */
   stories: Stories | null = null;
+  recovery: RecoveryPlayer | null = null;
   /** The questions of the demonstration, once Explore has loaded. */
   shopQuestions: readonly RunQuestion[] = [];
   /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */

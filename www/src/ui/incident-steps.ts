@@ -57,7 +57,7 @@ function namesOf({ zones = [] }: Situation, nodes: readonly string[]): string {
 /** Returns the members that have been down during the incident. */
 function absentees({ causes }: Incident): string[] {
   const removed = nodesOf(causes, 'leave');
-  const nodes = causes.flatMap((it) => (faultOf(it)?.returns ? nodeOf(it) : []));
+  const nodes = causes.flatMap((it) => (faultOf(it)?.stopsNode ? nodeOf(it) : []));
   return [...new Set(nodes)].filter((node) => !removed.includes(node)).sort();
 }
 

@@ -91,6 +91,18 @@ const DEFINITIONS = {
   request: { name: 'request or reply', meaning: 'request', ...ARROW },
   forwarded: { name: 'other message', meaning: 'quiet', ...ARROW },
   copied: { name: 'replica copied', meaning: 'ink', ...ARROW },
+  refill: {
+    name: 'refilled',
+    meaning: 'ink',
+    line: 'm-6-5a6 2 0 0 1 12 0v10a6 2 0 0 1-12 0z',
+    solid: 'm-6 0h12v5a6 2 0 0 1-12 0z',
+  },
+  range: {
+    name: 'range changes hands',
+    meaning: 'ink',
+    solid: 'm-6-8a14 14 0 0 1 14 14h-4.5a9.5 9.5 0 0 0-9.5-9.5z',
+  },
+  beyond: { name: 'on the other side', meaning: 'quiet', line: circle(6.5) },
   selected: { name: 'in focus', meaning: 'ink', line: circle(7) },
   key: { name: 'key', meaning: 'ink', solid: 'm0-7.5l5.5 7.5l-5.5 7.5l-5.5-7.5z' },
   whole: { name: 'fully replicated', meaning: 'quiet', solid: circle(4) },

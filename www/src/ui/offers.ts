@@ -6,7 +6,6 @@ import { shoppersOf } from '../state/shop/traffic';
 import type { Situation } from '../state/situation';
 import type { UiState } from '../state/ui-state';
 import type { Offer } from './health-panel';
-import { headline } from './health-words';
 
 /** An offer disappears once it is taken, so the focus moves to the element around it. */
 export function keepingFocus({ label, act }: Offer, host: ParentNode, selector: string): Offer {
@@ -17,9 +16,14 @@ export function keepingFocus({ label, act }: Offer, host: ParentNode, selector: 
   return { label, act: focusAndAct };
 }
 
-export function recoveryOffer({ stories, guard }: UiState, situation: Situation): Offer[] {
-  if (!stories || headline(situation).word !== 'Recovered') return [];
-  return [{ label: 'Watch it again, slowly', act: () => guard(stories.replayRecovery()) }];
+export function recoveryOffer({ recovery, guard }: UiState): Offer[] {
+  return recovery?.canReplay
+    ? [{ label: 'Watch it again', act: () => guard(recovery.replay()) }]
+    : [];
+}
+
+export function skipOffer({ recovery, guard }: UiState): Offer[] {
+  return recovery?.showing ? [{ label: 'Skip to the end', act: () => guard(recovery.skip()) }] : [];
 }
 
 export function writeOffer({ stories, guard }: UiState, { report, actions }: Situation): Offer[] {

@@ -2,6 +2,7 @@
 
 import type { Command } from '../engine/actions';
 import type { Ring, RunSettings } from '../engine/types';
+import type { RecoveryPlayer } from '../state/recovery';
 import type { Situation } from '../state/situation';
 import type { Zone } from '../state/zones';
 import type { Offer } from './health-panel';
@@ -120,4 +121,5 @@ export interface ShopPage {
   say(notice: unknown): void;
   /** Passes a sentence to screen readers. */
   announce(sentence: string): void;
+  recovery?(): RecoveryPlayer | null;
 }

@@ -8,6 +8,7 @@
 //! command. A query works on a copy, so it cannot change the history.
 
 mod census;
+mod cut_sides;
 mod findings;
 mod gossip_tap;
 mod history;
@@ -66,6 +67,7 @@ pub(super) struct Monitor {
     /// Whether it has seen the run from its start.
     is_complete: bool,
     pub requests: Requests,
+    pub cut_sides: cut_sides::CutSides,
     /// When the latest cause of the latest incident began.
     disturbed_ms: Option<f64>,
     pub load: load::LoadMeter,
@@ -108,6 +110,7 @@ impl Monitor {
             actions: Rc::default(),
             is_complete: world.events == 0 && world.next_action == 0,
             requests: Requests::starting(world.now, Anomalies { items_returned, writes_lost: 0 }),
+            cut_sides: cut_sides::CutSides::default(),
             disturbed_ms: None,
             load: load::LoadMeter::default(),
             news: news::NewsTable::default(),
@@ -142,11 +145,7 @@ impl Monitor {
         out.writes.iter().for_each(|write| self.on_write(write, Some((node, by))));
         self.news.tracker(node).on_output(out);
         for notice in &out.notices {
-            if let Some(learning) = self.news.on_notice(node, at, notice)
-                && let Some(tap) = &mut self.tap
-            {
-                tap.news.push(learning);
-            }
+            self.news.on_notice(node, at, notice);
         }
     }
 
@@ -343,6 +342,7 @@ impl World {
     pub(super) fn check_health_after_command(&mut self) {
         let Some(mut monitor) = self.seen.monitor.take() else { return };
         monitor.census.invalidate();
+        monitor.cut_sides.follow(self.cuts());
         monitor.recovery.on_action(self.now);
         monitor.census.lost_writes.forget_found(self);
         monitor.check(self, self.now, self.seen.next_check);
@@ -364,6 +364,11 @@ impl World {
     pub(super) fn is_unwell(&self) -> bool {
         let recovery = self.seen.monitor.as_ref().and_then(|it| it.recovery.latest());
         recovery.is_some_and(|recovery| recovery.ended_ms.is_none())
+    }
+
+    /// Returns when the latest recovery has ended.
+    pub(super) fn recovered_ms(&self) -> Option<f64> {
+        self.seen.monitor.as_ref()?.recovery.latest()?.ended_ms
     }
 
     pub(super) fn has_lost_write(&self, key: &Key) -> bool {

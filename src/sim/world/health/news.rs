@@ -31,14 +31,14 @@ impl NewsTable {
         &mut self.trackers[node.index()]
     }
 
-    /// Records a notice, and returns it if it is news.
-    pub fn on_notice(&mut self, node: NodeId, at: Instant, notice: &Notice) -> Option<Learning> {
+    /// Records a notice if it is news.
+    pub fn on_notice(&mut self, node: NodeId, at: Instant, notice: &Notice) {
         let (kind, about) = match *notice {
             Notice::MemberJoined { node } => (NewsKind::Join, node),
             Notice::MemberLeft { node } => (NewsKind::Leave, node),
             Notice::Suspects { node, .. } => (NewsKind::Failure, node),
             Notice::Trusts { node } => (NewsKind::Recovery, node),
-            _ => return None,
+            _ => return,
         };
         let evidence = self.tracker(node).of(notice);
         let from = if let Evidence::Gossip(peer) = evidence { Some(peer.0) } else { None };
@@ -51,7 +51,6 @@ impl NewsTable {
             row.push(learning);
             self.changes += 1;
         }
-        Some(learning)
     }
 }
 

@@ -2,7 +2,6 @@
 
 use super::census::Mechanism;
 use super::gossip_tap::GossipTap;
-use crate::api::news::Learning;
 use crate::api::traces::ReturnedItem;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
@@ -14,7 +13,6 @@ use crate::protocol::message::{Input, Message, Write};
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim::world) struct Tap {
     pub handled: Vec<Handled>,
-    pub news: Vec<Learning>,
     /// The number of a stale read, and a due write that it lacks.
     pub lacking: Vec<(u64, Version)>,
     /// The number of a read, and a stored version that the writers of its versions never saw.
@@ -64,7 +62,6 @@ impl Tap {
 
     pub fn clear(&mut self) {
         self.handled.clear();
-        self.news.clear();
         self.lacking.clear();
         self.unseen.clear();
         self.returned.clear();

@@ -12,13 +12,13 @@ mod step;
 mod versions;
 mod waypoints;
 
-use crate::api::traces::RecoveryTrace;
 use crate::base::time::Instant;
 use crate::sim::world::World;
 use crate::sim::world::health::Tap;
 pub(crate) use example::{ExampleSearch, Wanted};
 pub(crate) use gossip::GossipRecorder;
 pub(crate) use key::KeyRecorder;
+pub(crate) use recovery::RecoveryRecorder;
 use step::Step;
 use waypoints::Waypoints;
 
@@ -26,7 +26,7 @@ pub(crate) enum Recorder {
     Example(ExampleSearch),
     Gossip(GossipRecorder),
     Key(Box<KeyRecorder>),
-    Recovery(RecoveryTrace),
+    Recovery(RecoveryRecorder),
 }
 
 pub(crate) struct Replay {
@@ -98,7 +98,7 @@ impl Replay {
             Recorder::Example(search) => search.is_over,
             Recorder::Key(recorder) => recorder.is_full(),
             Recorder::Gossip(recorder) => recorder.is_full(),
-            Recorder::Recovery(trace) => trace.is_truncated,
+            Recorder::Recovery(recorder) => recorder.is_complete(),
         }
     }
 
@@ -114,7 +114,7 @@ impl Replay {
             Recorder::Example(search) => search.record(&step),
             Recorder::Key(recorder) => recorder.record(&step),
             Recorder::Gossip(recorder) => recorder.record(step.world, step.tap),
-            Recorder::Recovery(trace) => recovery::record(trace, &step),
+            Recorder::Recovery(recorder) => recorder.record(&step),
         }
         drop(step);
         tap.clear();

@@ -1,58 +1,80 @@
-//! Records the news and the records that pass from node to node during a recovery.
+//! Records the hints, repairs and transfers that pass from node to node during a recovery.
 
-use super::step::{Step, text};
-use crate::api::traces::{ChangeReason, RecoveryEvent, RecoveryTrace, RecoveryWork};
+use super::step::Step;
+use crate::api::traces::{RecoveryEvent, RecoveryTrace, RecoveryWork};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::protocol::message::Notice;
+use crate::base::map::Map;
+use crate::protocol::message::{Message, Notice};
 use crate::sim::log::What;
-use crate::sim::op::OpKind;
 
-const EVENTS_MAX: usize = 50_000;
+const EVENTS_MAX: usize = 5_000;
 
-pub(super) fn record(trace: &mut RecoveryTrace, step: &Step<'_>) {
-    trace.news.extend(&step.tap.news);
-    let mut add = |work, key: &Key, NodeId(from), NodeId(to)| {
-        trace.events.push(RecoveryEvent { at_ms: step.at_ms, work, key: text(key), from, to });
-    };
-    // A shopper writes a cart at the instant at which its read returns.
-    let mut with_siblings = None;
-    for event in &step.events {
-        match event.what {
-            What::Noticed { node, notice: Notice::HintDelivered { target, ref key, .. } } => {
-                add(RecoveryWork::Handoff, key, node, target);
-            }
-            What::Answered { op } => {
-                with_siblings = step.world.record(op).filter(|read| read.versions.len() > 1);
-            }
-            What::Asked { op } => {
-                if let Some((read, write)) = with_siblings.zip(step.world.record(op))
-                    && (write.kind, &write.key) == (OpKind::Put, &read.key)
-                    && let Some(via) = write.via
-                {
-                    let mut others = read.acknowledged.iter().map(|it| it.replica.node);
-                    let sender = others.find(|&node| node != via).unwrap_or(via);
-                    add(RecoveryWork::Merge, &write.key, sender, via);
-                }
-            }
-            _ => {}
+#[derive(Default)]
+pub(crate) struct RecoveryRecorder {
+    pub trace: RecoveryTrace,
+    /// A key that changes during its transfer is sent again, but counts once for its receiver.
+    transferred: Map<(NodeId, Key), ()>,
+}
+
+impl RecoveryRecorder {
+    pub fn starting(from_ms: f64) -> RecoveryRecorder {
+        RecoveryRecorder {
+            trace: RecoveryTrace { from_ms, ..Default::default() },
+            ..Default::default()
         }
     }
-    for handled in &step.tap.handled {
-        let Some(key) = handled.keys.first() else { continue };
-        let (work, sender) = match step.reason(handled, key) {
-            (ChangeReason::ReadRepair, peer) => {
-                (RecoveryWork::ReadRepair, peer.unwrap_or(handled.node))
-            }
-            (ChangeReason::AntiEntropy, Some(peer)) => (RecoveryWork::AntiEntropy, peer),
-            (ChangeReason::Transfer, Some(peer)) => (RecoveryWork::Transfer, peer),
-            _ => continue,
-        };
-        handled
-            .keys
-            .iter()
-            .take(handled.records)
-            .for_each(|key| add(work, key, sender, handled.node));
+
+    pub(super) fn is_complete(&self) -> bool {
+        self.trace.ended_ms.is_some() || self.trace.events.len() >= EVENTS_MAX
     }
-    trace.is_truncated = trace.events.len() + trace.news.len() >= EVENTS_MAX;
+
+    pub(super) fn record(&mut self, step: &Step<'_>) {
+        let RecoveryRecorder { trace, transferred } = self;
+        trace.ended_ms = step.world.recovered_ms().filter(|&ms| ms > trace.from_ms);
+        if trace.ended_ms.is_some() {
+            return;
+        }
+        let one = |work, from, to| RecoveryEvent {
+            at_ms: step.at_ms,
+            work,
+            from,
+            to,
+            records: 1,
+            range: None,
+        };
+        let mut has_accepted = false;
+        for event in &step.events {
+            let What::Noticed { node, notice } = &event.what else { continue };
+            match notice {
+                Notice::HintDelivered { target, .. } => {
+                    trace.events.push(one(RecoveryWork::Handoff, node.0, target.0));
+                }
+                Notice::RecordMended { from, .. } => {
+                    trace.events.push(one(RecoveryWork::Repair, from.0, node.0));
+                }
+                Notice::Received { .. } => has_accepted = true,
+                _ => {}
+            }
+        }
+        for handled in &step.tap.handled {
+            match &handled.received {
+                Some((from, Message::Repair { .. })) if handled.records > 0 => {
+                    trace.events.push(one(RecoveryWork::Repair, from.0, handled.node.0));
+                }
+                Some((from, Message::Transfer { range, records, .. })) if has_accepted => {
+                    let new = records.iter().filter(|(key, _)| {
+                        transferred.insert((handled.node, key.clone()), ()).is_none()
+                    });
+                    let end = range.last().turn();
+                    trace.events.push(RecoveryEvent {
+                        records: new.count() as u32,
+                        range: Some((end - range.share(), end)),
+                        ..one(RecoveryWork::Transfer, from.0, handled.node.0)
+                    });
+                }
+                _ => {}
+            }
+        }
+    }
 }

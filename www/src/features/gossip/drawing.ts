@@ -4,7 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Cut } from '../../engine/types';
 import { drawMark } from '../../ui/marks';
-import { drawEdge } from '../../ui/ring/activity';
+import { drawEdge, onEachRing } from '../../ui/ring/activity';
 import { drawBreaks } from '../../ui/ring/cuts';
 import {
   type Box,
@@ -14,9 +14,12 @@ import {
   nodeTurn,
   polar,
   pt,
+  type Split,
+  shifted,
 } from '../../ui/ring/geometry';
 import { drawKnowledge } from '../../ui/ring/gossip';
 import { drawDot, drawNode } from '../../ui/ring/nodes';
+import { drawSplit, halvesOf, splitGeometry } from '../../ui/ring/two-rings';
 import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
 import { labelOf } from './words';
 
@@ -32,6 +35,8 @@ export interface Layout {
 const CARD = { width: 4.7, height: 2.6 };
 /** Between a disc and its card. */
 const GAP_PX = 11;
+/** The room for the title of a side. */
+const TITLE_PX = 30;
 /** A smaller disc has no room for a letter. */
 const DISC_MIN_PX = 9;
 
@@ -69,11 +74,28 @@ export function layOut(box: Box, frame: Frame, indexOf: (name: string) => number
   return { g: { ...measure(box, length, 1), ...placed }, indices, textPx };
 }
 
+/** Like `layOut`, with a ring for each side of a partition. `sides` has the nodes' ids. */
+export function layOutSides(
+  box: Box,
+  frame: Frame,
+  indexOf: (name: string) => number,
+  { sides: ids, apart }: Pick<Split, 'sides' | 'apart'>,
+): Layout {
+  const { width, height, ...halves } = halvesOf(box);
+  const room = halves.isStacked
+    ? { width, height }
+    : { width: width - GAP_PX, height: height - 2 * TITLE_PX };
+  const { g: part, indices, textPx } = layOut({ ...box, ...room }, frame, indexOf);
+  const sides = ids.map((side) => side.flatMap((id) => indices.get(id) ?? []));
+  const g = splitGeometry(layOut(box, frame, indexOf).g, part, { ...halves, sides, apart });
+  return { g, indices, textPx };
+}
+
 function drawCard({ g, textPx: px }: Layout, frame: Frame, node: NodeFrame, index: number) {
   const { number, age_ms, hasHeard, suspicion } = node;
   const [width, height, way] = [CARD.width * px, CARD.height * px, polar(nodeTurn(g, index), 1)];
   const reach = (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
-  const at = polar(nodeTurn(g, index), g.orbit + g.disc + GAP_PX + reach);
+  const at = shifted(nodeAt(g, index), polar(nodeTurn(g, index), g.disc + GAP_PX + reach));
   const { suspect_after_ms = 1 } = frame.rules ?? {};
   const hasBar = hasAgeBars(frame) && node.id !== frame.subject.id && number !== undefined;
   const bar = (look: string, share: number) =>
@@ -130,7 +152,10 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
   const { g, indices, textPx } = layout;
   const indicesOf = (ids: readonly number[]) => ids.flatMap((id) => indices.get(id) ?? []);
   const order = indicesOf(frame.nodes.map(({ id }) => id));
-  const breaks = frame.faults.cuts.map((cut) => drawBreaks(g, order, indicesOf(fenced([cut]))));
+  const nameOf = (index: number) => frame.nodes[order.indexOf(index)]?.name ?? '';
+  const breaks = g.split
+    ? drawSplit(g, nameOf)
+    : frame.faults.cuts.map((cut) => drawBreaks(g, order, indicesOf(fenced([cut]))));
   const margin = Math.min(4.5, g.disc / 5);
   const drawOne = (node: NodeFrame) => {
     const { id, name, absence, hasHeard, isOlder } = node;
@@ -160,6 +185,6 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
       textPx && !absence && !isOlder ? drawCard(layout, frame, node, index) : nothing,
     ];
   };
-  return svg`<circle class="orbit" r=${g.orbit} />${breaks}${drawArrows(layout, frame)}
+  return svg`${onEachRing(g, () => svg`<circle class="orbit" r=${g.orbit} />`)}${breaks}${drawArrows(layout, frame)}
     ${repeat(frame.nodes, ({ id }) => id, drawOne)}`;
 }

@@ -9,7 +9,12 @@ import { otherArrows } from './words';
 /** A narrower stage has no room for the key's explanations. */
 export const FULL_KEY_PX = 900;
 
-export function keyOf(frame: Frame, hasCards: boolean, isBrief: boolean): KeyEntry[] {
+export function keyOf(
+  frame: Frame,
+  hasCards: boolean,
+  isBrief: boolean,
+  isSplit = false,
+): KeyEntry[] {
   const { subject, nodes, audience, faults } = frame;
   const suspicious = isAboutMembers(frame) ? [] : suspecting(frame);
   const trusting = audience.filter((node) => !suspicious.includes(node));
@@ -27,7 +32,9 @@ export function keyOf(frame: Frame, hasCards: boolean, isBrief: boolean): KeyEnt
   const hasHearts = heard > 0 || (hasCards && trusting.length > 0);
   // The most important entries come first.
   const entries: (KeyEntry | false)[] = [
-    cutOff.length > 0 && { marks: ['cut'], text: `${groupOf(cutOff)} cut off${way}` },
+    isSplit
+      ? { marks: ['cut', 'beyond'], text: 'other side' }
+      : cutOff.length > 0 && { marks: ['cut'], text: `${groupOf(cutOff)} cut off${way}` },
     hasHearts && hearts,
     hasCards && heard < trusting.length && { marks: ['unheard'], count: trusting.length - heard },
     suspicious.length > 0 && {

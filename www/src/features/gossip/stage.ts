@@ -4,11 +4,16 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
 import type { App } from '../../state/app';
+import { isShop } from '../../state/shop/scenario';
 import { markKey } from '../../ui/mark-key';
+import type { Box } from '../../ui/ring/geometry';
 import { NodeMenu } from '../../ui/ring/node-menu';
+import { sideName } from '../../ui/ring/side-figures';
+import { sideTitles } from '../../ui/ring/side-panels';
+import { interleavedSides, Separation } from '../../ui/ring/two-rings';
 import { textScale } from '../../ui/text-scale';
 import type { NodeAction } from '../../ui/view';
-import { drawFrame, type Layout, layOut } from './drawing';
+import { drawFrame, type Layout, layOut, layOutSides } from './drawing';
 import type { Frame } from './frame';
 import { FULL_KEY_PX, keyOf } from './key';
 
@@ -19,6 +24,7 @@ const nodeOf = ({ target }: Event): SVGGElement | null =>
 
 export class GossipStage {
   readonly #menu: NodeMenu;
+  readonly #separation = new Separation(() => this.app.ui.changed());
   #resizes: ResizeObserver | undefined;
   #view: HTMLElement | undefined;
   #size = { width: 0, height: 0 };
@@ -39,9 +45,10 @@ export class GossipStage {
   template(frame: Frame | undefined): TemplateResult {
     const { run, ui } = this.app;
     const box = { ...this.#size, phone: ui.isPhone, textScale: textScale() };
-    const layout =
-      frame && box.width > 0 ? layOut(box, frame, (name) => run.nodeIndex(name)) : undefined;
+    const layout = frame && box.width > 0 ? this.#layOut(box, frame) : undefined;
     this.#layout = layout;
+    const split = layout?.g.split;
+    const names = split?.apart === 1 && split.sides.map((side) => sideName(run, side));
     queueMicrotask(() => this.#view && layout && this.#menu.rendered(this.#view, layout.g));
     const tabStop = frame?.nodes.find(({ name }) => name === this.#focused) ?? frame?.subject;
     const draw = () => (frame && layout ? drawFrame(layout, frame, tabStop?.name ?? '') : nothing);
@@ -49,8 +56,19 @@ export class GossipStage {
       <svg class="ring spread ${layout?.g.dots ? 'dots' : ''}" role="group" aria-label="What each node has heard"
         viewBox="${-box.width / 2} ${-box.height / 2} ${box.width} ${box.height}"
         @click=${this.#choose} @keydown=${this.#onKey} @focusin=${this.#onFocus}
-        >${guard([frame, tabStop, run.frame.nodes, ...Object.values(box)], draw)}</svg>
-      ${this.#menu.template()} ${frame ? markKey(keyOf(frame, this.hasCards, box.width < FULL_KEY_PX)) : nothing}</div>`;
+        >${guard([frame, tabStop, split?.apart, run.frame.nodes, ...Object.values(box)], draw)}</svg>
+      ${names ? sideTitles(names, split.isStacked) : nothing} ${this.#menu.template()}
+      ${frame ? markKey(keyOf(frame, this.hasCards, box.width < FULL_KEY_PX, Boolean(split))) : nothing}</div>`;
+  }
+
+  #layOut(box: Box, frame: Frame): Layout {
+    const { run } = this.app;
+    const indexOf = (name: string) => run.nodeIndex(name);
+    const order = frame.nodes.map(({ id }) => id);
+    const parted = this.#separation.follow(
+      isShop(run) ? interleavedSides(frame.faults.cuts, order) : undefined,
+    );
+    return parted ? layOutSides(box, frame, indexOf, parted) : layOut(box, frame, indexOf);
   }
 
   #attach = (view?: Element): void => {

@@ -8,7 +8,7 @@ import type { Situation } from '../../state/situation';
 import { briefPanel, type PanelContent, panel } from '../../ui/health-panel';
 import { situationOf } from '../../ui/health-situation';
 import { incidentSteps } from '../../ui/incident-steps';
-import { gossipOffer, keepingFocus, recoveryOffer, writeOffer } from '../../ui/offers';
+import { gossipOffer, keepingFocus, recoveryOffer, skipOffer, writeOffer } from '../../ui/offers';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { offersFor } from '../../ui/repairs';
@@ -30,10 +30,12 @@ export class Explorer {
     if (!situation || !run.snap) return nothing;
     const showKey = (key: string) => ui.select({ tab: 'key', key });
     const repairs = offersFor(this.app, situation);
-    const replay = recoveryOffer(ui, situation);
+    const replay = recoveryOffer(ui).map((it) => keepingFocus(it, this.host, '.shop-action'));
     const gossip = gossipOffer(this.app);
     // The shop has the first repair as its main button.
-    const offers = isCompact ? [...repairs, ...replay, ...gossip] : repairs.slice(1);
+    const offers = isCompact
+      ? [...repairs, ...replay, ...skipOffer(ui), ...gossip]
+      : repairs.slice(1);
     const content = {
       situation,
       steps: incidentSteps(situation, run.snap.news ?? null),
@@ -57,7 +59,7 @@ export class Explorer {
       news: () => ui.guard(stories.followNews()),
       write: writeOffer(ui, situation)[0]?.act,
       failure: () => ui.guard(stories.showExample('failed', failed)),
-      recovery: recoveryOffer(ui, situation)[0]?.act,
+      recovery: recoveryOffer(ui)[0]?.act,
     };
   }
 

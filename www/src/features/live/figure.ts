@@ -3,6 +3,7 @@
 import type { LiveRing } from '../../live/ring';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
+import type { OpenCount } from '../../ui/ring/side-panels';
 import type { NodeAction } from '../../ui/view';
 
 export class LiveFigure extends RingFigure {
@@ -10,6 +11,7 @@ export class LiveFigure extends RingFigure {
     private readonly ring: LiveRing,
     host: HTMLElement,
     actions: (node: string) => NodeAction[],
+    private readonly followWrite: () => void,
   ) {
     super(ring, host, actions);
   }
@@ -21,6 +23,14 @@ export class LiveFigure extends RingFigure {
   protected override showKey(key: string): void {
     this.ring.ui.guard(this.ring.show(key));
   }
+
+  protected override openCount: OpenCount = (kind, { index }) => {
+    const { outcomes, ui } = this.ring;
+    const side = outcomes.sides.all[index];
+    if (kind === 'hints') this.followWrite();
+    else if (side) outcomes.examples.showFrom(side.examples, kind);
+    ui.changed();
+  };
 
   protected override chooseMark(at: Point): boolean {
     const { ring } = this;

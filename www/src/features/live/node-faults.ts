@@ -26,7 +26,8 @@ export function nodeFaults(
   // The journal of a node that is between two windows cannot be erased.
   const faults = ALL_FAULTS.filter((it) => it.isLive && !(member.absence && it === FAULTS.erase));
   const endsByItself = ({ ability }: NodeAction) =>
-    commands.hasTimeLimit([member]) && faults.some((it) => it.returns && it.begin?.id === ability);
+    commands.hasTimeLimit([member]) &&
+    faults.some((it) => it.stopsNode && it.begin?.id === ability);
   const title = `${name} restarts by itself after ${FAULT_TIME}`;
   return faultActions(faults, name, condition, act).map((action) =>
     endsByItself(action) ? { ...action, title } : action,

@@ -79,7 +79,9 @@ export class LiveShop implements ShopRing {
   }
 
   async act(all: readonly Command[]): Promise<void> {
-    const { ui } = this.ring;
+    const { ui, recovery } = this.ring;
+    recovery.isScripted = false;
+    ui.guard(recovery.leave());
     ui.dismissNotice();
     await this.#run(all).catch(ui.say);
   }

@@ -18,6 +18,7 @@ import { focusOf } from '../../ui/ring/focus';
 import { type Geometry, type Point, pt, reach } from '../../ui/ring/geometry';
 import { boxAround } from '../../ui/ring/placement';
 import type { Scene } from '../../ui/ring/scene';
+import type { OpenCount } from '../../ui/ring/side-panels';
 import type { Box } from '../../ui/ring/words';
 import { SMALL_RING } from '../../ui/tint';
 import type { NodeAction, View } from '../../ui/view';
@@ -36,8 +37,9 @@ const FLOWS_NOTE = { width: 130, height: 44 };
 /** Learn hides these while it follows a key, or shows news in a large ring. */
 const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
 
+const ALL_KINDS = [LOST_KIND, ...GLYPHS.keys()];
 /** At real time the overview draws only the messages that restore a replica. */
-const ROUTINE = [LOST_KIND, ...GLYPHS.keys()].filter((kind) => !isRestoring(kind));
+const ROUTINE = ALL_KINDS.filter((kind) => !isRestoring(kind));
 /** At a lower speed than this, single messages can be followed. */
 const SLOW_RATE = 200;
 
@@ -90,6 +92,14 @@ export class Stage extends RingFigure implements View {
     return this.#app.playback.player.rate / 1000;
   }
 
+  protected override openCount: OpenCount = (kind, { outcomes }) => {
+    const { stories, guard } = this.#app.ui;
+    const ordinals =
+      (kind === 'failed' ? outcomes?.failed_examples : outcomes?.stale_examples) ?? [];
+    if (stories)
+      guard(kind === 'hints' ? stories.followWrite() : stories.showExampleAmong(kind, ordinals));
+  };
+
   /** Newcomers read in the empty middle what to try, where that has room for words. */
   get tellsFirst(): boolean {
     return !this.#app.ui.isPhone;
@@ -112,7 +122,8 @@ export class Stage extends RingFigure implements View {
     const plainlyHidden = snap.key || showsSpread ? BACKGROUND : [];
     if (this.isOverview) {
       const { spotlight } = ui;
-      const hidden = spotlight || rate < SLOW_RATE ? [LOST_KIND, ...BACKGROUND] : ROUTINE;
+      const usual = this.shop?.showsRecovery || geometry.split ? ALL_KINDS : ROUTINE;
+      const hidden = spotlight || rate < SLOW_RATE ? [LOST_KIND, ...BACKGROUND] : usual;
       return { rate, playing, acted: false, hidden, onlyOp: spotlight?.op };
     }
     return {
@@ -185,7 +196,7 @@ export class Stage extends RingFigure implements View {
   };
 
   #move = (event: PointerEvent): void => {
-    if (!this.#drag) return;
+    if (!this.#drag || this.geometry().split) return;
     this.#drag = { a: this.#drag.a, b: this.point(event) };
     this.#app.ui.changed();
   };
@@ -197,10 +208,10 @@ export class Stage extends RingFigure implements View {
     const b = this.point(event);
     const g = this.geometry();
     const length = Math.hypot(b.x - drag.a.x, b.y - drag.a.y);
-    if (length < 6 && Math.hypot(b.x, b.y) > g.out - g.band) this.chooseMark(b);
+    if (length < 6 && !g.split && Math.hypot(b.x, b.y) > g.out - g.band) this.chooseMark(b);
     else if (length < 6) this.chooseAt(b);
     const [left, right] = sides(g, drag.a, b);
-    if (lengthInside(g, drag.a, b) > g.s * 0.35 && left.length && right.length)
+    if (!g.split && lengthInside(g, drag.a, b) > g.s * 0.35 && left.length && right.length)
       partition(this.#app, left, right);
     this.#app.ui.changed();
   };

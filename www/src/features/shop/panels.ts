@@ -13,6 +13,7 @@ import { CapacityControls } from './capacity-controls';
 import { causes, type Tools } from './causes';
 import { servedBars } from './served-bars';
 import { ThingsToTry } from './things-to-try';
+import { whileWatching } from './watched-recovery';
 import { costText } from './words';
 
 export { default as styles } from './panels.css?inline';
@@ -73,7 +74,11 @@ export class ShopPanels {
 
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
-    return this.ring.can.hosts?.interruption() ?? (situation && this.things.prompt(situation));
+    const { ring, page, things } = this;
+    return (
+      ring.can.hosts?.interruption() ??
+      (situation && whileWatching(ring, page, situation, things.prompt(situation)))
+    );
   }
 
   /**

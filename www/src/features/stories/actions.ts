@@ -41,7 +41,7 @@ export interface Cause {
 
 /** The kinds that take a node down. */
 export const OUTAGES = (Object.keys(FAULTS) as CauseKind[]).filter(
-  (kind) => faultOf({ kind })?.returns,
+  (kind) => faultOf({ kind })?.stopsNode,
 );
 export const DELAYS: readonly CauseKind[] = [
   'pause',

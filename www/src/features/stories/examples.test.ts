@@ -13,6 +13,7 @@ import {
 } from '../../state/shop.test-support';
 import type { ExampleKind } from '../../state/stories';
 import { Oracle } from './oracle.test-support';
+import { Replayer } from './replayer';
 import type { Story } from './story';
 import { causeOf, shopAfter, textOf } from './test-support';
 
@@ -127,4 +128,28 @@ test.each([...Array(SEEDS).keys()])(
     }
   },
   300_000,
+);
+
+test.each([
+  ['stale_or_missing', 'stale_examples', { quorum: 'sloppy' }],
+  ['failed', 'failed_examples', { quorum: 'strict', w: 3 }],
+])(
+  'a side’s examples of %s requests arrived on that side, and take turns',
+  async (kind, list, settings) => {
+    const { app, stories } = await shopAfter(settings, 3000, EAST_CUT_OFF, 30_000);
+    const { ring, health } = app.run.snap;
+    const replay = (start) => new Replayer(app.session, 'history', () => {}).run(start, 33_000);
+    for (const [side, nodes] of [ring.cuts[0].from, ring.cuts[0].to].entries()) {
+      const among = health.sides[side][list].slice(0, 2);
+      const { op, key, started_ms } = await replay(['findExample', kind, among[0], false]);
+      const { requests } = await replay(['traceKey', key, started_ms - 1]);
+      expect(nodes).toContain(requests.find((it) => it.op === op).via);
+      await stories.showExampleAmong(kind, among);
+      expect([stories.story.key, stories.story.another.ordinal]).toEqual([key, among[1]]);
+      await stories.anotherOffer().act();
+      expect(stories.story.another.ordinal).toBe(among[0]);
+      await stories.leave();
+    }
+  },
+  120_000,
 );

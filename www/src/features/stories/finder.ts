@@ -1,13 +1,6 @@
 /** Finds the story of a count, a key or a request, by replaying as little of the run as it needs. */
 
-import type {
-  Example,
-  KeyTrace,
-  LostWrite,
-  OpView,
-  RecoveryTrace,
-  TracedRequest,
-} from '../../engine/types';
+import type { Example, KeyTrace, LostWrite, OpView, TracedRequest } from '../../engine/types';
 import type { ExampleKind } from '../../state/stories';
 import { endOf, Facts } from './facts';
 import {
@@ -22,7 +15,6 @@ import {
   stateStory,
 } from './key-stories';
 import { type Draft, plainestOf } from './plainest';
-import { MERGING_MS, periodOf, recoveryStory } from './recovery-story';
 import type { Replayer } from './replayer';
 import { followedWrite, NOT_OLDER, requestStory, returnedItem, staleRead } from './request-stories';
 import { staged } from './staging';
@@ -141,16 +133,6 @@ export class Finder {
       await this.#trace(hint.key, now, now),
       staging((facts) => hintStory(facts, hint)),
     );
-  }
-
-  async recovery(): Promise<Story | null> {
-    const period = periodOf(this.moment);
-    if (!period) return null;
-    const trace = await this.replayer.run<RecoveryTrace>(
-      ['traceRecovery', period[0]],
-      Math.min(period[1] + MERGING_MS, this.moment.now),
-    );
-    return recoveryStory(this.moment, trace, period);
   }
 
   /** Returns one of the next writes that a fault will affect if nobody acts, and a hint that it leaves. */

@@ -10,12 +10,12 @@ const SLOW = 120_000;
 test(
   'a link opens the same step of each kind of story',
   async () => {
-    const { app, stories, run } = await shopAfter({}, 3000, EAST_CUT_OFF, 15_000);
+    const { app, stories } = await shopAfter({}, 3000, EAST_CUT_OFF, 15_000);
     const other = await shopAfter({});
     for (const open of [
       () => stories.showExample('stale_or_missing', 9).then(() => stories.anotherOffer().act()),
       () => stories.followWrite(),
-      () => run({ reconnect: {} }, 9000).then(() => stories.replayRecovery()),
+      () => stories.showExampleAmong('stale_or_missing', [9, 4]),
     ]) {
       await open();
       await stories.player.move(1);
@@ -46,6 +46,8 @@ test(
       { query: { is: 'why', about: { hint: 1 } } },
       { at_ms: 1e99 },
       { step: -1 },
+      { query: { ...sample.query, among: 3 } },
+      { query: { ...sample.query, among: ['3'] } },
     ]) {
       app.ui.dismissNotice();
       await stories.reopen({ ...sample, ...damage });

@@ -13,13 +13,14 @@ export type Query =
       count?: number;
       ordinal?: number;
       newest?: number;
+      /** The ordinals of the examples on one side of a partition. They replace the latest `count`. */
+      among?: number[];
       /** Absent in the links of release 0.8, whose ordinals count reads as the versioning judges them. */
       byHistory?: true;
     }
   /** The links of releases up to 0.9 lack `after_ms`, and mean the next write that a fault affects. */
   | { is: 'write'; after_ms?: number }
   | { is: 'handoff'; hint: Hint }
-  | { is: 'recovery' }
   | { is: 'why'; about: About };
 
 /** Release 0.8 has written `news`, for the latest join, removal or fault. */
@@ -27,7 +28,8 @@ type GossipQuery = ({ is: 'gossip' } & Topic) | { is: 'news' };
 
 /** What a link or a stored place holds of a story. Its steps are found again from the run. */
 export interface Bookmark {
-  query: Query | GossipQuery;
+  /** Releases up to 0.9 have written `recovery`, which now opens the recovery's replay. */
+  query: Query | GossipQuery | { is: 'recovery' };
   at_ms: number;
   step: number;
 }
@@ -40,7 +42,9 @@ const isHint = (hint?: Hint): boolean =>
 function isQuery(query: Bookmark['query'] | undefined): boolean {
   switch (query?.is) {
     case 'example': {
-      const numbers = [query.count, query.ordinal, query.newest];
+      const { among = [] } = query;
+      if (!Array.isArray(among)) return false;
+      const numbers = [query.count, query.ordinal, query.newest, ...among];
       return (
         typeof query.kind === 'string' && numbers.every((it) => it === undefined || isCount(it))
       );

@@ -188,57 +188,6 @@ test(
   SLOW,
 );
 
-test.each([
-  ['a kill', [kill('E'), 5000, restart('E')], /^E restarts with its disk/],
-  [
-    'a lost disk',
-    [kill('E'), kill('B'), 500, kill('E', 'lose'), 2000, { heal: {} }],
-    /^E restarts with an empty disk. B restarts with its disk/,
-  ],
-  ['a partition', [HALVES, 5000, { heal: {} }], /^The network heals/],
-  [
-    'a join',
-    [{ join: { name: 'M', tokens: [15] } }],
-    /^M joins the ring.*node M has joined.*by transfer/s,
-  ],
-])(
-  'the recovery from %s is told as the log has it',
-  async (_, script, opening) => {
-    const { app, finder, run } = await shopAfter({}, 3000, ...script);
-    const start = app.run.frame.now;
-    do await run(1000);
-    while (app.run.snap?.health?.health.status !== 'healthy');
-    const story = await (await finder()).recovery();
-    const [text, end] = [textOf(story), story?.steps.at(-1)?.at_ms ?? 0];
-    const log = (await app.session.ask('log', {})).filter(
-      ({ at_ms }) => at_ms >= start && at_ms <= end,
-    );
-    const logged = (wanted: string, by_ms: number) =>
-      log.filter(({ kind, at_ms }) => kind === wanted && at_ms <= by_ms);
-    const sum = (pattern: RegExp) =>
-      [...text.matchAll(pattern)].reduce((all, [, n]) => all + Number(n), 0);
-    expect(text).toMatch(opening);
-    expect(story.steps.length).toBeLessThanOrEqual(4);
-    expect(sum(/delivered (\d+)/g)).toBe(logged('hint-delivered', end).length);
-    expect(sum(/(\d+) (?:records? )?by anti-entropy/g)).toBe(logged('mended', end).length);
-    for (const { at_ms, text: sentence, spotlight } of story?.steps ?? []) {
-      const news = [...logged('trust', at_ms), ...logged('joined', at_ms)];
-      const told = news.map(
-        ({ node, cause }) => `${log.find(({ id }) => id === cause)?.node} ${node}`,
-      );
-      const handed = logged('hint-delivered', at_ms).map(({ node, peer }) => `${node} ${peer}`);
-      for (const { from, to, look } of spotlight.edges) {
-        if (look === 'told-by' || look === 'hinted')
-          expect(look === 'hinted' ? handed : told, sentence).toContain(`${from} ${to}`);
-      }
-      for (const [, from = '', to = ''] of sentence.matchAll(/(\w) tells ([A-M])/g)) {
-        expect(told).toContain(`${app.run.nodeIndex(from)} ${app.run.nodeIndex(to)}`);
-      }
-    }
-  },
-  SLOW,
-);
-
 test(
   'healing the network leaves the faults of nodes, their times and the counts as they were',
   async () => {
@@ -367,7 +316,7 @@ test(
 );
 
 test(
-  'the example of siblings has two different carts, and each chapter of a recovery an arrow',
+  'the example of siblings has two different carts',
   async () => {
     for (const seconds of [20, 30]) {
       const shop = await shopAfter({}, 1000, HALVES, 1000 * seconds, { heal: {} }, 12_000);
@@ -378,9 +327,6 @@ test(
         expect(textOf(plainest)).not.toContain('an empty cart and an empty cart');
         latest = await find.candidate('siblings', latest.earlier);
       }
-      const { steps } = await find.recovery();
-      expect(textOf({ steps })).toContain('Merging');
-      expect(steps.filter(({ spotlight }) => spotlight.edges.length === 0)).toEqual([]);
     }
   },
   SLOW,

@@ -54,7 +54,6 @@ const NOT_FOUND: Record<Query['is'], string> = {
   example: 'The replay found no example of this.',
   write: `The replay found no write to follow ${SOON}.`,
   handoff: `The replay found no handoff of this hint ${SOON}.`,
-  recovery: 'The ring has not recovered yet.',
   why: 'The replay found no explanation.',
 };
 /** The strips of a story reach back at most this far, so that they need no long replay. */
@@ -122,6 +121,10 @@ export class Storyteller implements Stories {
     return this.#show({ is: 'example', kind, byHistory: true, ...(count < Infinity && { count }) });
   }
 
+  showExampleAmong(kind: ExampleKind, among: number[]): Promise<void> {
+    return this.#show({ is: 'example', kind, byHistory: true, among, ordinal: among[0] });
+  }
+
   followWrite(): Promise<void> {
     return this.#show({ is: 'write', after_ms: 0 });
   }
@@ -133,6 +136,7 @@ export class Storyteller implements Stories {
   async followGossip(topic?: Topic): Promise<void> {
     const { run, ui, playback } = this.app;
     if (!this.isFollowingGossip) {
+      await ui.recovery?.leave();
       await this.leave();
       // A class's shop stays paused on the answer to its question.
       const isPlaying = playback.player.playing || (isShop(run) && !ui.room);
@@ -143,10 +147,6 @@ export class Storyteller implements Stories {
     this.page.gossip?.open(topic);
     ui.emit('story');
     (await this.page.find('.spread-toggle'))?.focus({ preventScroll: true });
-  }
-
-  replayRecovery(): Promise<void> {
-    return this.#show({ is: 'recovery' });
   }
 
   async explain(about: About): Promise<Explanation | null> {
@@ -183,15 +183,13 @@ export class Storyteller implements Stories {
       }
       case 'handoff':
         return answer(await finder.nextHandoff(query.hint));
-      case 'recovery':
-        return answer(await finder.recovery());
       case 'why':
         return answer(await this.#storyAbout(query.about, finder));
     }
   }
 
   async #example(query: Query & { is: 'example' }, finder: Finder): Promise<Showing | null> {
-    const { kind, count = Infinity, ordinal } = query;
+    const { kind, count = Infinity, ordinal, among } = query;
     const first = await finder.candidate(kind, ordinal, !query.byHistory);
     if (!first) return null;
     const { newest = first.ordinal } = query;
@@ -200,7 +198,8 @@ export class Storyteller implements Stories {
       ? finder.plainest(kind, first, before)
       : first.complete());
     if (!story) return null;
-    const next = story.earlier > before ? story.earlier : newest;
+    const earlier = among ? (among.find((other) => other < story.ordinal) ?? 0) : story.earlier;
+    const next = earlier > before ? earlier : newest;
     const numbered = (ordinal: number) => ({ ...query, ordinal, newest });
     const another = next === story.ordinal ? undefined : numbered(next);
     return { ...story, query: numbered(story.ordinal), another };
@@ -241,6 +240,7 @@ export class Storyteller implements Stories {
     ui.unselect();
     await playback.hold();
     await playback.seek(at_ms);
+    if (query.is === 'recovery') return ui.recovery?.replay();
     await (query.is === 'news' ? this.followNews() : this.#show(query, { step }));
   }
 
@@ -279,6 +279,7 @@ export class Storyteller implements Stories {
     { step = 0, moment: known }: Opening = {},
   ): Promise<void> {
     const { run, ui, playback } = this.app;
+    if (ui.recovery?.showing) await ui.recovery.leave();
     const { view, selection } = ui;
     const before = this.player.home ?? this.#search?.home;
     const search = { home: before ?? { isPlaying: playback.player.playing, view, selection } };

@@ -26,10 +26,12 @@ export function connectVisit(
   }));
   const seed = Math.random() * 2 ** 32;
   const node = members[nodeForVisit(candidates, cart, awayOf(SHOP) ?? 0, seed, homes) ?? -1];
-  return async (request) => {
+  const send: Send = async (request) => {
     if (!reports || !node) throw new Error('No node is running.');
     const response = await reports.call(node.id, 'request', request, TIMEOUT_MS);
     if (request.op === 'put' && response.outcome === 'ok') onWritten(request.key, node.id);
     return response;
   };
+  send.via = node?.name;
+  return send;
 }

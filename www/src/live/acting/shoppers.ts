@@ -7,7 +7,11 @@ import { CARTS, cartKey } from '../observing/carts';
 import type { Ledger } from '../observing/ledger';
 import { Throttle } from './throttle';
 
-export type Send = (request: ClientRequest) => Promise<ClientResponse>;
+export interface Send {
+  (request: ClientRequest): Promise<ClientResponse>;
+  /** The name of the node that takes the requests. */
+  via?: string;
+}
 
 export interface ShoppersOptions {
   ledger: Ledger;
@@ -20,6 +24,7 @@ export interface ShoppersOptions {
     response: ClientResponse,
     isChange: boolean,
     unseen: readonly PageWrite[],
+    via?: string,
   ): void;
   /** Every cart has had its first visit. */
   onFilled(): void;
@@ -166,7 +171,7 @@ export class Shoppers {
       }),
     );
     const unseen = this.#options.ledger.unseen(request.key, response.versions);
-    this.#options.onResponse(request, began_ms, response, isChange, unseen);
+    this.#options.onResponse(request, began_ms, response, isChange, unseen, send.via);
     return response.outcome === 'ok' ? response : null;
   }
 }

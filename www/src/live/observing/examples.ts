@@ -28,6 +28,11 @@ export class RecentExamples {
       this.shown?.kind === kind ? undefined : { kind, examples: this.#latest.get(kind) ?? [] };
   }
 
+  /** Opens the list of another collection, such as that of one side of a partition. */
+  showFrom(other: RecentExamples, kind: ExampleKind): void {
+    this.shown = { kind, examples: other.#latest.get(kind) ?? [] };
+  }
+
   clear(): void {
     this.#latest.clear();
     this.shown = undefined;

@@ -11,6 +11,7 @@ import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
+import { RecoveryRecording } from './recovery-recording';
 import type { SavedChanges } from './saved-changes';
 
 export interface HealthOptions {
@@ -35,6 +36,7 @@ const PAUSE_FACTOR = { watched: 3, usual: 10 };
 const VALID_MS = 15_000;
 
 export class LiveHealth {
+  readonly recording = new RecoveryRecording();
   readonly #actions = new ObservedActions();
   readonly #meter = new LiveRecovery();
   readonly #options: HealthOptions;
@@ -69,6 +71,9 @@ export class LiveHealth {
     if (hasChanged) this.#options.outcomes.restartTrend();
     const health = hasChanged && this.#health();
     if (health) this.#meter.onHealth(now, health);
+    if (hasChanged) this.#options.outcomes.sides.follow(actions.all);
+    const situation = hasChanged && actions.actedAt === now && this.situation();
+    if (situation) this.recording.onAction(situation, members);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
     if (hasChanged || hasWoken || this.#state === 'new') this.hurry();
   }
@@ -111,6 +116,7 @@ export class LiveHealth {
       ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
       outcomes: outcomes.counts,
+      sides: outcomes.sides.counts,
       saved_changes: this.#options.saved.count,
       stale_trend: outcomes.staleTrend,
     };
@@ -178,6 +184,7 @@ export class LiveHealth {
   /** A hidden page asks nothing. */
   async #run(): Promise<void> {
     const { reports, listsKeys, changed } = this.#options;
+    if (document.hidden || !listsKeys()) this.recording.onUnobserved();
     if (document.hidden) return this.#schedule(USUAL_MS);
     const startedAt = performance.now();
     [this.#state, this.#isHurried] = ['checking', false];
@@ -216,7 +223,9 @@ export class LiveHealth {
       ledger.afterCheck(check);
       this.#last = { result, picture, startedAt };
       const health = startedAt >= this.#actions.changedAt && this.#health();
-      if (health) this.#meter.onCheck(performance.now(), health, check);
+      const work = health && this.#meter.onCheck(performance.now(), health, check);
+      const situation = work && listsKeys() && this.situation();
+      if (work && situation) this.recording.onCheck(situation, this.#members, work);
     } finally {
       check.free();
     }

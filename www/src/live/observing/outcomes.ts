@@ -5,12 +5,14 @@ import type { ClientRequest, ClientResponse } from '../../../shared/observer/pro
 import type { Outcomes, PageWrite, RequestOutcome, StaleTrend } from '../../engine/types';
 import { clockText } from '../../state/text';
 import { CARTS, cartKey } from './carts';
+import { CutSides } from './cut-sides';
 import { RecentExamples } from './examples';
 
 const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 
 export class LiveOutcomes {
   readonly examples = new RecentExamples();
+  readonly sides = new CutSides();
   #opened: OutcomeLedger | undefined;
 
   /** `versioning` is asked for once the ring has reported. */
@@ -55,10 +57,16 @@ export class LiveOutcomes {
     response: ClientResponse,
     isChange: boolean,
     unseen: readonly PageWrite[],
+    via?: string,
   ): RequestOutcome {
+    const side = this.sides.of(via);
     if (response.outcome !== 'ok') {
       this.#ledger.onFailure(op === 'get', isChange);
       this.examples.onFailure(key, value, response.error ?? response.outcome);
+      if (side && isChange) {
+        side.outcomes.changes.failed += 1;
+        side.examples.onFailure(key, value, response.error ?? response.outcome);
+      }
       return 'failed';
     }
     const { context = '', versions } = response;
@@ -76,6 +84,11 @@ export class LiveOutcomes {
       this.versioning() === 'dotted' ? [] : unseen.map((write) => write.value),
     );
     if (read) this.examples.onRead(key, values, read);
+    if (side && op === 'put') side.outcomes.changes.acknowledged += 1;
+    if (side && read && ['stale', 'missing'].includes(read.outcome) && !read.is_after_loss) {
+      side.outcomes.stale_reads += 1;
+      side.examples.onRead(key, values, read);
+    }
     return read?.outcome ?? 'current';
   }
 

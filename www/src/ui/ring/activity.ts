@@ -4,12 +4,14 @@ import { type SVGTemplateResult, svg } from 'lit';
 import { tintOf } from '../tint';
 import {
   type Curve,
+  centreOf,
   clockwise,
   flight,
   type Geometry,
   nodeAt,
   type Point,
   pt,
+  shifted,
   split,
 } from './geometry';
 import { nearestIn } from './placement';
@@ -31,7 +33,12 @@ function towards(from: Point, to: Point, distance: number): Point {
 export const drawEdge = (g: Geometry, from: number, to: number, look: string): SVGTemplateResult =>
   drawArrow(edgeCurve(g, from, to), look, g.dots ? 0.55 : g.k);
 
+/** No arrow crosses the wall between two rings: it stays on the ring of its sender. */
 export function edgeCurve(g: Geometry, from: number, to: number): Curve {
+  if (g.split) {
+    const [{ a, c, b }, centre] = [edgeCurve(g.split.ring, from, to), centreOf(g, from)];
+    return { a: shifted(a, centre), c: shifted(c, centre), b: shifted(b, centre) };
+  }
   const [a, b] = [nodeAt(g, from), nodeAt(g, to)];
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
   const offset = Math.hypot(middle.x, middle.y);
@@ -69,6 +76,23 @@ export function drawClientEdge(g: Geometry, client: Box, node: number, isReply: 
   const [a, b] = [towards(start, c, 5), towards(at, c, g.disc + 7)];
   return drawArrow(isReply ? { a: b, c, b: a } : { a, c, b }, 'to-client', g.k);
 }
+
+/** Moves a drawing from the origin to the centre of a node's ring. */
+export const onRingOf = (g: Geometry, node: number, drawing: unknown): unknown =>
+  g.split ? svg`<g transform="translate(${pt(centreOf(g, node))})">${drawing}</g>` : drawing;
+
+/** Draws something on the ring, or on each of two. `isHere` says whether a node stands on it. */
+export const onEachRing = (
+  g: Geometry,
+  draw: (ring: Geometry, isHere: (node: number) => boolean) => unknown,
+): unknown =>
+  g.split?.sides.map((nodes) =>
+    onRingOf(
+      g,
+      nodes[0] ?? 0,
+      draw(g.split?.ring ?? g, (node) => nodes.includes(node)),
+    ),
+  ) ?? draw(g, () => true);
 
 /** A figure in the centre, with a few words below it. */
 export function drawCount(figure: string, words: string, size: number): SVGTemplateResult {

@@ -8,10 +8,10 @@ import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
 import { SMALL_RING, tintOf } from '../tint';
-import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve } from './activity';
+import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve, onRingOf } from './activity';
 import { clientSpots, isCutOff, seated, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
-import { type Geometry, hasWords, nodeAt, split } from './geometry';
+import { type Geometry, hasWords, nodeAt, ORIGIN, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
@@ -80,7 +80,8 @@ export function annotations(
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
-  taken.push(boxAround({ x: 0, y: size * 0.3 }, { width: size * 6.5, height: size * 4 }));
+  for (const { x, y } of g.split?.centres ?? [ORIGIN])
+    taken.push(boxAround({ x, y: y + size * 0.3 }, { width: size * 6.5, height: size * 4 }));
   if (g.isSmall) taken.push(...pathBoxes(g, app.ui?.spotlight));
   const hasLabels = mayLabel && g.isSmall && (g.plain || hasWords(g));
   // In Explore, screen readers get the same data from the inspector and the tables.
@@ -112,7 +113,8 @@ function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: nu
   const task = guide?.isLesson && guide.step?.do ? guide.step : undefined;
   const result = task && taskResult(run, task, guide?.trace?.start_ms ?? 0, op);
   if (result) return svg`${op ? requestEdges(run, g, op) : nothing}${drawCount(...result, size)}`;
-  if (news) return drawNews(g, news, run.nodeName(news.about), g.isSmall ? size : newsSize(g));
+  if (news && !g.split)
+    return drawNews(g, news, run.nodeName(news.about), g.isSmall ? size : newsSize(g));
   if (handoff) {
     const edge = drawEdge(g, handoff.node ?? 0, handoff.peer ?? 0, 'hinted');
     const route = `${run.nodeName(handoff.node ?? 0)} → ${run.nodeName(handoff.peer ?? 0)}`;
@@ -123,7 +125,7 @@ function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: nu
   if (!op?.coordinator) return isLesson ? agreement(run, size) : nothing;
   // A single replica is no quorum.
   const quorum = run.snap?.ring.n === 1 ? nothing : drawQuorum(quorumOf(run, op), size);
-  return svg`${requestEdges(run, g, op)}${quorum}`;
+  return svg`${requestEdges(run, g, op)}${onRingOf(g, run.nodeIndex(op.coordinator), quorum)}`;
 }
 
 /** While nothing else happens in a lesson, the centre says if all replicas agree. */
@@ -168,7 +170,10 @@ type Fit = Omit<Style, 'isShort'> & { isShared?: boolean };
 /** Lists the ways to set the labels, best first: each size as it is, and then wrapped. */
 function* fitsOf(g: Geometry, isStory: boolean): Generator<Fit> {
   const least = STORY_FONT_MIN_PX * g.textScale;
-  const sizes = isStory && g.orbit >= CROWDED_ORBIT ? [Math.max(least, fontSize(g)), least] : [];
+  const sizes =
+    isStory && (g.orbit >= CROWDED_ORBIT || g.split?.isStacked === false)
+      ? [Math.max(least, fontSize(g)), least]
+      : [];
   for (const isShared of [false, true])
     for (const size of sizes) {
       for (const isNarrow of [false, true]) yield { size, scale: least / 11, isNarrow, isShared };
@@ -262,7 +267,10 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   );
   const isWordy = Boolean(app.ui?.spotlight) && words.length > STORY_WORDS_MAX;
   const isCrowded = isShop(run) && (g.orbit < CROWDED_ORBIT || fit.isShared || isWordy);
-  for (const { node, ...one } of isCrowded && view ? sharedLabels(carded) : carded)
+  const bySide = g.split?.sides.map((side) => carded.filter(({ node }) => side.includes(node)));
+  for (const { node, ...one } of isCrowded && view
+    ? (bySide ?? [carded]).flatMap(sharedLabels)
+    : carded)
     addCard(node, set(one, 1, g.phone));
   for (let node = 0; g.plain && !view && node < g.nodes; node++) {
     const text = `${run.frame.nodeSlow(node)}× slower`;

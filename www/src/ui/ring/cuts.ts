@@ -17,7 +17,7 @@ import {
 } from './geometry';
 
 /** Runs of neighbours on the circle: [first, last], last may exceed the number of nodes. */
-function runs(members: ReadonlySet<number>, n: number): [number, number][] {
+export function runs(members: ReadonlySet<number>, n: number): [number, number][] {
   const found: [number, number][] = [];
   for (let i = 0; i < n; i++) {
     if (!members.has(i) || members.has((i + n - 1) % n)) continue;
@@ -126,24 +126,6 @@ export function drawBreaks(
     return `M${pt(polar(turn, g.orbit - half))}L${pt(polar(turn, g.orbit + half / 2))}`;
   });
   return svg`<path class="cut-gap" d=${g.onCircle ? lines.join('') : ''} /><path class="cutl" d=${lines.join('')} />`;
-}
-
-/** Draws one line between two sides, or breaks the ring around a scattered one, such as a data centre. */
-export function drawShopCuts(g: Geometry, cuts: readonly Cut[]): unknown[] {
-  const order = cuts.length > 0 ? clockwise(g) : [];
-  const wall = ([first, last]: [number, number]) => {
-    const [p, q] = [first - 0.5, last + 0.5].map((place) =>
-      pt(polar(turnAt(g, place), g.out + g.disc / 2)),
-    );
-    return svg`<path class="cutl" d="M${p}Q0 0 ${q}" />`;
-  };
-  return cuts.map((cut) => {
-    const side = cut.from.length <= cut.to.length ? cut.from : cut.to;
-    const parts = runs(new Set(side.map((node) => order.indexOf(node))), g.nodes);
-    const [isScattered, isPartial] = [parts.length > 1, cut.from.length + cut.to.length < g.nodes];
-    if (cut.one_way || isPartial) return drawCuts(g, [cut]);
-    return svg`<g class="cut" aria-hidden="true">${isScattered ? drawBreaks(g, order, side) : parts.map(wall)}</g>`;
-  });
 }
 
 /** The two sides of a line drawn across the dial. */

@@ -87,8 +87,15 @@ export function placeLabels(
   return placed;
 }
 
-export function drawDotLabels(g: Geometry, run: RunView, focus: Focus): SVGTemplateResult {
-  const labels = placeLabels(g, namedNodes(run, focus), (node) => run.nodeName(node));
+export function drawDotLabels(
+  g: Geometry,
+  run: RunView,
+  focus: Focus,
+  isHere: (node: number) => boolean,
+): SVGTemplateResult {
+  const labels = placeLabels(g, namedNodes(run, focus).filter(isHere), (node) =>
+    run.nodeName(node),
+  );
   const leaders = labels.map((label) => {
     const hasNumber = run.snap?.key?.walk.some(({ node, place }) => node === label.node && place);
     const { x, y } = nodeAt(g, label.node);

@@ -13,18 +13,17 @@ import type { App } from '../../state/app';
 import { busyPercent } from '../../state/capacity';
 import { reused } from '../../state/same';
 import { isShop, ONE_TOKEN_MAX } from '../../state/shop/scenario';
-import { markKey } from '../mark-key';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
 import type { NodeAction } from '../view';
+import { onEachRing } from './activity';
 import { annotations, centreBox } from './annotations';
 import { drawBeliefs } from './beliefs';
 import { RANKS } from './crowd';
-import { drawCuts, drawShopCuts } from './cuts';
+import { drawCuts } from './cuts';
 import { describeRing } from './description';
 import { drawStacks, holdersOutside, type Stack, stacksOf } from './extras';
-import { FollowedRequest } from './followed-request';
 import {
   cardHeadroom,
   type Geometry,
@@ -40,20 +39,18 @@ import { Marks } from './marks';
 import { NodeMenu } from './node-menu';
 import { drawDot, drawNode, type NodeDrawing } from './nodes';
 import { drawNumbers, tokenNumbers } from './numbers';
-import { drawOverview, drawSpotlight } from './overview';
 import { Painter } from './painter';
 import { readPalette } from './palette';
 import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
-import { type ShopPicture, shopPicture } from './shop-picture';
+import type { ShopLayer } from './shop-layer';
+import type { OpenCount } from './side-panels';
 import { givenTurns, tintsOf, turnsOf } from './turns';
 import type { Box } from './words';
 import { drawZones, zoneBoxes } from './zones';
 
 type Deps = Pick<App, 'run' | 'ui'> & Partial<Pick<App, 'guide'>>;
 
-/** A narrower stage has no room for the key's explanations. */
-const FULL_KEY_PX = 610;
 const NO_WALK: KeyView['walk'] = [];
 /** What the keyboard reaches on the ring. */
 const THINGS = '[data-node], [data-key], [data-message]';
@@ -75,12 +72,11 @@ export class RingFigure {
   readonly #app: Deps;
   readonly #canvas: Ref<HTMLCanvasElement> = createRef();
   readonly #watch = new ResizeObserver(() => this.#measure());
-  readonly #follower = new FollowedRequest();
   #painter: Painter | null = null;
   #centre: Box | null = null;
   #measured: Geometry | null = null;
-  /** Only a large shop needs this module. It is null while it loads. */
-  #dotLabels?: typeof import('./dot-labels') | null;
+  /** Only a shop or a story needs it. It is null while it loads. */
+  #loadedLayer?: ShopLayer | null;
 
   /** `actions` returns the menu of a clicked node. */
   constructor(app: Deps, host: HTMLElement, actions: (node: string) => NodeAction[]) {
@@ -112,6 +108,7 @@ export class RingFigure {
   draw(real: number): void {
     const { frame, snap, acted } = this.#app.run;
     if (!snap || !this.#painter) return;
+    this.moveFlights();
     const scene: Scene = {
       ...wordsOf(snap),
       rate: 1000,
@@ -127,6 +124,11 @@ export class RingFigure {
       centre: this.#centre,
     };
     this.#painter.draw(real, frame, { ...scene, ...this.sceneChanges(real, scene, snap) });
+  }
+
+  /** Moves the flights of a recovery. */
+  moveFlights(): void {
+    if (this.view.value) this.shop?.move(this.view.value);
   }
 
   template(): TemplateResult {
@@ -163,6 +165,9 @@ export class RingFigure {
   protected showKey(key: string): void {
     this.#app.ui.select({ tab: 'key', key });
   }
+
+  /** Opens an example of a count on one side of a partition. */
+  protected openCount?: OpenCount;
 
   /** Whether cards stand beside the nodes. */
   protected get hasLabels(): boolean {
@@ -225,29 +230,34 @@ export class RingFigure {
     return this.#hasKey ? 'view has-key' : 'view';
   }
 
-  protected layers(): TemplateResult {
-    const { snap } = this.#app.run;
-    const shop = this.#shopPicture();
-    return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
-      ${snap ? this.#ring(snap, shop) : nothing} ${this.menu.template()}
-      ${shop && this.#hasKey ? markKey(shop.key) : nothing}`;
+  get #layer(): ShopLayer | null | undefined {
+    const { ui } = this.#app;
+    if (this.#loadedLayer === undefined && (this.isOverview || ui.spotlight)) {
+      this.#loadedLayer = null;
+      import('./shop-layer').then(({ ShopLayer }) => {
+        this.#loadedLayer = new ShopLayer(this.#app);
+        ui.changed();
+      }, ui.say);
+    }
+    return this.#loadedLayer;
   }
 
-  #shopPicture(): ShopPicture | undefined {
+  protected get shop(): ShopLayer | null | undefined {
+    return this.isOverview ? this.#layer : null;
+  }
+
+  protected layers(): TemplateResult {
     const { run, ui } = this.#app;
-    if (!this.isOverview || !run.snap?.health) return undefined;
-    const g = this.geometry();
+    const [g, { shop, isCompared, speed }] = [this.geometry(), this];
+    const isFixed = ui.spotlight || ui.excerpt || isCompared;
     const choice = { selectedKey: ui.selection.key, showKey: (key: string) => this.showKey(key) };
-    return shopPicture(run, run.snap.health, {
-      spotlight: ui.spotlight,
-      hasCards: this.keyView !== null,
-      hasDots: g.dots,
-      isBrief: g.width < FULL_KEY_PX * g.textScale,
-      isCompared: this.isCompared,
-      follower: this.#follower,
-      speed: this.speed,
-      choice: ui.spotlight || ui.excerpt || this.isCompared ? undefined : choice,
-    });
+    const hasCards = this.keyView !== null;
+    shop?.update(g, { isCompared, speed, hasCards, choice: isFixed ? undefined : choice });
+    const note = !ui.spotlight && ui.recovery?.showing?.note;
+    return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
+      ${run.snap ? this.#ring(run.snap, g) : nothing}
+      ${shop?.captions(g, this.#hasKey, isFixed || ui.room?.title ? undefined : this.openCount)}
+      ${note ? html`<p class="playback-note" data-announce>${note}</p>` : nothing} ${this.menu.template()}`;
   }
 
   protected geometry(): Geometry {
@@ -271,7 +281,9 @@ export class RingFigure {
     const headroom = hasCards ? cardHeadroom(box) : 0;
     const placed =
       turns && hasOneTokenEach ? ontoCircle(banded, turns, isOverview, headroom) : banded;
-    this.#measured = reused(this.#measured, { ...placed, tints: tintsOf(this.#app.run.snap) });
+    const whole = { ...placed, tints: tintsOf(this.#app.run.snap) };
+    const arranged = this.shop?.arrange(whole, this.keyView !== null, this.isCompared);
+    this.#measured = reused(this.#measured, arranged ?? whole);
     return this.#measured;
   }
 
@@ -288,51 +300,51 @@ export class RingFigure {
     this.#app.ui.changed();
   }
 
-  #ring(snap: Snapshot, shop?: ShopPicture): TemplateResult {
+  #ring(snap: Snapshot, g: Geometry): TemplateResult {
     const { selection } = this.#app.ui;
-    const g = this.geometry();
     const { ring } = snap;
     const view = this.keyView;
     const focusNode = selection.tab === 'node' ? selection.node : -1;
     const partitions = snap.live ? '' : `, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.coarse.matches);
     const beliefs = g.plain ? [] : snap.beliefs;
-    const { isOverview } = this;
+    const { isOverview, shop } = this;
     const { run, ui } = this.#app;
     const stacks = isOverview ? [] : this.#stacks();
     const numbers = isOverview ? [] : tokenNumbers(g, ring, view, stacks, run.labels);
     const taken = [
-      ...(isOverview ? [] : zoneBoxes(g, ring)),
+      ...(isOverview ? (shop?.obstacles(g, view) ?? []) : zoneBoxes(g, ring)),
       ...numbers,
       ...this.obstacles(g, beliefs),
     ];
     this.taken = taken;
     this.#centre = isOverview ? null : centreBox(this.#app, g, view);
     const keys = this.#keyNames();
+    const focus = { walk: view?.walk ?? NO_WALK, node: view ? -1 : focusNode, planned: ui.planned };
+    const above = () => [
+      this.#layer?.spotlight(g),
+      isOverview && snap.health && !view
+        ? nothing
+        : annotations(this.#app, g, view, taken, this.hasLabels),
+      shop?.aboveNodes(g, view),
+    ];
     // Questions ask about numbered positions, so those are also spoken.
     return html`<p class="unseen" ?data-announce=${Boolean(ring.hash_space)}
       >${isOverview ? nothing : describeRing(g, run, ring, view)}</p><svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
         @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}>
-      ${this.#rim(g, ring, {
-        walk: view?.walk ?? NO_WALK,
-        node: view ? -1 : focusNode,
-        planned: this.#app.ui.planned,
-      })}
-      ${svg`<circle class="dial" r=${g.out - g.band} />`}
+      ${onEachRing(g, (one) => svg`${this.#rim(one, ring, focus)}<circle class="dial" r=${g.out - g.band} />`)}
       ${isOverview ? nothing : guard([g, ring.nodes], () => drawZones(g, ring))}
-      ${(isOverview ? drawShopCuts : drawCuts)(g, ring.cuts ?? [])}
-      ${drawCuts(g, ring.clogs ?? [], 'clog')}
-      ${snap.health && this.hasMarks && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
-      ${view && !g.onCircle && !(snap.live && isOverview) ? drawWalk(g, view, ring.n) : nothing}
+      ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
+      ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
+      ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
+      ${view && !g.onCircle && !(snap.live && isOverview) ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
       ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
-      ${ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing}
-      ${shop && !view ? drawOverview(g, shop) : annotations(this.#app, g, view, taken, this.hasLabels)}
-      ${isOverview && g.dots ? this.#labelDots(g) : nothing}
+      ${g.split && g.split.apart < 1 ? nothing : above()}
       ${keys.map((key, i) =>
         drawKey(g, {
           name: this.#app.run.keyName(key),
@@ -345,18 +357,6 @@ export class RingFigure {
       )}
       ${this.extras(g, ring.nodes.length + keys.length)}
     </svg>`;
-  }
-
-  #labelDots(g: Geometry) {
-    const { run, ui } = this.#app;
-    if (this.#dotLabels === undefined) {
-      this.#dotLabels = null;
-      import('./dot-labels').then((module) => {
-        this.#dotLabels = module;
-        ui.changed();
-      }, ui.say);
-    }
-    return this.#dotLabels?.drawDotLabels(g, run, ui);
   }
 
   #beliefs(g: Geometry, beliefs: readonly Belief[], holders: ReadonlySet<number>) {
@@ -442,7 +442,8 @@ export class RingFigure {
 
   /** Selects the key whose mark is near a point. Returns false if there is none. */
   protected chooseMark(at: Point): boolean {
-    const key = this.hasMarks && this.marks.keyAt(at, reach(this.geometry(), this.coarse.matches));
+    const g = this.geometry();
+    const key = this.hasMarks && !g.split && this.marks.keyAt(at, reach(g, this.coarse.matches));
     if (key) this.#app.ui.select({ tab: 'key', key });
     return Boolean(key);
   }

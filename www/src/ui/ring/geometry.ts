@@ -44,6 +44,21 @@ export interface Geometry {
   turns: readonly number[] | null;
   /** The nodes' colours, in a live ring. */
   tints?: readonly number[];
+  /** Present while a partition is drawn as two rings. The measures above are those of each. */
+  split?: Split;
+  /** A node that is cut off alone, and how far it has stepped outwards. */
+  isolated?: { node: number; step: number };
+}
+
+export interface Split {
+  /** The nodes that stand on each ring. */
+  sides: readonly (readonly number[])[];
+  centres: readonly Point[];
+  /** One of the rings, around the origin. */
+  ring: Geometry;
+  /** Rises to 1 as the rings move apart. */
+  apart: number;
+  isStacked: boolean;
 }
 
 const TAU = Math.PI * 2;
@@ -212,9 +227,20 @@ export function turnAt(g: Geometry, place: number): number {
   return at(whole) + (at(whole + 1) - at(whole)) * (place - whole);
 }
 
-export function nodeAt(g: Geometry, index: number): Point {
+export const ORIGIN: Point = { x: 0, y: 0 };
+
+export const shifted = (p: Point, by: Point): Point => ({ x: p.x + by.x, y: p.y + by.y });
+
+/** Returns the centre of the ring on which a node stands. */
+export const centreOf = ({ split }: Geometry, node: number): Point =>
+  split?.centres[Number(split.sides[1]?.includes(node))] ?? ORIGIN;
+
+/** Of two rings, it returns the node's place on that of `seenFrom`. */
+export function nodeAt(g: Geometry, index: number, seenFrom = index): Point {
   const row = (index % g.rows) - (g.rows - 1) / 2;
-  return polar(nodeTurn(g, index), g.orbit + row * g.rowApart);
+  const step = g.isolated?.node === index ? g.isolated.step : 0;
+  const at = polar(nodeTurn(g, index), g.orbit + row * g.rowApart + step);
+  return g.split ? shifted(at, centreOf(g, seenFrom)) : at;
 }
 
 /** How far from the middle nodes begin. */
@@ -243,7 +269,7 @@ export function hitRadius(g: Geometry, coarse: boolean): number {
   const wished = reach(g, coarse);
   if (!g.dots) return Math.max(g.disc + 5, wished);
   const first = nodeAt(g, 0);
-  const next = Math.min(apart(first, nodeAt(g, 1)), apart(first, nodeAt(g, g.rows)));
+  const next = Math.min(apart(first, nodeAt(g, 1, 0)), apart(first, nodeAt(g, g.rows, 0)));
   return Math.min(wished, Math.max(g.disc, next / 2));
 }
 
@@ -281,7 +307,7 @@ function towards(p: Point, q: Point, distance: number): Point {
 /** From edge to edge, bent to the right of its way, so that there and back are two lines. */
 export function flight(g: Geometry, from: number, to: number, id: number): Curve {
   const a = nodeAt(g, from);
-  const b = nodeAt(g, to);
+  const b = nodeAt(g, to, from);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const bend = (0.04 + 0.03 * (id % 3)) * g.s;
   const c = {

@@ -5,7 +5,7 @@ import type { Informed, News } from '../../engine/news';
 import type { LearnedBy, LogEvent } from '../../engine/types';
 import { colourOf, drawBadge } from '../marks';
 import { drawEdge } from './activity';
-import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
+import { type Geometry, nodeAt, nodeTurn, polar, pt, shifted } from './geometry';
 
 const PHRASES: Record<News['kind'], (name: string) => string> = {
   join: (name) => `know ${name} joined`,
@@ -81,7 +81,9 @@ export function drawKnowledge(g: Geometry, node: number, suspect?: string): SVGT
   const size = Math.max(12, g.disc * 0.62);
   const corner = { x: x - g.disc * 0.8, y: y - g.disc * 0.8 };
   const at =
-    g.disc < TAGGED_DISC_PX ? polar(nodeTurn(g, node), g.orbit + g.disc + size * 0.6) : corner;
+    g.disc < TAGGED_DISC_PX
+      ? shifted({ x, y }, polar(nodeTurn(g, node), g.disc + size * 0.6))
+      : corner;
   if (suspect === undefined || suspect.length > 2 || g.disc < TAGGED_DISC_PX)
     return drawBadge(mark, at, size * 1.1);
   const width = size * (1.2 + 0.65 * suspect.length);

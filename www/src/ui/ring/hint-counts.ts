@@ -2,8 +2,17 @@
 
 import { type SVGTemplateResult, svg } from 'lit';
 import type { HintGroup } from '../../engine/types';
-import { drawMark } from '../marks';
-import { type Geometry, isNarrow, nodeTurn, type Point, polar, pt } from './geometry';
+import { drawMark, type Mark } from '../marks';
+import {
+  type Geometry,
+  isNarrow,
+  nodeAt,
+  nodeTurn,
+  type Point,
+  polar,
+  pt,
+  shifted,
+} from './geometry';
 import type { Size } from './placement';
 
 export interface HintCount extends Point, Size {
@@ -15,18 +24,22 @@ export interface HintCount extends Point, Size {
 
 const fontSize = (g: Geometry): number => Math.max(11, Math.min(24, g.disc * 0.6));
 
-export function placeHints(g: Geometry, groups: readonly HintGroup[]): HintCount[] {
+export function placeHints(g: Geometry, groups: readonly Omit<HintGroup, 'target'>[]): HintCount[] {
   const counts = new Map<number, number>();
   for (const { holder, count } of groups) counts.set(holder, (counts.get(holder) ?? 0) + count);
   const size = fontSize(g);
-  const hasFigure = !isNarrow(g) && (2 * Math.PI * g.orbit) / g.nodes > 4.5 * size;
+  const hasRoom = !isNarrow(g) && (2 * Math.PI * g.orbit) / g.nodes > 4.5 * size;
   return [...(g.dots ? [] : counts)].map(([holder, count]) => {
+    const isIsolated = holder === g.isolated?.node;
+    const hasFigure = hasRoom && !isIsolated;
     const width = size * (hasFigure ? 2.1 + 0.64 * String(count).length : 1.3);
     const height = size * (hasFigure ? 1.6 : 1);
     const way = polar(nodeTurn(g, holder), 1);
     const inset = g.disc + 3 + (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
+    // An isolated node keeps its envelope on its own side of the wall.
+    const corner = shifted(nodeAt(g, holder), { x: g.disc * 0.6, y: g.disc * 0.6 });
     return {
-      ...polar(nodeTurn(g, holder), g.orbit - inset),
+      ...(isIsolated ? corner : polar(nodeTurn(g, holder), g.orbit - inset)),
       width,
       height,
       holder,
@@ -36,16 +49,23 @@ export function placeHints(g: Geometry, groups: readonly HintGroup[]): HintCount
   });
 }
 
-export function drawHints(g: Geometry, hints: readonly HintCount[]): SVGTemplateResult[] {
+/** Draws a mark with its count, around the origin. */
+export function drawPlate(
+  g: Geometry,
+  mark: Mark,
+  { width, height, count, hasFigure }: HintCount,
+): SVGTemplateResult {
   const size = fontSize(g);
-  const plate = ({ width, height, count }: HintCount) =>
-    svg`<rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.4} />
-      ${drawMark('hint', { x: size * 0.9 - width / 2, y: 0 }, size)}
-      <text translate="no" x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text>`;
-  return hints.map(
+  if (!hasFigure) return drawMark(mark, undefined, width);
+  return svg`<rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.4} />
+    ${drawMark(mark, { x: size * 0.9 - width / 2, y: 0 }, size)}
+    <text translate="no" x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text>`;
+}
+
+export const drawHints = (g: Geometry, hints: readonly HintCount[]): SVGTemplateResult[] =>
+  hints.map(
     (
       hint,
     ) => svg`<g class="hints" aria-hidden="true" data-holder=${hint.holder} transform="translate(${pt(hint)})"
-      >${hint.hasFigure ? plate(hint) : drawMark('hint', undefined, hint.width)}</g>`,
+      >${drawPlate(g, 'hint', hint)}</g>`,
   );
-}

@@ -9,9 +9,11 @@ import {
   type Geometry,
   middleOf,
   nearestNode,
+  ORIGIN,
   type Point,
   polar,
   pt,
+  shifted,
 } from './geometry';
 
 export interface KeyDrawing {
@@ -25,7 +27,9 @@ export interface KeyDrawing {
   stop: boolean;
 }
 
+/** Of two rings, it returns the key's place on the first. */
 export function keyAt(g: Geometry, angle: number): Point {
+  if (g.split) return shifted(keyAt(g.split.ring, angle), g.split.centres[0] ?? ORIGIN);
   if (g.onCircle) {
     const at = polar(angle, g.orbit);
     // A key that hashes next to a token moves inwards, so that it does not cover the node.

@@ -1,16 +1,18 @@
 /** Chooses the figure in the centre of the shop's ring: the one that matters now. */
 
-import { plural } from '../../../shared/prose.ts';
-import type { HealthReport } from '../../engine/types';
+import { listed, plural } from '../../../shared/prose.ts';
+import type { HealthReport, SideOutcomes } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
 import { type Progress, progressOf, wordsOfWork } from '../../state/shop/progress';
 import { nounOf } from '../../state/shop/scenario';
 import { hasSentTraffic, isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
-import { figure } from '../../state/text';
+import { count, figure } from '../../state/text';
 import { KEY_STATES } from '../key-states';
 
 export interface LargeNumber {
+  /** The side of a partition that it counts. */
+  title?: string;
   value: string;
   words: string;
   /** Replaces the words in a narrow ring. */
@@ -38,6 +40,22 @@ function failures({ outcomes }: HealthReport, purpose: Purpose): LargeNumber {
     brief: 'changes failed',
     staleReads: stale > 0 || purpose === 'compared' ? stale : undefined,
   };
+}
+
+/** Returns one side's figures, for a design whose partition is drawn on one ring. */
+export function sideNumber(name: string, { changes, stale_reads }: SideOutcomes): LargeNumber {
+  const value = share(changes.failed, changes.failed + changes.acknowledged);
+  const words = 'changes failed';
+  return { title: name, value, words, brief: words, staleReads: stale_reads };
+}
+
+/** Counts the nodes that have yet to notice that a fault has ended. */
+export function stillSuspecting(run: RunView, { health, suspicions }: HealthReport): LargeNumber {
+  const { suspicious } = health.outstanding;
+  const suspects = [...new Set(suspicions.map(({ whom }) => run.nodeName(whom)))].sort();
+  const whom = suspects.length === 1 || suspects.length === 2 ? listed(suspects) : 'others';
+  const brief = `still ${plural(suspicious, 'suspects', 'suspect')} ${whom}`;
+  return { value: count(suspicious, 'node'), words: brief, brief };
 }
 
 function served(run: RunView, report: HealthReport, asked: number): LargeNumber {

@@ -3,17 +3,16 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
-import type { HintGroup } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { count } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { drawMark } from '../marks';
-import { drawArrow, drawEdge, drawQuorum } from './activity';
+import { drawEdge, drawQuorum, onRingOf } from './activity';
 import { type Geometry, isNarrow, nodeAt, type Point } from './geometry';
 import { drawHints, placeHints } from './hint-counts';
 import type { LargeNumber } from './large-number';
+import { drawGain, type Flights } from './recovery';
 import { drawFollowed, drawOutcome } from './requests';
-import { route } from './routes';
 import type { ShopPicture } from './shop-picture';
 
 const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
@@ -23,14 +22,15 @@ const CHARACTER = 0.54;
 
 function drawNumber(
   g: Geometry,
-  { value, words, brief, staleReads }: LargeNumber,
+  { title, value, words, brief, staleReads }: LargeNumber,
 ): SVGTemplateResult {
   const fitting = g.orbit / (CHARACTER * value.length);
   const large = Math.max(14, Math.min(g.orbit / 4.6, fitting));
   const small = Math.max(11, Math.min(16, g.orbit / 8.2), g.orbit / 11.5);
   const price = staleReads === undefined ? '' : count(staleReads, 'stale read');
   const mark = { x: (-small * CHARACTER * price.length) / 2, y: small * 2.45 };
-  return svg`<g class="centre" role="img" aria-label="${value} ${words}${price && `, ${price}`}">
+  return svg`<g class="centre" role="img" aria-label="${title ? `${title}: ` : ''}${value} ${words}${price && `, ${price}`}">
+    ${title ? svg`<text class="figure" y=${-large - 4} .style=${`font-size:${small}px`}>${title}</text>` : nothing}
     <text class="figure" y="-2" .style=${`font-size:${large}px`}>${value}</text>
     <text y=${small * 1.35} .style=${`font-size:${small}px`}>${isNarrow(g) ? brief : words}</text>
     ${
@@ -41,29 +41,60 @@ function drawNumber(
     }</g>`;
 }
 
-export function drawOverview(g: Geometry, picture: ShopPicture): SVGTemplateResult {
-  const { number, followed, handoffs = [], ticks = [] } = picture;
-  const hints = placeHints(g, picture.hints);
+/** The width of a side's figures. */
+const SIDE_PX = 150;
+
+/** Draws the figures of a partition's sides: left and right of the ring, or else briefly inside it. */
+function drawSides(g: Geometry, numbers: readonly LargeNumber[]): SVGTemplateResult[] {
+  const room = (g.width - g.height) / 2;
+  return numbers.map((number, i) => {
+    if (room >= SIDE_PX)
+      return svg`<g transform="translate(${(i - 0.5) * (g.height + SIDE_PX)} 0)">${drawNumber(g, number)}</g>`;
+    const words = `failed in ${number.title}`;
+    const brief = drawNumber(g, { value: number.value, words, brief: words });
+    return svg`<g transform="translate(0 ${(i - 0.5) * Math.max(34, g.orbit * 0.42)})">${brief}</g>`;
+  });
+}
+
+interface Drawing {
+  flights: Flights;
+  nameOf(node: number): string;
+  /** Whether a node stands on this ring. */
+  isHere(node: number): boolean;
+}
+
+export function drawOverview(
+  g: Geometry,
+  picture: ShopPicture,
+  { flights, nameOf, isHere }: Drawing,
+): SVGTemplateResult {
+  const { number, sideNumbers, sides, recovery, ticks = [] } = picture;
+  const followed = picture.followed && isHere(picture.followed.node) ? picture.followed : undefined;
+  const hints = placeHints(
+    g,
+    picture.hints.filter(({ holder, target }) => isHere(holder) && isHere(target)),
+  );
+  const gains = recovery?.gains.filter(({ node }) => isHere(node)) ?? [];
+  const plates = placeHints(
+    g,
+    gains.map(({ node, count }) => ({ holder: node, count })),
+  ).filter(({ holder }) => hints.every((it) => it.holder !== holder));
   const extra = number.staleReads === undefined ? 0 : g.orbit * 0.14;
   const centre = { x: 0, y: extra / 2, width: g.orbit * 0.9, height: g.orbit * 0.34 + extra };
-  const obstacles = { hints, centre };
-  const handoff = ({ holder, target }: HintGroup) =>
-    drawArrow(
-      route(g, obstacles, { node: holder, isHint: true }, { node: target }),
-      'hinted flowing',
-      g.k,
-    );
-  const arrows = () => [
-    followed ? keyed(followed.id, drawFollowed(g, followed, obstacles)) : nothing,
-    handoffs.map(handoff),
-  ];
-  const layout = [
-    hints.map((it) => [it.holder, it.width]),
-    handoffs.map((it) => [it.holder, it.target]),
-  ].join(' ');
-  return svg`<g class="overview">${drawHints(g, hints)} ${guard([g, followed, layout], arrows)}
-    <g aria-hidden="true">${ticks.map((request) => drawOutcome(g, request))}</g>
-    ${drawNumber(g, number)}</g>`;
+  if (sides || sideNumbers) Object.assign(centre, { y: 0, height: g.orbit * 0.6 });
+  const obstacles = { hints: [...hints, ...plates], centre };
+  const arrows = () =>
+    followed ? keyed(followed.id, drawFollowed(g, followed, obstacles)) : nothing;
+  const layout = hints.map((it) => [it.holder, it.width]).join(' ');
+  const flying = recovery?.flights.filter(({ from }) => isHere(from)) ?? [];
+  const now = picture.hasMotion ? recovery?.clock() : undefined;
+  const stored = hints.filter(({ count }) => count > 0);
+  const plateOf = (node: number) => plates.find(({ holder }) => holder === node);
+  return svg`<g class="overview">${recovery ? flights.draw(g, flying, obstacles, now) : nothing}
+    ${drawHints(g, stored)} ${guard([g, followed, layout], arrows)}
+    <g aria-hidden="true">${ticks.map((request) => (isHere(request.node) ? drawOutcome(g, request) : nothing))}</g>
+    ${gains.map((gain) => drawGain(g, gain, nameOf(gain.node), plateOf(gain.node)))}
+    ${sides ? nothing : sideNumbers ? drawSides(g, sideNumbers) : drawNumber(g, number)}</g>`;
 }
 
 /** Draws one step of a story. */
@@ -73,9 +104,12 @@ export function drawSpotlight(
   { edges, quorum, marked = [] }: Spotlight,
 ) {
   const replies = quorum?.nodes.map((node) => ({ node, name: run.nodeName(node) })) ?? [];
+  const boxes = quorum
+    ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85)
+    : nothing;
   const outline = ({ x, y }: Point) =>
     svg`<circle class="in-focus" cx=${x} cy=${y} r=${g.disc + 5} />`;
   return svg`<g class="overview spotlight">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
     ${marked.map((node) => outline(nodeAt(g, node)))}
-    ${quorum ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85) : nothing}</g>`;
+    ${onRingOf(g, quorum?.nodes[0] ?? edges[0]?.from ?? marked[0] ?? 0, boxes)}</g>`;
 }

@@ -1,6 +1,6 @@
 /** Finds room for labels on the stage, clear of the nodes, the ring and each other. */
 
-import { type Geometry, nodeAt, type Point, polar, turnOf } from './geometry';
+import { type Geometry, nodeAt, ORIGIN, type Point, polar, turnOf } from './geometry';
 import { type Box, overlap } from './words';
 
 export interface Size {
@@ -105,6 +105,8 @@ export class Placer {
   /** Returns centres with their costs, which favour the outside of the ring. */
   #around(anchor: Point, gap: number, size: Size, distances: readonly number[]): [Point, number][] {
     const candidates: [Point, number][] = [];
+    const ring = this.#centreNear(anchor);
+    const outwards = turnOf({ x: anchor.x - ring.x, y: anchor.y - ring.y });
     for (const extra of distances) {
       for (let i = 0; i < DIRECTIONS; i++) {
         const way = polar(i / DIRECTIONS, 1);
@@ -112,7 +114,7 @@ export class Placer {
           x: anchor.x + way.x * (gap + extra) + (clamp(way.x * 1.6, -1, 1) * size.width) / 2,
           y: anchor.y + way.y * (gap + extra) + (clamp(way.y * 1.6, -1, 1) * size.height) / 2,
         };
-        const turn = Math.abs(i / DIRECTIONS - turnOf(anchor));
+        const turn = Math.abs(i / DIRECTIONS - outwards);
         const offAxis = Math.abs(way.x * way.y);
         candidates.push([centre, extra * 1.5 + Math.min(turn, 1 - turn) * 80 + offAxis * 20]);
       }
@@ -167,13 +169,23 @@ export class Placer {
     return isApart ? DETACHED_COST : 100 * COLLISION_COST;
   }
 
+  /** Returns the centre of the ring on a point's side of the wall. */
+  #centreNear({ x, y }: Point): Point {
+    const { split } = this.g;
+    return split?.centres[Number((split.isStacked ? y : x) > 0)] ?? ORIGIN;
+  }
+
   #cost(box: Box): number {
     const { g } = this;
     let depth = 0;
     for (const other of this.taken) depth += overlap(box, other);
     for (const node of this.#nodes) depth += Math.max(0, g.disc + 6 - distance(box, node));
-    const near = distance(box, { x: 0, y: 0 });
-    const far = Math.hypot(Math.max(-box.left, box.right), Math.max(-box.top, box.bottom));
+    const { x, y } = this.#centreNear({ x: box.left, y: box.top });
+    const near = distance(box, { x, y });
+    const far = Math.hypot(
+      Math.max(x - box.left, box.right - x),
+      Math.max(y - box.top, box.bottom - y),
+    );
     const overRing = Math.max(0, Math.min(g.badge + 4 - near, far - (g.out - g.band - 4)));
     // The inside of the circle belongs to the messages.
     const inside = g.onCircle && far < g.out + g.disc ? 250 : 0;

@@ -1,7 +1,7 @@
 /** Decides what the shop's ring shows now. The drawing and its key are both made from the result. */
 
 import type { HealthReport, HintGroup, SampledRequest } from '../../engine/types';
-import { deliverable } from '../../state/handoffs';
+import type { Flight, RecoveryScene } from '../../state/recovery';
 import type { RunView } from '../../state/run-store';
 import { nounOf } from '../../state/shop/scenario';
 import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
@@ -9,11 +9,24 @@ import type { Spotlight } from '../../state/ui-state';
 import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
-import { hasFault, type LargeNumber, largeNumber } from './large-number';
-import { faultEntries, hintEntries, loadEntries, requestEntry, storyEntries } from './shop-key';
-
-/** With more handoffs at once, their arrows would hide the ring. */
-const ARROWS_MAX = 16;
+import type { Split } from './geometry';
+import {
+  hasFault,
+  type LargeNumber,
+  largeNumber,
+  sideNumber,
+  stillSuspecting,
+} from './large-number';
+import {
+  faultEntries,
+  hintEntries,
+  loadEntries,
+  recoveryEntries,
+  requestEntry,
+  splitEntries,
+  storyEntries,
+} from './shop-key';
+import { type SideFigures, sideFigures } from './side-figures';
 
 export interface Viewing {
   /** Absent where the key offers no cart to show. */
@@ -27,10 +40,15 @@ export interface Viewing {
   isCompared: boolean;
   follower: FollowedRequest;
   speed: number;
+  /** The two sides of a partition, if it is drawn as two rings or compared with another design's. */
+  sides?: Split['sides'];
+  recovery?: RecoveryScene;
+  /** Whether a recovery is slowed or replayed. */
+  isWatched?: boolean;
+  hasMotion?: boolean;
 }
 
 interface Activity {
-  handoffs?: HintGroup[];
   followed?: SampledRequest;
   ticks?: SampledRequest[];
   entries: KeyEntry[];
@@ -38,21 +56,23 @@ interface Activity {
 
 export interface ShopPicture extends Omit<Activity, 'entries'> {
   number: LargeNumber;
+  /** They replace the number: on two rings, or on one that is compared. */
+  sides?: SideFigures[];
+  sideNumbers?: LargeNumber[];
+  recovery?: RecoveryScene;
+  hasMotion?: boolean;
+  /** Those that are drawn at their holders. */
   hints: readonly HintGroup[];
   key: KeyEntry[];
 }
 
-/** One thing moves at a time: the hints of a recovery, an affected request, or the ordinary ticks. */
+/** One thing moves at a time: an affected request, or the ordinary ticks. */
 function activityOf(
   run: RunView,
   report: HealthReport,
   { follower, speed, isBrief }: Viewing,
 ): Activity {
   const isTroubled = hasFault(run, report) || isUnderLoad(report, run.incident);
-  const isFlowing =
-    !isTroubled && report.health.status === 'recovering' && run.settings.hinted_handoff;
-  const handoffs = isFlowing && report.hints.length <= ARROWS_MAX ? deliverable(report) : [];
-  if (handoffs.length > 0) return { handoffs, entries: [{ marks: ['hinted'], text: 'handoff' }] };
   const sampled = run.snap?.answers?.requestSample;
   if (!sampled) return { entries: [] };
   const sample = drawable(run, sampled);
@@ -70,28 +90,68 @@ function activityOf(
 /** A crossed-out node and an outline can do without their entries. */
 const isNeeded = ({ marks: [mark] }: KeyEntry): boolean => mark !== 'down' && mark !== 'selected';
 
+/** Takes the hints that are in the air away from their holders. */
+function atHolders(hints: readonly HintGroup[], flights: readonly Flight[]): HintGroup[] {
+  const groups = hints.map((group) => ({ ...group }));
+  for (const { work, from, to, count } of flights) {
+    let left = work === 'handoff' ? count : 0;
+    for (const group of groups.filter(
+      (it) => it.holder === from && it.target === (to ?? it.target),
+    )) {
+      const taken = Math.min(left, group.count);
+      group.count -= taken;
+      left -= taken;
+    }
+  }
+  return groups;
+}
+
+function numberOf(run: RunView, report: HealthReport, viewing: Viewing): LargeNumber {
+  const { spotlight, isCompared, isWatched, recovery } = viewing;
+  const { status, outstanding } = report.health;
+  if (
+    isWatched &&
+    recovery?.isBeforeHandoff &&
+    status === 'recovering' &&
+    outstanding.suspicious > 0
+  )
+    return stillSuspecting(run, report);
+  return largeNumber(run, report, spotlight ? 'story' : isCompared ? 'compared' : 'shop');
+}
+
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
-  const { spotlight, hasCards, hasDots, isCompared } = viewing;
+  const { spotlight, hasCards, hasDots, isCompared, hasMotion } = viewing;
   const isBrief = viewing.isBrief || spotlight !== null;
+  const figures = viewing.sides && sideFigures(run, report, viewing.sides);
+  const sides = isCompared ? undefined : figures;
+  const recovery = spotlight || hasCards ? undefined : viewing.recovery;
+  const flights = recovery?.flights ?? [];
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
-  const carts = spotlight && hasCards ? [] : stateEntries(subject, viewing.choice);
-  const hints = hasCards || hasDots ? [] : report.hints;
+  const carts = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
+  const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
   const states = [
-    ...faultEntries(run, isBrief),
+    ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
     ...hintEntries(run, hints, isBrief),
+    ...(recovery ? recoveryEntries(run, recovery) : []),
   ];
+  const isRecovering = flights.length > 0 || (recovery && report.health.status === 'recovering');
   // A ring whose key is full draws no request on top.
-  const isStill = spotlight || hasCards || states.filter(isNeeded).length >= ENTRIES_MAX;
+  const isStill =
+    spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
   const { entries, ...activity }: Activity = isStill
     ? { entries: spotlight ? storyEntries(spotlight) : [] }
     : activityOf(run, report, viewing);
   const key = [...states, ...entries];
+  const numbers = figures?.flatMap(({ name, outcomes }) =>
+    outcomes ? sideNumber(name, outcomes) : [],
+  );
   return {
-    ...activity,
-    hints,
-    number: largeNumber(run, report, spotlight ? 'story' : isCompared ? 'compared' : 'shop'),
+    ...{ ...activity, sides, recovery, hasMotion },
+    hints: hasMotion ? atHolders(hints, flights) : hints,
+    number: numberOf(run, report, viewing),
+    sideNumbers: isCompared && numbers?.length ? numbers : undefined,
     key: key.length > ENTRIES_MAX ? key.filter(isNeeded) : key,
   };
 }

@@ -1,0 +1,115 @@
+/** Keeps what the health checks have reported during a live ring's latest recovery. */
+
+import type { NodeWork } from '../../engine/types';
+import { type Flight, type Gain, gainsOf, periodOf } from '../../state/recovery';
+import type { Situation } from '../../state/situation';
+import type { Member } from './members';
+
+/** The ring at the start of a recovery, or at one of its checks. */
+export interface RecoveryFrame {
+  situation: Situation;
+  gains: Gain[];
+  /** The hints that were delivered since the previous frame. */
+  envelopes: Flight[];
+}
+
+/** After a longer time without a check, nobody knows when a recovery began or ended. */
+const GAP_MAX_MS = 10_000;
+const FRAMES_MAX = 400;
+
+/**
+ * Returns the envelopes for the hints that a holder has delivered between two checks. It reports
+ * only their number, so an envelope has a receiver only if its groups of hints leave no doubt.
+ */
+export function envelopesOf(
+  before: Situation,
+  after: Situation,
+  from: number,
+  delivered: number,
+): Flight[] {
+  const groupsIn = ({ report }: Situation) => report.hints.filter(({ holder }) => holder === from);
+  const gone = groupsIn(before).flatMap(({ target: to, count }) => {
+    const left = groupsIn(after).find(({ target }) => target === to)?.count ?? 0;
+    return count > left ? { to, count: count - left } : [];
+  });
+  const rest = delivered - gone.reduce((sum, { count }) => sum + count, 0);
+  // If one node was away, every hint is for it.
+  const [absent, another] = new Set(
+    after.incident?.causes.flatMap((it) => [...it.nodes, ...it.others]),
+  );
+  const [only] = gone;
+  const isForAbsent = only && gone.length === 1 && !another && after.name(only.to) === absent;
+  const parts: Pick<Flight, 'to' | 'count'>[] =
+    isForAbsent || rest < 0
+      ? [{ to: isForAbsent ? only.to : undefined, count: delivered }]
+      : [...gone, { count: rest }];
+  const flight = { work: 'handoff', from, from_ms: before.now, to_ms: after.now } as const;
+  return parts.flatMap((part) => (part.count > 0 ? { ...flight, ...part } : []));
+}
+
+export class RecoveryRecording {
+  /** The frames of the latest recovery, if it has ended, was observed, and has moved any data. */
+  finished: readonly RecoveryFrame[] | undefined;
+  #frames: RecoveryFrame[] = [];
+  #checkedAt = -Infinity;
+  /** The records that have come with ranges, by the id of their receiver. */
+  readonly #transferred = new Map<number, number>();
+
+  /** The latest frame of a recovery that is under way. */
+  get present(): RecoveryFrame | undefined {
+    return this.#frames.at(-1);
+  }
+
+  /** Call it while the page does not check the ring, or does not show the shop. */
+  onUnobserved(): void {
+    [this.#frames, this.#checkedAt] = [[], -Infinity];
+  }
+
+  /** Call it when a fault has begun or ended, or the members have changed. */
+  onAction(situation: Situation, members: readonly Member[]): void {
+    this.finished = undefined;
+    this.#transferred.clear();
+    this.#frames = [this.#frameOf(situation, members)];
+  }
+
+  onCheck(situation: Situation, members: readonly Member[], work: readonly NodeWork[]): void {
+    const isObserved = situation.now < this.#checkedAt + GAP_MAX_MS;
+    this.#checkedAt = situation.now;
+    for (const { node, transferred } of work)
+      this.#transferred.set(node, transferred + (this.#transferred.get(node) ?? 0));
+    const [before, frame] = [this.present?.situation, this.#frameOf(situation, members)];
+    const { recovery_ms, ended_ms, is_passing = true } = situation.report.recovery ?? {};
+    if (recovery_ms === null && !is_passing) this.#frames = [frame];
+    else if (!before || !isObserved || is_passing || this.#frames.length === FRAMES_MAX)
+      this.#frames = [];
+    else {
+      frame.envelopes = members.flatMap(({ id }, holder) =>
+        envelopesOf(
+          before,
+          situation,
+          holder,
+          work.find(({ node }) => node === id)?.hints_delivered ?? 0,
+        ),
+      );
+      this.#frames.push(frame);
+      if (ended_ms !== null) this.#finish(situation);
+    }
+  }
+
+  #finish({ report }: Situation): void {
+    const frames = this.#frames.splice(0);
+    const hasMoved =
+      report.recovery?.repairs.done ||
+      frames.some((it) => it.envelopes.length + it.gains.length > 0);
+    this.finished = hasMoved && periodOf(report) ? frames : undefined;
+  }
+
+  #frameOf(situation: Situation, members: readonly Member[]): RecoveryFrame {
+    const gains = gainsOf(
+      situation,
+      (node) => members[node]?.observed?.report?.node?.keys ?? 0,
+      (node) => this.#transferred.get(members[node]?.id ?? -1) ?? 0,
+    );
+    return { situation, gains, envelopes: [] };
+  }
+}

@@ -1,0 +1,166 @@
+/** All that the shop adds to the picture of a ring. The figure loads it on first use. */
+
+import { html, nothing, svg } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import type { KeyView } from '../../engine/types';
+import type { App } from '../../state/app';
+import { hasLeft } from '../../state/members';
+import { diamond } from '../glyph-svg';
+import { markKey } from '../mark-key';
+import { onEachRing } from './activity';
+import { drawDotLabels } from './dot-labels';
+import { FollowedRequest } from './followed-request';
+import { clockwise, type Geometry, nodeAt, pt, type Split, shifted } from './geometry';
+import { keyAt } from './key';
+import { drawOverview, drawSpotlight } from './overview';
+import { boxAround } from './placement';
+import { drawRanges, Flights } from './recovery';
+import { drawShopCuts, withIsolated } from './shop-cuts';
+import { type ShopPicture, shopPicture, type Viewing } from './shop-picture';
+import { type SideLayout, shrunk, sideLayout, TITLE_PX } from './side-layout';
+import { type OpenCount, sidePanels } from './side-panels';
+import {
+  drawSplit,
+  interleavedSides,
+  isMotionWanted,
+  Separation,
+  splitGeometry,
+  twoSides,
+} from './two-rings';
+import type { Box } from './words';
+
+/** A narrower stage has no room for the key's explanations. */
+const FULL_KEY_PX = 610;
+
+export class ShopLayer {
+  readonly #follower = new FollowedRequest();
+  readonly #flights = new Flights();
+  readonly #separation: Separation;
+  #sides: Split['sides'] | undefined;
+  #layout: SideLayout | undefined;
+  #picture: ShopPicture | undefined;
+
+  constructor(private readonly app: Pick<App, 'run' | 'ui'>) {
+    this.#separation = new Separation(() => app.ui.changed());
+  }
+
+  /** Splits the ring for a partition, or moves an isolated node behind its wall. */
+  arrange(g: Geometry, hasCards: boolean, isCompared: boolean): Geometry {
+    const ring = this.app.run.snap?.ring;
+    if (!ring) return g;
+    const order =
+      ring.cuts.length > 0 ? clockwise(g).filter((node) => !hasLeft(ring, this.#nameOf(node))) : [];
+    const both = twoSides(ring.cuts, order);
+    const parted = this.#separation.follow(
+      isCompared ? undefined : interleavedSides(ring.cuts, order),
+    );
+    const [lone, another] = both?.[1] ?? [];
+    const isAlone = lone !== undefined && another === undefined;
+    this.#sides = isCompared && !isAlone ? both : parted?.sides;
+    this.#layout = parted && sideLayout(g, hasCards);
+    if (!parted || !this.#layout) return isAlone ? withIsolated(g, lone) : g;
+    const { radius, ringCentres: centres, isStacked } = this.#layout;
+    return splitGeometry(g, shrunk(g, radius), { ...parted, centres, isStacked });
+  }
+
+  /** Call it before each rendering. */
+  update(
+    g: Geometry,
+    viewing: Pick<Viewing, 'choice' | 'hasCards' | 'isCompared' | 'speed'>,
+  ): void {
+    const { run, ui } = this.app;
+    const report = run.snap?.health;
+    this.#picture =
+      report &&
+      shopPicture(run, report, {
+        ...viewing,
+        spotlight: ui.spotlight,
+        hasDots: g.dots,
+        isBrief: g.width < FULL_KEY_PX * g.textScale,
+        follower: this.#follower,
+        sides: this.#sides,
+        recovery: ui.recovery?.scene(),
+        isWatched: Boolean(ui.recovery?.showing),
+        hasMotion: isMotionWanted(),
+      });
+    this.#flights.begin(this.#picture?.recovery);
+  }
+
+  /** Whether the recovery's flights stand for its messages. */
+  get showsRecovery(): boolean {
+    return this.#picture?.recovery !== undefined;
+  }
+
+  /** Call it once for each animation frame. */
+  move(root: Element): void {
+    this.#flights.move(root, this.#picture?.recovery?.clock() ?? 0);
+  }
+
+  belowNodes(g: Geometry): unknown {
+    const { ring } = this.app.run.snap ?? {};
+    const ranges = this.#picture?.recovery?.ranges ?? [];
+    return [
+      ranges.length > 0 ? onEachRing(g, (one) => drawRanges(one, ranges)) : nothing,
+      guard([g, ring], () =>
+        g.split ? drawSplit(g, this.#nameOf) : drawShopCuts(g, ring?.cuts ?? []),
+      ),
+    ];
+  }
+
+  spotlight(g: Geometry): unknown {
+    const { run, ui } = this.app;
+    return ui.spotlight ? drawSpotlight(g, run, ui.spotlight) : nothing;
+  }
+
+  /** `view` is that of the selected key, whose cards take the place of the overview. */
+  aboveNodes(g: Geometry, view: KeyView | null): unknown {
+    const [{ run, ui }, picture] = [this.app, this.#picture];
+    const [flights, nameOf] = [this.#flights, this.#nameOf];
+    const twin = view && this.#secondKeyAt(g, view);
+    return [
+      onEachRing(g, (ring, isHere) => [
+        picture && !view ? drawOverview(ring, picture, { flights, nameOf, isHere }) : nothing,
+        ring.dots && !(g.split && !view) ? drawDotLabels(ring, run, ui, isHere) : nothing,
+      ]),
+      twin
+        ? svg`<g aria-hidden="true" transform="translate(${pt(twin)})">${diamond(g.k)}</g>`
+        : nothing,
+    ];
+  }
+
+  /** Returns what cards must keep clear of: the wall, the titles and the other side's places. */
+  obstacles(g: Geometry, view: KeyView | null): Box[] {
+    if (!g.split || !this.#layout || !view) return [];
+    const { width, height, centres, isStacked } = this.#layout;
+    const { sides } = g.split;
+    const wall = isStacked ? { width, height: 4 } : { width: 12, height };
+    const titles = centres.map(({ x, y }) =>
+      isStacked
+        ? boxAround(
+            { x: -width * 0.36, y: y - height / 2 },
+            { width: width * 0.28, height: 1.5 * TITLE_PX },
+          )
+        : boxAround({ x, y: -height / 2 }, { width: width * 0.6, height: 1.5 * TITLE_PX }),
+    );
+    const places = sides.flatMap((nodes, side) =>
+      nodes.map((node) => nodeAt(g, node, sides[1 - side]?.[0])),
+    );
+    const marks = [...places, this.#secondKeyAt(g, view) ?? []].flat();
+    const size = { width: g.disc, height: g.disc };
+    return [boxAround({ x: 0, y: 0 }, wall), ...titles, ...marks.map((at) => boxAround(at, size))];
+  }
+
+  /** Returns the sides' counts and the key, which are text around the drawing. */
+  captions(g: Geometry, hasKey: boolean, open?: OpenCount): unknown {
+    const [layout, { sides, key } = {}] = [this.#layout, this.#picture];
+    const isApart = g.split?.apart === 1 && this.app.run.snap?.ring.cuts.length;
+    return html`${layout && sides && isApart ? sidePanels(layout, sides, open) : nothing}
+      ${key && hasKey ? markKey(key) : nothing}`;
+  }
+
+  #secondKeyAt({ split }: Geometry, { angle }: KeyView) {
+    return split?.centres[1] && shifted(keyAt(split.ring, angle), split.centres[1]);
+  }
+
+  #nameOf = (node: number): string => this.app.run.nodeName(node);
+}

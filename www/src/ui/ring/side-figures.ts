@@ -1,0 +1,43 @@
+/** What each side of a partition has seen since the cut, and the hints that wait for the other. */
+
+import type { HealthReport, SideOutcomes } from '../../engine/types';
+import type { RunView } from '../../state/run-store';
+import { asZones, zonesOf } from '../../state/zones';
+import { groupOf } from '../node-groups';
+import type { Split } from './geometry';
+
+export interface SideFigures {
+  name: string;
+  /** Its index in the report's `sides`. */
+  index: number;
+  /** Absent if the report has counted another cut. */
+  outcomes?: SideOutcomes;
+  hints: number;
+}
+
+/** Names a side by its data centres, if it consists of whole ones. */
+export function sideName(run: RunView, nodes: readonly number[]): string {
+  const names = nodes.toSorted((one, other) => one - other).map((node) => run.nodeName(node));
+  const zones = run.snap ? asZones(zonesOf(run.snap.ring, run.snap.live?.zones), names) : [];
+  return groupOf(zones.length > 0 ? zones : names);
+}
+
+export function sideFigures(
+  run: RunView,
+  report: HealthReport,
+  sides: Split['sides'],
+): SideFigures[] {
+  const indices = sides.map(([node = -1]) => Number(run.snap?.ring.cuts[0]?.to.includes(node)));
+  return sides.map((nodes, side) => {
+    const index = indices[side] ?? 0;
+    const hints = report.hints.filter(
+      ({ holder, target }) => nodes.includes(holder) && sides[1 - side]?.includes(target),
+    );
+    return {
+      name: sideName(run, nodes),
+      index,
+      outcomes: indices[0] === indices[1] ? undefined : report.sides[index],
+      hints: hints.reduce((sum, { count }) => sum + count, 0),
+    };
+  });
+}
