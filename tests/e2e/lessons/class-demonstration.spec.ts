@@ -3,23 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { type Browser, expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
+import { NOTES, Teacher } from '../support/demonstration';
 import { LAPTOP, LOW_PHONE } from '../support/drawing';
 import { test } from '../support/lifecycle';
 import { SLOW } from '../support/live';
 import { animations, face, Playground } from '../support/page';
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
-
-/** A part of each question, and the choice that the run makes true. */
-const QUESTIONS = [
-  ['one node dies', 'Fewer than 1 in 20'],
-  ['restarts', 'Fallback nodes hand them over'],
-  ['will a read be stale', 'Yes'],
-  ['both quorums', 'None'],
-  ['strict majority', 'Failed cart changes'],
-  ['would you choose', ''],
-  ['learn of a new one', 'From a peer, by gossip'],
-] as const;
 
 const button = (page: Page, name: string | RegExp) => new Playground(page).button(name);
 
@@ -36,30 +26,19 @@ async function join(browser: Browser, link: string): Promise<Page> {
   return phone;
 }
 
-async function vote(page: Page, phone: Page, question: string, choice: string): Promise<void> {
-  await page.keyboard.press('PageDown');
-  await expect(phone.getByRole('heading', { name: question })).toBeVisible(SLOW);
-  await button(phone, RegExp(`^\\d ?${choice}$`)).click();
-  await expect(page.locator('.answered')).toHaveText(/1 of\s+1 voted/);
-  await page.keyboard.press('PageDown');
-  await expect(page.locator('.answered')).toContainText('1 vote.');
-}
-
-/** Opens a picture that has no vote, steps to a text with the clicker, and returns to the shop. */
-async function digress(page: Page, name: string, text: string): Promise<void> {
-  const caption = page.locator('.story-caption').getByTestId(/sentence|caption/);
-  await button(page, name).click();
-  await expect(caption).toContainText(/raises|replicas are/, SLOW);
-  for (
-    let shown = await caption.innerText();
-    !shown.includes(text);
-    shown = await caption.innerText()
-  ) {
-    await page.keyboard.press('PageDown');
-    await expect(caption).not.toHaveText(shown);
+async function vote(
+  teacher: Teacher,
+  phones: Page[],
+  { question = '', answer = '' } = {},
+): Promise<void> {
+  await teacher.expectAsked(question);
+  for (const [i, phone] of phones.entries()) {
+    await expect(phone.getByRole('heading', { name: question })).toBeVisible(SLOW);
+    await button(phone, RegExp(`^\\d ?${i === 0 ? answer : 'Not sure'}$`)).click();
   }
-  await page.keyboard.press('Escape');
-  await expect(caption).toBeHidden();
+  await expect(teacher.panel).toContainText(`${phones.length} of ${phones.length} voted`);
+  await teacher.press();
+  await expect(teacher.panel).toContainText('Discuss');
 }
 
 async function downloaded(page: Page, name: string | RegExp): Promise<string> {
@@ -72,35 +51,57 @@ test('a clicker puts each question to the phones, and the run answers it', async
   browser,
   lan,
 }) => {
-  const phone = await join(browser, await startClass(page, lan));
-  await page.keyboard.press('PageDown');
-  await digress(page, 'Follow gossip', 'E is alive');
-  for (const [question, answer] of QUESTIONS) {
-    if (question === 'restarts') await digress(page, 'Follow one write', 'fallback node');
-    await vote(page, phone, question, answer || 'Dynamo');
-    if (!answer) continue;
-    await page.keyboard.press('PageDown');
-    if (question === 'both quorums') {
-      const position = page.locator('.story-count');
-      const steps = Number(/of (\d+)/.exec(await position.innerText())?.[1]);
-      for (let step = 1; step <= steps; step++) {
-        await expect(position).toContainText(`${step} of`);
-        await page.keyboard.press('PageDown');
-      }
-    } else if (question !== 'strict majority') {
-      await expect(page.locator('.answered')).toHaveCount(0);
-      await new Playground(page).advance(20_000);
-    }
-    await expect(page.locator('.choice.true')).toContainText(answer, SLOW);
-    await expect(phone.locator('.vote-result.ok')).toContainText(question, SLOW);
+  const [teacher, link] = [new Teacher(page), await startClass(page, lan)];
+  const phones = [await join(browser, link), await join(browser, link)] as const;
+  const notes = NOTES.slice(0, 7);
+  await teacher.press();
+  for (const note of notes) {
+    await teacher.press();
+    await vote(teacher, [...phones], note);
+    await teacher.findOut(note.answer, true);
+    await expect(teacher.panel.locator('.true .hands')).toHaveText('1 votes');
+    await expect(phones[0].locator('.vote-result.ok')).toContainText(note.question, SLOW);
+    await expect(phones[1].locator('.vote-result')).toContainText(
+      `Correct answer: ${note.answer}`,
+      SLOW,
+    );
   }
-  const digests = () => Promise.all([page, phone].map((one) => face(one, (it) => it.digest())));
+  const digests = () => Promise.all([page, ...phones].map((one) => face(one, (it) => it.digest())));
   await expect.poll(async () => new Set(await digests()).size, SLOW).toBe(1);
   const csv = await downloaded(page, 'Download votes');
   const correct = [...csv.matchAll(/"([^"]+)","yes",1/g)].map(([, answer]) => answer);
-  expect(correct).toEqual(QUESTIONS.flatMap(([, answer]) => answer || []));
-  expect(csv).toContain('"Dynamo","",1');
-  await phone.close();
+  expect(correct).toEqual(notes.map(({ answer }) => answer));
+  for (const phone of phones) await phone.close();
+});
+
+test('a class of release 0.9.0 continues at its question, and so does a new tab', async ({
+  page,
+  context,
+  lan,
+}) => {
+  const sample = new URL('../../fixtures/demonstration-class.json', import.meta.url);
+  await startClass(page, lan);
+  await page.keyboard.press('PageDown');
+  await page.addInitScript(
+    (question) => {
+      const [own, shared] = [
+        'dynamo-playground.class.presenter',
+        'dynamo-playground.classes.presenter',
+      ];
+      const value = { ...JSON.parse(sessionStorage[own]), question };
+      sessionStorage[own] = JSON.stringify(value);
+      localStorage[shared] = JSON.stringify({ ...JSON.parse(localStorage[shared]), value });
+    },
+    JSON.parse(readFileSync(sample, 'utf8')).question,
+  );
+  await page.reload();
+  await new Teacher(page).expectAsked(NOTES[5]?.question);
+  await expect(new Teacher(page).main).toHaveText('Close vote');
+  await page.close();
+  const tab = await context.newPage();
+  await tab.goto(lan);
+  await button(tab, 'Resume class').click();
+  await new Teacher(tab).expectAsked(NOTES[5]?.question);
 });
 
 test('the next group gets a new class, and the counts of the first outlast its key', async ({
@@ -112,7 +113,8 @@ test('the next group gets a new class, and the counts of the first outlast its k
   const link = await startClass(page, lan);
   const phone = await join(browser, link);
   await page.keyboard.press('PageDown');
-  await vote(page, phone, ...QUESTIONS[0]);
+  await button(page, 'Run the demonstration').click();
+  await vote(new Teacher(page), [phone], NOTES[0]);
   await page.reload();
   await expect(page.locator('.answered')).toContainText('1 vote.', SLOW);
   expect(await violations(page)).toEqual([]);

@@ -13,7 +13,8 @@ export const POPUPS =
 export const BLANK = '/manifest.webmanifest';
 
 /** The controls that promise a place from its beginning, or another run of it. */
-const RESTARTS = /^(Start over|Present (a|the)|Compare six|Back to step|A cart in six)|current$/;
+const RESTARTS =
+  /^(Start over|Present (a|the)|Run the demo|Compare six|Back to step|A cart in six)|current$/;
 
 const MOTION_MS = 300;
 

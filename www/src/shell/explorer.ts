@@ -14,7 +14,7 @@ export class LazyExplorer {
   /** Null until its code has loaded. */
   storyMode: Overlay | null = null;
   #explorer: Explorer | null = null;
-  #shopPanels: ShopPanels | null = null;
+  #shopPanels: () => ShopPanels | null = () => null;
   #loading: Promise<Stories> | undefined;
   /** After an explicit pause, a command no longer starts the clock. */
   #isPaused = false;
@@ -45,7 +45,7 @@ export class LazyExplorer {
   }
 
   shopPanels(): ShopPanels | null {
-    return this.get() && this.#shopPanels;
+    return this.get() && this.#shopPanels();
   }
 
   load(): Promise<Stories> {

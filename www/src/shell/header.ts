@@ -54,7 +54,8 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
   const { ui } = app;
   if (ui.room?.title) return nothing;
   const { page, subject } = ui.place;
-  const isExploring = page ? page.kind === 'scenarios' : !isLearn(app) && subject.kind !== 'lesson';
+  const isInCourse = isLearn(app) || ['lesson', 'demonstration'].includes(subject.kind);
+  const isExploring = page ? page.kind === 'scenarios' : !isInCourse;
   const ring = !page &&
     isExploring &&
     subject.kind === 'shop' && { view: '', draft: null, story: null };

@@ -19,6 +19,7 @@ export function keyHandlers(
     modes.overlay,
     app.ui.room,
     lessonKeys(app),
+    app.ui.demonstration,
     { clicker: () => views.keys ?? null },
     modes.active,
     { shortcut: (press) => deedOfPress(press, deedsOf(parts, focused), letters) },

@@ -114,7 +114,7 @@ test('a link of release 0.8 opens the replay of its news, and a bookmark keeps i
 test('after a kill, the main button offers a write and then detection, each once', async () => {
   for (const way of ['take', 'skip', 'ignore']) {
     const { app, play, gossip, stories } = await explore();
-    const panels = simulatedShop(app, null, () => {});
+    const panels = simulatedShop(app, null, () => {})();
     // Nothing was offered during this kill, as behind the picture of gossip.
     await play(100, kill('A'));
     await play(20_000, restart('A'));

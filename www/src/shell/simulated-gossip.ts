@@ -23,6 +23,7 @@ export function simulatedGossip(app: App, exit: () => void): GossipScreen {
     nodeActions: (node) => nodeFaults(app, node),
     network: () => actions,
     traffic: () => (lastRate() > 0 ? traffic : undefined),
+    isAnswer: () => run.subject.kind === 'demonstration',
     home: () => (isShop(run) ? 'shop' : 'run'),
     exit,
   });

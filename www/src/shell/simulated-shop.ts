@@ -1,18 +1,20 @@
 /** Connects the shop's screen to the simulated run. */
 
 import type { KeyView } from '../engine/types';
+import { Demonstration } from '../features/shop/demonstration';
+import { DemonstrationPanels } from '../features/shop/demonstration-panels';
 import { ShopPanels } from '../features/shop/panels';
-import { shopQuestions } from '../features/shop/questions';
 import { SIMULATED_TICKS } from '../features/shop/ticks';
 import type { App } from '../state/app';
 import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
+import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
 import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
 import { gossipOffer } from '../ui/offers';
 import { offersFor } from '../ui/repairs';
-import type { ShopRing } from '../ui/shop-ring';
+import type { ShopPage, ShopRing } from '../ui/shop-ring';
 
 export { SlowMotion } from '../features/recovery/slow-motion';
 export { styles } from '../features/shop/panels';
@@ -45,7 +47,8 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
       const situation = situationOf(run);
       return situation ? offersFor(app, situation) : [];
     },
-    startOver: () => ui.guard(openShop(app)),
+    startOver: () =>
+      ui.guard(run.subject.kind === 'demonstration' ? ui.go(toDemonstration()) : openShop(app)),
     can: {
       otherShop,
       setTraffic: true,
@@ -69,29 +72,38 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
   };
 }
 
+/** The result returns the panels of the visitor's shop, or those of the demonstration. */
 export function simulatedShop(
   app: App,
   host: HTMLElement,
   announce: (sentence: string) => void,
-): ShopPanels {
+): () => ShopPanels {
   const { run, ui, session } = app;
   // A class and an embedded shop must stay in the simulator.
   const ring = simulatedRing(app, () =>
     ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null,
   );
-  ui.shopQuestions = shopQuestions(ring, app);
-  const panels = new ShopPanels(ring, {
-    resultsKey: ui.isWhole ? SIMULATED_TICKS : undefined,
+  const page: ShopPage = {
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,
     changed: () => ui.changed(),
     say: (notice) => ui.say(notice),
     announce,
     recovery: () => ui.recovery,
+  };
+  const own = new ShopPanels(ring, {
+    ...page,
+    resultsKey: ui.isWhole ? SIMULATED_TICKS : undefined,
   });
+  const demonstration = new Demonstration(app, () =>
+    host.shadowRoot?.querySelector<HTMLElement>('.demonstration')?.focus({ preventScroll: true }),
+  );
+  const guided = new DemonstrationPanels(ring, page, demonstration, ui);
+  const panels = () => (demonstration.isOpen ? guided : own);
+  ui.demonstration = demonstration;
   // A story visits the past, which is no news.
   const isPresent = () => !ui.stories?.isOpen || ui.stories.isFollowingGossip;
-  session.on('pulled', () => isShop(run) && isPresent() && panels.observe());
-  ui.on('reset', () => panels.things.reset());
+  session.on('pulled', () => isShop(run) && isPresent() && panels().observe());
+  ui.on('reset', () => own.things.reset());
   return panels;
 }

@@ -8,7 +8,7 @@ import { type Config, type Entry, RUSH, SHOP } from './shop/scenario';
 import { cutOff } from './zones';
 
 /** A new shop opens at this time, with its carts filled and some steady traffic behind it. */
-const OPENING_MS = 3000;
+export const OPENING_MS = 3000;
 /** A replay starts this long before the incident. */
 const LEAD_MS = 2000;
 

@@ -7,10 +7,9 @@ import { OWN } from './content/subject';
 import { Emitter } from './emitter';
 import type { Destination, LayoutName, Place } from './place';
 import type { RecoveryPlayer } from './recovery';
-import type { RunQuestion } from './run-question';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
-import type { Teaching } from './teaching';
+import type { OpenDemonstration, Teaching } from './teaching';
 import { notLoaded } from './text';
 import { NeedsUpdate } from './update';
 
@@ -114,8 +113,7 @@ export class UiState extends Emitter<UiEvent> {
   /** Set once Explore has loaded. */
   stories: Stories | null = null;
   recovery: RecoveryPlayer | null = null;
-  /** The questions of the demonstration, once Explore has loaded. */
-  shopQuestions: readonly RunQuestion[] = [];
+  demonstration: OpenDemonstration | null = null;
   /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */
   outcomesOfDesign: ((id: string) => Outcomes | string | undefined) | null = null;
   spotlight: Spotlight | null = null;

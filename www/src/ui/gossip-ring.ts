@@ -33,6 +33,8 @@ export interface GossipControls {
   traffic(): Traffic | undefined;
   /** Returns a confirmation that one of these actions waits for. */
   question?(): Prompt | undefined;
+  /** Whether a replay only answers a question, so that its main button and the clicker lead back. */
+  isAnswer?(): boolean;
   /** What the picture's exit leads back to, such as "shop". */
   home(): string;
   exit(): void;

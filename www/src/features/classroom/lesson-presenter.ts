@@ -7,18 +7,18 @@ import type { Classroom } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { goToRing } from '../../state/ring-address';
 import { isSame } from '../../state/same';
+import { toDemonstration } from '../../state/teaching';
 import { count } from '../../state/text';
 import { clickOn } from '../../state/ways';
-import { Demonstration } from './demonstration';
 import { dress } from './dress';
 import { linkAs, newRing, PRESENTER } from './link';
 import { Mirror } from './mirror';
 import { circle, wayIn } from './picture';
 import { mostChosen, type Polls, type Question } from './polls';
 import { button, Presenter, type Stored } from './presenter';
-import { questionPanel } from './question-panel';
 import { chooseClass, resumeOrOpen } from './start';
-import { loadShared, loadText } from './storage';
+import { load, loadShared, loadText } from './storage';
+import { questionIdOf } from './stored-question';
 import type { Ticket } from './ticket';
 import { hasVotes } from './votes-csv';
 
@@ -40,27 +40,29 @@ export async function openClass(
     isResumed || !isNewTab ? resumeOrOpen() : chooseClass(),
     app.session.settled(),
   ]);
+  // Release 0.9.0 asked its questions in the visitor's own shop.
+  const { question } = load<Stored>('class.presenter') ?? {};
+  const id = !isNewTab && question && 'index' in question && questionIdOf(question);
+  if (id && app.run.subject.kind === 'shop') await app.ui.go(toDemonstration(id));
   if (app.ui.room || !ticket) return;
   dress(root);
-  const room = new LessonPresenter(app, ticket, isNewTab && !isResumed);
-  app.ui.room = room;
-  if (isNewTab) room.demonstration.reset();
+  app.ui.room = new LessonPresenter(app, ticket, isNewTab && !isResumed);
   if (app.guide.isLesson && isNewTab) app.guide.present(true);
   app.ui.changed();
 }
 
 /** Returns to where this browser's class was when its tab was closed. */
 export async function resumeClass(app: Deps, root: ShadowRoot | null): Promise<void> {
-  const { ring, place } = loadShared<Stored>('presenter') ?? {};
+  const { ring, place, question } = loadShared<Stored>('presenter') ?? {};
   if (ring) return goToRing(ring);
   await app.session.settled();
-  await app.ui.go({ ...place, isFresh: true, isPresented: true });
+  const id = questionIdOf(question);
+  await app.ui.go(id ? toDemonstration(id) : { ...place, isFresh: true, isPresented: true });
   await openClass(app, root, true);
 }
 
 class LessonPresenter implements Classroom {
   readonly title = '';
-  readonly demonstration: Demonstration;
   readonly #app: Deps;
   readonly #presenter: Presenter;
   readonly #mirror: Mirror;
@@ -79,9 +81,7 @@ class LessonPresenter implements Classroom {
     });
     this.#mirror = new Mirror(app, this.#presenter.say);
     this.#polls = this.#presenter.polls;
-    this.demonstration = new Demonstration(app, this.#presenter);
     this.#presenter.update({ ring: undefined, ...(showsCode && { isCodeShown: true }) });
-    app.ui.on('reset', this.demonstration.reset);
     app.ui.on('change', this.#followLesson);
     app.ui.on('story', this.#hideCode);
     setTimeout(() => {
@@ -93,7 +93,6 @@ class LessonPresenter implements Classroom {
   end(): void {
     this.#app.ui.off('change', this.#followLesson);
     this.#app.ui.off('story', this.#hideCode);
-    this.#app.ui.off('reset', this.demonstration.reset);
     this.#mirror.stop();
     this.#presenter.stop();
   }
@@ -129,7 +128,7 @@ class LessonPresenter implements Classroom {
   get #question(): Question | null {
     const { step, at, scenario } = this.#app.guide;
     const asked = step?.ask;
-    if (!asked) return this.demonstration.asked?.poll ?? null;
+    if (!asked) return this.#app.ui.demonstration?.asked?.ballot ?? null;
     const choices = asked.choices.map(({ text }) => text);
     return { lesson: scenario.title ?? '', step: at + 1, question: asked.question, choices };
   }
@@ -137,22 +136,24 @@ class LessonPresenter implements Classroom {
   /** Opens a vote when the lesson asks a question, and shares the answer once it is known. */
   #followLesson = (): void => {
     const { phase, trace, jumpTarget, at } = this.#app.guide;
-    if (jumpTarget !== null) return;
-    const { isShortLecture = false } = this.#app.ui.teaching;
-    const place = { subject: this.#app.run.subject, step: at, isShortLecture };
-    if (!isSame(place, this.#presenter.state.place)) this.#presenter.update({ place });
-    this.demonstration.observe();
-    const [question, { asked }] = [this.#question, this.demonstration];
-    const isOpen = phase === 'asked' || asked?.phase === 'voting';
+    const [{ subject }, { teaching, demonstration }] = [this.#app.run, this.#app.ui];
+    // Until its code has loaded, the demonstration's open vote must not be closed.
+    if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;
+    const [question, asked, { state }] = [this.#question, demonstration?.asked, this.#presenter];
+    const id = subject.kind === 'demonstration' ? teaching.question?.id : undefined;
+    const place = { subject, step: at, isShortLecture: teaching.isShortLecture };
+    if (!isSame([place, id && { id }], [state.place, state.question]))
+      this.#presenter.update({ place, question: id && { id } });
+    const isOpen = phase === 'asked' || asked?.phase === 'asked';
     const truth = asked ? asked.answer?.choice : trace?.truth;
     if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();
     if (this.#polls.reveal(question, truth ?? -1)) this.#presenter.update();
   };
 
   get ownStep(): Slide['step'] {
-    const { poll, answer } = this.demonstration.asked ?? {};
-    if (!poll || this.#app.ui.stories?.isOpen) return undefined;
-    const { step, question } = poll;
+    const { ballot, answer } = this.#app.ui.demonstration?.asked ?? {};
+    if (!ballot || this.#app.ui.stories?.isOpen) return undefined;
+    const { step, question } = ballot;
     return {
       heading: `Question ${step}`,
       paragraphs: [],
@@ -180,6 +181,18 @@ class LessonPresenter implements Classroom {
     return at === 0 && phase === 'over' && step?.look?.view === 'ring' && !step.ask && !step.do;
   }
 
+  get isVoting(): boolean {
+    return this.#polls.stage === 'open';
+  }
+
+  /** In the visitor's own shop, it leads to the questions. */
+  get #startDemonstration(): (() => void) | undefined {
+    const { run, ui } = this.#app;
+    return run.subject.kind === 'shop' && !ui.stories?.isOpen
+      ? ui.link(toDemonstration())
+      : undefined;
+  }
+
   /** One press each hides the code, closes the vote, and gives the lesson the class's answer. */
   next(): boolean {
     if (this.#presenter.state.isCodeShown) {
@@ -193,10 +206,7 @@ class LessonPresenter implements Classroom {
   }
 
   clicker(): Clicker | null {
-    if (!this.#presenter.state.isCodeShown) {
-      const { offer, asked, dismiss } = this.demonstration;
-      return { next: offer && (() => this.#app.ui.guard(offer.act())), back: asked && dismiss };
-    }
+    if (!this.#presenter.state.isCodeShown) return { next: this.#startDemonstration };
     // A lesson calls `next` itself.
     const next = this.#app.guide.isLesson ? undefined : this.#hideCode;
     return { next, back: this.#hideCode, worksInFields: true };
@@ -271,15 +281,9 @@ class LessonPresenter implements Classroom {
     const app = this.#app;
     const { stage } = this.#polls;
     const next = () => (stage === 'open' ? this.#closeVote() : app.ui.guard(clickOn(app)));
-    const { offer, asked, dismiss } = this.demonstration;
-    const demonstrate = () => {
-      this.#hideCode();
-      if (offer) app.ui.guard(offer.act());
-    };
-    const question = asked && !app.ui.stories?.isOpen && questionPanel(asked, this);
+    const demonstrate = this.#startDemonstration;
     const before = [
-      offer ? button(offer.label, demonstrate) : nothing,
-      question ? button('Hide question', dismiss) : nothing,
+      demonstrate ? button('Run the demonstration', demonstrate) : nothing,
       app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
       stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
     ];
@@ -288,7 +292,7 @@ class LessonPresenter implements Classroom {
       button('Form a ring', this.#formRing),
       button('End class', this.#endClass),
     ]);
-    return html`<section class="class-bar" aria-label="Class controls">${question || nothing} ${toolbar}
+    return html`<section class="class-bar" aria-label="Class controls">${toolbar}
       ${this.#presenter.joinLine()}</section>`;
   }
 

@@ -1,16 +1,11 @@
 /** The presenter's history of questions and vote counts. It is plain JSON, so it can be stored. */
 
 import type { ToAll } from '../../../shared/room-texts';
+import type { Ballot } from '../../state/teaching';
 
 const POLLS_MAX = 500;
 
-export interface Question {
-  lesson: string;
-  /** Counted from 1. */
-  step: number;
-  question: string;
-  choices: string[];
-}
+export type Question = Ballot;
 
 export interface Round {
   id: string;

@@ -11,7 +11,6 @@ import type { App } from '../../state/app';
 import type { KeyPress } from '../../state/keys';
 import type { Destination } from '../../state/place';
 import { Roving } from '../../ui/roving';
-import type { AskedQuestion } from './demonstration';
 import { storeVotes } from './earlier-votes';
 import { joinUrl, spaced, typedForm } from './link';
 import type { Seats } from './picture';
@@ -19,6 +18,7 @@ import { PointerActivity } from './pointer';
 import { type PollHistory, Polls } from './polls';
 import { BLOCKED, RoomSocket } from './socket';
 import { load, loadShared, store, storeShared } from './storage';
+import type { StoredQuestion } from './stored-question';
 import { forgetClass, NeedsSecret, openRoom, type Ticket } from './ticket';
 import { downloadVotes, hasVotes } from './votes-csv';
 
@@ -36,8 +36,8 @@ export interface Stored {
   /** Where a new tab resumes: in the ring of this link, or else at this step. */
   ring?: string;
   place?: Pick<Destination, 'subject' | 'step' | 'isShortLecture'>;
-  /** The latest question that the class was asked about the shop. */
-  question?: AskedQuestion;
+  /** Set during the demonstration. */
+  question?: StoredQuestion;
 }
 
 interface Handlers {

@@ -3,6 +3,7 @@
 import { listed } from '../../../shared/prose.ts';
 import { LECTURE, SHORT_LECTURE } from '../../state/content/lessons';
 import { toLesson } from '../../state/place';
+import { toDemonstration } from '../../state/teaching';
 import type { UiState } from '../../state/ui-state';
 import type { Entry, Group } from './entry';
 import { CORE_MINUTES } from './lessons';
@@ -17,6 +18,12 @@ export function teachingOf(ui: UiState): Group {
     open: () => ui.guard(ui.go({}).then(() => ui.emit('class'))),
   };
   const entries: Entry[] = [
+    {
+      name: 'Run the demonstration',
+      about: 'A clicker leads through the faults of a busy shop',
+      status: '10 min',
+      open: ui.link(toDemonstration()),
+    },
     {
       name: 'Present a lecture',
       about: `Lessons ${listed(SHORT_LECTURE.map(String))} for a projector`,

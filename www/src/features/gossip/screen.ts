@@ -79,6 +79,7 @@ export class GossipScreen implements GossipView {
     const next = () => {
       const question = this.controls.question?.();
       if (question) question.offer?.act();
+      else if (this.#isAnswer) this.controls.exit();
       else if (!isEnd) this.move(1);
       else if (this.#interference.hasRevived && !frame.subject.absence) this.controls.exit();
       else this.#main(frame).act();
@@ -108,9 +109,13 @@ export class GossipScreen implements GossipView {
     return [this.#interference.partition(frame), this.#interference.traffic(frame)];
   }
 
+  get #isAnswer(): boolean {
+    return Boolean(this.topic?.replay && this.controls.isAnswer?.());
+  }
+
   #main(frame: Frame | undefined): Offer {
     if (!frame) return { label: 'Waiting…', act: () => {} };
-    const offer = frame.phase !== 'ended' && this.#interference.main(frame);
+    const offer = frame.phase !== 'ended' && !this.#isAnswer && this.#interference.main(frame);
     return offer || { label: 'Done', act: () => this.controls.exit() };
   }
 

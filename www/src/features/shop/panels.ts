@@ -72,6 +72,11 @@ export class ShopPanels {
     return situation && causes(this.ring, situation, tools, this.#capacity.template(situation));
   }
 
+  /** Returns what replaces the caption and the timeline. Only the demonstration has that. */
+  question(): TemplateResult | null {
+    return null;
+  }
+
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
     const { ring, page, things } = this;

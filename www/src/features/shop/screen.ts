@@ -46,14 +46,16 @@ export function shopScreen(
   const health = () => widgets.health({ isCompact: false });
   const outcomes = () => widgets.outcomes(panels?.compareButton());
   const causes = () => panels?.causes(widgets);
-  const caption = () => (widgets.isEditing ? widgets.sentence?.() : panels?.caption());
+  const question = panels?.question();
+  const caption = () =>
+    widgets.isEditing ? widgets.sentence?.() : question ? nothing : panels?.caption();
   const tour = () => (hasTour ? widgets.scenarioGuide?.({ withChecks: false }) : nothing);
   /** Whether the editor, a class or a tour has the left column, and with it a grid of its own. */
   const isGuided = widgets.isEditing || classroom?.hasPanel || hasTour;
   const common: Screen = {
     look: 'shop',
     header: () => [isComparing ? nothing : skipLinks(), widgets.header({ offersLearn: false })],
-    timeline: () => widgets.timeline?.({ isBrief: true }),
+    timeline: () => question ?? widgets.timeline?.({ isBrief: true }),
   };
 
   if (isPhone) {

@@ -65,7 +65,9 @@ export class ThingsToTry {
     if (prepared && !this.#isChosen(situation)) return prepared;
     if (wanted && tasks.includes(wanted) && (this.#isChosen(situation) || begun.includes(wanted)))
       return wanted;
-    return begun[0] ?? tasks.find(({ title }) => !this.results.has(title)) ?? (tasks[0] as Task);
+    // A new run begins with the first task, whatever an earlier one has ticked.
+    const unticked = situation.incident && tasks.find(({ title }) => !this.results.has(title));
+    return begun[0] ?? unticked ?? (tasks[0] as Task);
   }
 
   #isChosen({ incident }: Situation): boolean {

@@ -263,7 +263,7 @@ export class Storyteller implements Stories {
   /** Leaves, and moves the focus to what replaces the story's buttons. */
   close = async (): Promise<void> => {
     await this.leave();
-    const question = await this.page.find('.class-question');
+    const question = await this.page.find('.demonstration');
     (question ?? (await this.page.find('.shop-caption, .health')))?.focus({ preventScroll: true });
   };
 

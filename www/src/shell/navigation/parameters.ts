@@ -9,6 +9,7 @@ import { VIEWS } from '../views';
 /** The parameters that say what is open. docs/reference/addresses.md describes them. */
 export const PLACE_PARAMETERS = [
   'explore',
+  'demonstration',
   'scenario',
   'lesson',
   'step',
@@ -43,6 +44,7 @@ function subjectIn(params: Params): Subject | undefined {
     const id = params[kind]?.trim();
     if (id) return { kind, id };
   }
+  if (isSet(params.demonstration)) return { kind: 'demonstration' };
   return isSet(params.explore) ? { kind: 'shop' } : undefined;
 }
 
@@ -110,6 +112,7 @@ export function paramsOf(
   const isImplied = isDefault || (view === 'puzzles' && kind !== 'puzzles');
   return {
     ...(kind === 'shop' && { explore: '' }),
+    ...(kind === 'demonstration' && { demonstration: '' }),
     ...(id && kind !== 'figure' && { [kind]: id }),
     ...(id && step > 0 && { step: String(step + 1) }),
     ...(!isImplied && { view: shown }),
@@ -126,6 +129,7 @@ export function titleOf(place: Place, runTitle: string, guideViews: string[]): s
     'first-minute': '',
     'six-nodes': topic,
     shop: 'Explore',
+    demonstration: 'Demonstration',
     lesson: `Lesson ${place.subject.id}: ${topic}`,
     figure: 'Figure',
     puzzles: '',

@@ -35,6 +35,11 @@ export async function startOf(app: App, subject: Subject, step = 0): Promise<Sta
       return { subject, layout: ui.chosenLayout, load: () => openFirstMinute(app, subject) };
     case 'shop':
       return { subject, layout: 'explore', load: () => openShop(app) };
+    case 'demonstration': {
+      const { openQuestion, questionAt } = await import('../../features/shop/scenes');
+      const question = questionAt(step);
+      return { subject, layout: 'explore', load: () => openQuestion(app, question) };
+    }
     case 'figure':
     case 'puzzles':
       return { subject, layout: 'learn', view: subject.id ?? 'puzzles', load: sixNodes };

@@ -2,7 +2,7 @@
 
 /** What the stage shows. `own` is any run that is not built in, and `puzzles` is their list. */
 export type Subject =
-  | { kind: 'first-minute' | 'six-nodes' | 'shop' | 'puzzles'; id?: undefined }
+  | { kind: 'first-minute' | 'six-nodes' | 'shop' | 'demonstration' | 'puzzles'; id?: undefined }
   // `lesson` is set for a link to another version of that lesson, from which the course continues.
   | { kind: 'own'; id?: undefined; lesson?: string }
   | { kind: 'lesson' | 'puzzle' | 'scenario' | 'figure'; id: string };
@@ -23,8 +23,10 @@ export function lessonIdOf(subject: Subject): string | undefined {
 }
 
 /**
- * Returns the subject of a rerun with another seed or other settings. Free play keeps its subject.
- * Any other rerun gets none, and so opens as the user's own scenario.
+ * Returns the subject of a rerun with another seed or other settings. Free play and the
+ * demonstration keep theirs. Any other rerun gets none, and so opens as the user's own scenario.
  */
 export const subjectOfRerun = (subject: Subject): Subject | undefined =>
-  subject.kind === 'first-minute' || isOnSixNodes(subject) ? subject : undefined;
+  ['first-minute', 'demonstration'].includes(subject.kind) || isOnSixNodes(subject)
+    ? subject
+    : undefined;

@@ -1,0 +1,57 @@
+/** The demonstration without a class. `www/src/shell/demonstration.test.ts` has its rules. */
+
+import { expect, test } from '@playwright/test';
+import { violations } from '../support/accessible';
+import { NOTES, Teacher } from '../support/demonstration';
+import { LAPTOP } from '../support/drawing';
+import { SLOW } from '../support/live';
+import { wordsOnScreen } from '../support/words';
+
+test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
+
+test('Page Down alone runs it twice, and the screen gives the answers of the notes', async ({
+  page,
+}) => {
+  const teacher = new Teacher(page);
+  await page.goto('/');
+  expect(NOTES).toHaveLength(8);
+  for (const isRehearsal of [true, false]) {
+    await teacher.choose();
+    for (const { question, answer } of NOTES.slice(0, 7)) {
+      await teacher.expectAsked(question);
+      await teacher.findOut(answer, isRehearsal);
+      const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
+      expect.soft(small).toEqual([]);
+      expect.soft(count, question).toBeLessThanOrEqual(question.includes('majority') ? 200 : 120);
+      await teacher.press();
+    }
+    await expect(teacher.panel.getByRole('link', { name: 'Shop on real nodes' })).toBeVisible();
+    await expect(teacher.panel).toBeFocused();
+  }
+  expect(teacher.presses).toBeLessThanOrEqual(25);
+  for (const { question, answer } of NOTES.slice(7)) {
+    await teacher.press();
+    await teacher.expectAsked(question);
+    await teacher.findOut(answer, true);
+  }
+});
+
+test('a reload and Back resume it, and the visitor’s run and ticks stay', async ({ page }) => {
+  const teacher = new Teacher(page);
+  await page.goto('/?explore');
+  await page.getByRole('button', { name: /^Node A,/ }).press('k');
+  await expect(page.getByTestId('sentence')).toContainText('A is down');
+  await teacher.choose();
+  const ticks = () => page.evaluate(() => sessionStorage['dynamo-playground.tried']);
+  const before = await ticks();
+  await teacher.findOut('Fewer', true);
+  await page.reload();
+  await expect(teacher.panel.locator('.true')).toContainText('Fewer', SLOW);
+  expect(await violations(page)).toEqual([]);
+  await teacher.press();
+  expect(await ticks()).toBe(before);
+  await page.getByRole('button', { name: 'Explore' }).click();
+  await expect(page.getByTestId('sentence')).toContainText('A is down');
+  await page.goBack();
+  await teacher.expectAsked(NOTES[1]?.question);
+});
