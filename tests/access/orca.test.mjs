@@ -17,7 +17,9 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Add milk', /A, B and C.* Kill C/],
     ['Kill C', /C is (down|dead)/],
     ['Add eggs', /hint/],
-    ['Restart C', /hand/],
+    ['Kill B too', /would refuse/],
+    ['Add jam', /sloppy quorum/],
+    ['Restart both', /hand/],
     ['Take the course', /is the key-value store behind/],
     ['Next', /This is consistent hashing/],
     ['Next', /What does D do/],
@@ -69,9 +71,10 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await press('Return');
   await hear(/Kill E push button/);
   await act('Kill E', /E is down.* cart change/);
+  await act('Kill F too', /majority quorum/);
   await act('Skip', /Who noticed/, BACK);
-  await act('Skip', /Restart E/, BACK);
-  await recover('Restart E');
+  await act('Skip', /Restart both/, BACK);
+  await recover('Restart both');
   await act('Switch East off', /East is down.* cart change/);
   await recover('Restart East');
   await act('Cut East off', /East is cut off.* stale reads/);

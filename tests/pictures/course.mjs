@@ -19,7 +19,7 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 async function firstMinute(page) {
   for (const name of ['Add milk', 'Kill C', 'Add eggs']) await button(page, name).click();
-  await button(page, 'Restart C').waitFor();
+  await button(page, 'Kill B too').waitFor();
   await savePng(page, 'preview', { folder: 'www/public' });
   await label(page, '.key .dia', 'The key’s hash', [-200, 10]);
   await label(page, '.label.stored.tint-1', 'A current replica', [170, 0]);

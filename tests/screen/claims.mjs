@@ -20,6 +20,9 @@ const only = ({ nodes }, isWanted) => ({
   nodes: Object.fromEntries(Object.entries(nodes).filter(isWanted)),
 });
 
+const isShort = (truth, { running, n }) =>
+  n === truth.n && running < truth.w && running === truth.replicas.filter(isUp(truth)).length;
+
 function isCurrent(truth, name) {
   const replica = truth.nodes[name].copies.find(({ hintFor }) => !hintFor);
   return newestOf(truth).every(({ id }) => replica?.versions.some((one) => one.id === id));
@@ -94,7 +97,8 @@ const CLAIMS = {
     truth.replicas.some((name) => versionsOn(truth.nodes[name]).length > 0),
   'too-few-running': (truth, { w }) =>
     w === truth.w && members(truth).filter(isUp(truth)).length < w,
-  'replicas-down': (truth, { nodes, hasFallback }) =>
+  'replicas-down': (truth, { nodes, hasFallback, shortage }) =>
+    (!shortage || isShort(truth, shortage)) &&
     same(nodes, truth.replicas.filter(isDown(truth))) &&
     hasFallback === named(truth, 'up').some((name) => mayBeFallback(truth, name)),
   unhinted: (truth, { nodes }) =>
@@ -113,6 +117,16 @@ const CLAIMS = {
       (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
     ) &&
     (!isSaved || forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok'),
+  'enough-replicas': (truth, { hints, nodes, n }) =>
+    CLAIMS.hinted(truth, { hints, isSaved: true }) &&
+    n === truth.n &&
+    nodes.length >= truth.w &&
+    nodes.every((name) => truth.replicas.includes(name) && isUp(truth)(name)),
+  sloppy: (truth, { fallbacks, w, shortage }) =>
+    CLAIMS.hinted(truth, { hints: [], isSaved: true }) &&
+    w === truth.w &&
+    isShort(truth, shortage) &&
+    fallbacks.every((name) => !truth.replicas.includes(name)),
   'holder-down': (truth, hint) => hasHint(truth, hint) && isDown(truth)(hint.holder),
   handoff: (truth, hint) => hasHint(truth, hint) && [hint.holder, hint.owner].every(isUp(truth)),
   'handed-off': (truth) => areAllCurrent(truth) && truth.hasHadHint,

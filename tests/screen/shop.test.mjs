@@ -311,7 +311,7 @@ test('Ann’s cart stays in view while shoppers run, and they are named', () =>
     const { ring, commands, world } = one;
     await one.run('shop', () => ring.startShoppers());
     await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
-    for (const step of ['add', 'kill', 'add', 'restart']) {
+    for (const step of ['add', 'kill', 'add', 'kill', 'add', 'restart']) {
       expect(await world.scheduler.until(() => ring.key !== CART, 6_000)).toBe(false);
       expect(one.narration().action.do).toBe(step);
       await one.press();

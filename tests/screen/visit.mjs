@@ -279,7 +279,10 @@ export class Visit {
       add: () => request.value?.endsWith(action.item) && request.outcome !== 'pending',
       read: () => request.kind === 'get' && request.outcome !== 'pending',
       kill: () => !world.machine(action.node).isRunning,
-      restart: () => world.machine(action.node).isRunning,
+      restart: () =>
+        [action.command, ...(action.further ?? [])].every(
+          (it) => world.machine(it.restart.node).isRunning,
+        ),
       heal: () => !ring.run.snap.ring.cuts.length,
       'add-node': () => world.machines.length > before,
       'show-cart': () => ring.key === CART,

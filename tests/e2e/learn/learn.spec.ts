@@ -6,7 +6,15 @@ import { violations } from '../support/accessible';
 import { clockwiseFromKey, expectLegible } from '../support/drawing';
 import { animations, face, Playground, showView } from '../support/page';
 
-const BUTTONS = ['Add milk', 'Kill C', 'Add eggs', 'Restart C', 'Take the course'];
+const BUTTONS = [
+  'Add milk',
+  'Kill C',
+  'Add eggs',
+  'Kill B too',
+  'Add jam',
+  'Restart both',
+  'Take the course',
+];
 
 const stateOf = async (page: Page) => (await face(page, (it) => it.state())) as WorldState;
 const label = (page: Page, of: string) => page.locator(`.label[data-of="${of}"]`);
@@ -34,7 +42,7 @@ for (const [width, height] of [
   [1280, 720],
   [1920, 1080],
 ] as const) {
-  test(`five clicks lead to lesson 1 at ${width} by ${height}`, async ({ page }) => {
+  test(`seven clicks lead to lesson 1 at ${width} by ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const ring = await firstVisit(page);
     for (const [i, name] of BUTTONS.entries()) {
@@ -60,7 +68,7 @@ test('the first screen is small, and the keyboard alone gets through it', async 
     await expect(ring.button(name)).toBeFocused();
     await page.keyboard.press('Enter');
   }
-  await expect(ring.button('Restart C')).toBeFocused();
+  await expect(ring.button('Kill B too')).toBeFocused();
   for (const key of ['Shift+Tab', 'Shift+Tab', 'ArrowRight', 'ArrowRight', 'Enter']) {
     await page.keyboard.press(key);
   }

@@ -37,7 +37,7 @@ test('without Web Locks, nodes outlast a pause, and return from a tab that took 
   await second.press('Read the cart');
   await second.press('Kill C');
   await second.press('Add eggs');
-  await expect(second.main).toHaveText('Restart C', SLOW);
+  await expect(second.main).toHaveText('Kill B too', SLOW);
   resume();
   await expect(phone.getByRole('alert')).toContainText(
     'Another tab has taken over A, B, C, D',

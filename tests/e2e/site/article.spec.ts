@@ -26,8 +26,10 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
   async 'A node to kill'(figure) {
     await press(figure, 'Kill C', 'Add eggs');
     await shows(figure, 'hint for C');
-    await press(figure, 'Restart C');
-    await expect(figure.locator('.label[data-of=C]')).toContainText('milk, eggs', SLOW);
+    await press(figure, 'Kill B too', 'Add jam');
+    await shows(figure, 'sloppy quorum');
+    await press(figure, 'Restart both');
+    await expect(figure.locator('.label[data-of=C]')).toContainText(/milk, eggs,\s*jam/, SLOW);
   },
   async 'Consistent hashing'(figure) {
     await figure.getByRole('slider').fill('100');

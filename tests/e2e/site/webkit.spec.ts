@@ -206,7 +206,14 @@ for (const size of SIZES) {
   test(`the first minute runs in WebKit at ${size.width} pixels`, async ({ pair }) => {
     await pair.open('');
     await pair.resize(size);
-    for (const step of ['Add milk', 'Kill C', 'Add eggs', 'Restart C']) {
+    for (const step of [
+      'Add milk',
+      'Kill C',
+      'Add eggs',
+      'Kill B too',
+      'Add jam',
+      'Restart both',
+    ]) {
       await pair.find('.go', step);
       await pair.check(`before ${step}`);
       // One animated step shows that they work.

@@ -125,9 +125,9 @@ export class Live {
 
     await this.press(`Kill ${victim}`);
     await this.press('Add eggs');
-    await expect(this.main).toHaveText(`Restart ${victim}`, SLOW);
+    await expect(this.main).toHaveText(/^(Kill \w+ too|Restart \w+)$/, SLOW);
     // If a fallback node responds late, the next one gets a hint too.
-    const [, named = ''] = /: (.+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
+    const [, named = ''] = /\. (.+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
     const holders = named.split(/, | and /);
     const [holder = ''] = holders;
     const hints = Object.fromEntries(holders.map((name) => [name, `hint for ${victim}`]));
@@ -137,9 +137,18 @@ export class Live {
     await expect(this.label(victim)).toHaveAccessibleName(/killed, stale.*; milk$/);
     await check('hint', holder);
 
-    await this.press(`Restart ${victim}`);
+    // A second kill is offered only if another replica accepts faults.
+    const offer = await this.main.innerText();
+    const hasSecondKill = offer.startsWith('Kill');
+    await this.press(offer);
+    if (hasSecondKill) {
+      await this.press('Add jam');
+      await expect(this.caption).toContainText('sloppy quorum counted', SLOW);
+      await this.press('Restart both');
+    }
+    const cart = hasSecondKill ? `${both}, jam` : both;
     await expect(this.caption).toContainText('That was hinted handoff', SLOW);
-    await this.expectCopies({ [first]: both, [second]: both, [victim]: both });
+    await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
     await check('handoff');
     return replicas;
   }

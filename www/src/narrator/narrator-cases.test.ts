@@ -85,7 +85,7 @@ test.each<[string, object]>([
   ],
   [
     'button kill:C button',
-    { is: 'hinted', hints: [{ holder: 'D', owner: 'C' }], isSaved: true, button: 'Restart C' },
+    { is: 'enough-replicas', hints: [{ holder: 'D', owner: 'C' }], button: 'Kill B too' },
   ],
   [
     'button kill:C button kill:D',
@@ -97,11 +97,11 @@ test.each<[string, object]>([
   ],
   [
     'button kill:C button peek:A',
-    { is: 'hinted', hints: [{ holder: 'D', owner: 'C' }], isSaved: true, button: 'Restart C' },
+    { is: 'enough-replicas', hints: [{ holder: 'D', owner: 'C' }], button: 'Kill B too' },
   ],
-  ['button kill:C button button bob:A', { is: 'unseen', button: 'Read the cart' }],
+  ['button kill:C button restart:C bob:A', { is: 'unseen', button: 'Read the cart' }],
   [
-    'button kill:C button button kill:F',
+    'button kill:C button restart:C kill:F',
     { is: 'stored', bystanders: ['F'], next: 'nothing', button: 'Take the course' },
   ],
   ['button wipe:C restart:C', { is: 'stale', nodes: ['C'], button: 'Add eggs' }],
@@ -113,7 +113,7 @@ test.each<[string, object]>([
   ['button delete:A wipe:ABC restart:ABC', { is: 'empty', button: 'Add eggs' }],
   [
     'button button button wipe:ABC',
-    { is: 'hinted', hints: [{ holder: 'D', owner: 'C' }], isSaved: true, button: 'Restart C' },
+    { is: 'replicas-down', shortage: { running: 0 }, button: 'Add jam' },
   ],
   ['bob:A wipe:ABC restart:ABC', { is: 'empty', button: 'Add milk' }],
   ['button kill:A ann:A', { client: 'Ann', via: 'A', outcome: 'refused', button: 'Add eggs' }],
@@ -188,7 +188,7 @@ const brief = (one: object) => Object.values(one).flat().join(' ');
 test.each([
   ['button', 'coordinating A put 2'],
   ['button read:D', 'coordinating A put 2, coordinating D get 2'],
-  ['button button button button', 'coordinating A put 2, replicating A 3, handoff D C'],
+  ['button button button restart:C', 'coordinating A put 2, replicating A 3, handoff D C'],
 ])('during %s', async (steps, expected) => {
   const told = new Set<string>();
   await runAfter(steps, (statement) => told.add(brief(statement)));
@@ -196,14 +196,14 @@ test.each([
 });
 
 test.each([
-  ['button button button button', 'handed-off → start-lessons'],
-  ['button button button button other:A', 'handed-off → start-lessons'],
-  ['button button button button read:A', 'stored → start-lessons'],
+  ['button button button restart:C', 'handed-off → start-lessons'],
+  ['button button button restart:C other:A', 'handed-off → start-lessons'],
+  ['button button button restart:C read:A', 'stored → start-lessons'],
   ['button kill:C other:A', 'replicas-down → add A milk, eggs ann-1'],
   ['button kill:A', 'replicas-down → add B milk, eggs ann-1'],
   ['button kill:C button kill:A ann:A', 'request refused → restart'],
   ['button kill:C button kill:A bob:A', 'hinted false → restart'],
-  ['button kill:C button kill:A peek:A', 'hinted true → restart'],
+  ['button kill:C button kill:F peek:F', 'hinted true → restart'],
   ['button bob:B button bob:C', 'siblings some → add A milk, jam, eggs ann-3'],
   ['button bob:B kill:C button button restart:C', 'handed-off → start-lessons'],
   ['button kill:C bob:B restart:C wipe:AB restart:AB', 'siblings nothing → read A'],
@@ -281,7 +281,7 @@ const JOINING = { membership: 'joining' };
 const LEAVERS = { leavers: [...'GH'].map((name) => ({ name, isTransferring: name === 'G' })) };
 const STORED = { is: 'stored', button: 'Kill C' };
 const LOST = 'button wipe:ABC restart:ABC';
-const HANDED_OFF = 'button button button button';
+const HANDED_OFF = 'button button button restart:C';
 const join = (uninformed: number[], updated_ms = 0) => ({
   news: { kind: 'join', about: 1, uninformed, updated_ms },
 });
@@ -345,6 +345,10 @@ test.each<[string, Changes, object]>([
   ['button kill:C', { ABDEF: { isLinked: false } }, { is: 'killed', button: 'Restart C' }],
   ['button kill:C', { ABDE: JOINING, F: { isLinked: false } }, { button: 'Restart C' }],
   ['button wipe:C', { C: { hasLostDisk: true } }, { is: 'killed', hasLostDisk: true }],
+  ['button kill:C button', { B: { acceptsFaults: false } }, { button: 'Kill A too' }],
+  ['button kill:C button', { AB: { acceptsFaults: false } }, { button: 'Restart C' }],
+  ['button kill:C button', { ADEF: { isLinked: false } }, { button: 'Restart C' }],
+  ['button kill:BC button', { B: { acceptsFaults: false } }, { is: 'sloppy', button: 'Restart C' }],
   ['button kill:BC', {}, { is: 'replicas-down' }],
   ['button wipe:C restart:C', { C: { isRefilling: true } }, { is: 'refilling', nodes: ['C'] }],
   ['button wipe:C restart:C', {}, { is: 'stale' }],

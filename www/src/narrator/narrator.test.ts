@@ -6,15 +6,16 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { openApp } from '../state/test-engine';
 import { narrate } from './narrator';
 import { labelOf, listOf, sentenceOf } from './sentences';
+import { commandsOf } from './statements';
 
-async function firstMinute() {
+async function firstMinute(settings = {}) {
   const { run, ui, actions, session, playback } = await openApp();
-  await actions.load(FIRST_MINUTE);
+  await actions.load({ ...FIRST_MINUTE, config: { ...FIRST_MINUTE.config, ...settings } });
   ui.select({ tab: 'key', key: CART });
   await session.pull();
   const told = () => narrate(run, run.snap as Snapshot);
-  const act = async (command: object) => {
-    await actions.command(command);
+  const act = async (command: object, ...further: object[]) => {
+    await actions.command(command, further);
     while (told().action?.do === 'continue') {
       const beat = await session.ask('beat', {});
       if (!beat) break;
@@ -27,7 +28,7 @@ async function firstMinute() {
     for (let { action } = told(); action && labels.length < most; { action } = told()) {
       labels.push(labelOf(action));
       if (!('command' in action)) break;
-      await act(action.command);
+      await act(...commandsOf(action));
     }
     return labels;
   };
@@ -40,7 +41,9 @@ test('the main button tells the story of hinted handoff', async () => {
     'Add milk',
     'Kill C',
     'Add eggs',
-    'Restart C',
+    'Kill B too',
+    'Add jam',
+    'Restart both',
     'Take the course',
   ]);
   expect(caption()).toContain('That was hinted handoff');
@@ -78,7 +81,48 @@ test('both hints are named', async () => {
   const { act, follow, caption } = await firstMinute();
   for (const node of 'BC') await act({ crash: { node } });
   await follow(1);
+  await act({ crash: { node: 'F' } });
   expect(caption()).toMatch(/without [BC] and [BC]: D and E store hinted replicas/);
+});
+
+test('the sloppy quorum is named where a majority would refuse', async () => {
+  const { follow, caption } = await firstMinute();
+  const after = (presses: number) => follow(presses).then(caption);
+  expect([await after(3), await after(1), await after(1)]).toEqual([
+    'A and B acknowledged the write: 2 of 3 replicas, a majority. D stores a hinted replica until C recovers.',
+    'With only 1 of 3 replicas up, a majority quorum would refuse a write. Can Ann still add to her cart?',
+    expect.stringMatching(
+      /^A majority quorum would have refused this write\. .* sloppy .* fallback node [DE] toward W = 2\.$/,
+    ),
+  ]);
+});
+
+test.each([
+  [{}, 'A', /^A is down/, /^B and C acknowledged/, 'Kill C too'],
+  [{}, 'CEF', /^C is down/, /a majority\. D stores/, 'Kill B too'],
+  [{}, 'ABC', /^With no replica up/, /fallback nodes . and . toward/, 'Restart all 3'],
+  [{}, 'BCEF', /^With only 1 of 3/, /fallback node D toward/, 'Restart both'],
+  [{ quorum: 'strict' }, 'C', /^C is down/, /a majority\. D stores/, 'Restart C'],
+  [{ quorum: 'strict' }, 'BC', /^B and C are down/, /timed out|failed/, 'Restart B'],
+  [{ w: 3 }, 'C', /^With only 2 of 3 replicas up, a strict/, /^A strict .* W = 3/, 'Restart C'],
+  [{ n: 2, r: 1, w: 1 }, 'B', /^B is down/, /1 of 2 replicas\. C/, 'Restart B'],
+  [{ n: 4 }, 'C', /^C is down/, /3 of 4 replicas, a majority/, 'Restart C'],
+  [{ n: 4 }, 'BC', /^B and C are down/, /2 of 4 replicas\./, 'Restart both'],
+])('a write with %o while %s are down', async (settings, killed, before, after, label) => {
+  const { act, follow, caption } = await firstMinute(settings);
+  await follow(1);
+  for (const node of killed) await act({ crash: { node } });
+  expect(caption()).toMatch(before);
+  await follow(1);
+  expect(caption()).toMatch(after);
+  expect(await follow(1)).toEqual([label]);
+});
+
+test('a run with one kill still reaches the ending', async () => {
+  const { act, follow } = await firstMinute();
+  await follow(3);
+  await act({ restart: { node: 'C' } });
+  expect(await follow(1)).toEqual(['Take the course']);
 });
 
 test('a long list of names is counted', () => {

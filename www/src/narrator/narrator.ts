@@ -7,9 +7,17 @@ import type { Runtime } from '../../shared/observer/protocol';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
+import { strictQuorumName } from '../state/quorum-name';
 import type { RunView } from '../state/run-store';
 import { BOB, Cart } from './cart';
-import type { Action, CartStatement, Narration, RequestStatement } from './statements';
+import type {
+  Action,
+  CartStatement,
+  Hint,
+  Narration,
+  RequestStatement,
+  Shortage,
+} from './statements';
 
 /** What differs between a simulated and a live ring. */
 export interface Setting {
@@ -103,12 +111,15 @@ class Story {
   readonly #setting: Setting;
   readonly #up: string[];
   readonly #down: string[];
+  /** The replicas that are down. */
+  readonly #absent: string[];
 
   constructor(cart: Cart, setting: Setting) {
     this.#cart = cart;
     this.#setting = setting;
     this.#up = cart.nodes('up');
     this.#down = cart.nodes('crashed');
+    this.#absent = cart.replicas.filter((name) => this.#down.includes(name));
   }
 
   /** Ann writes on one side, Bob on the other, and then the network heals. */
@@ -149,22 +160,13 @@ class Story {
     const hints = cart.hints.filter(
       ({ holder, owner }) => cart.isUp(holder) && down.includes(owner),
     );
-    if (hints.length > 0) {
-      const owners = hints.map(({ owner }) => owner);
-      const write = cart.shown.find(({ kind }) => kind !== 'get');
-      const isSaved =
-        write?.outcome === 'ok' &&
-        !cart.isLastWriteUnconfirmed &&
-        write.answers.every(({ node }) => !owners.includes(node));
-      const action = this.#restart(owners) ?? this.#next();
-      return { statement: { is: 'hinted', hints, isSaved }, action };
-    }
+    if (hints.length > 0) return this.#hinted(hints);
     const waiting = cart.hints.find(({ holder }) => down.includes(holder));
     if (waiting) {
       const action = this.#restart([waiting.holder]) ?? this.#next();
       return { statement: { is: 'holder-down', ...waiting }, action };
     }
-    const nodes = cart.replicas.filter((name) => down.includes(name));
+    const nodes = this.#absent;
     const [node, other] = nodes;
     if (!node) return undefined;
     const [own] = cart.own;
@@ -180,15 +182,65 @@ class Story {
     return {
       statement: kill
         ? { is: 'killed', node, ...kill }
-        : { is: 'replicas-down', nodes, hasFallback },
+        : { is: 'replicas-down', nodes, hasFallback, shortage: this.#shortage() },
       action: (mayTry ? undefined : this.#restart([...down].reverse())) ?? this.#next(),
     };
   }
 
+  /** Running nodes store these hints for nodes that are down. */
+  #hinted(hints: Hint[]): Narration {
+    const [cart, shortage] = [this.#cart, this.#shortage()];
+    const { n, w } = cart.snap.ring;
+    const owners = hints.map(({ owner }) => owner);
+    const restart = this.#restartAll([...owners, ...this.#absent]) ?? this.#next();
+    const write = cart.shown.find(({ kind }) => kind !== 'get');
+    const isSinceFault = write !== undefined && write.started_ms >= cart.faultAt;
+    const isUntried = !isSinceFault && this.#absent.some((name) => !owners.includes(name));
+    if (shortage && isUntried) {
+      return {
+        statement: { is: 'replicas-down', nodes: this.#absent, hasFallback: true, shortage },
+        action: this.#next(),
+      };
+    }
+    const isSaved =
+      write?.outcome === 'ok' &&
+      !cart.isLastWriteUnconfirmed &&
+      write.answers.every(({ node }) => !owners.includes(node));
+    const answers = isSaved && isSinceFault ? write.answers : [];
+    const fallbacks = answers.slice(0, w).flatMap((it) => (it.stands_in_for ? it.node : []));
+    if (shortage && fallbacks.length > 0 && write?.need === w) {
+      return { statement: { is: 'sloppy', fallbacks, w, shortage }, action: restart };
+    }
+    const nodes = cart.replicas.filter((name) => answers.some(({ node }) => node === name));
+    if (nodes.length < w) return { statement: { is: 'hinted', hints, isSaved }, action: restart };
+    return {
+      statement: { is: 'enough-replicas', hints, nodes, n },
+      action: this.#secondKill() ?? restart,
+    };
+  }
+
+  #shortage(): Shortage | undefined {
+    const { replicas, snap, isUp } = this.#cart;
+    const { n, w, quorum } = snap.ring;
+    // A replica that is only paused, or does not report, may still respond.
+    if (quorum !== 'sloppy' || n - this.#absent.length >= w) return undefined;
+    return { running: replicas.filter(isUp).length, n, rival: strictQuorumName(snap.ring) };
+  }
+
+  /** Kills another replica, if Ann's next write then needs a fallback node and can succeed. */
+  #secondKill(): Action | undefined {
+    const { replicas, snap, isUp } = this.#cart;
+    const [{ w, quorum }, running] = [snap.ring, replicas.filter(isUp)];
+    const isDecisive =
+      quorum === 'sloppy' && this.#absent.length === 1 && running.length === w && w > 1;
+    const node = running.findLast(this.#setting.mayKill);
+    if (!isDecisive || !node || !this.#via(this.#up.filter((it) => it !== node))) return undefined;
+    return { do: 'kill', node, command: { crash: { node, disk: 'keep' } }, isSecond: true };
+  }
+
   /** Restarts a node that is down, a replica if possible. */
   revival(): Action | undefined {
-    const replicas = this.#cart.replicas.filter((name) => this.#down.includes(name));
-    return this.#restart([...replicas, ...this.#down]);
+    return this.#restart([...this.#absent, ...this.#down]);
   }
 
   /** No replica is down. */
@@ -269,8 +321,14 @@ class Story {
     return up.length < need ? undefined : this.#cart.coordinator(up.filter(this.#setting.mayAsk));
   }
 
+  /** Restarts the first of these nodes that the page may restart. */
   #restart(nodes: readonly string[]): Action | undefined {
-    const node = nodes.find(this.#setting.mayKill);
-    return node ? { do: 'restart', node, command: { restart: { node } } } : undefined;
+    return this.#restartAll(nodes.filter(this.#setting.mayKill).slice(0, 1));
+  }
+
+  #restartAll(nodes: readonly string[]): Action | undefined {
+    const [node, ...others] = new Set(nodes.filter(this.#setting.mayKill));
+    const further = others.map((other) => ({ restart: { node: other } }));
+    return node ? { do: 'restart', node, command: { restart: { node } }, further } : undefined;
   }
 }

@@ -3,7 +3,7 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import { listed } from '../../shared/prose.ts';
 import { count, duration, shortened } from '../state/text';
-import type { Action, Hint, RequestStatement, Statement } from './statements';
+import type { Action, Hint, RequestStatement, Shortage, Statement } from './statements';
 
 /** The name of a client that gave none. The page's own requests always do. */
 export const UNNAMED_CLIENT = 'HTTP client';
@@ -64,6 +64,9 @@ function hinted(hints: readonly Hint[], isSaved: boolean): string {
     : `${stores} ${until}`;
 }
 
+const refusal = ({ running, n, rival }: Shortage): string =>
+  `With ${running ? `only ${running} of ${n} replicas` : 'no replica'} up, a ${rival} quorum would refuse a write`;
+
 type Sentences = { [S in Statement as S['is']]: (statement: S) => string };
 
 const SENTENCES: Sentences = {
@@ -97,9 +100,11 @@ const SENTENCES: Sentences = {
   refilling: ({ nodes }) => `Anti-entropy is refilling ${listOf(nodes)} from the other replicas.`,
   'too-few-running': ({ w }) =>
     `Even Dynamo has a limit: a write needs W = ${count(w, 'running node')}.`,
-  'replicas-down': ({ nodes, hasFallback }) =>
-    `${subject(nodes, 'is', 'are')} down` +
-    (hasFallback ? '. Can Ann still add to her cart?' : ', and no fallback node is left.'),
+  'replicas-down': ({ nodes, hasFallback, shortage }) => {
+    const down = `${subject(nodes, 'is', 'are')} down`;
+    if (!hasFallback) return `${down}, and no fallback node is left.`;
+    return `${shortage ? refusal(shortage) : down}. Can Ann still add to her cart?`;
+  },
   unhinted: ({ nodes }) =>
     `The write succeeded without ${listOf(nodes)}, and no fallback node stores a hinted replica.`,
   killed: ({ node, runtime, hasLostDisk }) =>
@@ -107,12 +112,18 @@ const SENTENCES: Sentences = {
     'Can Ann still add to her cart?',
   paused: ({ nodes }) => `${subject(nodes, 'is', 'are')} paused.`,
   hinted: ({ hints, isSaved }) => hinted(hints, isSaved),
+  'enough-replicas': ({ hints, nodes, n }) =>
+    `${listOf(nodes)} acknowledged the write: ${nodes.length} of ${n} replicas` +
+    `${2 * nodes.length > n ? ', a majority' : ''}. ${hinted(hints, false)}`,
+  sloppy: ({ fallbacks, w, shortage }) =>
+    `A ${shortage.rival} quorum would have refused this write. Dynamo’s sloppy quorum counted ` +
+    `the fallback ${fallbacks[1] ? 'nodes' : 'node'} ${listOf(fallbacks)} toward W = ${w}.`,
   'holder-down': ({ holder, owner }) =>
     `${holder} is down, so its hinted replica for ${owner} waits on its disk.`,
   handoff: ({ holder, owner }) =>
     `${owner} responds again, so ${holder} delivers its hinted replica.`,
   'handed-off': () =>
-    'That was hinted handoff: the replica caught up, and Ann never had to wait for it.',
+    'That was hinted handoff: every replica has caught up, and Ann never had to wait for that.',
   coordinating: ({ node, kind, need }) =>
     `${node} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
   'coordinator-down': ({ node }) =>
@@ -185,9 +196,11 @@ export function labelOf(action: Action): string {
         ? `Add ${action.item}`
         : `${action.client} adds ${action.item} on the other side`;
     case 'kill':
-      return `Kill ${action.node}`;
-    case 'restart':
-      return `Restart ${action.node}`;
+      return `Kill ${action.node}${action.isSecond ? ' too' : ''}`;
+    case 'restart': {
+      const { length } = action.further ?? [];
+      return `Restart ${[action.node, 'both'][length] ?? `all ${length + 1}`}`;
+    }
     case 'adopt':
       return action.nodes[3]
         ? `Restart ${count(action.nodes.length, 'node')}`

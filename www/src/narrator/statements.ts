@@ -28,6 +28,13 @@ export interface RequestStatement {
   error: string;
 }
 
+/** Fewer than W of the N replicas run, so a quorum without fallback nodes would refuse a write. */
+export interface Shortage {
+  running: number;
+  n: number;
+  rival: 'majority' | 'strict';
+}
+
 /** About Ann's cart, in a simulated or a live ring. */
 export type CartStatement =
   | { is: 'placement'; n: number }
@@ -45,13 +52,17 @@ export type CartStatement =
   | { is: 'lost' }
   | { is: 'refilling'; nodes: string[] }
   | { is: 'too-few-running'; w: number }
-  | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean }
+  | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean; shortage?: Shortage }
   /** These replicas are down. Ann's write has succeeded, and no node stores a hint for them. */
   | { is: 'unhinted'; nodes: string[] }
   | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
   | { is: 'paused'; nodes: string[] }
   /** The holders run, and the owners are down. `isSaved`: the last write succeeded without them. */
   | { is: 'hinted'; hints: Hint[]; isSaved: boolean }
+  /** Like `hinted`. These replicas, which are enough for W, have acknowledged the last write. */
+  | { is: 'enough-replicas'; hints: Hint[]; nodes: string[]; n: number }
+  /** The last write has succeeded only because these fallback nodes counted toward W. */
+  | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage }
   | ({ is: 'holder-down' } & Hint)
   | ({ is: 'handoff' } & Hint)
   | { is: 'handed-off' }
@@ -90,7 +101,9 @@ export type Statement = CartStatement | RingStatement;
 /** `command` is a scenario's command, which both kinds of ring can run. */
 export type Action =
   | { do: 'add'; client: string; item: string; command: Command }
-  | { do: 'kill' | 'restart'; node: string; command: Command }
+  | { do: 'kill'; node: string; command: Command; isSecond?: boolean }
+  /** `further` restarts other nodes at the same time. */
+  | { do: 'restart'; node: string; command: Command; further?: Command[] }
   | { do: 'read' | 'heal' | 'add-node'; command: Command }
   | { do: 'adopt'; nodes: string[] }
   | { do: 'show-cart' | 'continue' | 'start-lessons' };
@@ -99,4 +112,10 @@ export interface Narration {
   statement: Statement;
   /** Absent if the visitor can only wait, or can do nothing from this page. */
   action?: Action;
+}
+
+/** Returns the commands that an action issues together. */
+export function commandsOf(action: Action | undefined): Command[] {
+  if (!action || !('command' in action)) return [];
+  return [action.command, ...((action.do === 'restart' && action.further) || [])];
 }

@@ -1,9 +1,10 @@
-/** The first screen: a write, a failure, a hinted replica and its handoff, one button at a time. */
+/** The first screen: a write, two failures, a sloppy quorum and a handoff, one button at a time. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
 import { narrate } from '../../narrator/narrator';
 import { labelOf, sentenceOf } from '../../narrator/sentences';
+import { commandsOf } from '../../narrator/statements';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
@@ -50,7 +51,7 @@ export class FirstMinute {
     this.#isPaused = false;
     const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
     if (!action) return;
-    if ('command' in action) ui.guard(this.#send(action.command));
+    if ('command' in action) ui.guard(this.#send(commandsOf(action)));
     else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
     else this.#play();
   };
@@ -95,9 +96,9 @@ export class FirstMinute {
     ui.guard(playback.beats.goWhile(isWorking));
   }
 
-  async #send(command: Command): Promise<void> {
+  async #send(commands: Command[]): Promise<void> {
     this.#isSending = true;
-    await this.app.actions.act(command);
+    await this.app.actions.actAtOnce(commands);
     this.#isSending = false;
     this.app.ui.changed();
   }

@@ -6,7 +6,7 @@ import type { Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { ANN, BOB } from '../../narrator/cart';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
-import type { Action, Narration } from '../../narrator/statements';
+import { type Action, commandsOf, type Narration } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
@@ -19,7 +19,8 @@ export const narrationOf = (ring: LiveRing, commands: Commands): Narration =>
 
 export async function perform(ring: LiveRing, commands: Commands, action: Action): Promise<void> {
   if ('command' in action) {
-    await commands.run(action.command, 'client' in action ? action.client : ANN);
+    const client = 'client' in action ? action.client : ANN;
+    await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
     if (ring.follower.isSearching) ring.follower.close();
