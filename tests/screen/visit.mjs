@@ -6,13 +6,14 @@ import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
 import { Confirmations } from '../../www/src/features/live/confirmations';
 import { LiveGossip } from '../../www/src/features/live/gossip';
+import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
-import { RequestForm } from '../../www/src/features/live/request-form';
 import { LiveShop } from '../../www/src/features/live/shop';
 import { ShopPanels } from '../../www/src/features/shop/panels';
 import { Commands } from '../../www/src/live/acting/commands';
 import { LiveRing } from '../../www/src/live/ring';
 import { headline } from '../../www/src/ui/health-words';
+import { KeyClient } from '../../www/src/ui/key-form/client';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
 import { CHOICES } from '../stack/settings.mjs';
@@ -75,7 +76,7 @@ export class Visit {
         this.ring = new LiveRing({ ...visit, isShop }, () => {});
         this.gossip = new LiveGossip(this.ring);
         this.commands = new Commands(this.ring);
-        this.form = new RequestForm(this.ring, this.commands);
+        this.form = new KeyClient(liveKeyRing(this.ring, this.commands));
         this.confirmations = new Confirmations(this.ring, this.commands, () => {});
         this.shop = new LiveShop(this.ring, this.commands, this.confirmations, this.desktop);
         this.panels = new ShopPanels(this.shop, {

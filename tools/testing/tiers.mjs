@@ -99,7 +99,7 @@ export const TIERS = {
       spec('explore/trouble', 'a module that cannot be fetched'),
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),
-      spec('learn/learn', 'five clicks lead to lesson 1'),
+      spec('learn/learn', 'seven clicks lead to lesson 1'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
       spec('lessons/class-demonstration', 'a clicker puts'),

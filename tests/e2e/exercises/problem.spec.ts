@@ -69,7 +69,7 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   }
 
   await showView(friend, 'Number line');
-  await field(friend, 'or at').fill('0.8');
+  await field(friend, 'or ring position').fill('0.8');
   await button(friend, 'Send').click();
   await expect(shownText(friend, 'the key at 0.8 are D, A and C')).toBeVisible();
   await showView(friend, 'Ring');

@@ -84,13 +84,14 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
 
 test('the form’s two clients make siblings, whose dots tell them apart', async ({ page }) => {
   const live = await Live.open(page);
-  const result = page.locator('p.result');
+  const result = page.locator('.result');
   const put = async (client: string, value: string) => {
     await page.getByLabel('Client').selectOption(client);
     await page.getByLabel('Value', { exact: true }).fill(value);
     await page.getByRole('button', { name: 'Put', exact: true }).click();
   };
-  await page.getByText('Send a request…').click();
+  await page.getByText('Put or get your own key').click();
+  await page.getByText('Advanced').click();
   await put('Browser', 'tea');
   await expect(result).toContainText('The put supersedes nothing', SLOW);
   await put('Browser', 'left');
@@ -173,7 +174,7 @@ test('a ring that an earlier release stored opens with its data', async ({ conte
   await page.evaluate((text) => localStorage.setItem('dynamo.live', text), stored);
   const live = await Live.open(page);
   await expect(live.nodes).toHaveCount(3);
-  await new Tab(page).get('value', /has the value: milk$/);
+  await new Tab(page).get('value', /has the value:\s+milk\s+vector clock/);
 
   const settings =
     '{"n":3,"r":1,"w":3,"versioning":"dotted","quorum":"primaries","read_repair":"blocking"}';
@@ -183,5 +184,5 @@ test('a ring that an earlier release stored opens with its data', async ({ conte
   await expect(shownText(page, 'R = 1, W = 3, primaries only, blocking read repair')).toBeVisible(
     SLOW,
   );
-  await new Tab(page).get('value', /has the value: milk$/);
+  await new Tab(page).get('value', /has the value:\s+milk\s+vector clock/);
 });

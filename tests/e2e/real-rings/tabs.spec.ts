@@ -25,9 +25,9 @@ test('what is put in one tab is got in another, merged in a third, and deleted',
   const [a, b, c] = tabs;
   expect([await a.name(), await b.name(), await c.name()]).toEqual(['A', 'B', 'C']);
   await a.put('cart:ann', 'milk');
-  await b.get('cart:ann', /has the value: milk$/);
+  await b.get('cart:ann', /has the value:\s+milk\s+vector clock/);
   await b.put('cart:ann', 'milk, eggs');
-  await c.get('cart:ann', /has the value: milk, eggs$/);
+  await c.get('cart:ann', /has the value:\s+milk, eggs\s+vector clock/);
   await c.delete('cart:ann');
   await a.get('cart:ann', /was not found/);
 });
@@ -54,7 +54,7 @@ test('a tab that is loaded again is who it was, and has what it had', async ({ c
   await b.isMember();
   expect(await b.name()).toBe('B');
   expect(await b.stored()).toContain('cart:ann');
-  await b.get('cart:ann', /has the value: milk$/);
+  await b.get('cart:ann', /has the value:\s+milk\s+vector clock/);
 });
 
 /** Each takes ten seconds. */

@@ -68,10 +68,12 @@ export class Tab {
 
   async #send(op: 'Put' | 'Get' | 'Delete', key: string, value?: string): Promise<void> {
     const field = this.page.getByLabel('Key', { exact: true });
-    if (!(await field.isVisible())) await this.page.getByText('Send a request…').click();
+    if (!(await field.isVisible())) await this.page.getByText('Put or get your own key').click();
     await field.fill(key);
     if (value !== undefined) await this.page.getByLabel('Value', { exact: true }).fill(value);
-    await this.page.getByRole('button', { name: op, exact: true }).click();
+    const button = this.page.getByRole('button', { name: op, exact: true });
+    if (!(await button.isVisible())) await this.page.getByText('Advanced').click();
+    await button.click();
   }
 
   async put(key: string, value: string): Promise<void> {

@@ -28,6 +28,7 @@ const sides = z
   .check(z.refine(([one, other]) => !one.some((node) => other.includes(node)), SIDES));
 
 const CLIENT = `up to ${CLIENT_CHARS_MAX} characters`;
+const METADATA = 'an object whose values are strings';
 
 const ARGUMENTS = {
   report: z.object({
@@ -58,6 +59,7 @@ const ARGUMENTS = {
     op: z.enum(['put', 'get', 'delete'], 'put, get, delete'),
     key: text,
     value: z.optional(text),
+    metadata: z.optional(z.record(text, z.string(METADATA), METADATA)),
     context: z.optional(text),
     /** A name for observers to show. */
     client: z.optional(z.string(CLIENT).check(z.maxLength(CLIENT_CHARS_MAX, CLIENT))),

@@ -43,6 +43,8 @@ export interface Report extends FaultStatus {
   incarnation: number;
   /** Whether this observer may inject faults. */
   acceptsFaults: boolean;
+  /** Releases up to 0.9.0 omit this, and ignore the metadata of an observer's put. */
+  acceptsMetadata?: true;
   /** The nodes that it has a link to. */
   links: number[];
   /** Those of them that it reaches by WebSocket. Releases up to 0.8.0 omit this and `sent`. */

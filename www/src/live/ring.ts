@@ -398,6 +398,7 @@ export class LiveRing extends Emitter<'reported'> {
       reports: this.reports,
       ledger: this.ledger,
       outcomes: this.outcomes,
+      isVisitors: (key) => this.own !== undefined || this.client.hasPut(key),
       listsKeys: () => this.isShop,
       lossAt: () => Math.max(this.diskLostAt, this.departure?.at ?? 0),
       changed: this.#updateSoon,

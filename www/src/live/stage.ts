@@ -7,6 +7,7 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
 import { SHOP } from '../state/shop/scenario';
+import type { Client } from './acting/client';
 import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
 import type { Follower } from './observing/follower';
@@ -21,6 +22,7 @@ interface StagedRing extends ObservedRing {
   readonly run: RunStore;
   readonly replay: Replay;
   readonly follower: Follower;
+  readonly client: Client;
   readonly shoppers: Shoppers;
   readonly room: RingClass | null;
   readonly zones: ZoneOrder;
@@ -93,6 +95,8 @@ export class Stage {
     const { reports, replay, faultAt, room, isShop, shoppers, follower } = this.live;
     const { story, step } = follower;
     const [members, key] = [step?.members ?? this.live.members, story?.write.key ?? this.live.key];
+    // The shop replays a visitor's requests, but not those of its shoppers.
+    const isVisitors = !story && this.live.client.requests[0]?.key === key;
     const leavingCopies = [...(reports?.nodes.values() ?? [])].flatMap(
       ({ id, report, key: held }) =>
         report && held?.key === key && members.every((one) => one.id !== id) ? held.copies : [],
@@ -101,7 +105,7 @@ export class Stage {
       ...{ members, key, leavingCopies, faultAt, isShop },
       ring: story?.ring ?? ring,
       names: reports?.names ?? new Map(),
-      replay: isShop && key ? NO_REPLAY : replay,
+      replay: isShop && key && !isVisitors ? NO_REPLAY : replay,
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,

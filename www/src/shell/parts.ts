@@ -15,6 +15,7 @@ import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
 import { chooseLayout, isLearn } from '../state/layout';
 import type { LayoutName } from '../state/place';
+import { isShop } from '../state/shop/scenario';
 import { tabMemory } from '../state/tab-memory';
 import { Visits } from '../state/visits';
 import { reveal } from '../ui/reveal';
@@ -84,7 +85,9 @@ export class Parts {
     this.taskControls = new TaskControls(app);
     this.firstMinute = new FirstMinute(app);
     this.views = new ViewBox(app, host);
-    this.inspector = new Inspector(app, (get) => this.desk.merge(get));
+    this.inspector = new Inspector(app, (get) =>
+      (isShop(app.run) && !app.guide.isLesson ? this.explorer.shopPanels() : this.desk)?.merge(get),
+    );
     this.time = new TimeBar(app);
     this.download = new DownloadNotice(currentDownload(), render);
     this.panic = new PanicPanel(app);

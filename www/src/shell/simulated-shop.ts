@@ -12,9 +12,11 @@ import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
 import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
+import { KeyForm } from '../ui/key-form/form';
 import { gossipOffer } from '../ui/offers';
 import { offersFor } from '../ui/repairs';
 import type { ShopPage, ShopRing } from '../ui/shop-ring';
+import { simulatedKeyRing } from './simulated-keys';
 
 export { SlowMotion } from '../features/recovery/slow-motion';
 export { styles } from '../features/shop/panels';
@@ -49,6 +51,7 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
     },
     startOver: () =>
       ui.guard(run.subject.kind === 'demonstration' ? ui.go(toDemonstration()) : openShop(app)),
+    keyForm: new KeyForm(simulatedKeyRing(app)),
     can: {
       otherShop,
       setTraffic: true,
@@ -105,5 +108,11 @@ export function simulatedShop(
   const isPresent = () => !ui.stories?.isOpen || ui.stories.isFollowingGossip;
   session.on('pulled', () => isShop(run) && isPresent() && panels().observe());
   ui.on('reset', () => own.things.reset());
+  // The inspector and an explanation need the form's place.
+  for (const event of ['reset', 'inspect', 'told'] as const) {
+    ui.on(event, () => {
+      ring.keyForm.isOpen = false;
+    });
+  }
   return panels;
 }

@@ -19,7 +19,6 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
   const { app, desk, door, explorer, inspector, menu, taskControls, time, tools, views } = parts;
   return {
     isEditing: door.writing !== null,
-    hasRequestForm: tools.hasRequestForm,
     header: ({ offersLearn }) => exploreHeader(parts, offersLearn),
     plainHeader: () => (app.ui.excerpt ? null : plainHeader(parts)),
     guide(own) {

@@ -50,13 +50,11 @@ export interface Overlay extends KeyHandler {
   screen(widgets: Widgets): Screen;
 }
 
-export type Tool = 'add' | 'cut' | 'load' | 'heal' | 'legend' | 'request';
+export type Tool = 'add' | 'cut' | 'load' | 'heal' | 'legend';
 
 /** The parts of the shell and of other features that a mode can place. */
 export interface Widgets {
   readonly isEditing: boolean;
-  /** Whether the tool `request` is switched on. */
-  readonly hasRequestForm: boolean;
   header(options: { offersLearn: boolean }): unknown;
   /** Only the links to other places, and Share. */
   plainHeader(): unknown;

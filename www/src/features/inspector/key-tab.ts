@@ -79,7 +79,7 @@ export function keyTab(app: Deps, merge: Merge): TemplateResult {
     return html`<p class="note">Write a key, or click its diamond, to inspect it.</p>`;
   return html`<div><div class="ih">${markIcon('key')}
       <h2><code>${app.run.keyName(view.key)}</code></h2></div>
-      <p class="isub">partition ${view.partition} of ${ring.partitions}, at
+      <p class="isub">partition ${view.partition} of ${ring.partitions}, MD5 hash
         <code>${view.position.slice(0, 8)}…</code></p></div>
     ${stateOf(app, view)} ${isShop(app.run) ? app.ui.stories?.history(view.key) : nothing}
     <section><h3>What each node stores</h3>

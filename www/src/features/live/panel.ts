@@ -12,17 +12,18 @@ import { zoneNames } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
 import { panel } from '../../ui/health-panel';
 import { headline, reason } from '../../ui/health-words';
+import { KEY_FORM_TITLE, KeyForm } from '../../ui/key-form/form';
 import { modelSentence } from '../../ui/outcomes-words';
 import { tintOf } from '../../ui/tint';
 import { countdowns, FAULT_TIME } from './countdowns';
+import { liveKeyRing } from './key-ring';
 import { problems } from './problems';
-import { RequestForm } from './request-form';
 import { healthOf, shoppersButton } from './shop-widgets';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 
 export class Panel {
-  readonly form: RequestForm;
+  readonly form: KeyForm;
   /** The nodes chosen for one side of a network partition, while that form is open. */
   #side: Set<string> | null = null;
 
@@ -31,7 +32,7 @@ export class Panel {
     private readonly commands: Commands,
     private readonly stressLink: () => TemplateResult,
   ) {
-    this.form = new RequestForm(ring, commands);
+    this.form = new KeyForm(liveKeyRing(ring, commands), CART, 'bread');
   }
 
   template(gossipButton: unknown): TemplateResult {
@@ -45,7 +46,7 @@ export class Panel {
         <button class="btn" ?disabled=${commands.room < 1} @click=${add}
           >${commands.room < 1 ? 'The ring is full' : 'Add a worker'}</button></section>
       ${this.#partitionForm()}
-      <details><summary>Send a request…</summary>${this.form.template()}</details>
+      <details><summary>${KEY_FORM_TITLE}</summary>${this.form.template()}</details>
       ${this.stressLink()}
       <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
       </details>`;

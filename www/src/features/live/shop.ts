@@ -13,11 +13,13 @@ import { remediesFor } from '../../state/remedies';
 import { shortened } from '../../state/text';
 import { zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
+import { KeyForm } from '../../ui/key-form/form';
 import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { cardsOf } from './cards';
 import type { Confirmations } from './confirmations';
+import { liveKeyRing } from './key-ring';
 import { blackoutOf, narrationOf } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { activity } from './shop-widgets';
@@ -34,6 +36,7 @@ const OVERRULING: readonly Statement['is'][] = [
 ];
 
 export class LiveShop implements ShopRing {
+  readonly keyForm: KeyForm;
   readonly can: Abilities;
   readonly startOver?: () => void;
   readonly #powerCuts: PowerCuts;
@@ -49,6 +52,7 @@ export class LiveShop implements ShopRing {
     }: Pick<ShopRing & Abilities, 'startOver' | 'pictures' | 'otherShop'> = {},
   ) {
     this.#powerCuts = new PowerCuts(ring, commands, desktop);
+    this.keyForm = new KeyForm(liveKeyRing(ring, commands));
     const hosts = {
       cards: () => cardsOf(ring, this.situation()?.zones ?? [], this.#powerCuts),
       activity: () => activity(ring, commands),
@@ -155,7 +159,7 @@ export class LiveShop implements ShopRing {
     const { status } = situation.report.health;
     if (ring.follower.isSearching)
       return { text: 'The nodes are recording a write…', waiting: 'Waiting…' };
-    if (key) {
+    if (key && !this.keyForm.isOpen) {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };
     }

@@ -62,7 +62,7 @@ export class Desk {
           // The ring shows where it would lie, before anything is sent.
           this.#app.ui.select({ key: v });
         })}
-        ${isNumbered ? this.#text('or at', this.#position, (v) => (this.#position = v)) : nothing}
+        ${isNumbered ? this.#text('position', this.#position, (v) => (this.#position = v)) : nothing}
         ${this.#op === 'put' ? this.#text('value', this.#value, (v) => (this.#value = v)) : nothing}
         ${this.#viaField()}
         ${this.#op === 'get' || !this.#known().length ? nothing : this.#contextField()}
@@ -94,7 +94,7 @@ export class Desk {
   }
 
   #text(
-    name: 'key' | 'or at' | 'value',
+    name: 'key' | 'position' | 'value',
     value: string,
     set: (value: string) => void,
   ): TemplateResult {
@@ -102,7 +102,7 @@ export class Desk {
       set((e.target as HTMLInputElement).value);
       this.#app.ui.changed();
     };
-    return html`<label class="f ${name}"><span>${name}</span>
+    return html`<label class="f ${name}"><span>${name === 'position' ? 'or ring position' : name}</span>
       <input .value=${value} autocomplete="off" spellcheck="false" ?required=${name === 'key'}
         @input=${input} /></label>`;
   }

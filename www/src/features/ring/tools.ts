@@ -17,8 +17,6 @@ export class Tools {
   #forms: Partial<ReturnType<typeof createForms>> = {};
   #loading?: Promise<void>;
   #hasLegend = false;
-  /** Whether the request form is unfolded, where it has a button. */
-  hasRequestForm = false;
 
   constructor(private readonly app: Deps) {}
 
@@ -45,10 +43,6 @@ export class Tools {
       if (!this.#hasFaults) return nothing;
       return html`<button class="btn heal" @click=${this.#heal}>Heal all</button>`;
     }
-    if (tool === 'request') {
-      return html`<button class="btn" aria-expanded=${this.hasRequestForm}
-        @click=${this.#toggleRequestForm}>Send a request…</button>`;
-    }
     if (tool === 'legend') {
       return html`<button class="quiet legend-switch" aria-expanded=${this.#hasLegend}
         @click=${this.#toggleLegend}>Legend<i class="caret"></i></button>`;
@@ -58,11 +52,6 @@ export class Tools {
     return html`<button class="btn ${tool}" aria-expanded=${isOpen}
       @click=${() => this.#load().then(toggle, this.app.ui.say)}>${LABELS[tool]}</button>`;
   }
-
-  #toggleRequestForm = (): void => {
-    this.hasRequestForm = !this.hasRequestForm;
-    this.app.ui.changed();
-  };
 
   closeForm(): void {
     this.#show(null);

@@ -76,7 +76,7 @@ function rareActions(ring: ShopRing, widgets: Tools, model: string): TemplateRes
   const closeForm = ({ target }: Event) =>
     (target as HTMLDetailsElement).open || widgets.closeToolForm?.();
   return html`<details class="rare-actions" @toggle=${closeForm}><summary>More actions</summary>
-    ${widgets.tools(['cut', 'add', 'request', 'heal'])}
+    ${widgets.tools(['cut', 'add', 'heal'])}
     <div class="button-row">
       ${placement && html`<button class="btn" title=${title} @click=${placement.act}>${placement.label}</button>`}
       ${ring.startOver && html`<button class="btn" @click=${ring.startOver}>Start over</button>`}

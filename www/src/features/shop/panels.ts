@@ -1,6 +1,7 @@
 /** The shop's own parts of the screen, and its announcements. They load on first use. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { OpView } from '../../engine/types';
 import { failedChanges } from '../../state/outcomes';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
@@ -69,7 +70,25 @@ export class ShopPanels {
 
   causes(tools: Tools): TemplateResult | null {
     const situation = this.ring.situation();
-    return situation && causes(this.ring, situation, tools, this.#capacity.template(situation));
+    if (!situation) return null;
+    const ownKey = this.page.isWatching() ? nothing : this.ring.keyForm.button();
+    return causes(
+      this.ring,
+      situation,
+      tools,
+      html`${this.#capacity.template(situation)} ${ownKey}`,
+    );
+  }
+
+  /** Returns null while the form for a visitor's key is closed. */
+  keyPanel(): TemplateResult | null {
+    return this.ring.keyForm.isOpen ? this.ring.keyForm.panel() : null;
+  }
+
+  /** Opens that form, and merges the siblings that a get has returned. */
+  merge(get: OpView): void {
+    this.ring.keyForm.isOpen = true;
+    void this.ring.keyForm.merge(get);
   }
 
   /** Returns what replaces the caption and the timeline. Only the demonstration has that. */

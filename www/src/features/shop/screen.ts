@@ -59,11 +59,7 @@ export function shopScreen(
   };
 
   if (isPhone) {
-    const actions = () =>
-      widgets.taskControls?.() ?? [
-        causes(),
-        widgets.hasRequestForm ? widgets.requestForm?.() : nothing,
-      ];
+    const actions = () => widgets.taskControls?.() ?? panels?.keyPanel() ?? causes();
     const tabs = standardTabs(widgets, () => guided(tour), actions);
     return {
       ...common,
@@ -80,6 +76,7 @@ export function shopScreen(
   }
 
   const guide = () => guided(() => html`${tour()} ${causes()}`);
+  const keyPanel = panels?.keyPanel();
   const isWide = width >= THREE_COLUMNS_PX;
   return {
     ...common,
@@ -88,13 +85,14 @@ export function shopScreen(
       isWide || classroom?.hasTitle || widgets.isEditing
         ? guideColumn(guide())
         : widgets.foldedGuide(guide, 'Data centres and other actions'),
-    controls: () => (widgets.hasRequestForm ? widgets.requestForm?.() : nothing),
     details: () =>
-      detailsColumn(
-        outcomes(),
-        health(),
-        widgets.viewDetails?.(),
-        isInspecting ? widgets.inspector?.() : nothing,
-      ),
+      keyPanel
+        ? detailsColumn(keyPanel, widgets.viewDetails?.())
+        : detailsColumn(
+            outcomes(),
+            health(),
+            widgets.viewDetails?.(),
+            isInspecting ? widgets.inspector?.() : nothing,
+          ),
   };
 }

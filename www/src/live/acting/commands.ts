@@ -97,6 +97,11 @@ export class Commands {
     checkKey(request.key ?? '');
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
+    if (request.metadata && node.observed?.report && !node.observed.report.acceptsMetadata) {
+      throw new Error(
+        `${node.name} runs an older release, which cannot take metadata from this page. Leave the metadata out, or choose another node.`,
+      );
+    }
     const { op, done } = ring.client.send({ ...request, via: node.name }, (sent) =>
       this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS),
     );

@@ -3,7 +3,13 @@
 import { HealthCheck, LiveRecovery } from '../../../pkg/dynamo_peer.js';
 import { PROBE_TIMEOUT_MS, runCheck, type SendProbe } from '../../../shared/observer/health-check';
 import type { Reports } from '../../engine/peer/reports';
-import type { CheckPicture, HealthReport, RingCheck, RingHealth } from '../../engine/types';
+import type {
+  CheckPicture,
+  HealthReport,
+  KeyMark,
+  RingCheck,
+  RingHealth,
+} from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import type { Situation } from '../../state/situation';
 import { ObservedActions, sidesOf } from './actions';
@@ -21,6 +27,8 @@ export interface HealthOptions {
   saved: SavedChanges;
   /** Whether the picture shows every key. */
   listsKeys(): boolean;
+  /** Whether a key that is no cart is known to be a visitor's, and not an application's. */
+  isVisitors(key: string): boolean;
   /** When data could last have been lost: by an erased disk, or a removal. */
   lossAt(): number;
   changed(): void;
@@ -105,14 +113,17 @@ export class LiveHealth {
     for (const one of [recovery, recovery?.previous]) {
       if (one) one.hint_holders = one.hint_holders.map(index).filter((node) => node >= 0);
     }
+    const [uncounted, keys] = [this.#uncounted(), { ...health.keys }];
+    for (const { state } of uncounted) keys[state] -= 1;
+    const isCounted = ({ key }: { key: string }) => uncounted.every((it) => it.key !== key);
     return {
-      health,
+      health: { ...health, keys },
       recovery,
       hints: hints.filter(({ holder, target }) => holder >= 0 && target >= 0),
       suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
-      lost: ledger.losses.lost,
+      lost: ledger.losses.lost.filter(isCounted),
       discarded: ledger.losses.discarded,
-      keys: listsKeys() ? picture.keys : [],
+      keys: listsKeys() ? picture.keys.filter(isCounted) : [],
       ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
       outcomes: outcomes.counts,
@@ -149,6 +160,15 @@ export class LiveHealth {
         uncounted: last.picture.keys.length > 0 ? 0 : offline_partitions,
       },
     };
+  }
+
+  /** Returns a visitor's keys among a shop's carts. */
+  #uncounted(): KeyMark[] {
+    const keys = this.#last?.picture.keys ?? [];
+    if (!keys.some(({ key }) => isCartKey(key))) return [];
+    return keys.filter(
+      ({ key }) => !isCartKey(key) && key !== CART && this.#options.isVisitors(key),
+    );
   }
 
   /** What the members report now overrules an older check, so a fault never shows as healthy. */
@@ -222,6 +242,7 @@ export class LiveHealth {
       if (this.#failure) return;
       ledger.afterCheck(check);
       this.#last = { result, picture, startedAt };
+      this.#meter.ignore(this.#uncounted().map(({ key }) => key));
       const health = startedAt >= this.#actions.changedAt && this.#health();
       const work = health && this.#meter.onCheck(performance.now(), health, check);
       const situation = work && listsKeys() && this.situation();

@@ -23,6 +23,9 @@ export const isShop = ({ source }: { source: ScenarioJson }): boolean =>
 /** Returns what people call the run's keys. */
 export const nounOf = (run: { source: ScenarioJson }): string => (isShop(run) ? 'cart' : 'key');
 
+/** Tells the carts of a simulated or real shop from a visitor's own keys. */
+export const isShopCart = (key: string): boolean => /^(demo-)?cart-\d+$/.test(key);
+
 /** Returns the `away` that a scenario's shop is written with. */
 export const awayOf = ({ script = [] }: ScenarioJson): number | undefined =>
   (script as Entry[]).find(({ shop }) => shop)?.shop?.away ?? undefined;

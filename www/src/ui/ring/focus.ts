@@ -3,6 +3,7 @@
 import type { News } from '../../engine/news';
 import type { LogEvent, OpView } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
+import { isShop, isShopCart } from '../../state/shop/scenario';
 import { SMALL_RING } from '../tint';
 import type { Quorum } from './activity';
 import { hasLocalDetection, loadLabels } from './labels';
@@ -31,7 +32,9 @@ export function focusOf(run: RunView, key: string, isPlain = false): Focus {
   const isSpreading = news && news.uninformed.length > 0;
   // Beside load bars, the arrows of finished gossip would look like transfers of keys.
   if (!key && !isSpreading && run.frame.nodes <= SMALL_RING && loadLabels(run).length) return {};
-  const candidates: [number, Focus][] = [[now - LINGER_MS, isSpreading && !key ? { news } : {}]];
+  // A shop runs in real time, in which a visitor's request would fade before it has been studied.
+  const since = op && isShop(run) && !isShopCart(key) ? 0 : now - LINGER_MS;
+  const candidates: [number, Focus][] = [[since, isSpreading && !key ? { news } : {}]];
   if (op) {
     const end = op.started_ms + (op.latency_ms ?? 0);
     candidates.push([Math.max(end, ...op.answers.map((one) => one.at_ms)), { op }]);

@@ -2,7 +2,7 @@
 
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { isShop } from '../../state/shop/scenario';
+import { isShop, isShopCart } from '../../state/shop/scenario';
 import { clockText, count, duration, valueText } from '../../state/text';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
@@ -152,7 +152,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
         { kind: 'role', text },
         ...(state === 'unknown'
           ? [UNKNOWN]
-          : isShop(run)
+          : isShop(run) && isShopCart(view.key)
             ? cartLines(versions, clocks)
             : valueLines(versions, clocks)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),

@@ -1,0 +1,148 @@
+/** A visitor's puts and gets, on a simulated or a real ring: their node, context and metadata. */
+
+import { checkKey } from '../../../shared/key';
+import { listed } from '../../../shared/prose.ts';
+import type { OpKind, OpView } from '../../engine/types';
+import type { Situation } from '../../state/situation';
+import { merged, shortened } from '../../state/text';
+import { asZones } from '../../state/zones';
+import { groupOf } from '../node-groups';
+
+type Metadata = Record<string, string>;
+
+export interface KeyRequest {
+  kind: OpKind;
+  key: string;
+  client: string;
+  value?: string;
+  metadata?: Metadata;
+  via?: string;
+  /** The name of an earlier request, whose context goes along. */
+  context?: string;
+}
+
+export interface Placement {
+  /** The key's MD5 hash in hex. */
+  hash: string;
+  /** Empty until the ring shows the key. */
+  replicas: string[];
+}
+
+/** What the form needs of a ring. */
+export interface KeyRing {
+  /** The page's own requests, newest first. */
+  requests(): readonly OpView[];
+  /** Resolves once the request has its outcome. */
+  send(request: KeyRequest): Promise<void>;
+  /** Selects a key in the picture, or none. */
+  show(key: string): Promise<void>;
+  placement(key: string): Placement | undefined;
+  /** The running nodes that the page can ask. */
+  nodes(): string[];
+  situation(): Pick<Situation, 'sides' | 'zones' | 'actions'> | null;
+  versioning(): string;
+  /** In a class, the name that all requests of a participant carry. */
+  participant?(): string | undefined;
+  changed(): void;
+}
+
+/** Each client has its own context, so two of them can write concurrently. */
+export const CLIENTS = ['Browser', 'Bob'] as const;
+
+/** Parses "a=1, b=2". A comma that no name follows belongs to its value. */
+export function parseMetadata(text: string): Metadata {
+  const pairs = text.trim() ? text.split(/,(?=[^,=]*=)/) : [];
+  const entries = new Map<string, string>();
+  for (const pair of pairs) {
+    const [, name, value = ''] = /^([^=]*)=(.*)$/s.exec(pair)?.map((it) => it.trim()) ?? [];
+    if (!name || entries.has(name)) {
+      throw new Error(
+        `metadata: found “${shortened(pair.trim())}”, allowed name=value, with each name once`,
+      );
+    }
+    entries.set(name, value);
+  }
+  return Object.fromEntries(entries);
+}
+
+export class KeyClient {
+  chosenName: string = CLIENTS[0];
+  /** Empty for any running node. */
+  chosenNode = '';
+  /** A node on the chosen side of a network partition. */
+  chosenSide = '';
+
+  constructor(private readonly ring: KeyRing) {}
+
+  get name(): string {
+    return this.ring.participant?.() ?? this.chosenName;
+  }
+
+  /** Empty unless a network partition divides the ring. */
+  get sides(): { label: string; nodes: readonly string[]; isChosen: boolean }[] {
+    const { sides = [], zones = [] } = this.ring.situation() ?? {};
+    const chosen = sides.find((nodes) => nodes.includes(this.chosenSide)) ?? sides[0];
+    return (sides.length > 1 ? sides : []).map((nodes) => ({
+      label: listed(asZones(zones, nodes)) || groupOf(nodes),
+      nodes,
+      isChosen: nodes === chosen,
+    }));
+  }
+
+  /** The nodes that can take the next request. */
+  get nodes(): string[] {
+    const side = this.#side;
+    return this.ring.nodes().filter((node) => !side || side.includes(node));
+  }
+
+  /** Newest first. */
+  get requests(): OpView[] {
+    return this.ring.requests().filter(({ client }) => client === this.name);
+  }
+
+  /** A write passes the context of `seen`, by default this client's last response for the key. */
+  async send(
+    kind: OpKind,
+    key: string,
+    value = '',
+    metadata: Metadata = {},
+    seen?: OpView,
+  ): Promise<void> {
+    checkKey(key);
+    await this.ring.show(key);
+    const request = { key, client: this.name, via: this.#via(key) };
+    // A delete without a context would supersede nothing.
+    if (kind === 'delete' && !this.#seen(key)) await this.ring.send({ ...request, kind: 'get' });
+    const context = kind === 'get' ? undefined : (seen ?? this.#seen(key))?.id;
+    const content = Object.keys(metadata).length > 0 ? { value, metadata } : { value };
+    await this.ring.send({ ...request, kind, context, ...(kind === 'put' && content) });
+  }
+
+  /** Replaces the siblings that a get has returned by one version, with all their items and metadata. */
+  merge(get: OpView): Promise<void> {
+    const metadata = get.versions.flatMap((version) => Object.entries(version.metadata ?? {}));
+    return this.send('put', get.key, merged(get.versions), Object.fromEntries(metadata), get);
+  }
+
+  get #side(): readonly string[] | undefined {
+    return this.sides.find(({ isChosen }) => isChosen)?.nodes;
+  }
+
+  #via(key: string): string | undefined {
+    const { nodes } = this;
+    if (nodes.includes(this.chosenNode)) return this.chosenNode;
+    if (!this.#side) return undefined;
+    if (nodes.length === 0)
+      throw new Error('No node on this side can be asked. Choose another side.');
+    return this.ring.placement(key)?.replicas.find((node) => nodes.includes(node)) ?? nodes[0];
+  }
+
+  /** A context does not cross a partition, so that writes on two sides are concurrent. */
+  #seen(key: string): OpView | undefined {
+    const side = this.#side;
+    const cut = this.ring.situation()?.actions.findLast(({ kind }) => kind === 'cut');
+    const isBeyond = ({ via, started_ms }: OpView) =>
+      side && !side.includes(via ?? '') && started_ms >= (cut?.from_ms ?? 0);
+    return this.requests.find((op) => op.key === key && op.outcome === 'ok' && !isBeyond(op));
+  }
+}

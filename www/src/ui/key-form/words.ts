@@ -1,0 +1,55 @@
+/** What the form says of a key's place, and of a request's result. */
+
+import { listed, plural } from '../../../shared/prose.ts';
+import type { OpView, Version } from '../../engine/types';
+import { count, shortened, valueText } from '../../state/text';
+import type { Placement } from './client';
+
+const QUOTED_MAX = 3;
+
+const quoted = (versions: readonly Version[]): string =>
+  versions.length > QUOTED_MAX
+    ? count(versions.length, 'version')
+    : listed(versions.map(({ value }) => `“${shortened(valueText(value))}”`));
+
+/** Says what a write with the context of `seen` supersedes. */
+function effectOf(seen: OpView | undefined): string {
+  if (seen?.kind === 'delete') return 'supersedes this client’s tombstone';
+  if (!seen?.versions.length) return 'supersedes nothing, because this client has seen no value';
+  const how = seen.kind === 'get' ? 'read' : 'written';
+  return `supersedes ${quoted(seen.versions)}, which this client has ${how}`;
+}
+
+/** What a write supersedes where that is not exactly what its client has seen. */
+const OTHER_EFFECTS: Record<string, string> = {
+  'last-write-wins': 'supersedes every version with an earlier timestamp',
+  'vector-clock': 'supersedes every version that its vector clock descends from',
+  'record-clock': 'supersedes the stored versions only if its client has seen them all',
+};
+
+export function placeText({ hash, replicas }: Placement): string {
+  const percent = Math.floor((100 * Number.parseInt(hash.slice(0, 8), 16)) / 2 ** 32);
+  const place = `That is ${percent}% of the way round the ring.`;
+  return replicas.length > 0
+    ? `${place} ${plural(replicas.length, 'Replica')}: ${listed(replicas)}.`
+    : place;
+}
+
+/** `requests` may include the one whose context a write has passed. */
+export function resultText(op: OpView, requests: readonly OpView[], versioning: string): string {
+  const { kind, via, outcome, error, versions, context } = op;
+  const key = shortened(op.key);
+  if (outcome === 'pending') return `Waiting for ${via}…`;
+  if (outcome === 'timeout' && kind !== 'get')
+    return 'The request timed out. It may still take effect.';
+  if (outcome !== 'ok') return `The request failed: ${error?.replace(/\.$/, '')}.`;
+  if (kind === 'get') {
+    if (versions.length === 0) return `${key} was not found.`;
+    return `${key} has ${versions.length > 1 ? count(versions.length, 'sibling') : 'the value'}:`;
+  }
+  const done = `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
+  const seen = requests.find(({ id }) => id === context);
+  return context && !seen
+    ? done
+    : `${done} The ${kind} ${OTHER_EFFECTS[versioning] ?? effectOf(seen)}.`;
+}
