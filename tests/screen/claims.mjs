@@ -257,8 +257,12 @@ export function falseCard(truth, copies) {
       if (node?.state === 'up') return `the card of ${name} says that it is unknown`;
       continue;
     }
-    const stored = [...new Map(versionsOn(node).map((one) => [one.id, one])).values()];
-    const owners = node.copies.flatMap(({ hintFor }) => hintFor ?? []);
+    // Beside a current hint, a card leaves out the older ones.
+    const isOmitted = (copy) =>
+      state === 'current' && copy.hintFor && copy.versions.every(({ id }) => id !== known[0]?.id);
+    const shown = { copies: node.copies.filter((copy) => !isOmitted(copy)) };
+    const stored = [...new Map(versionsOn(shown).map((one) => [one.id, one])).values()];
+    const owners = shown.copies.flatMap(({ hintFor }) => hintFor ?? []);
     const expected = {
       missing: stored.length === 0,
       stale: stored.some(({ isNewest }) => !isNewest),

@@ -269,3 +269,55 @@ test('the ring follows the window after a figure and Back', async ({ page }) => 
   const excess = (svg: SVGSVGElement) => Math.abs(svg.viewBox.baseVal.height - svg.clientHeight);
   await expect.poll(() => ring.evaluate(excess)).toBeLessThan(2);
 });
+
+test('a visitor stores a key, makes siblings across a partition, and merges them', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/?explore');
+  const ring = new Playground(page);
+  const form = page.getByRole('form', { name: 'Request form' });
+  const send = async (button: string, result: string | RegExp) => {
+    await ring.button(button).click();
+    await expect(form).toContainText(result);
+  };
+  const east = async (action: string) => {
+    await ring.unfold('East');
+    await ring.button(`${action} East`).click();
+    await expect(form.getByRole('radio')).toHaveCount(action === 'Cut off' ? 2 : 0);
+    await ring.advance(8000);
+  };
+  await ring.button('Pause').click();
+  await ring.button('Put or get your own key').press('Enter');
+  await expect(form.getByLabel('Key')).toBeFocused();
+  await send('Put', 'key: found 0 bytes');
+  await form.getByLabel('Key').pressSequentially('café <b>');
+  await expect(form.getByText('abfdc19608fad5ef69df39b0710dd06c')).toBeInViewport();
+  await form.getByLabel('Metadata').fill('red');
+  await send('Put', 'allowed name=value');
+  await send('Get', 'café <b> was not found');
+  await form.getByLabel('Metadata').fill('by=<i>');
+  await send('Put', 'was saved');
+  await send('Get', /an empty value\s+metadata by=<i>\s+vector clock \w:1/);
+  await expect(ring.button('Merge them')).toBeHidden();
+  await expect(page.locator('.label.stored').first()).not.toContainText('cart');
+  expect((await page.locator('.app').evaluate(wordsOnScreen)).count).toBeLessThanOrEqual(120);
+  await east('Cut off');
+  for (const side of ['West', 'East']) {
+    await form.getByRole('radio', { name: side }).check();
+    await form.getByLabel('Value').fill(side);
+    await send('Put', 'was saved');
+    await send('Get', new RegExp(`the value:\\s+${side}`));
+  }
+  console.log('WORDS', await page.locator('.app').evaluate(wordsOnScreen));
+  expect(await violations(page)).toEqual([]);
+  await east('Reconnect');
+  await send('Get', '2 siblings');
+  await send('Merge them', 'was saved');
+  await send('Get', /the value:\s+(West, East|East, West)/);
+  await form.getByLabel('Key').fill('another');
+  await expect(form.locator('.result')).toBeEmpty();
+  await page.keyboard.press('Escape');
+  await expect(ring.button('Put or get your own key')).toBeFocused();
+  await expect(page.locator('.label.stored')).toHaveCount(0);
+});

@@ -47,6 +47,7 @@ for (const [width, height] of [
     const ring = await firstVisit(page);
     for (const [i, name] of BUTTONS.entries()) {
       await expect(ring.button(name)).toBeInViewport({ ratio: 0.99 });
+      if (name === 'Restart both') await expect(label(page, 'D')).not.toContainText('stale');
       await expectTrueValues(page);
       await expectLegible(page, `first-${i}`);
       await ring.button(name).click();

@@ -95,7 +95,7 @@ test('the form’s two clients make siblings, whose dots tell them apart', async
   await put('Browser', 'tea');
   await expect(result).toContainText('The put supersedes nothing', SLOW);
   await put('Browser', 'left');
-  await expect(result).toContainText('supersedes “tea”, which this client has written', SLOW);
+  await expect(result).toContainText('supersedes “tea”', SLOW);
   await put('Bob', 'right');
   await expect(live.label('A')).toHaveAccessibleName(/concurrent.*left; dot A:2.*dot A:3/, SLOW);
   await expect(page.getByRole('link', { name: /Lesson 13/ })).toBeVisible();

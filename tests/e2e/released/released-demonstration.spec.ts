@@ -31,7 +31,7 @@ test('the kill costs nothing, and its recovery leads on to the partition', async
     '7',
   ]);
   expect(await counts(page, 'failed', 'stale', 'missing')).toEqual([0, 0, 0]);
-  await expect(ring.button('Watch a sloppy write')).toBeVisible();
+  await expect(ring.button('Kill F too')).toBeVisible();
   await follow(page, 'The hints are handed off', /Recovered\s+in \d\.\d s.*\d hints delivered/s);
   await ring.unfold('East');
   await ring.button('Cut off East').click();

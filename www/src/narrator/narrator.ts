@@ -69,7 +69,10 @@ export function workOf(cart: Cart): CartStatement | undefined {
   const due = cart.hints.find(({ holder, owner }) => cart.isUp(holder) && cart.isUp(owner));
   if (due) return { is: 'handoff', ...due };
   const isSaved = op?.kind === 'put' && op.outcome === 'ok' && op.started_ms >= cart.faultAt;
-  return isSaved && node && cart.isUp(node) && op.answers.length < Math.min(ring.n, cart.nodes('up').length)
+  return isSaved &&
+    node &&
+    cart.isUp(node) &&
+    op.answers.length < Math.min(ring.n, cart.nodes('up').length)
     ? { is: 'replicating', node, n: ring.n }
     : undefined;
 }

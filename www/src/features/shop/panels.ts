@@ -68,16 +68,15 @@ export class ShopPanels {
     return situation && statusCard(situation, 'brief one-line', button);
   }
 
-  causes(tools: Tools): TemplateResult | null {
+  causes(tools: Tools, hasKeyButton: boolean): TemplateResult | null {
     const situation = this.ring.situation();
     if (!situation) return null;
-    const ownKey = this.page.isWatching() ? nothing : this.ring.keyForm.button();
-    return causes(
-      this.ring,
-      situation,
-      tools,
-      html`${this.#capacity.template(situation)} ${ownKey}`,
-    );
+    const controls = html`${this.#capacity.template(situation)} ${hasKeyButton ? this.keyButton() : nothing}`;
+    return causes(this.ring, situation, tools, controls);
+  }
+
+  keyButton(): TemplateResult | null {
+    return this.page.isWatching() ? null : this.ring.keyForm.button();
   }
 
   /** Returns null while the form for a visitor's key is closed. */

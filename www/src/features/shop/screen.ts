@@ -45,10 +45,11 @@ export function shopScreen(
   const guided = (own: Region) => (widgets.guide ? widgets.guide(own) : own());
   const health = () => widgets.health({ isCompact: false });
   const outcomes = () => widgets.outcomes(panels?.compareButton());
-  const causes = () => panels?.causes(widgets);
   const question = panels?.question();
   const caption = () =>
     widgets.isEditing ? widgets.sentence?.() : question ? nothing : panels?.caption();
+  const isWide = !isPhone && width >= THREE_COLUMNS_PX;
+  const causes = () => panels?.causes(widgets, isWide);
   const tour = () => (hasTour ? widgets.scenarioGuide?.({ withChecks: false }) : nothing);
   /** Whether the editor, a class or a tour has the left column, and with it a grid of its own. */
   const isGuided = widgets.isEditing || classroom?.hasPanel || hasTour;
@@ -59,7 +60,8 @@ export function shopScreen(
   };
 
   if (isPhone) {
-    const actions = () => widgets.taskControls?.() ?? panels?.keyPanel() ?? causes();
+    const actions = () =>
+      widgets.taskControls?.() ?? panels?.keyPanel() ?? [panels?.keyButton(), causes()];
     const tabs = standardTabs(widgets, () => guided(tour), actions);
     return {
       ...common,
@@ -77,7 +79,6 @@ export function shopScreen(
 
   const guide = () => guided(() => html`${tour()} ${causes()}`);
   const keyPanel = panels?.keyPanel();
-  const isWide = width >= THREE_COLUMNS_PX;
   return {
     ...common,
     ...(isGuided ? { caption } : { footer: caption }),
@@ -91,6 +92,8 @@ export function shopScreen(
         : detailsColumn(
             outcomes(),
             health(),
+            // The drawer of causes would cover the key's place on the ring.
+            isWide ? nothing : panels?.keyButton(),
             widgets.viewDetails?.(),
             isInspecting ? widgets.inspector?.() : nothing,
           ),

@@ -63,6 +63,9 @@ test(
     const link = { query: { is: 'write' }, at_ms: 23_000, step: 0 };
     await stories.reopen(link);
     expect(stories.story.steps).toEqual(steps);
+    await stories.leave();
+    await stories.reopen({ query: { is: 'write', after_ms: 0 }, at_ms: 23_000, step: 0 });
+    expect(textOf(stories.story)).toContain(SAVED);
     expect(isBookmark({ ...link, query: { is: 'write', after_ms: 'x' } })).toBe(false);
   },
   SLOW,

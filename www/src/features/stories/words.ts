@@ -3,6 +3,7 @@
 import { listed } from '../../../shared/prose.ts';
 import type { TracedRequest } from '../../engine/types';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
+import { isShopCart } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
 import { elapsed } from '../../ui/health-words';
 import type { Cause, CauseKind } from './actions';
@@ -58,11 +59,12 @@ export interface Words {
 export function wordsOf(facts: Facts): Words {
   const { moment, trace } = facts;
   const key = shortened(moment.keyName(trace.key));
-  const [noun, person] = moment.isShop ? ['cart', 'shopper'] : ['key', 'client'];
+  const isCart = moment.isShop && isShopCart(trace.key);
+  const [noun, person] = isCart ? ['cart', 'shopper'] : ['key', 'client'];
   const quoted = (value: string | null = null): string => {
     if (value === null) return 'a tombstone';
-    if (value === '') return moment.isShop ? 'an empty cart' : 'an empty value';
-    return `“${shortened(value.replaceAll(/,(?=\S)/g, moment.isShop ? ', ' : ','), 50)}”`;
+    if (value === '') return isCart ? 'an empty cart' : 'an empty value';
+    return `“${shortened(value.replaceAll(/,(?=\S)/g, isCart ? ', ' : ','), 50)}”`;
   };
   const purpose = (request: TracedRequest): string => {
     if (request.is_read) return `reads ${key}`;

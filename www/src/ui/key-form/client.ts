@@ -80,7 +80,8 @@ export class KeyClient {
 
   /** Empty unless a network partition divides the ring. */
   get sides(): { label: string; nodes: readonly string[]; isChosen: boolean }[] {
-    const { sides = [], zones = [] } = this.ring.situation() ?? {};
+    const { sides: all = [], zones = [] } = this.ring.situation() ?? {};
+    const sides = [...all].sort((one, other) => other.length - one.length);
     const chosen = sides.find((nodes) => nodes.includes(this.chosenSide)) ?? sides[0];
     return (sides.length > 1 ? sides : []).map((nodes) => ({
       label: listed(asZones(zones, nodes)) || groupOf(nodes),

@@ -3,6 +3,7 @@
 import { listed, plural } from '../../../shared/prose.ts';
 import type { OpView, Version } from '../../engine/types';
 import { count, shortened, valueText } from '../../state/text';
+import { descendsFrom } from '../../state/versions';
 import type { Placement } from './client';
 
 const QUOTED_MAX = 3;
@@ -14,10 +15,8 @@ const quoted = (versions: readonly Version[]): string =>
 
 /** Says what a write with the context of `seen` supersedes. */
 function effectOf(seen: OpView | undefined): string {
-  if (seen?.kind === 'delete') return 'supersedes this client’s tombstone';
-  if (!seen?.versions.length) return 'supersedes nothing, because this client has seen no value';
-  const how = seen.kind === 'get' ? 'read' : 'written';
-  return `supersedes ${quoted(seen.versions)}, which this client has ${how}`;
+  if (seen?.kind === 'delete') return 'supersedes a tombstone';
+  return `supersedes ${quoted(seen?.versions ?? []) || 'nothing'}`;
 }
 
 /** What a write supersedes where that is not exactly what its client has seen. */
@@ -29,7 +28,7 @@ const OTHER_EFFECTS: Record<string, string> = {
 
 export function placeText({ hash, replicas }: Placement): string {
   const percent = Math.floor((100 * Number.parseInt(hash.slice(0, 8), 16)) / 2 ** 32);
-  const place = `That is ${percent}% of the way round the ring.`;
+  const place = `${percent}% round the ring.`;
   return replicas.length > 0
     ? `${place} ${plural(replicas.length, 'Replica')}: ${listed(replicas)}.`
     : place;
@@ -45,7 +44,11 @@ export function resultText(op: OpView, requests: readonly OpView[], versioning: 
   if (outcome !== 'ok') return `The request failed: ${error?.replace(/\.$/, '')}.`;
   if (kind === 'get') {
     if (versions.length === 0) return `${key} was not found.`;
-    return `${key} has ${versions.length > 1 ? count(versions.length, 'sibling') : 'the value'}:`;
+    if (versions.length === 1) return `${key} has the value:`;
+    const seemsOrdered = versions.some((one) =>
+      versions.some((other) => other !== one && descendsFrom(other.clock, one.clock)),
+    );
+    return `${key} has ${versions.length} siblings${seemsOrdered ? ', although their counters look ordered' : ''}:`;
   }
   const done = `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
   const seen = requests.find(({ id }) => id === context);

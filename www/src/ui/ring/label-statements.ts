@@ -55,6 +55,12 @@ function freshness(versions: readonly Version[], { alive }: KeyView): CopyStatem
   return alive.length > 1 ? 'concurrent' : 'current';
 }
 
+/** A fallback node with a current hint is not stale, although it keeps an older one for another node. */
+function withoutOlderHints(held: Holder[], view: KeyView): Holder[] {
+  const current = held.filter(({ versions }) => freshness(versions, view) === 'current');
+  return current.length > 0 && held.every(({ kind }) => kind === 'hint') ? current : held;
+}
+
 /** Counters alone cannot order dotted versions, so this asks what the delete's client had seen. */
 function wasDeleted(run: RunView, { key }: KeyView, [version]: readonly Version[]): boolean {
   const ops = run.snap?.ops.filter((op) => op.key === key && op.outcome === 'ok') ?? [];
@@ -81,7 +87,8 @@ export function copyStatements(
   const write = lostWrite(run, view);
   const losers = new Set(write?.answers.map(({ node }) => run.nodeIndex(node)));
   for (const node of [...losers, ...asked]) if (!byNode.has(node)) byNode.set(node, []);
-  return [...byNode].map(([node, held]) => {
+  return [...byNode].map(([node, all]) => {
+    const held = withoutOlderHints(all, view);
     const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
     const versions = [...distinct.values()];
     const owners = held

@@ -1,0 +1,105 @@
+// A visitor's own key, through the same client on simulated and on real nodes.
+
+import { createHash } from 'node:crypto';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { openedShop } from '../../www/src/features/shop/test-support';
+import { EAST_CUT_OFF, kill, restart } from '../../www/src/state/shop.test-support';
+import { focusOf } from '../../www/src/ui/ring/focus';
+import { loadModule } from '../stack/world.mjs';
+import { EAST, EDGE, shown, withShop } from './shop.mjs';
+
+beforeAll(loadModule);
+
+const KEY = ' café <b> ';
+
+const RINGS = {
+  async simulated(visit) {
+    const { app, ring, play } = await openedShop();
+    await visit({ shop: ring, view: app.run, pass: play, run: (act) => act() });
+  },
+  real: (visit) =>
+    withShop({}, async (one) => {
+      await shown(one, 'Kill E');
+      const run = async (act) => expect(await one.run('act', act)).toBeUndefined();
+      await visit({
+        shop: one.shop,
+        view: one.ring.run,
+        pass: (ms) => one.world.scheduler.pass(ms),
+        run,
+      });
+    }),
+};
+
+describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
+  test('a key is stored, gets siblings across a partition, and is never a cart', () =>
+    RINGS[kind](async ({ shop, view, pass, run }) => {
+      const { client, ring } = shop.keyForm;
+      const put = (...content) => run(() => client.send('put', KEY, ...content));
+      const get = () => run(() => client.send('get', KEY)).then(() => client.requests[0].versions);
+      const act = (ms, commands) => run(() => shop.act(commands)).then(() => pass(ms));
+      await put('', { é: '<i> ' });
+      await pass(10_000);
+      const { hash, replicas } = ring.placement(KEY);
+      expect(hash).toBe(createHash('md5').update(KEY).digest('hex'));
+      const drawn = focusOf(view, KEY).op.answers.map(({ node }) => node);
+      expect(drawn.sort()).toEqual([...replicas].sort());
+      expect(await get()).toMatchObject([{ value: '', metadata: { é: '<i> ' } }]);
+      expect(shop.situation()).toMatchObject({
+        noun: 'cart',
+        report: { keys: { length: 120 }, health: { keys: { replicated: 120 } } },
+      });
+
+      await act(3_000, [EAST_CUT_OFF]);
+      expect(client.sides.map(({ label }) => label)).toEqual(['West and Central', 'East']);
+      await put('draft');
+      await put('left', { a: '1' });
+      client.chosenSide = 'C';
+      await put('right', { b: '2' });
+      expect(client.requests[0].via).toBe(replicas.find((node) => EAST.includes(node)));
+      await act(8_000, [{ reconnect: {} }]);
+      expect((await get()).map(({ value }) => value).sort()).toEqual(['left', 'right']);
+      await run(() => client.merge(client.requests[0]));
+      const value = expect.stringMatching(/^(left, right|right, left)$/);
+      expect(await get()).toMatchObject([{ value, metadata: { a: '1', b: '2' } }]);
+
+      await act(
+        4_000,
+        replicas.map((node) => kill(node, 'lose')),
+      );
+      expect(client.nodes).toHaveLength(9);
+      expect(shop.situation().report.lost.map(({ key }) => key)).not.toContain(KEY);
+    }));
+});
+
+test('a server’s ring leaves out only the keys that this page has put, and an older node gets no metadata', () =>
+  withShop(EDGE, async (one) => {
+    const { ring, shop, world, form } = one;
+    const act = (ms, work) => one.run('act', work).then(() => world.scheduler.pass(ms));
+    const counted = () => `${ring.situation.report.health.keys.replicated} ${ring.situation.noun}`;
+    await act(4_000, () => form.send('put', KEY, 'x'));
+    expect(counted()).toBe('1 key');
+    await act(5_000, () => ring.startShoppers());
+    await act(3_000, () => ring.shoppers.stop());
+    expect(counted()).toBe('120 cart');
+
+    await act(500, () => ring.show(KEY));
+    const [replica] = form.ring.placement(KEY).replicas;
+    const { keys } = ring.member(replica).observed.report.node;
+    await act(4_000, () => shop.act([kill(replica, 'lose')]));
+    expect(ring.situation.report.recovery.repairs.waiting).toBe(keys - 1);
+    await act(30_000, () => shop.act([restart(replica)]));
+    await act(0, () =>
+      ring.reports.call(ring.members[0].id, 'request', { op: 'put', key: 'order' }),
+    );
+    await act(4_000, () => form.send('get', 'order'));
+    expect(counted()).toBe('121 key');
+
+    const putToOlder = (metadata) =>
+      one.run('put', () => {
+        delete ring.member('A').observed.report.acceptsMetadata;
+        return one.commands.request({ kind: 'put', key: KEY, via: 'A', client: 'Bob', metadata })
+          .done;
+      });
+    expect((await putToOlder({ a: '1' })).message).toMatch(/^A runs an older release/);
+    expect(await putToOlder()).toBeUndefined();
+  }));
