@@ -60,7 +60,7 @@ test('the main button leads through the five things to try', () =>
       Math.max(30, 0.8 * hints),
     );
     await press(one, 'Cut East off');
-    await shown(one, 'East is cut off. .* a longer partition costs more');
+    await shown(one, 'East is cut off. A longer partition costs more');
     for (const label of ['Reconnect East', 'Next', 'Grow the ring']) await press(one, label);
     await press(one, 'Next');
     expect(one.shop.situation().zones.map(({ nodes }) => nodes.length)).toEqual([5, 5, 5]);

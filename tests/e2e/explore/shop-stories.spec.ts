@@ -50,7 +50,7 @@ test('a clicker steps through a detection, a write and its hint', async ({ page 
   await expect(page.getByTestId('count')).toHaveText('11 of 11 suspect E');
   await gossip.press('Back to the shop');
   await watch(page, 'Follow one write', 'One write');
-  await expect(ring.sentence).toContainText('sloppy quorum');
+  await expect(ring.sentence).toContainText('a strict quorum would have accepted');
   await expect(page.locator('.label.is-hint')).toContainText('hint for E');
   await expect(page.locator('.label[data-of="E"]')).toContainText('down');
   await watch(page, 'Follow its hint as E restarts', 'A hinted handoff');

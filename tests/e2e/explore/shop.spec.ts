@@ -309,7 +309,6 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
     await send('Put', 'was saved');
     await send('Get', new RegExp(`the value:\\s+${side}`));
   }
-  console.log('WORDS', await page.locator('.app').evaluate(wordsOnScreen));
   expect(await violations(page)).toEqual([]);
   await east('Reconnect');
   await send('Get', '2 siblings');

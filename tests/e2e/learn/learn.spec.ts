@@ -110,7 +110,7 @@ test('whichever node is killed, the next one clockwise stores the hint', async (
     }
     const replica = place < 3 ? name : 'C';
     await ring.button('Add eggs').click();
-    await expect(ring.button(`Restart ${replica}`)).toBeVisible();
+    await expect(ring.button(`Kill ${replica === 'C' ? 'B' : 'C'} too`)).toBeVisible();
     const fallback = order.slice(3).find((other) => other !== name) ?? '';
     expect((await stateOf(page)).nodes[fallback]?.hints).toEqual([
       { for: replica, key: 'cart:ann' },

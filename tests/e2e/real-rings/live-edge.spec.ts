@@ -99,5 +99,5 @@ test('the first minute runs on a mixed ring, where faults need an opt-in', async
     await live.choose(name, `Restart ${name}`);
     await expect(live.node(name)).toHaveAccessibleName(/, up,/, SLOW);
   }
-  await expect.poll(() => open.get('cart:ann'), SLOW).toBe('200 milk, eggs');
+  await expect.poll(() => open.get('cart:ann'), SLOW).toBe('200 milk, eggs, jam');
 });

@@ -46,7 +46,8 @@ test('the first minute runs on six workers, survives a reload and starts over', 
   await page.reload();
   await live.press('Read the cart');
   await expect(live.main).toHaveText('Kill C', SLOW);
-  await live.expectCopies({ A: 'milk, eggs', B: 'milk, eggs', C: 'milk, eggs' });
+  const cart = 'milk, eggs, jam';
+  await live.expectCopies({ A: cart, B: cart, C: cart });
 
   const before = await journals(page);
   expect(before).toHaveLength(6);

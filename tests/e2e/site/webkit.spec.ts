@@ -225,3 +225,21 @@ for (const size of SIZES) {
     await pair.check('handoff');
   });
 }
+
+test('in WebKit, a visitor puts and gets a key', async ({ pair }) => {
+  await pair.open('?explore');
+  await pair.resize(LAPTOP);
+  await pauseAt(pair, 3_000);
+  await pair.click('Put or get your own key');
+  await pair.find('.key-form');
+  await pair.run((host) => {
+    for (const input of host.shadowRoot.querySelectorAll('.key-form input')) {
+      Object.assign(input, { value: 'é=1' }).dispatchEvent(new Event('input'));
+    }
+  });
+  await pair.click('Put', '.key-form button');
+  await pair.find('.result', 'was saved');
+  await pair.click('Get', '.key-form button');
+  await pair.find('.result', 'metadata é=1');
+  await pair.check('own-key');
+});

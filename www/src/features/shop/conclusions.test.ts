@@ -107,7 +107,7 @@ test.each(TITLES)(
       await shop.app.playback.seek(START_MS + ms);
       const texts = [shop.prompt().text, shop.things.results.get(title) ?? []].flat();
       check(texts.join(' '), shop, START_MS + ms, START_MS);
-      expect(texts[0].includes('a longer partition')).toBe(title.startsWith('Cut') && ms > 20_000);
+      expect(texts[0].includes('A longer partition')).toBe(title.startsWith('Cut') && ms > 20_000);
       expect(shop.done().filter((one) => one !== title)).toEqual([]);
     }
     expect(shop.done()).toEqual(/rush|disk/.test(title) ? [] : [title]);

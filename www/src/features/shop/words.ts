@@ -103,7 +103,7 @@ function growthText({ stale_trend }: HealthReport): string {
   const isMeasured = Math.min(first.reads, latest.reads) >= TREND.reads;
   if (!isMeasured || after < before + TREND.rise) return '';
   const [from, to] = [before, after].map((part) => percent({ part, whole: 1 }));
-  return `a longer partition costs more: recent stale reads rose from ${from} to ${to}.`;
+  return `longer partition costs more: recent stale reads rose from ${from} to ${to}.`;
 }
 
 export function sentenceOf(situation: ShopSituation): string {
@@ -129,15 +129,12 @@ export function sentenceOf(situation: ShopSituation): string {
   if (splitsShoppers(situation)) {
     const cost = staleReads(outcomes).part > 0 && !isMixed ? ' They saw stale reads.' : '';
     const split = 'That splits a data centre, so its shoppers keep changing sides';
-    return growth ? `${cause} ${split}, and ${growth}` : `${cause} ${split}.${cost}`;
+    return growth ? `${cause} ${split}, and a ${growth}` : `${cause} ${split}.${cost}`;
   }
   if (failedChanges(outcomes).whole === 0) return cause;
   const whole = (text: string) =>
     isMixed ? `In this whole incident, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
-  if (growth) {
-    const link = outcomes.changes.failed > 0 ? 'and' : 'but';
-    return `${cause} ${whole(failureText(outcomes, true))}, ${link} ${growth}`;
-  }
+  if (growth) return `${cause} A ${growth}`;
   // A partition alone leads to the comparison of designs, whose answer this would give away.
   const saved = down.length > 0 && savedText(situation);
   if (saved) return `${cause} ${isMixed ? 'In this whole incident, ' : ''}${saved}`;

@@ -97,7 +97,8 @@ export class Commands {
     checkKey(request.key ?? '');
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
-    if (request.metadata && node.observed?.report && !node.observed.report.acceptsMetadata) {
+    const report = this.#reports.nodes.get(node.id)?.report;
+    if (request.metadata && report && !report.acceptsMetadata) {
       throw new Error(
         `${node.name} runs an older release, which cannot take metadata from this page. Leave the metadata out, or choose another node.`,
       );
