@@ -33,6 +33,8 @@ export interface Slide {
   figure?: string;
   /** Names what is on the presenter screen, if participants cannot show it. */
   unshared?: string;
+  /** Says that a recovery is slowed or replayed. */
+  playback?: string;
   step?: {
     heading: string;
     paragraphs: string[];

@@ -92,6 +92,7 @@ for (const nodes of [undefined, 12, 48]) {
       .click();
     await expect(page.locator('.story-side h2')).toContainText('read');
     await ring.button('Back to the shop').click();
+    await expect(page.locator('.shop-caption:focus, .health:focus')).toBeVisible();
     for (const node of 'FD') {
       await ring.act(node, `Kill ${node}`);
       await expect(page.getByRole('button', { name: `Node ${node}, crashed` })).toBeVisible();

@@ -160,6 +160,8 @@ test('a cut-off data centre leads to the table, and a rush to more nodes, in Web
   await pair.check('explore-rush');
   await pair.click('East', '.zone-card b');
   await pair.click('Cut off', '.zone-card[open] button');
+  await pair.find('.side-title', 'Seen from East');
+  await pair.check('explore-two-rings');
   await pair.click('Compare designs');
   await pair.find('.trade-off', 'Compared with');
   await pair.check('explore-table');

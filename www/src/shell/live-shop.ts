@@ -29,6 +29,7 @@ export function liveShop(
   });
   const sheet = new Sheet(changed);
   sheet.choose('shoppers');
+  ui.on('told', () => sheet.choose('shoppers'));
   let isDrawerOpen = false;
   const toggleDrawer = () => {
     isDrawerOpen = !isDrawerOpen;

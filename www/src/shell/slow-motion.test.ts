@@ -2,6 +2,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { Rng } from '../../shared/rng.ts';
+import { slideOf } from '../features/classroom/slide';
 import { SlowMotion } from '../features/recovery/slow-motion';
 import { openedShop, QUIET_PAGE } from '../features/shop/test-support';
 import { whileWatching } from '../features/shop/watched-recovery';
@@ -112,6 +113,7 @@ test.each([
   ['a script’s command', ({ app }) => face(() => app).command({ get: { key: 'k' } })],
   ['a script’s run', ({ app }) => face(() => app).run()],
   ['a seek', ({ app }) => app.playback.seek(100)],
+  ['a step back', ({ app }) => app.playback.back()],
   ['a speed', ({ app }) => app.playback.setRate(300)],
   ['a view', ({ app }) => app.ui.showView('tables')],
   ['another run', ({ app }) => app.actions.load({ version: 1, until_ms: 1 })],
@@ -242,6 +244,12 @@ test('a replay shows the same envelopes, and returns to the present, where comma
   await new Storyteller(app, {}).reopen({ query: { is: 'recovery' }, at_ms: now, step: 2 });
   await frame();
   expect(slow.showing.note).toMatch(/^Replay, × 1/);
+  expect(app.past.here.at_ms).toBe(now);
+  expect(slideOf(app).playback).toBe(slow.showing.note);
+  app.playback.setRate(50);
+  await vi.waitFor(() => expect(app.run.snap.now).toBe(now), 60_000);
+  await slow.replay();
+  expect(slow.showing.note).toBe('Replay, × 1/20');
   await app.actions.act(kill('A'));
   expect(app.run.incident.from_ms).toBeCloseTo(now);
 });

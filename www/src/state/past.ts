@@ -101,7 +101,8 @@ export class Past {
     const reading = structuredClone(guide.reading);
     const read = reading ? { reading } : {};
     const name = this.#title();
-    const at_ms = this.#app.ui.stories?.home_ms ?? frame.now;
+    const { stories, recovery } = this.#app.ui;
+    const at_ms = stories?.home_ms ?? recovery?.present_ms ?? frame.now;
     return { id: this.#id, subject, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 

@@ -15,8 +15,8 @@ import type { UiState } from './ui-state';
 /** Events within this many seconds on screen compete for one caption. */
 const CAPTION_S = 0.6;
 
-/** `steered` says that a time or a speed was chosen. */
-export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'steered'> {
+/** `seek` says that another time was chosen, and `rate` another speed. */
+export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'seek' | 'rate'> {
   readonly player: Player;
   readonly beats: Beats;
   /** Called on every animation frame, in no particular order. */
@@ -95,7 +95,7 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'steered'> {
   }
 
   setRate(rate: number): void {
-    this.emit('steered');
+    this.emit('rate');
     this.player.rate = rate;
     this.beats.isChosen = false;
     this.ui.changed();
@@ -103,17 +103,20 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'steered'> {
 
   /** Returns false if there was nothing left to step to. */
   async step(by: StepKind = this.stepBy): Promise<boolean> {
+    this.emit('seek');
     await this.#halt();
     return (await this.session.move('step', { by })).moved;
   }
 
   async back(): Promise<void> {
+    this.emit('seek');
     await this.#halt();
     await this.session.move('back', {});
   }
 
   /** Jumps to the previous or the next notable event. */
   async marker(direction: -1 | 1): Promise<void> {
+    this.emit('seek');
     await this.#halt();
     await this.session.pull();
     const { frame, marks } = this.run;
@@ -125,7 +128,7 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'steered'> {
   }
 
   seek(ms: number): Promise<void> {
-    this.emit('steered');
+    this.emit('seek');
     this.beats.stop();
     return this.goTo(ms);
   }

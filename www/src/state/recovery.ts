@@ -38,6 +38,8 @@ export interface RecoveryScene {
 export interface RecoveryPlayer {
   /** Set while the picture is slowed or replayed. The note says so. */
   readonly showing: { note: string; isReplay: boolean } | undefined;
+  /** The time of the run to which a replay returns. */
+  readonly present_ms?: number;
   readonly canReplay: boolean;
   scene(): RecoveryScene | undefined;
   /** Plays the latest recovery from its start, and then returns to the present. */

@@ -28,7 +28,8 @@ export interface Stories {
   showExample(kind: ExampleKind, count: number): Promise<void>;
   /** Like `showExample`, for the examples with these ordinals. */
   showExampleAmong(kind: ExampleKind, ordinals: number[]): Promise<void>;
-  followWrite(): Promise<void>;
+  /** With `via`, the write has arrived at one of those nodes. */
+  followWrite(via?: readonly number[]): Promise<void>;
   followGossip(topic?: Topic): Promise<void>;
   /** Shows how each node has learned of the latest join, removal, failure or recovery. */
   followNews(): Promise<void>;

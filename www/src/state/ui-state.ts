@@ -25,7 +25,7 @@ type UiEvent =
   | 'opened' // A run was opened.
   | 'command' // A command was issued.
   | 'queued' // A command waits for the engine to load.
-  | 'told' // An answer to "Why?" arrived.
+  | 'told' // An answer to "Why?", or a list of examples, arrived.
   | 'story' // A story was opened or closed.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
@@ -113,6 +113,8 @@ export class UiState extends Emitter<UiEvent> {
   /** Set once Explore has loaded. */
   stories: Stories | null = null;
   recovery: RecoveryPlayer | null = null;
+  /** In a class: says that the presenter's recovery is slowed or replayed. */
+  presentersPlayback: string | undefined;
   demonstration: OpenDemonstration | null = null;
   /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */
   outcomesOfDesign: ((id: string) => Outcomes | string | undefined) | null = null;

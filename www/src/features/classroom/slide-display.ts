@@ -28,6 +28,7 @@ export class SlideDisplay {
     this.slide = slide;
     if (figure) ui.asked = { ...ui.asked, [view]: this.#figure };
     ui.spotlight = story?.spotlight ?? null;
+    ui.presentersPlayback = slide.playback;
     ui.showView(view);
     ui.select({ ...selection, node: run.snap?.ring.nodes[selection.node] ? selection.node : -1 });
     if (isNewStep || (figure && !step)) ui.emit('step');
@@ -38,6 +39,7 @@ export class SlideDisplay {
     const { ui } = this.app;
     const { slide } = this;
     this.slide = null;
+    ui.presentersPlayback = undefined;
     if (ui.spotlight === slide?.story?.spotlight) ui.spotlight = null;
     if (slide?.step?.table) ui.showView('');
   }

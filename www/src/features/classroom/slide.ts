@@ -39,6 +39,7 @@ export function slideOf(app: Deps): Slide {
     selection: { tab, node, key, op },
     step: stepOf(app) ?? app.ui.room?.ownStep,
     story: storyOf(app),
+    playback: app.ui.recovery?.showing?.note,
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;
 }

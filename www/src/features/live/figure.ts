@@ -11,7 +11,7 @@ export class LiveFigure extends RingFigure {
     private readonly ring: LiveRing,
     host: HTMLElement,
     actions: (node: string) => NodeAction[],
-    private readonly followWrite: () => void,
+    private readonly followWrite: (via: number[]) => void,
   ) {
     super(ring, host, actions);
   }
@@ -24,11 +24,12 @@ export class LiveFigure extends RingFigure {
     this.ring.ui.guard(this.ring.show(key));
   }
 
-  protected override openCount: OpenCount = (kind, { index }) => {
-    const { outcomes, ui } = this.ring;
+  protected override openCount: OpenCount = (kind, { index, nodes }) => {
+    const { outcomes, members, ui } = this.ring;
     const side = outcomes.sides.all[index];
-    if (kind === 'hints') this.followWrite();
-    else if (side) outcomes.examples.showFrom(side.examples, kind);
+    if (kind === 'hints') return this.followWrite(nodes.flatMap((node) => members[node]?.id ?? []));
+    if (side) outcomes.examples.showFrom(side.examples, kind);
+    ui.emit('told');
     ui.changed();
   };
 

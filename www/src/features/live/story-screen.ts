@@ -28,6 +28,11 @@ export class StoryScreen {
 
   open = (): void => this.ring.ui.guard(this.#open());
 
+  /** Follows a write that has arrived at one of these nodes. */
+  openVia(ids: readonly number[]): void {
+    this.ring.ui.guard(this.#open(ids));
+  }
+
   followGossip(topic?: Topic): void {
     this.ring.ui.dismissNotice();
     this.ring.follower.close();
@@ -63,11 +68,11 @@ export class StoryScreen {
     </aside>`;
   }
 
-  async #open(): Promise<void> {
+  async #open(via?: readonly number[]): Promise<void> {
     const { follower, ui } = this.ring;
     if (follower.isSearching) return;
     ui.dismissNotice();
-    await follower.follow();
+    await follower.follow(via);
     if (follower.story) this.#enter('.story-next');
   }
 

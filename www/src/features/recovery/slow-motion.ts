@@ -47,7 +47,8 @@ export class SlowMotion implements RecoveryPlayer {
     const { ui, playback } = app;
     this.#forecaster = new Forecaster(app);
     playback.drawers.add(this.#onFrame);
-    playback.on('steered', this.#stop);
+    playback.on('seek', this.#stop);
+    playback.on('rate', () => ui.guard(this.leave()));
     ui.on('reset', this.#stop);
     ui.on('view', () => this.#showsRing || ui.guard(this.leave()));
   }
@@ -57,6 +58,10 @@ export class SlowMotion implements RecoveryPlayer {
     const { present, slowdown } = this.#stretch;
     const factor = slowdown > 1 ? `, × 1/${slowdown}` : '';
     return { note: `${present ? 'Replay' : 'Slow motion'}${factor}`, isReplay: Boolean(present) };
+  }
+
+  get present_ms(): number | undefined {
+    return this.#stretch?.present?.at_ms;
   }
 
   /** A lesson and a class's presenter decide for themselves what the stage shows. */
@@ -124,7 +129,9 @@ export class SlowMotion implements RecoveryPlayer {
     const present = { at_ms: run.frame.now, isPlaying: playback.player.playing };
     if (isShop(run)) ui.unselect();
     ui.showView('');
-    const slowdown = slowdownOf(to_ms - from_ms);
+    // A replay is never faster than the chosen speed, at which single messages may be drawn.
+    const chosen = Math.round(REAL_TIME / playback.player.rate);
+    const slowdown = Math.max(slowdownOf(to_ms - from_ms), chosen);
     const stretch = { to_ms, slowdown, playedMs: 0, leadMs: Infinity, present };
     [this.#stretch, playback.player.temporaryRate] = [stretch, 0];
     await playback.goTo(from_ms);

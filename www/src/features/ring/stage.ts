@@ -92,12 +92,14 @@ export class Stage extends RingFigure implements View {
     return this.#app.playback.player.rate / 1000;
   }
 
-  protected override openCount: OpenCount = (kind, { outcomes }) => {
+  protected override openCount: OpenCount = (kind, { outcomes, nodes }) => {
     const { stories, guard } = this.#app.ui;
     const ordinals =
       (kind === 'failed' ? outcomes?.failed_examples : outcomes?.stale_examples) ?? [];
     if (stories)
-      guard(kind === 'hints' ? stories.followWrite() : stories.showExampleAmong(kind, ordinals));
+      guard(
+        kind === 'hints' ? stories.followWrite(nodes) : stories.showExampleAmong(kind, ordinals),
+      );
   };
 
   /** Newcomers read in the empty middle what to try, where that has room for words. */

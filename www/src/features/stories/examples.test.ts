@@ -148,6 +148,12 @@ test.each([
       expect([stories.story.key, stories.story.another.ordinal]).toEqual([key, among[1]]);
       await stories.anotherOffer().act();
       expect(stories.story.another.ordinal).toBe(among[0]);
+      await stories.followWrite(nodes);
+      const senders = stories.story.steps.flatMap(({ spotlight }) => [
+        ...spotlight.edges.map(({ from }) => from),
+        ...(spotlight.marked ?? []),
+      ]);
+      expect(nodes).toContain(senders[0]);
       await stories.leave();
     }
   },

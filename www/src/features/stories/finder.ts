@@ -32,6 +32,8 @@ type Tell<T> = (facts: Facts) => T;
 type FollowedWrite = Story & { hint?: Hint };
 
 interface WantedWrite {
+  /** The nodes at which it may have arrived. */
+  via?: readonly number[];
   /** Fewer than W replicas are reachable. */
   lacksQuorum: boolean;
   /** Its value is not empty, and its key has no hint yet. */
@@ -136,8 +138,8 @@ export class Finder {
   }
 
   /** Returns one of the next writes that a fault will affect if nobody acts, and a hint that it leaves. */
-  nextWrite(): Promise<FollowedWrite | null> {
-    return this.#plainestWrite(this.moment.now, { lacksQuorum: false, isPlain: false });
+  nextWrite(via?: readonly number[]): Promise<FollowedWrite | null> {
+    return this.#plainestWrite(this.moment.now, { lacksQuorum: false, isPlain: false, via });
   }
 
   /**
@@ -187,6 +189,8 @@ export class Finder {
     const call = write?.calls.find((one) => one.fallback_for !== null && one.answered_ms !== null);
     const hint = call && { holder: call.node, target: call.fallback_for ?? -1, key };
     if (!write) return null;
+    if (wanted.via?.includes(write.via ?? -1) === false)
+      return this.#writeIn(started_ms, to_ms, wanted);
     const { complications = 0, ...story } = staged(facts, followedWrite(facts, write));
     const isMisled = wanted.isPlain && Boolean(facts.request(write.context_of)?.lacks.length);
     return { ...story, hint, complications: complications + (isMisled ? AFTER_STALE_READ : 0) };

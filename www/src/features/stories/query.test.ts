@@ -15,6 +15,7 @@ test(
     for (const open of [
       () => stories.showExample('stale_or_missing', 9).then(() => stories.anotherOffer().act()),
       () => stories.followWrite(),
+      () => stories.followWrite([2, 5, 8, 11]),
       () => stories.showExampleAmong('stale_or_missing', [9, 4]),
     ]) {
       await open();
@@ -58,6 +59,9 @@ test(
     const current = { ...sample, query: { ...sample.query, byHistory: true } };
     await stories.reopen(current);
     expect([stories.story.title, stories.bookmark()]).toEqual(['A stale read', current]);
+    const ofSide = { ...current, query: { ...current.query, among: [2, 1] } };
+    await stories.reopen(ofSide);
+    expect([stories.story.title, stories.bookmark()]).toEqual(['A stale read', ofSide]);
     // Release 0.7 stored the steps themselves.
     const steps = ['One.', 'Two.'].map((text) => ({
       at_ms: 5000,

@@ -19,7 +19,7 @@ export type Query =
       byHistory?: true;
     }
   /** The links of releases up to 0.9 lack `after_ms`, and mean the next write that a fault affects. */
-  | { is: 'write'; after_ms?: number }
+  | { is: 'write'; after_ms?: number; via?: readonly number[] }
   | { is: 'handoff'; hint: Hint }
   | { is: 'why'; about: About };
 
@@ -50,6 +50,7 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
       );
     }
     case 'write':
+      if (query.via !== undefined) return Array.isArray(query.via) && query.via.every(isCount);
       return query.after_ms === undefined || Number.isFinite(query.after_ms);
     case 'handoff':
       return isHint(query.hint);

@@ -125,8 +125,8 @@ export class Storyteller implements Stories {
     return this.#show({ is: 'example', kind, byHistory: true, among, ordinal: among[0] });
   }
 
-  followWrite(): Promise<void> {
-    return this.#show({ is: 'write', after_ms: 0 });
+  followWrite(via?: readonly number[]): Promise<void> {
+    return this.#show(via ? { is: 'write', via } : { is: 'write', after_ms: 0 });
   }
 
   followNews(): Promise<void> {
@@ -175,7 +175,8 @@ export class Storyteller implements Stories {
       case 'example':
         return this.#example(query, finder);
       case 'write': {
-        const { after_ms } = query;
+        const { after_ms, via } = query;
+        if (via) return answer(await finder.nextWrite(via), query);
         const story = await (after_ms === undefined
           ? finder.nextWrite()
           : finder.clearestWrite(after_ms));

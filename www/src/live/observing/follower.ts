@@ -55,12 +55,12 @@ export class Follower {
   }
 
   /** Shows a recent write other than the present one. During a fault, it waits for an affected one. */
-  async follow(): Promise<void> {
+  async follow(via?: readonly number[]): Promise<void> {
     const [{ ring }, search] = [this, {}];
     this.#search = search;
     ring.ui.changed();
     try {
-      const write = await this.#find();
+      const write = await this.#find(via);
       const [members, view] = [ring.members, ring.reports?.view];
       const placement = await ring.placementOf(write.key);
       if (search !== this.#search || !view) return;
@@ -86,7 +86,7 @@ export class Follower {
     this.ring.update();
   }
 
-  async #find(): Promise<RecordedRequest> {
+  async #find(via?: readonly number[]): Promise<RecordedRequest> {
     for (const end = performance.now() + SEARCH_MS; ; ) {
       const { members, recorder, reports, faultAt, situation } = this.ring;
       // The story describes the ring as it is now.
@@ -94,6 +94,7 @@ export class Follower {
       const isMember = (node: number) => members.some(({ id }) => id === node);
       const writes = recorder.requests
         .filter((one) => one.beganAt > since && one !== this.story?.write && isTellable(one))
+        .filter((one) => via?.includes(one.via) ?? true)
         .filter(({ steps }) => steps.every(({ node }) => isMember(node)));
       const hasFault = members.some(({ state }) => state !== 'up') || partitionOf(members) !== null;
       const { n = 0, w = 0, quorum } = reports?.view?.ring ?? {};
@@ -104,7 +105,10 @@ export class Follower {
       const mayLackQuorum =
         members.filter(({ state }) => state !== 'up').length > n - w || partitionOf(members);
       const expectsSaved =
-        quorum === 'sloppy' && mayLackQuorum && (isFresh || situation?.report.saved_changes !== 0);
+        !via &&
+        quorum === 'sloppy' &&
+        mayLackQuorum &&
+        (isFresh || situation?.report.saved_changes !== 0);
       const rank = (one: RecordedRequest) => rankOf(one, expectsSaved ? w : Infinity);
       const best = apt.sort((one, other) => rank(other) - rank(one)).at(-1);
       const write = isLate ? (best ?? writes.at(-1)) : best && rank(best) < CLEAR && best;

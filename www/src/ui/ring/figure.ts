@@ -253,7 +253,7 @@ export class RingFigure {
     const choice = { selectedKey: ui.selection.key, showKey: (key: string) => this.showKey(key) };
     const hasCards = this.keyView !== null;
     shop?.update(g, { isCompared, speed, hasCards, choice: isFixed ? undefined : choice });
-    const note = !ui.spotlight && ui.recovery?.showing?.note;
+    const note = !ui.spotlight && (ui.recovery?.showing?.note ?? ui.presentersPlayback);
     return html`${keyed(this, html`<canvas ${ref(this.#canvas)} aria-hidden="true"></canvas>`)}
       ${run.snap ? this.#ring(run.snap, g) : nothing}
       ${shop?.captions(g, this.#hasKey, isFixed || ui.room?.title ? undefined : this.openCount)}

@@ -42,14 +42,13 @@ function drawNumber(
 }
 
 /** The width of a side's figures. */
-const SIDE_PX = 150;
+const SIDE_PX = 160;
 
-/** Draws the figures of a partition's sides: left and right of the ring, or else briefly inside it. */
+/** Draws the figures of a partition's sides: in the corners above the ring, or else briefly inside it. */
 function drawSides(g: Geometry, numbers: readonly LargeNumber[]): SVGTemplateResult[] {
-  const room = (g.width - g.height) / 2;
   return numbers.map((number, i) => {
-    if (room >= SIDE_PX)
-      return svg`<g transform="translate(${(i - 0.5) * (g.height + SIDE_PX)} 0)">${drawNumber(g, number)}</g>`;
+    if (g.width - g.height >= 1.3 * SIDE_PX)
+      return svg`<g transform="translate(${(i - 0.5) * (g.width - SIDE_PX)} ${-g.height * 0.3})">${drawNumber(g, number)}</g>`;
     const words = `failed in ${number.title}`;
     const brief = drawNumber(g, { value: number.value, words, brief: words });
     return svg`<g transform="translate(0 ${(i - 0.5) * Math.max(34, g.orbit * 0.42)})">${brief}</g>`;

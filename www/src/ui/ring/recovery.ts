@@ -30,7 +30,7 @@ const placeOn = (curve: Curve, { from_ms, to_ms }: Flight, now: number): string 
   `translate(${pt(split(curve, Math.max(0, Math.min(1, (now - from_ms) / (to_ms - from_ms)))).at)})`;
 
 function drawCargo(g: Geometry, { work, count }: Flight): SVGTemplateResult {
-  const size = Math.max(14, Math.min(30, g.orbit / 9.5));
+  const size = Math.max(13, Math.min(30, g.orbit / 9.5, g.disc * 1.3));
   const draw = work === 'handoff' ? drawMark : drawBadge;
   return svg`${draw(LOOKS[work].mark, { x: 0, y: 0 }, size)}${
     count > 1

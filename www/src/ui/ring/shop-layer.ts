@@ -80,7 +80,7 @@ export class ShopLayer {
         follower: this.#follower,
         sides: this.#sides,
         recovery: ui.recovery?.scene(),
-        isWatched: Boolean(ui.recovery?.showing),
+        isWatched: Boolean(ui.recovery?.showing ?? ui.presentersPlayback),
         hasMotion: isMotionWanted(),
       });
     this.#flights.begin(this.#picture?.recovery);

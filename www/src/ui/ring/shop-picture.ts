@@ -129,11 +129,17 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
   const carts = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
   const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
+  const crossing = sides?.reduce((sum, side) => sum + side.hints, 0);
   const states = [
     ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
-    ...hintEntries(run, hints, isBrief),
+    ...hintEntries(
+      run,
+      hints,
+      isBrief,
+      crossing === report.health.hints ? 'the other side' : undefined,
+    ),
     ...(recovery ? recoveryEntries(run, recovery) : []),
   ];
   const isRecovering = flights.length > 0 || (recovery && report.health.status === 'recovering');

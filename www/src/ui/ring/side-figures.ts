@@ -8,6 +8,7 @@ import type { Split } from './geometry';
 
 export interface SideFigures {
   name: string;
+  nodes: readonly number[];
   /** Its index in the report's `sides`. */
   index: number;
   /** Absent if the report has counted another cut. */
@@ -35,6 +36,7 @@ export function sideFigures(
     );
     return {
       name: sideName(run, nodes),
+      nodes,
       index,
       outcomes: indices[0] === indices[1] ? undefined : report.sides[index],
       hints: hints.reduce((sum, { count }) => sum + count, 0),

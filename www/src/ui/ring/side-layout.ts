@@ -26,9 +26,9 @@ export function sideLayout(g: Geometry, hasCards: boolean): SideLayout {
   const tight = Math.max(20, Math.min(height / 2 - MARGIN_PX / 2, width * 0.25));
   const isRoomy = roomy >= COUNTS_FROM_PX * g.textScale;
   if (hasCards) {
-    const radius = isRoomy
-      ? Math.max(COUNTS_FROM_PX, Math.min(roomy * 0.74, width / 2 - CARD_PX))
-      : tight * 0.85;
+    // A large ring has no cards, but numbers the key's replicas outside its band.
+    const inner = g.isSmall ? Math.min(roomy * 0.74, width / 2 - CARD_PX) : roomy - 2 * MARGIN_PX;
+    const radius = isRoomy ? Math.max(COUNTS_FROM_PX, inner) : tight * 0.85;
     return { ...halves, counts: 'none', radius, ringCentres: centres };
   }
   if (isRoomy) return { ...halves, counts: 'inside', radius: roomy, ringCentres: centres };

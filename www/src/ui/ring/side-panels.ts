@@ -10,7 +10,7 @@ import type { SideLayout } from './side-layout';
 export type SideCount = 'failed' | 'stale_or_missing' | 'hints';
 export type OpenCount = (count: SideCount, side: SideFigures) => void;
 
-function counts(side: SideFigures, other: string, open?: OpenCount): TemplateResult {
+function counts(side: SideFigures, open?: OpenCount): TemplateResult {
   const line = (kind: SideCount, value: number, content: unknown) =>
     value > 0 && open
       ? html`<button data-count=${kind} title=${kind === 'hints' ? 'Follow one write' : 'Show an example'}
@@ -27,7 +27,7 @@ function counts(side: SideFigures, other: string, open?: OpenCount): TemplateRes
     ),
     line('stale_or_missing', stale, html`${markIcon('stale')} ${count(stale, 'stale read')}`),
   ];
-  const waiting = html`${markIcon('hint')} ${figure(hints)} ${plural(hints, 'waits', 'wait')} for ${other}`;
+  const waiting = html`${markIcon('hint')} ${figure(hints)} ${plural(hints, 'hint waits', 'hints wait')}`;
   return html`<div>${outcomes ? seen : nothing}</div>${hints > 0 ? line('hints', hints, waiting) : nothing}`;
 }
 
@@ -45,5 +45,5 @@ export function sidePanels(
   const names = sides.map(({ name }) => name);
   if (layout.counts === 'none') return sideTitles(names, layout.isStacked);
   return html`<div class="ring-sides counts-${layout.counts} ${layout.isStacked ? 'is-stacked' : ''}"
-    .style=${`--radius:${layout.radius}px`}>${sides.map((side, i) => panel(side.name, `Seen from ${side.name}`, counts(side, names[1 - i] ?? '', open)))}</div>`;
+    .style=${`--radius:${layout.radius}px`}>${sides.map((side) => panel(side.name, `Seen from ${side.name}`, counts(side, open)))}</div>`;
 }
