@@ -148,6 +148,9 @@ test.each([
       expect([stories.story.key, stories.story.another.ordinal]).toEqual([key, among[1]]);
       await stories.anotherOffer().act();
       expect(stories.story.another.ordinal).toBe(among[0]);
+      await stories.leave();
+      // Under a strict quorum, East's shoppers fail at their reads, and send no write.
+      if (kind === 'failed') continue;
       await stories.followWrite(nodes);
       const senders = stories.story.steps.flatMap(({ spotlight }) => [
         ...spotlight.edges.map(({ from }) => from),
