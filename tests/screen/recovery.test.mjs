@@ -46,6 +46,10 @@ test.each([
       );
       const scenes = await replayed(one);
       expect(Math.abs(scenes.length - 75)).toBeLessThan(28);
+      for (const { report } of scenes)
+        expect(report.health.hints + report.recovery.hints_delivered).toBe(
+          recovery.hints_delivered,
+        );
       let landed = 0;
       for (const flights of new Set(scenes.map((it) => it.flights))) {
         expect(scenes.find((it) => it.flights === flights).report.recovery.hints_delivered).toBe(

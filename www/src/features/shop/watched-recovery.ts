@@ -13,7 +13,7 @@ function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
   if (suspicious > 0 && scene?.isBeforeHandoff) return 'Each node has to notice that.';
   if (moving > 0 || !hasHandoff || report.hints.length === 0) return caption(situation);
   // Those that have finished stay in the sentence, so that it holds still.
-  const holders = (report.recovery?.hint_holders ?? []).map(name);
+  const holders = (report.recovery?.hint_holders ?? []).map(name).sort();
   const verb = plural(
     holders.length,
     'hands over the writes that it',

@@ -2,9 +2,7 @@ import { expect, test } from 'vitest';
 import { envelopesOf } from './recovery-recording';
 
 /** A's hints for B and for C. D has one for B all the time. */
-const holding = (counts, absent) => ({
-  name: (node) => 'ABCD'[node],
-  incident: { causes: [...absent].map((node) => ({ nodes: [node], others: [] })) },
+const holding = (counts) => ({
   report: {
     hints: [
       ...counts.map((count, i) => ({ holder: 0, target: i + 1, count })),
@@ -14,18 +12,17 @@ const holding = (counts, absent) => ({
 });
 
 test.each([
-  ['BC', [4, 3], [1, 3], 3, 'B3'],
-  ['BC', [4, 3], [], 7, 'B4 C3'],
-  ['BC', [4], [], 5, 'B4 ?1'],
-  ['B', [4], [], 5, 'B5'],
-  ['C', [4], [], 5, 'B4 ?1'],
-  ['BC', [4, 3], [], 5, '?5'],
-  ['BC', [], [], 2, '?2'],
-  ['B', [4], [], 0, ''],
+  [[4, 3], [1, 3], 3, 'B3'],
+  [[4, 3], [], 7, 'B4 C3'],
+  [[4], [], 5, 'B4 ?1'],
+  [[4], [], 3, 'B3'],
+  [[4, 3], [], 5, '?5'],
+  [[], [], 2, '?2'],
+  [[4], [], 0, ''],
 ])(
-  'with %s away, hints %j, then %j, and %i delivered, the envelopes are “%s”',
-  (absent, before, after, delivered, expected) => {
-    const envelopes = envelopesOf(holding(before, absent), holding(after, absent), 0, delivered);
+  'with hints %j, then %j, and %i delivered, the envelopes are “%s”',
+  (before, after, delivered, expected) => {
+    const envelopes = envelopesOf(holding(before), holding(after), 0, delivered);
     expect(envelopes.map(({ to, count }) => `${'ABCD'[to] ?? '?'}${count}`).join(' ')).toBe(
       expected,
     );

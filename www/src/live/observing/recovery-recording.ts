@@ -33,15 +33,9 @@ export function envelopesOf(
     return count > left ? { to, count: count - left } : [];
   });
   const rest = delivered - gone.reduce((sum, { count }) => sum + count, 0);
-  // If one node was away, every hint is for it.
-  const [absent, another] = new Set(
-    after.incident?.causes.flatMap((it) => [...it.nodes, ...it.others]),
-  );
-  const [only] = gone;
-  const isForAbsent = only && gone.length === 1 && !another && after.name(only.to) === absent;
   const parts: Pick<Flight, 'to' | 'count'>[] =
-    isForAbsent || rest < 0
-      ? [{ to: isForAbsent ? only.to : undefined, count: delivered }]
+    rest < 0
+      ? [{ to: gone[1] ? undefined : gone[0]?.to, count: delivered }]
       : [...gone, { count: rest }];
   const flight = { work: 'handoff', from, from_ms: before.now, to_ms: after.now } as const;
   return parts.flatMap((part) => (part.count > 0 ? { ...flight, ...part } : []));
@@ -98,6 +92,11 @@ export class RecoveryRecording {
 
   #finish({ report }: Situation): void {
     const frames = this.#frames.splice(0);
+    // A check misses the hints that come and go before the next, but the final count has them.
+    for (const { health, recovery } of frames.map((it) => it.situation.report)) {
+      const later = (report.recovery?.hints_delivered ?? 0) - (recovery?.hints_delivered ?? 0);
+      health.hints = report.health.hints + later;
+    }
     const hasMoved =
       report.recovery?.repairs.done ||
       frames.some((it) => it.envelopes.length + it.gains.length > 0);

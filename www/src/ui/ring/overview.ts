@@ -15,7 +15,8 @@ import { drawGain, type Flights } from './recovery';
 import { drawFollowed, drawOutcome } from './requests';
 import type { ShopPicture } from './shop-picture';
 
-const textSize = (g: Geometry): number => Math.max(13, Math.min(34, g.orbit / 8.5));
+const textSize = (g: Geometry): number =>
+  Math.max(g.split?.isStacked === false ? 20 : 13, Math.min(34, g.orbit / 8.5));
 
 /** The mean width of a character, relative to the font size. */
 const CHARACTER = 0.54;

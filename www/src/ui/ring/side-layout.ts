@@ -15,8 +15,10 @@ export interface SideLayout extends Halves {
 export const TITLE_PX = 46;
 const MARGIN_PX = 12;
 /** A smaller ring has no room for the counts. */
-const COUNTS_FROM_PX = 105;
+const COUNTS_FROM_PX = 120;
+/** Cards take this width beside a ring, unless that leaves it less than the least radius. */
 const CARD_PX = 125;
+const RADIUS_MIN_PX = 105;
 const DISC_MIN_PX = 8;
 
 export function sideLayout(g: Geometry, hasCards: boolean): SideLayout {
@@ -28,7 +30,7 @@ export function sideLayout(g: Geometry, hasCards: boolean): SideLayout {
   if (hasCards) {
     // A large ring has no cards, but numbers the key's replicas outside its band.
     const inner = g.isSmall ? Math.min(roomy * 0.74, width / 2 - CARD_PX) : roomy - 2 * MARGIN_PX;
-    const radius = isRoomy ? Math.max(COUNTS_FROM_PX, inner) : tight * 0.85;
+    const radius = isRoomy ? Math.max(RADIUS_MIN_PX, inner) : tight * 0.85;
     return { ...halves, counts: 'none', radius, ringCentres: centres };
   }
   if (isRoomy) return { ...halves, counts: 'inside', radius: roomy, ringCentres: centres };

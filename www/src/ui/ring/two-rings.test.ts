@@ -79,7 +79,7 @@ test.each([12, 24])(
 
 test('nodes keep their angles and their half of the stage, and no arrow crosses the wall', () => {
   for (const [width, height] of [
-    [820, 560],
+    [700, 620],
     [1300, 850],
     [390, 300],
     [440, 600],
@@ -196,7 +196,7 @@ test('the key says that no key has moved, unless a node was removed', async () =
       .key.map(({ text }) => text)
       .join();
   await play(5000, EAST_CUT_OFF);
-  expect(key()).toMatch(/^[^,]*, still owns its keys: no key has moved,no message crosses,hints/);
+  expect(key()).toMatch(/^[^,]*, still owns its keys: none has moved,no message crosses,hints/);
   await play(8000, { leave: { node: 'E' } });
   expect(key()).not.toContain('moved');
 });
