@@ -1,4 +1,4 @@
-// The lines of the README, as they stand there: only ports and the folder are others.
+// Runs the commands of the README and of the live shop's guide, with other ports and folders.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -8,12 +8,20 @@ import { observe } from './support/observer.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort } from './support/ring.mjs';
 
-const README = readFileSync(inRoot('README.md'), 'utf8');
-const [first, ...blocks] = [...README.matchAll(/```sh\n(.*?)```/gs)].map(([, lines]) => lines);
+/** Returns the lines of a page's shell blocks, without comments. */
+function commandsOf(page) {
+  const blocks = [...readFileSync(inRoot(page), 'utf8').matchAll(/```sh\n(.*?)```/gs)];
+  return blocks.flatMap(([, lines]) => lines.trim().replace(/ +#.*/g, '').split('\n'));
+}
+
+const [start, ...others] = commandsOf('README.md');
+const recipe = commandsOf('docs/guides/live-shop.md');
+
+test('the README has no command that the tests do not run', () => {
+  assert.deepEqual(others, ['npm test', 'wasm-pack test --headless --chrome', recipe[0]]);
+});
 
 test('the first command serves the page at the address that it prints', async (t) => {
-  const [start, ...rest] = first.trim().replace(/ +#.*/g, '').split('\n');
-  assert.deepEqual(rest, ['npm test'], 'the other command is the one that runs this test');
   const server = new Program(t, 'sh', ['-c', `${start} -- --port ${await freePort()}`]);
   const [url] = await server.said(/http:\/\/127\.0\.0\.1:\d+\//, 600_000);
   assert.match(await (await fetch(url)).text(), /<dynamo-playground/);
@@ -28,12 +36,12 @@ test('the usage of `npm run ring` names a command that a clone has', async (t) =
 test('the commands for real nodes and the stress test work to the letter', async (t) => {
   const data = folder(t);
   const [edge, port] = [await freePort(), await freePort()];
-  const here = blocks
-    .join('')
+  const here = recipe
+    .join('\n')
     .replaceAll('8787', edge)
     .replaceAll('7001', port)
     .replaceAll('.dynamo/shop', `${data}/edge`);
-  const [begin, secret, put, get, join, stress, ...rest] = here.trim().split('\n');
+  const [begin, secret, put, get, join, stress, ...rest] = here.split('\n');
   assert.deepEqual(rest, [], 'six lines');
   const shell = (line) => new Program(t, 'sh', ['-c', line]);
   const runtime = shell(begin.replace('npm run edge --', `$& --port ${edge}`));
@@ -49,7 +57,7 @@ test('the commands for real nodes and the stress test work to the letter', async
   await node.said(/Node N at/, 60_000);
   await client.whole(9);
 
-  // The README leaves the faults out, because a tab's nodes would refuse them.
+  // The guide leaves the faults out, because a tab's nodes would refuse them.
   for (const faults of ['', '--faults partition']) {
     const tested = shell(`${stress} ${faults}`);
     assert.equal((await tested.over).code, 0, tested.out);

@@ -41,7 +41,8 @@ export function contentsOf(index: string): Chapter[] {
         title,
         href,
       })),
-    }));
+    }))
+    .filter(({ pages }) => pages.length > 0);
 }
 
 export function manualLayout(page: PageData, contents: readonly Chapter[]): string {
@@ -79,12 +80,12 @@ export function searchLayout(): string {
   const page = { title: 'Search', permalink: SEARCH, content: '' };
   const body = `<main id="main-text" class="search"><h1>Search</h1>${SEARCH_FORM}
 <p role="status"><noscript>The search needs JavaScript.</noscript></p><ol></ol>
-<p>The search omits the <a href="contents.html#for-contributors">pages for contributors</a>.</p></main>`;
+<p>The search omits the <a href="index.html#for-contributors">pages for contributors</a>.</p></main>`;
   return document(page, '<script type="module" src="search.js"></script>', body);
 }
 
 export function document(page: PageData, head: string, body: string, extraLink = ''): string {
-  const title = page.permalink === 'index.html' ? 'Manual' : page.title;
+  const title = page.permalink === 'readme.html' ? 'README' : page.title;
   return `<!doctype html>
 <html lang="en">
 <head>

@@ -69,11 +69,35 @@ test('each lesson names a function, and the site shows the file that has it', ()
   }
 });
 
+test('the manual opens on its index', () => {
+  expect(textOf('index.html')).toContain('<h1 id="manual">');
+  expect(open('contents.html')).toBe('index.html');
+  expect(open('index.html#limits')).toBe('readme.html#limits');
+});
+
+test('no link of the site leads to the address of npm start', () => {
+  const isLocal = (name: string) => textOf(name).includes('href="http://127.0.0.1');
+  expect([...files.keys()].filter(isLocal)).toEqual([]);
+});
+
+test('the README links each mechanism to the file that its lesson names', () => {
+  const rows = [...readText('README.md').matchAll(/^\|.*\?lesson=(\d+)/gm)];
+  expect(rows).not.toEqual([]);
+  for (const [row, number] of rows) {
+    expect(row).toContain(catalogue.code.find(({ lesson }) => lesson === Number(number))?.file);
+  }
+});
+
+test('some page shows every picture', () => {
+  const pictures = readdirSync(join(ROOT, 'docs/pictures'));
+  expect(pictures.filter((name) => !files.has(publishedAs(`docs/pictures/${name}`)))).toEqual([]);
+});
+
 test('links are rewritten, and code that looks like a link is not', () => {
   const code = '`[a](wire.md)`\n```\n[a](wire.md)\n```\n';
   const links =
     '[a](wire.md#frames) [b](../../README.md) [c](../../Cargo.toml) [d](https://a.example)';
-  const onSite = '[a](wire.html#frames) [b](index.html) [c](source-Cargo-toml.html)';
+  const onSite = '[a](wire.html#frames) [b](readme.html) [c](source-Cargo-toml.html)';
   expect(relink('docs/contributing/x.md', code + links)).toEqual({
     markdown: `${code}${onSite} [d](https://a.example)`,
     targets: ['docs/contributing/wire.md', 'README.md', 'Cargo.toml'],

@@ -1,4 +1,4 @@
-/** Renders the README, every file that its links lead to, the lessons' code and the examples. */
+/** Renders the index, every file that its links lead to, the lessons' code and the examples. */
 
 /// <reference path="./eleventy.d.ts" />
 import { readdirSync, readFileSync } from 'node:fs';
@@ -44,7 +44,7 @@ export async function renderManual(engineTag = ''): Promise<Map<string, string |
   const pages = new Map<string, string>();
   // A set's iterator also visits what is added meanwhile.
   const reached = new Set([
-    'README.md',
+    'docs/README.md',
     ...catalogue.code.map(({ file }) => file),
     ...readdirSync(join(ROOT, EXAMPLES)).map((name) => `${EXAMPLES}/${name}`),
   ]);

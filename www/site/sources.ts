@@ -8,15 +8,15 @@ import { sourcePage } from '../shared/source-page.ts';
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 const NAMED_PAGES: Record<string, string> = {
-  'README.md': 'index.html',
-  'docs/README.md': 'contents.html',
+  'README.md': 'readme.html',
+  'docs/README.md': 'index.html',
   'CONTRIBUTING.md': 'contributing.html',
   'CHANGELOG.md': 'changelog.html',
 };
 /** Code, which is matched only to be skipped, or the target of a link. */
 const CODE_OR_LINK = /```[\s\S]*?```|`[^`]*`|\]\(([^)\s#:]+)(#[^)\s]*)?\)/g;
 /** In the repository, links into the playground lead to `npm start`. On a site they stay on it. */
-const LOCAL_PLAYGROUND = /^(\[\w+\]: )http:\/\/127\.0\.0\.1:5173\//gm;
+const LOCAL_PLAYGROUND = /(^\[\w+\]: |\]\()http:\/\/127\.0\.0\.1:5173\//gm;
 
 export const readText = (path: string): string =>
   readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n');

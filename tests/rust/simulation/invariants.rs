@@ -1,4 +1,4 @@
-//! Generates the table in `docs/reference/invariants.md` from the invariants themselves.
+//! Generates the table in `docs/contributing/invariants.md` from the invariants themselves.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -24,7 +24,7 @@ fn table() -> String {
 
 #[test]
 fn the_table_of_invariants_says_what_the_checks_say() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/invariants.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/contributing/invariants.md");
     let document = fs::read_to_string(&path).expect("it is there");
     let (before, rest) = document.split_once(BEGIN).expect("the table has its place");
     let (written, after) = rest.split_once(END).expect("the table has an end");
