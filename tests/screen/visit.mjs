@@ -13,7 +13,7 @@ import { ShopPanels } from '../../www/src/features/shop/panels';
 import { Commands } from '../../www/src/live/acting/commands';
 import { LiveRing } from '../../www/src/live/ring';
 import { headline } from '../../www/src/ui/health-words';
-import { KeyClient } from '../../www/src/ui/key-form/client';
+import { KeyClient } from '../../www/src/ui/key-client';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
 import { CHOICES } from '../stack/settings.mjs';

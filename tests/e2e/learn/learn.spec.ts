@@ -117,7 +117,7 @@ test('whichever node is killed, the next one clockwise stores the hint', async (
     ]);
     await expect(label(page, replica)).toContainText('stale');
     await expectTrueValues(page);
-    await ring.button(`Restart ${replica}`).click();
+    await ring.act(replica, `Restart ${replica}`);
     await expect(ring.button('Take the course')).toBeVisible();
     await expect(label(page, replica)).toContainText('milk, eggs');
     await ring.button('Start over').click();

@@ -85,7 +85,7 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
 
 test('the form’s two clients make siblings, whose dots tell them apart', async ({ page }) => {
   const live = await Live.open(page);
-  const result = page.locator('.result');
+  const result = page.locator('.key-form .result');
   const put = async (client: string, value: string) => {
     await page.getByLabel('Client').selectOption(client);
     await page.getByLabel('Value', { exact: true }).fill(value);

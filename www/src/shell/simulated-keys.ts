@@ -2,7 +2,7 @@
 
 import type { App } from '../state/app';
 import { situationOf } from '../ui/health-situation';
-import type { KeyRing } from '../ui/key-form/client';
+import type { KeyRing } from '../ui/key-client';
 
 const STEP_MS = 100;
 

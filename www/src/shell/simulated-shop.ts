@@ -12,7 +12,7 @@ import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
 import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
-import { KeyForm } from '../ui/key-form/form';
+import { KeyForm } from '../ui/key-form';
 import { gossipOffer } from '../ui/offers';
 import { offersFor } from '../ui/repairs';
 import type { ShopPage, ShopRing } from '../ui/shop-ring';

@@ -6,7 +6,7 @@ import type { RecoveryPlayer } from '../state/recovery';
 import type { Situation } from '../state/situation';
 import type { Zone } from '../state/zones';
 import type { Offer } from './health-panel';
-import type { KeyForm } from './key-form/form';
+import type { KeyForm } from './key-form';
 import type { Screen, Widgets } from './mode';
 
 /** The shop's one sentence, and its main button. */

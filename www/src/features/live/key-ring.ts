@@ -4,7 +4,7 @@ import { keyHash } from '../../../pkg/dynamo_peer.js';
 import type { Commands } from '../../live/acting/commands';
 import type { LiveRing } from '../../live/ring';
 import { zonesOf } from '../../state/zones';
-import type { KeyRing } from '../../ui/key-form/client';
+import type { KeyRing } from '../../ui/key-client';
 
 export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
   const { run, ui } = ring;

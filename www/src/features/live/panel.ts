@@ -12,7 +12,7 @@ import { zoneNames } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
 import { panel } from '../../ui/health-panel';
 import { headline, reason } from '../../ui/health-words';
-import { KEY_FORM_TITLE, KeyForm } from '../../ui/key-form/form';
+import { KEY_FORM_TITLE, KeyForm } from '../../ui/key-form';
 import { modelSentence } from '../../ui/outcomes-words';
 import { tintOf } from '../../ui/tint';
 import { countdowns, FAULT_TIME } from './countdowns';

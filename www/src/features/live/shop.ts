@@ -13,7 +13,7 @@ import { remediesFor } from '../../state/remedies';
 import { shortened } from '../../state/text';
 import { zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
-import { KeyForm } from '../../ui/key-form/form';
+import { KeyForm } from '../../ui/key-form';
 import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';

@@ -95,7 +95,7 @@ export function causes(
   const cards = hosts?.cards() ?? zones;
   const model = modelSentence(shoppersOf(actions), zones.length);
   return html`<section class="causes" aria-label="Causes">
-    <h2>${zones.length > 0 ? 'Data centres' : hosts ? 'Hosts' : 'One data centre'}</h2>
+    <h2 class=${zones.length > 0 ? 'unseen' : ''}>${zones.length > 0 ? 'Data centres' : hosts ? 'Hosts' : 'One data centre'}</h2>
     ${cards.length > 0 ? html`<ul class="zone-list">${cards.map((zone) => card(ring, situation, zone))}</ul>` : nothing}
     ${hosts?.activity()}
     ${capacity} ${rareActions(ring, widgets, hosts ? '' : model)}</section>`;

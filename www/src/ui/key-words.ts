@@ -1,10 +1,10 @@
 /** What the form says of a key's place, and of a request's result. */
 
-import { listed, plural } from '../../../shared/prose.ts';
-import type { OpView, Version } from '../../engine/types';
-import { count, shortened, valueText } from '../../state/text';
-import { descendsFrom } from '../../state/versions';
-import type { Placement } from './client';
+import { listed, plural } from '../../shared/prose.ts';
+import type { OpView, Version } from '../engine/types';
+import { count, shortened, valueText } from '../state/text';
+import { descendsFrom } from '../state/versions';
+import type { Placement } from './key-client';
 
 const QUOTED_MAX = 3;
 

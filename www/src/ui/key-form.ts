@@ -1,12 +1,12 @@
 /** The form with which a visitor puts and gets a key, in both shops and on any real ring. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { keyError } from '../../../shared/key';
-import type { OpKind, OpView, Version } from '../../engine/types';
-import { clockText, merged, shortened, valueText } from '../../state/text';
-import { markIcon } from '../marks';
-import { CLIENTS, KeyClient, type KeyRing, parseMetadata } from './client';
-import { placeText, resultText } from './words';
+import { keyError } from '../../shared/key';
+import type { OpKind, OpView, Version } from '../engine/types';
+import { clockText, merged, shortened, valueText } from '../state/text';
+import { CLIENTS, KeyClient, type KeyRing, parseMetadata } from './key-client';
+import { placeText, resultText } from './key-words';
+import { markIcon } from './marks';
 
 export const KEY_FORM_TITLE = 'Put or get your own key';
 const CHARS_MAX = 2_000;

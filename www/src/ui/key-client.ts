@@ -1,12 +1,12 @@
 /** A visitor's puts and gets, on a simulated or a real ring: their node, context and metadata. */
 
-import { checkKey } from '../../../shared/key';
-import { listed } from '../../../shared/prose.ts';
-import type { OpKind, OpView } from '../../engine/types';
-import type { Situation } from '../../state/situation';
-import { merged, shortened } from '../../state/text';
-import { asZones } from '../../state/zones';
-import { groupOf } from '../node-groups';
+import { checkKey } from '../../shared/key';
+import { listed } from '../../shared/prose.ts';
+import type { OpKind, OpView } from '../engine/types';
+import type { Situation } from '../state/situation';
+import { merged, shortened } from '../state/text';
+import { asZones } from '../state/zones';
+import { groupOf } from './node-groups';
 
 type Metadata = Record<string, string>;
 

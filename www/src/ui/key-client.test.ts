@@ -1,8 +1,8 @@
 /** The form's choices and words. tests/screen/own-key.test.mjs runs it on both kinds of ring. */
 
 import { expect, test } from 'vitest';
-import { KeyClient, parseMetadata } from './client';
-import { placeText, resultText } from './words';
+import { KeyClient, parseMetadata } from './key-client';
+import { placeText, resultText } from './key-words';
 
 /** Each request succeeds, and takes a millisecond. */
 function recordingClient() {
