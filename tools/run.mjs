@@ -19,7 +19,7 @@ const TASKS = {
   single: 'build the page as one HTML file that works offline',
   prepare: 'build the package’s contents (npm runs this before packing)',
   bench: 'benchmark two workloads, natively and as wasm under Node (--json, --runs N)',
-  pictures: 'record the manual’s screenshots (explore, course, live)',
+  pictures: 'record the manual’s screenshots, or only the named ones',
   instructions: 'compare instructions per message with the committed baseline (--update)',
   verify: 'run all three tiers, then audit the dependencies (--offline)',
   fix: 'apply automatic formatting and lint fixes',

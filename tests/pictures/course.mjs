@@ -1,32 +1,21 @@
 // The first minute, a lecture and a practice question.
 
-import { label, savePng } from './save.mjs';
+import { savePng } from './save.mjs';
 
-export async function record(browser, url) {
-  for (const [address, height, draw] of [
-    ['', 630, firstMinute],
-    ['?lesson=2', 675, lecture],
-    ['?practice&question=replicas.7', 470, practice],
-  ]) {
-    const page = await browser.newPage({ colorScheme: 'dark', viewport: { width: 1200, height } });
-    await page.goto(url + address);
-    await draw(page);
-    await page.close();
-  }
-}
+export const pictures = {
+  preview: { query: '', record: firstMinute, height: 630 },
+  lecture: { query: '?lesson=2', record: lecture, height: 675 },
+  practice: { query: '?practice&question=replicas.7', record: practice, height: 470 },
+};
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 async function firstMinute(page) {
-  for (const name of ['Add milk', 'Kill C', 'Add eggs']) await button(page, name).click();
-  await button(page, 'Kill B too').waitFor();
+  for (const name of ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam']) {
+    await button(page, name).click();
+  }
+  await button(page, 'Restart both').waitFor();
   await savePng(page, 'preview', { folder: 'www/public' });
-  await label(page, '.key .dia', 'The key’s hash', [-200, 10]);
-  await label(page, '.label.stored.tint-1', 'A current replica', [170, 0]);
-  await label(page, '.label.is-stale', 'A stale replica', [180, 0]);
-  await label(page, '.label.is-hint', 'A hinted replica,\non a fallback node', [-190, 0]);
-  await label(page, '.slot.tint-1', 'Acknowledgements\nthat count toward W', [300, 0]);
-  await savePng(page, 'ring');
 }
 
 async function lecture(page) {

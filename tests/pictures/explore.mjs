@@ -1,85 +1,92 @@
-// Explore: a recovery, a partition, a rush, the table of designs, and a labelled screenshot.
+// Explore: a recovery, a partition, the table of designs, and a rush.
 
-import { label, saveGif, savePng } from './save.mjs';
+import { saveGif, savePng } from './save.mjs';
 
-const FRAME_MS = 250;
-const FRAMES_MAX = 200;
 const START_MS = 3000;
+/** The player drops time if the engine falls four frames behind, so the clock takes short steps. */
+const TICK_MS = 50;
+const FRAMES_MAX = 250;
 
-export async function record(browser, url) {
-  await recovery(await openShop(browser, url, 1200));
-  await designs(await openShop(browser, url, 1366));
-  await rush(await openShop(browser, url, 1200));
-  await labelled(await openShop(browser, url, 1200));
-}
+export const pictures = {
+  recovery: { query: '?explore', record: recovery, controlsClock: true },
+  partition: { query: '?explore', record: partition, width: 1366, height: 768 },
+  designs: { query: '?explore', record: designs, width: 1366 },
+  rush: { query: '?explore', record: rush },
+};
 
-async function openShop(browser, url, width) {
-  const page = await browser.newPage({ colorScheme: 'dark', viewport: { width, height: 720 } });
-  await page.goto(`${url}?explore`);
-  await page.getByTestId('status').waitFor();
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await seek(page, START_MS);
-  return page;
-}
+const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 const seek = (page, ms) =>
   page.evaluate((to) => document.querySelector('dynamo-playground').playground.seek(to), ms);
 
-/** Opens the menu of node E, and returns its entry for `action`. */
-async function menuEntry(page, action) {
-  await page.getByRole('button', { name: /^Node E,/ }).click();
-  return page.locator('.node-menu').getByRole('button', { name: action });
+async function pauseAtStart(page) {
+  await page.getByTestId('status').waitFor();
+  await button(page, 'Pause').click();
+  await seek(page, START_MS);
 }
 
+/** A seek would end the slow motion, so the run plays, and the script advances the page's clock. */
 async function recovery(page) {
   const frames = [];
-  let now = START_MS;
-  // The script advances the run, so a slow machine drops no frames.
-  const capture = async (ms = FRAME_MS) => {
+  const capture = async (ms, shownMs = ms) => {
     if (frames.length === FRAMES_MAX) throw new Error('The ring did not recover.');
-    await seek(page, now);
-    frames.push({ shot: await page.screenshot({ animations: 'disabled' }), ms });
+    for (let passed = 0; passed < ms; passed += TICK_MS) await page.clock.runFor(TICK_MS);
+    frames.push({ shot: await page.screenshot({ animations: 'disabled' }), ms: shownMs });
   };
-  const pass = async (ms) => {
-    for (const end = now + ms; now < end; ) {
-      now += FRAME_MS;
-      await capture();
-    }
+  let now = START_MS;
+  // Exact times give the same run on every machine.
+  const choose = async (name, at_ms) => {
+    for (; now < at_ms; now += 250) await capture(250);
+    await seek(page, at_ms);
+    await page.locator('dynamo-playground').evaluate(({ playground }) => playground.run());
+    // The main button offers a sloppy write and failure detection before the restart.
+    while (!(await button(page, name).isVisible())) await button(page, 'Skip').click();
+    await button(page, name).hover();
+    await capture(0, 1500);
+    await button(page, name).click();
+    await page.mouse.move(0, 0);
   };
-  const choose = async (action) => {
-    const entry = await menuEntry(page, action);
-    await entry.hover();
-    await capture(1300);
-    await entry.click();
-  };
-  await pass(2000);
-  await choose('Kill E');
-  await pass(6000);
-  // The README says so. At other moments, the kill catches a request in flight.
-  await page.getByTestId('sentence').getByText('No cart change failed').waitFor();
-  await choose('Restart E');
-  while ((await page.getByTestId('status').innerText()) !== 'Recovered') await pass(FRAME_MS);
-  await capture(4000);
+  await pauseAtStart(page);
+  await page.clock.pauseAt(Date.now() + 5000);
+  await button(page, 'Play').click();
+  await choose('Kill E', 5000);
+  await choose('Kill F too', 8000);
+  await choose('Restart both', 14_250);
+  while (!(await page.locator('.playback-note').isVisible())) await capture(100);
+  while (!(await button(page, 'Watch it again').isVisible())) await capture(100);
+  await capture(250, 4000);
   await saveGif(frames, 'recovery');
-  await page.close();
+}
+
+async function cutOffEast(page) {
+  await pauseAtStart(page);
+  await page.locator('summary', { hasText: 'East' }).click();
+  await button(page, 'Cut off East').click();
+  const east = page.getByRole('group', { name: 'seen from East' });
+  await east.waitFor();
+  await seek(page, START_MS + 20_000);
+  await east.getByRole('button', { name: /stale read/ }).waitFor();
+  // The two rings take a moment to move apart.
+  await page.waitForTimeout(1000);
+}
+
+async function partition(page) {
+  await cutOffEast(page);
+  await savePng(page, 'partition');
 }
 
 async function designs(page) {
-  const press = (name) => page.getByRole('button', { name, exact: true }).click();
-  await page.locator('summary', { hasText: 'East' }).click();
-  await press('Cut off East');
-  await seek(page, START_MS + 20_000);
-  await savePng(page, 'partition');
-  await press('Compare designs');
+  await cutOffEast(page);
+  await button(page, 'Compare designs').click();
   const table = page.locator('.designs[aria-busy=false]');
   await table.getByText(/fewer failed changes/).waitFor();
   await savePng(page, 'designs', { clip: await table.boundingBox() });
-  await page.close();
 }
 
 async function rush(page) {
   const frames = [];
   let now = START_MS;
+  await pauseAtStart(page);
   await page
     .locator('dynamo-playground')
     .evaluate(({ playground }) => playground.command({ traffic: { requests_per_second: 280 } }));
@@ -92,18 +99,4 @@ async function rush(page) {
     }
   }
   await saveGif(frames, 'rush');
-  await page.close();
-}
-
-async function labelled(page) {
-  await (await menuEntry(page, 'Kill E')).click();
-  await seek(page, START_MS + 9000);
-  await page.locator('.ring .hints').first().waitFor();
-  await label(page, '.nrw', 'Settings', [150, 45]);
-  await label(page, '.node.crashed', 'A node that\nis down', [50, 110]);
-  await label(page, '.ring .hints', 'Hints for E', [-25, -55]);
-  await label(page, '[data-node="8"]', 'A node. The dots\nare carts', [-60, 110]);
-  await label(page, '.lanes .tracks', 'Timeline: drag to rewind', [60, 0]);
-  await savePng(page, 'explore');
-  await page.close();
 }

@@ -85,6 +85,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     addresses: 'addresses.html#addresses-of-the-page',
   },
   'live-ring.html': { 'the-observer': 'servers.html#observers' },
+  'live-shop.html': { 'requests-and-transports': 'live-ring.html#requests-and-transports' },
   'operations.html': {
     upgrade: 'upgrading.html#upgrading',
     'change-n-r-or-w': 'operations.html#change-a-setting',
