@@ -1,11 +1,12 @@
 // How long a heartbeat takes to reach every worker, as the picture of gossip says it.
 
+import { Trouble } from '../../tools/lib/trouble.mjs';
 import { newPage, openShop } from './shop-page.mjs';
 import { withSite } from './site.mjs';
 
 const HEARTBEATS = 51;
 /** The median seconds of a model in which each node calls one random peer a second, and both learn. */
-const MODEL = { 12: 1.9, 48: 3.3 };
+const MODEL = { 12: 1.9, 48: 3.3, 102: 4 };
 
 async function secondsOf(page, nodes) {
   const sentence = page.getByTestId('sentence');
@@ -24,10 +25,14 @@ async function secondsOf(page, nodes) {
   return times.sort((a, b) => a - b);
 }
 
-export const measure = () =>
-  withSite(async (browser, url) => {
+/** `--nodes` selects one size. */
+export function measure({ nodes: only }) {
+  const sizes = Object.keys(MODEL);
+  if (only && !sizes.includes(only))
+    throw new Trouble(`--nodes: found ${only}, allowed ${sizes.join(', ')}`, 2);
+  return withSite(async (browser, url) => {
     const rows = [];
-    for (const nodes of Object.keys(MODEL).map(Number)) {
+    for (const nodes of (only ? [only] : sizes).map(Number)) {
       const page = await newPage(browser);
       await openShop(page, url, { nodes });
       await page.getByRole('button', { name: 'Follow gossip' }).click();
@@ -42,6 +47,7 @@ export const measure = () =>
     }
     return rows;
   });
+}
 
 export const complaints = (rows) =>
   rows.flatMap(({ nodes, median, model }) =>

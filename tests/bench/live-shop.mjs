@@ -1,4 +1,4 @@
-// What the shop on real nodes costs a browser, with 12 and with 48 workers. Linux only.
+// What the shop on real nodes costs a browser, with 12, 48 and 102 workers. Linux only.
 
 import { sleep } from '../edge/support/programs.mjs';
 import { countsOf, difference, newPage, openShop } from './shop-page.mjs';
@@ -63,9 +63,10 @@ export const measure = ({ minutes = 1 }) =>
   withSite(async (browser, url) => [
     await costOf(browser, url, 12, minutes),
     await costOf(browser, url, 48, 1),
+    await costOf(browser, url, 102, 1),
   ]);
 
-export function complaints([small, large]) {
+export function complaints([small, large, largest]) {
   const limits = {
     'the shop is healthy within 10 seconds': small.healthySeconds <= 10,
     'it serves about 30 requests a second': small.requests >= 29,
@@ -74,6 +75,10 @@ export function complaints([small, large]) {
     'the tab stays below 500 MiB': small.tabMib < 500,
     '48 nodes use at most four times the processor time': large.cores <= 4 * small.cores,
     '48 nodes use at most four times the memory': large.tabMib <= 4 * small.tabMib,
+    '102 nodes are ready in at most ten times the time':
+      largest.healthySeconds <= 10 * small.healthySeconds,
+    '102 nodes serve about 30 requests a second': largest.requests >= 29,
+    '102 nodes use at most 2.5 times the processor time': largest.cores <= 2.5 * small.cores,
   };
   return Object.keys(limits).flatMap((limit) => (limits[limit] ? [] : `not kept: ${limit}`));
 }

@@ -17,18 +17,19 @@ export async function healthy(page) {
     .waitFor();
 }
 
-/** Opens a new ring of workers, as Start over would with these choices. */
-export async function openShop(page, url, choices = {}) {
+/** Returns a script that stores a new ring of workers, as Start over would with these choices. */
+export function storingScript(choices) {
   const ring = {
     link: `#ring=bench.${'0'.repeat(32)}`,
     isFounded: false,
     obsolete: [],
     ...choices,
   };
-  await page.addInitScript(
-    (text) => localStorage.setItem('dynamo.live-shop', text),
-    JSON.stringify(ring),
-  );
+  return `localStorage.setItem('dynamo.live-shop', ${JSON.stringify(JSON.stringify(ring))})`;
+}
+
+export async function openShop(page, url, choices = {}) {
+  await page.addInitScript(storingScript(choices));
   await page.goto(`${url}?live=shop`);
   await healthy(page);
 }

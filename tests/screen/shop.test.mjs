@@ -270,9 +270,9 @@ test('a second partition waits for a confirmation, and begins another incident',
     await press(one, 'Replace the partition', 5_000);
     await shown(one, '^B is cut off from the other nodes. No cart change failed');
     expect(ring.outcomes.counts.from_ms).toBeGreaterThanOrEqual(askedAt);
-    await one.run('add too many', () => shop.act(Array(37).fill({ join: {} })));
+    await one.run('add too many', () => shop.act(Array(91).fill({ join: {} })));
     expect([ring.ui.notice, world.machines.length]).toEqual([
-      'The page adds nodes only up to 48.',
+      'The page adds nodes only up to 102.',
       12,
     ]);
   }));

@@ -113,6 +113,14 @@ test('a worker that cannot start is named, and the ring goes on', async ({ page 
   });
   const shop = await LiveShop.open(page);
   await expect(page.getByRole('alert')).toContainText('K has stopped: Out of memory');
+  await expect(shop.caption).toHaveText(/has started 11\sof the 12\snodes/);
+  await shop.press('Start over with 6 nodes');
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByLabel('Nodes')).toHaveValue('6');
+  await dialog.getByLabel('Nodes').selectOption('102');
+  await expect(dialog).toContainText(/102 nodes need about 1\.\d GB/);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click(SLOW);
   await shop.press('Restart K');
   await expect(shop.status).toHaveText(WELL, SLOW);
 });

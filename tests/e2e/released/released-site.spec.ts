@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { filesOf } from '../../bench/static-host.mjs';
 import { releasedSite } from '../../edge/support/released.mjs';
 import { expectRelease, settled, test, without } from '../support/deployments';
-import { Live } from '../support/live';
+import { Live, SLOW } from '../support/live';
 import { animations, face, showView } from '../support/page';
 
 test.beforeAll(() => {
@@ -62,4 +62,28 @@ test('progress, runs and journals survive the update from the last release', asy
   host.files = released;
   await site.longVisit(released);
   await site.expectOfflineCopy(released);
+});
+
+test('an open tab of the last release shares its live ring with a tab of this one', async ({
+  site,
+}) => {
+  const { host, context } = site;
+  const [released, current] = [filesOf(releasedSite()), host.files];
+  // Without a service worker, each tab gets the release that the host has then.
+  host.files = without(released, /offline\.js/);
+  const old = await Live.open(await context.newPage(), `${host.url}?live`);
+  await expectRelease(old.page, released);
+  host.files = without(new Map([...released, ...current]), /offline\.js/);
+  const fresh = await Live.open(await context.newPage(), `${host.url}?live&new`);
+  await expectRelease(fresh.page, current);
+  for (const [tab, name] of [
+    [fresh, 'G'],
+    [old, 'H'],
+  ] as const) {
+    await face(tab.page, (it) => it.command({ join: { name: '' } }));
+    for (const one of [old, fresh])
+      await expect(one.node(name)).toHaveAccessibleName(/, up,/, SLOW);
+  }
+  for (const { page } of [old, fresh])
+    await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
 });

@@ -43,6 +43,8 @@ export interface HostOptions extends AgentOptions {
   onTrap: (thrown: unknown) => void;
   /** Another process has this node's name and answers. Left out, it is told, and tried again. */
   onTaken?: () => void;
+  /** There is a new link to a node. */
+  onLinked?: () => void;
   /** Whether a node that was removed before this start joins again. */
   rejoins?: boolean;
   /** Whether a removed node hands over all its data, however late it has returned. */
@@ -154,6 +156,7 @@ export class PeerHost {
         undialled.onLinked(node);
         if (this.#peer) this.#call((peer) => peer.linked(node));
         if (this.#seeds().includes(node)) this.join(node);
+        this.#options.onLinked?.();
       },
       alien: (...rejection) => this.#onRejected(...rejection),
       taken: () => {

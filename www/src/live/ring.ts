@@ -27,6 +27,7 @@ import { Client } from './acting/client';
 import { Shoppers } from './acting/shoppers';
 import { RemovedNodes, shareWithNodes } from './hosting/joining';
 import { OtherTabs } from './hosting/other-tabs';
+import { StartProgress } from './hosting/start-progress';
 import { CART_RING, type OwnRing, ownRingOf, SHOP_RING } from './hosting/stored';
 import { Windows } from './hosting/windows';
 import { isCartKey } from './observing/carts';
@@ -104,6 +105,7 @@ export class LiveRing extends Emitter<'reported'> {
     onExpired: () => this.ui.changed(),
   });
   readonly idleLimit = new IdleLimit(() => this.fail(DISCONNECTED));
+  readonly startProgress = new StartProgress();
   readonly replay: Replay;
   readonly recorder = new Recorder();
   readonly transports = new Transports();
@@ -132,7 +134,8 @@ export class LiveRing extends Emitter<'reported'> {
   ownName = '';
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
-  #firstReportAt = 0;
+  /** The time of the first update with members, since a node of this tab last started or stopped. */
+  #settlingSince = 0;
   /** Why there is no ring to show. */
   failure = '';
   /** The node that the link asks for, if the failure is that another tab runs it. */
@@ -271,6 +274,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
+    this.startProgress.update(local, this.members, this.situation !== null);
     for (const name of this.#removed.find(local, reports)) {
       ui.guard(local.delete(name));
       if (name === this.ownName) forget(this.link?.ring ?? '');
@@ -294,14 +298,14 @@ export class LiveRing extends Emitter<'reported'> {
   #hasSettled(): boolean {
     const { members } = this;
     if (members.length === 0) return false;
-    this.#firstReportAt ||= performance.now();
+    this.#settlingSince ||= performance.now();
     const isUp = (id: number) => members.some((one) => one.id === id && one.state === 'up');
     const isSettled = ({ id, observed, absence, isLocal }: Member) =>
       observed?.report
         ? !observed.report.node?.suspects.some(isUp)
         : absence || (observed?.isSilent && !isLocal) || !this.#wantsReports(id);
     const limitMs = Math.max(SETTLE_MS.least, SETTLE_MS.perNode * (this.local?.names.length ?? 0));
-    return members.every(isSettled) || performance.now() > this.#firstReportAt + limitMs;
+    return members.every(isSettled) || performance.now() > this.#settlingSince + limitMs;
   }
 
   /** Reports come in bursts, and one rendering serves a whole burst. */
@@ -324,6 +328,7 @@ export class LiveRing extends Emitter<'reported'> {
     const former = formerNames(link.ring);
     const changed = (): void => {
       rememberNames(link.ring, local.names);
+      this.#settlingSince = 0;
       this.#updateSoon();
     };
     const hasRun = own?.get().isFounded || knownRings().some(({ ring }) => ring === link.ring);
@@ -391,6 +396,8 @@ export class LiveRing extends Emitter<'reported'> {
       onChange: this.#updateSoon,
     });
     this.reports.key = this.#key;
+    // Workers that never start would cause no update.
+    this.#updateSoon();
     if (this.reports.isMetered) this.idleLimit.start();
     if (this.visit.kind !== 'own' && this.visit.isClass) return;
     this.health = new LiveHealth({

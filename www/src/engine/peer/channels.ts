@@ -6,6 +6,9 @@
  *
  *   announce ──▶ everybody          Of each pair, one accepts: it opens their channel and sends
  *   offer    ──▶ the other one      an offer. The other then opens it too, and sends its hello.
+ *
+ * An announcement names its sender's inbox, a channel for the responses. On the common channel,
+ * those would cost n³ deliveries. Tabs of earlier releases name no inbox, and ignore that field.
  */
 
 import { Channel } from '../../../pkg/dynamo_peer.js';
@@ -20,13 +23,21 @@ export type Role = (typeof ROLES)[number];
 const ANNOUNCE = 0;
 const OFFER = 1;
 const EVERYBODY = 0;
-/** Type, role, sender, receiver and the number of an offered channel. */
+const NO_INBOX = 0;
+/** Type, role, sender, receiver, and the number of an offered channel or of the sender's inbox. */
 const FIELDS = 5;
 /** A channel has no close event, so an empty message stands for one. */
 const CLOSED = new Uint8Array();
 const REANNOUNCE_MS = 1_000;
 
 export const randomId = (): number => crypto.getRandomValues(new Uint32Array(1))[0] || 1;
+
+const inboxTopic = (number: number): string => `/${number}/discovery`;
+
+function dispose(channel: Channel): void {
+  channel.close();
+  channel.free();
+}
 
 export class Channels {
   readonly #ring: Pick<RingLink, 'ring' | 'secret'>;
@@ -35,25 +46,27 @@ export class Channels {
   readonly #id = randomId();
   /** Those with whom there is a channel. */
   readonly #partners = new Set<number>();
-  #common: Channel | null;
+  readonly #common: Channel;
+  readonly #inbox: Channel;
+  #isClosed = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
   constructor(ring: Pick<RingLink, 'ring' | 'secret'>, role: Role, links: Links) {
     this.#ring = ring;
     this.#role = role;
     this.#links = links;
-    this.#common = this.#open('/discovery', () => {
-      for (const message of this.#common?.take() ?? []) this.#discover(message);
-    });
-    this.#post(ANNOUNCE, EVERYBODY);
+    this.#inbox = this.#listen(inboxTopic(this.#id));
+    this.#common = this.#listen('/discovery');
+    this.#announce();
   }
 
   /** Makes no further links. The link layer closes the existing ones. */
   close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
     if (this.#timer) clearTimeout(this.#timer);
-    this.#common?.close();
-    this.#common?.free();
-    this.#common = null;
+    dispose(this.#common);
+    dispose(this.#inbox);
   }
 
   /** A channel cannot be freed from within its own callback, so `poll` runs after it. */
@@ -62,9 +75,31 @@ export class Channels {
     return Channel.openTopic(ring, secret, topic, () => queueMicrotask(poll));
   }
 
-  #post(type: number, to: number, channel = 0): void {
+  #listen(topic: string): Channel {
+    const channel = this.#open(topic, () => {
+      if (!this.#isClosed) for (const message of channel.take()) this.#discover(message);
+    });
+    return channel;
+  }
+
+  #message(type: number, to: number, channel: number): Uint8Array {
     const fields = Uint32Array.of(type, ROLES.indexOf(this.#role), this.#id, to, channel);
-    this.#common?.post(new Uint8Array(fields.buffer));
+    return new Uint8Array(fields.buffer);
+  }
+
+  #announce(): void {
+    this.#common.post(this.#message(ANNOUNCE, EVERYBODY, this.#id));
+  }
+
+  #respond(inbox: number, message: Uint8Array): void {
+    if (inbox === NO_INBOX) {
+      this.#common.post(message);
+      return;
+    }
+    // If it stayed open, it would also receive what others send there.
+    const channel = this.#open(inboxTopic(inbox), () => undefined);
+    channel.post(message);
+    dispose(channel);
   }
 
   #discover(message: Uint8Array): void {
@@ -78,8 +113,8 @@ export class Channels {
     else if (areNodes ? this.#id > from : theirs === 'observer') {
       const offered = randomId();
       this.#connect(from, offered, false);
-      this.#post(OFFER, from, offered);
-    } else if (to === EVERYBODY) this.#post(ANNOUNCE, from);
+      this.#respond(channel, this.#message(OFFER, from, offered));
+    } else if (to === EVERYBODY) this.#respond(channel, this.#message(ANNOUNCE, from, this.#id));
   }
 
   #connect(partner: number, number: number, isCaller: boolean): void {
@@ -95,8 +130,7 @@ export class Channels {
     });
     const release = () => {
       if (!channel) return;
-      channel.close();
-      channel.free();
+      dispose(channel);
       channel = null;
       this.#partners.delete(partner);
       this.#announceSoon();
@@ -116,10 +150,10 @@ export class Channels {
 
   /** The other end of a closed channel may still be there. */
   #announceSoon(): void {
-    if (this.#timer || !this.#common) return;
+    if (this.#timer || this.#isClosed) return;
     this.#timer = setTimeout(() => {
       this.#timer = null;
-      this.#post(ANNOUNCE, EVERYBODY);
+      this.#announce();
     }, REANNOUNCE_MS);
   }
 }

@@ -18,6 +18,7 @@ import type { NodeOptions } from './messages';
 import { letters, tabNames } from './names';
 import { NodeWorker } from './node-worker';
 import { RingStore } from './ring-store';
+import { StartQueue } from './start-queue';
 import { Supervisor } from './supervisor';
 import { ZoneStore } from './zone-store';
 
@@ -55,6 +56,7 @@ export class LocalNodes {
   readonly #events: LocalEvents;
   readonly #locks: Locks;
   readonly #nodes = new Map<string, LocalNode>();
+  readonly #queue = new StartQueue();
   readonly #assigning = new Map<string, string>();
   /** If one of these was still starting, that is no failure. */
   readonly #released = new WeakSet<Supervisor>();
@@ -106,7 +108,10 @@ export class LocalNodes {
       else if (!this.journals.includes(name)) this.journals.push(name);
     };
     const errors = new Map<string, Error>();
-    const note = (name: string) => (error: Error) => errors.set(name, error);
+    const note = (name: string) => (error: Error) => {
+      errors.set(name, error);
+      this.failed.add(name);
+    };
     await Promise.all(this.#allowed(founders).map((name) => start(name).catch(note(name))));
     for (const [name, error] of errors) {
       if (this.names.length === 0) throw error;
@@ -249,6 +254,7 @@ export class LocalNodes {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),
       },
+      this.#queue,
     );
     this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings, zone });
     const wasLost = this.lost.delete(name);

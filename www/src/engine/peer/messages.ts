@@ -28,6 +28,8 @@ export interface NodeOptions {
   zone?: string;
   /** The zones of the founders, or of the former members. */
   zones?: NodeZones;
+  /** The worker sends `linked` once it has links to this many nodes. */
+  expectedLinks?: number;
 }
 
 export type StoreKind = 'opfs' | 'indexeddb';
@@ -65,6 +67,7 @@ export type WorkerCall = {
 
 export type WorkerEvent =
   | { event: 'faults'; state: FaultState; members: string[]; zones?: NodeZones }
+  | { event: 'linked' }
   | { event: 'log'; line: string }
   /** The node cannot go on, and its worker has to be terminated. */
   | { event: 'fatal'; reason: string };

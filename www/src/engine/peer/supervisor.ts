@@ -13,6 +13,7 @@ import { Channels } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
 import { peerModule } from './module';
 import { NodeWorker } from './node-worker';
+import { StartQueue, type Turn } from './start-queue';
 
 export interface SupervisorEvents {
   /** A warning from the node, such as a damaged journal or a rejected connection. */
@@ -26,12 +27,16 @@ export class Supervisor {
   started: Started | null = null;
   readonly #options: NodeOptions;
   readonly #events: SupervisorEvents;
+  readonly #queue: StartQueue;
+  #turn: Turn | undefined;
   #worker: NodeWorker | null = null;
   /** Stops answering for the killed node. */
   #stopStandingIn: (() => void) | null = null;
   #isStopped = false;
 
-  constructor(options: NodeOptions, events: SupervisorEvents) {
+  /** The nodes of one tab share a `queue`. */
+  constructor(options: NodeOptions, events: SupervisorEvents, queue = new StartQueue()) {
+    this.#queue = queue;
     this.#options = options;
     this.#events = events;
   }
@@ -47,24 +52,36 @@ export class Supervisor {
 
   stop(): void {
     this.#isStopped = true;
+    this.#terminate();
+    this.#stopStandingIn?.();
+  }
+
+  #terminate(): void {
     this.#worker?.terminate();
     this.#worker = null;
-    this.#stopStandingIn?.();
+    this.#turn?.leave();
   }
 
   async #spawn(options: NodeOptions): Promise<void> {
     if (this.#isStopped) return;
+    this.#turn = this.#queue.enter();
+    const expectedLinks = await this.#turn.begun;
+    if (this.#isStopped) throw new Error('the node was stopped before it could start');
     const worker = new NodeWorker(this.#onEvent);
     this.#worker = worker;
-    this.started = await worker.call('start', { ...options, module: await peerModule() });
+    this.started = await worker.call('start', {
+      ...options,
+      expectedLinks,
+      module: await peerModule(),
+    });
   }
 
   #onEvent = (event: WorkerEvent): void => {
     if (event.event === 'log') this.#events.log(event.line);
+    else if (event.event === 'linked') this.#turn?.onLinked();
     else if (event.event === 'fatal') this.#fail(event.reason);
     else if (event.state.killed) {
-      this.#worker?.terminate();
-      this.#worker = null;
+      this.#terminate();
       this.#standIn(event.state, event.members, event.zones);
     }
   };

@@ -71,6 +71,12 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
       send({ event: 'faults', state, members: host.memberNames(), zones: host.memberZones() }),
     );
   };
+  let { expectedLinks } = options;
+  const reportLinks = (): void => {
+    if (expectedLinks === undefined || host.links.nodes().length < expectedLinks) return;
+    expectedLinks = undefined;
+    send({ event: 'linked' });
+  };
   const host: PeerHost = await PeerHost.start({
     ...platform,
     ring,
@@ -93,8 +99,10 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     targets: [via, seedAddress].flatMap((address) => (address ? { name: address, address } : [])),
     // The page does the killing and erasing, once it has heard of the fault.
     faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
+    onLinked: reportLinks,
     log: (line) => send({ event: 'log', line }),
   });
   new Channels(link, 'node', host.links);
+  reportLinks();
   return { host, state: () => (host.isRunning() && peer ? peer.state() : null) };
 }

@@ -3,9 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { classCodeOf, writeLink } from '../../engine/link';
 import { CHECK_MS } from '../../live/hosting/other-tabs';
-import type { RingPlan } from '../../live/hosting/stored';
+import { type RingPlan, SHOP_RING } from '../../live/hosting/stored';
 import type { LiveRing } from '../../live/ring';
 import { goToRing } from '../../state/ring-address';
+import { CART_SIZES, SHOP_SIZES } from './ring-sizes';
 import { StartOver } from './start-over';
 
 const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
@@ -64,9 +65,13 @@ export class FailureScreen {
       >Start over</button>`;
   }
 
-  openDialog = (): void => {
+  openDialog = (): void => this.chooseSize();
+
+  /** Opens the dialog with this size selected, or else the current ring's. */
+  chooseSize = (nodes?: number): void => {
     const { own } = this.#ring;
-    if (own) this.dialog.open(own.get());
+    const sizes = own === SHOP_RING ? SHOP_SIZES : CART_SIZES;
+    if (own) this.dialog.open({ ...own.get(), ...(nodes && { nodes }) }, sizes);
   };
 
   #openOwn(): void {

@@ -23,10 +23,10 @@ import { liveKeyRing } from './key-ring';
 import { blackoutOf, narrationOf } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { activity } from './shop-widgets';
+import { startBar, stuckPrompt } from './start-prompt';
 
 /** These say why there is no ring to shop in. */
 const OVERRULING: readonly Statement['is'][] = [
-  'starting',
   'connecting',
   'searching',
   'disconnected',
@@ -35,10 +35,16 @@ const OVERRULING: readonly Statement['is'][] = [
   'no-ring',
 ];
 
+interface ShopLinks extends Pick<Abilities, 'pictures' | 'otherShop'> {
+  /** Opens the dialog that replaces the browser's own ring. */
+  chooseSize?(nodes?: number): void;
+}
+
 export class LiveShop implements ShopRing {
   readonly keyForm: KeyForm;
   readonly can: Abilities;
   readonly startOver?: () => void;
+  readonly #chooseSize: ShopLinks['chooseSize'];
   readonly #powerCuts: PowerCuts;
 
   constructor(
@@ -46,10 +52,7 @@ export class LiveShop implements ShopRing {
     private readonly commands: Commands,
     private readonly confirmations: Confirmations,
     desktop: Desktop,
-    {
-      startOver,
-      ...links
-    }: Pick<ShopRing & Abilities, 'startOver' | 'pictures' | 'otherShop'> = {},
+    { chooseSize, ...links }: ShopLinks = {},
   ) {
     this.#powerCuts = new PowerCuts(ring, commands, desktop);
     this.keyForm = new KeyForm(liveKeyRing(ring, commands));
@@ -59,7 +62,8 @@ export class LiveShop implements ShopRing {
       interruption: () => this.question() ?? this.#connection() ?? this.#pause(),
     };
     this.can = { hosts, returnUnaided: true, ...links };
-    this.startOver = startOver;
+    this.#chooseSize = chooseSize;
+    this.startOver = chooseSize && (() => chooseSize());
   }
 
   situation(): ShopSituation | null {
@@ -143,12 +147,25 @@ export class LiveShop implements ShopRing {
 
   #connection(): Prompt | undefined {
     const { statement } = narrationOf(this.ring, this.commands);
-    if (!OVERRULING.includes(statement.is)) return this.#powerCuts.move();
+    if (statement.is === 'starting') {
+      const aside = startBar(this.ring.startProgress);
+      return this.#stuckStart() ?? { text: sentenceOf(statement), waiting: 'Waiting…', aside };
+    }
+    if (!OVERRULING.includes(statement.is)) return this.#powerCuts.move() ?? this.#stuckStart();
     const { startOver: act } = this;
-    const [repair = act && { label: 'Start over', act }] =
+    const [offer = act && { label: 'Start over', act }] =
       statement.is === 'no-ring' ? this.repairs() : [];
-    const offer = statement.is === 'starting' ? undefined : repair;
     return { text: sentenceOf(statement), offer, waiting: 'Waiting…', aside: nothing };
+  }
+
+  #stuckStart(): Prompt | undefined {
+    const { startProgress, situation, ui } = this.ring;
+    if (!startProgress.isStuck || !this.#chooseSize) return undefined;
+    const skip = (): void => {
+      startProgress.isOver = true;
+      ui.changed();
+    };
+    return { ...stuckPrompt(startProgress, this.#chooseSize), ...(situation && { skip }) };
   }
 
   /** Says why the things to try must wait, if they must. */

@@ -32,7 +32,7 @@ type Form<V extends Verb> = Partial<NonNullable<Command[V]>> & { force?: unknown
 type Handlers = { [V in Verb]: (form: Form<V>, client: string) => string | Promise<void> };
 
 /** A page adds no node to a ring of this size. */
-export const NODES_MAX = 48;
+export const NODES_MAX = 102;
 const RING_IS_FULL = `The page adds nodes only up to ${NODES_MAX}.`;
 /** The client name of a script and of the request form. */
 export const PAGE_CLIENT = 'Browser';

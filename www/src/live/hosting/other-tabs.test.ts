@@ -12,12 +12,13 @@ const SILENT = [{ name: 'A', observed: { isSilent: true } }] as Member[];
 function watching(members: Member[], wanted: string[] = []) {
   const held = new Set(['A']);
   const names: string[] = [];
+  const list = vi.fn(async () => ({ hasOtherStore: false }));
   const tabs = new OtherTabs({
     local: {
       names,
       journals: ['A'],
       lost: new Set(),
-      list: async () => ({ hasOtherStore: false }),
+      list,
       isHeld: async (name) => held.has(name),
       adopt: async (free) => void names.push(...free),
     },
@@ -27,7 +28,7 @@ function watching(members: Member[], wanted: string[] = []) {
     takenChanged: () => {},
   });
   tabs.start(wanted);
-  return { tabs, held, names };
+  return { tabs, held, names, list };
 }
 
 test.each([[[]], [SILENT]])(
@@ -60,4 +61,10 @@ test('a node wanted from the start is taken over after the ring has appeared', a
   held.clear();
   await checks(1);
   expect(names).toEqual(['A']);
+});
+
+test('a silent node of this tab starts no worker to list the journals', async () => {
+  const tabs = [true, false].map((isLocal) => watching(SILENT.map((it) => ({ ...it, isLocal }))));
+  await checks(2);
+  expect(tabs.map(({ list }) => list.mock.calls.length)).toEqual([0, 1]);
 });

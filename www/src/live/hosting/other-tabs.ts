@@ -91,7 +91,9 @@ export class OtherTabs {
   async #watch(): Promise<void> {
     const { local } = this.#options;
     const members = this.#options.members();
-    const silent = members.filter(({ observed }) => observed?.isSilent).map(({ name }) => name);
+    const silent = members
+      .filter(({ observed, isLocal }) => observed?.isSilent && !isLocal)
+      .map(({ name }) => name);
     // Another tab may have created these journals since the last listing.
     const mustList = silent.length > 0 && silent.join() !== this.#listedFor;
     this.#listedFor = silent.join();

@@ -1,0 +1,118 @@
+// The shop while its workers start, on a browser that cannot run them all.
+
+import { beforeAll, expect, test } from 'vitest';
+import { TURN_MS } from '../../www/src/engine/peer/start-queue';
+import { LiveShop } from '../../www/src/features/live/shop';
+import { Commands } from '../../www/src/live/acting/commands';
+import { STALL_MS } from '../../www/src/live/hosting/start-progress';
+import { SHOP_RING } from '../../www/src/live/hosting/stored';
+import { LiveRing } from '../../www/src/live/ring';
+import { Thread } from '../stack/scheduler.mjs';
+import { loadModule, replace, World } from '../stack/world.mjs';
+import { browserGlobals } from './browser.mjs';
+
+beforeAll(loadModule);
+
+/** `onStart` gets each worker, its node's options, and the function that lets it start. */
+async function withStart(nodes, onStart, act) {
+  const world = new World({ seed: 0, hosts: 'worker', size: nodes, quorum: [3, 2, 2] });
+  const restore = replace([...world.globals(), ...browserGlobals(world, true)]);
+  const { scheduler } = world;
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (message) {
+    const start = () => postMessage.call(this, message);
+    if (message.call === 'start') onStart(this, message.args, start);
+    else start();
+  };
+  const stored = JSON.parse(localStorage.getItem(SHOP_RING.storedAs));
+  localStorage.setItem(SHOP_RING.storedAs, JSON.stringify({ ...stored, nodes }));
+  const thread = new Thread(scheduler, 'page');
+  const run = async (work) => (await scheduler.settle(thread.run(work))).value;
+  try {
+    const ring = await run(() => new LiveRing({ kind: 'own', isShop: true }, () => {}));
+    thread.cleanups.add(() => ring.stop());
+    const [sizes, desktop] = [[], { hasWindows: () => false }];
+    const chooseSize = (size) => sizes.push(size);
+    const shop = new LiveShop(ring, new Commands(ring), {}, desktop, { chooseSize });
+    await act({ ring, shop, scheduler, run, sizes, prompt: shop.can.hosts.interruption });
+  } finally {
+    world.end();
+    await scheduler.clock.tickAsync(0);
+    restore();
+  }
+}
+
+test('further workers start as earlier ones connect, and a killed one is not waited for', () => {
+  const expected = [];
+  const onStart = (_, { expectedLinks }, start) => {
+    expected.push(expectedLinks);
+    start();
+  };
+  return withStart(20, onStart, async ({ ring, shop, scheduler, run }) => {
+    expect(await scheduler.until(() => ring.startProgress.isOver, TURN_MS / 2)).toBe(true);
+    expect(expected.filter((links) => links > 0)).toHaveLength(3);
+    await run(() => shop.act([{ crash: { node: 'A' } }, { crash: { node: 'B' } }]));
+    await scheduler.pass(500);
+    await run(() => shop.act([{ restart: { node: 'A' } }]));
+    await scheduler.pass(100);
+    expect(expected.slice(20)).toEqual([18]);
+  });
+});
+
+test('leaving the page starts none of the queued workers', () => {
+  let workers = 0;
+  return withStart(
+    20,
+    () => workers++,
+    async ({ ring, scheduler, run }) => {
+      await scheduler.pass(1_000);
+      await run(() => ring.stop());
+      await scheduler.pass(2 * TURN_MS);
+      expect(workers).toBe(17);
+    },
+  );
+});
+
+test('the shoppers wait for a slow start that makes progress', () => {
+  const onStart = (_, { name }, start) => setTimeout(start, 3_000 * 'ABCDEF'.indexOf(name));
+  return withStart(6, onStart, async ({ ring, scheduler, prompt }) => {
+    await scheduler.pass(14_000);
+    expect(prompt()).toMatchObject({ text: 'Starting the nodes…', waiting: 'Waiting…' });
+    expect(prompt().aside.values).toContain('5 of 6 started');
+    expect(await scheduler.until(() => ring.shoppers.areRunning, 5_000)).toBe(true);
+  });
+});
+
+test('if workers fail, the shop counts the others, and offers a smaller ring or to go on', () => {
+  const onStart = (worker, { name }, start) =>
+    name < 'K' ? start() : worker.onerror({ message: 'Out of memory' });
+  return withStart(12, onStart, async ({ shop, scheduler, prompt, run, sizes }) => {
+    await scheduler.until(() => prompt()?.skip, STALL_MS / 2);
+    expect(prompt().text).toBe('This browser has started 10 of the 12 nodes.');
+    prompt().offer.act();
+    shop.startOver(new Event('click'));
+    expect(sizes).toEqual([6, undefined]);
+    await run(prompt().skip);
+    expect(prompt()).toBeUndefined();
+  });
+});
+
+test('a worker that has failed counts while others are still starting', () => {
+  const onStart = (worker, { name }) =>
+    name === 'A' && worker.onerror({ message: 'Out of memory' });
+  return withStart(6, onStart, async ({ scheduler, prompt }) => {
+    await scheduler.pass(2_000);
+    expect(prompt().aside.values).toContain('0 of 6 started');
+  });
+});
+
+test('workers that never respond are not waited for for ever', () =>
+  withStart(
+    12,
+    () => {},
+    async ({ scheduler, prompt }) => {
+      await scheduler.pass(STALL_MS + 3_000);
+      expect(prompt().text).toBe('This browser has started 0 of the 12 nodes.');
+      expect(prompt().skip).toBeUndefined();
+    },
+  ));

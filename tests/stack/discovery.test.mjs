@@ -1,0 +1,129 @@
+// How the workers and pages of one browser find each other, also those of an earlier release.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { inRoot, root } from '../../tools/lib/paths.mjs';
+import { Channels } from '../../www/src/engine/peer/channels';
+import { RING } from './machines.mjs';
+import { Network } from './network.mjs';
+import { Scheduler, Thread } from './scheduler.mjs';
+import { loadModule, replace } from './world.mjs';
+
+/** The last release that has no inboxes. */
+const RELEASE = '8a4de527';
+
+beforeAll(loadModule);
+
+async function releasedChannels() {
+  const args = ['show', `${RELEASE}:www/src/engine/peer/channels.ts`];
+  const source = execFileSync('git', args, { cwd: root, encoding: 'utf8' });
+  const path = inRoot(`target/released/channels-${RELEASE}.ts`);
+  mkdirSync(inRoot('target/released'), { recursive: true });
+  writeFileSync(path, source.replace('../../../pkg/', '../../www/pkg/'));
+  return (await import(path)).Channels;
+}
+
+/** Stands for the link layer. Its handshake tells each end the other's number. */
+class Party {
+  links = new Set();
+
+  constructor(scheduler, number, role, Kind, atMs) {
+    Object.assign(this, { number, role, thread: new Thread(scheduler, role) });
+    this.thread.after(atMs, () => (this.channels = new Kind(RING, role, this)));
+  }
+
+  get partners() {
+    return [...this.links].map(({ partner }) => partner).sort((a, b) => a - b);
+  }
+
+  add(wire, target) {
+    const link = { wire, target };
+    this.links.add(link);
+    if (target) wire.send(Uint8Array.of(this.number));
+    return link;
+  }
+
+  message(link, [partner]) {
+    link.partner = partner;
+    if (!link.target) link.wire.send(Uint8Array.of(this.number));
+  }
+
+  closed(link) {
+    this.links.delete(link);
+  }
+
+  disconnect() {
+    for (const { wire } of this.links) wire.close();
+    this.links.clear();
+  }
+}
+
+async function withBrowser(seed, act) {
+  const scheduler = new Scheduler(seed);
+  const network = new Network(scheduler);
+  const restore = replace([...scheduler.globals(), ...network.globals()]);
+  try {
+    await act(scheduler, network);
+  } finally {
+    for (const thread of scheduler.threads) thread.end();
+    restore();
+  }
+}
+
+const LINKED = {
+  node: ['node', 'observer'],
+  observer: ['node', 'supervisor'],
+  supervisor: ['observer'],
+};
+
+function expectOneLinkPerPair(parties) {
+  for (const party of parties) {
+    const others = parties.filter((it) => it !== party && LINKED[party.role].includes(it.role));
+    expect(party.partners).toEqual(others.map(({ number }) => number));
+  }
+}
+
+test('a node costs each other node at most three deliveries to discover', () =>
+  withBrowser(0, async (scheduler, network) => {
+    const [length, handshake] = [40, 2];
+    let deliveries = 0;
+    network.onDelivery = () => deliveries++;
+    const parties = Array.from({ length }, (_, i) => new Party(scheduler, i, 'node', Channels, i));
+    await scheduler.pass(5_000);
+    expectOneLinkPerPair(parties);
+    expect(deliveries / ((length * (length - 1)) / 2)).toBeLessThanOrEqual(3 + handshake);
+    // One for each other node, the common channel and the inbox.
+    expect(parties[0].thread.endpoints.size).toBe(length + 1);
+  }));
+
+test(`tabs of ${RELEASE} and of this release find each other, and again after a disconnection`, async () => {
+  const kinds = [Channels, await releasedChannels()];
+  const roles = ['node', 'node', 'node', 'observer', 'supervisor'];
+  for (let seed = 0; seed < 10; seed++) {
+    await withBrowser(seed, async (scheduler) => {
+      const { rng } = scheduler;
+      const parties = [...roles, ...roles].map(
+        (role, i) => new Party(scheduler, i, role, kinds[i % 2], rng.below(20)),
+      );
+      await scheduler.pass(100);
+      expectOneLinkPerPair(parties);
+      parties[seed].thread.run(() => parties[seed].disconnect());
+      await scheduler.pass(2_000);
+      expectOneLinkPerPair(parties);
+    });
+  }
+});
+
+test('a party that has closed keeps no channel and no timer', () =>
+  withBrowser(0, async (scheduler) => {
+    const [one, other] = [0, 1].map((i) => new Party(scheduler, i, 'node', Channels, 0));
+    await scheduler.pass(100);
+    one.thread.after(0, () => {
+      one.channels.close();
+      one.disconnect();
+      one.channels.close();
+    });
+    await scheduler.pass(100);
+    expect([one.thread.endpoints.size, one.thread.timers, other.partners]).toEqual([0, 0, []]);
+  }));
