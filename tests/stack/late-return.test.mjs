@@ -13,6 +13,8 @@ const KEYS = Array.from({ length: 40 }, (_, i) => `stored-${i}`);
 const modes = { reap_after_ms: 10_000 };
 /** Long enough to replace a dead node, to collect tombstones, and to stop rejecting old versions. */
 const LONG_MS = 50_000;
+/** A view is longer than this, and a handshake or a probe's response shorter. */
+const VIEW_BYTES_MIN = 400;
 
 const each = async ({ scheduler }, work) =>
   (await scheduler.settle(Promise.all(KEYS.map(work)))).value;
@@ -52,6 +54,7 @@ test.each(Object.keys(ABSENCES))('a node that was %s revives keys only on reques
     await scheduler.pass(500);
     const { keys, hints } = d.status();
     expect(Math.min(keys, hints)).toBeGreaterThan(0);
+    const [stored] = Object.keys(world.limits.stateOf(d).keys);
     const bringBack = await ABSENCES[absence](run, d);
     c.start();
     await force(world, d);
@@ -63,12 +66,17 @@ test.each(Object.keys(ABSENCES))('a node that was %s revives keys only on reques
     await scheduler.pass(LONG_MS);
     expect(a.status().keys).toBe(0);
 
-    // The news of its removal takes longer than a round of handoff.
-    network.mbit = 0.01;
+    // For some rounds of handoff, the news of its removal is lost, but probes get through.
+    const { carries } = network;
+    network.carries = (sender, receiver, data) =>
+      (receiver.thread !== d.thread || data.length < VIEW_BYTES_MIN) &&
+      carries.call(network, sender, receiver, data);
     bringBack();
-    await scheduler.pass(4_000);
-    network.mbit = Infinity;
-    await network.drain();
+    await scheduler.pass(8_000);
+    expect(d.status().membership).toBe('member');
+    await scheduler.settle(direct(d)({ kind: 'get', key: stored }));
+    await scheduler.pass(2_000);
+    network.carries = carries;
     for (const options of [{}, { handsOver: true }]) {
       await scheduler.pass(5_000);
       expect(await readable(world)).toEqual([]);
