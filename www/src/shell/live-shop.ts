@@ -29,7 +29,10 @@ export function liveShop(
   });
   const sheet = new Sheet(changed);
   sheet.choose('shoppers');
-  ui.on('told', () => sheet.choose('shoppers'));
+  ui.on('told', () => {
+    ring.keyForm.isOpen = false;
+    sheet.choose('shoppers');
+  });
   let isDrawerOpen = false;
   const toggleDrawer = () => {
     isDrawerOpen = !isDrawerOpen;

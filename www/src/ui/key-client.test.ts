@@ -1,7 +1,8 @@
 /** The form's choices and words. tests/screen/own-key.test.mjs runs it on both kinds of ring. */
 
 import { expect, test } from 'vitest';
-import { KeyClient, parseMetadata } from './key-client';
+import { KeyClient, mergedMetadata, parseMetadata } from './key-client';
+import { KeyForm } from './key-form';
 import { placeText, resultText } from './key-words';
 
 /** Each request succeeds, and takes a millisecond. */
@@ -30,8 +31,9 @@ test('a context belongs to one client and key, and does not cross a partition', 
   expect(await put({ chosenNode: 'D' })).toEqual(['D', 'r0']);
   situation.sides = [['E'], [...'AB'], [...'CD']];
   situation.actions = [
-    { kind: 'cut', from_ms: 0 },
-    { kind: 'cut', from_ms: 2 },
+    { kind: 'cut', nodes: ['D'], from_ms: 0, to_ms: 2 },
+    { kind: 'cut', nodes: [...'AB'], from_ms: 2 },
+    { kind: 'cut', nodes: ['E'], from_ms: 8 },
     { kind: 'kill', from_ms: 9 },
   ];
   expect(client.sides.map(({ label }) => label)).toEqual(['A and B', 'C and D', 'E']);
@@ -59,6 +61,31 @@ test('a first delete reads, a merge passes its get, and only a put has content',
     'K4 delete r1',
     'K4 get',
     'K4 put g a, b',
+  ]);
+});
+
+test('a merge keeps every value of a name in the metadata', () => {
+  const siblings = [
+    { metadata: { colour: 'red', size: 'M' } },
+    {},
+    { metadata: { colour: 'blue', size: 'M' } },
+  ];
+  expect(mergedMetadata(siblings)).toEqual({ colour: 'red, blue', size: 'M' });
+});
+
+test('a proposed merge is sent only by a put, which passes its get', async () => {
+  const { ring, sent } = recordingClient();
+  const form = new KeyForm({ ...ring, changed() {} });
+  form.proposeMerge({
+    id: 'g',
+    key: 'k',
+    versions: [{ value: 'a', metadata: { b: '1' } }, { value: 'c' }],
+  });
+  expect([form.isOpen, sent]).toEqual([true, []]);
+  for (const _ of '12') await form.send('put');
+  expect(sent).toMatchObject([
+    { context: 'r0' },
+    { context: 'g', value: 'a, c', metadata: { b: '1' } },
   ]);
 });
 

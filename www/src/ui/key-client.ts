@@ -65,6 +65,14 @@ export function parseMetadata(text: string): Metadata {
   return Object.fromEntries(entries);
 }
 
+/** A name that has different values in the siblings keeps them all. */
+export function mergedMetadata(versions: OpView['versions']): Metadata {
+  const pairs = versions.flatMap(({ metadata = {} }) => Object.entries(metadata));
+  const valuesOf = (name: string) =>
+    new Set(pairs.flatMap(([other, value]) => (other === name ? value : [])));
+  return Object.fromEntries(pairs.map(([name]) => [name, [...valuesOf(name)].join(', ')]));
+}
+
 export class KeyClient {
   chosenName: string = CLIENTS[0];
   /** Empty for any running node. */
@@ -121,8 +129,7 @@ export class KeyClient {
 
   /** Replaces the siblings that a get has returned by one version, with all their items and metadata. */
   merge(get: OpView): Promise<void> {
-    const metadata = get.versions.flatMap((version) => Object.entries(version.metadata ?? {}));
-    return this.send('put', get.key, merged(get.versions), Object.fromEntries(metadata), get);
+    return this.send('put', get.key, merged(get.versions), mergedMetadata(get.versions), get);
   }
 
   get #side(): readonly string[] | undefined {
@@ -140,10 +147,15 @@ export class KeyClient {
 
   /** A context does not cross a partition, so that writes on two sides are concurrent. */
   #seen(key: string): OpView | undefined {
-    const side = this.#side;
-    const cut = this.ring.situation()?.actions.findLast(({ kind }) => kind === 'cut');
+    const [here] = this.#side ?? [];
+    const actions = this.ring.situation()?.actions ?? [];
+    const cuts = actions.filter(({ kind, to_ms }) => kind === 'cut' && to_ms === undefined);
     const isBeyond = ({ via, started_ms }: OpView) =>
-      side && !side.includes(via ?? '') && started_ms >= (cut?.from_ms ?? 0);
+      here &&
+      cuts.some(
+        ({ nodes, from_ms }) =>
+          from_ms <= started_ms && nodes.includes(here) !== nodes.includes(via ?? ''),
+      );
     return this.requests.find((op) => op.key === key && op.outcome === 'ok' && !isBeyond(op));
   }
 }

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { keyError } from '../../shared/key';
 import type { OpKind, OpView, Version } from '../engine/types';
 import { clockText, merged, shortened, valueText } from '../state/text';
-import { CLIENTS, KeyClient, type KeyRing, parseMetadata } from './key-client';
+import { CLIENTS, KeyClient, type KeyRing, mergedMetadata, parseMetadata } from './key-client';
 import { placeText, resultText } from './key-words';
 import { markIcon } from './marks';
 
@@ -13,11 +13,16 @@ const CHARS_MAX = 2_000;
 
 const textOf = ({ target }: Event): string => (target as HTMLInputElement).value;
 
+const metadataText = (metadata: Record<string, string | undefined>): string =>
+  Object.entries(metadata)
+    .map((pair) => pair.join('='))
+    .join(', ');
+
 function versionItem({ value, deleted, metadata = {}, clock }: Version): TemplateResult {
   const text = deleted ? '' : shortened(valueText(value), CHARS_MAX);
-  const pairs = Object.entries(metadata).map((pair) => pair.join('='));
+  const pairs = metadataText(metadata);
   return html`<li>${text ? html`<b translate="no">${text}</b>` : html`<i>${deleted ? 'a tombstone' : 'an empty value'}</i>`}
-    ${pairs.length > 0 ? html`<p>metadata <code>${shortened(pairs.join(', '), CHARS_MAX)}</code></p>` : nothing}
+    ${pairs.length > 0 ? html`<p>metadata <code>${shortened(pairs, CHARS_MAX)}</code></p>` : nothing}
     <p>vector clock <code>${clockText(clock)}</code></p></li> `;
 }
 
@@ -33,6 +38,8 @@ export class KeyForm {
   readonly client: KeyClient;
   readonly #fields: Record<'Key' | 'Value' | 'Metadata', string>;
   #error = '';
+  /** The get whose siblings the next put replaces. */
+  #merging: OpView | undefined;
 
   constructor(
     private readonly ring: KeyRing,
@@ -80,7 +87,25 @@ export class KeyForm {
         <button class="btn" value="delete">Delete</button></details></form>`;
   }
 
-  merge(get: OpView): Promise<void> {
+  /** Opens the form with a merge of a get's siblings, which the visitor can edit and put. */
+  proposeMerge(get: OpView): void {
+    const Metadata = metadataText(mergedMetadata(get.versions));
+    Object.assign(this.#fields, { Key: get.key, Value: merged(get.versions), Metadata });
+    [this.isOpen, this.#merging] = [true, get];
+    this.#showKey();
+  }
+
+  /** Sends the request that the fields describe. */
+  send(kind: OpKind): Promise<void> {
+    const { Key, Value, Metadata } = this.#fields;
+    return this.#attempt(async () => {
+      const seen = this.#merging?.key === Key ? this.#merging : undefined;
+      await this.client.send(kind, Key, Value, kind === 'put' ? parseMetadata(Metadata) : {}, seen);
+      this.#merging = undefined;
+    });
+  }
+
+  #merge(get: OpView): Promise<void> {
     Object.assign(this.#fields, { Key: get.key, Value: merged(get.versions) });
     return this.#attempt(() => this.client.merge(get));
   }
@@ -99,10 +124,7 @@ export class KeyForm {
     event.preventDefault();
     const kind = ((event.submitter as HTMLButtonElement | null)?.value ?? 'put') as OpKind;
     const answer = (event.currentTarget as Element).querySelector('.key-answer');
-    const { Key, Value, Metadata } = this.#fields;
-    await this.#attempt(() =>
-      this.client.send(kind, Key, Value, kind === 'put' ? parseMetadata(Metadata) : {}),
-    );
+    await this.send(kind);
     requestAnimationFrame(() => answer?.scrollIntoView({ block: 'nearest' }));
   };
 
@@ -166,7 +188,7 @@ export class KeyForm {
     const found = last.kind === 'get' ? last.versions : [];
     const merge = (event: Event) => {
       focusSoon(event, '.key-form [value=get]');
-      void this.merge(last);
+      void this.#merge(last);
     };
     return html`<div class="result" data-announce><p>${resultText(last, ring.requests(), ring.versioning())}</p>
         ${found.length > 0 ? html`<ul>${found.map(versionItem)}</ul>` : nothing}</div>

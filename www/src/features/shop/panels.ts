@@ -84,10 +84,9 @@ export class ShopPanels {
     return this.ring.keyForm.isOpen ? this.ring.keyForm.panel() : null;
   }
 
-  /** Opens that form, and merges the siblings that a get has returned. */
+  /** Opens that form with a merge of the siblings that a get has returned. */
   merge(get: OpView): void {
-    this.ring.keyForm.isOpen = true;
-    void this.ring.keyForm.merge(get);
+    this.ring.keyForm.proposeMerge(get);
   }
 
   /** Returns what replaces the caption and the timeline. Only the demonstration has that. */

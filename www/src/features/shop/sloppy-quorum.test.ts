@@ -7,6 +7,7 @@ import { failedChanges } from '../../state/outcomes';
 import { strictQuorumName } from '../../state/quorum-name';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
+import { reason } from '../../ui/health-words';
 import { neighbourToKill } from './first-kill';
 import { KILL } from './tasks';
 import { openedShop } from './test-support';
@@ -189,6 +190,30 @@ test(
     expect(prompt().offer.label).toBe('Kill F too');
     await play(100, traffic(0));
     expect(prompt().offer.label).toBe('Restart E');
+  },
+  SLOW,
+);
+
+test(
+  'two kills that share no cart are ticked with their cost',
+  async () => {
+    const { things, play } = await openedShop();
+    await play(6000, kill('E'), kill('A'));
+    expect(things.results.get(KILL.title)).toMatch(/^With . and . down, (no|\d) cart change/);
+  },
+  SLOW,
+);
+
+test(
+  'a visitor’s key that nothing repairs is not counted as a cart',
+  async () => {
+    const { app, ring, play, situation } = await openedShop({ anti_entropy: false });
+    await play(1000, traffic(0));
+    await ring.keyForm.client.send('put', 'pet', 'otter');
+    await play(1000);
+    const replica = app.run.nodeName(app.run.snap.key.walk[0].node);
+    await play(5000, kill(replica, 'lose'), restart(replica));
+    expect(reason(situation())).toBe('Anti-entropy is off, so some replicas stay missing.');
   },
   SLOW,
 );

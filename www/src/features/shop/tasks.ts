@@ -103,8 +103,8 @@ export const KILL: Task = {
     const [nodes, cost] = [killed(situation), costOfFault(situation)];
     if (nodes.length === 1) return cost;
     // The title speaks of one node, so the result of two names them.
-    const saved = cost && savedText(situation);
-    return saved && `With ${nodes.join(' and ')} down, ${saved}`;
+    const result = cost && (savedText(situation) || cost.charAt(0).toLowerCase() + cost.slice(1));
+    return result && `With ${nodes.join(' and ')} down, ${result}`;
   },
 };
 

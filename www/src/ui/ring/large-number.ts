@@ -1,6 +1,6 @@
 /** Chooses the figure in the centre of the shop's ring: the one that matters now. */
 
-import { listed, plural } from '../../../shared/prose.ts';
+import { plural } from '../../../shared/prose.ts';
 import type { HealthReport, SideOutcomes } from '../../engine/types';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
@@ -53,7 +53,7 @@ export function sideNumber(name: string, { changes, stale_reads }: SideOutcomes)
 export function stillSuspecting(run: RunView, { health, suspicions }: HealthReport): LargeNumber {
   const { suspicious } = health.outstanding;
   const suspects = [...new Set(suspicions.map(({ whom }) => run.nodeName(whom)))].sort();
-  const whom = suspects.length === 1 || suspects.length === 2 ? listed(suspects) : 'others';
+  const whom = suspects.length === 1 || suspects.length === 2 ? suspects.join(' or ') : 'others';
   const brief = `still ${plural(suspicious, 'suspects', 'suspect')} ${whom}`;
   return { value: count(suspicious, 'node'), words: brief, brief };
 }
