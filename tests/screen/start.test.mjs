@@ -1,6 +1,7 @@
 // The shop while its workers start, on a browser that cannot run them all.
 
 import { beforeAll, expect, test } from 'vitest';
+import { LocalNodes } from '../../www/src/engine/peer/local-nodes';
 import { TURN_MS } from '../../www/src/engine/peer/start-queue';
 import { LiveShop } from '../../www/src/features/live/shop';
 import { Commands } from '../../www/src/live/acting/commands';
@@ -114,5 +115,30 @@ test('workers that never respond are not waited for for ever', () =>
       await scheduler.pass(STALL_MS + 3_000);
       expect(prompt().text).toBe('This browser has started 0 of the 12 nodes.');
       expect(prompt().skip).toBeUndefined();
+    },
+  ));
+
+test('after Skip, the shop goes on without the workers that hang', () =>
+  withStart(
+    6,
+    (_, { name }, start) => name < 'E' && start(),
+    async ({ shop, scheduler, prompt, run }) => {
+      await scheduler.until(() => prompt()?.skip, 2 * STALL_MS, 500);
+      await run(prompt().skip);
+      await scheduler.pass(8_000);
+      expect([prompt(), shop.repairs()[0]?.label]).toEqual([undefined, 'Restart both']);
+    },
+  ));
+
+test('a second tab does not take a ring for founded while its nodes wait for their turn', () =>
+  withStart(
+    6,
+    (_, { name }, start) => name < 'E' && start(),
+    async ({ ring, scheduler, run }) => {
+      await scheduler.pass(1_000);
+      const second = await run(() => new LocalNodes(ring.link, { changed() {}, warn() {} }));
+      expect(
+        await run(() => SHOP_RING.start(second, []).then(() => SHOP_RING.get().isFounded)),
+      ).toBe(false);
     },
   ));

@@ -157,6 +157,8 @@ export class LiveRing extends Emitter<'reported'> {
   #waitTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #reopen: () => void;
   #isStopped = false;
+  /** Whether nodes of this ring have run in this browser before. */
+  #hasRun = false;
 
   /** `reopen` replaces this visit with a new one to the same ring. */
   constructor(visit: Visit, reopen: () => void) {
@@ -274,7 +276,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
-    this.startProgress.update(local, this.members, this.situation !== null);
+    this.startProgress.update(local, this.members, this.situation !== null, this.#hasRun);
     for (const name of this.#removed.find(local, reports)) {
       ui.guard(local.delete(name));
       if (name === this.ownName) forget(this.link?.ring ?? '');
@@ -331,8 +333,8 @@ export class LiveRing extends Emitter<'reported'> {
       this.#settlingSince = 0;
       this.#updateSoon();
     };
-    const hasRun = own?.get().isFounded || knownRings().some(({ ring }) => ring === link.ring);
-    const local = new LocalNodes(link, { changed, warn: this.ui.say }, hasRun);
+    this.#hasRun = own?.get().isFounded || knownRings().some(({ ring }) => ring === link.ring);
+    const local = new LocalNodes(link, { changed, warn: this.ui.say }, this.#hasRun);
     local.settings = own?.get().settings;
     const windows = new Windows(link.ring, {
       local,

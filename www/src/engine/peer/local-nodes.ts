@@ -164,6 +164,13 @@ export class LocalNodes {
     }
   }
 
+  /** Stops the nodes that have yet to start. They count as failed, so the user can try again. */
+  giveUpStarting(): void {
+    const names = this.names.filter((name) => !this.supervisor(name)?.started);
+    for (const name of names) this.failed.add(name);
+    this.release(names);
+  }
+
   /** Starts those of these nodes that are stored, and that no tab holds. It `waits` for a release. */
   async adopt(names: readonly string[], waits = false): Promise<void> {
     await this.list();

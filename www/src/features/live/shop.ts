@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import type { Command } from '../../engine/actions';
 import type { Commands } from '../../live/acting/commands';
 import { EXPIRED } from '../../live/acting/shoppers';
-import { CARTS, cartKey } from '../../live/observing/carts';
+import { CARTS, cartKey, isCartKey } from '../../live/observing/carts';
 import type { LiveRing } from '../../live/ring';
 import { sentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
@@ -163,6 +163,7 @@ export class LiveShop implements ShopRing {
     if (!startProgress.isStuck || !this.#chooseSize) return undefined;
     const skip = (): void => {
       startProgress.isOver = true;
+      this.ring.local?.giveUpStarting();
       ui.changed();
     };
     return { ...stuckPrompt(startProgress, this.#chooseSize), ...(situation && { skip }) };
@@ -176,7 +177,7 @@ export class LiveShop implements ShopRing {
     const { status } = situation.report.health;
     if (ring.follower.isSearching)
       return { text: 'The nodes are recording a write…', waiting: 'Waiting…' };
-    if (key && !this.keyForm.isOpen) {
+    if (key && (!this.keyForm.isOpen || isCartKey(key))) {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };
     }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Supervisor } from '../../engine/peer/supervisor';
 import type { Member } from '../observing/members';
-import { STALL_MS, StartProgress } from './start-progress';
+import { CONNECTED_STALL_MS, STALL_MS, StartProgress } from './start-progress';
 
 let progress: StartProgress;
 
@@ -15,7 +15,7 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 /** A number stands for a node of this tab that reports so many links. */
 type State = 'queued' | 'failed' | 'retried' | 'silent' | 'elsewhere' | number;
 
-function update(states: State[], isChecked = false): void {
+function update(states: State[], isChecked = false, hasRunBefore = false): void {
   const named = (is: (state: State) => boolean) =>
     states.flatMap((it, i) => (is(it) ? `${i}` : []));
   const running = named((it) => it === 'silent' || typeof it === 'number');
@@ -27,7 +27,7 @@ function update(states: State[], isChecked = false): void {
   };
   const reportOf = (it: State) => (typeof it === 'number' ? { links: Array(it) } : null);
   const members = states.map((it, id) => ({ id, observed: { report: reportOf(it) } }) as Member);
-  progress.update(local, members, isChecked);
+  progress.update(local, members, isChecked, hasRunBefore);
 }
 
 function stay(states: State[], ms: number): void {
@@ -70,6 +70,20 @@ test('a start stalls unless more nodes run or connect than ever before', () => {
     stay(states, 1_000);
     expect(progress.isStuck).toBe(true);
   }
+});
+
+test('one damaged journal is not blamed on the browser', () => {
+  update([0, 'failed', 'failed'], true, true);
+  expect(progress.isStuck).toBe(true);
+  update([1, 1, 'failed'], true, true);
+  expect(progress).toMatchObject({ isOver: true, isStuck: false });
+});
+
+test('nodes that have all connected get longer to settle', () => {
+  stay([1, 1], CONNECTED_STALL_MS - 1_000);
+  expect(progress.isStuck).toBe(false);
+  stay([1, 1], 1_000);
+  expect(progress.isStuck).toBe(true);
 });
 
 test('a tab that is suspended, hidden or without nodes does not stall', () => {

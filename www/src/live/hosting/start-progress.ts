@@ -5,6 +5,8 @@ import type { Member } from '../observing/members';
 
 /** A start has stalled after this long without progress. */
 export const STALL_MS = 30_000;
+/** Connected nodes can take longer to settle, if a partition keeps some of them suspicious. */
+export const CONNECTED_STALL_MS = 120_000;
 /** A longer gap between two updates counts as this, because the page may have been suspended. */
 const GAP_MS_MAX = 2_000;
 
@@ -24,7 +26,8 @@ export class StartProgress {
   /** Whether the start has ended without some nodes, or has stalled. A stall can end by itself. */
   get isStuck(): boolean {
     const hasFailed = this.#failed > 0 && this.running + this.#failed === this.total;
-    return !this.isOver && this.total > 0 && (hasFailed || this.#waitedMs >= STALL_MS);
+    const limitMs = this.connected === this.total ? CONNECTED_STALL_MS : STALL_MS;
+    return !this.isOver && this.total > 0 && (hasFailed || this.#waitedMs >= limitMs);
   }
 
   /** `isChecked` says that a check of the ring's health has had a result. */
@@ -32,12 +35,15 @@ export class StartProgress {
     local: Pick<LocalNodes, 'names' | 'failed' | 'supervisor'>,
     members: readonly Member[],
     isChecked: boolean,
+    hasRunBefore = false,
   ): void {
     if (this.isOver) return;
     const { names } = local;
     const ids = new Set(names.flatMap((name) => local.supervisor(name)?.started?.id ?? []));
     const reports = members.flatMap(({ id, observed }) => (ids.has(id) ? [observed?.report] : []));
-    this.total = new Set([...names, ...local.failed]).size;
+    // One failure in a ring that has run here points to a damaged journal, and not to its size.
+    const failed = hasRunBefore && local.failed.size === 1 ? [] : local.failed;
+    this.total = new Set([...names, ...failed]).size;
     this.#failed = this.total - names.length;
     this.running = ids.size;
     this.connected = reports.filter((it) => it && it.links.length >= names.length - 1).length;

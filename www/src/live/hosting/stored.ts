@@ -72,6 +72,8 @@ export class OwnRing {
     if (local.journals.length === 0) {
       throw new Error('The browser has deleted this ring’s journals. Start over for a new ring.');
     }
+    // A founder that another tab holds may still be waiting for its turn, and have no journal.
+    if (!isFounded && local.names.length < nodes) await local.list();
     const isComplete = founders.every((name) => local.journals.includes(name));
     if (isComplete && this.is(link)) this.#write({ ...this.get(), isFounded: true });
     // Journals that a suspended tab holds wait until a later visit.
