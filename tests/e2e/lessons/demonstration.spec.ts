@@ -54,4 +54,13 @@ test('a reload and Back resume it, and the visitor’s run and ticks stay', asyn
   await expect(page.getByTestId('sentence')).toContainText('A is down');
   await page.goBack();
   await teacher.expectAsked(NOTES[1]?.question);
+  // The second click of a double click does nothing.
+  await teacher.main.dispatchEvent('click', { detail: 2 });
+  await expect(teacher.panel).toHaveAttribute('aria-busy', 'false');
+  await expect(teacher.main).toHaveText('Kill F too');
+  await page.getByRole('button', { name: 'Compare designs' }).click();
+  await expect(page).toHaveURL(/view=compare/);
+  await page.goBack();
+  await expect(page).toHaveURL(/\?demonstration$/);
+  await teacher.expectAsked(NOTES[1]?.question);
 });

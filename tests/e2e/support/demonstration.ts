@@ -64,5 +64,6 @@ export class Teacher {
       });
     }
     await expect(this.panel.locator('.true')).toContainText(answer, { timeout: 180_000 });
+    await expect(this.panel).toHaveAttribute('aria-busy', 'false', SLOW);
   }
 }

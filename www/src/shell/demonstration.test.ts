@@ -1,6 +1,6 @@
 /** The demonstration on the real router and simulator. A browser test adds the table and the notes. */
 
-import { expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { QUESTIONS } from '../features/shop/questions';
 import { growth } from '../features/shop/scaling';
 import { sceneAfter } from '../features/shop/scenes';
@@ -16,6 +16,7 @@ import { simulatedGossip } from './simulated-gossip';
 import { simulatedRing, simulatedShop } from './simulated-shop';
 
 vi.setConfig({ testTimeout: 120_000 });
+beforeEach(() => void vi.stubGlobal('dynamoAnimations', 'skip'));
 
 function teacher(tab: Awaited<ReturnType<typeof openTab>>) {
   const { app } = tab;
@@ -66,6 +67,17 @@ test('it asks, acts, and pauses when the answer is due', async () => {
   expect([state(), playback.goal]).toEqual(['kill answered 13 E', null]);
   await press('Next question', 'Kill F too', 'Skip to the end');
   expect(state()).toBe('neighbour answered 28 EF');
+});
+
+test('a hasty press does not hide an answer, and neither does the form for a key', async () => {
+  vi.stubGlobal('dynamoAnimations', 'play');
+  const { press, state, demonstration, panels } = await opened();
+  panels().merge({ key: 'k', versions: [] });
+  await press('Kill E', 'Skip to the end', 'Next question');
+  expect([state(), panels().keyPanel()]).toEqual(['kill answered 13 E', null]);
+  await vi.waitUntil(() => !demonstration.isBusy, 60_000);
+  await press('Next question');
+  expect(state()).toBe('neighbour asked 13 E');
 });
 
 test('the pictures answer their questions, and leave the same run paused', async () => {

@@ -98,8 +98,14 @@ export function simulatedShop(
     ...page,
     resultsKey: ui.isWhole ? SIMULATED_TICKS : undefined,
   });
-  const demonstration = new Demonstration(app, () =>
-    host.shadowRoot?.querySelector<HTMLElement>('.demonstration')?.focus({ preventScroll: true }),
+  const closeKeyForm = () => {
+    ring.keyForm.isOpen = false;
+  };
+  const demonstration = new Demonstration(
+    app,
+    () =>
+      host.shadowRoot?.querySelector<HTMLElement>('.demonstration')?.focus({ preventScroll: true }),
+    closeKeyForm,
   );
   const guided = new DemonstrationPanels(ring, page, demonstration, ui);
   const panels = () => (demonstration.isOpen ? guided : own);
@@ -109,10 +115,6 @@ export function simulatedShop(
   session.on('pulled', () => isShop(run) && isPresent() && panels().observe());
   ui.on('reset', () => own.things.reset());
   // The inspector and an explanation need the form's place.
-  for (const event of ['reset', 'inspect', 'told'] as const) {
-    ui.on(event, () => {
-      ring.keyForm.isOpen = false;
-    });
-  }
+  for (const event of ['reset', 'inspect', 'told'] as const) ui.on(event, closeKeyForm);
   return panels;
 }

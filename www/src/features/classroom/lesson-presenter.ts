@@ -5,6 +5,7 @@ import type { Slide, ToWall } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
+import type { Destination } from '../../state/place';
 import { goToRing } from '../../state/ring-address';
 import { isSame } from '../../state/same';
 import { toDemonstration } from '../../state/teaching';
@@ -185,12 +186,17 @@ class LessonPresenter implements Classroom {
     return this.#polls.stage === 'open';
   }
 
-  /** In the visitor's own shop, it leads to the questions. */
+  get #hasDemonstrated(): boolean {
+    return this.#presenter.state.votes.polls.at(-1)?.lesson === 'Demonstration';
+  }
+
+  /** In the visitor's own shop, it leads to the questions, or back to where the class left them. */
   get #startDemonstration(): (() => void) | undefined {
     const { run, ui } = this.#app;
-    return run.subject.kind === 'shop' && !ui.stories?.isOpen
-      ? ui.link(toDemonstration())
-      : undefined;
+    const to: Destination = this.#hasDemonstrated
+      ? { subject: { kind: 'demonstration' } }
+      : toDemonstration();
+    return run.subject.kind === 'shop' && !ui.stories?.isOpen ? ui.link(to) : undefined;
   }
 
   /** One press each hides the code, closes the vote, and gives the lesson the class's answer. */

@@ -7,6 +7,7 @@
  */
 
 import type { App } from '../../state/app';
+import { animationMode } from '../../state/guide/animations';
 import type { Clicker } from '../../state/keys';
 import type { AskedQuestion, OpenDemonstration } from '../../state/teaching';
 import type { Offer } from '../../ui/health-panel';
@@ -18,10 +19,13 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
 
 /** A run that has gone on for longer is set back, so that its figures stay those of the notes. */
 const OVERRUN_MS = 5000;
+/** A press this soon after an answer was meant to skip the wait, and must not hide the answer. */
+const HASTE_MS = 700;
 
 export class Demonstration implements OpenDemonstration {
   #isBusy = false;
   #wasInStory = false;
+  #isAnswerNew = false;
   /** Where it has told the playback to stop. */
   readonly #goal = { at_ms: 0 };
 
@@ -29,15 +33,16 @@ export class Demonstration implements OpenDemonstration {
   constructor(
     private readonly app: Deps,
     private readonly focus: () => void,
+    private readonly showPanels: () => void,
   ) {
     app.ui.on('change', this.#observe);
     app.ui.on('reset', () => this.#stopAt(undefined));
     app.playback.on('goal', this.#observe);
   }
 
-  /** Whether a press is being carried out. */
+  /** Whether it would ignore a press. */
   get isBusy(): boolean {
-    return this.#isBusy;
+    return this.#isBusy || this.#isAnswerNew;
   }
 
   get isOpen(): boolean {
@@ -90,6 +95,7 @@ export class Demonstration implements OpenDemonstration {
     return {
       next: press(() => this.offer?.act()),
       back: press(() => this.#alone(() => this.#ask(again))),
+      worksInFields: true,
     };
   }
 
@@ -120,6 +126,7 @@ export class Demonstration implements OpenDemonstration {
     await playback.hold();
     ui.showView('');
     ui.unselect();
+    this.showPanels();
     const at_ms = timeOf(sceneBefore(question), run);
     if (at_ms === undefined || run.frame.now > at_ms + OVERRUN_MS)
       return openQuestion(this.app, question);
@@ -158,8 +165,18 @@ export class Demonstration implements OpenDemonstration {
       situation &&
       (question.show || situation.now >= end_ms) &&
       question.answer(situation, this.app);
-    if (answer) this.#enter('answered', answer);
+    if (!answer) return;
+    if (!question.show && animationMode() !== 'skip') this.#holdAnswer();
+    this.#enter('answered', answer);
   };
+
+  #holdAnswer(): void {
+    this.#isAnswerNew = true;
+    setTimeout(() => {
+      this.#isAnswerNew = false;
+      this.app.ui.changed();
+    }, HASTE_MS);
+  }
 
   /** Pauses once at this time, so that the figures on the screen stay those of the answer. */
   #stopAt(ms: number | undefined): void {
@@ -179,7 +196,7 @@ export class Demonstration implements OpenDemonstration {
 
   /** Ignores a press while the previous one is being carried out. */
   async #alone(work: () => unknown): Promise<void> {
-    if (this.#isBusy) return;
+    if (this.isBusy) return;
     this.#isBusy = true;
     try {
       await work();

@@ -29,7 +29,7 @@ function invitation(step: number, ui: UiState): unknown {
   const notes = hasManual(ui)
     ? manualLink(`${MANUAL}demonstration.html`, 'Teacher’s notes')
     : nothing;
-  return html`<p class="aside">A clicker or Page Down goes on. ${notes}</p>`;
+  return html`<p class="aside">Continue with a clicker or Page Down. ${notes}</p>`;
 }
 
 /** `sentence` is what the shop says of the run. The main button stays one element, to keep the focus. */

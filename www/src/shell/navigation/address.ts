@@ -81,7 +81,10 @@ export class Address {
     if (page) return JSON.stringify(paramsOf(ui.place, []));
     // A story and the shop's comparison fill the page.
     if (ui.stories?.isOpen) return `${past.id} story`;
-    return draft ?? `${past.id} ${subject.kind === 'shop' && view === 'compare'}`;
+    return (
+      draft ??
+      `${past.id} ${['shop', 'demonstration'].includes(subject.kind) && view === 'compare'}`
+    );
   }
 
   #query(step: number | undefined): string {

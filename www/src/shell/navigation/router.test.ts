@@ -168,6 +168,8 @@ test('each lecture of the map keeps to its own lessons, also after a reload', as
       while (tab.app.guide.lesson === lesson) await clickOn(tab.app);
     }
     expect([tab.app.guide.lesson, tab.app.guide.isPresented]).toEqual([third, true]);
+    await tab.go({ ...toLesson(6), isFresh: true });
+    expect(tab.app.ui.teaching.isShortLecture).toBe(third === '5');
   }
 });
 

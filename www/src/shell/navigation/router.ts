@@ -186,10 +186,11 @@ export class Router {
   }
 
   async #replaceStage(start: Start, visit: Visit | undefined, to: Destination, here: Visit | null) {
-    const { ui, past } = this.app;
+    const { ui, past, guide } = this.app;
+    const { isShortLecture = guide.isPresented ? ui.teaching.isShortLecture : undefined } = to;
     await this.#leaveStage(here);
     const layout = to.layout ?? visit?.layout ?? start.layout ?? ui.layout;
-    ui.teaching = { isShortLecture: to.isShortLecture };
+    ui.teaching = { isShortLecture };
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
     try {
