@@ -19,9 +19,7 @@ async function cutOffEast(page: Page, nodes?: number): Promise<Playground> {
       zone: ['West', 'Central', 'East'][i % 3],
     }));
     const scenario = { ...SHOP, config: { ...SHOP.config, hash_space: undefined, nodes: members } };
-    await page
-      .locator('dynamo-playground')
-      .evaluate((it, shop) => it.playground.load(shop), scenario);
+    await ring.at(scenario, 0);
   }
   await face(page, (it) => it.seek(4000));
   await ring.unfold('East');
@@ -47,7 +45,7 @@ test('the rings merge before the hints fly, and a screen reader hears the beginn
     const root = view.getRootNode() as ShadowRoot;
     new MutationObserver(() => {
       found.pictures.add(['.dividing', '.flight'].filter((it) => view.querySelector(it)).join());
-      const { textContent } = root.querySelector('[data-testid=live]');
+      const textContent = root.querySelector('[data-testid=live]')?.textContent ?? '';
       if (!found.spoken.endsWith(textContent)) found.spoken += textContent;
     }).observe(root, { subtree: true, childList: true, characterData: true });
     return found;
