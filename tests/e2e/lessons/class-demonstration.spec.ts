@@ -102,6 +102,14 @@ test('a class of release 0.9.0 continues at its question, and so does a new tab'
   await tab.goto(lan);
   await button(tab, 'Resume class').click();
   await new Teacher(tab).expectAsked(NOTES[5]?.question);
+  await button(tab, 'Lessons').click();
+  await button(tab, /^Present a lecture/).click();
+  const stored = () =>
+    tab.evaluate(() => JSON.parse(sessionStorage['dynamo-playground.class.presenter']));
+  await expect
+    .poll(stored)
+    .toMatchObject({ place: { subject: { id: '1' }, isShortLecture: true } });
+  expect(await stored()).not.toHaveProperty('question');
 });
 
 test('the next group gets a new class, and the counts of the first outlast its key', async ({

@@ -17,9 +17,12 @@ test('Page Down alone runs it twice, and the screen gives the answers of the not
   expect(NOTES).toHaveLength(8);
   for (const isRehearsal of [true, false]) {
     await teacher.choose();
-    for (const { question, answer } of NOTES.slice(0, 7)) {
+    await expect(page.locator('nav [aria-current=page]')).toHaveText('Course');
+    for (const [i, { question, answer }] of NOTES.slice(0, 7).entries()) {
       await teacher.expectAsked(question);
+      await expect(teacher.panel.locator('.position')).toHaveText(`${i + 1} of 7`);
       await teacher.findOut(answer, isRehearsal);
+      if (i === 0) await expect(teacher.panel).toContainText(/\d of \d+ cart changes failed/);
       const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
       expect.soft(small).toEqual([]);
       expect.soft(count, question).toBeLessThanOrEqual(question.includes('majority') ? 200 : 120);

@@ -1,6 +1,7 @@
 /** The demonstration on the real router and simulator. A browser test adds the table and the notes. */
 
 import { beforeEach, expect, test, vi } from 'vitest';
+import { teachingOf } from '../features/course/teaching';
 import { QUESTIONS } from '../features/shop/questions';
 import { growth } from '../features/shop/scaling';
 import { sceneAfter } from '../features/shop/scenes';
@@ -178,7 +179,7 @@ test('Page Up repeats a question, and from its start goes to the previous one', 
 
 test('an open vote takes one press, except on a detour', async () => {
   const { ui, press, state, actions } = await opened();
-  ui.room = { isVoting: true, next: () => Object.assign(ui.room, { isVoting: false }) };
+  ui.room = { closeVote: () => Object.assign(ui, { room: {} }) };
   await actions.act(kill('A'));
   await press('Back to question 1', 'Close vote');
   expect(state()).toBe('kill asked 3');
@@ -206,6 +207,7 @@ test('it starts afresh beside the visitor’s run, and Back and a reload resume 
   await go(entry);
   expect(state()).toBe('neighbour running 13 EF playing');
   const next = teacher(await reload());
+  // This is the sample of the stored format.
   expect(next.ui.teaching).toEqual({ question: { id: 'neighbour', phase: 'running' } });
   simulatedRing(next.app).startOver();
   await next.go({ view: '' });
@@ -220,4 +222,22 @@ test('after a rehearsal, a new shop begins with the first task, and keeps its ti
   await press('Kill E', 5000);
   await openShop(app);
   expect([prompt().offer?.label, done()]).toEqual(['Kill E', ['Kill a node']]);
+});
+
+test.each([
+  ['first-minute', 'demonstration'],
+  ['six-nodes', 'six-nodes'],
+])('a class that the map opens over %s shows %s', async (kind, shown) => {
+  const {
+    app: { ui },
+    go,
+  } = await openTab();
+  const offer = () => teachingOf(ui).entries.find(({ name }) => name === 'Open a class');
+  await go({ subject: { kind } });
+  expect(offer()).toBeUndefined();
+  Object.assign(ui, { isWhole: true });
+  offer().open();
+  await new Promise((resolve) => ui.on('class', resolve));
+  ui.room = {};
+  expect([ui.place.subject.kind, offer()]).toEqual([shown, undefined]);
 });

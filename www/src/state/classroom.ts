@@ -33,8 +33,8 @@ export interface Classroom extends KeyHandler {
   counts?(choice: number): Part;
   /** Why nobody acts here just now; empty while one may. */
   readonly off?: string;
-  /** Whether Next would close a vote. */
-  readonly isVoting?: boolean;
+  /** Set while a vote is open. */
+  readonly closeVote?: () => void;
   /** Next was pressed: true when that was for the class alone. */
   next?(): boolean;
   /** The page shows something else from now on. */

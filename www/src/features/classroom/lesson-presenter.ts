@@ -182,8 +182,8 @@ class LessonPresenter implements Classroom {
     return at === 0 && phase === 'over' && step?.look?.view === 'ring' && !step.ask && !step.do;
   }
 
-  get isVoting(): boolean {
-    return this.#polls.stage === 'open';
+  get closeVote(): (() => void) | undefined {
+    return this.#polls.stage === 'open' ? () => this.#closeVote() : undefined;
   }
 
   get #hasDemonstrated(): boolean {

@@ -11,11 +11,13 @@ import { CORE_MINUTES } from './lessons';
 export function teachingOf(ui: UiState): Group {
   const lecture = (isShortLecture: boolean) =>
     ui.link({ ...toLesson(1), isFresh: true, isPresented: true, isShortLecture });
+  // The first minute has nothing to vote on.
+  const stage = ui.place.subject.kind === 'first-minute' ? toDemonstration() : {};
   const openClass: Entry = {
     name: 'Open a class',
     about: 'Students follow along and vote by phone',
     status: 'votes by phone',
-    open: () => ui.guard(ui.go({}).then(() => ui.emit('class'))),
+    open: () => ui.guard(ui.go(stage).then(() => ui.emit('class'))),
   };
   const entries: Entry[] = [
     {

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { placement, sharesStorage } from './desktop';
+import { expect, test, vi } from 'vitest';
+import { desktopOf, placement, sharesStorage } from './desktop';
 
 /** On a second screen, from 2000 to 4000. A card is 80 high, and the sentence begins at 700. */
 const placed = (left: number, right: number, cardTop = 300, cardWidth = 280) =>
@@ -34,4 +34,52 @@ test('a frame shares its storage only if every page around it has its origin', (
     false,
     false,
   ]);
+});
+
+function desktop({ media = 'none', isPhone = false } = {}) {
+  const page = { open: vi.fn() };
+  // A maximised browser on a second screen, zoomed to 200%, with bars of 100 pixels.
+  const globals = {
+    window: Object.assign(page, { parent: page }),
+    matchMedia: (query: string) => ({ matches: query.split(', ').includes(media) }),
+    screen: { availLeft: 2000, availWidth: 1600 },
+    ...{
+      screenX: 2000,
+      screenY: 20,
+      outerWidth: 1600,
+      outerHeight: 900,
+      innerWidth: 800,
+      innerHeight: 400,
+    },
+  };
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
+  const element = (textContent: string, top: number) => ({
+    querySelector: () => ({ textContent }),
+    getBoundingClientRect: () => ({ left: 10, right: 150, top, bottom: top + 40 }),
+  });
+  const shadowRoot = {
+    querySelectorAll: () => [element('West', 50), element('East', 100)],
+    querySelector: () => element('', 350),
+  };
+  return { page, ...desktopOf({ shadowRoot }, { isPhone }) };
+}
+
+test('the window is placed by its own card, in the pixels of the desktop', () => {
+  const { page, open } = desktop();
+  open('?live', 'East');
+  expect(page.open).toHaveBeenCalledWith(
+    '?live',
+    '_blank',
+    'popup,left=2000,top=400,width=300,height=350',
+  );
+});
+
+test('a phone, a tablet and a full screen have no windows', () => {
+  const all = [
+    {},
+    { isPhone: true },
+    { media: '(pointer: coarse)' },
+    { media: '(display-mode: fullscreen)' },
+  ];
+  expect(all.map((one) => desktop(one).hasWindows())).toEqual([true, false, false, false]);
 });

@@ -79,8 +79,8 @@ export class Demonstration implements OpenDemonstration {
   /** What the next press does. */
   get offer(): Offer | undefined {
     const [{ ui }, step] = [this.app, this.#step()];
-    if (ui.room?.isVoting && !this.isOnDetour)
-      return { label: 'Close vote', act: () => ui.room?.next?.() };
+    if (ui.room?.closeVote && !this.isOnDetour)
+      return { label: 'Close vote', act: ui.room.closeVote };
     return step && { label: step.label, act: () => this.#alone(step.act) };
   }
 

@@ -22,8 +22,8 @@ const outcomes = (failed: number, stale = 0) => ({
 
 test.each([
   [4, 'Fewer than 1 in 20'],
-  [5, 'Between 1 in 20 and 1 in 5'],
-  [20, 'Between 1 in 20 and 1 in 5'],
+  [5, 'In between'],
+  [20, 'In between'],
   [21, 'More than 1 in 5'],
 ])('%i failed changes in 100 are %s', (failed, choice) => {
   expect(answer('kill', { report: { outcomes: outcomes(failed) } })).toBe(
@@ -69,9 +69,9 @@ test('detection is timed from the latest kill', () => {
 });
 
 test.each([
-  [4, 3, 2, 1, 'Fallback nodes hand them over'],
-  [3, 4, 2, 4, 'Reads repair their copies'],
-  [2, 3, 4, 1, 'They compare Merkle trees'],
+  [4, 3, 2, 1, 'From fallback nodes'],
+  [3, 4, 2, 4, 'By read repair'],
+  [2, 3, 4, 1, 'By Merkle trees'],
   [4, 4, 2, 1, 'None'],
   [4, 3, 2, 5, 'None'],
 ])(
@@ -108,5 +108,5 @@ test('news of a join counts by how it came', () => {
   expect(heard('gossip', 'command', 'gossip')).toBe(
     'From a peer, by gossip: 2 of 3 nodes heard of D by gossip. More is served.',
   );
-  expect(heard('command')).toMatch(/^An administrator/);
+  expect(heard('command')).toMatch(/^From an operator/);
 });

@@ -63,7 +63,7 @@ function costOf(outcomes: Outcomes, opening = ''): RunAnswer {
 const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   kill: {
     text: 'Each dot is a cart, stored on 3 nodes. If one node dies, how many cart changes fail?',
-    choices: ['Fewer than 1 in 20', 'Between 1 in 20 and 1 in 5', 'More than 1 in 5'],
+    choices: ['Fewer than 1 in 20', 'In between', 'More than 1 in 5'],
     label: 'Kill E',
     commands: kill.commands(['E']),
     duration_ms: 10_000,
@@ -104,7 +104,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   detection: {
     text: 'How did the others find out that F is down?',
-    choices: ['Each noticed by itself', 'A monitor told them all', 'They held a vote'],
+    choices: ['Each noticed by itself', 'A monitor told them', 'They voted'],
     label: 'Who noticed?',
     duration_ms: 0,
     show: ({ ui }) => ui.stories?.followNews(),
@@ -121,11 +121,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   recovery: {
     text: 'When E and F restart, how do they get most of the writes that they missed?',
-    choices: [
-      'Reads repair their copies',
-      'Fallback nodes hand them over',
-      'They compare Merkle trees',
-    ],
+    choices: ['By read repair', 'From fallback nodes', 'By Merkle trees'],
     label: 'Restart E and F',
     commands: restart.commands(['E', 'F']),
     duration_ms: 5_000,
@@ -164,7 +160,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   join: {
     text: 'We add machines for a holiday rush. How do most nodes learn of a new one?',
-    choices: ['An administrator tells each', 'A leader broadcasts it', 'From a peer, by gossip'],
+    choices: ['From an operator', 'From a leader', 'From a peer, by gossip'],
     label: 'Grow the ring',
     setup: [
       { commands: [{ reconnect: {} }], duration_ms: 10_000 },

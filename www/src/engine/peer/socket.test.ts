@@ -1,8 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { SocketGate } from './socket-gate';
+import { SocketGate } from '../socket-gate';
+import { dial } from './socket';
 
 const ADDRESS = 'ws://127.0.0.1:8787/rings/shop/socket?node=A';
 
+const open = vi.hoisted(() => vi.fn(() => expect.fail('refused')));
+vi.mock('../../../pkg/dynamo_peer.js', () => ({ Socket: { open } }));
 vi.useFakeTimers({ toFake: ['performance'] });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -42,4 +45,11 @@ test('a blocked request holds the socket back for two minutes, and only in Firef
   vi.advanceTimersByTime(1);
   expect(await opens()).toBe(true);
   expect(await afterFailure('(KHTML, like Gecko) Chrome/140.0').opens()).toBe(true);
+});
+
+test('a ring’s link fails without a second socket while its server is away', async () => {
+  afterFailure('Firefox/140.0');
+  for (const _ of '12')
+    await new Promise((failed) => dial({ address: ADDRESS }, failed, { turnedAway() {} }));
+  expect(open).toHaveBeenCalledOnce();
 });
