@@ -55,15 +55,19 @@ test('a reload and Back resume it, and the visitor’s run and ticks stay', asyn
   expect(await ticks()).toBe(before);
   await page.getByRole('button', { name: 'Explore' }).click();
   await expect(page.getByTestId('sentence')).toContainText('A is down');
+  await expect(page).toHaveURL(/\?explore$/);
   await page.goBack();
   await teacher.expectAsked(NOTES[1]?.question);
   // The second click of a double click does nothing.
   await teacher.main.dispatchEvent('click', { detail: 2 });
   await expect(teacher.panel).toHaveAttribute('aria-busy', 'false');
   await expect(teacher.main).toHaveText('Kill F too');
-  await page.getByRole('button', { name: 'Compare designs' }).click();
+  await page.goto('/?demonstration&step=7');
+  await expect(page).toHaveURL(/\?demonstration$/, SLOW);
+  await page.getByRole('button', { name: 'Compare with Majority' }).click();
   await expect(page).toHaveURL(/view=compare/);
   await page.goBack();
   await expect(page).toHaveURL(/\?demonstration$/);
-  await teacher.expectAsked(NOTES[1]?.question);
+  await expect(teacher.panel).toContainText('7 of 7');
+  await expect(page.locator('.designs')).toHaveCount(0);
 });
