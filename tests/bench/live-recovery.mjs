@@ -33,8 +33,10 @@ export const FAULTS = {
   async 'closed window'(page) {
     const opened = page.waitForEvent('popup');
     await chooseForEast(page, 'Move to its own window');
-    await page.locator('.shop-action', { hasText: 'Close East’s window' }).waitFor();
-    await (await opened).close();
+    const window = await opened;
+    await page.locator('.zone-place', { hasText: /^own window$/ }).waitFor();
+    await healthy(page);
+    await window.close();
     return () => press(page, 'Restart East');
   },
   async partition(page) {

@@ -50,3 +50,8 @@ test('a worker that has ended is not expected', async () => {
   turns[1]?.leave();
   expect(await queue.enter().begun).toBe(2);
 });
+
+test('fewer workers start at a time beside the nodes of other windows', async () => {
+  const { begun } = await queued(34, new StartQueue(() => 68));
+  expect(begun.size).toBe(4);
+});

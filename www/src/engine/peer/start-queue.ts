@@ -24,6 +24,9 @@ export class StartQueue {
   readonly #starting = new Map<Turn, ReturnType<typeof setTimeout>>();
   readonly #linked = new Set<Turn>();
 
+  /** `elsewhere` counts the nodes that may run in the browser's other windows. */
+  constructor(private readonly elsewhere: () => number = () => 0) {}
+
   enter(): Turn {
     let begin: (links: number) => void = () => {};
     const turn: Turn = {
@@ -55,7 +58,8 @@ export class StartQueue {
   #admit(): void {
     for (const [turn, begin] of this.#waiting) {
       const starting = this.#starting.size + 1;
-      if (starting > 1 && starting * (starting + this.#linked.size) > HANDSHAKES_MAX) return;
+      const nodes = starting + this.#linked.size + this.elsewhere();
+      if (starting > 1 && starting * nodes > HANDSHAKES_MAX) return;
       this.#waiting.delete(turn);
       this.#starting.set(
         turn,

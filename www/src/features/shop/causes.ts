@@ -55,6 +55,10 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
     );
   const disc = (node: string) =>
     html`<span translate="no" class="zone-node ${down.has(node) ? 'down-disc' : tint(node)}">${node}${down.has(node) ? markIcon('down') : nothing}</span> `;
+  // The nodes of a host share no tint.
+  const dot = situation.zones?.length
+    ? html`<i class="zone-dot ${tint(nodes[0] ?? '')}"></i>`
+    : nothing;
   const entry = ([label, commands]: [string, Command[]]) =>
     html`<button class="btn" aria-label="${label} ${name}" @click=${() => ring.act(commands)}
       >${label}</button>`;
@@ -64,7 +68,7 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
     <details class="zone-card ${trouble ? 'has-fault' : ''}" @focusout=${closeOnBlur} @keydown=${keys}>
       <summary><b>${name}</b><i class="caret"></i> <em>${trouble}</em>
         ${place && !absence ? html`<span class="zone-place">${place}</span>` : nothing}
-        <span class="zone-nodes">${nodes.length > DISCS_MAX ? `${up} of ${nodes.length} up` : nodes.map(disc)}</span></summary>
+        <span class="zone-nodes">${nodes.length > DISCS_MAX ? [dot, `${up} of ${nodes.length} up`] : nodes.map(disc)}</span></summary>
       <div class="zone-menu" tabindex="-1" @click=${close}>${zoneActions(situation, zone).map(entry)}
         ${offers.map(other)}</div>
     </details></li>`;

@@ -88,10 +88,13 @@ function resultOfCut(situation: ShopSituation): string {
   return cost && `${cost} ${gainText(situation)}`.trim();
 }
 
+/** In a larger ring, the nodes may be dots too. */
+const DISCS_MAX = 48;
+
 export const KILL: Task = {
   title: 'Kill a node',
   invitation: (situation) => ({
-    text: `Each dot is a cart, stored on ${count(situation.n, 'node')}. Click a node and kill it: will shoppers notice?`,
+    text: `Each ${situation.ring.nodes.length > DISCS_MAX ? 'outer dot' : 'dot'} is a cart, stored on ${count(situation.n, 'node')}. Click a node and kill it: will shoppers notice?`,
     label: FAULTS.kill.begin.label(someNode(situation)),
     commands: () => FAULTS.kill.begin.commands([someNode(situation)]),
   }),

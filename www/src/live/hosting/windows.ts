@@ -18,7 +18,7 @@ export interface WindowsOptions {
 /** Before a move, nodes get no new visits for this long, so that those in progress can end. */
 const DRAIN_MS = 300;
 /** A node that takes longer to move is simply one that does not respond. */
-const MOVE_MS_MAX = 15_000;
+const MOVE_MS = { least: 15_000, perNode: 2_000 };
 /** A window that has held none of its nodes for this long has ended without notice. */
 const VACANT_MS = 2_500;
 /** The tab in which the user has recalled a data centre gets this long to start it. */
@@ -140,7 +140,8 @@ export class Windows {
   }
 
   #explainAs(names: readonly string[], why: Member['absence']): void {
-    const until = why === 'closed' ? Infinity : performance.now() + MOVE_MS_MAX;
+    const moveMs = Math.max(MOVE_MS.least, MOVE_MS.perNode * names.length);
+    const until = why === 'closed' ? Infinity : performance.now() + moveMs;
     for (const name of names) this.#absent.set(name, { why, until });
   }
 

@@ -149,10 +149,10 @@ const marks = (d: number): SVGTemplateResult => svg`
 const hasZoneTint = ({ tints }: Geometry, { index }: NodeDrawing): boolean =>
   (tints?.[index] ?? 0) < 0;
 
-/** Shown on hover or focus, in a shop or a live ring. It stands outside all rows of dots. */
+/** Shown on hover or focus, in a shop or a live ring. It stands inside all rows of dots. */
 function dotName(g: Geometry, { index, name }: NodeDrawing) {
   if (!g.tints) return nothing;
-  const at = polar(nodeTurn(g, index), g.disc + (g.rows - 1) * g.rowApart + 22);
+  const at = polar(nodeTurn(g, index) + 0.5, g.disc + (g.rows - 1) * g.rowApart + 28);
   return svg`<text translate="no" class="dot-name" transform="translate(${pt(at)})">${name}</text>`;
 }
 
