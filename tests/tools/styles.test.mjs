@@ -10,8 +10,8 @@ import { inRoot } from '../../tools/lib/paths.mjs';
 
 /** The speaker's notes and the printed sheet are documents of their own. */
 const SEPARATE = ['features/lessons/speaker.css', 'features/practice/sheet.css'];
-/** The classroom reuses the rules for a lesson's questions. */
-const SHARED = ['features/lessons → features/classroom'];
+/** The classroom and the demonstration reuse the rules for a lesson's questions. */
+const SHARED = ['features/lessons → features/classroom', 'features/lessons → features/shop'];
 
 const paths = readdirSync(inRoot('www/src'), { recursive: true }).map((path) =>
   path.replaceAll('\\', '/'),
