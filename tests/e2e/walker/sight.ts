@@ -67,6 +67,7 @@ async function read(): Promise<Sight> {
   const isList = text('.stage h2') === 'Puzzles';
   const isAlone = figure && !step && run.title.startsWith('A cart in six');
   const layout = text('.lesson.wall') ? 'lecture' : text('.app.learn') ? 'learn' : 'explore';
+  const isScrolled = all('.cm-scroller').some((one) => one.scrollTop > 0);
   const isBehindTab = !text('.edh') && text('#sheet-guide[aria-selected=false], .folded') !== '';
   return {
     ...blank,
@@ -76,6 +77,8 @@ async function read(): Promise<Sight> {
     view: figure ?? (text('.views summary b') || (view.classList[0] ?? '')),
     detail: text('.step-figure .finding') || (text('.story-caption') && 'a story'),
     run: JSON.stringify([run.seed, run.config, run.script]),
+    // The editor draws only the lines near its viewport, and the notes are at the top.
+    ...(all('.cm-content > .cm-gap').length > 0 && isScrolled && { notes: 'unseen' }),
     ...(isBehindTab && location.search.includes('editor') && { layout: 'unseen', notes: 'unseen' }),
   };
 }
