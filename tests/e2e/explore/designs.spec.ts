@@ -41,8 +41,8 @@ test('a partition leads to the table, to two rings, and back, without scrolling'
   const ring = await split(page);
   await expect(page.locator('.followed')).toBeVisible();
   await expect(page.locator('.series .means-inconsistent').nth(1)).toHaveAttribute('d', /^M/);
-  await expect(page.locator('.ring .centre')).toHaveAccessibleName(
-    /^0 of \d+ cart changes failed, \d+ stale reads$/,
+  await expect(page.getByRole('group', { name: 'The ring, seen from East' })).toContainText(
+    /\b0\sof\s\d+\schanges failed\s+[1-9]\d*\sstale reads/,
   );
   for (const name of ['Guide', 'Inspector']) {
     expect(await overflow(page.getByRole('complementary', { name }))).toBe(0);
@@ -56,10 +56,11 @@ test('a partition leads to the table, to two rings, and back, without scrolling'
   const figures = await cells(page, /^Majority/).allInnerTexts();
   for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   const other = view(page).getByRole('region', { name: 'Majority' });
-  await expect(other.locator('.centre')).toHaveAccessibleName(
-    /^[1-9]\d+ of \d+ cart changes failed, 0 stale reads$/,
-    SLOW,
-  );
+  for (const name of [
+    /^West and Central: 0 of \d+ changes failed, 0 stale reads$/,
+    /^East: ([1-9]\d+) of \1 changes failed, 0 stale reads$/,
+  ])
+    await expect(other.getByRole('img', { name })).toBeVisible(SLOW);
   await expect(cells(page, /^Majority/)).toHaveText(figures, { useInnerText: true });
   expect(await overflow(view(page))).toBe(0);
 
