@@ -37,7 +37,7 @@ export interface Task {
   /** Whether the latest incident is this task's. */
   isBegun(situation: Situation): boolean;
   /** Once it has begun: returns what the run has shown, or '' if the task is not done. */
-  result(situation: ShopSituation): string;
+  result(situation: ShopSituation, earlier?: string): string;
 }
 
 /** Fewer cart changes than these give no meaningful share. */
@@ -102,12 +102,14 @@ export const KILL: Task = {
     const nodes = killed(situation);
     return nodes.length === 1 || (nodes.length === 2 && !isOneZone(situation, nodes));
   },
-  result(situation) {
+  result(situation, earlier) {
     const [nodes, cost] = [killed(situation), costOfFault(situation)];
     if (nodes.length === 1) return cost;
     // The title speaks of one node, so the result of two names them.
-    const result = cost && (savedText(situation) || cost.charAt(0).toLowerCase() + cost.slice(1));
-    return result && `With ${nodes.join(' and ')} down, ${result}`;
+    const [lead, saved] = [`With ${nodes.join(' and ')} down,`, savedText(situation)];
+    // It replaces another result only if it shows the sloppy quorum's gain.
+    if (!saved && earlier && !earlier.startsWith(lead)) return earlier;
+    return cost && `${lead} ${saved || cost.charAt(0).toLowerCase() + cost.slice(1)}`;
   },
 };
 

@@ -40,7 +40,8 @@ export class ThingsToTry {
     if (this.ring.can.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
     this.#firstKill.observe(situation);
     for (const task of this.tasks(situation)) {
-      const result = task.isBegun(situation) && task.result(situation);
+      const result =
+        task.isBegun(situation) && task.result(situation, this.results.get(task.title));
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
       if (this.page.resultsKey) saveTicks(this.results, this.page.resultsKey);
