@@ -120,8 +120,9 @@ test.each([
     { via: 'A', coordinator: 'B' },
     { is: 'coordinator-down', node: 'B' },
   ],
-  [{ via: 'A', outcome: 'ok', got: 1 }, { is: 'replicating' }],
-  [{ via: 'A', outcome: 'timeout', got: 1 }, {}],
+  [{ via: 'A', outcome: 'ok', answers: [{}] }, { is: 'replicating' }],
+  [{ via: 'A', outcome: 'ok', answers: [{}, {}] }, {}],
+  [{ via: 'A', outcome: 'timeout', answers: [{}] }, {}],
 ])('the work on a request with %j is %j', (fields, expected) => {
   const work = workOf(cartWith([op('Ann', 'put', 1, '', { outcome: 'pending', ...fields })]));
   if (Object.keys(expected).length === 0) expect(work).toBeUndefined();
