@@ -26,6 +26,8 @@ const FAULTS = {
 const DIFFERENCES = {
   'The carts have other keys, so other nodes hold their hints.': /, on [^;]*/,
   'For the same reason, a cart has other replicas.': /\b[A-L], [A-L] and [A-L]\b/,
+  'Whether a write leaves a hint during a move depends on its timing.':
+    /(?<=replicas moved); # hints? delivered/,
   'A page knows only its own writes to real nodes.': / of this page/,
   'Nobody can read the disk of a stopped real node.':
     /^Which carts need repair is known only .*|^# carts are intact .* No cart needs repair\.$/,
@@ -79,7 +81,7 @@ test.each(Object.keys(FAULTS))('both panels tell %s alike', async (fault) => {
       stopShoppers: () => one.ring.shoppers.stop(),
       run: (act) => one.run(fault, act),
     });
-    expect(real).toEqual(simulated);
+    expect(real, JSON.stringify({ real, simulated }, null, 1)).toEqual(simulated);
   });
 });
 
