@@ -214,7 +214,9 @@ class Story {
     if (shortage && fallbacks.length > 0 && write?.need === w) {
       return { statement: { is: 'sloppy', fallbacks, w, shortage }, action: restart };
     }
-    const nodes = cart.replicas.filter((name) => answers.some(({ node }) => node === name));
+    const nodes = cart.replicas.filter(
+      (name) => cart.isUp(name) && answers.some(({ node }) => node === name),
+    );
     if (nodes.length < w) return { statement: { is: 'hinted', hints, isSaved }, action: restart };
     return {
       statement: { is: 'enough-replicas', hints, nodes, n },
