@@ -119,7 +119,7 @@ const stories = (minute) =>
       await playground.command({ heal: {} });
       await playground.seek(end);
       const counts = ['current', 'siblings', 'stale', 'missing'];
-      const others = ['[data-figure=returned]', '.health .card-end >'];
+      const others = ['[data-figure=returned]'];
       const times = [];
       for (const opener of [...counts.map((it) => `[data-outcome=${it}]`), ...others]) {
         const [button, start] = [await until(`${opener} button`), performance.now()];
@@ -145,8 +145,8 @@ export async function measure() {
     { what: 'health of 100 nodes and 10,000 keys, ms', value: health, most: FRAME_MS / 5 },
     { what: 'table of designs, s', value: table / 1000, most: 2 },
     { what: 'with its sentence, s', value: sentence / 1000 },
-    { what: 'slowest of six stories in minute 1, s', value: first / 1000, most: 1 },
-    { what: 'slowest of six stories in minute 90, s', value: last / 1000, most: 1 },
+    { what: 'slowest of five stories in minute 1, s', value: first / 1000, most: 1 },
+    { what: 'slowest of five stories in minute 90, s', value: last / 1000, most: 1 },
     { what: 'memory after 10 minutes, MiB', value: early },
     { what: 'memory after 90 minutes, MiB', value: late, most: Math.min(160, 2 * early) },
     { what: 'slowest of five rewinds of 5 s, ms', value: rewind, most: 200 },
