@@ -78,7 +78,7 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await act('Switch East off', /East is down.* cart change/);
   await recover('Restart East');
   await act('Cut East off', /East is cut off.* stale reads/);
-  await act('stale', /cart-\d+/);
+  await act('% stale', /cart-\d+/);
   while (await page.getByRole('button', { name: 'Next', exact: true }).count())
     await act('Next', /\w/);
   await choose('Done');

@@ -20,7 +20,7 @@ export function misleadingGeometry(stage: Element): string[] {
     name: node.querySelector('.nl')?.textContent,
     index: node.dataset.thing?.replace('node-', ''),
     centre: new DOMPoint().matrixTransform(node.getScreenCTM() ?? undefined),
-    radius: rect(node.querySelector('.disc, .disc-fill') ?? node).width / 2,
+    radius: rect(node.querySelector('.disc') ?? node).width / 2,
     ring: node.closest('svg'),
   }));
 
