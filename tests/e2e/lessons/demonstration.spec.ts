@@ -44,8 +44,9 @@ test('a reload and Back resume it, and the visitor’s run and ticks stay', asyn
   await page.goto('/?explore');
   await page.getByRole('button', { name: /^Node A,/ }).press('k');
   await expect(page.getByTestId('sentence')).toContainText('A is down');
-  await teacher.choose();
   const ticks = () => page.evaluate(() => sessionStorage['dynamo-playground.tried']);
+  await expect.poll(ticks, SLOW).toBeDefined();
+  await teacher.choose();
   const before = await ticks();
   await teacher.findOut('Fewer', true);
   await page.reload();

@@ -125,7 +125,7 @@ export class Live {
 
     await this.press(`Kill ${victim}`);
     await this.press('Add eggs');
-    await expect(this.main).toHaveText(/^(Kill \w+ too|Restart \w+)$/, SLOW);
+    await expect(this.main).toHaveText(/^Kill \w+ too$/, SLOW);
     // If a fallback node responds late, the next one gets a hint too.
     const [, named = ''] = /\. (.+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
     const holders = named.split(/, | and /);
@@ -137,16 +137,11 @@ export class Live {
     await expect(this.label(victim)).toHaveAccessibleName(/killed, stale.*; milk$/);
     await check('hint', holder);
 
-    // A second kill is offered only if another replica accepts faults.
-    const offer = await this.main.innerText();
-    const hasSecondKill = offer.startsWith('Kill');
-    await this.press(offer);
-    if (hasSecondKill) {
-      await this.press('Add jam');
-      await expect(this.caption).toContainText('sloppy quorum counted', SLOW);
-      await this.press('Restart both');
-    }
-    const cart = hasSecondKill ? `${both}, jam` : both;
+    await this.press(await this.main.innerText());
+    await this.press('Add jam');
+    await expect(this.caption).toContainText('sloppy quorum counted', SLOW);
+    await this.press('Restart both');
+    const cart = `${both}, jam`;
     await expect(this.caption).toContainText('That was hinted handoff', SLOW);
     await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
     await check('handoff');
