@@ -33,18 +33,14 @@ export function neighbourToKill(situation: ShopSituation): string | undefined {
 }
 
 export class FirstKill {
-  #unseen: readonly Step[];
+  #unseen: readonly Step[] = STEPS;
   /** It is not offered again after this kill, even if the visitor has ignored it. */
   #offered: Step | undefined;
 
-  /** `isOver` if the visitor has killed a node before. */
   constructor(
     private readonly ring: ShopRing,
     private readonly page: ShopPage,
-    isOver: boolean,
-  ) {
-    this.#unseen = isOver ? [] : STEPS;
-  }
+  ) {}
 
   /** Offers every step again after the next kill. */
   restart(): void {

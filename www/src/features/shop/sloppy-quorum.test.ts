@@ -7,10 +7,13 @@ import { failedChanges } from '../../state/outcomes';
 import { strictQuorumName } from '../../state/quorum-name';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
+import { tabMemory } from '../../state/tab-memory';
 import { reason } from '../../ui/health-words';
 import { neighbourToKill } from './first-kill';
 import { KILL } from './tasks';
-import { openedShop } from './test-support';
+import { openedShop, QUIET_PAGE } from './test-support';
+import { ThingsToTry } from './things-to-try';
+import { SIMULATED_TICKS } from './ticks';
 import { savedText } from './words';
 
 const BOTH = [kill('E'), kill('F')];
@@ -170,9 +173,15 @@ test('the neighbour shares preference lists, and is offered only where it decide
 test(
   'the first thing to try goes on to two nodes, and its tick says so',
   async () => {
-    const { things, press, play, prompt, situation } = await openedShop();
+    const { ring, things, press, play, prompt, situation } = await openedShop();
     await press('Kill E', 5000);
     expect(prompt().text + things.results.get(KILL.title)).not.toContain('quorum');
+    const ticks = JSON.stringify(Object.fromEntries(things.results));
+    tabMemory().store = { getItem: () => ticks, setItem() {} };
+    const reloaded = new ThingsToTry(ring, { ...QUIET_PAGE, resultsKey: SIMULATED_TICKS });
+    tabMemory().store = null;
+    expect(reloaded.results.has(KILL.title)).toBe(true);
+    expect(reloaded.prompt(situation()).offer.label).toBe('Kill F too');
     await press('Kill F too', 5000);
     const gain = `Dynamo accepted ${situation().report.saved_changes} changes that a majority`;
     expect(prompt().text).toContain(`E and F are down. ${gain}`);

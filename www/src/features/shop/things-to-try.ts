@@ -28,7 +28,7 @@ export class ThingsToTry {
     private readonly page: ShopPage,
   ) {
     this.results = page.resultsKey ? loadTicks(page.resultsKey) : new Map();
-    this.#firstKill = new FirstKill(ring, page, this.results.has(KILL.title));
+    this.#firstKill = new FirstKill(ring, page);
   }
 
   /** Call it when another run has replaced the ring's. */
