@@ -3,10 +3,11 @@
 import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
-import { EAST_CUT_OFF, HALVES, kill } from '../../state/shop.test-support';
+import { EAST_CUT_OFF, HALVES, kill, restart } from '../../state/shop.test-support';
 import { zoneActions } from './causes';
 import { QUIET_PAGE, openedShop as shop } from './test-support';
 import { ThingsToTry } from './things-to-try';
+import { whileWatching } from './watched-recovery';
 import { costText } from './words';
 
 test('the main button alone leads through all six things', async () => {
@@ -107,4 +108,15 @@ test('a ring without a clock, a table and a traffic control is offered none of t
   expect(things.prompt(situation()).offer.label).toBe('Reconnect East');
   await play(100, { reconnect: {} });
   expect(things.prompt(situation()).offer).toBeUndefined();
+});
+
+test('a watched recovery does not ask the nodes to notice a slow one', async () => {
+  const { ring, play, prompt, situation } = await shop();
+  const recovery = () => ({ showing: {}, scene: () => ({ isBeforeHandoff: true }) });
+  const text = () => whileWatching(ring, { ...QUIET_PAGE, recovery }, situation(), prompt()).text;
+  await play(3000, kill('E'));
+  await play(1, restart('E'));
+  expect(text()).toBe('E restarted with its disk. Each node has to notice that.');
+  await play(1, { slow: { node: 'A', factor: 3 } });
+  expect(text()).toMatch(/^A [^.]*slow[^.]*\. A node that responds too late/);
 });

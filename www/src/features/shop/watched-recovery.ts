@@ -3,7 +3,7 @@
 import { plural } from '../../../shared/prose.ts';
 import type { RecoveryScene } from '../../state/recovery';
 import type { Situation } from '../../state/situation';
-import { caption, reason } from '../../ui/health-words';
+import { caption, isOverloaded, reason } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
 import type { Prompt, ShopPage, ShopRing } from '../../ui/shop-ring';
 
@@ -32,9 +32,12 @@ export function whileWatching(
   const player = page.recovery?.();
   if (!player?.showing) return usual;
   const isRecovering = situation.report.health.status === 'recovering';
-  const text = isRecovering
-    ? `${reason(situation)} ${mechanismOf(situation, player.scene())}`
-    : usual.text;
+  // While the ring is impaired, `reason` names that instead of what began the recovery.
+  const isImpaired = situation.impairments.length > 0 || isOverloaded(situation);
+  const text =
+    isRecovering && !isImpaired
+      ? `${reason(situation)} ${mechanismOf(situation, player.scene())}`
+      : usual.text;
   if (ring.can.clock?.isPlaying() === false && !player.showing.isReplay) return { ...usual, text };
   return { text, offer: { label: 'Skip to the end', act: () => player.skip().catch(page.say) } };
 }
