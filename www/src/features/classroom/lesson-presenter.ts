@@ -19,7 +19,7 @@ import { mostChosen, type Polls, type Question } from './polls';
 import { button, Presenter, type Stored } from './presenter';
 import { chooseClass, resumeOrOpen } from './start';
 import { load, loadShared, loadText } from './storage';
-import { questionIdOf } from './stored-question';
+import { isAtEnding, questionIdOf } from './stored-question';
 import type { Ticket } from './ticket';
 import { hasVotes } from './votes-csv';
 
@@ -47,7 +47,7 @@ export async function openClass(
   if (id && app.run.subject.kind === 'shop') await app.ui.go(toDemonstration(id));
   if (app.ui.room || !ticket) return;
   dress(root);
-  app.ui.room = new LessonPresenter(app, ticket, isNewTab && !isResumed);
+  app.ui.room = new LessonPresenter(app, ticket, { isNewTab, isResumed });
   if (app.guide.isLesson && isNewTab) app.guide.present(true);
   app.ui.changed();
 }
@@ -59,6 +59,7 @@ export async function resumeClass(app: Deps, root: ShadowRoot | null): Promise<v
   await app.session.settled();
   const id = questionIdOf(question);
   await app.ui.go(id ? toDemonstration(id) : { ...place, isFresh: true, isPresented: true });
+  if (id && isAtEnding(question)) app.ui.teaching = { question: { id, phase: 'ended' } };
   await openClass(app, root, true);
 }
 
@@ -73,7 +74,11 @@ class LessonPresenter implements Classroom {
   #outOfSync = 0;
   #isLate = false;
 
-  constructor(app: Deps, ticket: Ticket, showsCode: boolean) {
+  constructor(
+    app: Deps,
+    ticket: Ticket,
+    { isNewTab, isResumed }: { isNewTab: boolean; isResumed: boolean },
+  ) {
     this.#app = app;
     this.#presenter = new Presenter(app.ui, ticket, {
       connected: () => this.#mirror.again(),
@@ -82,6 +87,8 @@ class LessonPresenter implements Classroom {
     });
     this.#mirror = new Mirror(app, this.#presenter.say);
     this.#polls = this.#presenter.polls;
+    if (isResumed) this.#polls.resume();
+    const showsCode = isNewTab && !isResumed;
     this.#presenter.update({ ring: undefined, ...(showsCode && { isCodeShown: true }) });
     app.ui.on('change', this.#followLesson);
     app.ui.on('story', this.#hideCode);
@@ -141,10 +148,11 @@ class LessonPresenter implements Classroom {
     // Until its code has loaded, the demonstration's open vote must not be closed.
     if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;
     const [question, asked, { state }] = [this.#question, demonstration?.asked, this.#presenter];
-    const id = subject.kind === 'demonstration' ? teaching.question?.id : undefined;
+    const current = subject.kind === 'demonstration' ? teaching.question : undefined;
+    const stored = current && { id: current.id, phase: current.phase };
     const place = { subject, step: at, isShortLecture: teaching.isShortLecture };
-    if (!isSame([place, id && { id }], [state.place, state.question]))
-      this.#presenter.update({ place, question: id && { id } });
+    if (!isSame([place, stored], [state.place, state.question]))
+      this.#presenter.update({ place, question: stored });
     const isOpen = phase === 'asked' || asked?.phase === 'asked';
     const truth = asked ? asked.answer?.choice : trace?.truth;
     if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();

@@ -27,6 +27,18 @@ test('a question opens one vote, which closes when the lesson moves on', () => {
   expect([polls.stage, polls.round?.id === id]).toEqual(['open', false]);
 });
 
+test.each([
+  ['done', QUESTION, 'closed', 1],
+  ['done', { ...QUESTION, step: 3 }, 'open', 2],
+  ['done', null, 'done', 1],
+  ['open', QUESTION, 'open', 1],
+])('a resumed class votes on no question twice (%#)', (stage, asked, ...expected) => {
+  const { polls, history } = open({ ...JSON.parse(STORED), stage });
+  polls.resume();
+  polls.follow(asked);
+  expect([polls.stage, history.polls.length]).toEqual(expected);
+});
+
 test('after a reload the same vote is open, and earlier counts are kept', () => {
   const { polls, sent } = open(JSON.parse(STORED));
   expect(polls.follow(QUESTION)).toBe(false);

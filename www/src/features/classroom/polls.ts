@@ -68,6 +68,11 @@ export class Polls {
     return true;
   }
 
+  /** Makes `follow` show the last poll's counts if its question is asked next, and hold no new vote. */
+  resume(): void {
+    if (this.stage === 'done' && this.round) this.#history.stage = 'closed';
+  }
+
   openRound(): void {
     const id = crypto.getRandomValues(new Uint32Array(2)).join('-');
     this.#history.polls.at(-1)?.rounds.push({ id, opened: new Date().toISOString() });

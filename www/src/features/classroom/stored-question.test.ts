@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 // biome-ignore lint/style/noRestrictedImports: a sample of stored data is no feature.
 import SAMPLE from '../../../../tests/fixtures/demonstration-class.json';
 import { earlierVotes, storeVotes } from './earlier-votes';
-import { questionIdOf } from './stored-question';
+import { isAtEnding, questionIdOf } from './stored-question';
 import { votesCsv } from './votes-csv';
 
 test.each([
@@ -12,6 +12,16 @@ test.each([
   ['dismissed', 'recovery partition majority majority join join '],
 ] as const)('the positions of release 0.9.0, when %s, continue at %s', (phase, ids) => {
   expect([0, 1, 2, 3, 4, 5, 6].map((index) => questionIdOf({ index, phase })).join(' ')).toBe(ids);
+});
+
+test.each([
+  ['kill', 'asked', 'kill', false],
+  ['kill', 'answered', 'neighbour', false],
+  ['majority', 'running', 'majority', false],
+  ['majority', 'answered', 'majority', true],
+  ['join', 'ended', 'join', true],
+] as const)('the question %s, when %s, continues at %s (its ending: %s)', (id, phase, ...next) => {
+  expect([questionIdOf({ id, phase }), isAtEnding({ id, phase })]).toEqual(next);
 });
 
 test('a stored question has its id, and stored counts last for ten classes', () => {

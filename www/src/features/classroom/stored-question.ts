@@ -1,6 +1,6 @@
 /** Reads the question of the demonstration that a class has stored. */
 
-import type { AskedQuestion, QuestionId } from '../../state/teaching';
+import { type AskedQuestion, QUESTION_IDS, type QuestionId } from '../../state/teaching';
 
 /** Release 0.9.0 stored a position in its own list. `dismissed` means that it was over. */
 interface ByPosition {
@@ -8,9 +8,9 @@ interface ByPosition {
   phase: 'voting' | 'running' | 'answered' | 'dismissed';
 }
 
-export type StoredQuestion = Pick<AskedQuestion, 'id'> | ByPosition;
+export type StoredQuestion = Pick<AskedQuestion, 'id' | 'phase'> | ByPosition;
 
-/** Its fourth and sixth questions no longer exist, and lead to the ones after them. */
+/** The list of release 0.9.0. Its fourth and sixth questions no longer exist, and lead to the ones after them. */
 const POSITIONS: readonly QuestionId[] = [
   'kill',
   'recovery',
@@ -21,9 +21,21 @@ const POSITIONS: readonly QuestionId[] = [
   'join',
 ];
 
+/** An ending follows these, instead of the next question. */
+const LAST_QUESTIONS: readonly QuestionId[] = ['majority', 'join'];
+
+const isOver = ({ phase }: StoredQuestion): boolean =>
+  ['answered', 'dismissed', 'ended'].includes(phase);
+
+/** Whether the class continues at the ending that follows its question. */
+export const isAtEnding = (stored?: StoredQuestion): boolean =>
+  stored !== undefined && 'id' in stored && isOver(stored) && LAST_QUESTIONS.includes(stored.id);
+
 /** Returns the question at which the class continues, if any. */
 export function questionIdOf(stored?: StoredQuestion): QuestionId | undefined {
-  if (!stored || 'id' in stored) return stored?.id;
-  const isOver = stored.phase === 'answered' || stored.phase === 'dismissed';
-  return POSITIONS[stored.index + Number(isOver)];
+  if (!stored) return undefined;
+  const ahead = Number(isOver(stored) && !isAtEnding(stored));
+  return 'id' in stored
+    ? QUESTION_IDS[QUESTION_IDS.indexOf(stored.id) + ahead]
+    : POSITIONS[stored.index + ahead];
 }
