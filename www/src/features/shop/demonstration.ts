@@ -20,27 +20,27 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
 /** A run that has gone on for longer is set back, so that its figures stay those of the notes. */
 const OVERRUN_MS = 5000;
 /** A press this soon after an answer was meant to skip the wait, and must not hide the answer. */
-const HASTE_MS = 700;
+const ANSWER_HOLD_MS = 700;
 
 export class Demonstration implements OpenDemonstration {
   #isBusy = false;
   #wasInStory = false;
   #isAnswerNew = false;
-  /** Where it has told the playback to stop. */
+  /** The time at which the playback is to stop. */
   readonly #goal = { at_ms: 0 };
 
-  /** `focus` takes the focus from a control that a clicker's key would outline. */
+  /** `focus` moves the focus to the question, so that a clicker's key outlines no control. */
   constructor(
     private readonly app: Deps,
     private readonly focus: () => void,
-    private readonly showPanels: () => void,
+    private readonly closeKeyForm: () => void,
   ) {
     app.ui.on('change', this.#observe);
     app.ui.on('reset', () => this.#stopAt(undefined));
     app.playback.on('goal', this.#observe);
   }
 
-  /** Whether it would ignore a press. */
+  /** Whether a press would be ignored. */
   get isBusy(): boolean {
     return this.#isBusy || this.#isAnswerNew;
   }
@@ -81,7 +81,7 @@ export class Demonstration implements OpenDemonstration {
     const [{ ui }, step] = [this.app, this.#step()];
     if (ui.room?.closeVote && !this.isOnDetour)
       return { label: 'Close vote', act: ui.room.closeVote };
-    return step && { label: step.label, act: () => this.#alone(step.act) };
+    return step && { label: step.label, act: () => this.#runExclusively(step.act) };
   }
 
   clicker(): Clicker | null {
@@ -94,7 +94,7 @@ export class Demonstration implements OpenDemonstration {
     };
     return {
       next: press(() => this.offer?.act()),
-      back: press(() => this.#alone(() => this.#ask(again))),
+      back: press(() => this.#runExclusively(() => this.#ask(again))),
       worksInFields: true,
     };
   }
@@ -126,7 +126,7 @@ export class Demonstration implements OpenDemonstration {
     await playback.hold();
     ui.showView('');
     ui.unselect();
-    this.showPanels();
+    this.closeKeyForm();
     const at_ms = timeOf(sceneBefore(question), run);
     if (at_ms === undefined || run.frame.now > at_ms + OVERRUN_MS)
       return openQuestion(this.app, question);
@@ -156,7 +156,7 @@ export class Demonstration implements OpenDemonstration {
     this.#stopAt(phase === 'asked' ? undefined : end_ms);
     if (end_ms === undefined) return;
     if (phase === 'asked' && question.commands && !ui.stories?.isOpen) {
-      // The teacher has done it by hand.
+      // The teacher has issued the question's commands by hand.
       this.#enter('running');
       playback.play();
     }
@@ -175,7 +175,7 @@ export class Demonstration implements OpenDemonstration {
     setTimeout(() => {
       this.#isAnswerNew = false;
       this.app.ui.changed();
-    }, HASTE_MS);
+    }, ANSWER_HOLD_MS);
   }
 
   /** Pauses once at this time, so that the figures on the screen stay those of the answer. */
@@ -195,7 +195,7 @@ export class Demonstration implements OpenDemonstration {
   }
 
   /** Ignores a press while the previous one is being carried out. */
-  async #alone(work: () => unknown): Promise<void> {
+  async #runExclusively(work: () => unknown): Promise<void> {
     if (this.isBusy) return;
     this.#isBusy = true;
     try {

@@ -11,7 +11,7 @@ type Step = (typeof STEPS)[number];
 
 /**
  * Returns the node that most often follows the one that is down in a preference list. Returns
- * nothing unless it takes just this second kill to make changes depend on fallback nodes.
+ * undefined unless changes need a fallback node after a second kill, and not before.
  */
 export function neighbourToKill(situation: ShopSituation): string | undefined {
   const { ring, crashed, running, name, zones = [], refusingFaults = [] } = situation;

@@ -31,11 +31,11 @@ export interface Question extends Move {
   choices: string[];
   /** The label of the button that acts. */
   label: string;
-  /** What happens unseen before it is asked. */
+  /** What the run skips through before the question is asked. */
   setup?: Move[];
   /** Opens the picture that has the answer. Without one, the answer is due after `duration_ms`. */
   show?(app: Deps): unknown;
-  /** Returns undefined until the picture has it. */
+  /** Returns undefined until the run or the picture shows the answer. */
   answer(situation: ShopSituation, app: Deps): RunAnswer | undefined;
 }
 

@@ -7,7 +7,7 @@ import { SHOP } from '../../state/shop/scenario';
 import { OPENING_MS } from '../../state/shop-runs';
 import { type Move, QUESTIONS, type Question } from './questions';
 
-export interface Scene {
+interface Scene {
   script: { at_ms: number }[];
   at_ms: number;
 }

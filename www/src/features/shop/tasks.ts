@@ -36,7 +36,10 @@ export interface Task {
   remedy?: string;
   /** Whether the latest incident is this task's. */
   isBegun(situation: Situation): boolean;
-  /** Once it has begun: returns what the run has shown, or '' if the task is not done. */
+  /**
+   * Once it has begun: returns what the run has shown, or '' if the task is not done. `earlier` is
+   * the task's stored result.
+   */
   result(situation: ShopSituation, earlier?: string): string;
 }
 

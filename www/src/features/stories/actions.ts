@@ -53,7 +53,7 @@ export const DELAYS: readonly CauseKind[] = [
 ];
 const BLOCKS: readonly CauseKind[] = [...OUTAGES, 'cut', 'clog', 'message'];
 /** Times that differ by less are the same instant of the engine. */
-export const INSTANT_MS = 4e-7;
+const INSTANT_MS = 4e-7;
 
 export function actionsOf(run: RunView): Action[] {
   const indices = (names: string[]) => names.map((name) => run.nodeIndex(name));

@@ -148,8 +148,9 @@ export class Finder {
    */
   async clearestWrite(after_ms: number): Promise<FollowedWrite | null> {
     const { now, isSloppy, actions, timeout_ms } = this.moment;
-    const needy = { lacksQuorum: true, isPlain: false };
-    const lacksQuorum = isSloppy && (await this.#findWrite(now, now + AHEAD_MS, needy)) !== null;
+    const withoutQuorum = { lacksQuorum: true, isPlain: false };
+    const lacksQuorum =
+      isSloppy && (await this.#findWrite(now, now + AHEAD_MS, withoutQuorum)) !== null;
     const changes = actions.map(({ from_ms, to_ms }) => (to_ms <= now ? to_ms : from_ms));
     // The first writes after a fault wait for timeouts.
     const past_ms = Math.max(after_ms, Math.max(0, ...changes) + timeout_ms);
