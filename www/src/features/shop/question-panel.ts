@@ -41,7 +41,7 @@ export function questionPanel(
 ): TemplateResult {
   const { asked, offer, isBusy } = demonstration;
   const step = asked?.ballot.step ?? Infinity;
-  const endings = html`<p class="endings">That is the end. If there is time:
+  const endings = html`<p class="endings">That is the end.
     ${ring.can.otherShop?.()} <button class="btn" @click=${ring.startOver}>Start over</button></p>`;
   const result = html`<p data-testid="sentence" data-announce="running"
     >${statement(asked?.answer?.reason ?? sentence)}</p>`;
