@@ -1,9 +1,9 @@
-/** One visit to a live ring: starts this tab's nodes, observes all nodes, and feeds the picture. */
+/** One visit to a live ring: passes the nodes' reports to the parts that count, act and draw. */
 
 import type { RingLink } from '../engine/link';
 import type { News } from '../engine/news';
 import { RunningElsewhere } from '../engine/peer/claim';
-import { LocalNodes } from '../engine/peer/local-nodes';
+import type { LocalNodes } from '../engine/peer/local-nodes';
 import { peerModule } from '../engine/peer/module';
 import { inWords } from '../engine/peer/refused';
 import { Reports, type Step } from '../engine/peer/reports';
@@ -11,37 +11,24 @@ import type { KeyReport } from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
 import { Emitter } from '../state/emitter';
-import {
-  forget,
-  formerNames,
-  knownRings,
-  remember,
-  rememberNames,
-  rememberWatched,
-} from '../state/rings';
+import { rememberWatched } from '../state/rings';
 import { RunStore } from '../state/run-store';
 import type { Situation } from '../state/situation';
 import { UiState } from '../state/ui-state';
 import { connectVisit } from './acting/balancer';
 import { Client } from './acting/client';
 import { Shoppers } from './acting/shoppers';
-import { RemovedNodes, shareWithNodes } from './hosting/joining';
-import { OtherTabs } from './hosting/other-tabs';
+import type { OtherTabs } from './hosting/other-tabs';
 import { StartProgress } from './hosting/start-progress';
-import { CART_RING, type OwnRing, ownRingOf, SHOP_RING } from './hosting/stored';
-import { Windows } from './hosting/windows';
+import type { OwnRing } from './hosting/stored';
+import { TabNodes, type Visit } from './hosting/tab-nodes';
+import type { Windows } from './hosting/windows';
 import { isCartKey } from './observing/carts';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
 import { Ledger } from './observing/ledger';
-import {
-  type Member,
-  membersOf,
-  partitionOf,
-  strandedOf,
-  withPresumptions,
-} from './observing/members';
+import { type Member, membersOf, partitionOf, withPresumptions } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
@@ -50,16 +37,6 @@ import { SavedChanges } from './observing/saved-changes';
 import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
-
-/**
- * `own`: this browser's ring, which `?live` opens. `watch`: the ring of a link, of which this tab
- * need not run a node. `join`: the same, and this tab is one of its nodes. With `isShop`, the
- * page opens on the shop's screen, and its own ring is that of `?live=shop`.
- */
-export type Visit = { isShop?: boolean } & (
-  | { kind: 'own' }
-  | { kind: 'watch' | 'join'; link: RingLink; isClass: boolean }
-);
 
 /** What the picture follows: the key of the latest request, one key, or the shop. */
 export type Subject = { kind: 'latest' | 'shop' } | { kind: 'key'; key: string };
@@ -130,8 +107,6 @@ export class LiveRing extends Emitter<'reported'> {
   members: Member[] = [];
   zones = new ZoneOrder();
   subject: Subject = { kind: 'latest' };
-  /** The node of a tab that has joined. */
-  ownName = '';
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
   /** The time of the first update with members, since a node of this tab last started or stopped. */
@@ -147,24 +122,19 @@ export class LiveRing extends Emitter<'reported'> {
   /** The member that left last. */
   departure: { node: string; at: number } | undefined;
   #faults = '';
-  #isStranded = false;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
   #key = CART;
   /** When each member first appeared; 0 for those that were there from the start. */
   readonly #appeared = new Map<number, number>();
-  readonly #removed = new RemovedNodes();
+  #tab: TabNodes | undefined;
   #renderTimer: ReturnType<typeof setTimeout> | null = null;
   #waitTimer: ReturnType<typeof setTimeout> | undefined;
-  readonly #reopen: () => void;
   #isStopped = false;
-  /** Whether nodes of this ring have run in this browser before. */
-  #hasRun = false;
 
   /** `reopen` replaces this visit with a new one to the same ring. */
   constructor(visit: Visit, reopen: () => void) {
     super();
     this.visit = visit;
-    this.#reopen = reopen;
     this.ui.recovery = this.recovery;
     if (visit.isShop) [this.subject, this.#key] = [{ kind: 'shop' }, ''];
     this.replay = new Replay({
@@ -179,7 +149,7 @@ export class LiveRing extends Emitter<'reported'> {
       settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
       changed: () => this.update(),
     });
-    this.ready = this.#start().catch((thrown: unknown) => {
+    this.ready = this.#start(reopen).catch((thrown: unknown) => {
       const error = inWords(thrown);
       if (error instanceof RunningElsewhere) this.awaitedNode = error.node;
       this.fail(error.message);
@@ -190,6 +160,11 @@ export class LiveRing extends Emitter<'reported'> {
 
   get key(): string {
     return this.#key;
+  }
+
+  /** The node of a tab that has joined. */
+  get ownName(): string {
+    return this.#tab?.ownName ?? '';
   }
 
   get isShop(): boolean {
@@ -252,9 +227,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.idleLimit.stop();
     this.health?.stop();
     this.reports?.stop();
-    this.otherTabs?.stop();
-    this.windows?.stop();
-    this.local?.stop();
+    this.#tab?.stop();
     this.room?.end();
     this.room = null;
   }
@@ -276,13 +249,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
-    this.startProgress.update(local, this.members, this.situation !== null, this.#hasRun);
-    for (const name of this.#removed.find(local, reports)) {
-      ui.guard(local.delete(name));
-      if (name === this.ownName) forget(this.link?.ring ?? '');
-    }
-    shareWithNodes(local, reports, this.members, ui);
-    this.#listForRemoval();
+    this.#tab?.update(reports);
     // A class's ring is not drawn before its text can be masked.
     const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
     if (reports.view && reports.key === this.#key && !awaitsClass)
@@ -321,64 +288,19 @@ export class LiveRing extends Emitter<'reported'> {
     );
   };
 
-  async #start(): Promise<void> {
-    const { visit } = this;
-    const link =
-      visit.kind === 'own' ? (visit.isShop ? SHOP_RING : CART_RING).get().link : visit.link;
-    const own = ownRingOf(link);
-    this.zones = new ZoneOrder(own?.get().zones);
-    const former = formerNames(link.ring);
+  async #start(reopen: () => void): Promise<void> {
     const changed = (): void => {
-      rememberNames(link.ring, local.names);
       this.#settlingSince = 0;
       this.#updateSoon();
     };
-    this.#hasRun = own?.get().isFounded || knownRings().some(({ ring }) => ring === link.ring);
-    const local = new LocalNodes(link, { changed, warn: this.ui.say }, this.#hasRun);
-    local.settings = own?.get().settings;
-    const windows = new Windows(link.ring, {
-      local,
-      hasJoined: visit.kind === 'join',
-      onEnded: (names) => {
-        for (const name of names) this.reports?.forget(this.member(name)?.id ?? -1);
-      },
-      guard: this.ui.guard,
-      changed: () => this.update(),
-    });
-    Object.assign(this, { link, own, local, windows });
+    this.#tab = new TabNodes(this, { changed, reopen });
+    const { link, own, local, windows, otherTabs } = this.#tab;
+    Object.assign(this, { link, own, local, windows, otherTabs });
+    this.zones = new ZoneOrder(own?.get().zones);
     const observing = this.#observe(link);
     observing.catch(() => undefined);
-    if (visit.kind === 'join') {
-      this.ownName = await local.join(former[0] ?? '');
-      remember(link);
-    } else if (visit.kind === 'watch') {
-      // Watching a ring elsewhere needs neither workers nor storage.
-      await local.resume(former).catch((error: Error) => (link.via ? null : Promise.reject(error)));
-    } else await own?.start(local, former);
-    await observing;
-    this.#watchOtherTabs(local);
-    await this.#linked(local);
+    await this.#tab.start(observing);
     this.update();
-  }
-
-  #watchOtherTabs(local: LocalNodes): void {
-    if (this.#isStopped) return;
-    this.otherTabs = new OtherTabs({
-      local,
-      members: () => this.members,
-      // A hidden page does not poll, and a device in a class runs only its own node.
-      isWatching: () => !document.hidden && !this.room,
-      changed: () => this.ui.changed(),
-      takenChanged: () => {
-        const text = this.otherTabs?.takenCaption ?? '';
-        this.ui.say(text);
-        // The other tab had also replaced this one's connection to the class.
-        if (!text && this.room) this.#reopen();
-      },
-    });
-    // A node that could not start waits for the user, who may be about to erase its disk.
-    const unclaimed = local.journals.filter((name) => !local.failed.has(name));
-    this.otherTabs.start(this.visit.kind === 'join' ? [] : unclaimed);
   }
 
   async #observe(link: RingLink): Promise<void> {
@@ -421,15 +343,6 @@ export class LiveRing extends Emitter<'reported'> {
     const sentAt = this.client.requests[0]?.started_ms ?? -Infinity;
     const wantsAll = !this.isShop || performance.now() < sentAt + REPORTED_MS;
     this.replay.add(wantsAll ? steps : steps.filter(({ event }) => !event.exchange));
-  }
-
-  /** Waits until this tab's nodes have reported, so that commands can reach them. */
-  async #linked(local: LocalNodes): Promise<void> {
-    const hasReported = (name: string) =>
-      this.reports?.nodes.get(local.supervisor(name)?.started?.id ?? -1)?.report;
-    while (!this.#isStopped && !local.names.every(hasReported)) {
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
   }
 
   /** Sixty phones cannot all poll each other, so a participant polls only the key's replicas. */
@@ -498,13 +411,5 @@ export class LiveRing extends Emitter<'reported'> {
     const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
     const isKilled = this.members.some(({ id, state }) => id === to && state === 'killed');
     return isKilled || (own !== other && own !== -1 && other !== -1);
-  }
-
-  /** This browser may have the journal of a node that a removal waits for. */
-  #listForRemoval(): void {
-    const wasStranded = this.#isStranded;
-    this.#isStranded = strandedOf(this.members) !== null;
-    // Without storage, there is no such journal.
-    if (this.#isStranded && !wasStranded) this.local?.list().then(this.#updateSoon, () => {});
   }
 }
