@@ -34,6 +34,7 @@ import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
 import { Replay } from './observing/replay';
 import { SavedChanges } from './observing/saved-changes';
+import { Settling } from './observing/settling';
 import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
@@ -43,8 +44,6 @@ export type Subject = { kind: 'latest' | 'shop' } | { kind: 'key'; key: string }
 
 /** News of one node's health holds the picture this long against news of another's. */
 const NEWS_MS = 8_000;
-/** The page waits this long for the nodes to find each other, or longer if it runs many of them. */
-const SETTLE_MS = { least: 5_000, perNode: 800 };
 /** In a class of at most this many nodes, every device polls every node. */
 const SMALL_CLASS = 8;
 /** All events of a request have been reported this long after it was sent. */
@@ -109,8 +108,7 @@ export class LiveRing extends Emitter<'reported'> {
   subject: Subject = { kind: 'latest' };
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
-  /** The time of the first update with members, since a node of this tab last started or stopped. */
-  #settlingSince = 0;
+  readonly #settling = new Settling((node) => this.#wantsReports(node));
   /** Why there is no ring to show. */
   failure = '';
   /** The node that the link asks for, if the failure is that another tab runs it. */
@@ -238,7 +236,7 @@ export class LiveRing extends Emitter<'reported'> {
     if (!reports || !local || !windows || this.#isStopped) return;
     this.members = membersOf(reports, local.names).map(windows.explain);
     if (this.room?.pollsReplicasOnly) this.members = withPresumptions(this.members, this.ownName);
-    if (!this.isSettled && this.#hasSettled()) {
+    if (!this.isSettled && this.#settling.isOver(this.members, Boolean(this.link?.via))) {
       this.isSettled = true;
       // The ring has accepted the secret, so a bookmark of its address can use it.
       if (this.visit.kind === 'watch' && !this.visit.isClass) rememberWatched(this.visit.link);
@@ -263,20 +261,6 @@ export class LiveRing extends Emitter<'reported'> {
     ui.changed();
   }
 
-  /** A node that starts early suspects those that start late, until they answer its probes. */
-  #hasSettled(): boolean {
-    const { members } = this;
-    if (members.length === 0) return false;
-    this.#settlingSince ||= performance.now();
-    const isUp = (id: number) => members.some((one) => one.id === id && one.state === 'up');
-    const isSettled = ({ id, observed, absence, isLocal }: Member) =>
-      observed?.report
-        ? !observed.report.node?.suspects.some(isUp)
-        : absence || (observed?.isSilent && !isLocal) || !this.#wantsReports(id);
-    const limitMs = Math.max(SETTLE_MS.least, SETTLE_MS.perNode * (this.local?.names.length ?? 0));
-    return members.every(isSettled) || performance.now() > this.#settlingSince + limitMs;
-  }
-
   /** Reports come in bursts, and one rendering serves a whole burst. */
   #updateSoon = (): void => {
     this.#renderTimer ??= setTimeout(
@@ -290,7 +274,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   async #start(reopen: () => void): Promise<void> {
     const changed = (): void => {
-      this.#settlingSince = 0;
+      this.#settling.onProgress();
       this.#updateSoon();
     };
     this.#tab = new TabNodes(this, { changed, reopen });

@@ -5,7 +5,7 @@ import type { Member } from '../observing/members';
 
 /** A start has stalled after this long without progress. */
 export const STALL_MS = 30_000;
-/** Connected nodes can take longer to settle, if a partition keeps some of them suspicious. */
+/** Connected nodes get longer, because they must also stop suspecting each other. */
 export const CONNECTED_STALL_MS = 120_000;
 /** A longer gap between two updates counts as this, because the page may have been suspended. */
 const GAP_MS_MAX = 2_000;
