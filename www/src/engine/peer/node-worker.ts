@@ -6,6 +6,10 @@ import type { WorkerCalls, WorkerEvent, WorkerMessage } from './messages';
 const NO_WORKER =
   'Real nodes run in web workers, but the browser could not start one. Check the network. In an ' +
   'embedded frame, open the page in its own tab.';
+const NO_RESPONSE =
+  'A web worker does not respond. The browser may be short of memory. Close other tabs, and try again.';
+/** A start may take longer, so that the shop can first offer a smaller ring. */
+export const TIMEOUT_SECONDS = { journals: 30, start: 60 };
 
 export class NodeWorker {
   readonly #worker: RestartingWorker;
@@ -43,7 +47,22 @@ export class NodeWorker {
     args: WorkerCalls[K]['in'],
   ): Promise<WorkerCalls[K]['out']> {
     const worker = new NodeWorker();
-    return worker.call(call, args).finally(() => worker.terminate());
+    return worker
+      .callWithin(TIMEOUT_SECONDS.journals, call, args)
+      .finally(() => worker.terminate());
+  }
+
+  /** Terminates the worker unless it responds in time. A suspended page counts no seconds. */
+  callWithin<K extends keyof WorkerCalls>(
+    seconds: number,
+    call: K,
+    args: WorkerCalls[K]['in'],
+  ): Promise<WorkerCalls[K]['out']> {
+    let waited = 0;
+    const timer = setInterval(() => {
+      if (++waited === seconds) this.terminate(NO_RESPONSE);
+    }, 1_000);
+    return this.call(call, args).finally(() => clearInterval(timer));
   }
 
   call<K extends keyof WorkerCalls>(

@@ -12,7 +12,7 @@ import type { PeerState } from '../types';
 import { Channels } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
 import { peerModule } from './module';
-import { NodeWorker } from './node-worker';
+import { NodeWorker, TIMEOUT_SECONDS } from './node-worker';
 import { StartQueue, type Turn } from './start-queue';
 
 export interface SupervisorEvents {
@@ -69,7 +69,7 @@ export class Supervisor {
     if (this.#isStopped) throw new Error('the node was stopped before it could start');
     const worker = new NodeWorker(this.#onEvent);
     this.#worker = worker;
-    this.started = await worker.call('start', {
+    this.started = await worker.callWithin(TIMEOUT_SECONDS.start, 'start', {
       ...options,
       expectedLinks,
       module: await peerModule(),
