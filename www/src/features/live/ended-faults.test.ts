@@ -24,3 +24,9 @@ test.each([
     expect(endedFaults('other')).toBe('');
   },
 );
+
+test('the nodes of a large data centre are counted, and not listed', () => {
+  const killed = (_: unknown, i: number) => ({ name: `N${i}`, state: 'killed', isLocal: true });
+  storeEndedFaults('shop', Array.from({ length: 34 }, killed) as Member[]);
+  expect(endedFaults('shop')).toContain('the outage of 34 nodes.');
+});

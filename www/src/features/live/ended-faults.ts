@@ -1,7 +1,7 @@
 /** A tab's nodes start anew with each visit, which ends their faults. The next visit says so. */
 
-import { listed } from '../../../shared/prose.ts';
 import { type Member, partitionOf } from '../../live/observing/members';
+import { groupOf } from '../../ui/node-groups';
 
 const keyOf = (ring: string): string => `dynamo.ended.${ring}`;
 
@@ -10,7 +10,7 @@ function noticeOf(members: readonly Member[]): string {
   // A node elsewhere remembers the partition.
   const isHealed = partitionOf(members) && members.every(({ isLocal }) => isLocal);
   const faults = [
-    ...(killed.length > 0 ? [`the outage of ${listed(killed)}`] : []),
+    ...(killed.length > 0 ? [`the outage of ${groupOf(killed)}`] : []),
     ...(isHealed ? ['the network partition'] : []),
   ].join(', and ');
   return (
