@@ -3,7 +3,11 @@
  * that at once, their handshakes time out and are repeated, which a slow device never catches up on.
  */
 
-/** The most handshakes that may be under way. A ring of up to 17 nodes starts all at once. */
+/**
+ * The most handshakes that may be under way. A ring of up to 17 nodes starts all at once.
+ * Chromium has room for about 124 wasm instances in a process, so these 17 also fit beside the 102
+ * workers that a reload is still terminating.
+ */
 export const HANDSHAKES_MAX = 300;
 /** A worker that has not connected within this time no longer delays the next. */
 export const TURN_MS = 10_000;

@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SentCounts } from '../../../shared/links/traffic';
-import { NAMES, type Rates } from '../../live/observing/transports';
+import { type Rates, TRANSPORT_NAMES } from '../../live/observing/transports';
 import { count, figure } from '../../state/text';
 
 export function transportTable({ uncounted, ...rates }: Rates): TemplateResult {
   const row = (kind: keyof SentCounts) =>
-    html`<div data-transport=${kind}><dt translate="no">${NAMES[kind]}</dt>
+    html`<div data-transport=${kind}><dt translate="no">${TRANSPORT_NAMES[kind]}</dt>
       <dd translate="no">${figure(Math.round(rates[kind]))}</dd></div>`;
   const note = html`<p>This omits ${count(uncounted, 'node')} of an older release.</p>`;
   return html`<div class="transports"><h2>Messages a second</h2>

@@ -34,8 +34,8 @@ type Handlers = { [V in Verb]: (form: Form<V>, client: string) => string | Promi
 /** A page adds no node to a ring of this size. */
 export const NODES_MAX = 102;
 const RING_IS_FULL = `The page adds nodes only up to ${NODES_MAX}.`;
-/** The client name of a script and of the request form. */
-export const PAGE_CLIENT = 'Browser';
+/** The client name of a script. */
+const PAGE_CLIENT = 'Browser';
 
 const REQUEST_TIMEOUT_MS = 15_000;
 /** A node waits up to five seconds for the replicas, and ten for other removals. */

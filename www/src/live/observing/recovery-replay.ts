@@ -66,8 +66,9 @@ export class RecoveryReplay implements RecoveryPlayer {
     const now = playing.clock();
     playing.at = playing.frames.findIndex(({ situation }) => situation.now > now) - 1;
     const frame = frames === playing.frames && frames[playing.at];
-    const isWell = ['healthy', 'recovering'].includes(present?.report.health.status ?? '');
-    if (frame && isWell && this.ring.isShop && !this.ring.key) return { ...frame.situation, now };
+    const hasNoFault = ['healthy', 'recovering'].includes(present?.report.health.status ?? '');
+    if (frame && hasNoFault && this.ring.isShop && !this.ring.key)
+      return { ...frame.situation, now };
     this.#playing = undefined;
     return present;
   }

@@ -4,7 +4,7 @@ import { COUNTED_MS, type SentCounts } from '../../../shared/links/traffic';
 import type { Report } from '../../../shared/observer/protocol';
 import type { Member } from './members';
 
-export const NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket' } as const;
+export const TRANSPORT_NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket' } as const;
 /** A rate is the mean over about this time. */
 const PERIOD_MS = 3_000;
 
@@ -16,18 +16,18 @@ export interface Rates extends SentCounts {
 /** Returns the transport on which a node sends to another, or '' if its report does not say. */
 export function transportTo(report: Report | null | undefined, to: number): string {
   if (!report) return '';
-  if (report.runtime !== 'worker' || report.sockets?.includes(to)) return NAMES.socket;
+  if (report.runtime !== 'worker' || report.sockets?.includes(to)) return TRANSPORT_NAMES.socket;
   if (!report.sockets) return '';
   // Without a link, a message goes through a relay, and only sockets lead to those.
-  if (!report.links.includes(to)) return report.sockets.length > 0 ? NAMES.socket : '';
-  return NAMES.channel;
+  if (!report.links.includes(to)) return report.sockets.length > 0 ? TRANSPORT_NAMES.socket : '';
+  return TRANSPORT_NAMES.channel;
 }
 
 /** Names the transports of these members' links to other nodes. */
 export function transportsOf(members: readonly Member[]): string {
   const reports = members.flatMap(({ observed }) => observed?.report ?? []);
   const used = reports.flatMap((report) => report.links.map((to) => transportTo(report, to)));
-  return Object.values(NAMES)
+  return Object.values(TRANSPORT_NAMES)
     .filter((name) => used.includes(name))
     .join(' and ');
 }
