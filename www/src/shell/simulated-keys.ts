@@ -20,6 +20,8 @@ export function simulatedKeyRing({ run, ui, session, actions, playback }: App): 
       }
     },
     async show(key) {
+      // A replay hides the later requests, whose context the next write needs.
+      if (key && ui.recovery?.present) await ui.recovery.leave();
       if (key) ui.select({ tab: 'key', key });
       else ui.unselect();
       await session.pull();

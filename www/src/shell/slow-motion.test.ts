@@ -9,10 +9,12 @@ import { whileWatching } from '../features/shop/watched-recovery';
 import { Storyteller } from '../features/stories/stories';
 import { MERGE_MS } from '../state/recovery';
 import { EAST_CUT_OFF, kill, randomSettings, restart, STOP } from '../state/shop.test-support';
+import { KeyClient } from '../ui/key-client';
 import { FollowedRequest } from '../ui/ring/followed-request';
 import { shopPicture } from '../ui/ring/shop-picture';
 import { announce } from './announce';
 import { face } from './face';
+import { simulatedKeyRing } from './simulated-keys';
 
 vi.setConfig({ testTimeout: 120_000 });
 afterEach(() => vi.unstubAllGlobals());
@@ -252,6 +254,27 @@ test('a replay shows the same envelopes, and returns to the present, where comma
   expect(slow.showing.note).toBe('Replay, × 1/20');
   await app.actions.act(kill('A'));
   expect(app.run.incident.from_ms).toBeCloseTo(now);
+});
+
+test('commands and contexts belong to the present during a replay, and on the way back', async () => {
+  const { app, slow, play } = await shopWith([kill('E')]);
+  await app.playback.pause();
+  await play(4000, restart('E'));
+  const client = new KeyClient(simulatedKeyRing(app));
+  await client.send('put', 'k', 'first');
+  await play(500);
+  await slow.replay();
+  await client.send('put', 'k', 'second');
+  expect(client.requests[0].context).toBe(client.requests[1].id);
+
+  await play(500);
+  const { now } = app.run.frame;
+  await slow.replay();
+  await app.playback.goTo(now - 1000);
+  void slow.leave();
+  expect([slow.canReplay, app.past.here.at_ms]).toEqual([false, now]);
+  await app.actions.command(kill('A'));
+  expect(app.run.incident.causes.at(-1).from_ms).toBeCloseTo(now);
 });
 
 test('a lost disk fills up by hints and repairs, and its replay is not cut short', async () => {

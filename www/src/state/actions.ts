@@ -102,9 +102,9 @@ export class Actions {
       this.app.ui.emit('queued');
       await this.#pendingLoad;
     } else if (!run.kept) await session.settled();
-    // A story only visits the past, so the command belongs to the moment at which it was opened.
+    // A story or a replay only visits the past, so the command belongs to the present.
     const { stories, recovery } = this.app.ui;
-    if (recovery?.showing) await recovery.leave();
+    if (recovery?.showing || recovery?.present) await recovery.leave();
     if (stories?.isOpen && !stories.isFollowingGossip) await stories.leave();
     playback.beats.interrupt();
     const abandoned = past.parting();

@@ -102,7 +102,7 @@ export class Past {
     const read = reading ? { reading } : {};
     const name = this.#title();
     const { stories, recovery } = this.#app.ui;
-    const at_ms = stories?.home_ms ?? recovery?.present_ms ?? frame.now;
+    const at_ms = stories?.home_ms ?? recovery?.present?.at_ms ?? frame.now;
     return { id: this.#id, subject, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 

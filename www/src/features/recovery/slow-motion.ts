@@ -5,6 +5,7 @@ import { animationMode } from '../../state/guide/animations';
 import {
   gainsOf,
   MERGE_MS,
+  type Present,
   periodOf,
   type RecoveryPlayer,
   type RecoveryScene,
@@ -25,7 +26,7 @@ interface Stretch {
   /** Time stands still for this long, while the two rings of a partition move together. */
   leadMs: number;
   /** Where a replay returns to. */
-  present?: { at_ms: number; isPlaying: boolean };
+  present?: Present;
 }
 
 /** Slow motion that the visitor has not asked for ends after this time. */
@@ -39,6 +40,8 @@ const NANOSECOND_MS = 1e-6;
 export class SlowMotion implements RecoveryPlayer {
   readonly #forecaster: Forecaster;
   #stretch: Stretch | undefined;
+  /** Set while the run seeks from a replay back to the present, which can take seconds. */
+  #returning: { present: Present; done: Promise<void> } | undefined;
   /** Changes whenever slow motion ends, so that one which is being prepared does not begin. */
   #turn = 0;
   #drawnAt = 0;
@@ -60,17 +63,16 @@ export class SlowMotion implements RecoveryPlayer {
     return { note: `${present ? 'Replay' : 'Slow motion'}${factor}`, isReplay: Boolean(present) };
   }
 
-  get present_ms(): number | undefined {
-    return this.#stretch?.present?.at_ms;
+  get present(): Present | undefined {
+    return this.#stretch?.present ?? this.#returning?.present;
   }
 
   /** A lesson and a class's presenter decide for themselves what the stage shows. */
   get canReplay(): boolean {
     const { run, ui, guide } = this.app;
     const report = run.snap?.health;
-    return Boolean(
-      report && periodOf(report) && !this.#stretch && !guide.isLesson && !ui.room?.title,
-    );
+    const isBusy = this.#stretch || this.#returning;
+    return Boolean(report && periodOf(report) && !isBusy && !guide.isLesson && !ui.room?.title);
   }
 
   scene(): RecoveryScene | undefined {
@@ -101,7 +103,7 @@ export class SlowMotion implements RecoveryPlayer {
     const { player } = playback;
     const isFreePlay = isShop(run) && !guide.isOpen && !ui.stories?.isOpen && this.#showsRing;
     if (!isFreePlay || player.rate !== REAL_TIME || animationMode() === 'skip') return issue();
-    if (player.playing && !this.#stretch?.present) await this.#landEnvelopes();
+    if (player.playing && !this.present) await this.#landEnvelopes();
     await this.leave();
     const [turn, earlier_ms, cuts] = [this.#turn, latestRemedy(run, false), run.snap?.ring.cuts];
     // The recovery must not pass while its length is being found out.
@@ -130,7 +132,7 @@ export class SlowMotion implements RecoveryPlayer {
     if (isShop(run)) ui.unselect();
     ui.showView('');
     // A replay is never faster than the chosen speed, at which single messages may be drawn.
-    const chosen = Math.round(REAL_TIME / playback.player.rate);
+    const chosen = Math.ceil(REAL_TIME / playback.player.rate);
     const slowdown = Math.max(slowdownOf(to_ms - from_ms), chosen);
     const stretch = { to_ms, slowdown, playedMs: 0, leadMs: Infinity, present };
     [this.#stretch, playback.player.temporaryRate] = [stretch, 0];
@@ -141,11 +143,10 @@ export class SlowMotion implements RecoveryPlayer {
   }
 
   async leave(): Promise<void> {
-    const [{ playback }, present] = [this.app, this.#stretch?.present];
+    const present = this.#stretch?.present;
     this.#stop();
-    if (!present) return;
-    if (!present.isPlaying) await playback.pause();
-    await playback.goTo(present.at_ms);
+    if (present) this.#returning = { present, done: this.#returnTo(present) };
+    await this.#returning?.done;
   }
 
   async skip(): Promise<void> {
@@ -164,6 +165,17 @@ export class SlowMotion implements RecoveryPlayer {
     const { ended_ms, is_passing } = run.snap?.health?.recovery ?? {};
     const isShown = this.#showsRing && !ui.stories?.isOpen && run.frame.nodes <= NODES_MAX;
     return ended_ms === null && !is_passing && isShown && isShop(run) && !run.fatal;
+  }
+
+  async #returnTo({ at_ms, isPlaying }: Present): Promise<void> {
+    const { ui, playback } = this.app;
+    try {
+      if (!isPlaying) await playback.pause();
+      await playback.goTo(at_ms);
+    } finally {
+      this.#returning = undefined;
+      ui.changed();
+    }
   }
 
   /** An envelope stands for delivered hints, so a new fault takes effect once it has arrived. */

@@ -72,6 +72,13 @@ test('each subject has a title of its own', async () => {
   expect(titles).toContain('Lesson 6: Vector clocks');
 });
 
+test('a reload during a replay resumes the present, paused as it was', async () => {
+  const { app, go, reload } = await openTab();
+  await go({ subject: SHOP });
+  app.ui.recovery = { present: { at_ms: 3500, isPlaying: false } };
+  expect((await reload()).shown()).toMatchObject({ now: 3500, isPlaying: false });
+});
+
 test('time stands behind a page, and runs on only if it ran before', async () => {
   const { app, go } = await openTab();
   const playsAfter = async (to: Destination) => go(to).then(() => app.playback.player.playing);

@@ -115,7 +115,7 @@ export class Router {
       ...stage,
       run,
       asked: { ...ui.asked },
-      isPlaying: this.#isPlaying,
+      isPlaying: this.#isPlaying && ui.recovery?.present?.isPlaying !== false,
       key: ui.isKeyChosen ? ui.selection.key : undefined,
       story: ui.stories?.bookmark(),
       teaching: ui.teaching,
