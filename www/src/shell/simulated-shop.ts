@@ -113,8 +113,11 @@ export function simulatedShop(
   // A story visits the past, which is no news.
   const isPresent = () => !ui.stories?.isOpen || ui.stories.isFollowingGossip;
   session.on('pulled', () => isShop(run) && isPresent() && panels().observe());
-  ui.on('reset', () => own.things.reset());
+  ui.on('reset', () => {
+    own.things.reset();
+    ring.keyForm.reset();
+  });
   // The inspector and an explanation need the form's place.
-  for (const event of ['reset', 'inspect', 'told'] as const) ui.on(event, closeKeyForm);
+  for (const event of ['inspect', 'told'] as const) ui.on(event, closeKeyForm);
   return panels;
 }

@@ -89,6 +89,20 @@ test('a proposed merge is sent only by a put, which passes its get', async () =>
   ]);
 });
 
+test.each([
+  ['another run', (form) => form.reset()],
+  ['a refusal', (form) => form.send('put')],
+])('after %s, a put does not pass the get of a proposed merge', async (_, end) => {
+  const { ring, sent } = recordingClient();
+  const send = (request) =>
+    request.context ? Promise.reject(new Error('unknown context')) : ring.send(request);
+  const form = new KeyForm({ ...ring, send, changed() {} });
+  form.proposeMerge({ id: 'g', key: 'k', versions: [{ value: 'a' }] });
+  await end(form);
+  await form.send('put');
+  expect(sent).toMatchObject([{ value: 'a' }]);
+});
+
 test('metadata is a list of names and values', () => {
   expect(parseMetadata('  ')).toEqual({});
   expect(parseMetadata(' é = 1,5 kg, url=a=b,none=')).toEqual({

@@ -89,8 +89,7 @@ export class KeyForm {
 
   /** Opens the form with a merge of a get's siblings, which the visitor can edit and put. */
   proposeMerge(get: OpView): void {
-    const Metadata = metadataText(mergedMetadata(get.versions));
-    Object.assign(this.#fields, { Key: get.key, Value: merged(get.versions), Metadata });
+    this.#fillWithMerge(get);
     [this.isOpen, this.#merging] = [true, get];
     this.#showKey();
   }
@@ -100,13 +99,25 @@ export class KeyForm {
     const { Key, Value, Metadata } = this.#fields;
     return this.#attempt(async () => {
       const seen = this.#merging?.key === Key ? this.#merging : undefined;
-      await this.client.send(kind, Key, Value, kind === 'put' ? parseMetadata(Metadata) : {}, seen);
+      const metadata = kind === 'put' ? parseMetadata(Metadata) : {};
+      // After a rewind the run may refuse that context, which must not block every later put.
       this.#merging = undefined;
+      await this.client.send(kind, Key, Value, metadata, seen);
     });
   }
 
+  /** Closes the form for another run, which does not have the get of a proposed merge. */
+  reset(): void {
+    [this.isOpen, this.#merging] = [false, undefined];
+  }
+
+  #fillWithMerge({ key, versions }: OpView): void {
+    const Metadata = metadataText(mergedMetadata(versions));
+    Object.assign(this.#fields, { Key: key, Value: merged(versions), Metadata });
+  }
+
   #merge(get: OpView): Promise<void> {
-    Object.assign(this.#fields, { Key: get.key, Value: merged(get.versions) });
+    this.#fillWithMerge(get);
     return this.#attempt(() => this.client.merge(get));
   }
 
