@@ -74,7 +74,10 @@ export class GossipStage {
   #attach = (view?: Element): void => {
     this.#resizes?.disconnect();
     this.#view = view as HTMLElement | undefined;
-    if (!view) return;
+    if (!view) {
+      this.#separation.reset();
+      return;
+    }
     this.#resizes = new ResizeObserver(() => {
       this.#size = { width: view.clientWidth, height: view.clientHeight };
       this.app.ui.changed();

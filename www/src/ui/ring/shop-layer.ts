@@ -37,6 +37,7 @@ export class ShopLayer {
   readonly #flights = new Flights();
   readonly #separation: Separation;
   #sides: Split['sides'] | undefined;
+  #drawn: Pick<App['run'], 'snap' | 'epoch'> | undefined;
   #layout: SideLayout | undefined;
   #picture: ShopPicture | undefined;
 
@@ -46,8 +47,12 @@ export class ShopLayer {
 
   /** Splits the ring for a partition, or moves an isolated node behind its wall. */
   arrange(g: Geometry, hasCards: boolean, isCompared: boolean): Geometry {
-    const ring = this.app.run.snap?.ring;
-    if (!ring) return g;
+    const { snap, epoch } = this.app.run;
+    if (!snap) return g;
+    // A load or a rewind is no reconnection. It changes the epoch before its snapshot arrives.
+    if (epoch !== this.#drawn?.epoch) this.#separation.reset();
+    if (snap !== this.#drawn?.snap) this.#drawn = { snap, epoch };
+    const { ring } = snap;
     const order =
       ring.cuts.length > 0 ? clockwise(g).filter((node) => !hasLeft(ring, this.#nameOf(node))) : [];
     const both = twoSides(ring.cuts, order);

@@ -135,6 +135,23 @@ test('the rings move apart and together, unless motion is reduced', () => {
   expect(course()[0]).toBeUndefined();
 });
 
+test('another run does not begin with the two rings of the last', () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  vi.stubGlobal('requestAnimationFrame', () => {});
+  const run = { nodeName: String };
+  const [layer, whole] = [new ShopLayer({ run }), arranged([])];
+  const apart = (epoch, cuts) => {
+    Object.assign(run, { epoch }, cuts && { snap: { ring: { cuts } } });
+    return layer.arrange(whole, false, false).split?.apart;
+  };
+  expect([apart(1, [EAST]), apart(2), apart(2, []), apart(2, [EAST])]).toEqual([
+    1,
+    1,
+    undefined,
+    0,
+  ]);
+});
+
 const pictureOf = ({ run }, isCompared = false) =>
   shopPicture(run, run.snap.health, {
     ...{ spotlight: null, follower: new FollowedRequest(), speed: 1, isCompared },

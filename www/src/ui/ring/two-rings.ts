@@ -85,13 +85,19 @@ export class Separation {
     return sides || this.#apart > 0 ? { sides: this.#sides, apart: this.#apart } : undefined;
   }
 
+  /** Makes the next picture a first one, because it does not continue the last. */
+  reset(): void {
+    this.#apart = undefined;
+  }
+
   #move(since: number): void {
     this.#isMoving = true;
     requestAnimationFrame(() => {
+      this.#isMoving = false;
+      if (this.#apart === undefined) return;
       const now = performance.now();
       const step = ((this.#target ? 1 : -1) * (now - since)) / MERGE_MS;
-      this.#apart = Math.max(0, Math.min(1, (this.#apart ?? 0) + step));
-      this.#isMoving = false;
+      this.#apart = Math.max(0, Math.min(1, this.#apart + step));
       if (this.#apart !== this.#target) this.#move(now);
       this.changed();
     });
