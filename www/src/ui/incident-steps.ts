@@ -112,7 +112,8 @@ function repairNeeded({ recovery, noun, phase }: Account): string[] {
   const keys = phase === 'fault' ? waiting : waiting + done;
   const need = phase === 'fault' ? plural(keys, 'needs', 'need') : 'needed';
   if (keys === 0) return [];
-  return [is_complete ? `${count(keys, noun)} ${need} repair` : `Some ${noun}s need repair`];
+  if (is_complete) return [`${count(keys, noun)} ${need} repair`];
+  return [`Some ${noun}s ${phase === 'over' ? 'needed' : 'need'} repair`];
 }
 
 function waiting(account: Account): Step {

@@ -36,6 +36,12 @@ test.each([
   expect((await after(groups)).steps.join('\n')).toMatch(expected);
 });
 
+test('repairs that real nodes could not count are in the past once the recovery has ended', async () => {
+  const situation = await after([kill('E', 'lose'), restart('E'), [], [], []]);
+  situation.report.recovery.repairs.is_complete = false;
+  expect(incidentSteps(situation, null).at(-2).title).toBe('Some carts needed repair');
+});
+
 test('a ring that nothing repairs is not said to catch up, and its hints are no progress', async () => {
   const settings = { hinted_handoff: false, anti_entropy: false };
   const { steps, report } = await after([kill('E'), [STOP, restart('E')]], settings);

@@ -133,6 +133,15 @@ test('no request is drawn across a cut, and a node behind it is not said to be a
   expect(picture().key.map(({ text }) => text)).toContain('hints: writes kept for A');
 });
 
+test.each([
+  [true, 'until E is back'],
+  [false, 'for E'],
+])('with hinted_handoff %s, hints are kept %s', async (hinted_handoff, purpose) => {
+  const { play, picture } = await watchedShop({ hinted_handoff });
+  await play(3000, kill('E'));
+  expect(picture().key.map(({ text }) => text)).toContain(`hints: writes kept ${purpose}`);
+});
+
 test('an envelope counts all the hints of its holder', async () => {
   const { run, play, picture } = await watchedShop();
   await play(8000, ...[...'CFIL'].map((node) => kill(node)));
