@@ -23,7 +23,7 @@ interface Definition {
   cutout?: string;
 }
 
-export const MARK_SIZE = 16;
+const MARK_SIZE = 16;
 
 const circle = (r: number): string =>
   `m0 ${-r}a${r} ${r} 0 0 0 0 ${2 * r}a${r} ${r} 0 0 0 0 ${-2 * r}m0 ${r}`;

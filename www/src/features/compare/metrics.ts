@@ -149,7 +149,6 @@ export const SERVED: Metric = {
 export const RECOVERY: Metric = {
   title: 'Recovery',
   meaning: 'after the last fault',
-
   less: 'a quicker recovery',
   more: 'a slower recovery',
   noise: 3000,

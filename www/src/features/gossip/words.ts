@@ -219,9 +219,9 @@ export function paceOf({ kind, isReplay }: Frame): string {
   return isReplay ? 'Replay' : 'Real time';
 }
 
-/** Explains when a node is suspected. `hasBars` if the nodes have cards. */
-export function ruleOf({ rules, nodes, subject: { name } }: Frame, hasBars: boolean): string {
-  if (hasBars && nodes.some(({ isBeforeRestart }) => isBeforeRestart))
+/** Explains when a node is suspected or, while cards have them, the crossed-out numbers. */
+export function ruleOf({ rules, nodes, subject: { name } }: Frame, hasCards: boolean): string {
+  if (hasCards && nodes.some(({ isBeforeRestart }) => isBeforeRestart))
     return `Crossed-out numbers are from before ${name}’s restart. Any new number supersedes them.`;
   if (!rules) return '';
   if (!rules.judges_age)

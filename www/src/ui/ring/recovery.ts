@@ -86,8 +86,7 @@ export class Flights {
     const link = `${work} ${from} ${to}`;
     // It starts at the node, whose envelope disappears with its last hint.
     const hints = obstacles.hints.filter(({ holder }) => holder !== from);
-    const curve =
-      this.#curves.get(link) ?? route(g, { ...obstacles, hints }, { node: from }, { node: to });
+    const curve = this.#curves.get(link) ?? route(g, { ...obstacles, hints }, from, { node: to });
     this.#curves.set(link, curve);
     return curve;
   }

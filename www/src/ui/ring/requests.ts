@@ -54,12 +54,7 @@ export function drawFollowed(
   obstacles: Obstacles,
 ): SVGTemplateResult {
   const arrows = legsOf(request).map(({ to, look }) => {
-    const curve = route(
-      g,
-      obstacles,
-      { node: request.node },
-      { node: to, isHint: look === 'hinted' },
-    );
+    const curve = route(g, obstacles, request.node, { node: to, isHint: look === 'hinted' });
     return svg`<g .style=${growth(curve, look !== 'request')}>${drawArrow(curve, look, g.k * 1.1)}</g>`;
   });
   return svg`<g class="followed" aria-hidden="true">${arrows}${drawOutcome(g, request)}</g>`;

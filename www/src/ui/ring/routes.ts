@@ -11,7 +11,7 @@ export interface Obstacles {
 }
 
 /** A node, or its envelope if it has one and `isHint` is set. */
-export interface End {
+interface End {
   node: number;
   isHint?: boolean;
 }
@@ -31,7 +31,8 @@ function section(curve: Curve, from: number, to: number): Curve {
 }
 
 /** Returns the curve between two ends that is hidden least. */
-export function route(g: Geometry, { hints, centre }: Obstacles, from: End, to: End): Curve {
+export function route(g: Geometry, { hints, centre }: Obstacles, sender: number, to: End): Curve {
+  const from: End = { node: sender };
   let best = { curve: edgeCurve(g, from.node, to.node), hidden: Infinity };
   if (g.dots) return best.curve;
   const envelopeOf = ({ node, isHint }: End) =>
@@ -49,7 +50,7 @@ export function route(g: Geometry, { hints, centre }: Obstacles, from: End, to: 
   const inwards = Math.sign(origin.x * b.y - origin.y * b.x) || 1;
   // An arrow can also leave by the side of its disc, and so clear the envelope.
   const side = polar(nodeTurn(g, from.node) + inwards / 4, g.disc);
-  const starts = from.isHint ? [origin] : [origin, { x: origin.x + side.x, y: origin.y + side.y }];
+  const starts = [origin, { x: origin.x + side.x, y: origin.y + side.y }];
   for (const { a, bend } of starts.flatMap((a) => BENDS.map((bend) => ({ a, bend })))) {
     const c = {
       x: (a.x + b.x) / 2 - (b.y - a.y) * bend * inwards,
