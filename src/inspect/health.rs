@@ -15,9 +15,10 @@ const LISTED_MAX: usize = 500;
 
 pub fn report(world: &World) -> HealthReport {
     let assessment = world.health();
-    let is_counted = |key: &Key| !world.is_visitors_key(key);
+    let uncounted = world.visitors_keys();
+    let is_counted = |key: &Key| !uncounted.contains(key);
     let mut health = assessment.health.clone();
-    for (_, state) in assessment.keys().filter(|(key, _)| !is_counted(key)) {
+    for state in uncounted.iter().filter_map(|key| assessment.state_of(key)) {
         *health.keys.of(state) -= 1;
     }
     let KeyCounts { replicated, hinted, under_replicated, offline, lost } = health.keys;

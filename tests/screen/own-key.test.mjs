@@ -37,6 +37,7 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       const put = (...content) => run(() => client.send('put', KEY, ...content));
       const get = () => run(() => client.send('get', KEY)).then(() => client.requests[0].versions);
       const act = (ms, commands) => run(() => shop.act(commands)).then(() => pass(ms));
+      await run(() => client.send('get', 'never written'));
       await put('', { é: '<i> ' });
       await pass(10_000);
       const { hash, replicas } = ring.placement(KEY);

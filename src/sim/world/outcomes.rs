@@ -3,6 +3,7 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::api::outcomes::RequestOutcome;
@@ -70,6 +71,11 @@ impl World {
     pub(crate) fn is_visitors_key(&self, key: &Key) -> bool {
         self.loads.all.iter().any(|load| load.plan.is_shop())
             && !self.loads.all.iter().any(|load| load.keys.contains(key))
+    }
+
+    /// Returns each requested key that is a [visitor's](Self::is_visitors_key).
+    pub(crate) fn visitors_keys(&self) -> BTreeSet<&Key> {
+        self.ops().iter().map(|op| &op.key).filter(|key| self.is_visitors_key(key)).collect()
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]

@@ -427,6 +427,13 @@ impl Assessment<'_> {
         })
     }
 
+    /// Returns the state of a key, if it has an acknowledged write.
+    pub fn state_of(&self, key: &Key) -> Option<KeyState> {
+        let is_tracked = !self.world.seen.oracle.owed().of_key(key).is_empty();
+        let impaired = self.monitor.census.impaired.get(key);
+        is_tracked.then(|| impaired.map_or(KeyState::Replicated, |health| health.state))
+    }
+
     pub fn recovery(&self) -> Option<&RingRecovery> {
         self.monitor.recovery.latest()
     }
