@@ -87,9 +87,6 @@ api! {
         /// Every key. Empty if there are too many, in which case `ranges` counts them.
         pub keys: Vec<KeyMark>,
         pub ranges: Vec<KeyCounts>,
-        /// What has become of each write that the check was told of.
-        pub fates: Vec<WriteFate>,
-        pub repairs: Vec<NodeRepairs>,
         pub has_handoff: bool,
     }
 
@@ -130,14 +127,12 @@ api! {
         pub discards: u64,
     }
 
-    /// The records that each mechanism has moved at a node since it started.
+    /// The records that handoffs and transfers have moved at a node since it started.
     pub struct NodeRepairs {
         pub node: u32,
         /// Differs for each node, and for each of its starts.
         pub incarnation: String,
         pub handoff: u32,
-        pub read_repair: u32,
-        pub anti_entropy: u32,
         pub transfer: u32,
     }
 

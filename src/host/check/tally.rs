@@ -20,7 +20,6 @@ pub(super) struct Tally {
     pub ranges: Vec<KeyCounts>,
     /// The keys that were examined one by one.
     pub marks: Vec<KeyMark>,
-    pub fates: Vec<WriteFate>,
     /// The number of keys that each present replica lacks.
     pub lacks: BTreeMap<NodeId, u32>,
     pub offline_partitions: u32,
@@ -38,7 +37,7 @@ impl Tally {
 impl Check {
     pub(super) fn tally(&self) -> Tally {
         let mut tally = Tally { ranges: vec![KeyCounts::default(); RANGES], ..Tally::default() };
-        let known = self.known_states(&mut tally.fates);
+        let known = self.known_states();
         let mut examined = BTreeMap::<PartitionId, u32>::new();
         for (key, copies) in &self.keys {
             let partition = self.ring().partition_of(key.position());
@@ -120,12 +119,16 @@ impl Check {
     /// Returns what has become of each known write. Call it only if the check was possible.
     pub fn fates(&self) -> Vec<WriteFate> {
         let mut fates = Vec::new();
-        self.known_states(&mut fates);
+        for (key, knowledge) in &self.known {
+            if let Knowledge::Write { outline, .. } = knowledge {
+                fates.push(self.fate_of(key, outline));
+            }
+        }
         fates
     }
 
     /// Returns the keys that are offline or lost, by what the caller knows.
-    fn known_states(&self, fates: &mut Vec<WriteFate>) -> BTreeMap<&Key, KeyState> {
+    fn known_states(&self) -> BTreeMap<&Key, KeyState> {
         let mut states = BTreeMap::new();
         for (key, knowledge) in &self.known {
             let state = match knowledge {
@@ -134,15 +137,11 @@ impl Check {
                     let is_hidden = self.replicas(key).iter().any(|&node| self.may_hide_data(node));
                     (is_hidden && !self.keys[key].exists()).then_some(KeyState::Offline)
                 }
-                Knowledge::Write { outline, may_be_lost } => {
-                    let fate = self.fate_of(key, outline);
-                    fates.push(fate);
-                    match fate {
-                        WriteFate::Offline => Some(KeyState::Offline),
-                        WriteFate::Missing if *may_be_lost => Some(KeyState::Lost),
-                        _ => None,
-                    }
-                }
+                Knowledge::Write { outline, may_be_lost } => match self.fate_of(key, outline) {
+                    WriteFate::Offline => Some(KeyState::Offline),
+                    WriteFate::Missing if *may_be_lost => Some(KeyState::Lost),
+                    _ => None,
+                },
             };
             if let Some(state) = state.filter(|_| states.get(key) != Some(&KeyState::Lost)) {
                 states.insert(key, state);

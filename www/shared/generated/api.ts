@@ -129,11 +129,6 @@ export interface CheckPicture {
      */
     keys: KeyMark[];
     ranges: KeyCounts[];
-    /**
-     * What has become of each write that the check was told of.
-     */
-    fates: WriteFate[];
-    repairs: NodeRepairs[];
     has_handoff: boolean;
 }
 
@@ -1113,7 +1108,7 @@ export interface NodeProbe {
 }
 
 /**
- * The records that each mechanism has moved at a node since it started.
+ * The records that handoffs and transfers have moved at a node since it started.
  */
 export interface NodeRepairs {
     node: number;
@@ -1122,8 +1117,6 @@ export interface NodeRepairs {
      */
     incarnation: string;
     handoff: number;
-    read_repair: number;
-    anti_entropy: number;
     transfer: number;
 }
 
