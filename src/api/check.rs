@@ -32,7 +32,7 @@ api! {
         pub survives_zone_loss: Option<bool>,
         /// Null without zones.
         pub zone_loss: Option<ZoneLoss>,
-        /// The removed nodes that keep data which could bring deleted keys back. It does not count.
+        /// The removed nodes whose data could bring deleted keys back. The check ignores that data.
         pub withholding: Vec<String>,
     }
 
@@ -109,7 +109,7 @@ api! {
         pub value: String,
         pub client: Option<String>,
         pub context: String,
-        /// Tells it from another write of the same value, where the versioning allows that.
+        /// Distinguishes it from another write of the same value, if the versioning allows that.
         pub clock: Option<String>,
     }
 

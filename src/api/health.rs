@@ -190,7 +190,7 @@ api! {
         pub ranges: Vec<KeyCounts>,
         /// The positions of the keys that have siblings, as fractions of the circle.
         pub siblings: Vec<f64>,
-        /// For `from` and `to` of the ring's first cut. Empty if it has none.
+        /// For `from` and `to` of the oldest network partition. Empty if there is none.
         pub sides: Vec<SideOutcomes>,
         /// Since the latest incident began. A read is also stale here if the versioning hides that.
         pub outcomes: Outcomes,

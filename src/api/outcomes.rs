@@ -62,7 +62,7 @@ api! {
         pub write_latency: Option<LatencyPercentiles>,
     }
 
-    /// The requests that arrived on one side of a cut, and have finished since it began.
+    /// The requests that arrived on one side of a network partition, and finished during it.
     #[derive(Default)]
     pub struct SideOutcomes {
         pub changes: WriteCounts,

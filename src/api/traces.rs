@@ -186,7 +186,7 @@ api! {
         pub work: RecoveryWork,
         pub from: u32,
         pub to: u32,
-        /// Only a transfer has none, or several.
+        /// Always 1, except for a transfer.
         pub records: u32,
         /// Where a transferred range starts and ends, as fractions of the circle.
         #[serde(skip_serializing_if = "Option::is_none")]

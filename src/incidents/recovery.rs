@@ -6,7 +6,7 @@
 //!          nodes notice, hints wait        hints arrive, keys are copied
 //! ```
 //!
-//! The figures of a recovery are final once it has ended. If the ring is unwell later without an
+//! The figures of a recovery are final once it has ended. If the ring becomes unhealthy without an
 //! action, as after a late message, that recovery is *passing*: it is reported only while it lasts.
 
 use super::repairs::{Need, RepairMeter};

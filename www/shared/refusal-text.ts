@@ -65,6 +65,6 @@ export function keyPath(key: Uint8Array): string {
   return Array.from(key, encode).join('');
 }
 
-/** For the commands. The other replicas of a key may still reach W. */
+/** Describes full nodes for the commands. The other replicas of a key may still reach W. */
 export const fullLine = (names: string[], causes?: FullNode[]): string =>
   `A write fails unless W nodes have room for it: ${fullText(names, causes)}.`;

@@ -1,4 +1,4 @@
-//! Collects what the meter of recoveries needs to know of a checked ring.
+//! Collects what `RecoveryMeter` needs to know of a checked ring.
 
 use std::collections::BTreeMap;
 

@@ -7,7 +7,8 @@ use crate::api::zones::{MisplacedNode, ZoneLoss, ZoneRelay};
 use crate::base::id::NodeId;
 use crate::data::view::Member;
 
-/// How many of its sockets the link layer tries for a node to which it has no link.
+/// How many of its sockets the link layer tries for a node to which it has no link. It must
+/// equal `RELAYS_MAX` in `www/shared/links/links.ts`.
 const RELAYS_MAX: usize = 4;
 
 /// Where a node is, according to its host.

@@ -61,7 +61,8 @@ impl Sim {
         self.timeline.find_example(wanted, ordinal).map(RefCell::new).map(Replay)
     }
 
-    /// Searches for the first write from a time on that a fault affects.
+    /// Searches for the first write from a time on that a fault affects. Only programs written for
+    /// earlier releases call it.
     #[wasm_bindgen(js_name = findAffectedWrite)]
     pub fn find_affected_write(&self, from_ms: f64) -> Replay {
         self.find_write(from_ms, false, false)

@@ -173,7 +173,7 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     config[mode] = value;
   }
   const allowsFaults = values['allow-faults'] ?? false;
-  const permissions = { allowsFaults, handsOver: values['hand-over'] ?? false };
+  const handsOver = values['hand-over'] ?? false;
   const storeMib = storeMibOf(values['store-mib'] ?? `${STORE_MIB_MAX}`);
   const network = { zone, listen, join, origins, advertise };
   return {
@@ -185,7 +185,8 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     data,
     storeMib,
     config,
-    ...permissions,
+    allowsFaults,
+    handsOver,
   };
 }
 

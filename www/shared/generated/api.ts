@@ -452,7 +452,7 @@ export interface HealthReport {
      */
     siblings: number[];
     /**
-     * For `from` and `to` of the ring's first cut. Empty if it has none.
+     * For `from` and `to` of the oldest network partition. Empty if there is none.
      */
     sides: SideOutcomes[];
     /**
@@ -1386,7 +1386,7 @@ export interface PageWrite {
     client: string | null;
     context: string;
     /**
-     * Tells it from another write of the same value, where the versioning allows that.
+     * Distinguishes it from another write of the same value, if the versioning allows that.
      */
     clock: string | null;
 }
@@ -1517,7 +1517,7 @@ export interface RecoveryEvent {
     from: number;
     to: number;
     /**
-     * Only a transfer has none, or several.
+     * Always 1, except for a transfer.
      */
     records: number;
     /**
@@ -1770,7 +1770,7 @@ export interface RingCheck {
      */
     zone_loss: ZoneLoss | null;
     /**
-     * The removed nodes that keep data which could bring deleted keys back. It does not count.
+     * The removed nodes whose data could bring deleted keys back. The check ignores that data.
      */
     withholding: string[];
 }
@@ -2196,7 +2196,7 @@ export interface ShownVersion {
 }
 
 /**
- * The requests that arrived on one side of a cut, and have finished since it began.
+ * The requests that arrived on one side of a network partition, and finished during it.
  */
 export interface SideOutcomes {
     changes: WriteCounts;

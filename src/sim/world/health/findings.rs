@@ -1,4 +1,4 @@
-//! Collects what the meter of recoveries needs to know of a simulated ring.
+//! Collects what `RecoveryMeter` needs to know of a simulated ring.
 
 use super::census::Census;
 use crate::api::health::RingHealth;

@@ -73,7 +73,6 @@ export function origins({ ADDRESS = '', ORIGINS }: Env): string[] {
 export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
 export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
 export const allowsFaults = (env: Env): boolean => String(env.ALLOW_FAULTS) === 'true';
-
 export const handsOver = (env: Pick<Env, 'HAND_OVER'>): boolean => String(env.HAND_OVER) === 'true';
 export const nodes = (env: Env): string[] => listed(env.NODES);
 export const zones = (env: Env): NodeZones => inTurns(nodes(env), listed(env.ZONES));
