@@ -30,6 +30,7 @@ test(`seeds ${FROM} to ${TO - 1} violate nothing`, async () => {
   const totals = {};
   const failures = [];
   for (let seed = FROM; seed < TO; seed++) {
+    if (seed > FROM && seed % 100 === 0) console.log(`Running seed ${seed}`);
     // Shrinking takes hundreds of runs, so only the first failure is shrunk.
     const shrinks = failures.length === 0;
     const { counts = {}, smallest, error } = await runSeed(seed, shrinks);
