@@ -14,7 +14,12 @@ export interface SideFigures {
   /** Absent if the report has counted another cut. */
   outcomes?: SideOutcomes;
   hints: number;
+  /** Whether the report lists only some groups of hints, so that more may wait. */
+  hasUnlistedHints: boolean;
 }
+
+const total = (groups: HealthReport['hints']): number =>
+  groups.reduce((sum, { count }) => sum + count, 0);
 
 /** Names a side by its data centres, if it consists of whole ones. */
 export function sideName(run: RunView, nodes: readonly number[]): string {
@@ -39,7 +44,8 @@ export function sideFigures(
       nodes,
       index,
       outcomes: indices[0] === indices[1] ? undefined : report.sides[index],
-      hints: hints.reduce((sum, { count }) => sum + count, 0),
+      hints: total(hints),
+      hasUnlistedHints: total(report.hints) < report.health.hints,
     };
   });
 }

@@ -27,7 +27,8 @@ function counts(side: SideFigures, open?: OpenCount): TemplateResult {
     ),
     line('stale_or_missing', stale, html`${markIcon('stale')} ${count(stale, 'stale read')}`),
   ];
-  const waiting = html`${markIcon('hint')} ${figure(hints)} ${plural(hints, 'hint waits', 'hints wait')}`;
+  const number = `${figure(hints)}${side.hasUnlistedHints ? '+' : ''}`;
+  const waiting = html`${markIcon('hint')} ${number} ${plural(hints, 'hint waits', 'hints wait')}`;
   return html`<div>${outcomes ? seen : nothing}</div>${hints > 0 ? line('hints', hints, waiting) : nothing}`;
 }
 

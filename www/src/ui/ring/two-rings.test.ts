@@ -195,6 +195,15 @@ test.each(upTo(6))(
   },
 );
 
+test('a side’s count of hints is a lower bound if the report omits some groups', async () => {
+  const { app, play } = await pausedShop();
+  const areBounds = () => pictureOf(app).sides.map((side) => side.hasUnlistedHints);
+  await play(5000, EAST_CUT_OFF);
+  expect(areBounds()).toEqual([false, false]);
+  app.run.snap.health.hints.pop();
+  expect(areBounds()).toEqual([true, true]);
+});
+
 test('side by side, Majority’s East is seen refusing everything', async () => {
   const { app, play } = await pausedShop({ quorum: 'strict' });
   await play(2000, { traffic: { requests_per_second: 0 } });
