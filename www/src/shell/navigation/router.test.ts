@@ -180,6 +180,15 @@ test('each lecture of the map keeps to its own lessons, also after a reload', as
   }
 });
 
+test('a lesson that was opened earlier keeps the short lecture short', async () => {
+  const { app, go } = await openTab();
+  await go(toLesson(2));
+  await clickOn(app);
+  await go({ ...toLesson(1), isFresh: true, isPresented: true, isShortLecture: true });
+  await go(toLesson(2));
+  expect(app.ui.teaching.isShortLecture).toBe(true);
+});
+
 test('a scenario file resumes only while it is unchanged', async () => {
   const { app, go } = await openTab();
   vi.stubGlobal('document', { baseURI: 'http://127.0.0.1/' });

@@ -194,7 +194,7 @@ export class Router {
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
     try {
-      if (visit) return await this.#resume(visit);
+      if (visit) return await this.#resume(visit, isShortLecture);
       await start.load();
       past.identify();
       if (start.view) ui.showView(start.view);
@@ -216,7 +216,7 @@ export class Router {
     await playback.hold();
   }
 
-  async #resume(visit: Visit): Promise<void> {
+  async #resume(visit: Visit, isShortLecture = visit.teaching?.isShortLecture): Promise<void> {
     const { ui, run, actions, past, playback, guide } = this.app;
     const { subject, layout, view, key } = visit;
     ui.asked = { ...visit.asked };
@@ -229,7 +229,7 @@ export class Router {
     }
     past.identify(visit.run);
     this.#checksum = visit.checksum;
-    ui.teaching = visit.teaching ?? {};
+    ui.teaching = { ...visit.teaching, isShortLecture };
     ui.adjust({ layout, view });
     if (key && key !== ui.selection.key) ui.select({ tab: 'key', key });
     if (visit.isPlaying && !guide.isLesson) playback.play();
