@@ -59,7 +59,7 @@ test('a clicker puts each question to the phones, and the run answers it', async
     await teacher.press();
     await vote(teacher, [...phones], note);
     await teacher.findOut(note.answer, true);
-    await expect(teacher.panel.locator('.true .hands')).toHaveText('1 votes');
+    await expect(teacher.panel.locator('.true .hands')).toHaveText('1 vote');
     await expect(phones[0].locator('.vote-result.ok')).toContainText(note.question, SLOW);
     await expect(phones[1].locator('.vote-result')).toContainText(
       `Correct answer: ${note.answer}`,

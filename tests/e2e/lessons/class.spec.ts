@@ -90,7 +90,7 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
 
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');
-  await expect(page.getByRole('button', { name: /Two.*1 votes/ })).toBeVisible(soon);
+  await expect(page.getByRole('button', { name: /Two.*1 vote\b/ })).toBeVisible(soon);
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('button', { name: /this happened/ })).toBeVisible(soon);
   const result = first.locator('[data-announce]').filter({ hasText: 'Correct answer:' });

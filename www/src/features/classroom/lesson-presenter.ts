@@ -1,6 +1,7 @@
 /** The presenter screen of a lesson or a simulated run: it holds votes and shares the run. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { plural } from '../../../shared/prose.ts';
 import type { Slide, ToWall } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import type { Classroom } from '../../state/classroom';
@@ -251,7 +252,8 @@ class LessonPresenter implements Classroom {
     const most = Math.max(1, ...rounds.flat());
     const n = (round: number[]) => round[choice + 1] ?? 0;
     const height = 10 * rounds.length;
-    return html`<b class="hands">${rounds.map(n).join(' → ')}<span class="unseen"> votes</span></b>
+    const votes = plural(n(rounds.at(-1) ?? []), 'vote', 'votes');
+    return html`<b class="hands">${rounds.map(n).join(' → ')}<span class="unseen"> ${votes}</span></b>
       <svg class="vote-bars" height=${height} aria-hidden="true">${rounds.map(
         (round, i) => html`<svg y=${i * 10} height="8"><rect height="8"
           width="${(100 * n(round)) / most}%" /></svg>`,
