@@ -71,6 +71,20 @@ test(
   SLOW,
 );
 
+test(
+  'a link with `via` follows a write that arrived on that side of a partition',
+  async () => {
+    const { stories } = await shopAfter({}, 3000, EAST_CUT_OFF, 6000);
+    const sides = { CFIL: [2, 5, 8, 11], ABDEGHJK: [0, 1, 3, 4, 6, 7, 9, 10] };
+    for (const [names, via] of Object.entries(sides)) {
+      await stories.reopen({ query: { is: 'write', via }, at_ms: 9000, step: 0 });
+      expect(textOf(stories.story)).toMatch(new RegExp(`arrives at [${names}] `));
+      await stories.leave();
+    }
+  },
+  SLOW,
+);
+
 test('the verdict needs a hint, and claims a refusal only for unreachable replicas', () => {
   const write = {
     w: 2,
