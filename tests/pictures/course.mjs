@@ -5,7 +5,7 @@ import { savePng } from './save.mjs';
 export const pictures = {
   preview: { query: '', record: firstMinute, height: 630 },
   lecture: { query: '?lesson=2', record: lecture, height: 675 },
-  practice: { query: '?practice&question=replicas.7', record: practice, height: 470 },
+  practice: { query: '?practice&question=replicas.7', record: practice, height: 510 },
 };
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
