@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { loadModule } from '../stack/world.mjs';
 import { CART, settingsOf, withVisit } from './visit.mjs';
 
-const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..16');
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..8');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
 

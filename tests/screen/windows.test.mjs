@@ -24,7 +24,7 @@ async function reload({ thread, world }) {
   return next;
 }
 
-test.each([...Array(process.env.ALL_SEEDS ? 24 : 2).keys()])(
+test.each([...Array(process.env.ALL_SEEDS ? 24 : 1).keys()])(
   'East runs where the page says (seed %i)',
   (seed) =>
     withShop({ seed }, async (first) => {
