@@ -63,3 +63,11 @@ test('a feature’s rule for its own class matches no element of another folder'
   assert.deepEqual(leaks, []);
   assert.deepEqual([...shared], SHARED);
 });
+
+test('no text decoration has several values, which Safari ignores', () => {
+  const sheets = paths.filter((path) => path.endsWith('.css'));
+  assert.deepEqual(
+    sheets.filter((path) => /text-decoration: [^;]* /.test(read(path))),
+    [],
+  );
+});
