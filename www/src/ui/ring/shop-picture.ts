@@ -119,11 +119,16 @@ function numberOf(run: RunView, report: HealthReport, viewing: Viewing): LargeNu
   return largeNumber(run, report, spotlight ? 'story' : isCompared ? 'compared' : 'shop');
 }
 
+/** With more entries for faults, the key's full texts would not fit on its two lines. */
+const FULL_FAULTS_MAX = 2;
+
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
   const { spotlight, hasCards, hasDots, isCompared, hasMotion } = viewing;
-  const isBrief = viewing.isBrief || spotlight !== null;
   const figures = viewing.sides && sideFigures(run, report, viewing.sides);
   const sides = isCompared ? undefined : figures;
+  const faults = (isShort: boolean) =>
+    faultEntries(run, isShort, sides && splitEntries(run, report, isShort));
+  const isBrief = viewing.isBrief || spotlight !== null || faults(true).length > FULL_FAULTS_MAX;
   const recovery = spotlight || hasCards ? undefined : viewing.recovery;
   const flights = recovery?.flights ?? [];
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
@@ -131,7 +136,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
   const crossing = sides?.reduce((sum, side) => sum + side.hints, 0);
   const states = [
-    ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
+    ...faults(isBrief),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
     ...hintEntries(
