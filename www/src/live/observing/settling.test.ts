@@ -38,4 +38,5 @@ test('a suspicion delays the start for a limited time, unless a partition explai
   const suspects = (id: number) => (id === 0 ? [1] : []);
   expect(secondsOf(() => ring(102, suspects))).toBe(82);
   expect(secondsOf(() => ring(102, suspects, [[0], [1]]))).toBe(0);
+  expect(secondsOf(() => ring(102, suspects, [[0, 1], [2]]))).toBe(82);
 });
