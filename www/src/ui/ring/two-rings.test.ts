@@ -83,6 +83,7 @@ test('nodes keep their angles and their half of the stage, and no arrow crosses 
     [1300, 850],
     [390, 300],
     [440, 600],
+    [490, 390],
     [560, 190],
   ])
     for (const nodes of [6, 12, 48, 102])

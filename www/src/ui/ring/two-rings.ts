@@ -38,7 +38,7 @@ const ROOMY_PX = 540;
 
 /** Returns the size and the centres of the two halves of a stage. */
 export function halvesOf({ width, height, phone }: Size & { phone: boolean }): Halves {
-  const isStacked = width < (phone ? 2 : width < ROOMY_PX ? 1.15 : 0.75) * height;
+  const isStacked = width < (phone || width < ROOMY_PX ? 2 : 0.75) * height;
   const centres = [-1, 1].map((sign) =>
     isStacked ? { x: 0, y: (sign * height) / 4 } : { x: (sign * width) / 4, y: 0 },
   );
