@@ -8,19 +8,29 @@ const HEARTBEATS = 51;
 /** The median seconds of a model in which each node calls one random peer a second, and both learn. */
 const MODEL = { 12: 1.9, 48: 3.3, 102: 4 };
 
+/** Runs in the page. Steps to the next frame that looks different, and returns its sentence. */
+async function nextSentence() {
+  const root = document.querySelector('dynamo-playground').shadowRoot;
+  const text = (id) => root.querySelector(`[data-testid=${id}]`)?.textContent.trim();
+  const shown = () => `${text('count')} ${text('sentence')}`;
+  const before = shown();
+  for (let waitedMs = 0; shown() === before; waitedMs += 50) {
+    if (waitedMs === 60_000) throw new Error(`The picture stays at: ${before}`);
+    if (waitedMs % 5_000 === 0) root.querySelector('[aria-label="Next step"]').click();
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+  return text('sentence');
+}
+
 async function secondsOf(page, nodes) {
-  const sentence = page.getByTestId('sentence');
+  await page.getByLabel('Next step').waitFor();
   const times = [];
   while (times.length < HEARTBEATS) {
-    const text = await sentence.innerText();
-    const [, seconds] = text.match(`^All ${nodes - 1} heard it within (\\S+) s`) ?? [];
-    if (seconds) times.push(Number(seconds));
-    await page.getByLabel('Next step').dispatchEvent('click');
-    // Only a fault repeats a sentence.
-    await sentence
-      .filter({ hasNotText: text })
-      .waitFor({ timeout: 5_000 })
-      .catch(() => {});
+    const text = await page.evaluate(nextSentence);
+    const [, who, seconds] = text.match(/^(All \d+|\d+ of \d+) heard it within (\S+)\ss/) ?? [];
+    if (!who) continue;
+    times.push(who === `All ${nodes - 1}` ? Number(seconds) : Infinity);
+    console.error(`Heartbeat ${times.length} of ${HEARTBEATS}: ${text}`);
   }
   return times.sort((a, b) => a - b);
 }
