@@ -17,6 +17,8 @@ pub struct Owed {
     versioning: Versioning,
     /// Versions that no later acknowledged version covers.
     acknowledged: Followed<Vec<Acknowledged>>,
+    /// Whether a key has ever been left without an owed version.
+    has_emptied_key: bool,
     pub first_acknowledged: Option<Instant>,
     /// Deletes that were forgotten, with the clocks of their tombstones.
     reaped: Followed<Vec<Acknowledged>>,
@@ -38,6 +40,7 @@ impl Owed {
         Owed {
             versioning,
             acknowledged: Followed::new(KEYS_MAX),
+            has_emptied_key: false,
             first_acknowledged: None,
             reaped: Followed::new(KEYS_MAX),
             first_reaped: None,
@@ -75,6 +78,7 @@ impl Owed {
         let versioning = self.versioning;
         if let Some(of_key) = self.acknowledged.get_mut(key) {
             of_key.retain(|owed| !versioning.has_seen(clock, &owed.version));
+            self.has_emptied_key |= of_key.is_empty();
         }
     }
 
@@ -103,6 +107,12 @@ impl Owed {
 
     pub fn all(&self) -> impl Iterator<Item = (&Key, &Vec<Acknowledged>)> {
         self.acknowledged.iter()
+    }
+
+    /// Returns the keys that have an owed version, in order.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &Key> {
+        // Reading a key's versions is a cache miss, so it is skipped while none can be empty.
+        self.all().filter(|(_, owed)| !self.has_emptied_key || !owed.is_empty()).map(|(key, _)| key)
     }
 
     pub fn all_reaped(&self) -> impl Iterator<Item = (&Key, &Vec<Acknowledged>)> {
@@ -137,4 +147,26 @@ fn add(of_key: &mut Vec<Acknowledged>, new: Acknowledged) {
         of_key.remove(0);
     }
     of_key.push(new);
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use crate::base::id::NodeId;
+    use crate::data::version::Actor;
+
+    #[test]
+    fn a_key_is_listed_until_all_its_writes_are_forgotten() {
+        let clock = |counter| Clock::new([(Actor { node: NodeId(0), epoch: 0 }, counter)]);
+        let (mut owed, at) = (Owed::new(Versioning::VectorClock), Instant::ZERO);
+        let [deleted, rewritten] = [b"a", b"b"].map(|name| Key::new(name));
+        for (key, counter) in [(&deleted, 1), (&rewritten, 2)] {
+            let version = Version::new(clock(counter), Content::default().into());
+            owed.on_acknowledged(key, Acknowledged { version, asked_at: at, at, copies: 2 });
+        }
+        assert_eq!(owed.keys().count(), 2);
+        owed.on_forgotten(&deleted, &clock(1));
+        owed.on_forgotten(&rewritten, &clock(1));
+        assert!(owed.keys().eq([&rewritten]));
+    }
 }

@@ -324,8 +324,7 @@ impl World {
 
     /// Returns the keys that have an acknowledged write.
     fn tracked_keys(&self) -> impl Iterator<Item = &Key> {
-        let all = self.seen.oracle.owed().all();
-        all.filter(|(_, writes)| !writes.is_empty()).map(|(key, _)| key)
+        self.seen.oracle.owed().keys()
     }
 
     /// Makes the checks that precede the next event, while its message is still in flight.
