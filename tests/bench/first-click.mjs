@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { Trouble } from '../../tools/lib/trouble.mjs';
 import { firstClick, HOSTS, openSite } from './load.mjs';
 
-const RATIO_MAX = 1.1;
+const RATIO_MAX = 1.05;
 const median = (all) => all.toSorted((a, b) => a - b)[all.length >> 1];
 
 /** `baseline` is the other release's `dist` folder. */
