@@ -43,7 +43,11 @@ export function face(shown: () => App | undefined): Playground {
         playback.play();
       }),
     pause: () => act((app) => app.playback.pause()),
-    next: () => act((app) => app.playback.beats.next()),
+    next: () =>
+      act(async ({ ui, playback }) => {
+        await ui.recovery?.leave();
+        return playback.beats.next();
+      }),
     step: (kind) => act((app) => app.playback.step(kind)),
     state: () => ask((app) => app.session.ask('state', {})),
     digest: () => ask((app) => app.session.ask('digest', {})),

@@ -114,6 +114,13 @@ test.each([
   ['a request', ({ app }) => app.actions.act({ get: { key: 'k' } })],
   ['a script’s command', ({ app }) => face(() => app).command({ get: { key: 'k' } })],
   ['a script’s run', ({ app }) => face(() => app).run()],
+  [
+    'a script’s next',
+    ({ app, frame }) => {
+      void face(() => app).next();
+      return frame();
+    },
+  ],
   ['a seek', ({ app }) => app.playback.seek(100)],
   ['a step back', ({ app }) => app.playback.back()],
   ['a speed', ({ app }) => app.playback.setRate(300)],
