@@ -94,6 +94,8 @@ test('the pictures answer their questions, and leave the same run paused', async
   await press('Next question', 'Restart E and F', 'Skip to the end', 'Next question');
   expect(state()).toBe('partition asked 53');
   await press('Cut East off', 'Skip to the end', 'Next question', 'Compare with Majority');
+  expect(label(), 'until the table has loaded').toBe('Compare with Majority');
+  ui.outcomesOfDesign = () => undefined;
   expect([state(), label(), run.incidents.length]).toEqual(['majority running 73', undefined, 2]);
   expect(run.source).toBe(source);
   ui.showView('');

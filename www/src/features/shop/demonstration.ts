@@ -116,8 +116,8 @@ export class Demonstration implements OpenDemonstration {
       const end_ms = timeOf(sceneAfter(question), run) ?? run.frame.now;
       return { label: 'Skip to the end', act: () => playback.seek(end_ms) };
     }
-    // A picture that was closed before it had the answer is offered again.
-    const isComparing = phase === 'running' && ui.view === 'compare';
+    // A picture that has not loaded, or was closed before it had the answer, is offered again.
+    const isComparing = phase === 'running' && ui.view === 'compare' && ui.outcomesOfDesign;
     return isComparing ? undefined : { label: question.label, act: () => this.#act(question) };
   }
 
