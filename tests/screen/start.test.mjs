@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { LocalNodes } from '../../www/src/engine/peer/local-nodes';
 import { TURN_MS } from '../../www/src/engine/peer/start-queue';
+import { narrationOf, perform } from '../../www/src/features/live/narration';
 import { LiveShop } from '../../www/src/features/live/shop';
 import { Commands } from '../../www/src/live/acting/commands';
 import { STALL_MS } from '../../www/src/live/hosting/start-progress';
@@ -142,3 +143,27 @@ test('a second tab does not take a ring for founded while its nodes wait for the
       ).toBe(false);
     },
   ));
+
+test('if no node starts after a reload, the page says so, and can try again', () => {
+  let failing = '';
+  const onStart = (worker, { name }, start) =>
+    failing.includes(name) ? worker.onerror({ message: 'Out of memory' }) : start();
+  return withStart(6, onStart, async ({ ring: first, scheduler, run }) => {
+    await scheduler.until(() => first.isSettled, STALL_MS);
+    await run(() => first.stop());
+    failing = 'ABCDEF';
+    const ring = await run(() => new LiveRing(first.visit, () => {}));
+    const commands = new Commands(ring);
+    await scheduler.pass(2_000);
+    const { statement, action } = narrationOf(ring, commands);
+    expect([statement.is, action.nodes]).toEqual(['not-started', [...failing]]);
+    const shop = new LiveShop(ring, commands, {}, { hasWindows: () => false }, { chooseSize() {} });
+    expect(shop.can.hosts.interruption().text).toBe('This browser has started 0 of the 6 nodes.');
+
+    failing = 'F';
+    await run(() => perform(ring, commands, action));
+    expect(narrationOf(ring, commands).statement.is).toBe('starting');
+    expect(await scheduler.until(() => ring.isSettled, STALL_MS)).toBe(true);
+    await run(() => ring.stop());
+  });
+});

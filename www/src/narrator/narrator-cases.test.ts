@@ -268,7 +268,7 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
   }));
   const usual = { isSettled: true, server: '', suspended: [], leavers: [], diskLostAt: 0 };
   const focus = { op: op && own.ops[0], news };
-  const facts = { ...usual, nodes, requests: own.ops, key: CART, focus, ...changes };
+  const facts = { ...usual, allFailed: [], nodes, requests: own.ops, key: CART, focus, ...changes };
   return flat(
     narrateLive(Object.create(run, { snap: { value: snap } }), facts as unknown as LiveFacts),
   );
@@ -290,6 +290,8 @@ const left = (at: number) => ({ departure: { node: 'G', at } });
 test.each<[string, Changes, object]>([
   ['button', {}, STORED],
   ['button', { isSettled: false, isOwnRing: true }, { is: 'starting' }],
+  ['button', { isSettled: false, isOwnRing: true, allFailed: ['A'] }, { is: 'not-started' }],
+  ['button', { isOwnRing: true, allFailed: ['A'] }, STORED],
   ['button', { isSettled: false, ...SERVER }, { is: 'connecting' }],
   ['button', { isSettled: false, ownNode: { name: 'G' } }, { is: 'own-node', state: 'waiting' }],
   ['button', { ABCDEF: SILENT, ...SERVER }, { is: 'disconnected' }],

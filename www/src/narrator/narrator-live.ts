@@ -34,6 +34,8 @@ export interface LiveFacts {
   /** Whether the members have reported, and have found each other. */
   isSettled: boolean;
   isOwnRing: boolean;
+  /** This tab's nodes, if every one of them has stopped with an error. */
+  allFailed: string[];
   /** The server through which the page watches the ring, if there is one. */
   server: string;
   refusal?: { address: string; reason: string };
@@ -69,6 +71,8 @@ const namesOf = (nodes: readonly LiveNode[]): string[] => nodes.map(({ name }) =
 export function narrateLive(run: RunView, facts: LiveFacts): Narration {
   const { snap } = run;
   const statement = connectionOf(facts, snap !== null && facts.isSettled);
+  if (statement?.is === 'starting' && facts.allFailed.length > 0)
+    return { statement: { is: 'not-started' }, action: { do: 'adopt', nodes: facts.allFailed } };
   if (statement || !snap) return { statement: statement ?? { is: 'starting' } };
   const cart = new Cart(run, snap, facts.requests);
   return (

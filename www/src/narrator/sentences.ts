@@ -136,6 +136,7 @@ const SENTENCES: Sentences = {
   request,
 
   starting: () => 'Starting the nodes…',
+  'not-started': () => 'This tab could not start its nodes.',
   searching: () => 'Looking for the ring’s nodes. Without a server, they must run in this browser.',
   connecting: ({ address }) => `Connecting to ${hostOf(address)}…`,
   disconnected: ({ address }) =>

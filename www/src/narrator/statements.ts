@@ -75,6 +75,7 @@ export type CartStatement =
 /** About the nodes of a live ring, and the page's connection to them. */
 export type RingStatement =
   | { is: 'starting' }
+  | { is: 'not-started' }
   | { is: 'searching' }
   | { is: 'connecting'; address: string }
   | { is: 'disconnected'; address: string }

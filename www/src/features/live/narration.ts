@@ -49,6 +49,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     nodes: ring.members.map((member) => nodeOf(ring, commands, member)),
     isSettled: ring.isSettled,
     isOwnRing: visit.kind === 'own',
+    allFailed: local?.names.length === 0 ? [...local.failed].sort() : [],
     server: visit.kind === 'own' || visit.isClass ? '' : (link?.via ?? ''),
     refusal: address && reason ? { address, reason } : undefined,
     suspended: ring.otherTabs?.unresponsive ?? [],

@@ -147,7 +147,7 @@ export class LiveShop implements ShopRing {
 
   #connection(): Prompt | undefined {
     const { statement } = narrationOf(this.ring, this.commands);
-    if (statement.is === 'starting') {
+    if (statement.is === 'starting' || statement.is === 'not-started') {
       const aside = startBar(this.ring.startProgress);
       return this.#stuckStart() ?? { text: sentenceOf(statement), waiting: 'Waiting…', aside };
     }
