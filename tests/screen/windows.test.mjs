@@ -65,6 +65,30 @@ test.each([...Array(process.env.ALL_SEEDS ? 24 : 1).keys()])(
     }),
 );
 
+test.each([
+  ['waits for an append in progress', 600, true],
+  ['does not wait for a disk that hangs', 2_500, false],
+])('a move in either direction %s', (_, stallMs, isWaiting) =>
+  withShop({}, async (one) => {
+    const { world, ring, thread } = one;
+    const machine = world.machine(EAST[0]);
+    const moves = [() => openWindow(world), () => thread.run(() => ring.windows.recall('East'))];
+    await shown(one, 'Kill E');
+    for (const move of moves) {
+      const worker = machine.thread;
+      machine.disk.stall();
+      await world.scheduler.pass(1_000);
+      move();
+      await world.scheduler.pass(stallMs);
+      expect(worker.isEnded).toBe(!isWaiting);
+      machine.disk.resume();
+      await world.scheduler.pass(3_000);
+      expect([worker.isEnded, down(world)]).toEqual([true, []]);
+      if (isWaiting) expect(ring.ui.notice).toBe('');
+    }
+  }),
+);
+
 test('a blocked window gets a link, and a closed one stays down after a reload', () =>
   withShop({}, async (first) => {
     const { world, shop } = first;

@@ -253,6 +253,7 @@ export function workerClass(world) {
   return class Worker {
     #page = world.scheduler.current;
     #thread = new Thread(world.scheduler, 'worker');
+    #host;
 
     postMessage({ id, call, args }) {
       const fail = (error) => world.scheduler.fail(`a worker failed to ${call}: ${error.stack}`);
@@ -262,6 +263,7 @@ export function workerClass(world) {
 
     #calls = {
       start: (options) => this.#start(world.worker(options.name), options),
+      stop: async () => this.#host?.stop(),
       erase: ({ names }) => world.machine(names[0]).disk.cut(0),
       list: async () => {
         const workers = world.machines.filter(({ runtime }) => runtime === 'worker');
@@ -285,6 +287,7 @@ export function workerClass(world) {
       const { disk: journal, onTrap } = machine;
       const { host } = await startNode(options, { journal, defer, onTrap, send: this.#send });
       machine.adopt(host, this.#thread);
+      this.#host = host;
       return { id: host.id };
     }
 

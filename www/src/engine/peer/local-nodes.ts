@@ -158,19 +158,24 @@ export class LocalNodes {
   }
 
   /** Stops nodes of this tab, so that another window can run them. Their journals stay. */
-  release(names: readonly string[]): void {
-    for (const name of names) {
-      const supervisor = this.supervisor(name);
-      if (supervisor) this.#released.add(supervisor);
-      this.#stop(name);
-    }
+  async release(names: readonly string[]): Promise<void> {
+    const shutDown = async (name: string) => {
+      const node = this.#nodes.get(name);
+      if (!node) return;
+      this.#nodes.delete(name);
+      this.#released.add(node.supervisor);
+      this.#events.changed();
+      await node.supervisor.shutDown();
+      node.release();
+    };
+    await Promise.all(names.map(shutDown));
   }
 
   /** Stops the nodes that have yet to start. They count as failed, so the user can try again. */
   giveUpStarting(): void {
     const names = this.names.filter((name) => !this.supervisor(name)?.started);
     for (const name of names) this.failed.add(name);
-    this.release(names);
+    void this.release(names);
   }
 
   /** Starts those of these nodes that are stored, and that no tab holds. It `waits` for a release. */

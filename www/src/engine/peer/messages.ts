@@ -53,6 +53,8 @@ export interface Started {
 export interface WorkerCalls {
   start: { in: NodeOptions & { module: WebAssembly.Module }; out: Started };
   state: { in: null; out: PeerState | null };
+  /** Stops the node, and responds once any append to its journal has ended. */
+  stop: { in: null; out: null };
   /** Lists the ring's nodes that have a journal in this browser. */
   list: { in: RingLink; out: Listings };
   /** Empties the journals of nodes that are not running. */

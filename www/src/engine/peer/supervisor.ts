@@ -22,6 +22,9 @@ export interface SupervisorEvents {
   failed(reason: string): void;
 }
 
+/** This must be well below the time that another window waits for the node's lock. */
+const SHUT_DOWN_MS = 500;
+
 export class Supervisor {
   /** Known once the node has started. */
   started: Started | null = null;
@@ -54,6 +57,15 @@ export class Supervisor {
     this.#isStopped = true;
     this.#terminate();
     this.#stopStandingIn?.();
+  }
+
+  /** Like `stop`, but a worker that responds may first finish an append to its journal. */
+  async shutDown(): Promise<void> {
+    this.#isStopped = true;
+    const timer = setTimeout(() => this.#terminate(), SHUT_DOWN_MS);
+    if (this.started) await this.#worker?.call('stop', null).catch(() => null);
+    clearTimeout(timer);
+    this.stop();
   }
 
   #terminate(): void {

@@ -128,6 +128,10 @@ const HANDLERS: {
 } = {
   start,
   state: async () => node?.state() ?? null,
+  async stop() {
+    await node?.host.stop();
+    return null;
+  },
   async list({ ring }) {
     const both = [hasOpfs() ? listing(ring, []) : null, listing(ring, ['opfs'])] as const;
     const [opfs, indexeddb] = await Promise.all(both);

@@ -83,7 +83,9 @@ export class WindowNodes {
     // The shop takes a window that was suspended during its start for a closed one.
     if (mark === CLOSED) this.#marks.set(zone, this.#id);
     else if (mark !== this.#id) {
+      const released = local.release(local.names);
       this.#end(`${zone} no longer runs here. You can close this window.`);
+      await released;
       return this.onRecalled();
     }
     this.#update();

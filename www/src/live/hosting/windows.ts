@@ -100,7 +100,7 @@ export class Windows {
     if (names.length === 0 || this.#options.hasJoined) return;
     await this.#drain(names);
     if (!this.#seen.has(zone)) return;
-    local.release(names);
+    this.#options.guard(local.release(names));
     this.#onEnded(names, this.of(zone) === 'closed' ? 'closed' : 'moving');
   }
 
