@@ -153,6 +153,11 @@ const CLAIMS = {
     members(truth)
       .filter(isUp(truth))
       .every((name) => truth.nodes[name].membership === 'joining'),
+  'removal-waits': (truth, { node }) =>
+    truth.removed.has(node) &&
+    isDown(truth)(node) &&
+    truth.isMoving &&
+    truth.replicas.every((name) => truth.nodes[name].isRefilling),
   forming: (truth) => Object.values(truth.nodes).some(({ isMoving }) => isMoving),
   'too-small': (truth, statement) => statement.members < Math.max(truth.r, truth.w),
   joining: (truth) => Object.values(truth.nodes).some(({ membership }) => membership === 'joining'),

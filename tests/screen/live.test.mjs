@@ -68,6 +68,29 @@ test('a node that joined during a partition is not said to be joining after the 
 
 test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));
 
+test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s)', (kind) =>
+  withVisit(DEFAULT_RING, async (one) => {
+    const { commands, world } = one;
+    const step = async (what, work) => expect(await one.run(what, work)).toBeUndefined();
+    const statement = () => world.scheduler.pass(3_000).then(() => one.narration().statement);
+    await one.press();
+    const [node, ...others] = one.truth().replicas;
+    // The key cannot move to its next replica, which is down.
+    await step('kill D', () => commands.fault('D', 'kill'));
+    await step(kind, () => commands.fault(node, kind));
+    await step('remove', () => commands.remove(node));
+    for (const name of others) {
+      expect((await statement()).is).not.toBe('removal-waits');
+      await step('erase', () => commands.fault(name, 'lose-disk'));
+      await step('restart', () => commands.restart(name));
+    }
+    await step('restart D', () => commands.restart('D'));
+    expect(await statement()).toEqual({ is: 'removal-waits', node });
+    await one.press();
+    expect(await world.scheduler.until(() => !one.truth().isMoving, 60_000, 1_000)).toBe(true);
+  }),
+);
+
 test('a removed node that keeps its data is not said to transfer it', () =>
   withVisit({ seed: 0, hosts: 'durable-object', settings: settingsOf(0) }, async (one) => {
     const { ring, commands, world } = one;

@@ -118,6 +118,12 @@ export class Visit {
     const [latest] = (others.length > 0 && areErased ? others : [...disks]).sort(
       (a, b) => b.report.view.revision - a.report.view.revision,
     );
+    const { revision } = latest.report.view;
+    this.revisionMax = Math.max(this.revisionMax ?? 0, revision);
+    // Until a running node has a view, the page cannot know that only an older one has survived.
+    const isViewLost =
+      revision < this.revisionMax &&
+      disks.every(({ machine, status }) => !machine.isRunning || status.members.length === 0);
     const isMember = (name) =>
       latest.status.members.some((one) => one.name === name && one.membership === 'member');
     const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');
@@ -179,7 +185,7 @@ export class Visit {
       replicas: latest.report.key.replicas.map(nameOf).filter((name) => isMember(name)),
       members: machines.map(({ name }) => name).filter(isMember),
       isMoving: latest.status.moving_partitions > 0,
-      hasRing: latest.status.members.length > 0,
+      hasRing: latest.status.members.length > 0 && !isViewLost,
       sides: side && { separates: (a, b) => side.includes(a) !== side.includes(b) },
       requests: this.ring.client.requests,
       hasHadHint: this.hasHadHint || this.faultAt > 0,
@@ -282,7 +288,8 @@ export class Visit {
       kill: () => !world.machine(action.node).isRunning,
       restart: () =>
         [action.command, ...(action.further ?? [])].every(
-          (it) => world.machine(it.restart.node).isRunning,
+          // A removed node is deleted as soon as it has transferred its data.
+          (it) => world.machine(it.restart.node)?.isRunning ?? true,
         ),
       heal: () => !ring.run.snap.ring.cuts.length,
       'add-node': () => world.machines.length > before,

@@ -48,6 +48,8 @@ export interface LiveFacts {
   discarded?: { client?: string; value: Value | null; at_ms: number };
   /** Former members that may still hold data. The picture no longer draws them. */
   leavers: { name: string; isTransferring: boolean }[];
+  /** A killed former member, if the key's remaining replicas cannot refill without it. */
+  awaitedLeaver?: string;
   departure?: { node: string; at: number };
   diskLostAt: number;
   /** The page's own requests, newest first. */
@@ -121,6 +123,11 @@ function membersOf(facts: LiveFacts, { ring }: Snapshot): Narration | undefined 
       ? ({ do: 'heal', command: { reconnect: {} } } as const)
       : undefined;
     return { statement: { is: 'no-ring' }, action: restart || heal };
+  }
+  const node = facts.awaitedLeaver;
+  if (node) {
+    const action = { do: 'restart', node, command: { restart: { node } } } as const;
+    return { statement: { is: 'removal-waits', node }, action };
   }
   const { r, w, homes_min = Infinity } = ring;
   const need = Math.max(r, w);

@@ -158,6 +158,8 @@ const SENTENCES: Sentences = {
     })[state],
   'no-ring': () =>
     'Every running node has lost its disk. The ring forms again when all members reach each other.',
+  'removal-waits': ({ node }) =>
+    `${node}’s removal is waiting: ${node} is down, and this key’s remaining replicas are refilling.`,
   'too-small': ({ members, r, w }) =>
     `The ring has ${count(members, 'node')}, too few for R = ${r} and W = ${w}.`,
   forming: () => 'The ring is forming: some keys do not have enough replicas yet.',

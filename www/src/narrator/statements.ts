@@ -85,6 +85,7 @@ export type RingStatement =
   | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' | 'withholding' }
   /** Every running node has lost its disk. */
   | { is: 'no-ring' }
+  | { is: 'removal-waits'; node: string }
   | { is: 'too-small'; members: number; r: number; w: number }
   | { is: 'forming' }
   | { is: 'joining' }

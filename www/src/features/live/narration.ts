@@ -2,7 +2,7 @@
 
 import type { OpView } from '../../engine/types';
 import type { Commands } from '../../live/acting/commands';
-import type { Member } from '../../live/observing/members';
+import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { ANN, BOB } from '../../narrator/cart';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
@@ -63,6 +63,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     isAdding: ring.members.length > 0 && commands.isAdding,
     discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
     leavers: leaversOf(ring),
+    awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members)?.name : undefined,
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,
     requests: ring.client.requests,

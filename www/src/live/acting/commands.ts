@@ -15,7 +15,13 @@ import { listOf } from '../../narrator/sentences';
 import type { LiveFaultVerb } from '../../state/faults';
 import { zoneForNewNode } from '../hosting/joining';
 import type { Windows } from '../hosting/windows';
-import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
+import {
+  awaitedLeaverOf,
+  type Member,
+  partitionOf,
+  restartsAt,
+  strandedOf,
+} from '../observing/members';
 import type { ObservedRing } from '../observing/observed-ring';
 import type { Client, Request } from './client';
 
@@ -142,6 +148,9 @@ export class Commands {
 
   /** Restarts a killed node, or starts one here whose tab was closed. */
   async restart(name: string): Promise<void> {
+    const leaver = awaitedLeaverOf(this.#reports, this.#ring.members);
+    if (leaver?.name === name)
+      return this.#inject('restart', [leaver], (id) => this.#reports.faults.restart(id));
     if (!this.canAdopt(this.#member(name))) return this.fault(name, 'restart');
     await this.adopt([name]);
   }
@@ -282,7 +291,7 @@ export class Commands {
   /** Sends a fault to each member. `subject` names it in the error if any of them fails. */
   async #inject(
     subject: string,
-    members: readonly Member[],
+    members: readonly Pick<Member, 'id' | 'name'>[],
     send: (node: number) => Promise<unknown>,
   ): Promise<void> {
     const results = await Promise.allSettled(members.map(({ id }) => send(id)));

@@ -115,6 +115,26 @@ export function strandedOf(members: readonly Member[]): Stranded | null {
   return reports.every(({ stranded }) => stranded) ? (reports[0]?.stranded ?? null) : null;
 }
 
+/**
+ * Returns a killed former member that is still a replica of the reported key, if the replicas that
+ * remain are all refilling. They wait for it, and so cannot transfer the key in its place.
+ */
+export function awaitedLeaverOf(
+  { nodes }: Reports,
+  members: readonly Member[],
+): Pick<Member, 'id' | 'name'> | undefined {
+  const running = members.flatMap(({ observed }) => observed?.report?.node ?? []);
+  const { replicas = [] } = running.find((it) => it.membership === 'member')?.key ?? {};
+  const remaining = members.filter(({ id }) => replicas.includes(id));
+  const isRefilling = ({ observed }: Member) => observed?.report?.node?.is_refilling;
+  if (remaining.length === 0 || !remaining.every(isRefilling)) return undefined;
+  for (const id of replicas) {
+    const report = nodes.get(id)?.report;
+    if (report?.killed) return { id, name: report.name };
+  }
+  return undefined;
+}
+
 /** Returns when a killed node restarts by itself, which may be never. */
 export const restartsAt = ({ observed }: Member): number =>
   (observed?.reportedAt ?? 0) + (observed?.report?.killed?.leftMs ?? Infinity);
