@@ -45,7 +45,7 @@ export function face(shown: () => App | undefined): Playground {
     pause: () => act((app) => app.playback.pause()),
     next: () =>
       act(async ({ ui, playback }) => {
-        await ui.recovery?.leave();
+        if (ui.recovery?.showing || ui.recovery?.present) await ui.recovery.leave();
         return playback.beats.next();
       }),
     step: (kind) => act((app) => app.playback.step(kind)),

@@ -114,13 +114,8 @@ test.each([
   ['a request', ({ app }) => app.actions.act({ get: { key: 'k' } })],
   ['a script’s command', ({ app }) => face(() => app).command({ get: { key: 'k' } })],
   ['a script’s run', ({ app }) => face(() => app).run()],
-  [
-    'a script’s next',
-    ({ app, frame }) => {
-      void face(() => app).next();
-      return frame();
-    },
-  ],
+  // No frame is drawn, so a second call has to skip to the step's end.
+  ['a script’s next', ({ app }) => Promise.all([1, 2].map(face(() => app).next))],
   ['a seek', ({ app }) => app.playback.seek(100)],
   ['a step back', ({ app }) => app.playback.back()],
   ['a speed', ({ app }) => app.playback.setRate(300)],
@@ -282,6 +277,17 @@ test('commands and contexts belong to the present during a replay, and on the wa
   expect([slow.canReplay, app.past.here.at_ms]).toEqual([false, now]);
   await app.actions.command(kill('A'));
   expect(app.run.incident.causes.at(-1).from_ms).toBeCloseTo(now);
+});
+
+test('a script’s next step during a replay begins in the present', async () => {
+  const { app, slow, play } = await shopWith([kill('E')]);
+  await app.playback.pause();
+  await play(4000, restart('E'));
+  const { now } = app.run.frame;
+  await slow.replay();
+  // In the replay, the nodes have yet to notice the restart.
+  const hasStep = await face(() => app).next();
+  expect([hasStep, slow.present, app.run.frame.now]).toEqual([false, undefined, now]);
 });
 
 test('a lost disk fills up by hints and repairs, and its replay is not cut short', async () => {

@@ -65,12 +65,15 @@ export class Beats {
     if (this.#asked) await this.#asked;
     if (this.#beat) return this.#finish(this.#beat);
     const app = this.#app;
-    this.#asked = app.playback.player.pause().then(() => app.session.ask('beat', {}));
+    this.#asked = app.playback.player
+      .pause()
+      .then(() => app.session.ask('beat', {}))
+      .finally(() => {
+        this.#asked = null;
+      });
     const { source } = app.run;
     app.ui.changed();
-    const beat = await this.#asked.finally(() => {
-      this.#asked = null;
-    });
+    const beat = await this.#asked;
     // Somebody has opened another run meanwhile.
     if (source !== app.run.source) return true;
     app.run.acted = true;
