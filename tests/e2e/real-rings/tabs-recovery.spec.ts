@@ -139,22 +139,36 @@ test('an error of storage or of the server deletes nothing', async ({ page, cont
   await expectWhole(page);
 });
 
-test('a node whose journal is unreadable can lose its disk, and then refills', async ({ page }) => {
-  const live = await withMilk(page);
-  await live.press('Kill C');
-  const damageHeader = async () => {
+/** Overwrites the journals of nodes that are not running. */
+async function damageHeaders(page: Page, names: string[]): Promise<void> {
+  const damage = async (name: string) => {
     const rings = await (await navigator.storage.getDirectory()).getDirectoryHandle('dynamo');
     for await (const ring of rings.keys()) {
-      const node = await (await rings.getDirectoryHandle(ring)).getDirectoryHandle('C');
-      for (const name of ['0', '1']) {
-        const file = await (await node.getFileHandle(name)).createWritable();
+      const node = await (await rings.getDirectoryHandle(ring)).getDirectoryHandle(name);
+      for (const half of ['0', '1']) {
+        const file = await (await node.getFileHandle(half)).createWritable();
         await file.write('this is not the header of a journal');
         await file.close();
       }
     }
   };
   // The browser releases the files of a terminated worker a little later.
-  await expect(() => page.evaluate(damageHeader)).toPass(SLOW);
+  for (const name of names) await expect(() => page.evaluate(damage, name)).toPass(SLOW);
+}
+
+test('a ring of which no node can start offers to try again or to start over', async ({ page }) => {
+  await withMilk(page);
+  await page.goto('./?lesson=1');
+  await damageHeaders(page, [...'ABCDEF']);
+  await page.goto('./?live');
+  await expect(page.getByTestId('caption')).toHaveText('This tab could not start its nodes.', SLOW);
+  await expect(page.locator('.narration button')).toHaveText(['Start over', 'Restart 6 nodes']);
+});
+
+test('a node whose journal is unreadable can lose its disk, and then refills', async ({ page }) => {
+  const live = await withMilk(page);
+  await live.press('Kill C');
+  await damageHeaders(page, ['C']);
   await page.reload();
   await expect(page.getByRole('alert')).toContainText('the journal cannot be read', SLOW);
   await live.choose('C', 'Lose the disk');

@@ -285,6 +285,7 @@ const HANDED_OFF = 'button button button restart:C';
 const join = (uninformed: number[], updated_ms = 0) => ({
   news: { kind: 'join', about: 1, uninformed, updated_ms },
 });
+const awaited = (acceptsFaults: boolean) => ({ awaitedLeaver: { name: 'G', acceptsFaults } });
 const left = (at: number) => ({ departure: { node: 'G', at } });
 
 test.each<[string, Changes, object]>([
@@ -307,6 +308,9 @@ test.each<[string, Changes, object]>([
   ['button', { ownNode: { name: 'G' } }, { is: 'own-node', state: 'joining' }],
   ['button', { ownNode: { name: 'G', isLeaving: true } }, { is: 'own-node', state: 'leaving' }],
   ['button', { ownNode: { name: 'F' } }, STORED],
+  ['button', awaited(true), { is: 'removal-waits', button: 'Restart G' }],
+  ['button', awaited(false), STORED],
+  ['button cut:AB', awaited(true), { is: 'partition' }],
   ['button', { ABCDEF: JOINING }, { is: 'no-ring', button: undefined }],
   ['button cut:AB', { ABCDEF: JOINING }, { is: 'no-ring', button: 'Heal the network' }],
   [

@@ -49,7 +49,7 @@ export interface LiveFacts {
   /** Former members that may still hold data. The picture no longer draws them. */
   leavers: { name: string; isTransferring: boolean }[];
   /** A killed former member, if the key's remaining replicas cannot refill without it. */
-  awaitedLeaver?: string;
+  awaitedLeaver?: Pick<LiveNode, 'name' | 'acceptsFaults'>;
   departure?: { node: string; at: number };
   diskLostAt: number;
   /** The page's own requests, newest first. */
@@ -124,8 +124,8 @@ function membersOf(facts: LiveFacts, { ring }: Snapshot): Narration | undefined 
       : undefined;
     return { statement: { is: 'no-ring' }, action: restart || heal };
   }
-  const node = facts.awaitedLeaver;
-  if (node) {
+  if (facts.awaitedLeaver?.acceptsFaults && !ring.cuts?.length) {
+    const node = facts.awaitedLeaver.name;
     const action = { do: 'restart', node, command: { restart: { node } } } as const;
     return { statement: { is: 'removal-waits', node }, action };
   }

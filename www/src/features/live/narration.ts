@@ -63,7 +63,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     isAdding: ring.members.length > 0 && commands.isAdding,
     discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
     leavers: leaversOf(ring),
-    awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members)?.name : undefined,
+    awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,
     requests: ring.client.requests,

@@ -6,7 +6,7 @@ import type { Commands } from '../../live/acting/commands';
 import { EXPIRED } from '../../live/acting/shoppers';
 import { CARTS, cartKey, isCartKey } from '../../live/observing/carts';
 import type { LiveRing } from '../../live/ring';
-import { sentenceOf } from '../../narrator/sentences';
+import { labelOf, sentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
 import { FAULTS } from '../../state/faults';
 import { remediesFor } from '../../state/remedies';
@@ -20,7 +20,7 @@ import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-r
 import { cardsOf } from './cards';
 import type { Confirmations } from './confirmations';
 import { liveKeyRing } from './key-ring';
-import { blackoutOf, narrationOf } from './narration';
+import { blackoutOf, narrationOf, perform } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { activity } from './shop-widgets';
 import { startBar, stuckPrompt } from './start-prompt';
@@ -146,8 +146,13 @@ export class LiveShop implements ShopRing {
   }
 
   #connection(): Prompt | undefined {
-    const { statement } = narrationOf(this.ring, this.commands);
-    if (statement.is === 'starting' || statement.is === 'not-started') {
+    const { statement, action } = narrationOf(this.ring, this.commands);
+    if (action && (statement.is === 'not-started' || statement.is === 'removal-waits')) {
+      const act = () => this.ring.ui.guard(perform(this.ring, this.commands, action));
+      const offer = { label: labelOf(action), act };
+      return this.#stuckStart() ?? { text: sentenceOf(statement), offer, aside: nothing };
+    }
+    if (statement.is === 'starting') {
       const aside = startBar(this.ring.startProgress);
       return this.#stuckStart() ?? { text: sentenceOf(statement), waiting: 'Waiting…', aside };
     }

@@ -15,13 +15,7 @@ import { listOf } from '../../narrator/sentences';
 import type { LiveFaultVerb } from '../../state/faults';
 import { zoneForNewNode } from '../hosting/joining';
 import type { Windows } from '../hosting/windows';
-import {
-  awaitedLeaverOf,
-  type Member,
-  partitionOf,
-  restartsAt,
-  strandedOf,
-} from '../observing/members';
+import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
 import type { ObservedRing } from '../observing/observed-ring';
 import type { Client, Request } from './client';
 
@@ -146,11 +140,12 @@ export class Commands {
     );
   }
 
-  /** Restarts a killed node, or starts one here whose tab was closed. */
+  /** Restarts a killed node, even a removed one, or starts one here whose tab was closed. */
   async restart(name: string): Promise<void> {
-    const leaver = awaitedLeaverOf(this.#reports, this.#ring.members);
-    if (leaver?.name === name)
-      return this.#inject('restart', [leaver], (id) => this.#reports.faults.restart(id));
+    const { nodes, faults } = this.#reports;
+    const killed = [...nodes.values()].find(({ report }) => report?.killed && report.name === name);
+    if (killed && !this.#ring.member(name))
+      return this.#inject('restart', [{ id: killed.id, name }], (id) => faults.restart(id));
     if (!this.canAdopt(this.#member(name))) return this.fault(name, 'restart');
     await this.adopt([name]);
   }

@@ -116,23 +116,19 @@ export function strandedOf(members: readonly Member[]): Stranded | null {
 }
 
 /**
- * Returns a killed former member that is still a replica of the reported key, if the replicas that
- * remain are all refilling. They wait for it, and so cannot transfer the key in its place.
+ * Returns the report of a killed former member that is still a replica of the reported key, if the
+ * remaining replicas are all refilling. They wait for it, and cannot transfer the key in its place.
  */
 export function awaitedLeaverOf(
   { nodes }: Reports,
   members: readonly Member[],
-): Pick<Member, 'id' | 'name'> | undefined {
+): Report | undefined {
   const running = members.flatMap(({ observed }) => observed?.report?.node ?? []);
   const { replicas = [] } = running.find((it) => it.membership === 'member')?.key ?? {};
   const remaining = members.filter(({ id }) => replicas.includes(id));
   const isRefilling = ({ observed }: Member) => observed?.report?.node?.is_refilling;
   if (remaining.length === 0 || !remaining.every(isRefilling)) return undefined;
-  for (const id of replicas) {
-    const report = nodes.get(id)?.report;
-    if (report?.killed) return { id, name: report.name };
-  }
-  return undefined;
+  return replicas.flatMap((id) => nodes.get(id)?.report ?? []).find(({ killed }) => killed);
 }
 
 /** Returns when a killed node restarts by itself, which may be never. */
