@@ -10,7 +10,9 @@ const ARTICLE = 'manual/how-dynamo-works.html';
 
 const storedCounts = (page: Page): Promise<number[]> =>
   page.evaluate(async () => {
-    const count = async (name: string) => (await (await caches.open(name)).keys()).length;
+    // A partial download has every file for a moment, before the copy can serve any.
+    const count = async (name: string) =>
+      name.includes(' partial ') ? 0 : (await (await caches.open(name)).keys()).length;
     return Promise.all((await caches.keys()).map(count));
   });
 
