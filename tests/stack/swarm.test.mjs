@@ -5,7 +5,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { runSeed } from './run.mjs';
 import { loadModule } from './world.mjs';
 
-const [FROM, TO] = (process.env.SEEDS ?? '0..100').split('..').map(Number);
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..100' : '0..30');
+const [FROM, TO] = SEEDS.split('..').map(Number);
 
 const JUDGED = [
   ...['verified', 'refused', 'excused', 'partitioned', 'removals', 'join', 'move', 'replacement'],

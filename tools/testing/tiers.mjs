@@ -86,7 +86,6 @@ export const TIERS = {
       spec('exercises/puzzles', 'a stale read ends before read repair'),
       spec('explore/branches', 'the old future keeps a lane'),
       spec('explore/designs', 'a partition leads to the table'),
-      spec('explore/golden'),
       spec('explore/gossip', 'by keyboard and by ear'),
       spec('explore/inspect'),
       spec('explore/join', 'a node is added by keyboard'),
@@ -99,7 +98,7 @@ export const TIERS = {
       spec('explore/trouble', 'a module that cannot be fetched'),
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),
-      spec('learn/learn', 'seven clicks lead to lesson 1'),
+      spec('learn/learn', 'seven clicks lead to lesson 1 at 390'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
       spec('lessons/class-demonstration', 'a clicker puts'),
@@ -149,7 +148,7 @@ export const TIERS = {
       spec('views/versions'),
       spec('walker/walker'),
     ],
-    // Firefox repeats the tests of features in which browsers differ.
+    // Firefox runs the tests of features in which browsers differ.
     firefox: [spec('explore/golden'), spec('real-rings/tabs-kept')],
     rust: [
       'docs/examples/',
@@ -189,6 +188,7 @@ export const TIERS = {
     // CI runs these with fewer seeds.
     seeds: [
       'tests/screen/',
+      'tests/stack/swarm.test.mjs',
       'www/shared/practice/paste/random-rings.test.ts',
       'www/src/features/gossip/sequence.test.ts',
       'www/src/features/shop/conclusions.test.ts',
@@ -203,6 +203,8 @@ export const TIERS = {
     edge: [
       'tests/edge/broken-objects.test.mjs',
       'tests/edge/clients.test.mjs',
+      'tests/edge/guards.test.mjs',
+      'tests/edge/health.test.mjs',
       'tests/edge/offline.test.mjs',
       'tests/edge/profile.test.mjs',
       'tests/edge/secrets.test.mjs',
@@ -211,7 +213,7 @@ export const TIERS = {
       'tests/edge/upgrade.test.mjs',
       'tests/edge/wrangler.test.mjs',
     ],
-    e2e: ['tests/e2e/'],
+    e2e: ['tests/e2e/', spec('explore/recovery', 'take clicks on two rings')],
     access: ['tests/access/'],
     firefox: [
       spec('accessibility/adapt'),
