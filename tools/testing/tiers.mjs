@@ -90,7 +90,8 @@ export const TIERS = {
       spec('explore/inspect'),
       spec('explore/join', 'a node is added by keyboard'),
       spec('explore/load', 'a load is started by keyboard'),
-      spec('explore/recovery'),
+      spec('explore/recovery', 'the rings merge before the hints fly'),
+      spec('explore/recovery', 'with reduced motion'),
       spec('explore/settings', 'by keyboard a ring of five nodes'),
       spec('explore/shop'),
       spec('explore/shop-stories'),
@@ -213,7 +214,7 @@ export const TIERS = {
       'tests/edge/upgrade.test.mjs',
       'tests/edge/wrangler.test.mjs',
     ],
-    e2e: ['tests/e2e/', spec('explore/recovery', 'take clicks on two rings')],
+    e2e: ['tests/e2e/'],
     access: ['tests/access/'],
     firefox: [
       spec('accessibility/adapt'),
