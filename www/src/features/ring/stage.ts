@@ -31,8 +31,9 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide
   nodeActions?(node: string): NodeAction[];
 };
 
-/** The room that the note on flows takes, in the lower left corner. */
-const FLOWS_NOTE = { width: 130, height: 44 };
+/** The room that the note on flows takes, in the lower left corner. See `.flows` in tools.css. */
+const flowsNoteSize = (pageWidth: number) =>
+  pageWidth > 480 ? { width: 130, height: 44 } : { width: 84, height: 68 };
 
 /** Learn hides these while it follows a key, or shows news in a large ring. */
 const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
@@ -172,8 +173,9 @@ export class Stage extends RingFigure implements View {
     if (g.nodes > SMALL_RING) return [];
     const pips = layBeliefs(g, beliefs, new Set()).pips.flat();
     const marks = pips.flatMap(({ sign, letter }) => [sign, letter]);
-    const corner = { x: (FLOWS_NOTE.width - g.width) / 2, y: (g.height - FLOWS_NOTE.height) / 2 };
-    const note = this.#hasFlowsNote ? [boxAround(corner, FLOWS_NOTE)] : [];
+    const size = flowsNoteSize(this.#app.ui.width);
+    const corner = { x: (size.width - g.width) / 2, y: (g.height - size.height) / 2 };
+    const note = this.#hasFlowsNote ? [boxAround(corner, size)] : [];
     return [...note, ...marks.map((mark) => boxAround(mark, { width: 12, height: 12 }))];
   }
 

@@ -123,11 +123,13 @@ export class Messages {
     }
     this.#context.globalAlpha = 1;
     if (!hasWords(g)) return;
-    const taken: Box[] = this.#scene.acted ? [] : [FIRST];
-    for (const flow of told) {
+    const labels: Box[] = [];
+    const prompt = this.#scene.acted ? undefined : FIRST;
+    // The topmost flow is labelled first, because there may not be room for all labels.
+    for (const flow of told.toReversed()) {
       const text = flow.count.toLocaleString('en');
-      const at = tagSpot(ribbon(g, flow, most), this.#painter.tagWidth(text), taken);
-      this.#painter.tag(flow.glyph, at, text);
+      const at = tagSpot(ribbon(g, flow, most), this.#painter.tagWidth(text), labels, prompt);
+      if (at) this.#painter.tag(flow.glyph, at, text);
     }
   }
 

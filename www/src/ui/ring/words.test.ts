@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { flight, measure, split } from './geometry';
-import { boxOf, overBezel, overlap, spotOf } from './words';
+import { boxOf, overBezel, overlap, spotOf, tagSpot } from './words';
 
 describe('the words of the message that is followed', () => {
   test('never reach the bezel, on no way between two nodes, at no moment of it', () => {
@@ -38,5 +38,25 @@ describe('the words of the message that is followed', () => {
     const taken = { left: 20, right: 120, top: -12, bottom: 8 };
     const spot = spotOf(g, { x: 0, y: 0 }, Math.PI / 2, 120, [taken]);
     expect(overlap(boxOf(spot, 120), taken)).toBe(0);
+  });
+});
+
+describe('the labels of flows', () => {
+  const flow = (half) => ({ a: { x: -half, y: 0 }, c: { x: 0, y: 0 }, b: { x: half, y: 0 } });
+
+  test.each([
+    [50, [0]],
+    [200, [0, -96, 96]],
+    [500, [0, -120, 120, -240, 240]],
+  ])('spread from the middle, and are omitted without room (%i px)', (half, expected) => {
+    const labels = [];
+    const spots = Array.from({ length: 6 }, () => tagSpot(flow(half), 60, labels));
+    expect(spots.flatMap((at) => (at ? [Math.round(at.x)] : []))).toEqual(expected);
+  });
+
+  test('avoid the prompt, but are not omitted for it', () => {
+    const prompt = { left: -130, right: 130, top: -64, bottom: 64 };
+    expect(tagSpot(flow(500), 60, [], prompt).x).toBeCloseTo(-240);
+    expect(tagSpot(flow(50), 60, [], prompt)).toBeDefined();
   });
 });

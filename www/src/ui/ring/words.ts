@@ -97,23 +97,23 @@ export function spotOf(
 /** Half of what a flow's label is high. */
 export const TAG = 13;
 
-/** Where on a flow its label stands: in the middle, or as near to it as others leave room. */
-export function tagSpot(flow: Curve, width: number, taken: Box[]): Point {
-  let best: Point | null = null;
-  let least = Number.POSITIVE_INFINITY;
-  for (const part of [0.5, 0.38, 0.62, 0.26, 0.74]) {
-    const { at } = split(flow, part);
-    const box = tagBox(at, width);
-    const over = taken.reduce((most, one) => Math.max(most, overlap(box, one)), 0);
-    if (over < least) {
-      best = at;
-      least = over;
-    }
-    if (over === 0) break;
-  }
-  const at = best ?? flow.c;
-  taken.push(tagBox(at, width));
-  return at;
+/**
+ * Places a label near the middle of its flow, and adds its box to `labels`. It covers as little of
+ * `prompt` as possible. Returns nothing if it would cover another label at every position.
+ */
+export function tagSpot(
+  flow: Curve,
+  width: number,
+  labels: Box[],
+  prompt?: Box,
+): Point | undefined {
+  const covered = (at: Point, box?: Box) => (box ? overlap(tagBox(at, width), box) : 0);
+  const [best] = [0.5, 0.38, 0.62, 0.26, 0.74]
+    .map((part) => split(flow, part).at)
+    .filter((at) => labels.every((label) => covered(at, label) === 0))
+    .sort((a, b) => covered(a, prompt) - covered(b, prompt));
+  if (best) labels.push(tagBox(best, width));
+  return best;
 }
 
 const tagBox = ({ x, y }: Point, width: number): Box => ({
