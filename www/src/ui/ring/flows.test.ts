@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { FrameView, LAYOUT } from '../../engine/frame';
 import { flowsOf, layersOf, partOf, ribbon } from './flows';
 import { measure, nearestNode } from './geometry';
+import { Messages } from './messages';
 
 const PUT = 0;
 const HINT = 7;
@@ -147,4 +148,33 @@ test('a single message is no broad ribbon where none is larger', () => {
   const [flow] = flowsOf(frameOf([[0, 9, PUT]]), g, NONE, ALL);
   if (!flow) throw new Error('no flow');
   expect(ribbon(g, flow, 1).width).toBeLessThan(3);
+});
+
+/** Draws messages as flows, and returns the position of each label by its text. */
+function labelsOf(messages, acted) {
+  const ignoring = (own) => new Proxy(own, { get: (it, name) => it[name] ?? (() => {}) });
+  vi.stubGlobal('Path2D', class {});
+  vi.stubGlobal('document', { createElement: () => ({ getContext: () => ignoring({}) }) });
+  onTestFinished(() => vi.unstubAllGlobals());
+  const labels = {};
+  const context = ignoring({
+    canvas: {},
+    measureText: () => ({ width: 40 }),
+    fillText: (text, x, y) => Object.assign(labels, { [text]: { x, y } }),
+  });
+  const palette = { textScale: 1, family: { write: { dash: [] }, hint: { dash: [] } } };
+  const scene = { geometry: g, ratio: 1, hidden: NONE, flowsFrom: ALL, chosen: -1, acted };
+  new Messages(context, palette).draw(0, frameOf(messages), scene);
+  return labels;
+}
+
+test('if only one of two labels fits, the hints get it', () => {
+  const labels = labelsOf([...many(30, [0, 1, PUT]), ...many(8, [0, 1, HINT])], true);
+  expect(Object.keys(labels)).toEqual(['8']);
+});
+
+test('a label leaves the centre to the prompt until the user has acted', () => {
+  const offset = (acted) => Math.abs(labelsOf(many(30, [0, 12, PUT]), acted)[30].y);
+  expect(offset(false)).toBeGreaterThan(64);
+  expect(offset(true)).toBeLessThan(20);
 });

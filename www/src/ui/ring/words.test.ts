@@ -45,7 +45,7 @@ describe('the labels of flows', () => {
   const flow = (half) => ({ a: { x: -half, y: 0 }, c: { x: 0, y: 0 }, b: { x: half, y: 0 } });
 
   test.each([
-    [50, [0]],
+    [120, [0]],
     [200, [0, -96, 96]],
     [500, [0, -120, 120, -240, 240]],
   ])('spread from the middle, and are omitted without room (%i px)', (half, expected) => {
@@ -57,6 +57,6 @@ describe('the labels of flows', () => {
   test('avoid the prompt, but are not omitted for it', () => {
     const prompt = { left: -130, right: 130, top: -64, bottom: 64 };
     expect(tagSpot(flow(500), 60, [], prompt).x).toBeCloseTo(-240);
-    expect(tagSpot(flow(50), 60, [], prompt)).toBeDefined();
+    expect(tagSpot(flow(300), 60, [], prompt).x).toBeCloseTo(-144);
   });
 });
