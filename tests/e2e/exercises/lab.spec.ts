@@ -31,6 +31,9 @@ async function open(page: Page, address = '/?lab=cart'): Promise<void> {
   await page.goto(address);
 }
 
+// A download may still be under way when a test ends.
+test.afterEach(({ context }) => context.unrouteAll({ behavior: 'ignoreErrors' }));
+
 async function check(page: Page, source: string): Promise<void> {
   await editor(page).focus();
   await page.keyboard.press('ControlOrMeta+a');

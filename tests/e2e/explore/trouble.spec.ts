@@ -6,6 +6,9 @@ import { type Face, Playground, preferExplore } from '../support/page';
 
 const face = 'dynamo-playground';
 
+// A download may still be under way when a test ends.
+test.afterEach(({ page }) => page.unrouteAll({ behavior: 'ignoreErrors' }));
+
 test('a module that cannot be fetched is told in a sentence, not in an empty ring', async ({
   page,
 }) => {

@@ -100,6 +100,8 @@ test('scripts that are served with a wrong type are named as the problem', async
   const advice = page.getByText('check that it serves .js files as text/javascript');
   await advice.evaluate((it) => it.getAnimations()[0]?.finish());
   await expect(advice).toBeVisible();
+  // Other scripts may still be downloading.
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
 test('a page is printed in the light theme, and then returns to its own', async ({ page }) => {
