@@ -2,7 +2,8 @@
  * Very many messages at once: merged into flows between twelfths of the ring, or nodes where there
  * are no more than twelve. The broadest of each family are ribbons, and a width is a count; the
  * others are threads behind them, or traffic from everywhere to everywhere would fill the dial. The
- * largest flow of each family is labelled with its count, and hints lie above reads and writes.
+ * largest flow of each family is labelled with its count if there is room, and hints lie above
+ * reads and writes.
  */
 
 import type { FrameView } from '../../engine/frame';

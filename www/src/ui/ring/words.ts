@@ -98,8 +98,8 @@ export function spotOf(
 export const TAG = 13;
 
 /**
- * Places a label near the middle of its flow, and adds its box to `labels`. It covers as little of
- * `prompt` as possible. Returns nothing if it would cover another label at every position.
+ * Places a label near the middle of its flow, and adds its box to `labels`. The label avoids `prompt`
+ * where it can. Returns nothing if it would cover another label at every position.
  */
 export function tagSpot(
   flow: Curve,
