@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The `dynamo-playground` command. To add a subcommand, write a file in this folder and a row. */
 
+import { version } from '../../../../package.json';
 import { endWith } from '../ending.ts';
 import { BadFlag } from '../flags.ts';
 import { userShell } from '../shell.mjs';
@@ -130,13 +131,15 @@ Usage: ${PROGRAM} [COMMAND]
 
 ${rows.join('\n')}
 
-COMMAND --help lists the options of a command.`;
+COMMAND --help lists the options of a command, and --version prints the release.`;
 }
 
 async function main(args: string[]): Promise<void> {
   const isHelp = args.includes('--help') || args.includes('-h');
   const named = COMMANDS.find(({ name }) => name.split(' ').every((word, i) => args[i] === word));
   if (isHelp && !named) return console.log(overview());
+  const isVersion = args.includes('--version') || args.includes('-V');
+  if (isVersion && !named) return console.log(`dynamo-playground ${version}`);
   const command = !args[0] || args[0].startsWith('-') ? COMMANDS[0] : named;
   if (!command) {
     const isGroup = COMMANDS.some(({ name }) => name.startsWith(`${args[0]} `));
