@@ -61,6 +61,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
   },
   'embedding.html': { 'supported-browsers': 'testing.html#supported-browsers' },
   'example-scenarios.html': { 'example-scenarios': 'scenarios.html#examples' },
+  'http-api.html': { 'problems-of-members': 'http-api.html#operator-routes' },
   'index.html': {
     'learn-and-teach': 'index.html#guides-learn-and-teach',
     simulate: 'index.html#reference',

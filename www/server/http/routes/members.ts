@@ -20,6 +20,8 @@ const MEMBER = object({
   partitions: 'integer',
 } satisfies Record<keyof MemberStatus, unknown>);
 
+const described = (description: string, schema: object) => ({ ...schema, description });
+
 /** Returns the schema of some nodes and a number of partitions, or of null. */
 const partitionsOf = (nodes: Record<string, unknown>) => ({
   ...object({ nodes, partitions: 'integer' }),
@@ -37,6 +39,7 @@ export const JOURNAL_DAMAGE = {
 };
 
 export const FULL_CAUSES = {
+  description: 'Why each full node is full. `limit_mib` is set if the cause is its storage limit',
   type: 'array',
   items: object({
     id: 'integer',
@@ -47,6 +50,7 @@ export const FULL_CAUSES = {
 };
 
 export const ZONES = {
+  description: 'The zones. The nodes of one that `is_overloaded` must store far more than others',
   type: 'array',
   items: object({
     name: 'string',
@@ -79,21 +83,36 @@ const STATUS = {
   ),
   wire_version: 'integer',
   is_cut_off: 'boolean',
-  conflicts: { type: 'array', items: object({ name: 'string', reason: 'string' }) },
+  conflicts: described(
+    'Nodes that cannot connect to this one, because of other settings or an incompatible release',
+    { type: 'array', items: object({ name: 'string', reason: 'string' }) },
+  ),
   members: { type: 'array', items: MEMBER },
   zones: ZONES,
-  zone_error: TEXT_OR_NULL,
-  is_withholding: 'boolean',
+  zone_error: described('Why the ring refuses or ignores this node’s --zone', TEXT_OR_NULL),
+  is_withholding: described(
+    'Whether this node has returned late after its removal, and keeps its data',
+    { type: 'boolean' },
+  ),
   reachable_replicas: 'integer',
   moving_partitions: 'integer',
   waiting_for: NAMES,
-  stranded: partitionsOf({ type: 'array', items: object({ id: 'integer', name: 'string' }) }),
+  stranded: described(
+    'Nodes that are being removed, but are down and hold the only replicas of some partitions',
+    partitionsOf({ type: 'array', items: object({ id: 'integer', name: 'string' }) }),
+  ),
   is_refilling: 'boolean',
   journal_damage: JOURNAL_DAMAGE,
-  unheard: NAMES,
-  full_nodes: NAMES,
+  unheard: described('Nodes that have not responded since this one started', NAMES),
+  full_nodes: described(
+    'Nodes that reject puts, because of their storage limit or their disk',
+    NAMES,
+  ),
   full_causes: FULL_CAUSES,
-  refused_keys: { type: 'array', items: object({ key: 'string', path: 'string', nodes: NAMES }) },
+  refused_keys: described('Keys with too many siblings to replicate, which a client must merge', {
+    type: 'array',
+    items: object({ key: 'string', path: 'string', nodes: NAMES }),
+  }),
   has_more_refused_keys: 'boolean',
 } satisfies Record<keyof Status, unknown>;
 
