@@ -2,6 +2,7 @@
 //! their index in [`KeyTrace::versions`].
 
 use super::outcomes::RequestOutcome;
+use super::value::Entries;
 
 api! {
     /// A request that a search has found.
@@ -73,6 +74,10 @@ api! {
         pub value: Option<String>,
         /// When it was written, by its coordinator's clock.
         pub stamp_ms: f64,
+        /// The highest counter of each actor. It omits the gaps of a dotted clock.
+        pub clock: Entries<u64>,
+        /// The event that made it, such as `B:3`.
+        pub dot: String,
         /// It supersedes these versions, and whatever they supersede.
         pub supersedes: Vec<u32>,
     }

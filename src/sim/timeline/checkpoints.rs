@@ -46,6 +46,17 @@ impl Checkpoints {
         &self.worlds[self.worlds.partition_point(|world| world.now() < at).saturating_sub(1)]
     }
 
+    /// Returns the first checkpoint, and those from which the times in `from..to` are reached.
+    pub(super) fn covering(&self, from: Instant, to: Instant) -> Checkpoints {
+        let needed = self.before(from).now()..to;
+        let all = self.worlds.iter().zip(&self.footprints).enumerate();
+        let (worlds, footprints) = all
+            .filter(|(index, (world, _))| *index == 0 || needed.contains(&world.now()))
+            .map(|(_, (world, footprint))| (world.clone(), footprint.clone()))
+            .unzip();
+        Checkpoints { worlds, footprints, is_full: false }
+    }
+
     /// Drops the checkpoints from `at` on, except for the first.
     pub fn truncate(&mut self, at: Instant) {
         let count = self.worlds.partition_point(|world| world.now() < at).max(1);

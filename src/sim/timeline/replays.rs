@@ -1,9 +1,9 @@
-//! Starts a replay from the nearest checkpoint.
+//! Copies of a run: a replay from the nearest checkpoint, and a fork of the present.
 
 use crate::base::time::Instant;
 use crate::sim::timeline::Timeline;
-use crate::sim::world::World;
 use crate::sim::world::replay::{ExampleSearch, Recorder, Replay, Wanted};
+use crate::sim::world::{Series, World};
 
 impl Timeline {
     /// Returns a replay that records from a time in the past or in the future.
@@ -20,6 +20,19 @@ impl Timeline {
         let start = self.checkpoints.all().iter().rfind(|world| wanted.count(world) < ordinal)?;
         let search = ExampleSearch::of_count(wanted, ordinal);
         Some(Replay::new(self.copy(start), start.now(), Recorder::Example(search)))
+    }
+
+    /// Returns an independent timeline at the same present, which rewinds quickly as far as `from`.
+    /// A command there keeps all later entries of the script, so that nothing else differs.
+    pub(crate) fn fork(&self, from: Instant) -> Timeline {
+        Timeline {
+            scenario: self.scenario.clone(),
+            world: self.world.clone(),
+            checkpoints: self.checkpoints.covering(from, self.world.now()),
+            horizon: self.world.now(),
+            series: Series::default(),
+            ..*self
+        }
     }
 
     fn copy(&self, world: &World) -> World {

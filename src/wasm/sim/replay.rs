@@ -49,6 +49,13 @@ impl Replay {
 
 #[wasm_bindgen]
 impl Sim {
+    /// Returns an independent copy of the run, which rewinds quickly as far as `from_ms`. A command
+    /// there keeps the script's later entries.
+    pub fn fork(&self, from_ms: f64) -> Sim {
+        let timeline = self.timeline.fork(Instant::from_ms_f64(from_ms));
+        Sim { timeline, frame: Vec::new(), since: self.since.clone() }
+    }
+
     /// Searches for the request that raised a count to `ordinal`, by default for the latest.
     #[wasm_bindgen(js_name = findExample)]
     pub fn find_example_by(

@@ -74,6 +74,7 @@ impl KeyRecorder {
     pub(super) fn end(&mut self, world: &World) {
         let due = world.seen.oracle.owed().of_key(&self.key);
         self.trace.due = due.iter().map(|write| self.versions.number(&write.version)).collect();
+        self.versions.describe(world);
         self.findings.end(world, Instant::from_ms_f64(self.trace.from_ms), &self.key);
         self.trace.to_ms = world.now.as_ms_f64();
     }

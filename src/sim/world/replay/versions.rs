@@ -1,7 +1,10 @@
 //! Numbers the versions of a traced key, and records which supersedes which.
 
+use crate::api::Entries;
 use crate::api::traces::TracedVersion;
 use crate::data::version::{Causality, Dot, Version, Versioning};
+use crate::describe::notice::Names;
+use crate::describe::versions::clock;
 
 const VALUE_BYTES_MAX: usize = 400;
 
@@ -22,6 +25,15 @@ impl Versions {
 
     pub fn find(&self, dot: Dot) -> Option<u32> {
         self.known.iter().rposition(|version| version.dot == dot).map(|index| index as u32)
+    }
+
+    /// Fills in the clocks and dots of the versions that were numbered since the last call.
+    pub fn describe(&mut self, names: &dyn Names) {
+        let newest = self.traced.iter_mut().zip(&self.known).rev();
+        for (traced, version) in newest.take_while(|(traced, _)| traced.dot.is_empty()) {
+            traced.clock = clock(names, &version.clock);
+            traced.dot = format!("{}:{}", names.actor_name(version.dot.actor), version.dot.counter);
+        }
     }
 
     pub fn numbers(&mut self, versions: &[Version]) -> Vec<u32> {
@@ -54,6 +66,8 @@ impl Versions {
         self.traced.push(TracedVersion {
             value: (!new.content.is_tombstone).then(|| value_text(&new.content.value)),
             stamp_ms: new.clock.stamp_of(new.dot).0 as f64 / 1e6,
+            clock: Entries(Vec::new()),
+            dot: String::new(),
             supersedes,
         });
         number
