@@ -2524,6 +2524,14 @@ export interface TracedVersion {
      */
     stamp_ms: number;
     /**
+     * The highest counter of each actor. It omits the gaps of a dotted clock.
+     */
+    clock: Entries<number>;
+    /**
+     * The event that made it, such as `B:3`.
+     */
+    dot: string;
+    /**
      * It supersedes these versions, and whatever they supersede.
      */
     supersedes: number[];

@@ -33,7 +33,7 @@ export class LazyExplorer {
     });
     ui.on('command', () => {
       const isFreePlay = !isLearn(app) && !isFirstMinute(app) && !guide.isOpen && !ui.room;
-      const isHeld = this.#isPaused || ui.stories?.isFollowingGossip;
+      const isHeld = this.#isPaused || app.excursions.kind !== undefined;
       if (isFreePlay && !isHeld && !playback.player.playing) playback.play();
     });
   }

@@ -44,8 +44,8 @@ export function face(shown: () => App | undefined): Playground {
       }),
     pause: () => act((app) => app.playback.pause()),
     next: () =>
-      act(async ({ ui, playback }) => {
-        if (ui.recovery?.showing || ui.recovery?.present) await ui.recovery.leave();
+      act(async ({ playback, excursions }) => {
+        if (excursions.isEndedBy('command')) await excursions.end();
         return playback.beats.next();
       }),
     step: (kind) => act((app) => app.playback.step(kind)),

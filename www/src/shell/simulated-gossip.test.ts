@@ -49,6 +49,7 @@ test('it plays, stands still when paused, steps both ways, and shows a kill at o
 
 test('a clicker alone leads through a heartbeat, a kill and a restart, back to the shop', async () => {
   const { app, gossip, stories, text } = await explore();
+  app.playback.play();
   await stories.followGossip();
   const said = [];
   while ((await pass()) && stories.isOpen && said.push(text()) < 60) gossip.clicker().next();
@@ -80,15 +81,6 @@ test('stepping back stays with the node that is followed', async () => {
   }
   while (!gossip.player.isAtFirst) stories.move(-1);
   expect(text()).toMatch(/^C raises/);
-});
-
-test('a class’s shop stays paused after the picture', async () => {
-  const { app, stories } = await explore();
-  app.ui.room = {};
-  await stories.followGossip();
-  await pass();
-  await stories.leave();
-  expect(app.playback.player.playing).toBe(false);
 });
 
 test('a link of release 0.8 opens the replay of its news, and a bookmark keeps its format', async () => {

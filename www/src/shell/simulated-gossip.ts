@@ -10,8 +10,7 @@ import { shoppersOf } from '../state/shop/traffic';
 export { styles } from '../features/gossip/screen';
 
 export function simulatedGossip(app: App, exit: () => void): GossipScreen {
-  const { run, ui, session, playback, actions } = app;
-  const ring = new SimulatedGossip(app);
+  const { run, actions } = app;
   const lastRate = () =>
     run.actions.findLast(({ shop }) => shop?.requests_per_second)?.shop?.requests_per_second ?? 0;
   const traffic = {
@@ -19,7 +18,7 @@ export function simulatedGossip(app: App, exit: () => void): GossipScreen {
     set: (isOn: boolean) =>
       actions.act({ traffic: { requests_per_second: isOn ? lastRate() : 0 } }),
   };
-  const screen = new GossipScreen(app, ring, {
+  return new GossipScreen(app, new SimulatedGossip(app), {
     nodeActions: (node) => nodeFaults(app, node),
     network: () => actions,
     traffic: () => (lastRate() > 0 ? traffic : undefined),
@@ -27,9 +26,4 @@ export function simulatedGossip(app: App, exit: () => void): GossipScreen {
     home: () => (isShop(run) ? 'shop' : 'run'),
     exit,
   });
-  // The picture moves the run's time itself, and ends when a key or a script takes that over.
-  playback.on('play', () => screen.close());
-  session.on('moved', () => ring.isDisplaced && screen.close(true));
-  ui.on('reset', () => screen.close(true));
-  return screen;
 }

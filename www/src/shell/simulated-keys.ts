@@ -6,7 +6,8 @@ import type { KeyRing } from '../ui/key-client';
 
 const STEP_MS = 100;
 
-export function simulatedKeyRing({ run, ui, session, actions, playback }: App): KeyRing {
+export function simulatedKeyRing(app: App): KeyRing {
+  const { run, ui, session, actions, playback, excursions } = app;
   const requests = () => run.snap?.ops ?? [];
   return {
     requests,
@@ -21,7 +22,7 @@ export function simulatedKeyRing({ run, ui, session, actions, playback }: App): 
     },
     async show(key) {
       // A replay hides the later requests, whose context the next write needs.
-      if (key && ui.recovery?.present) await ui.recovery.leave();
+      if (key && excursions.isEndedBy('command')) await excursions.end();
       if (key) ui.select({ tab: 'key', key });
       else ui.unselect();
       await session.pull();

@@ -32,7 +32,7 @@ function placementOffer(app: App): Offer | undefined {
 export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
   const { run, ui, session, actions, playback } = app;
   const openTable = async () => {
-    if (ui.stories?.isOpen || ui.stories?.isSearching) await ui.stories.leave();
+    if (app.excursions.present) await app.excursions.end();
     compareDesigns(ui);
   };
   return {

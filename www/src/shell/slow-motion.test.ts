@@ -287,7 +287,7 @@ test('a script’s next step during a replay begins in the present', async () =>
   await slow.replay();
   // In the replay, the nodes have yet to notice the restart.
   const hasStep = await face(() => app).next();
-  expect([hasStep, slow.present, app.run.frame.now]).toEqual([false, undefined, now]);
+  expect([hasStep, app.excursions.present, app.run.frame.now]).toEqual([false, undefined, now]);
 });
 
 test('a lost disk fills up by hints and repairs, and its replay is not cut short', async () => {

@@ -18,7 +18,7 @@ export class Actions {
   /** Set while a precomputed frame stands in for a run that the engine has yet to open. */
   #pendingLoad: Promise<void> | null = null;
 
-  constructor(private readonly app: Stores & Pick<App, 'guide' | 'past'>) {}
+  constructor(private readonly app: Stores & Pick<App, 'excursions' | 'guide' | 'past'>) {}
 
   /**
    * Opens a scenario at time 0, as the user's own unless a subject is given. If it is invalid, the
@@ -97,15 +97,12 @@ export class Actions {
 
   /** Issues a command, which in the past starts a branch. Returns the name of its operation. */
   async command(command: Command | string, further: readonly Command[] = []): Promise<string> {
-    const { run, session, playback, guide, past } = this.app;
+    const { run, session, playback, excursions, guide, past } = this.app;
     if (this.#pendingLoad) {
       this.app.ui.emit('queued');
       await this.#pendingLoad;
     } else if (!run.kept) await session.settled();
-    // A story or a replay only visits the past, so the command belongs to the present.
-    const { stories, recovery } = this.app.ui;
-    if (recovery?.showing || recovery?.present) await recovery.leave();
-    if (stories?.isOpen && !stories.isFollowingGossip) await stories.leave();
+    if (excursions.isEndedBy('command')) await excursions.end();
     playback.beats.interrupt();
     const abandoned = past.parting();
     const { nextEvent } = run.frame;

@@ -2,6 +2,7 @@
 
 import { Engine } from '../engine/client';
 import { Actions } from './actions';
+import { Excursions } from './excursions';
 import { Going } from './going';
 import { Guide } from './guide/guide';
 import { IdleSkipper } from './idle';
@@ -17,6 +18,7 @@ export interface App {
   readonly ui: UiState;
   readonly session: Omit<Session, 'take' | 'refresh' | 'reconnect' | 'stop' | 'emit'>;
   readonly playback: Playback;
+  readonly excursions: Excursions;
   readonly actions: Actions;
   /** Earlier runs and branches. */
   readonly past: Past;
@@ -37,12 +39,13 @@ export function createApp(
   const session = new Session(run, ui, connect);
   const playback = new Playback(run, ui, session);
   const stores = { run, ui, session, playback };
+  const excursions = new Excursions(stores);
   const guide = new Guide(lessonRun(stores));
   const going = new Going({ ui, playback, guide });
-  const past = new Past({ ...stores, guide }, (saved) => actions.restore(saved));
-  const actions: Actions = new Actions({ ...stores, guide, past });
+  const past = new Past({ ...stores, excursions, guide }, (saved) => actions.restore(saved));
+  const actions: Actions = new Actions({ ...stores, excursions, guide, past });
   session.on('pulled', () => guide.moved());
   playback.on('goal', () => ui.guard(guide.reached()));
   const idle = new IdleSkipper({ ...stores, guide });
-  return { ...stores, guide, going, idle, past, actions };
+  return { ...stores, excursions, guide, going, idle, past, actions };
 }

@@ -65,6 +65,7 @@ export class Beats {
     if (this.#asked) await this.#asked;
     if (this.#beat) return this.#finish(this.#beat);
     const app = this.#app;
+    app.playback.emit('seek');
     this.#asked = app.playback.player
       .pause()
       .then(() => app.session.ask('beat', {}))

@@ -12,7 +12,7 @@ import { type KeptRun, Runs } from './runs';
 import { changedSettings } from './settings';
 import { isShop } from './shop/scenario';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'excursions' | 'guide'>;
 
 /** What has been played beyond the present, and happens again unless somebody acts. */
 export interface Later extends Pick<Snapshot, 'ops' | 'faults'> {
@@ -101,8 +101,7 @@ export class Past {
     const reading = structuredClone(guide.reading);
     const read = reading ? { reading } : {};
     const name = this.#title();
-    const { stories, recovery } = this.#app.ui;
-    const at_ms = stories?.home_ms ?? recovery?.present?.at_ms ?? frame.now;
+    const at_ms = this.#app.excursions.present?.at_ms ?? frame.now;
     return { id: this.#id, subject, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 

@@ -35,16 +35,9 @@ export interface RecoveryScene {
   clock(): number;
 }
 
-export interface Present {
-  at_ms: number;
-  isPlaying: boolean;
-}
-
 export interface RecoveryPlayer {
   /** Set while the picture is slowed or replayed. The note says so. */
   readonly showing: { note: string; isReplay: boolean } | undefined;
-  /** Set from the start of a simulated replay until it has returned to this state of the run. */
-  readonly present?: Present;
   readonly canReplay: boolean;
   scene(): RecoveryScene | undefined;
   /** Plays the latest recovery from its start, and then returns to the present. */

@@ -22,8 +22,6 @@ export interface Stories {
   readonly text: string | undefined;
   /** Set if the open story is an example of a count. */
   readonly exampleKind: ExampleKind | undefined;
-  /** The moment to which leaving returns. */
-  readonly home_ms: number | undefined;
   /** Shows a recent example. `count` says how many of the latest the user may page through. */
   showExample(kind: ExampleKind, count: number): Promise<void>;
   /** Like `showExample`, for the examples with these ordinals. */

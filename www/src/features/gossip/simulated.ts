@@ -25,17 +25,9 @@ const ROUNDING_MS = 1e-5;
 const COMMAND_MS = 0.01;
 
 export class SimulatedGossip implements GossipRing {
-  /** The time to which a recording is moving the run, or has last moved it. */
-  #range: [number, number] | undefined;
   #recording: Recording | undefined;
 
   constructor(private readonly app: Pick<App, 'run' | 'session' | 'playback'>) {}
-
-  /** Whether something else has moved the run's time during a recording. */
-  get isDisplaced(): boolean {
-    const [from, to] = this.#range ?? [-Infinity, Infinity];
-    return this.now() < from - ROUNDING_MS || this.now() > to + COMMAND_MS;
-  }
 
   now(): number {
     return this.app.run.frame.now;
@@ -98,20 +90,17 @@ export class SimulatedGossip implements GossipRing {
       last = { entries: [], to_ms, rules, hasEnded: to_ms >= run.frame.until };
       return { ...last, entries };
     };
-    this.#range ??= [this.now(), this.now()];
     this.#recording = recording;
     return recording;
   }
 
   release(): void {
-    [this.#recording, this.#range] = [undefined, undefined];
+    this.#recording = undefined;
   }
 
   async #runTo(to_ms: number, recording: Recording): Promise<void> {
-    while (recording === this.#recording && this.now() < to_ms - ROUNDING_MS) {
-      this.#range = [this.now(), to_ms];
+    while (recording === this.#recording && this.now() < to_ms - ROUNDING_MS)
       await this.app.playback.advance(to_ms);
-    }
   }
 
   async #replay(start: Question | undefined, to_ms: number): Promise<GossipTrace> {

@@ -1,20 +1,11 @@
-/** Moves the run to each step of a story, and afterwards back to where the user was. */
+/** Moves the run to each step of a story. */
 
 import type { App } from '../../state/app';
 import { animationMode } from '../../state/guide/animations';
-import { NOTHING, type Selection } from '../../state/selection';
+import { NOTHING } from '../../state/selection';
 import type { Step, Story } from './story';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
-
-/** Where the user was before a story. */
-export interface Home {
-  /** Absent if the story leads into the future, from where the run then goes on. */
-  at_ms?: number;
-  isPlaying: boolean;
-  view: string;
-  selection: Selection;
-}
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'excursions'>;
 
 /** The move to a step takes this long on the screen. */
 const MOVE_MS = 600;
@@ -24,23 +15,14 @@ const GLIDE_MAX_MS = 1500;
 
 export class StoryPlayer {
   story: Story | null = null;
-  home: Home | null = null;
   /** The index of the step on the ring. */
   at = 0;
   #wanted = 0;
   /** The moves so far, one after the other. */
   #moves: Promise<void> = Promise.resolve();
-  #isMoving = false;
 
   constructor(private readonly app: Deps) {
-    const { ui, playback, session } = app;
-    playback.on('play', () => ui.guard(this.leave({ isPlaying: true })));
-    ui.on('reset', () => this.#close());
-    ui.on('select', () => this.#onSelect());
-    // The user has moved the playhead, and stays there.
-    session.on('moved', () => {
-      if (!this.#isMoving) ui.guard(this.leave({ at_ms: undefined, isPlaying: false }));
-    });
+    app.ui.on('select', () => this.#onSelect());
   }
 
   get step(): Step | undefined {
@@ -48,11 +30,12 @@ export class StoryPlayer {
   }
 
   /** Shows a story, in place of any other. */
-  open(story: Story, home: Home, first: number): Promise<void> {
+  open(story: Story, first: number): Promise<void> {
     return this.#enqueue(async () => {
-      const { ui, playback } = this.app;
-      await playback.hold();
-      [this.story, this.home, this.at, this.#wanted] = [story, home, first, first];
+      const { ui } = this.app;
+      this.story = story;
+      this.at = first;
+      this.#wanted = first;
       ui.spotlight = { op: -1, edges: [] };
       ui.emit('story');
       ui.showView('');
@@ -65,24 +48,25 @@ export class StoryPlayer {
   move(by: number): Promise<void> {
     const [index, last] = [this.#wanted + by, (this.story?.steps.length ?? 0) - 1];
     return index > last && this.at === last
-      ? this.leave()
+      ? this.app.excursions.end()
       : this.#approach(Math.max(0, Math.min(last, index)));
   }
 
-  /** Returns to where the user was, except for some changes. */
-  async leave(changes: Partial<Home> = {}): Promise<void> {
-    const { ui, playback } = this.app;
-    if (!this.home) return;
-    void playback.player.pause();
-    await this.#enqueue(async () => {
-      if (!this.home) return;
-      const { at_ms, isPlaying, view, selection } = { ...this.home, ...changes };
-      if (at_ms !== undefined) await playback.seek(at_ms);
-      this.#close();
-      ui.showView(ui.view || view);
-      ui.select(selection);
-      if (isPlaying) playback.play();
-    });
+  close(): void {
+    if (!this.story) return;
+    this.story = null;
+    this.app.ui.spotlight = null;
+    this.app.ui.emit('story');
+  }
+
+  /** Whether the user has selected another key than the story's, or a node. */
+  get hasOtherSelection(): boolean {
+    const { key, tab } = this.app.ui.selection;
+    return this.story !== null && (key !== this.story.key || tab === 'node');
+  }
+
+  get #hasClock(): boolean {
+    return this.app.excursions.kind === 'story';
   }
 
   #approach(index: number): Promise<void> {
@@ -104,7 +88,7 @@ export class StoryPlayer {
     const began = performance.now();
     for (
       let part = 0;
-      part < 1 && index === this.#wanted && this.story;
+      part < 1 && index === this.#wanted && this.#hasClock;
       part = (performance.now() - began) / MOVE_MS
     ) {
       await playback.advance(from + (to - from) * part);
@@ -116,8 +100,8 @@ export class StoryPlayer {
   async #show(index: number): Promise<void> {
     const [{ ui, playback }, { story }] = [this.app, this];
     const step = story?.steps[index];
-    if (!story || !step) return;
-    await playback.seek(step.at_ms);
+    if (!story || !step || !this.#hasClock) return;
+    await playback.goTo(step.at_ms);
     if (story !== this.story) return;
     const edges = story.steps.flatMap(({ spotlight }) => spotlight.edges);
     const paths = [...new Map(edges.map((edge) => [`${edge.from} ${edge.to}`, edge])).values()];
@@ -126,12 +110,7 @@ export class StoryPlayer {
   }
 
   #enqueue(move: () => Promise<void>): Promise<void> {
-    const done = this.#moves.then(() => {
-      this.#isMoving = true;
-      return move().finally(() => {
-        this.#isMoving = false;
-      });
-    });
+    const done = this.#moves.then(() => (this.#hasClock ? move() : undefined));
     this.#moves = done.catch(() => {});
     return done;
   }
@@ -143,14 +122,8 @@ export class StoryPlayer {
   /** Choosing another key or a node ends the story, but a stray click on the ring does not. */
   #onSelect(): void {
     const { selection, guard } = this.app.ui;
-    if (!this.story || (selection.key === this.story.key && selection.tab !== 'node')) return;
+    if (!this.hasOtherSelection) return;
     if (selection.tab === 'ring') this.#selectKey();
-    else guard(this.leave({ selection }));
-  }
-
-  #close(): void {
-    if (!this.story) return;
-    [this.story, this.home, this.app.ui.spotlight] = [null, null, null];
-    this.app.ui.emit('story');
+    else guard(this.app.excursions.end());
   }
 }

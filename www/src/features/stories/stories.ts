@@ -3,10 +3,10 @@
 import { nothing, type TemplateResult } from 'lit';
 import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { Ending } from '../../state/excursions';
 import type { Topic } from '../../state/gossip';
 import { isLearn } from '../../state/layout';
 import { scriptUntil } from '../../state/runs';
-import { isShop } from '../../state/shop/scenario';
 import {
   type ExampleKind,
   type Explanation,
@@ -20,14 +20,14 @@ import { AHEAD_MS, Finder } from './finder';
 import { HistoryView } from './history';
 import type { Hint } from './key-stories';
 import { latestTopic } from './latest-topic';
-import { type Home, StoryPlayer } from './player';
+import { StoryPlayer } from './player';
 import { type Bookmark, isBookmark, type Query } from './query';
 import { Cancelled, Replayer } from './replayer';
 import { type Moment, momentOf, type Story } from './story';
 
 export { default as styles } from './stories.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'excursions' | 'actions' | 'guide'>;
 
 interface Showing extends Story {
   /** Finds this same story again. A story that release 0.7 has stored has none. */
@@ -41,6 +41,8 @@ interface Opening {
   step?: number;
   /** When the user asked. The default is the present. */
   moment?: Moment;
+  /** Whether the run plays afterwards. By default it does if it plays now. */
+  isPlaying?: boolean;
 }
 
 export interface Page {
@@ -65,10 +67,10 @@ export class Storyteller implements Stories {
   readonly #history: HistoryView;
   #moment: Moment | undefined;
   #hasHistory = false;
-  /** What the picture of gossip has interrupted. */
-  #beforeGossip = { isPlaying: false, view: '' };
+  /** What the page showed before the story. */
+  #before: Pick<App['ui'], 'view' | 'selection'> | undefined;
   /** Set while a story is being searched for. */
-  #search: { home: Home } | null = null;
+  #search: object | null = null;
 
   constructor(
     private readonly app: Deps,
@@ -83,9 +85,8 @@ export class Storyteller implements Stories {
     this.#history = new HistoryView(app, () => {
       if (!ui.why && !ui.isPhone && !this.isOpen) void page.find('.strip-legend').then(reveal);
     });
-    ui.on('reset', this.#cancel);
-    ui.on('command', this.#cancel);
-    playback.on('play', this.#cancel);
+    for (const event of ['reset', 'command'] as const) ui.on(event, () => this.#replayer.cancel());
+    playback.on('play', () => this.#replayer.cancel());
   }
 
   get isOpen(): boolean {
@@ -113,10 +114,6 @@ export class Storyteller implements Stories {
     return query?.is === 'example' ? query.kind : undefined;
   }
 
-  get home_ms(): number | undefined {
-    return this.player.home?.at_ms;
-  }
-
   showExample(kind: ExampleKind, count: number): Promise<void> {
     return this.#show({ is: 'example', kind, byHistory: true, ...(count < Infinity && { count }) });
   }
@@ -134,16 +131,10 @@ export class Storyteller implements Stories {
   }
 
   async followGossip(topic?: Topic): Promise<void> {
-    const { run, ui, playback } = this.app;
-    if (!this.isFollowingGossip) {
-      await ui.recovery?.leave();
-      await this.leave();
-      // A class's shop stays paused on the answer to its question.
-      const isPlaying = playback.player.playing || (isShop(run) && !ui.room);
-      this.#beforeGossip = { isPlaying, view: ui.view };
-      await playback.hold();
-      ui.showView('');
-    }
+    const { ui, excursions } = this.app;
+    if (excursions.kind !== 'gossip' && !(await this.#begin('gossip'))) return;
+    excursions.amend({ at_ms: undefined });
+    ui.showView('');
     this.page.gossip?.open(topic);
     ui.emit('story');
     (await this.page.find('.spread-toggle'))?.focus({ preventScroll: true });
@@ -238,11 +229,12 @@ export class Storyteller implements Stories {
         replay && replay.from_ms <= run.frame.now ? { about, replay } : { about },
       );
     }
+    const isPlaying = playback.player.playing;
     ui.unselect();
     await playback.hold();
     await playback.seek(at_ms);
     if (query.is === 'recovery') return ui.recovery?.replay();
-    await (query.is === 'news' ? this.followNews() : this.#show(query, { step }));
+    await (query.is === 'news' ? this.followNews() : this.#show(query, { step, isPlaying }));
   }
 
   move(by: -1 | 1): void {
@@ -250,15 +242,8 @@ export class Storyteller implements Stories {
     else this.app.ui.guard(this.player.move(by));
   }
 
-  leave(): Promise<void> {
-    const { ui, playback } = this.app;
-    this.#cancel();
-    if (this.isFollowingGossip) {
-      this.page.gossip?.close();
-      ui.showView(ui.view || this.#beforeGossip.view);
-      if (this.#beforeGossip.isPlaying) playback.play();
-    }
-    return this.player.leave();
+  async leave(): Promise<void> {
+    if (this.isOpen || this.isSearching) await this.app.excursions.end();
   }
 
   /** Leaves, and moves the focus to what replaces the story's buttons. */
@@ -268,50 +253,57 @@ export class Storyteller implements Stories {
     (question ?? (await this.page.find('.shop-caption, .health')))?.focus({ preventScroll: true });
   };
 
-  #cancel = (): void => {
-    this.#search = null;
+  /** Takes the clock. Returns false if the user has left again meanwhile. */
+  async #begin(kind: 'story' | 'gossip'): Promise<boolean> {
+    const { ui, excursions } = this.app;
+    if (!(await excursions.begin({ kind, close: this.#onEnd }))) return false;
+    this.#before = { view: ui.view, selection: ui.selection };
+    return true;
+  }
+
+  #onEnd = (ending: Ending): void => {
+    const { ui } = this.app;
+    const before = this.#before;
+    const hasOwnKey = this.story !== null && !this.player.hasOtherSelection;
+    this.#before = undefined;
     this.#replayer.cancel();
+    this.page.gossip?.close(ending !== 'return');
+    this.player.close();
+    if (!before || ending === 'reset') return;
+    ui.showView(ui.view || before.view);
+    if (hasOwnKey) ui.select(before.selection);
   };
 
   /** Stops time, and shows what `find` returns. */
   async #open(
     find: (finder: Finder) => Promise<Showing | null>,
     failure: string,
-    { step = 0, moment: known }: Opening = {},
+    { step = 0, moment: known, isPlaying }: Opening = {},
   ): Promise<void> {
-    const { run, ui, playback } = this.app;
-    if (ui.recovery?.showing) await ui.recovery.leave();
-    const { view, selection } = ui;
-    const before = this.player.home ?? this.#search?.home;
-    const search = { home: before ?? { isPlaying: playback.player.playing, view, selection } };
+    const { ui, excursions } = this.app;
+    const search = {};
+    const isWanted = () => search === this.#search && excursions.kind === 'story';
     this.#search = search;
     ui.changed();
     try {
-      if (!known) await this.player.leave({ isPlaying: false });
-      await playback.hold();
+      // Another example of the same moment need not return to the present first.
+      if (!(known && excursions.kind === 'story') && !(await this.#begin('story'))) return;
+      if (isPlaying) excursions.amend({ isPlaying });
       const moment = known ?? momentOf(this.app);
-      const story = search === this.#search && (await find(new Finder(this.#replayer, moment)));
-      if (search !== this.#search) return;
-      if (!story) {
-        if (search.home.isPlaying && !this.isOpen) playback.play();
-        return ui.say(failure);
-      }
+      const story = await find(new Finder(this.#replayer, moment));
+      if (!isWanted()) return;
+      if (!story) return ui.say(failure);
       this.#moment = moment;
       this.#hasHistory &&= this.isOpen;
       // After a story about the future, the run goes on from where the story was left.
-      const isAhead = story.steps.some(({ at_ms }) => at_ms > moment.now);
-      const exit = isAhead
-        ? { at_ms: undefined, isPlaying: true }
-        : { at_ms: this.home_ms ?? run.frame.now };
-      await this.player.open(
-        story,
-        { ...search.home, ...exit },
-        Math.min(step, story.steps.length - 1),
-      );
+      if (story.steps.some(({ at_ms }) => at_ms > moment.now))
+        excursions.amend({ at_ms: undefined });
+      await this.player.open(story, Math.min(step, story.steps.length - 1));
       (await this.page.find('.story-next'))?.focus({ preventScroll: true });
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;
     } finally {
+      if (isWanted() && !this.story) await excursions.end();
       if (search === this.#search) this.#search = null;
       ui.changed();
     }
@@ -325,7 +317,7 @@ export class Storyteller implements Stories {
 
   /** At the end of a write, offers to end the fault that holds its hint back, and to follow that. */
   hintOffer(): Offer | undefined {
-    const { run, ui, playback, actions } = this.app;
+    const { run, ui, playback, excursions, actions } = this.app;
     const { hint, steps = [] } = this.story ?? {};
     const isLast = this.player.at === steps.length - 1;
     if (!hint || !isLast || !run.settings.hinted_handoff || ui.room) return undefined;
@@ -334,12 +326,14 @@ export class Storyteller implements Stories {
     const isPartitioned = Boolean(run.snap?.ring.cuts.length);
     const [command, verb] = state === 'paused' ? ['resume', 'resumes'] : ['restart', 'restarts'];
     const act = async () => {
-      await this.player.leave({ isPlaying: false });
+      const isPlaying = excursions.present?.isPlaying;
+      excursions.amend({ isPlaying: false });
+      await excursions.end();
       // An explicit pause keeps the commands from starting the clock.
       await playback.pause();
       if (isPartitioned) await actions.act({ reconnect: {} });
       if (state !== 'up') await actions.act({ [command]: { node } });
-      await this.#show({ is: 'handoff', hint });
+      await this.#show({ is: 'handoff', hint }, { isPlaying });
     };
     const label = `${isPartitioned ? 'Heal, and follow' : 'Follow'} its hint`;
     return { label: state === 'up' ? label : `${label} as ${node} ${verb}`, act };

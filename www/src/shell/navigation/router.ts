@@ -107,7 +107,7 @@ export class Router {
   }
 
   #visit(): Visit | null {
-    const { ui, past } = this.app;
+    const { ui, past, excursions } = this.app;
     const { page, ...stage } = ui.place;
     const run = past.here;
     if (!run) return null;
@@ -115,7 +115,7 @@ export class Router {
       ...stage,
       run,
       asked: { ...ui.asked },
-      isPlaying: this.#isPlaying && ui.recovery?.present?.isPlaying !== false,
+      isPlaying: excursions.present?.isPlaying ?? this.#isPlaying,
       key: ui.isKeyChosen ? ui.selection.key : undefined,
       story: ui.stories?.bookmark(),
       teaching: ui.teaching,
