@@ -6,6 +6,8 @@
 // `nodes`, which gives each name its `state`, `membership` and `copies`. A copy has `versions`, and
 // `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`.
 
+import { isTrueAccount } from './account-claims.mjs';
+
 const same = (a, b) => JSON.stringify([...a].sort()) === JSON.stringify([...b].sort());
 const versionsOn = (node) => node.copies.flatMap(({ versions }) => versions);
 const named = (truth, state) =>
@@ -47,6 +49,11 @@ const members = ({ nodes }) =>
 const mayBeFallback = ({ nodes, replicas }, name) =>
   !['leaving', 'removed'].includes(nodes[name].membership) && !replicas.includes(name);
 
+const isSavedWith = (truth, hints) =>
+  hints.every(
+    (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
+  ) && forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok';
+
 /** For each kind of statement, whether it is true. */
 const CLAIMS = {
   placement: (truth, { n }) => n === truth.n,
@@ -64,11 +71,7 @@ const CLAIMS = {
     count === newestOf(truth).length &&
     (read === 'nothing' ||
       (seenByAnn(truth)?.kind === 'get' && hasAnnSeen(truth) === (read === 'all'))),
-  unseen(truth, { isOwn }) {
-    const own = forCart(truth).find(({ client, kind }) => client === 'Ann' && kind === 'put');
-    const isHers = own?.outcome === 'timeout' && same(valuesOf([own]), valuesOf(newestOf(truth)));
-    return newestOf(truth).length > 0 && !hasAnnSeen(truth) && isOwn === isHers;
-  },
+  unseen: (truth) => newestOf(truth).length > 0 && !hasAnnSeen(truth),
   discarded(truth, { client, value }) {
     const requests = forCart(truth);
     const hasRead = ({ kind, context, outcome }) =>
@@ -85,13 +88,7 @@ const CLAIMS = {
     return newest.length > 0 && valuesOf(newest).length === 0;
   },
   empty: (truth) => named(truth, 'up').every((name) => versionsOn(truth.nodes[name]).length === 0),
-  lost(truth) {
-    const writes = forCart(truth).filter(({ kind }) => kind !== 'get');
-    const at = writes.findIndex((op) => op.client === 'Ann' && op.outcome === 'ok');
-    const since = writes.slice(0, at + 1).map(({ value }) => value);
-    const stored = Object.values(truth.nodes).flatMap(versionsOn);
-    return at >= 0 && truth.erasedAt > 0 && stored.every(({ value }) => !since.includes(value));
-  },
+  account: (truth, { facts }, text) => isTrueAccount(truth, facts.request, text),
   refilling: (truth, { nodes }) =>
     nodes.every((name) => truth.nodes[name].isRefilling) &&
     truth.replicas.some((name) => versionsOn(truth.nodes[name]).length > 0),
@@ -101,33 +98,21 @@ const CLAIMS = {
     (!shortage || isShort(truth, shortage)) &&
     same(nodes, truth.replicas.filter(isDown(truth))) &&
     hasFallback === named(truth, 'up').some((name) => mayBeFallback(truth, name)),
-  unhinted: (truth, { nodes }) =>
-    same(nodes, truth.replicas.filter(isDown(truth))) &&
-    forCart(truth).find(({ client }) => client === 'Ann').outcome === 'ok' &&
-    named(truth, 'up').every((holder) =>
-      nodes.every((owner) => !hasHint(truth, { holder, owner })),
-    ),
   killed: (truth, { node, runtime, hasLostDisk }) =>
     isDown(truth)(node) &&
     truth.nodes[node].runtime === runtime &&
     hasLostDisk === truth.nodes[node].isErased,
   paused: (truth, { nodes }) => nodes.every((name) => truth.nodes[name].state === 'paused'),
-  hinted: (truth, { hints, isSaved }) =>
-    hints.every(
-      (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
-    ) &&
-    (!isSaved || forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok'),
   'enough-replicas': (truth, { hints, nodes, n }) =>
-    CLAIMS.hinted(truth, { hints, isSaved: true }) &&
+    isSavedWith(truth, hints) &&
     n === truth.n &&
     nodes.length >= truth.w &&
     nodes.every((name) => truth.replicas.includes(name) && isUp(truth)(name)),
   sloppy: (truth, { fallbacks, w, shortage }) =>
-    CLAIMS.hinted(truth, { hints: [], isSaved: true }) &&
+    isSavedWith(truth, []) &&
     w === truth.w &&
     isShort(truth, shortage) &&
     fallbacks.every((name) => !truth.replicas.includes(name)),
-  'holder-down': (truth, hint) => hasHint(truth, hint) && isDown(truth)(hint.holder),
   handoff: (truth, hint) => hasHint(truth, hint) && [hint.holder, hint.owner].every(isUp(truth)),
   'handed-off': (truth) => areAllCurrent(truth) && truth.hasHadHint,
   coordinating: (truth, { node, kind }) =>
@@ -176,9 +161,10 @@ const CLAIMS = {
 };
 
 /** Returns what is false about a statement of the narrator, or nothing. */
-export function falsehoodOf(truth, statement) {
-  const isTrue = CLAIMS[statement.is]?.(truth, statement);
-  return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
+export function falsehoodOf(truth, statement, text) {
+  const isTrue = CLAIMS[statement.is]?.(truth, statement, text);
+  const told = statement.is === 'account' ? text : JSON.stringify(statement);
+  return isTrue ? undefined : `the narrator says ${told}`;
 }
 
 /** A sentence may claim more than its statement, or promise what the main button does not do. */

@@ -1,5 +1,6 @@
 // Reads everything that the page would say about a run, and puts it to the oracle.
 
+import { accountOf } from '../../www/src/account/account';
 import { labelOf, sentenceOf } from '../../www/src/narrator/sentences';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
@@ -16,6 +17,8 @@ import {
 
 const DETAIL = { hasClocks: true, isNumbered: true, hasPlaces: true };
 
+export const textOf = (statement) => sentenceOf(statement, accountOf);
+
 /** The form of the text must be right at every moment. */
 export function flawOn(run, { statement, action }, versioning) {
   const view = run.snap?.key;
@@ -23,7 +26,7 @@ export function flawOn(run, { statement, action }, versioning) {
   const roles = labels.map(({ lines }) => lines[0].text);
   const gap = roles.find((text) => /for($|,| ·)|\?/.test(text));
   return (
-    flawOf(sentenceOf(statement), 260) ??
+    flawOf(textOf(statement), 280) ??
     (action && flawOf(labelOf(action), 40)) ??
     (gap && `a card says “${gap}”`) ??
     // Under a record clock, siblings share one clock.
@@ -35,13 +38,15 @@ export function flawOn(run, { statement, action }, versioning) {
 export function promptFalsehoodOn(run, { statement, action }, truth) {
   const requests = (run.snap?.ops ?? []).filter(({ key }) => key === truth.key);
   const cards = clientStatements(requests, false).map((one) => falseEmpty(truth, one));
-  return falseWords(sentenceOf(statement), action, truth) ?? cards.find(Boolean);
+  return falseWords(textOf(statement), action, truth) ?? cards.find(Boolean);
 }
 
 /** Returns the first statement on the screen that is false, or nothing. */
 export function falsehoodOn(run, { statement, action }, truth) {
   const { key: view, ops, live } = run.snap ?? {};
-  const told = falsehoodOf(truth, statement) ?? falseWords(sentenceOf(statement), action, truth);
+  const told =
+    falsehoodOf(truth, statement, textOf(statement)) ??
+    falseWords(textOf(statement), action, truth);
   if (told || !view || truth.isServerUp === false || truth.hasRing === false) return told;
   const copies = copyStatements(run, view).map((copy) => [run.nodeName(copy.node), copy]);
   const requests = ops.filter(({ key }) => key === view.key);

@@ -17,6 +17,7 @@ const BELOW_FEATURES = [
   'state/shop',
   'state/guide',
   'state',
+  'account',
   'narrator',
   'live/observing',
   'live/hosting',

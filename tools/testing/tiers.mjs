@@ -42,6 +42,7 @@ export const TIERS = {
       'www/shared/practice/kinds.test.ts',
       'www/shared/practice/paste/random-rings.test.ts',
       'www/shared/practice/problem.test.ts',
+      'www/src/account/fates.test.ts',
       'www/src/features/classroom/cart.test.ts',
       'www/src/features/classroom/replay.test.ts',
       'www/src/features/compare/designs.test.ts',

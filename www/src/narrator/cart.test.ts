@@ -6,7 +6,8 @@ import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { Cart } from './cart';
-import { requestOf, workOf } from './narrator';
+import { workOf } from './narrator';
+import { requestOf } from './narrator-live';
 
 const version = (value: string, counter = 1) => ({ value, clock: { A: counter } });
 const DELETED = { deleted: true, clock: { A: 9 } };
@@ -91,8 +92,8 @@ test('a node is current with all newest versions as a replica, and available onl
 test('other keys do not count, and a replica is preferred as the coordinator', () => {
   const failed = { ...EGGS, outcome: 'timeout' } as OpView;
   const cart = cartWith([{ ...failed, key: 'other' }, MILK], [], { key: 'other' });
-  expect([cart.view, cart.hints, cart.isLastWriteUnconfirmed]).toEqual([null, [], false]);
-  expect(cartWith([failed, MILK]).isLastWriteUnconfirmed).toBe(true);
+  expect([cart.view, cart.hints, cart.lastWrite]).toEqual([null, [], MILK]);
+  expect(cartWith([failed, MILK]).lastWrite).toBe(failed);
   expect([cart.coordinator(['C', 'B']), cart.coordinator(['C'])]).toEqual(['B', 'C']);
 });
 

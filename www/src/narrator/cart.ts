@@ -1,12 +1,14 @@
 /** What a snapshot shows of Ann's cart and its replicas, and the requests that she can make. */
 
+import type { Hint } from '../account/copies';
+import { type Facts, factsOf } from '../account/facts';
 import type { Snapshot } from '../engine/protocol';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { merged, valueText } from '../state/text';
 import { nameOf } from '../state/versions';
-import type { Action, Hint } from './statements';
+import type { Action } from './statements';
 
 export const ANN = 'Ann';
 export const BOB = 'Bob';
@@ -33,10 +35,10 @@ export class Cart {
   readonly hints: Hint[];
   /** All requests for the cart that the picture has shown, newest first. */
   readonly shown: OpView[];
-  /** Ann's requests for the cart, with their whole values and their contexts, newest first. */
+  /** The page's requests for the cart, with their whole values and their contexts, newest first. */
+  readonly sent: OpView[];
+  /** Ann's among them. */
   readonly own: OpView[];
-  /** Whether the page's latest write of the cart has not succeeded. A killed node reports none. */
-  readonly isLastWriteUnconfirmed: boolean;
   /** When a fault last began or ended. */
   readonly faultAt: number;
   readonly #run: RunView;
@@ -51,9 +53,8 @@ export class Cart {
       hints.flatMap((hint) => (hint.key === CART ? { holder, owner: hint.for } : [])),
     );
     this.shown = snap.ops.filter(({ key }) => key === CART);
-    this.own = requests.filter(({ key, client }) => key === CART && client === ANN);
-    const write = requests.find(({ key, kind }) => key === CART && kind !== 'get');
-    this.isLastWriteUnconfirmed = write !== undefined && write.outcome !== 'ok';
+    this.sent = requests.filter(({ key }) => key === CART);
+    this.own = this.sent.filter(({ client }) => client === ANN);
     const changes = snap.faults.map(({ from_ms, to_ms = Infinity }) =>
       to_ms <= snap.now ? to_ms : from_ms,
     );
@@ -97,10 +98,19 @@ export class Cart {
     return valuesOf(this.newest).join('\n') === valuesOf(this.seen?.versions ?? []).join('\n');
   }
 
-  /** Whether the newest value is that of Ann's last write, which timed out. */
-  get hasUnconfirmedWrite(): boolean {
-    const { outcome, value } = this.own.find(({ kind }) => kind === 'put') ?? {};
-    return outcome === 'timeout' && valuesOf(this.newest)[0] === value?.slice(0, COMPARED_CHARS);
+  /** The page's latest write of the cart. A killed node reports none. */
+  get lastWrite(): OpView | undefined {
+    return this.sent.find(({ kind }) => kind !== 'get');
+  }
+
+  /** Returns the facts for the account of a request, or else of the cart's copies. */
+  facts(request?: OpView, more: Partial<Facts> = {}): Facts {
+    return factsOf(this.#run, this.snap, {
+      view: this.view,
+      requests: this.sent,
+      request,
+      ...more,
+    });
   }
 
   /** Ann's last acknowledged write, if the nodes store nothing but writes that she made before. */

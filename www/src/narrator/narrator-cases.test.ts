@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
+import { accountOf } from '../account/account';
 import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
@@ -58,8 +59,11 @@ async function runAfter(steps: string, onWork = (_: object) => {}): Promise<RunV
   return run;
 }
 
+const says = (pattern: RegExp) => ({ says: expect.stringMatching(pattern) });
+const IS_LOST = says(/succeeded\. Yet it is lost/);
+
 const flat = ({ statement, action }: Narration) => ({
-  ...statement,
+  ...(statement.is === 'account' ? { says: accountOf(statement.facts) } : statement),
   button: action && labelOf(action),
 });
 
@@ -89,11 +93,17 @@ test.each<[string, object]>([
   ],
   [
     'button kill:C button kill:D',
-    { is: 'holder-down', holder: 'D', owner: 'C', button: 'Restart D' },
+    {
+      ...says(/D keeps a hint for C\. D is down, so the hint cannot reach C/),
+      button: 'Restart D',
+    },
   ],
   [
     'button kill:C button kill:D restart:C',
-    { is: 'holder-down', holder: 'D', owner: 'C', button: 'Restart D' },
+    {
+      ...says(/D keeps a hint for C\. D is down, so the hint cannot reach C/),
+      button: 'Restart D',
+    },
   ],
   [
     'button kill:C button peek:A',
@@ -105,7 +115,7 @@ test.each<[string, object]>([
     { is: 'stored', bystanders: ['F'], next: 'nothing', button: 'Take the course' },
   ],
   ['button wipe:C restart:C', { is: 'stale', nodes: ['C'], button: 'Add eggs' }],
-  ['button wipe:ABC restart:ABC', { is: 'lost', button: 'Add eggs' }],
+  ['button wipe:ABC restart:ABC', { ...IS_LOST, button: 'Add eggs' }],
   [
     'button wipe:ABC restart:ABC button',
     { is: 'stored', bystanders: [], next: 'kill', button: 'Kill C' },
@@ -113,68 +123,65 @@ test.each<[string, object]>([
   ['button delete:A wipe:ABC restart:ABC', { is: 'empty', button: 'Add eggs' }],
   [
     'button button button wipe:ABC',
-    { is: 'replicas-down', shortage: { running: 0 }, button: 'Add jam' },
+    { ...says(/D keeps it as a hint until C returns\. No reachable replica/), button: 'Add jam' },
   ],
   ['bob:A wipe:ABC restart:ABC', { is: 'empty', button: 'Add milk' }],
-  ['button kill:A ann:A', { client: 'Ann', via: 'A', outcome: 'refused', button: 'Add eggs' }],
+  [
+    'button kill:A ann:A',
+    {
+      ...says(/^Ann’s write was rejected: node A is down\. It changed nothing/),
+      button: 'Add eggs',
+    },
+  ],
   ['button cut:AB', { is: 'partition', button: 'Add eggs' }],
+  ['button cut:A', says(/A is cut off, but B and C can still serve it\.$/)],
+  ['button wipe:C', { ...says(/C lost its copy with its disk/), button: 'Add eggs' }],
+  ['button kill:C button wipe:D', says(/D lost the hint for C with its disk/)],
+  ['cut:A ann:A heal', { ...says(/timed out\. Yet A stores it/), button: 'Read the cart' }],
+  ['cut:A ann:A heal button', says(/So Ann’s write took effect, although it timed out/)],
+  ['cut:A ann:A wipe:A heal', { ...says(/The write is gone/), button: 'Read the cart' }],
   [
     'button cut:AB peek:A',
     {
-      client: 'Bob',
-      via: 'A',
-      outcome: 'ok',
-      quorum: ['A', 'B'],
-      missedReplicas: false,
+      ...says(/^Bob’s read returned “milk” after A and B responded\./),
       button: 'Add eggs',
     },
   ],
   [
     'button cut:AB button',
     {
-      client: 'Ann',
-      via: 'A',
-      outcome: 'ok',
-      quorum: ['A', 'B'],
-      missedReplicas: false,
+      ...says(/A and B store it\. C lacks it, .* Across the partition, a read at C can miss it\.$/),
       button: 'Bob adds jam on the other side',
     },
   ],
   [
     'button cut:AB button button',
     {
-      client: 'Bob',
-      via: 'C',
-      outcome: 'ok',
-      quorum: ['C', 'D'],
-      missedReplicas: false,
+      ...says(/^Bob’s write succeeded\. C stores it, and D and E keep hints for A and B\./),
       button: 'Heal the network',
     },
   ],
   [
     'button cut:A ann:A',
-    { client: 'Ann', via: 'A', outcome: 'timeout', button: 'Heal the network' },
+    {
+      ...says(/^A was cut off, and Ann’s write timed out\. Yet A stores it\./),
+      button: 'Heal the network',
+    },
   ],
   ['button cut:AB kill:B', { is: 'partition', button: 'Add eggs' }],
   [
     'button cut:ABC read:D',
     {
-      client: 'Ann',
-      via: 'D',
-      outcome: 'ok',
-      quorum: ['D', 'E'],
-      missedReplicas: true,
+      ...says(
+        /^Ann’s read returned nothing after D and E responded\. It lacks a version: A, B and C store that\.$/,
+      ),
       button: 'Add milk',
     },
   ],
   [
     'button cut:ABC read:A',
     {
-      client: 'Ann',
-      via: 'A',
-      outcome: 'ok',
-      quorum: ['A', 'B'],
-      missedReplicas: false,
+      ...says(/^Ann’s read returned “milk” after A and B responded\./),
       button: 'Add eggs',
     },
   ],
@@ -201,25 +208,28 @@ test.each([
   ['button button button restart:C read:A', 'stored → start-lessons'],
   ['button kill:C other:A', 'replicas-down → add A milk, eggs ann-1'],
   ['button kill:A', 'replicas-down → add B milk, eggs ann-1'],
-  ['button kill:C button kill:A ann:A', 'request refused → restart'],
-  ['button kill:C button kill:A bob:A', 'hinted false → restart'],
-  ['button kill:C button kill:F peek:F', 'hinted true → restart'],
+  ['button kill:C button kill:A ann:A', 'account refused → restart'],
+  ['button kill:C button kill:A bob:A', 'account refused → restart'],
+  ['button kill:C button kill:F peek:F', 'account refused → restart'],
   ['button bob:B button bob:C', 'siblings some → add A milk, jam, eggs ann-3'],
   ['button bob:B kill:C button button restart:C', 'handed-off → start-lessons'],
   ['button kill:C bob:B restart:C wipe:AB restart:AB', 'siblings nothing → read A'],
-  ['button bob:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
-  ['button peek:B wipe:ABC restart:ABC', 'lost → add A milk, eggs ann-1'],
+  ['button bob:B wipe:ABC restart:ABC', 'account lost → add A milk, eggs ann-1'],
+  ['button peek:B wipe:ABC restart:ABC', 'account lost → add A milk, eggs ann-1'],
   ['bob:B button button wipe:ABC restart:ABC', 'empty → add A jam, milk ann-2'],
-  ['button read:A wipe:ABC restart:ABC', 'lost → add A milk, eggs g1'],
-  ['button cut:ABD button kill:D heal wipe:AB restart:AB', 'lost → add A milk, eggs, jam ann-2'],
+  ['button read:A wipe:ABC restart:ABC', 'account lost → add A milk, eggs g1'],
+  [
+    'button cut:ABD button kill:D heal wipe:AB restart:AB',
+    'account lost → add A milk, eggs, jam ann-2',
+  ],
   ['button kill:ABC', 'replicas-down → add D milk, eggs ann-1'],
-  ['button ann:B ann:C cut:AB button', 'request ok → add A milk, tea, eggs ann-4'],
-  ['button cut:AB button read:A', 'request ok → add C milk, jam ann-1'],
-  ['button cut:AB bob:A', 'request ok → heal'],
-  ['button cut:AB button peek:C', 'request ok → add C milk, jam ann-1'],
-  ['button cut:AB kill:D button', 'request ok → add C milk, jam ann-1'],
-  ['button cut:A peek:A', 'request timeout → heal'],
-  ['button cut:A ann:A peek:B', 'request timeout → heal'],
+  ['button ann:B ann:C cut:AB button', 'account ok → add A milk, tea, eggs ann-4'],
+  ['button cut:AB button read:A', 'account ok → add C milk, jam ann-1'],
+  ['button cut:AB bob:A', 'account ok → heal'],
+  ['button cut:AB button peek:C', 'account ok → add C milk, jam ann-1'],
+  ['button cut:AB kill:D button', 'account ok → add C milk, jam ann-1'],
+  ['button cut:A peek:A', 'account timeout → heal'],
+  ['button cut:A ann:A peek:B', 'account ok → heal'],
   ['button kill:BCD cut:AE', 'partition → add A milk, eggs ann-1'],
 ])('after %s, the statement and the command are: %s', async (steps, expected) => {
   const run = await runAfter(steps);
@@ -228,18 +238,11 @@ test.each([
     string,
     { via: string; value?: string; context?: string }
   >;
-  const { is, isSaved, read, outcome } = statement as Record<string, unknown>;
-  const words = [
-    is,
-    isSaved,
-    read,
-    outcome,
-    '→',
-    action?.do,
-    (put ?? get)?.via,
-    put?.value,
-    put?.context,
-  ];
+  const { is, read } = statement as Record<string, unknown>;
+  const facts = statement.is === 'account' ? statement.facts : undefined;
+  const outcome =
+    facts && accountOf(facts).includes('it is lost') ? 'lost' : facts?.request?.outcome;
+  const words = [is, read, outcome, '→', action?.do, (put ?? get)?.via, put?.value, put?.context];
   expect(words.filter((word) => word !== undefined).join(' ')).toBe(expected);
 });
 
@@ -253,7 +256,12 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
   const run = runs.get(steps) ?? (await runAfter(steps));
   runs.set(steps, run);
   const own = run.snap as Snapshot;
-  const snap = { ...own, ring: { ...own.ring, ...ring }, live: { unreported: [], ...live } };
+  const snap = {
+    ...own,
+    actions: [],
+    ring: { ...own.ring, ...ring },
+    live: { unreported: [], ...live },
+  };
   const nodes = [...((changes.members as string) ?? 'ABCDEF')].map((name) => ({
     name,
     state: own.state.nodes[name]?.state === 'crashed' ? 'killed' : 'up',
@@ -270,7 +278,10 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
   const focus = { op: op && own.ops[0], news };
   const facts = { ...usual, allFailed: [], nodes, requests: own.ops, key: CART, focus, ...changes };
   return flat(
-    narrateLive(Object.create(run, { snap: { value: snap } }), facts as unknown as LiveFacts),
+    narrateLive(
+      Object.create(run, { snap: { value: snap }, versioning: { value: 'dotted' } }),
+      facts as unknown as LiveFacts,
+    ),
   );
 }
 
@@ -358,12 +369,12 @@ test.each<[string, Changes, object]>([
   ['button kill:BC', {}, { is: 'replicas-down' }],
   ['button wipe:C restart:C', { C: { isRefilling: true } }, { is: 'refilling', nodes: ['C'] }],
   ['button wipe:C restart:C', {}, { is: 'stale' }],
-  [LOST, { diskLostAt: 1e6 }, { is: 'lost' }],
+  [LOST, { diskLostAt: 1e6 }, IS_LOST],
   [LOST, {}, { is: 'empty' }],
   [LOST, { diskLostAt: 1e6, ...LEAVERS }, { is: 'leaving' }],
   [LOST, { diskLostAt: 1e6, live: { unreported: [0] } }, { is: 'placement' }],
   [LOST, { diskLostAt: 1e6, F: { state: 'killed' } }, { is: 'empty' }],
-  [LOST, { diskLostAt: 1e6, F: { state: 'killed', hasLostDisk: true } }, { is: 'lost' }],
+  [LOST, { diskLostAt: 1e6, F: { state: 'killed', hasLostDisk: true } }, IS_LOST],
   [HANDED_OFF, {}, { is: 'handed-off', button: 'Add a node' }],
   [HANDED_OFF, { members: 'ABCDEFG' }, { is: 'handed-off', button: 'Add jam' }],
 ])('live, after %s, with %j', async (steps, changes, expected) => {

@@ -7,9 +7,10 @@ import type { Membership, OpView, Value } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { valueText } from '../state/text';
+import type { Versioning } from '../state/versions';
 import { Cart } from './cart';
-import { narrateCart, requestOf, type Setting, workOf } from './narrator';
-import type { Action, Narration, Statement } from './statements';
+import { narrateCart, type Setting, workOf } from './narrator';
+import type { Action, Narration, RequestStatement, Statement } from './statements';
 
 /** A member, as it last reported. A field is false or absent if the page does not know it. */
 export interface LiveNode {
@@ -52,6 +53,7 @@ export interface LiveFacts {
   awaitedLeaver?: Pick<LiveNode, 'name' | 'acceptsFaults'>;
   departure?: { node: string; at: number };
   diskLostAt: number;
+  versioning: Versioning;
   /** The page's own requests, newest first. */
   requests: readonly OpView[];
   /** The main button's last request, until the picture begins to show it. */
@@ -83,6 +85,25 @@ export function narrateLive(run: RunView, facts: LiveFacts): Narration {
     progressOf(facts, cart) ??
     restOf(facts, cart)
   );
+}
+
+export function requestOf(op: OpView): RequestStatement {
+  const { client = 'The client', kind, key, outcome, need, latency_ms = 0, error = '' } = op;
+  const answers = op.answers.length >= need ? op.answers.slice(0, need) : [];
+  const isEmptyRead = kind === 'get' && op.versions.length === 0 && answers.length > 0;
+  return {
+    is: 'request',
+    client,
+    kind,
+    key,
+    via: op.via ?? 'no node',
+    outcome,
+    need,
+    quorum: answers.map(({ node }) => node),
+    missedReplicas: isEmptyRead && op.answers.every(({ stands_in_for }) => stands_in_for),
+    latencyMs: latency_ms,
+    error,
+  };
 }
 
 /** Says why the page has no ring to show, if it has none. */
@@ -211,7 +232,13 @@ function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Stateme
   return node ? { is: 'joined', node, isKnownToAll: news.uninformed.length === 0 } : undefined;
 }
 
-function settingOf({ nodes, leavers, diskLostAt }: LiveFacts, { snap }: Cart): Setting {
+function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
+  const { nodes, leavers, diskLostAt, versioning } = facts;
+  // A killed node may have stored a write after its last report.
+  const silent = nodes.filter(
+    ({ state, hasLostDisk }, index) =>
+      snap.live?.unreported.includes(index) || (state !== 'up' && !hasLostDisk),
+  );
   const named = (name: string): LiveNode | undefined => nodes.find((node) => node.name === name);
   const isHandedOff = Boolean(snap.state.counters.hints_delivered);
   return {
@@ -222,12 +249,9 @@ function settingOf({ nodes, leavers, diskLostAt }: LiveFacts, { snap }: Cart): S
       const { runtime, hasLostDisk = false } = named(name) ?? {};
       return runtime && { runtime, hasLostDisk };
     },
-    // A killed node may have stored a write after its last report.
     mayHaveLost: ({ started_ms }) =>
-      diskLostAt > started_ms &&
-      leavers.length === 0 &&
-      snap.live?.unreported.length === 0 &&
-      nodes.every(({ state, hasLostDisk }) => state === 'up' || hasLostDisk),
+      diskLostAt > started_ms && leavers.length === 0 && silent.length === 0,
+    reported: { versioning, unreported: [...silent, ...leavers].map(({ name }) => name) },
     isHandedOff,
     ending: isHandedOff && nodes.length <= SMALL_RING ? ADD_NODE : undefined,
   };

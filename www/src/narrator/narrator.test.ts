@@ -1,11 +1,13 @@
 /** The story's path. Random visitors in tests/screen check that each statement is true. */
 
 import { expect, test } from 'vitest';
+import { accountOf } from '../account/account';
 import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import { listOf } from '../state/name-lists';
 import { openApp } from '../state/test-engine';
 import { narrate } from './narrator';
-import { labelOf, listOf, sentenceOf } from './sentences';
+import { labelOf, sentenceOf } from './sentences';
 import { commandsOf } from './statements';
 
 async function firstMinute(settings = {}) {
@@ -32,7 +34,7 @@ async function firstMinute(settings = {}) {
     }
     return labels;
   };
-  return { act, follow, caption: () => sentenceOf(told().statement) };
+  return { act, follow, caption: () => sentenceOf(told().statement, accountOf) };
 }
 
 test('the main button tells the story of hinted handoff', async () => {
@@ -72,7 +74,7 @@ test('a write is said to be lost once all its disks are', async () => {
   const { act, follow, caption } = await firstMinute();
   await follow(1);
   for (const node of 'AB') await act({ crash: { node, disk: 'lose' } });
-  expect(caption()).not.toContain('lost');
+  expect(caption()).not.toContain('it is lost');
   await act({ crash: { node: 'C', disk: 'lose' } });
   expect(caption()).toContain('it is lost');
 });
@@ -82,7 +84,9 @@ test('both hints are named', async () => {
   for (const node of 'BC') await act({ crash: { node } });
   await follow(1);
   await act({ crash: { node: 'F' } });
-  expect(caption()).toMatch(/without [BC] and [BC]: D and E store hinted replicas/);
+  expect(caption()).toMatch(
+    /without B and C\. A stores it, and D and E keep hints until B and C return/,
+  );
 });
 
 test('the sloppy quorum is named where a majority would refuse', async () => {

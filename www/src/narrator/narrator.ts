@@ -4,20 +4,16 @@
  */
 
 import type { Runtime } from '../../shared/observer/protocol';
+import type { Hint } from '../account/copies';
+import type { Facts } from '../account/facts';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import { strictQuorumName } from '../state/quorum-name';
 import type { RunView } from '../state/run-store';
 import { BOB, Cart } from './cart';
-import type {
-  Action,
-  CartStatement,
-  Hint,
-  Narration,
-  RequestStatement,
-  Shortage,
-} from './statements';
+import { disturbedRequest } from './disturbance';
+import type { Action, CartStatement, Narration, Shortage } from './statements';
 
 /** What differs between a simulated and a live ring. */
 export interface Setting {
@@ -30,6 +26,8 @@ export interface Setting {
   killOf(node: string): { runtime: Runtime; hasLostDisk: boolean } | undefined;
   /** Whether a disk was lost after this write, and the page knows what all other disks hold. */
   mayHaveLost(write: OpView): boolean;
+  /** What an account cannot take from the snapshot of a live ring. */
+  reported?: Pick<Facts, 'unreported' | 'versioning'>;
   /** Whether a hinted replica of the cart was delivered, and nothing has happened since. */
   isHandedOff: boolean;
   /** What to offer once the story has been told. Absent until then. */
@@ -77,36 +75,20 @@ export function workOf(cart: Cart): CartStatement | undefined {
     : undefined;
 }
 
-export function requestOf(op: OpView): RequestStatement {
-  const { client = 'The client', kind, key, outcome, need, latency_ms = 0, error = '' } = op;
-  const answers = op.answers.length >= need ? op.answers.slice(0, need) : [];
-  const isEmptyRead = kind === 'get' && op.versions.length === 0 && answers.length > 0;
-  return {
-    is: 'request',
-    client,
-    kind,
-    key,
-    via: op.via ?? 'no node',
-    outcome,
-    need,
-    quorum: answers.map(({ node }) => node),
-    missedReplicas: isEmptyRead && op.answers.every(({ stands_in_for }) => stands_in_for),
-    latencyMs: latency_ms,
-    error,
-  };
-}
-
 /** Narrates a cart to which nothing is happening. The first statement that applies is told. */
 export function narrateCart(cart: Cart, setting: Setting): Narration {
   const story = new Story(cart, setting);
   const narration = story.partition() ?? story.loss() ?? story.outage() ?? story.versions();
+  const { request, node } = disturbedRequest(cart) ?? {};
+  const statement = request ? story.account(request, node) : narration.statement;
   const [own] = cart.own;
-  const hasFailed = own && own.outcome !== 'ok' && own.started_ms >= cart.faultAt;
-  if (!hasFailed) return narration;
   // The same request would fail again.
-  const isEnded =
-    own.outcome !== 'pending' && cart.isUp(own.via ?? '') && !cart.snap.ring.cuts?.length;
-  return { statement: requestOf(own), action: (isEnded && story.revival()) || narration.action };
+  const needsRestart =
+    (own?.outcome === 'timeout' || own?.outcome === 'refused') &&
+    own.started_ms >= cart.faultAt &&
+    cart.isUp(own.via ?? '') &&
+    !cart.snap.ring.cuts?.length;
+  return { statement, action: (needsRestart && story.revival()) || narration.action };
 }
 
 class Story {
@@ -123,6 +105,13 @@ class Story {
     this.#up = cart.nodes('up');
     this.#down = cart.nodes('crashed');
     this.#absent = cart.replicas.filter((name) => this.#down.includes(name));
+  }
+
+  /** `node` is the one whose fault has disturbed the request. */
+  account(request?: OpView, node?: string): CartStatement {
+    const cart = this.#cart;
+    if (!cart.view) return { is: 'placement', n: cart.snap.ring.n };
+    return { is: 'account', facts: cart.facts(request, { node, ...this.#setting.reported }) };
   }
 
   /** Ann writes on one side, Bob on the other, and then the network heals. */
@@ -144,7 +133,7 @@ class Story {
     if (via && !hasFailed && writes.length === 0) action = this.#request(via);
     else if (via && !hasFailed && isBobsTurn) action = cart.addConcurrently(via);
     const separation = { is: 'partition', from, to, isOneWay: cut.one_way } as const;
-    return { statement: since[0] ? requestOf(since[0]) : separation, action };
+    return { statement: since[0] ? this.account(cart.sent[0]) : separation, action };
   }
 
   loss(): Narration | undefined {
@@ -152,7 +141,10 @@ class Story {
     const write = cart.view && cart.missingWrite;
     if (!write || !this.#setting.mayHaveLost(write)) return undefined;
     const via = this.#via(this.#up);
-    return { statement: { is: 'lost' }, action: via ? cart.add(via) : this.#restart(this.#down) };
+    return {
+      statement: this.account(write),
+      action: via ? cart.add(via) : this.#restart(this.#down),
+    };
   }
 
   /** Too few nodes run, a hint waits, or a replica is down. */
@@ -167,7 +159,7 @@ class Story {
     const waiting = cart.hints.find(({ holder }) => down.includes(holder));
     if (waiting) {
       const action = this.#restart([waiting.holder]) ?? this.#next();
-      return { statement: { is: 'holder-down', ...waiting }, action };
+      return { statement: this.account(), action };
     }
     const nodes = this.#absent;
     const [node, other] = nodes;
@@ -176,7 +168,7 @@ class Story {
     const isSaved = own?.kind === 'put' && own.outcome === 'ok' && own.started_ms >= cart.faultAt;
     const usesNoFallback = cart.snap.ring.quorum === 'primaries';
     if (isSaved && usesNoFallback && cart.hints.length === 0) {
-      return { statement: { is: 'unhinted', nodes }, action: this.revival() ?? this.#next() };
+      return { statement: this.account(own), action: this.revival() ?? this.#next() };
     }
     const hasFallback = up.some((name) => !cart.replicas.includes(name));
     // In a ring of just N nodes, Ann also tries a write before the restart.
@@ -207,7 +199,7 @@ class Story {
     }
     const isSaved =
       write?.outcome === 'ok' &&
-      !cart.isLastWriteUnconfirmed &&
+      (cart.lastWrite ?? write).outcome === 'ok' &&
       write.answers.every(({ node }) => !owners.includes(node));
     const answers = isSaved && isSinceFault ? write.answers : [];
     const fallbacks = answers.slice(0, w).flatMap((it) => (it.stands_in_for ? it.node : []));
@@ -217,7 +209,7 @@ class Story {
     const nodes = cart.replicas.filter(
       (name) => cart.isUp(name) && answers.some(({ node }) => node === name),
     );
-    if (nodes.length < w) return { statement: { is: 'hinted', hints, isSaved }, action: restart };
+    if (nodes.length < w) return { statement: this.account(cart.lastWrite), action: restart };
     return {
       statement: { is: 'enough-replicas', hints, nodes, n },
       action: this.#secondKill() ?? restart,
@@ -297,7 +289,7 @@ class Story {
       const read = this.#mustRead() ? 'nothing' : cart.isSeen ? 'all' : 'some';
       return { is: 'siblings', count: newest.length, read };
     }
-    if (this.#mustRead()) return { is: 'unseen', isOwn: cart.hasUnconfirmedWrite };
+    if (this.#mustRead()) return { is: 'unseen' };
     return stale.length > 0 ? { is: 'stale', nodes: stale } : undefined;
   }
 
@@ -315,6 +307,8 @@ class Story {
   #mustRead(): boolean {
     const { own, newest, isSeen } = this.#cart;
     const hasJustRead = own[0]?.kind === 'get' && own[0].outcome === 'ok';
+    // She cannot know whether a write that timed out was stored.
+    if (own[0]?.kind === 'put' && own[0].outcome === 'timeout') return true;
     return (newest.length > 1 || (newest.length > 0 && !isSeen)) && !hasJustRead;
   }
 

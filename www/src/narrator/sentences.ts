@@ -1,28 +1,15 @@
 /** Puts the narrator's statements and actions into words. */
 
 import type { Runtime } from '../../shared/observer/protocol';
-import { listed } from '../../shared/prose.ts';
-import { count, duration, shortened } from '../state/text';
-import type { Action, Hint, RequestStatement, Shortage, Statement } from './statements';
+import type { Hint } from '../account/copies';
+import type { Facts } from '../account/facts';
+import { listOf, withVerb } from '../state/name-lists';
+import { count, duration, reasonOf, shortened } from '../state/text';
+import type { Action, RequestStatement, Shortage, Statement } from './statements';
 
 /** The name of a client that gave none. The page's own requests always do. */
 export const UNNAMED_CLIENT = 'HTTP client';
-const NAMES_MAX = 6;
-const REASON_CHARS_MAX = 160;
 
-/** Lists names, and counts those beyond the first few. */
-export function listOf(names: readonly string[]): string {
-  const others = names.length - (NAMES_MAX - 1);
-  const shown = others > 1 ? [...names.slice(0, NAMES_MAX - 1), `${others} others`] : names;
-  return listed(shown);
-}
-
-/** Returns the names with the verb that agrees with them. */
-const subject = (names: readonly string[], one: string, many: string): string =>
-  `${listOf(names)} ${names.length > 1 ? many : one}`;
-
-/** Shortens an error so that it can end a sentence. */
-export const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
 const hostOf = (address: string): string => shortened(address.replace(/^\w+:\/\/|\/.*/g, ''));
 const quorumOf = (kind: string, need: number): string => `${kind === 'get' ? 'R' : 'W'} = ${need}`;
 
@@ -53,27 +40,25 @@ function request(one: RequestStatement): string {
   return `${what} took ${duration(one.latencyMs)}${detail}.`;
 }
 
-function hinted(hints: readonly Hint[], isSaved: boolean): string {
+function hinted(hints: readonly Hint[]): string {
   const holders = [...new Set(hints.map(({ holder }) => holder))];
   const owners = [...new Set(hints.map(({ owner }) => owner))];
   const replicas = hints.length > 1 ? 'hinted replicas' : 'a hinted replica';
-  const stores = `${subject(holders, 'stores', 'store')} ${replicas}`;
-  const until = `until ${subject(owners, 'recovers', 'recover')}.`;
-  return isSaved
-    ? `The write succeeded without ${listOf(owners)}: ${stores} ${until}`
-    : `${stores} ${until}`;
+  const stores = `${withVerb(holders, 'stores', 'store')} ${replicas}`;
+  return `${stores} until ${withVerb(owners, 'recovers', 'recover')}.`;
 }
 
 const refusal = ({ running, n, rival }: Shortage): string =>
   `With ${running ? `only ${running} of ${n} replicas` : 'no replica'} up, a ${rival} quorum would refuse a write`;
 
-type Sentences = { [S in Statement as S['is']]: (statement: S) => string };
+type Worded = Exclude<Statement, { is: 'account' }>;
+type Sentences = { [S in Worded as S['is']]: (statement: S) => string };
 
 const SENTENCES: Sentences = {
   placement: ({ n }) =>
     `Ann’s cart belongs on the first ${n > 1 ? `${n} nodes` : 'node'} clockwise from its key.`,
   stored: ({ nodes, bystanders, next }) => {
-    const stored = `${subject(nodes, 'stores', 'each store')} a replica.`;
+    const stored = `${withVerb(nodes, 'stores', 'each store')} a replica.`;
     if (next === 'refused') return `${stored} This page may not kill ${nodes[1] ? 'them' : 'it'}.`;
     if (next === 'nothing') return stored;
     return bystanders.length > 0
@@ -81,7 +66,7 @@ const SENTENCES: Sentences = {
       : `${stored} What if ${nodes[1] ? 'one of them' : 'it'} fails?`;
   },
   stale: ({ nodes }) =>
-    `${subject(nodes, 'lacks', 'lack')} the newest version of the cart, ` +
+    `${withVerb(nodes, 'lacks', 'lack')} the newest version of the cart, ` +
     'until a repair or a write arrives.',
   siblings: ({ count: versions, read }) =>
     `Ann’s cart has ${versions} concurrent versions. ` +
@@ -90,36 +75,27 @@ const SENTENCES: Sentences = {
       some: 'Her last read did not return them all, so a sibling will remain.',
       all: 'She has read them, so her next write merges them.',
     }[read],
-  unseen: ({ isOwn }) =>
-    isOwn
-      ? 'Ann’s write timed out, but it took effect. She cannot know that until she reads the cart.'
-      : 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
+  unseen: () => 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
   deleted: () => 'Ann’s cart was deleted. Its newest version is a tombstone.',
   empty: () => 'No running node stores Ann’s cart.',
-  lost: () => 'Ann’s last write was acknowledged, but it is lost: no disk has a copy any more.',
   refilling: ({ nodes }) => `Anti-entropy is refilling ${listOf(nodes)} from the other replicas.`,
   'too-few-running': ({ w }) =>
     `Even Dynamo has a limit: a write needs W = ${count(w, 'running node')}.`,
   'replicas-down': ({ nodes, hasFallback, shortage }) => {
-    const down = `${subject(nodes, 'is', 'are')} down`;
+    const down = `${withVerb(nodes, 'is', 'are')} down`;
     if (!hasFallback) return `${down}, and no fallback node is left.`;
     return `${shortage ? refusal(shortage) : down}. Can Ann still add to her cart?`;
   },
-  unhinted: ({ nodes }) =>
-    `The write succeeded without ${listOf(nodes)}, and no fallback node stores a hinted replica.`,
   killed: ({ node, runtime, hasLostDisk }) =>
     `${hasLostDisk ? `${node} has lost its disk` : `${node}’s ${KILLED[runtime]}`}. ` +
     'Can Ann still add to her cart?',
-  paused: ({ nodes }) => `${subject(nodes, 'is', 'are')} paused.`,
-  hinted: ({ hints, isSaved }) => hinted(hints, isSaved),
+  paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
   'enough-replicas': ({ hints, nodes, n }) =>
     `${listOf(nodes)} acknowledged the write: ${nodes.length} of ${n} replicas` +
-    `${2 * nodes.length > n ? ', a majority' : ''}. ${hinted(hints, false)}`,
+    `${2 * nodes.length > n ? ', a majority' : ''}. ${hinted(hints)}`,
   sloppy: ({ fallbacks, w, shortage }) =>
     `A ${shortage.rival} quorum would have refused this write. Dynamo’s sloppy quorum counted ` +
     `the fallback ${fallbacks[1] ? 'nodes' : 'node'} ${listOf(fallbacks)} toward W = ${w}.`,
-  'holder-down': ({ holder, owner }) =>
-    `${holder} is down, so its hinted replica for ${owner} waits on its disk.`,
   handoff: ({ holder, owner }) =>
     `${owner} responds again, so ${holder} delivers its hinted replica.`,
   'handed-off': () =>
@@ -145,10 +121,10 @@ const SENTENCES: Sentences = {
   refused: ({ address, reason }) =>
     `The node at ${hostOf(address)} refused this page: ${reasonOf(reason)}.`,
   suspended: ({ nodes }) =>
-    `${subject(nodes, 'runs', 'run')} in another tab, which does not respond. ` +
+    `${withVerb(nodes, 'runs', 'run')} in another tab, which does not respond. ` +
     'The browser may have suspended it. Switch to that tab, or close it.',
   unknown: ({ nodes }) =>
-    `${subject(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.`,
+    `${withVerb(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.`,
   'own-node': ({ node, state }) =>
     ({
       waiting: `This tab is node ${node}. It is waiting for a member to add it.`,
@@ -169,7 +145,7 @@ const SENTENCES: Sentences = {
       ? `Every running node knows that ${node} has joined.`
       : `${node} has joined and takes its share of the keys. The news is spreading.`,
   leaving: ({ nodes }) =>
-    `${subject(nodes, 'is', 'are')} leaving the ring, ` +
+    `${withVerb(nodes, 'is', 'are')} leaving the ring, ` +
     `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
   left: ({ node }) => `${node} has left the ring.`,
   discarded: ({ client, value }) =>
@@ -180,8 +156,11 @@ const SENTENCES: Sentences = {
   'all-keys': () => 'The picture shows all keys.',
 };
 
-export const sentenceOf = (statement: Statement): string =>
-  (SENTENCES[statement.is] as (statement: Statement) => string)(statement);
+/** `accountOf` is an argument because the first minute loads it after the first paint. */
+export function sentenceOf(statement: Statement, accountOf: (facts: Facts) => string): string {
+  if (statement.is === 'account') return accountOf(statement.facts);
+  return (SENTENCES[statement.is] as (statement: Worded) => string)(statement);
+}
 
 const LABELS = {
   read: 'Read the cart',

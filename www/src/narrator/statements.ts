@@ -4,14 +4,12 @@
  */
 
 import type { Runtime } from '../../shared/observer/protocol';
+import type { Hint } from '../account/copies';
+import type { Facts } from '../account/facts';
 import type { Command } from '../engine/actions';
 import type { OpKind, Outcome } from '../engine/types';
 
-export interface Hint {
-  holder: string;
-  owner: string;
-}
-
+/** A request that a live ring is showing, which may be of any client and any key. */
 export interface RequestStatement {
   is: 'request';
   client: string;
@@ -43,34 +41,28 @@ export type CartStatement =
   | { is: 'stale'; nodes: string[] }
   /** `read` says how much of them Ann's last request has read. */
   | { is: 'siblings'; count: number; read: 'nothing' | 'some' | 'all' }
-  /** The newest version is not the one of Ann's last success. `isOwn`: it is of her failed write. */
-  | { is: 'unseen'; isOwn: boolean }
+  /** The newest version is not the one of Ann's last success. */
+  | { is: 'unseen' }
   | { is: 'deleted' }
   /** No running node stores a version. */
   | { is: 'empty' }
-  /** No disk has Ann's last acknowledged write. */
-  | { is: 'lost' }
   | { is: 'refilling'; nodes: string[] }
   | { is: 'too-few-running'; w: number }
   | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean; shortage?: Shortage }
-  /** These replicas are down. Ann's write has succeeded, and no node stores a hint for them. */
-  | { is: 'unhinted'; nodes: string[] }
   | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
   | { is: 'paused'; nodes: string[] }
-  /** The holders run, and the owners are down. `isSaved`: the last write succeeded without them. */
-  | { is: 'hinted'; hints: Hint[]; isSaved: boolean }
-  /** Like `hinted`. These replicas, which are enough for W, have acknowledged the last write. */
+  /** The holders run, and the owners are down. `nodes`, enough for W, acknowledged the last write. */
   | { is: 'enough-replicas'; hints: Hint[]; nodes: string[]; n: number }
   /** The last write has succeeded only because these fallback nodes counted toward W. */
   | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage }
-  | ({ is: 'holder-down' } & Hint)
   | ({ is: 'handoff' } & Hint)
   | { is: 'handed-off' }
   | { is: 'coordinating'; node: string; kind: OpKind; need: number }
   | { is: 'coordinator-down'; node: string }
   | { is: 'replicating'; node: string; n: number }
   | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
-  | RequestStatement;
+  /** What has become of a request, or else of the cart's copies. */
+  | { is: 'account'; facts: Facts };
 
 /** About the nodes of a live ring, and the page's connection to them. */
 export type RingStatement =
@@ -96,7 +88,8 @@ export type RingStatement =
   | { is: 'discarded'; client: string; value: string }
   | { is: 'sending'; client: string; via: string }
   | { is: 'other-key'; key: string }
-  | { is: 'all-keys' };
+  | { is: 'all-keys' }
+  | RequestStatement;
 
 export type Statement = CartStatement | RingStatement;
 

@@ -23,6 +23,11 @@ export function shortened(text: string, most = 40): string {
   return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : text;
 }
 
+const REASON_CHARS_MAX = 160;
+
+/** Shortens an error so that it can end a sentence. */
+export const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
+
 export const clockText = (clock: Clock): string =>
   Object.entries(clock)
     .map(([node, counter]) => `${node}:${counter}`)

@@ -1,8 +1,8 @@
 /** The caption of a class's ring. It follows only the cart's replicas: some phone is always away. */
 
 import type { Cart } from '../../narrator/cart';
-import { listOf } from '../../narrator/sentences';
 import type { ClassNode } from '../../state/classroom';
+import { listOf } from '../../state/name-lists';
 import { count } from '../../state/text';
 import { PRESENTER } from './link';
 

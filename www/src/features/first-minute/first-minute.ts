@@ -1,6 +1,7 @@
 /** The first screen: a write, two failures, a sloppy quorum and a handoff, one button at a time. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Facts } from '../../account/facts';
 import type { Command } from '../../engine/actions';
 import { narrate } from '../../narrator/narrator';
 import { labelOf, sentenceOf } from '../../narrator/sentences';
@@ -21,6 +22,12 @@ export class FirstMinute {
   #isPaused = false;
   #isSending = false;
   #hasQueued = false;
+  /** Replaced once the account has loaded. No request needs it before the first command. */
+  #accountOf = (_: Facts): string => {
+    this.#loadAccount();
+    return 'One moment…';
+  };
+  #isAccountRequested = false;
 
   constructor(private readonly app: Deps) {
     const { ui, playback } = app;
@@ -31,6 +38,7 @@ export class FirstMinute {
       this.#isPaused = false;
     });
     ui.on('command', () => {
+      if (isFirstMinute(app)) this.#loadAccount();
       if (isFirstMinute(app) && !this.#isPaused && !playback.player.playing) this.#play();
     });
     ui.on('queued', () => {
@@ -61,7 +69,7 @@ export class FirstMinute {
     if (!run.snap) return nothing;
     const { statement, action } = narrate(run, run.snap, !playback.beats.isExhausted);
     const isLoading = this.#hasQueued && !run.kept;
-    const caption = isLoading ? LOADING : sentenceOf(statement);
+    const caption = isLoading ? LOADING : sentenceOf(statement, this.#accountOf);
     const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
     const again = this.app.ui.link({
       subject: { kind: 'first-minute' },
@@ -79,6 +87,17 @@ export class FirstMinute {
         ${isOver && hasMain ? this.#article() : nothing} ${hasMain ? main : nothing}
         ${isOver && hasMain ? this.#explore() : nothing}
       </div>`;
+  }
+
+  #loadAccount(): void {
+    const { ui } = this.app;
+    if (this.#isAccountRequested) return;
+    this.#isAccountRequested = true;
+    const load = async (): Promise<void> => {
+      this.#accountOf = (await import('../../account/account')).accountOf;
+      ui.changed();
+    };
+    ui.guard(load());
   }
 
   #article(): TemplateResult | typeof nothing {

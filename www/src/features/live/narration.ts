@@ -8,6 +8,7 @@ import { ANN, BOB } from '../../narrator/cart';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
 import { type Action, commandsOf, type Narration } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
+import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
 
@@ -66,6 +67,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,
+    versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
     requests: ring.client.requests,
     sending: last && isYetToBeShown(ring, last) ? last : undefined,
     isShowingRequest:

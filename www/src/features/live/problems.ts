@@ -5,7 +5,7 @@ import { strandedText } from '../../../shared/removal-text';
 import type { Commands } from '../../live/acting/commands';
 import { type Member, strandedOf } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import { listOf } from '../../narrator/sentences';
+import { listOf } from '../../state/name-lists';
 
 /** Returns why some members cannot connect to others, or nothing. */
 export function conflictText(members: readonly Member[]): string {

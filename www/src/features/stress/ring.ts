@@ -3,7 +3,7 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { FaultPeriod } from '../../../shared/stress/history';
 import { rangesOf } from '../../engine/ranges';
-import { listOf } from '../../narrator/sentences';
+import { listOf } from '../../state/name-lists';
 import { tintOf } from '../../ui/tint';
 import { NODES } from './experiments';
 import type { Run } from './run';

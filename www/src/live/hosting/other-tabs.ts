@@ -1,7 +1,7 @@
 /** Watches the nodes whose journals are in this browser, but which this tab does not run. */
 
 import type { LocalNodes } from '../../engine/peer/local-nodes';
-import { listOf } from '../../narrator/sentences';
+import { listOf } from '../../state/name-lists';
 import type { Member } from '../observing/members';
 
 export interface OtherTabsOptions {

@@ -1,0 +1,33 @@
+/** What an account is made from. This file is small enough for the first load. */
+
+import type { Snapshot } from '../engine/protocol';
+import type { KeyView, OpView, Version } from '../engine/types';
+import type { RunView } from '../state/run-store';
+import type { Versioning } from '../state/versions';
+
+/** An account is about the request if there is one, else about the key, and else about the node. */
+export interface Facts {
+  snap: Pick<Snapshot, 'ring' | 'state' | 'actions' | 'live'>;
+  versioning: Versioning;
+  /** The copies of the key, at the time of `snap`. */
+  view: KeyView | null;
+  /** What people call the key. */
+  keyName: string;
+  request?: OpView;
+  /** The known requests, for any key. They tell which write made which version. */
+  requests: readonly OpView[];
+  /** Versions that were stored before the request began, if `requests` may not cover them. */
+  earlier?: readonly Version[];
+  /** The node that the visitor has broken, or asked about. */
+  node?: string;
+  /** Real nodes that may store more than they have reported. */
+  unreported?: readonly string[];
+}
+
+/** Returns the facts of the latest snapshot. A request counts only while its key is selected. */
+export function factsOf(run: RunView, snap: Snapshot, more: Partial<Facts> = {}): Facts {
+  const { view = snap.key } = more;
+  const request = more.request?.key === view?.key ? more.request : undefined;
+  const keyName = run.keyName(view?.key ?? '');
+  return { snap, versioning: run.versioning, keyName, requests: snap.ops, ...more, view, request };
+}

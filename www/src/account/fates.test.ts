@@ -1,0 +1,128 @@
+/** Every single fault, at every moment of one write, on the first minute's ring. */
+
+import { expect, test } from 'vitest';
+import { Sim } from '../../pkg/dynamo_playground.js';
+import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import '../state/test-engine';
+import { accountOf } from './account';
+import { copiesOfWrite, keyFlaws, requestFlaws, truthOf } from './oracle.test-support';
+
+const NODES = [...'ABCDEF'];
+const FAULTS = {
+  kill: (node) => ({ crash: { node } }),
+  erase: (node) => ({ crash: { node, disk: 'lose' } }),
+  isolate: (node) => ({ cut: { from: [node], to: NODES.filter((it) => it !== node) } }),
+};
+const STARTS = [
+  ['', 'A'],
+  ['', 'D'],
+  ['C', 'A'],
+  ['BC', 'A'],
+];
+const SENT_MS = 1000;
+
+/** With `older`, the cart has that value on all its replicas before the write. */
+async function start({ down, via, older, settings }) {
+  const config = { ...FIRST_MINUTE.config, ...settings };
+  const sim = new Sim(JSON.stringify({ ...FIRST_MINUTE, config }));
+  const issue = (command) => sim.command(JSON.stringify(command));
+  const truth = () => truthOf((reader, ...args) => sim[reader](...args));
+  const context = older && issue({ put: { key: CART, value: older, via: 'A' } });
+  sim.seek(SENT_MS - 50);
+  for (const node of down) issue({ crash: { node } });
+  sim.seek(SENT_MS);
+  const before = await truth();
+  const id = issue({ put: { key: CART, value: 'milk', via, client: 'Ann', context } });
+  const tell = (more) =>
+    accountOf({
+      snap: { ring: sim.ring(), state: sim.state(), actions: sim.actions() },
+      versioning: sim.settings().versioning,
+      view: sim.key(CART),
+      keyName: CART,
+      requests: sim.ops(),
+      ...more,
+    });
+  return { sim, id, issue, truth, before, tell };
+}
+
+async function* cases(older, settings, starts = STARTS) {
+  for (const [down, via] of starts) {
+    const setup = { down, via, older, settings };
+    const { sim, id } = await start(setup);
+    sim.seek(SENT_MS + 1400);
+    const deliveries = sim.events(0, 1e5).filter(({ op, kind }) => op === id && kind === 'deliver');
+    sim.free();
+    for (const at of [SENT_MS + 0.01, ...new Set(deliveries.map(({ at_ms }) => at_ms + 1))])
+      for (const node of NODES.filter((it) => !down.includes(it)))
+        for (const kind of Object.keys(FAULTS)) yield { setup, at, node, kind };
+  }
+}
+
+/** Returns the account, and its flaws just after the fault, once it has settled, and after a read. */
+async function judge({ setup, at, node, kind }) {
+  const { sim, id, issue, truth, before, tell } = await start(setup);
+  const flaws = [];
+  const check = async (request, found) => {
+    const text = tell({ request, node });
+    flaws.push(...found(text, await truth()).map((flaw) => `${flaw}: ${text}`));
+    return text;
+  };
+  const checkRequest = (name) =>
+    check(sim.op(name), (text, now) => requestFlaws(text, sim.op(name), before, now));
+  sim.seek(at);
+  issue(FAULTS[kind](node));
+  await checkRequest(id);
+  sim.seek(at + 3000);
+  const text = await checkRequest(id);
+  await check(undefined, (told, now) => keyFlaws(told, CART, sim.key(CART).alive, now));
+  const isStored = copiesOfWrite(sim.op(id), before, await truth()).length > 0;
+  issue({ heal: {} });
+  sim.seek(at + 23_000);
+  const read = issue({ get: { key: CART, via: 'F', client: 'Ann' } });
+  sim.seek(at + 26_000);
+  const { versions } = sim.op(read);
+  const reading = await checkRequest(read);
+  const isTimeout = sim.op(id).outcome === 'timeout';
+  if (!setup.older) {
+    if (text.includes('is gone') !== (versions.length === 0))
+      flaws.push(`a read disagrees: ${text}`);
+    if (text.includes('two concurrent') !== versions.length > 1) flaws.push(`siblings: ${text}`);
+    if (reading.includes('took effect') !== (isTimeout && isStored)) flaws.push(reading);
+  }
+  sim.free();
+  const where = `${kind} ${node} at ${at} ms, ${JSON.stringify(setup)}`;
+  return { text, flaws: flaws.map((flaw) => `${where}: ${flaw}`) };
+}
+
+async function judgeAll(...args) {
+  const results = [];
+  for await (const one of cases(...args)) results.push(await judge(one));
+  expect(results.flatMap(({ flaws }) => flaws).slice(0, 10)).toEqual([]);
+  return results.map(({ text }) => text);
+}
+
+test('the account of a write names its outcome and its holders, whatever the fault', async () => {
+  const texts = await judgeAll();
+  expect(texts).toHaveLength(369);
+  expect(texts).toEqual(
+    expect.arrayContaining([
+      'Ann’s write succeeded, and did not need D. A, B and C store it.',
+      'Ann’s write succeeded without B. A and C store it, and D keeps a hint until B returns.',
+      'A went down before it answered, so Ann’s write timed out. Yet A, B and C store it. A timeout means “unknown”: Ann should read the cart before trying again.',
+    ]),
+  );
+}, 120_000);
+
+test.each([
+  ['milk', { versioning: 'vector-clock' }],
+  ['milk', { versioning: 'dotted', quorum: 'strict' }],
+  ['milk', { versioning: 'last-write-wins', w: 3 }],
+  ['tea', { versioning: 'record-clock', w: 1, r: 1 }],
+  ['tea', { n: 5, hinted_handoff: false }],
+])(
+  'it tells the write from an older “%s” under %o',
+  async (older, settings) => {
+    await judgeAll(older, settings, [['C', 'D']]);
+  },
+  120_000,
+);

@@ -1,0 +1,37 @@
+/** The account of a node, for a picture that shows no key. */
+
+import { counted, plural } from '../../shared/prose.ts';
+import { isCrash } from '../engine/actions';
+import type { Version } from '../engine/types';
+import { includes } from './copies';
+import type { Facts } from './facts';
+import { absenceOf, isReachable } from './reach';
+import type { Sentences } from './sentences';
+
+export function nodeAccount(facts: Facts, name: string): Sentences {
+  const { state, actions, live } = facts.snap;
+  const absence = absenceOf(facts, name);
+  const status = `${name} is ${absence ?? 'running'}`;
+  const node = state.nodes[name];
+  // The page knows only what real nodes store of the selected key.
+  if (!node || live) return { required: [`${status}.`] };
+  const crash = actions.findLast((one) => isCrash(one) && one.nodes.includes(name));
+  if (absence === 'down' && crash?.kind === 'erase') {
+    const next = 'It will restart empty. Only repairs and new writes can refill it.';
+    return { required: [`${status}, and has lost its disk.`, next] };
+  }
+  const keys = Object.entries(node.keys);
+  const hints = node.hints.length > 0 ? ` and ${counted(node.hints.length, 'hint')}` : '';
+  const stores = `${status}, and stores ${keys.length ? counted(keys.length, 'key') : 'no key'}${hints}.`;
+  if (!absence || keys.length === 0) return { required: [stores] };
+  const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
+  const isElsewhere = (key: string, version: Version): boolean =>
+    others.some(([, other]) => includes(facts, other.keys[key] ?? [], version));
+  const unique = keys.filter(([key, versions]) => !versions.every((one) => isElsewhere(key, one)));
+  const { length } = unique;
+  const rest =
+    length === 0
+      ? `${plural(keys.length, 'That key', 'Each of those keys')} is also on a node that can be reached.`
+      : `${counted(length, 'key has', 'keys have')} a version that no reachable replica stores.`;
+  return { required: [stores, rest] };
+}

@@ -1,0 +1,57 @@
+/** Which nodes a client can be served by, and why not by the others. */
+
+import type { Cut, KeyView, RunAction } from '../engine/types';
+import { isolatedNodes } from '../state/members';
+import type { Facts } from './facts';
+
+export type Absence = 'down' | 'paused' | 'cut off' | 'removed' | 'not reporting';
+
+const ABSENCES = { up: undefined, crashed: 'down', paused: 'paused', left: 'removed' } as const;
+
+/** Returns why a node cannot be reached, or nothing if it can. */
+export function absenceOf({ snap: { ring, state } }: Facts, name: string): Absence | undefined {
+  const node = state.nodes[name];
+  if (!node) return 'not reporting';
+  const isIsolated = isolatedNodes(ring).some((index) => ring.nodes[index]?.name === name);
+  return ABSENCES[node.state] ?? (isIsolated ? 'cut off' : undefined);
+}
+
+export const isReachable = (facts: Facts, name: string): boolean => !absenceOf(facts, name);
+
+/** Whether a network partition drops the messages between two nodes, in either direction. */
+export function areSeparated({ snap: { ring } }: Facts, one: string, other: string): boolean {
+  const has = (side: number[], name: string): boolean =>
+    side.some((index) => ring.nodes[index]?.name === name);
+  return ring.cuts.some(
+    ({ from, to }: Cut) => (has(from, one) && has(to, other)) || (has(from, other) && has(to, one)),
+  );
+}
+
+/** Returns the first N nodes of the key's preference list. */
+export const replicasOf = ({ snap: { ring } }: Facts, view: KeyView): string[] =>
+  view.walk.flatMap(({ node, place = Infinity }) =>
+    place <= ring.n ? (ring.nodes[node]?.name ?? []) : [],
+  );
+
+/** Whether the action has cut the node off from all others. */
+export function isolates(
+  { snap }: Facts,
+  { kind, nodes, others }: RunAction,
+  name: string,
+): boolean {
+  const isWhole = kind === 'cut' && nodes.length + others.length === snap.ring.nodes.length;
+  return isWhole && [nodes, others].some((side) => side.length === 1 && side[0] === name);
+}
+
+export const hasLostDiskSince = ({ snap }: Facts, name: string, ms: number): boolean =>
+  snap.actions.some(
+    ({ kind, nodes, from_ms }) => kind === 'erase' && nodes.includes(name) && from_ms >= ms,
+  );
+
+/** Whether a fault is holding messages back, so that a write may yet arrive somewhere. */
+export const isAnythingDelayed = ({ snap }: Facts): boolean =>
+  snap.actions.some(
+    ({ kind, to_ms = Infinity }) =>
+      ['pause', 'slow', 'slow-disk', 'clog', 'message', 'latency'].includes(kind) &&
+      to_ms > Number(snap.state.now_ms),
+  );

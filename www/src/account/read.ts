@@ -1,0 +1,71 @@
+/** The account of a get. */
+
+import type { KeyView, OpView } from '../engine/types';
+import { listOf } from '../state/name-lists';
+import { shortened, valueText } from '../state/text';
+import { copiesOf, holdersOf, includes, madeBy } from './copies';
+import type { Facts } from './facts';
+import { newestText } from './key';
+import { clientOf, failureText, requestText, subjectOf } from './outcome';
+import { absenceText, holdersText } from './placement';
+import { isReachable, replicasOf } from './reach';
+import type { Sentences } from './sentences';
+
+const VALUE_CHARS_MAX = 24;
+/** The engine's times are whole nanoseconds. */
+const ROUNDING_MS = 1e-6;
+
+export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
+  if (read.outcome !== 'ok') {
+    const retry = `A read is safe to repeat, so ${clientOf(read)} can simply try again.`;
+    const required = [failureText(facts, read), newestText(facts, view)];
+    return { required, optional: read.outcome === 'pending' ? [] : [retry] };
+  }
+  const heard = `${subjectOf(read)} returned ${resultText(read)}${respondersText(read)}.`;
+  const missed = view.alive.filter((one) => !includes(facts, read.versions, one));
+  const copies = copiesOf(facts, view, missed);
+  const holders = holdersOf(copies);
+  if (holders.length === 0) {
+    const optional = [revealedWrite(facts, view, read), absentReplicas(facts, view, read)];
+    return { required: [heard, newestText(facts, view)], optional };
+  }
+  const what = missed.every(({ deleted }) => deleted) ? 'a tombstone' : 'a version';
+  const absent = holders.filter((name) => !isReachable(facts, name));
+  return {
+    required: [heard, `It lacks ${what}: ${holdersText(facts, copies, 'that')}.`],
+    optional: absent.length > 0 ? [`${absenceText(facts, absent)}.`] : [],
+  };
+}
+
+function resultText({ versions }: OpView): string {
+  const [version, sibling] = versions;
+  if (versions.every(({ deleted }) => deleted)) return 'nothing';
+  if (sibling) return `${versions.length} concurrent versions`;
+  return `“${shortened(valueText(version?.value), VALUE_CHARS_MAX)}”`;
+}
+
+function respondersText({ answers, started_ms, latency_ms = 0 }: OpView): string {
+  const inTime = answers.filter(({ at_ms }) => at_ms <= started_ms + latency_ms + ROUNDING_MS);
+  const names = [...new Set(inTime.map(({ node }) => node))];
+  return names.length > 0 ? ` after ${listOf(names)} responded` : '';
+}
+
+/** A read is how a client learns that a write took effect in spite of its timeout. */
+function revealedWrite(facts: Facts, view: KeyView, read: OpView): string {
+  const write = facts.requests.find(
+    ({ key, kind, started_ms }) =>
+      key === read.key && kind !== 'get' && started_ms < read.started_ms,
+  );
+  if (write?.outcome !== 'timeout') return '';
+  const { versions, isAmbiguous } = madeBy(facts, view, write);
+  const isRead = !isAmbiguous && versions.some((one) => includes(facts, read.versions, one));
+  return isRead ? `So ${requestText(write)} took effect, although it timed out.` : '';
+}
+
+function absentReplicas(facts: Facts, view: KeyView, read: OpView): string {
+  const absent = replicasOf(facts, view).filter((name) => !isReachable(facts, name));
+  const isSkipped = absent.every((name) => read.answers.every(({ node }) => node !== name));
+  if (absent.length === 0 || read.answers.length === 0) return '';
+  const reason = isSkipped ? `, but the read needed only R = ${read.need}` : '';
+  return `${absenceText(facts, absent)}${reason}.`;
+}

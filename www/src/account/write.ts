@@ -1,0 +1,106 @@
+/** The account of a put or a delete. */
+
+import { isCrash } from '../engine/actions';
+import type { KeyView, OpView } from '../engine/types';
+import { listOf, withVerb } from '../state/name-lists';
+import { descendsFrom } from '../state/versions';
+import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy } from './copies';
+import type { Facts } from './facts';
+import { keyText } from './key';
+import { clientOf, failureText, subjectOf } from './outcome';
+import { absenceText, consequences, holdersText, untilReturn } from './placement';
+import { isAnythingDelayed, isReachable, replicasOf } from './reach';
+import type { Sentences } from './sentences';
+
+export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
+  if (write.outcome === 'refused') {
+    const nothing = `It changed nothing, so ${clientOf(write)} can safely try again.`;
+    return { required: [failureText(facts, write), nothing] };
+  }
+  const made = madeBy(facts, view, write);
+  const copies = copiesOf(facts, view, made.versions);
+  const isSaved = write.outcome === 'ok';
+  const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
+  const isReplaced = isSuperseded(facts, view, write, made);
+  if (made.versions.length === 0) {
+    const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, view, write);
+    return { required: [heard, ...fate] };
+  }
+  const what = write.kind === 'delete' ? 'its tombstone' : 'it';
+  const opening = { ok: '', pending: 'So far, ', timeout: 'Yet ' }[write.outcome];
+  const doubt = made.isAmbiguous ? ', unless that is an equal write’s copy' : '';
+  const stored = `${opening}${holdersText(facts, copies, what)}${doubt}`;
+  if (isReplaced) return { required: [heard, `${stored}, but another write has superseded it.`] };
+  const required = [heard, `${stored}.`];
+  if (write.outcome === 'pending') return { required };
+  const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
+  const twins = hasTwins ? ['It had two coordinators, which made two concurrent versions.'] : [];
+  if (isSaved)
+    return { required, optional: [...twins, ...consequences(facts, view, copies, write)] };
+  const holders = holdersOf(copies);
+  const lesson = holders.some((name) => isReachable(facts, name))
+    ? advice(facts, write)
+    : `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`;
+  return { required: [...required, lesson], optional: twins };
+}
+
+const advice = (facts: Facts, write: OpView): string =>
+  `A timeout means “unknown”: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+
+function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies): string {
+  const replicas = replicasOf(facts, view);
+  const responders = write.answers.map(({ node }) => node);
+  const isSkipped = (name: string): boolean => {
+    if (responders.includes(name) || copies.nodes.includes(name)) return false;
+    // A real node's response to the page does not list the acknowledgements.
+    const isKnown = responders.length > 0 || copies.hints.some(({ owner }) => owner === name);
+    return isKnown && !isReachable(facts, name);
+  };
+  const skipped = replicas.filter(isSkipped);
+  const succeeded = `${subjectOf(write)} succeeded`;
+  if (skipped.length > 0) return `${succeeded} without ${listOf(skipped)}.`;
+  const { node } = facts;
+  const involved = [write.via, write.coordinator, ...replicas, ...responders, ...holdersOf(copies)];
+  const isBystander = node && responders.length > 0 && !involved.includes(node);
+  return isBystander ? `${succeeded}, and did not need ${node}.` : `${succeeded}.`;
+}
+
+/** Describes a write of which no copy is known. */
+function absence(facts: Facts, view: KeyView, write: OpView): string[] {
+  const { unreported = [], snap } = facts;
+  const next = write.outcome === 'timeout' ? [advice(facts, write)] : [];
+  if (unreported.length > 0) {
+    const silent = withVerb(unreported, 'has', 'have');
+    return [`No node has reported a copy, but ${silent} not reported since.`, ...next];
+  }
+  if (write.outcome === 'pending') return ['No node stores it so far.'];
+  if (write.outcome === 'timeout') {
+    if (snap.live) return ['No node has reported a copy.', ...next];
+    if (isAnythingDelayed(facts)) return ['No node stores it so far.', ...next];
+    const client = clientOf(write);
+    return [`No node stores it. The write is gone, but ${client} cannot know that without a read.`];
+  }
+  return [
+    isLost(facts, view, write)
+      ? 'Yet it is lost: no node stores it any more. An acknowledgement does not survive the loss of every copy.'
+      : 'No node stores it any more.',
+  ];
+}
+
+/** Whether a crash is the only explanation for an acknowledged write that no node stores. */
+function isLost({ snap, requests }: Facts, view: KeyView, write: OpView): boolean {
+  const [own] = write.versions;
+  // A tombstone is garbage-collected in time.
+  const mayBeDeleted = requests.some(
+    ({ key, kind, outcome, started_ms }) =>
+      key === write.key &&
+      kind === 'delete' &&
+      outcome !== 'refused' &&
+      started_ms >= write.started_ms,
+  );
+  const hasOnlyOlder = view.alive.every(({ clock }) => own && descendsFrom(own.clock, clock));
+  const hasCrashed =
+    Boolean(snap.live) ||
+    snap.actions.some((one) => isCrash(one) && one.from_ms >= write.started_ms);
+  return write.kind === 'put' && !mayBeDeleted && hasOnlyOlder && hasCrashed;
+}

@@ -1,0 +1,50 @@
+/** Decides whether a fault has departed from the first minute's script, and hit a request. */
+
+import { nodeOf } from '../engine/actions';
+import type { OpView, RunAction } from '../engine/types';
+import type { Cart } from './cart';
+
+export interface Disturbed {
+  request: OpView;
+  /** The node of the fault, if it has just one. */
+  node?: string;
+}
+
+/** Returns the latest request, if it needs an account. */
+export function disturbedRequest(cart: Cart): Disturbed | undefined {
+  const [request, previous] = cart.sent;
+  if (!request) return undefined;
+  const isSinceFault = request.started_ms >= cart.faultAt;
+  // What has become of a write that timed out stays the question until the next request.
+  if (isUnconfirmedWrite(request)) return { request };
+  const isRevealing = request.kind === 'get' && (request.stale || isUnconfirmedWrite(previous));
+  if (isSinceFault && (request.outcome !== 'ok' || isRevealing)) return { request };
+  const { actions, now } = cart.snap;
+  const lasting = actions.filter(
+    ({ fault, from_ms, to_ms = Infinity }) => fault && from_ms > request.started_ms && to_ms > now,
+  );
+  const fault = lasting.findLast((one) => isInFlight(cart, request, one) || hitsCopy(request, one));
+  return fault && { request, node: victimOf(fault) || undefined };
+}
+
+const isUnconfirmedWrite = (op?: OpView): boolean => op?.outcome === 'timeout' && op.kind !== 'get';
+
+/** Returns the node that a fault is applied to, or that it isolates. */
+const victimOf = (fault: RunAction): string =>
+  fault.kind === 'cut'
+    ? ([fault.nodes, fault.others].find(({ length }) => length === 1)?.[0] ?? '')
+    : nodeOf(fault);
+
+/** A write is in flight until its coordinator has all N acknowledgements. */
+function isInFlight({ snap }: Cart, request: OpView, { from_ms }: RunAction): boolean {
+  const { kind, outcome, started_ms, latency_ms = Infinity, answers } = request;
+  if (from_ms <= started_ms + latency_ms) return true;
+  if (kind === 'get' || outcome !== 'ok') return false;
+  return answers.filter(({ at_ms }) => at_ms < from_ms).length < snap.ring.n;
+}
+
+/** Killing a replica that has the write is the script's own next step. */
+function hitsCopy({ kind, answers }: OpView, fault: RunAction): boolean {
+  const copy = kind !== 'get' && answers.find(({ node }) => node === victimOf(fault));
+  return Boolean(copy && (copy.stands_in_for || fault.kind === 'erase' || fault.kind === 'cut'));
+}
