@@ -50,13 +50,12 @@ pub fn report(world: &World) -> HealthReport {
             is_timeout: why == Suspicion::Silent,
         })
     });
-    let lost = assessment.losses().destroyed().map(losses::describe);
     let siblings = assessment.keys_with_siblings().iter().filter(|key| is_counted(key));
     HealthReport {
         recovery: assessment.recovery().cloned(),
         hints: hints.take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
-        lost: lost.filter(|write| is_counted(&Key::new(write.key.as_bytes()))).collect(),
+        lost: assessment.losses().destroyed().map(losses::describe).collect(),
         discarded: assessment.losses().discarded().map(losses::describe).collect(),
         keys,
         ranges,

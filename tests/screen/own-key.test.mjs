@@ -3,7 +3,9 @@
 import { createHash } from 'node:crypto';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { openedShop } from '../../www/src/features/shop/test-support';
-import { EAST_CUT_OFF, kill, restart } from '../../www/src/state/shop.test-support';
+import { sentenceOf } from '../../www/src/features/shop/words';
+import { EAST_CUT_OFF, kill, restart, traffic } from '../../www/src/state/shop.test-support';
+import { headline } from '../../www/src/ui/health-words';
 import { focusOf } from '../../www/src/ui/ring/focus';
 import { loadModule } from '../stack/world.mjs';
 import { EAST, EDGE, shown, withShop } from './shop.mjs';
@@ -15,7 +17,7 @@ const KEY = ' café <b> ';
 const RINGS = {
   async simulated(visit) {
     const { app, ring, play } = await openedShop();
-    await visit({ shop: ring, view: app.run, pass: play, run: (act) => act() });
+    await visit({ shop: ring, view: app.run, pass: play, run: (act) => act(), stopShoppers: () => ring.act([traffic(0)]) });
   },
   real: (visit) =>
     withShop({}, async (one) => {
@@ -26,6 +28,7 @@ const RINGS = {
         view: one.ring.run,
         pass: (ms) => one.world.scheduler.pass(ms),
         run,
+        stopShoppers: () => one.ring.shoppers.stop(),
       });
     }),
 };
@@ -68,7 +71,31 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
         replicas.map((node) => kill(node, 'lose')),
       );
       expect(client.nodes).toHaveLength(9);
-      expect(shop.situation().report.lost.map(({ key }) => key)).not.toContain(KEY);
+    }));
+
+  test('the loss of a visitor’s write is reported, and is no lost cart', () =>
+    RINGS[kind](async ({ shop, pass, run, stopShoppers }) => {
+      const { client } = shop.keyForm;
+      const act = (ms, commands) => run(() => shop.act(commands)).then(() => pass(ms));
+      const until = async (word) => {
+        for (let i = 0; i < 60 && headline(shop.situation()).word !== word; i++) await pass(1_000);
+      };
+      // Without shoppers, East has no write of a cart that the others lack.
+      await run(() => stopShoppers());
+      await pass(3_000);
+      await act(3_000, [EAST_CUT_OFF]);
+      client.chosenSide = 'C';
+      await run(() => client.send('put', 'config ', 'mine'));
+      await pass(2_000);
+      await act(3_000, EAST.map((node) => kill(node, 'lose')));
+      await act(4_000, [{ reconnect: {} }]);
+      await act(2_000, EAST.map((node) => restart(node)));
+      await until('Recovered');
+      expect(sentenceOf(shop.situation())).toBe(
+        'The ring is whole again, but your key “config␣” lost acknowledged writes for good.',
+      );
+      expect(headline(shop.situation()).loss).toBe('1 of your keys lost');
+      expect(shop.situation().report.lost).toEqual([]);
     }));
 });
 
@@ -94,6 +121,11 @@ test('a server’s ring leaves out only the keys that this page has put, and an 
     );
     await act(4_000, () => form.send('get', 'order'));
     expect(counted()).toBe('121 key');
+
+    const metadata = { colour: 'red, green' };
+    await act(500, () => one.commands.run({ put: { key: 'scripted', value: 'x', metadata } }));
+    await act(0, () => form.send('get', 'scripted'));
+    expect(form.requests[0].versions).toMatchObject([{ value: 'x', metadata }]);
 
     const putToOlder = (metadata) =>
       one.run('put', () => {

@@ -1,10 +1,12 @@
 /** What the page knows of a ring's health and of its latest incident. */
 
-import type { HealthReport, Incident, RunAction } from '../engine/types';
+import type { HealthReport, Incident, LostWrite, RunAction } from '../engine/types';
 import type { Zone } from './zones';
 
 export interface Situation {
   report: HealthReport;
+  /** In a shop, the lost writes of a visitor's own keys. `report.lost` then has only the carts'. */
+  ownLost?: LostWrite[];
   now: number;
   n: number;
   /** What people call a key. */
@@ -41,4 +43,15 @@ export interface Situation {
     /** The partitions whose keys are not counted, because no replica responds. */
     uncounted: number;
   };
+}
+
+/** Moves the lost writes of a visitor's own keys out of a report, so that none counts as a cart. */
+export function withOwnLosses(
+  report: HealthReport,
+  isOwn: (key: string) => boolean,
+): Pick<Situation, 'report' | 'ownLost'> {
+  const ownLost = report.lost.filter(({ key }) => isOwn(key));
+  if (ownLost.length === 0) return { report };
+  const lost = report.lost.filter((write) => !ownLost.includes(write));
+  return { report: { ...report, lost }, ownLost };
 }

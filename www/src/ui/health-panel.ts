@@ -85,11 +85,12 @@ const button = ({ label, act }: Offer): TemplateResult =>
   html`<button class="btn" @click=${act}>${label}</button>`;
 
 function keysAndLosses(content: PanelContent): TemplateResult {
-  const { report, noun } = content.situation;
+  const { report, noun, ownLost = [] } = content.situation;
   const lost = Math.max(report.health.keys.lost, report.lost.length);
   const { discarded } = report.health;
   return html`${caveats(content.situation)} ${content.outcomes}
     ${losses(`Lost writes of ${count(lost, noun)}`, report.lost, lost, content)}
+    ${losses('Lost writes of your own keys', ownLost, ownLost.length, content)}
     ${losses(`${count(discarded, 'write')} discarded by the versioning`, report.discarded, discarded, content)}`;
 }
 

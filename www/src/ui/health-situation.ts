@@ -4,8 +4,9 @@ import { nodeOf } from '../engine/actions';
 import type { RunAction } from '../engine/types';
 import { hasLeft } from '../state/members';
 import type { RunView } from '../state/run-store';
-import { nounOf } from '../state/shop/scenario';
+import { isShop, isShopCart, nounOf } from '../state/shop/scenario';
 import { shoppersOf } from '../state/shop/traffic';
+import { withOwnLosses } from '../state/situation';
 import { zonesOf } from '../state/zones';
 import { clausesOf } from './cause-words';
 import { clause, sidesOf } from './node-groups';
@@ -30,8 +31,11 @@ export function situationOf(run: RunView): ShopSituation | null {
   // The reason names these nodes already.
   const { down, full } = report.health.outstanding;
   const faults = run.snap.faults.filter((fault) => ![...down, ...full].includes(nodeOf(fault)));
+  // A shop's report lists its carts, unless there are too many.
+  const isCart = (key: string) =>
+    report.ranges.length > 0 ? isShopCart(key) : report.keys.some((it) => it.key === key);
   return {
-    report,
+    ...withOwnLosses(report, (key) => isShop(run) && !isCart(key)),
     now,
     n: ring.n,
     noun: nounOf(run),

@@ -8,9 +8,9 @@ import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
 import {
   caption,
-  duringIncident,
   hasLostDisk,
   isAboutMembership,
+  lostKeys,
   reason,
 } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
@@ -110,7 +110,7 @@ export function sentenceOf(situation: ShopSituation): string {
   const { report, incident, n, running } = situation;
   const { outcomes, health } = report;
   const { down, is_partitioned } = health.outstanding;
-  const isGrave = running.length === 0 || duringIncident(situation, report.lost).length > 0;
+  const isGrave = running.length === 0 || lostKeys(situation) !== '';
   if (health.status !== 'degraded' || isGrave || (down.length === 0 && !is_partitioned)) {
     const hasMoved =
       health.status === 'healthy' &&

@@ -88,7 +88,8 @@ export class Commands {
   /** The node validates the fields. */
   #send(kind: OpKind, form: Form<OpKind>, client: string): string {
     const { key, value, context, via } = form as Request;
-    return this.request({ kind, key, value, context, via, client }).op.id;
+    const metadata = kind === 'put' ? ((form as Request).metadata ?? undefined) : undefined;
+    return this.request({ kind, key, value, metadata, context, via, client }).op.id;
   }
 
   /** Sends a request to `via` if the page has a link to it, and otherwise to any running node. */
@@ -98,7 +99,8 @@ export class Commands {
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
     const report = this.#reports.nodes.get(node.id)?.report;
-    if (request.metadata && report && !report.acceptsMetadata) {
+    const hasMetadata = Object.keys(request.metadata ?? {}).length > 0;
+    if (hasMetadata && report && !report.acceptsMetadata) {
       throw new Error(
         `${node.name} runs an older release, which cannot take metadata from this page. Leave the metadata out, or choose another node.`,
       );

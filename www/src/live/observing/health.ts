@@ -11,7 +11,7 @@ import type {
   RingHealth,
 } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
-import type { Situation } from '../../state/situation';
+import { type Situation, withOwnLosses } from '../../state/situation';
 import { ObservedActions, sidesOf } from './actions';
 import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
@@ -121,7 +121,7 @@ export class LiveHealth {
       recovery,
       hints: hints.filter(({ holder, target }) => holder >= 0 && target >= 0),
       suspicions: suspicions.filter(({ node, whom }) => isUp(node) && whom >= 0),
-      lost: ledger.losses.lost.filter(isCounted),
+      lost: ledger.losses.lost,
       discarded: ledger.losses.discarded,
       keys: listsKeys() ? picture.keys.filter(isCounted) : [],
       ranges: listsKeys() ? picture.ranges : [],
@@ -141,7 +141,7 @@ export class LiveHealth {
     const hasOnlyCarts =
       report.ranges.length === 0 && report.keys.every(({ key }) => isCartKey(key) || key === CART);
     return {
-      report,
+      ...withOwnLosses(report, this.#ownKeyTest()),
       now: performance.now(),
       n,
       noun: this.#options.listsKeys() && hasOnlyCarts ? 'cart' : 'key',
@@ -164,11 +164,14 @@ export class LiveHealth {
 
   /** Returns a visitor's keys among a shop's carts. */
   #uncounted(): KeyMark[] {
-    const keys = this.#last?.picture.keys ?? [];
-    if (!keys.some(({ key }) => isCartKey(key))) return [];
-    return keys.filter(
-      ({ key }) => !isCartKey(key) && key !== CART && this.#options.isVisitors(key),
-    );
+    const isOwn = this.#ownKeyTest();
+    return this.#last?.picture.keys.filter(({ key }) => isOwn(key)) ?? [];
+  }
+
+  /** Returns a test for a visitor's keys. In a ring without a shop's carts, no key passes it. */
+  #ownKeyTest(): (key: string) => boolean {
+    const hasCarts = this.#last?.picture.keys.some(({ key }) => isCartKey(key)) ?? false;
+    return (key) => hasCarts && !isCartKey(key) && key !== CART && this.#options.isVisitors(key);
   }
 
   /** What the members report now overrules an older check, so a fault never shows as healthy. */
