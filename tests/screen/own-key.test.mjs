@@ -17,7 +17,13 @@ const KEY = ' café <b> ';
 const RINGS = {
   async simulated(visit) {
     const { app, ring, play } = await openedShop();
-    await visit({ shop: ring, view: app.run, pass: play, run: (act) => act(), stopShoppers: () => ring.act([traffic(0)]) });
+    await visit({
+      shop: ring,
+      view: app.run,
+      pass: play,
+      run: (act) => act(),
+      stopShoppers: () => ring.act([traffic(0)]),
+    });
   },
   real: (visit) =>
     withShop({}, async (one) => {
@@ -62,9 +68,9 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       expect(client.requests[0].via).toBe(replicas.find((node) => EAST.includes(node)));
       await act(8_000, [{ reconnect: {} }]);
       expect((await get()).map(({ value }) => value).sort()).toEqual(['left', 'right']);
-      await run(() => client.merge(client.requests[0]));
-      const value = expect.stringMatching(/^(left, right|right, left)$/);
-      expect(await get()).toMatchObject([{ value, metadata: { a: '1', b: '2' } }]);
+      const right = client.requests[0].versions.find(({ value }) => value === 'right');
+      await run(() => client.keep(client.requests[0], right));
+      expect(await get()).toMatchObject([{ value: 'right', metadata: { b: '2' } }]);
 
       await act(
         4_000,
@@ -87,9 +93,15 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       client.chosenSide = 'C';
       await run(() => client.send('put', 'config ', 'mine'));
       await pass(2_000);
-      await act(3_000, EAST.map((node) => kill(node, 'lose')));
+      await act(
+        3_000,
+        EAST.map((node) => kill(node, 'lose')),
+      );
       await act(4_000, [{ reconnect: {} }]);
-      await act(2_000, EAST.map((node) => restart(node)));
+      await act(
+        2_000,
+        EAST.map((node) => restart(node)),
+      );
       await until('Recovered');
       expect(sentenceOf(shop.situation())).toBe(
         'The ring is whole again, but your key “config␣” lost acknowledged writes for good.',

@@ -281,6 +281,7 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
     await ring.button(button).click();
     await expect(form).toContainText(result);
   };
+  const field = (name: string) => form.getByRole('textbox', { name, exact: true });
   const east = async (action: string) => {
     await ring.unfold('East');
     await ring.button(`${action} East`).click();
@@ -289,32 +290,45 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
   };
   await ring.button('Pause').click();
   await ring.button('Put or get your own key').press('Enter');
-  await expect(form.getByLabel('Key')).toBeFocused();
+  await expect(field('Key')).toBeFocused();
   await send('Put', 'key: found 0 bytes');
-  await form.getByLabel('Key').pressSequentially('café <b>');
+  await field('Key').pressSequentially('café <b>');
   await expect(form.getByText('abfdc19608fad5ef69df39b0710dd06c')).toBeInViewport();
-  await form.getByLabel('Metadata').fill('red');
-  await send('Put', 'allowed name=value');
+  await field('Metadata name 1').fill('by=<i>');
+  await send('Put', 'in its own field');
   await send('Get', 'café <b> was not found');
-  await form.getByLabel('Metadata').fill('by=<i>');
+  await field('Metadata name 1').fill('by');
+  await field('Metadata value 1').fill('<i>, a=b');
   await send('Put', 'was saved');
-  await send('Get', /an empty value\s+metadata by=<i>\s+vector clock \w:1/);
-  await expect(ring.button('Merge them')).toBeHidden();
+  // With an empty value, Enter puts nothing. In the key, it gets.
+  await field('Value').press('Enter');
+  await field('Key').press('Enter');
+  await expect(form).toContainText(/an empty value\s+metadata by:\s+<i>, a=b\s+vector clock \w:1/);
+  await expect(ring.button('Merge them…')).toBeHidden();
   await expect(page.locator('.label.stored').first()).not.toContainText('cart');
   expect((await page.locator('.app').evaluate(wordsOnScreen)).count).toBeLessThanOrEqual(120);
   await east('Cut off');
   for (const side of ['West', 'East']) {
     await form.getByRole('radio', { name: side }).check();
-    await form.getByLabel('Value').fill(side);
-    await send('Put', 'was saved');
+    await field('Value').fill(side);
+    await field('Metadata value 1').fill(side.toLowerCase());
+    await field('Value').press('Enter');
+    await expect(form).toContainText('was saved');
     await send('Get', new RegExp(`the value:\\s+${side}`));
   }
   expect(await violations(page)).toEqual([]);
   await east('Reconnect');
   await send('Get', '2 siblings');
-  await send('Merge them', 'was saved');
-  await send('Get', /the value:\s+(West, East|East, West)/);
-  await form.getByLabel('Key').fill('another');
+  await send('Merge them…', 'the union of their items');
+  await expect(field('Merged value')).toBeFocused();
+  await expect(field('Merged value')).toHaveValue(/^(West, East|East, West)$/);
+  await field('Merged value').fill('{"sides":\n2}');
+  await send('Put the merge', 'Pick a value for the metadata “by”');
+  expect(await violations(page)).toEqual([]);
+  await form.getByRole('radio', { name: 'east' }).check();
+  await send('Put the merge', 'was saved');
+  await send('Get', /the value:\s+\{"sides":\n2\}\s+metadata by:\s+east/);
+  await field('Key').fill('another');
   await expect(form.locator('.result')).toBeEmpty();
   await page.keyboard.press('Escape');
   await expect(ring.button('Put or get your own key')).toBeFocused();

@@ -235,13 +235,13 @@ test('in WebKit, a visitor puts and gets a key', async ({ pair }) => {
   await pair.click('Put or get your own key');
   await pair.find('.key-form');
   await pair.run((host) => {
-    for (const input of host.shadowRoot.querySelectorAll('.key-form input')) {
+    for (const input of host.shadowRoot.querySelectorAll('.key-form textarea')) {
       Object.assign(input, { value: 'é=1' }).dispatchEvent(new Event('input'));
     }
   });
   await pair.click('Put', '.key-form button');
   await pair.find('.result', 'was saved');
   await pair.click('Get', '.key-form button');
-  await pair.find('.result', 'metadata é=1');
+  await pair.find('.result', 'vector clock');
   await pair.check('own-key');
 });

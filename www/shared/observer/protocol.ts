@@ -94,6 +94,9 @@ export interface Commands {
 
 export type Result = { id: number; value: unknown } | { id: number; error: string };
 
+/** The error of a result that exceeds a packet. Released nodes give no other sign of it. */
+export const RESPONSE_TOO_LARGE = 'the response is too large for the page; use the HTTP API';
+
 export const encodeBody = (message: object): Uint8Array =>
   new TextEncoder().encode(JSON.stringify(message));
 

@@ -1,17 +1,20 @@
-/** The form's choices and words. tests/screen/own-key.test.mjs runs it on both kinds of ring. */
+/** The form's choices and words. tests/screen/own-key.test.mjs runs its client on both kinds of ring. */
 
 import { expect, test } from 'vitest';
-import { KeyClient, mergedMetadata, parseMetadata } from './key-client';
-import { KeyForm } from './key-form';
+import { KeyClient } from './key-client';
 import { placeText, resultText } from './key-words';
 
-/** Each request succeeds, and takes a millisecond. */
+/** Each request is pending at first, then succeeds, and takes a millisecond. */
 function recordingClient() {
   const [sent, situation] = [[], { sides: [[...'ABCDE']], actions: [] }];
   const ring = {
     requests: () => sent,
-    send: async (request) =>
-      sent.unshift({ ...request, id: `r${sent.length}`, started_ms: sent.length, outcome: 'ok' }),
+    async send(request) {
+      const op = { ...request, id: `r${sent.length}`, started_ms: sent.length, outcome: 'pending' };
+      sent.unshift(op);
+      await Promise.resolve();
+      op.outcome = 'ok';
+    },
     show: async () => {},
     placement: () => ({ replicas: [...'EB'] }),
     nodes: () => [...'ABCD'],
@@ -48,11 +51,12 @@ test('a context belongs to one client and key, and does not cross a partition', 
   await expect(put({}, '')).rejects.toThrow('key: found 0 bytes, allowed 1 to 1024');
 });
 
-test('a first delete reads, a merge passes its get, and only a put has content', async () => {
+test('a first delete reads, a kept sibling passes its get, and only a put has content', async () => {
   const { client, ring, sent } = recordingClient();
   ring.participant = () => 'K4';
   for (const kind of ['delete', 'delete', 'get']) await client.send(kind, 'k', 'v', { a: '1' });
-  await client.merge({ id: 'g', key: 'k', versions: [{ value: 'a' }, { value: 'b, a' }] });
+  for (const kept of [{ value: 'b,a ' }, { deleted: true }])
+    await client.keep({ id: 'g', key: 'k' }, kept);
   const fields = ({ client, kind, context, value, metadata }) =>
     [client, kind, context, value, metadata].filter(Boolean).join(' ');
   expect(sent.map(fields).reverse()).toEqual([
@@ -60,58 +64,9 @@ test('a first delete reads, a merge passes its get, and only a put has content',
     'K4 delete r0',
     'K4 delete r1',
     'K4 get',
-    'K4 put g a, b',
+    'K4 put g b,a ',
+    'K4 delete g',
   ]);
-});
-
-test('a merge keeps every value of a name in the metadata', () => {
-  const siblings = [
-    { metadata: { colour: 'red', size: 'M' } },
-    {},
-    { metadata: { colour: 'blue', size: 'M' } },
-  ];
-  expect(mergedMetadata(siblings)).toEqual({ colour: 'red, blue', size: 'M' });
-});
-
-test('a proposed merge is sent only by a put, which passes its get', async () => {
-  const { ring, sent } = recordingClient();
-  const form = new KeyForm({ ...ring, changed() {} });
-  form.proposeMerge({
-    id: 'g',
-    key: 'k',
-    versions: [{ value: 'a', metadata: { b: '1' } }, { value: 'c' }],
-  });
-  expect([form.isOpen, sent]).toEqual([true, []]);
-  for (const _ of '12') await form.send('put');
-  expect(sent).toMatchObject([
-    { context: 'r0' },
-    { context: 'g', value: 'a, c', metadata: { b: '1' } },
-  ]);
-});
-
-test.each([
-  ['another run', (form) => form.reset()],
-  ['a refusal', (form) => form.send('put')],
-])('after %s, a put does not pass the get of a proposed merge', async (_, end) => {
-  const { ring, sent } = recordingClient();
-  const send = (request) =>
-    request.context ? Promise.reject(new Error('unknown context')) : ring.send(request);
-  const form = new KeyForm({ ...ring, send, changed() {} });
-  form.proposeMerge({ id: 'g', key: 'k', versions: [{ value: 'a' }] });
-  await end(form);
-  await form.send('put');
-  expect(sent).toMatchObject([{ value: 'a' }]);
-});
-
-test('metadata is a list of names and values', () => {
-  expect(parseMetadata('  ')).toEqual({});
-  expect(parseMetadata(' é = 1,5 kg, url=a=b,none=')).toEqual({
-    é: '1,5 kg',
-    url: 'a=b',
-    none: '',
-  });
-  for (const text of ['red', '=1', 'a=1, =2', 'a=1, a=2'])
-    expect(() => parseMetadata(text)).toThrow(/^metadata: found/);
 });
 
 test('a hash is a share of the ring', () => {

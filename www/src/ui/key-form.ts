@@ -2,44 +2,33 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyError } from '../../shared/key';
+import { RESPONSE_TOO_LARGE } from '../../shared/observer/protocol';
 import type { OpKind, OpView, Version } from '../engine/types';
-import { clockText, merged, shortened, valueText } from '../state/text';
-import { CLIENTS, KeyClient, type KeyRing, mergedMetadata, parseMetadata } from './key-client';
+import { shortened } from '../state/text';
+import { lookalike, visible } from './invisible';
+import { CLIENTS, KeyClient, type KeyRing } from './key-client';
+import { enterHandler, focusSoon, singleClick, textBox, textOf } from './key-controls';
+import { isBinary, Merge } from './key-merge';
+import { MetadataFields, metadataOf } from './key-metadata';
+import { curlAdvice, versionList } from './key-versions';
 import { placeText, resultText } from './key-words';
 import { markIcon } from './marks';
 
 export const KEY_FORM_TITLE = 'Put or get your own key';
-const CHARS_MAX = 2_000;
-
-const textOf = ({ target }: Event): string => (target as HTMLInputElement).value;
-
-const metadataText = (metadata: Record<string, string | undefined>): string =>
-  Object.entries(metadata)
-    .map((pair) => pair.join('='))
-    .join(', ');
-
-function versionItem({ value, deleted, metadata = {}, clock }: Version): TemplateResult {
-  const text = deleted ? '' : shortened(valueText(value), CHARS_MAX);
-  const pairs = metadataText(metadata);
-  return html`<li>${text ? html`<b translate="no">${text}</b>` : html`<i>${deleted ? 'a tombstone' : 'an empty value'}</i>`}
-    ${pairs.length > 0 ? html`<p>metadata <code>${shortened(pairs, CHARS_MAX)}</code></p>` : nothing}
-    <p>vector clock <code>${clockText(clock)}</code></p></li> `;
-}
-
-/** Moves the focus once the page has been rendered again. */
-function focusSoon({ currentTarget }: Event, selector: string): void {
-  const root = (currentTarget as Element).getRootNode() as ShadowRoot;
-  requestAnimationFrame(() => root.querySelector<HTMLElement>(selector)?.focus());
-}
+const KNOWN_KEYS_MAX = 400;
+/** It takes the focus from a button that disappears. Pressing it again writes nothing. */
+const GET_BUTTON = '.key-form [value=get]';
 
 export class KeyForm {
   /** Whether it has taken the place of a shop's panels. The picture then follows the key as it is typed. */
   isOpen = false;
   readonly client: KeyClient;
-  readonly #fields: Record<'Key' | 'Value' | 'Metadata', string>;
+  readonly #fields: Record<'Key' | 'Value', string>;
+  readonly #metadata: MetadataFields;
   #error = '';
-  /** The get whose siblings the next put replaces. */
-  #merging: OpView | undefined;
+  #merge: Merge | undefined;
+  /** The keys that had a value during this visit. The ring lists only its latest requests. */
+  #knownKeys: string[] = [];
 
   constructor(
     private readonly ring: KeyRing,
@@ -47,7 +36,8 @@ export class KeyForm {
     value = '',
   ) {
     this.client = new KeyClient(ring);
-    this.#fields = { Key: key, Value: value, Metadata: '' };
+    this.#fields = { Key: key, Value: value };
+    this.#metadata = new MetadataFields(() => ring.changed(), this.#putOnEnter);
   }
 
   get key(): string {
@@ -70,74 +60,97 @@ export class KeyForm {
       <button class="quiet" @click=${this.#toggle}>Close</button> ${this.template()}</section>`;
   }
 
+  /** No button submits the form, so that a browser cannot turn Enter into a click on one. */
   template(): TemplateResult {
-    const placement = keyError(this.key) ? undefined : this.ring.placement(this.key);
     const isParticipant = this.ring.participant?.() !== undefined;
-    return html`<form class="key-form" aria-label="Request form" @submit=${this.#submit}>
-      ${this.#field('Key', 'any text')} ${this.#field('Value', 'any text')} ${this.#field('Metadata', 'name=value')}
-      ${this.#sideChoice()}
-      <div class="key-buttons"><button class="btn" value="put">Put</button>
-        <button class="btn" value="get">Get</button></div>
-      <div class="key-answer">${
-        placement &&
-        html`<p class="key-hash">${markIcon('key')} MD5 hash <code>${placement.hash}</code> ${placeText(placement)}</p>`
-      }
-        ${this.#error ? html`<p class="key-error" role="alert">${this.#error}</p>` : this.#result()}</div>
+    return html`<form class="key-form" aria-label="Request form" @submit=${(event: Event) => event.preventDefault()}>
+      ${this.#field('Key', (event) => this.#send('get', event))} ${this.#field('Value', this.#putOnEnter)}
+      ${this.#metadata.template()} ${this.#sideChoice()}
+      <div class="key-buttons">${this.#sendButton('put', 'Put')} ${this.#sendButton('get', 'Get')}</div>
+      <div class="key-answer">${this.#aboutKey()} ${this.#answer()}</div>
       <details><summary>Advanced</summary>${isParticipant ? nothing : this.#routing()}
-        <button class="btn" value="delete">Delete</button></details></form>`;
+        ${this.#sendButton('delete', 'Delete')}</details></form>`;
   }
 
-  /** Opens the form with a merge of a get's siblings, which the visitor can edit and put. */
+  /** Opens the form with a merge of a get's siblings, which the visitor can edit and confirm. */
   proposeMerge(get: OpView): void {
-    this.#fillWithMerge(get);
-    [this.isOpen, this.#merging] = [true, get];
+    this.#fields.Key = get.key;
+    this.#merge = new Merge(get);
+    this.isOpen = true;
     this.#showKey();
   }
 
+  /** Closes the form for another run, which has other keys and requests. */
+  reset(): void {
+    this.isOpen = false;
+    this.#merge = undefined;
+    this.#knownKeys = [];
+  }
+
   /** Sends the request that the fields describe. */
-  send(kind: OpKind): Promise<void> {
-    const { Key, Value, Metadata } = this.#fields;
-    return this.#attempt(async () => {
-      const seen = this.#merging?.key === Key ? this.#merging : undefined;
-      const metadata = kind === 'put' ? parseMetadata(Metadata) : {};
-      // After a rewind the run may refuse that context, which must not block every later put.
-      this.#merging = undefined;
-      await this.client.send(kind, Key, Value, metadata, seen);
+  #send(kind: OpKind, event: Event): void {
+    void this.#request(event, () => {
+      const metadata = kind === 'put' ? metadataOf(this.#metadata.pairs) : {};
+      this.#merge = undefined;
+      return this.client.send(kind, this.key, this.#fields.Value, metadata);
     });
   }
 
-  /** Closes the form for another run, which does not have the get of a proposed merge. */
-  reset(): void {
-    [this.isOpen, this.#merging] = [false, undefined];
+  #putOnEnter = (event: Event): void => {
+    if (this.#fields.Value) this.#send('put', event);
+  };
+
+  #keep(get: OpView, version: Version, event: Event): void {
+    focusSoon(event, GET_BUTTON);
+    void this.#request(event, () => this.client.keep(get, version));
   }
 
-  #fillWithMerge({ key, versions }: OpView): void {
-    const Metadata = metadataText(mergedMetadata(versions));
-    Object.assign(this.#fields, { Key: key, Value: merged(versions), Metadata });
+  #confirm(merge: Merge, event: Event): void {
+    const { get } = merge;
+    if (this.#latest(get.key)?.outcome === 'pending') return;
+    void this.#request(event, async () => {
+      const { value, metadata } = merge.content();
+      focusSoon(event, GET_BUTTON);
+      merge.isSent = true;
+      await this.client.send('put', get.key, value, metadata, get).catch((error: unknown) => {
+        merge.isSent = false;
+        throw error;
+      });
+      if (this.#merge === merge && this.#latest(get.key)?.outcome === 'ok') this.#merge = undefined;
+    });
   }
 
-  #merge(get: OpView): Promise<void> {
-    this.#fillWithMerge(get);
-    return this.#attempt(() => this.client.merge(get));
+  /** Makes a request, and brings its answer into view. */
+  async #request(event: Event, work: () => Promise<void>): Promise<void> {
+    const answer = (event.currentTarget as Element).closest('form')?.querySelector('.key-answer');
+    await this.#attempt(work);
+    this.#knownKeys = this.#keysWithValues().slice(-KNOWN_KEYS_MAX);
+    requestAnimationFrame(() => answer?.scrollIntoView({ block: 'nearest' }));
+  }
+
+  #keysWithValues(): string[] {
+    const keys = new Set(this.#knownKeys);
+    for (const { kind, key, outcome, versions } of [...this.ring.requests()].reverse()) {
+      if (outcome !== 'ok') continue;
+      keys.delete(key);
+      if (kind === 'put' || (kind === 'get' && versions.some((it) => !it.deleted))) keys.add(key);
+    }
+    return [...keys];
+  }
+
+  #latest(key: string): OpView | undefined {
+    return this.client.requests.find((op) => op.key === key);
   }
 
   #toggle = (event: Event): void => {
     this.isOpen = !this.isOpen;
     this.#showKey();
-    focusSoon(event, this.isOpen ? '.key-form input' : '.own-key');
+    focusSoon(event, this.isOpen ? '.key-form textarea' : '.own-key');
   };
 
   #showKey(): void {
     void this.#attempt(() => this.ring.show(this.isOpen && !keyError(this.key) ? this.key : ''));
   }
-
-  #submit = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault();
-    const kind = ((event.submitter as HTMLButtonElement | null)?.value ?? 'put') as OpKind;
-    const answer = (event.currentTarget as Element).querySelector('.key-answer');
-    await this.send(kind);
-    requestAnimationFrame(() => answer?.scrollIntoView({ block: 'nearest' }));
-  };
 
   async #attempt(work: () => Promise<void>): Promise<void> {
     this.#error = '';
@@ -150,14 +163,25 @@ export class KeyForm {
     this.ring.changed();
   }
 
-  #field(name: 'Key' | 'Value' | 'Metadata', placeholder: string): TemplateResult {
-    const input = (event: Event) => {
-      this.#fields[name] = textOf(event);
+  #field(name: 'Key' | 'Value', onEnter: (event: Event) => void): TemplateResult {
+    const onInput = (text: string) => {
+      this.#fields[name] = text;
       if (name === 'Key' && this.isOpen) this.#showKey();
       else this.ring.changed();
     };
-    return html`<label class="key-field"><span>${name}</span><input autocomplete="off" autocapitalize="off"
-      spellcheck="false" placeholder=${placeholder} .value=${this.#fields[name]} @input=${input} /></label>`;
+    const box = textBox({
+      name,
+      text: this.#fields[name],
+      placeholder: 'any text',
+      onInput,
+      onEnter,
+    });
+    return html`<label class="key-field"><span>${name}</span>${box}</label>`;
+  }
+
+  #sendButton(kind: OpKind, label: string): TemplateResult {
+    const send = singleClick((event) => this.#send(kind, event));
+    return html`<button type="button" class="btn" value=${kind} @click=${send}>${label}</button>`;
   }
 
   #choose(choice: 'chosenName' | 'chosenNode' | 'chosenSide'): (event: Event) => void {
@@ -174,7 +198,7 @@ export class KeyForm {
         nodes,
         isChosen,
       }) => html`<label><input type="radio" name="side" value=${nodes[0] ?? ''}
-        .checked=${isChosen} @change=${this.#choose('chosenSide')} />${label}</label>`,
+        .checked=${isChosen} @change=${this.#choose('chosenSide')} @keydown=${enterHandler(this.#putOnEnter)} />${label}</label>`,
     );
     if (options.length === 0) return nothing;
     return html`<div class="key-sides" role="radiogroup" aria-label="Side of the partition"><span>Side</span>${options}</div>`;
@@ -192,17 +216,76 @@ export class KeyForm {
         >${options(CLIENTS, name)}</select></label>`;
   }
 
-  #result(): TemplateResult {
+  #aboutKey(): TemplateResult | typeof nothing {
+    const { key } = this;
+    if (keyError(key)) return nothing;
+    const placement = this.ring.placement(key);
+    const exact = visible(key);
+    return html`${exact === key ? nothing : html`<p>The key is exactly <code translate="no">${exact}</code></p>`}
+      ${placement && html`<p class="key-hash">${markIcon('key')} MD5 hash <code>${placement.hash}</code> ${placeText(placement)}</p>`}`;
+  }
+
+  #answer(): TemplateResult {
     const { ring } = this;
-    const last = this.client.requests.find(({ key }) => key === this.key);
-    if (!last) return html`<div class="result" data-announce></div>`;
-    const found = last.kind === 'get' ? last.versions : [];
-    const merge = (event: Event) => {
-      focusSoon(event, '.key-form [value=get]');
-      void this.#merge(last);
+    const merge = this.#merge?.get.key === this.key ? this.#merge : undefined;
+    const op = merge && !merge.isSent ? merge.get : this.#latest(this.key);
+    const error = this.#error
+      ? html`<p class="key-error" role="alert">${this.#error}</p>`
+      : nothing;
+    // An error hides an earlier result, except for the siblings that are being merged.
+    const shown = this.#error && !merge ? undefined : op;
+    const get = merge?.get ?? (shown?.kind === 'get' ? shown : undefined);
+    const siblings = get?.versions ?? [];
+    const canKeep = get && !merge && siblings.length > 1 && !siblings.some(isBinary);
+    const keep = canKeep
+      ? (version: Version, event: Event) => this.#keep(get, version, event)
+      : undefined;
+    const result =
+      shown &&
+      html`<p>${resultText(shown, ring.requests(), ring.versioning())}</p> ${versionList(siblings, keep)}`;
+    return html`<div class="result" data-announce>${result}</div> ${get && this.#nextStep(get, merge)} ${error}`;
+  }
+
+  /** Returns what the visitor can do about the result of a get. */
+  #nextStep(get: OpView, merge: Merge | undefined): TemplateResult | typeof nothing {
+    const { versions, outcome, error } = get;
+    if (error === RESPONSE_TOO_LARGE || (versions.length > 1 && versions.some(isBinary))) {
+      return curlAdvice(get, this.ring.keysAddress?.());
+    }
+    if (merge) return this.#mergeEditor(merge);
+    if (outcome === 'ok' && versions.every((it) => it.deleted)) return this.#lookalike(get.key);
+    if (versions.length < 2) return nothing;
+    const propose = (event: Event) => {
+      this.#merge = new Merge(get);
+      this.ring.changed();
+      focusSoon(event, '.key-merge textarea');
     };
-    return html`<div class="result" data-announce><p>${resultText(last, ring.requests(), ring.versioning())}</p>
-        ${found.length > 0 ? html`<ul>${found.map(versionItem)}</ul>` : nothing}</div>
-      ${found.length > 1 ? html`<button type="button" class="btn" @click=${merge}>Merge them</button>` : nothing}`;
+    return html`<button type="button" class="btn" @click=${propose}>Merge them…</button>`;
+  }
+
+  #mergeEditor(merge: Merge): TemplateResult {
+    const cancel = (event: Event) => {
+      this.#merge = undefined;
+      this.#error = '';
+      this.ring.changed();
+      focusSoon(event, GET_BUTTON);
+    };
+    const confirm = singleClick((event) => this.#confirm(merge, event));
+    return html`<div class="key-merge" role="group" aria-label="Merge">${merge.template(() => this.ring.changed())}
+      <div class="key-buttons"><button type="button" class="btn" @click=${confirm}>Put the merge</button>
+        <button type="button" class="btn" @click=${cancel}>Cancel</button></div></div>`;
+  }
+
+  /** Offers a key that only looks like the missing one, because it may be impossible to type. */
+  #lookalike(key: string): TemplateResult | typeof nothing {
+    const other = lookalike(key, this.#keysWithValues());
+    if (other === undefined) return nothing;
+    const get = (event: Event) => {
+      this.#fields.Key = other;
+      focusSoon(event, GET_BUTTON);
+      this.#send('get', event);
+    };
+    return html`<p data-announce><code translate="no">${shortened(visible(other))}</code> looks the same, but is a different key.</p>
+      <button type="button" class="btn" @click=${get}>Get that key</button>`;
   }
 }

@@ -4,6 +4,7 @@ import { listed, plural } from '../../shared/prose.ts';
 import type { OpView, Version } from '../engine/types';
 import { count, shortened, valueText } from '../state/text';
 import { descendsFrom } from '../state/versions';
+import { visible } from './invisible';
 import type { Placement } from './key-client';
 
 const QUOTED_MAX = 3;
@@ -37,7 +38,7 @@ export function placeText({ hash, replicas }: Placement): string {
 /** `requests` may include the one whose context a write has passed. */
 export function resultText(op: OpView, requests: readonly OpView[], versioning: string): string {
   const { kind, via, outcome, error, versions, context } = op;
-  const key = shortened(op.key);
+  const key = shortened(visible(op.key));
   if (outcome === 'pending') return `Waiting for ${via}…`;
   if (outcome === 'timeout' && kind !== 'get')
     return 'The request timed out. It may still take effect.';

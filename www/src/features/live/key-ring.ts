@@ -5,6 +5,7 @@ import type { Commands } from '../../live/acting/commands';
 import type { LiveRing } from '../../live/ring';
 import { zonesOf } from '../../state/zones';
 import type { KeyRing } from '../../ui/key-client';
+import { keysAddress } from '../../ui/key-curl';
 
 export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
   const { run, ui } = ring;
@@ -27,6 +28,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
       run.snap && { ...ring.situation, zones: zonesOf(run.snap.ring, ring.zones.names) },
     versioning: () => ring.reports?.view?.settings?.versioning ?? '',
     participant: () => (ring.room ? ring.ownName : undefined),
+    keysAddress: () => keysAddress(ring.link?.via ?? ''),
     changed: () => ui.changed(),
   };
 }

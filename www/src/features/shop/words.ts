@@ -6,13 +6,7 @@ import { strictQuorumName } from '../../state/quorum-name';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
-import {
-  caption,
-  hasLostDisk,
-  isAboutMembership,
-  lostKeys,
-  reason,
-} from '../../ui/health-words';
+import { caption, hasLostDisk, isAboutMembership, lostKeys, reason } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
 import { movedText } from './rush-words';
 

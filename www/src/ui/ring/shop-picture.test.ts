@@ -58,6 +58,17 @@ test.each([
   );
 });
 
+test.each([
+  ['from', [...'CFIL'], [...'ABDEGHJK']],
+  ['to', [...'ABDEGHJK'], [...'CFIL']],
+])('the key names the smaller side as cut off, if that is `%s`', async (_, from, to) => {
+  const { play, picture } = await watchedShop();
+  await play(500, { cut: { from, to } });
+  const text = (isBrief: boolean) =>
+    picture({ isBrief }).key.find(({ marks }) => marks[0] === 'cut')?.text;
+  expect([text(true), text(false)]).toEqual(['East cut off', 'C, F, I and L cut off']);
+});
+
 test('one affected request stays for long enough, and never reaches a dead node', async () => {
   const { run, play, picture } = await watchedShop();
   expect(picture().followed).toBeUndefined();

@@ -1,0 +1,372 @@
+// Random clicks and key presses in the form for a visitor's key. After each, the nodes must store
+// exactly what the visitor chose, which a model of versions and contexts predicts.
+
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { Rng } from '../../www/shared/rng';
+import { liveKeyRing } from '../../www/src/features/live/key-ring';
+import { simulatedKeyRing } from '../../www/src/shell/simulated-keys';
+import { openApp } from '../../www/src/state/test-engine';
+import { visible } from '../../www/src/ui/invisible';
+import { KeyForm } from '../../www/src/ui/key-form';
+import { loadModule } from '../stack/world.mjs';
+import { dispatch, rendered } from './controls.mjs';
+import { weighted } from './screen.mjs';
+import { fromJournal } from './shop.mjs';
+import { settingsOf, withVisit } from './visit.mjs';
+
+beforeAll(async () => {
+  vi.stubGlobal('requestAnimationFrame', () => {});
+  await loadModule();
+});
+
+const [FIRST_SEED, END_SEED] = (process.env.SEEDS ?? '0..8').split('..').map(Number);
+/** A ring lists 50 requests, and the form forgets the contexts of earlier ones. */
+const MOVES = 45;
+
+const LISTS = ['milk', 'eggs,milk', ' thé , 1,5 kg,'];
+const TEXTS = [
+  ...LISTS,
+  ...['', '{"a":1,"b":2}', '{"a":1,"b":3}', '[1,2]', 'say "a, b=c"', "l'été “x”", 'one\ntwo\n'],
+  ...['<img src=x>&amp;', 'cafe\u0301 ', '\ufeffcolour=red; size=2', '// \\u0041'],
+];
+const KEYS = ['café', 'café ', 'cafe\u0301', '{"a",\n<b>}'];
+const NAMES = ['colour', 'é, "<b>"\n', 'content-type'];
+const LONG = 'é,'.repeat(2_000);
+const BYTES = [Buffer.of(0xff, 1), Buffer.of(0xff, 0), Buffer.alloc(5_000, 0xfe)];
+
+const isText = (value) => typeof value === 'string';
+const describeVersion = ({ value, metadata = {} }) =>
+  JSON.stringify([value, Object.entries(metadata).sort()]);
+
+/** Each has a form, `run` for what takes time, a `put` of another client, and the nodes' keys. */
+const RINGS = {
+  async simulated(visit) {
+    const app = await openApp();
+    await app.actions.load({
+      version: 1,
+      config: { nodes: 3, versioning: 'dotted' },
+      until_ms: 3_600_000,
+    });
+    await app.playback.pause();
+    const ring = simulatedKeyRing(app);
+    const sending = [];
+    const send = (request) => sending[sending.push(ring.send(request)) - 1];
+    const run = async (act) => {
+      await act();
+      // The form's own steps between two requests take no time.
+      do {
+        await Promise.allSettled([...sending.splice(0), app.session.pull()]);
+        await new Promise((resolve) => setImmediate(resolve));
+      } while (sending.length > 0);
+      await app.playback.seek(app.run.frame.now + 200);
+    };
+    await visit({
+      form: new KeyForm({ ...ring, send }),
+      others: [...TEXTS, 'a\r\nb'],
+      run,
+      put: (key, value, metadata) => app.actions.command({ put: { key, value, metadata } }),
+      stores: () => Object.values(app.run.snap.state.nodes).map(({ keys }) => keys),
+    });
+  },
+  real: (visit) =>
+    withVisit({ seed: 0, size: 3, hosts: 'process', settings: settingsOf(0) }, (one) => {
+      const { ring, commands, world } = one;
+      const keysAddress = () => 'http://localhost/rings/swarm/keys';
+      const put = (key, value, metadata) => {
+        const bytes = isText(value) ? Buffer.from(value) : Buffer.from(value.base64, 'base64');
+        const how = { context: '', r: 0, w: 0, timeoutMs: 0 };
+        return world.machines[1].inspect((host) =>
+          host.put(Buffer.from(key), bytes, metadata, how),
+        );
+      };
+      return visit({
+        form: new KeyForm({ ...liveKeyRing(ring, commands), keysAddress }),
+        others: [
+          ...TEXTS,
+          'a\r\nb',
+          LONG,
+          ...BYTES.map((it) => ({ base64: it.toString('base64') })),
+        ],
+        async run(act) {
+          expect(await one.run('act', act)).toBeUndefined();
+          await world.scheduler.pass(300);
+        },
+        put,
+        // Opening a journal is slow, and each of the three nodes is a replica of every key.
+        stores: () => [fromJournal(world.machines[2], (peer) => peer.state().keys)],
+      });
+    }),
+};
+
+/** Uses the form, and keeps the model of what must be stored. */
+class Visitor {
+  /** For each key, the values that are stored, and those that the visitor's context covers. */
+  #records = new Map();
+  #typed = { Key: '', Value: '' };
+  /** The kinds of writes and refusals that have occurred. */
+  exercised = new Set();
+
+  constructor(ring) {
+    this.ring = ring;
+  }
+
+  get screen() {
+    return rendered(this.ring.form.template());
+  }
+
+  get record() {
+    return this.#recordOf(this.#typed.Key);
+  }
+
+  #recordOf(key) {
+    if (!this.#records.has(key)) this.#records.set(key, { stored: [], seen: undefined });
+    return this.#records.get(key);
+  }
+
+  control(label) {
+    return this.screen.controls.find((one) => one.label === label);
+  }
+
+  #dispatch(control, type, details) {
+    return this.ring.run(() => dispatch(control, type, details));
+  }
+
+  click(label, detail = 1) {
+    expect(this.control(label)?.type, label).toBe('button');
+    return this.#dispatch(this.control(label), 'click', { detail });
+  }
+
+  type(label, value) {
+    this.#typed[label] = value;
+    dispatch(this.control(label), 'input', { target: { value } });
+  }
+
+  /** Without `version`, it is a delete. */
+  #expectWrite(kind, version) {
+    const { record } = this;
+    const written = version ? [{ ...version }] : [];
+    record.stored = [...record.stored.filter((it) => !record.seen?.includes(it)), ...written];
+    record.seen = written;
+    this.exercised.add(kind);
+  }
+
+  #expectRead() {
+    this.record.seen = this.record.stored;
+  }
+
+  #expectPut(kind) {
+    const rows = [1, 2].map((row) =>
+      ['name', 'value'].map((it) => this.#typed[`Metadata ${it} ${row}`] ?? ''),
+    );
+    const pairs = rows.filter(([name, value]) => name || value);
+    const metadata = Object.fromEntries(pairs);
+    if ('' in metadata || Object.keys(metadata).length < pairs.length) {
+      expect(this.screen.text).toMatch(/The metadata .*(needs a name|twice)/s);
+    } else this.#expectWrite(kind, { value: this.#typed.Value, metadata });
+  }
+
+  async get() {
+    await this.click('Get');
+    this.#expectRead();
+    const { stored } = this.record;
+    if (stored.length < 2) return;
+    const isWhole = stored.every(({ value }) => isText(value));
+    const offers = [this.control('Keep sibling 1'), this.control('Merge them…')];
+    expect(offers.map(Boolean)).toEqual([isWhole, isWhole]);
+    expect(this.screen.text.includes('curl ')).toBe(!isWhole);
+    if (!isWhole) this.exercised.add('curl');
+  }
+
+  async put() {
+    await this.click('Put');
+    this.#expectPut('put');
+  }
+
+  async delete() {
+    await this.click('Delete');
+    if (!this.record.seen) this.#expectRead();
+    this.#expectWrite('delete');
+  }
+
+  async enter(control) {
+    await this.#dispatch(control, 'keydown', { key: 'Enter' });
+    if (control.label === 'Key') this.#expectRead();
+    else if (/^(Value|Metadata)/.test(control.label) && this.#typed.Value) this.#expectPut('enter');
+  }
+
+  async keep(rng) {
+    const { versions } = this.ring.form.client.requests.find(({ key }) => key === this.#typed.Key);
+    const index = rng.below(versions.length);
+    const original = this.record.seen.find(
+      (it) => describeVersion(it) === describeVersion(versions[index]),
+    );
+    expect(Boolean(original)).toBe(!versions[index].deleted);
+    await this.click(`Keep sibling ${index + 1}`);
+    this.#expectWrite('keep', original);
+  }
+
+  async propose() {
+    await this.click('Merge them…');
+    const values = this.record.seen.map(({ value }) => value);
+    // Anything but a union of lists is a sibling as it stands, or nothing.
+    if (values.some((value) => /["'[<\n]/.test(value))) {
+      expect([...values, '']).toContain(this.control('Merged value')['.value']);
+    }
+  }
+
+  /** What is stored must be what the screen shows. */
+  async confirm() {
+    const { seen } = this.record;
+    const value = this.control('Merged value')['.value'];
+    const names = [...new Set(seen.flatMap(({ metadata }) => Object.keys(metadata)))];
+    const shown = this.screen.controls.filter((it) => it['.checked']);
+    const isDecided = shown.length === names.length;
+    await this.click('Put the merge');
+    if (!isDecided || (!value && seen.some((it) => it.value))) {
+      expect(this.screen.text).toMatch(/Pick a value|merged value is empty/);
+      return;
+    }
+    const pairs = shown.flatMap(({ label, group }) => {
+      if (label === 'omit it') return [];
+      const name = names.find((it) => group === `Metadata ${visible(it)}`);
+      const values = seen.flatMap(({ metadata }) => metadata[name] ?? []);
+      return [[name, values.find((it) => (visible(it) || 'empty') === label)]];
+    });
+    this.#expectWrite('merge', { value, metadata: Object.fromEntries(pairs) });
+  }
+
+  async otherClientPuts(rng) {
+    const pairs = NAMES.filter(() => rng.below(3) === 0).map((name) => [name, rng.pick(TEXTS)]);
+    const value = rng.pick(rng.below(3) === 0 ? LISTS : this.ring.others);
+    const version = { value, metadata: Object.fromEntries(pairs) };
+    await this.ring.run(() => this.ring.put(this.#typed.Key, value, version.metadata));
+    this.record.stored = [...this.record.stored, version];
+  }
+
+  /** Returns something that the visitor, or another client, does next. */
+  move(rng, keys) {
+    const { controls } = this.screen;
+    const fields = controls.filter(({ tag }) => tag !== 'button');
+    const radios = controls.filter(({ type }) => type === 'radio');
+    const button = rng.pick(controls.filter(({ label }) => /^(Put|Keep|Delete)/.test(label)));
+    const row = this.control('Metadata name 2') ? 1 + rng.below(2) : 1;
+    const ifShown = (label, weight) => (this.control(label) ? weight : 0);
+    const harmless = rng.pick([
+      ...['a', ' ', 'Tab', 'Escape', 'Delete'].map((key) => ({ key })),
+      ...['shiftKey', 'repeat', 'isComposing'].map((it) => ({ key: 'Enter', [it]: true })),
+      { key: 'Enter', keyCode: 229 },
+    ]);
+    const typePair = () => {
+      this.type(`Metadata name ${row}`, rng.pick([...NAMES, ...NAMES, '']));
+      this.type(`Metadata value ${row}`, rng.pick(TEXTS));
+    };
+    return weighted(rng, [
+      [2, () => this.type('Key', rng.pick(keys))],
+      [4, () => this.type('Value', rng.pick(['', '', '', LONG, ...TEXTS]))],
+      [3, typePair],
+      [this.control('Metadata name 2') ? 0 : 1, () => this.click('Add a pair')],
+      [7, () => this.otherClientPuts(rng)],
+      [7, () => this.get()],
+      [2, () => this.put()],
+      [1, () => this.delete()],
+      [6, () => this.enter(rng.pick(fields))],
+      [4, () => this.#dispatch(rng.pick(fields), 'keydown', harmless)],
+      [1, () => this.click(button.label, 2)],
+      [ifShown('Keep sibling 1', 15), () => this.keep(rng)],
+      [ifShown('Merge them…', 25), () => this.propose()],
+      [ifShown('Merged value', 10), () => this.type('Merged value', rng.pick(TEXTS))],
+      [radios.length * 10, () => this.#dispatch(rng.pick(radios), 'change')],
+      [ifShown('Put the merge', 40), () => this.confirm()],
+      [ifShown('Cancel', 3), () => this.click('Cancel')],
+    ]);
+  }
+
+  expectStored(keys, message) {
+    for (const store of this.ring.stores()) {
+      for (const key of keys) {
+        const found = (store[key] ?? []).filter(({ deleted }) => !deleted).map(describeVersion);
+        const expected = this.#recordOf(key).stored.map(describeVersion);
+        expect(found.sort(), message).toEqual(expected.sort());
+      }
+    }
+  }
+}
+
+describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
+  test('only a put, a delete, a kept sibling or a confirmed merge writes, and exactly what was chosen', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      for (let seed = FIRST_SEED; seed < END_SEED; seed++) {
+        const rng = new Rng(`form ${seed}`);
+        const keys = rng
+          .shuffled(KEYS)
+          .slice(0, 2)
+          .map((key) => `${seed}${key}`);
+        visitor.type('Key', keys[0]);
+        for (let step = 0; step < MOVES; step++) {
+          const move = visitor.move(rng, keys);
+          await move();
+          visitor.expectStored(keys, `seed ${seed}, move ${step}: ${move}`);
+        }
+      }
+      const expected = [
+        'put',
+        'enter',
+        'delete',
+        'keep',
+        'merge',
+        ...(kind === 'real' ? ['curl'] : []),
+      ];
+      if (!process.env.SEEDS) expect(visitor.exercised).toEqual(new Set(expected));
+    }));
+
+  test('a missing key leads to the one that looks the same, however long ago that was put', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      visitor.type('Key', 'café ');
+      visitor.type('Value', 'milk');
+      await visitor.put();
+      expect(visitor.screen.text).toMatch(/The key is exactly café␣.*café␣ was saved/);
+      visitor.type('Key', 'tea');
+      for (let i = 0; i < 51; i++) await visitor.get();
+      expect(visitor.screen.text).not.toMatch(/exactly|looks the same/);
+      visitor.type('Key', 'cafe\u0301');
+      await visitor.get();
+      expect(visitor.screen.text).toContain('cafe⟨U+0301⟩ was not found. café␣ looks the same');
+      await visitor.click('Get that key');
+      expect(visitor.screen.text).toContain('café␣ has the value: milk');
+    }));
+});
+
+test('siblings that are too long for the page can only be resolved with curl', () =>
+  RINGS.real(async (ring) => {
+    const visitor = new Visitor(ring);
+    // In JSON, each of these characters takes six bytes.
+    for (const sign of '\x01\x02') await ring.run(() => ring.put('k', sign.repeat(120_000), {}));
+    visitor.type('Key', 'k');
+    await visitor.click('Get');
+    expect(visitor.screen.text).toMatch(/too long.*curl .*keys\?key=k/);
+    expect(visitor.screen.controls.filter(({ label }) => /Keep|Merge/.test(label))).toEqual([]);
+  }));
+
+test('a merge stays open with its edits if its put fails, and ends with the run', async () => {
+  const get = { id: 'g', kind: 'get', key: 'k', outcome: 'ok', client: 'Browser' };
+  const requests = [
+    { ...get, versions: ['a', 'b'].map((value) => ({ value, clock: { [value]: 1 } })) },
+  ];
+  const form = new KeyForm({
+    ...{ requests: () => requests, nodes: () => [], situation: () => null, versioning: () => '' },
+    ...{ show() {}, placement() {}, changed() {} },
+    send: (request) => requests.unshift({ ...request, outcome: 'timeout', versions: [] }),
+  });
+  const run = (act) => new Promise((resolve) => setImmediate(resolve, act()));
+  const visitor = new Visitor({ form, run });
+  form.proposeMerge(requests[0]);
+  visitor.type('Merged value', 'edited');
+  await visitor.click('Put the merge');
+  expect(requests[0]).toMatchObject({ value: 'edited', context: 'g' });
+  expect(visitor.screen.text).toContain('The request timed out');
+  expect(visitor.control('Merged value')['.value']).toBe('edited');
+  form.reset();
+  expect(visitor.control('Merged value')).toBeUndefined();
+});
