@@ -3,12 +3,18 @@
 // Known faults are asked of databases elsewhere. Where those cannot be reached, that is said, and
 // it is no failure: the code did not change.
 
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { pathWith, provisionCargoTool, VERSIONS } from '../provision/cargotools.mjs';
 import { skip } from './parts.mjs';
+import { inRoot } from './paths.mjs';
 import { capture, status } from './process.mjs';
 import { Trouble } from './trouble.mjs';
 
 const KEPT = ['bans', 'licenses', 'sources'];
+/** The page's package needs these to build the site, and bundles all its other dependencies. */
+const BUILD_TOOLS = ['vite', '@11ty/eleventy'];
+const FAILING_SEVERITIES = ['high', 'critical'];
 
 /** @param {{ offline: boolean }} options */
 export async function cargoDeny({ offline }) {
@@ -37,28 +43,78 @@ export async function npmAudit({ offline }) {
     skip('npm’s advisories, because of --offline');
     return 0;
   }
-  const verdict = readAudit(capture('npm', ['audit', '--json']).out);
+  const { packages } = JSON.parse(readFileSync(inRoot('package-lock.json'), 'utf8'));
+  const verdict = readAudit(capture('npm', ['audit', '--json']).out, shippedPaths(packages));
   console.log(verdict.text);
   return verdict.code;
 }
 
-/** npm answers with a report, or with an error of the network in the same place. */
-export function readAudit(out) {
+/** @typedef {Partial<Record<'dependencies' | 'optionalDependencies' | 'peerDependencies', object>>} Locked */
+
+/**
+ * Returns the paths of the packages that users get: what the npm package installs, and what the
+ * page bundles. `npm audit --omit=dev` would also count the page's build tools.
+ * @param {Record<string, Locked>} packages The lock file's, by path.
+ */
+export function shippedPaths(packages) {
+  const paths = new Set(['', 'www']);
+  for (const path of paths) {
+    const { dependencies, optionalDependencies, peerDependencies } = packages[path];
+    for (const name of Object.keys({
+      ...dependencies,
+      ...optionalDependencies,
+      ...peerDependencies,
+    })) {
+      const found = resolve(packages, path, name);
+      if (found && !(path === 'www' && BUILD_TOOLS.includes(name))) paths.add(found);
+    }
+  }
+  return paths;
+}
+
+/**
+ * Finds a package as Node would from the folder `from`.
+ * @type {(packages: Record<string, Locked>, from: string, name: string) => string | undefined}
+ */
+function resolve(packages, from, name) {
+  const path = posix.join(from, 'node_modules', name);
+  if (path in packages) return path;
+  return from === '' || from === '.' ? undefined : resolve(packages, posix.dirname(from), name);
+}
+
+/**
+ * Fails for a high or critical advisory on a shipped package, and lists all others.
+ * @param {string} out npm's report, or an error of the network in the same place.
+ * @param {Set<string>} shipped
+ */
+export function readAudit(out, shipped) {
   let report;
   try {
     report = JSON.parse(out);
   } catch {
     throw new Trouble(`npm audit did not return JSON: ${out.slice(0, 200)}`);
   }
-  const counts = report.metadata?.vulnerabilities;
-  if (!counts) {
+  if (!report.metadata?.vulnerabilities) {
     const why = report.message ?? report.error?.summary ?? 'no reason given';
     return { code: 0, text: `– skipped: npm’s advisory database is unreachable: ${why}` };
   }
-  const found = Object.entries(counts).filter(([kind, count]) => kind !== 'total' && count > 0);
-  const listed = found.map(([kind, count]) => `${count} ${kind}`).join(', ');
-  const names = Object.keys(report.vulnerabilities ?? {}).join(', ');
-  const isBad = counts.high + counts.critical > 0;
-  const text = found.length === 0 ? '✓ no known vulnerabilities' : `${listed}: ${names}`;
-  return { code: isBad ? 1 : 0, text };
+  /** @type {Finding[]} */
+  const findings = Object.values(report.vulnerabilities);
+  if (findings.length === 0) return { code: 0, text: '✓ no known vulnerabilities' };
+  const ours = findings.filter(({ nodes }) => nodes.some((path) => shipped.has(path)));
+  const others = findings.filter((finding) => !ours.includes(finding));
+  const lines = [
+    ours.length > 0
+      ? `Shipped to users: ${listed(ours)}`
+      : '✓ no known vulnerabilities in shipped packages',
+    ...(others.length > 0 ? [`Only for development: ${listed(others)}`] : []),
+  ];
+  const fails = ours.some(({ severity }) => FAILING_SEVERITIES.includes(severity));
+  return { code: fails ? 1 : 0, text: lines.join('\n') };
 }
+
+/** @typedef {{ name: string, severity: string, nodes: string[] }} Finding `nodes` are the affected paths. */
+
+/** @type {(findings: Finding[]) => string} */
+const listed = (findings) =>
+  findings.map(({ name, severity }) => `${name} (${severity})`).join(', ');
