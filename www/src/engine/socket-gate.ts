@@ -8,7 +8,20 @@ const PROBE_MS = 5_000;
 const FORGOTTEN_MS = 120_000;
 const SERVERS_MAX = 256;
 
-const serverOf = (address: string): string => address.replace(/^ws(s?:\/\/[^/?]*).*/, 'http$1/');
+const serverOf = (address: string): string => address.replace(/^(wss?:\/\/[^/?]*).*/, '$1');
+
+/**
+ * Asks for the socket's own path, which a proxy forwards as it does the socket. A node refuses that,
+ * but lets its pages read the response. A proxy's error has a status from 500, or is unreadable.
+ */
+async function responds(address: string): Promise<boolean> {
+  const url = address.replace(/^ws([^?]*).*/, 'http$1');
+  const signal = AbortSignal.timeout(PROBE_MS);
+  const response = await fetch(url, { method: 'HEAD', cache: 'no-store', signal }).catch(
+    () => null,
+  );
+  return response !== null && response.status < 500;
+}
 
 export class SocketGate {
   readonly #failedAt = new Map<string, number>();
@@ -22,14 +35,8 @@ export class SocketGate {
 
   /** Calls `open`, or `skip` if the server of a failed socket still does not respond. */
   pass(address: string, open: () => void, skip: () => void): void {
-    const server = serverOf(address);
-    if (performance.now() >= (this.#failedAt.get(server) ?? -Infinity) + FORGOTTEN_MS) open();
-    else {
-      const signal = AbortSignal.timeout(PROBE_MS);
-      fetch(server, { method: 'HEAD', mode: 'no-cors', cache: 'no-store', signal }).then(
-        open,
-        skip,
-      );
-    }
+    const failedAt = this.#failedAt.get(serverOf(address)) ?? -Infinity;
+    if (performance.now() >= failedAt + FORGOTTEN_MS) open();
+    else void responds(address).then((isBack) => (isBack ? open() : skip()));
   }
 }

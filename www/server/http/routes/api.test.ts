@@ -299,6 +299,18 @@ test('a socket’s place asked for as a page says what is wanted', async () => {
   expect(headers.get('Upgrade')).toBe('websocket');
 });
 
+test('a page can read the response for a socket’s path, which tells it from a proxy’s error', async () => {
+  const request = {
+    method: 'HEAD',
+    headers: { Origin: 'http://localhost:5173', Authorization: '' },
+  };
+  const { status, headers } = await ask({}, '/rings/ducks/socket', request);
+  expect([status, headers.get('Access-Control-Allow-Origin')]).toEqual([
+    426,
+    request.headers.Origin,
+  ]);
+});
+
 test('a read tells its tag, and who names it is told that nothing is new', async () => {
   const one = got(version('milk', { metadata: { who: 'ann' } }));
   const read = await ask(one, KEY);

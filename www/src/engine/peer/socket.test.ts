@@ -26,16 +26,22 @@ function afterFailure(userAgent: string, address = ADDRESS) {
 }
 
 test.each([
-  [ADDRESS, 'http://127.0.0.1:8787/'],
-  ['wss://localhost?pass=secret', 'https://localhost/'],
+  [ADDRESS, 'http://127.0.0.1:8787/rings/shop/socket'],
+  ['wss://localhost/prefix/socket?pass=secret', 'https://localhost/prefix/socket'],
 ])('Firefox opens %s again only once %s responds', async (address, server) => {
   const { fetch, opens } = afterFailure('Gecko/20100101 Firefox/140.0', address);
   expect([await opens(), await opens('ws://127.0.0.1:7001/')]).toEqual([false, true]);
-  expect(fetch.mock.calls).toMatchObject([
-    [server, { method: 'HEAD', mode: 'no-cors', cache: 'no-store' }],
+  expect(fetch.mock.calls).toEqual([
+    [server, { method: 'HEAD', cache: 'no-store', signal: expect.anything() }],
   ]);
-  fetch.mockResolvedValue({ ok: false });
+  fetch.mockResolvedValue({ status: 426 });
   expect(await opens()).toBe(true);
+});
+
+test.each([502, 503, 504, 521])('a proxy’s %i does not count as a server', async (status) => {
+  const { fetch, opens } = afterFailure('Firefox/140.0');
+  fetch.mockResolvedValue({ status });
+  expect(await opens()).toBe(false);
 });
 
 test('a blocked request holds the socket back for two minutes, and only in Firefox', async () => {

@@ -103,7 +103,7 @@ test('in Firefox, no further socket fails while the server is away', async () =>
   sockets[0]?.onclose?.({ code: 1006 });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(sockets).toHaveLength(1);
-  vi.stubGlobal('fetch', async () => ({}));
+  vi.stubGlobal('fetch', async () => ({ status: 426 }));
   await vi.advanceTimersToNextTimerAsync();
   expect(sockets).toHaveLength(2);
 });
