@@ -36,13 +36,19 @@ test('a frame shares its storage only if every page around it has its origin', (
   ]);
 });
 
-function desktop({ media = 'none', isPhone = false } = {}) {
+function desktop({
+  media = 'none',
+  isPhone = false,
+  vendor = 'Google Inc.',
+  size = [1600, 900],
+} = {}) {
   const page = { open: vi.fn() };
   // A maximised browser on a second screen, zoomed to 200%, with bars of 100 pixels.
   const globals = {
     window: Object.assign(page, { parent: page }),
     matchMedia: (query: string) => ({ matches: query.split(', ').includes(media) }),
-    screen: { availLeft: 2000, availWidth: 1600 },
+    navigator: { vendor, platform: 'MacIntel' },
+    screen: { availLeft: 2000, availWidth: 1600, width: size[0], height: size[1] },
     ...{
       screenX: 2000,
       screenY: 20,
@@ -82,4 +88,13 @@ test('a phone, a tablet and a full screen have no windows', () => {
     { media: '(display-mode: fullscreen)' },
   ];
   expect(all.map((one) => desktop(one).hasWindows())).toEqual([true, false, false, false]);
+});
+
+test.each([
+  ['fills its screen', [1600, 900], false],
+  ['fills its screen below a notch', [1600, 938], false],
+  ['leaves room for the Dock', [1600, 1000], true],
+  ['is narrower than its screen', [1920, 900], true],
+])('a window of Safari that %s, of %j, has windows: %s', (_, size, expected) => {
+  expect(desktop({ vendor: 'Apple Computer, Inc.', size }).hasWindows()).toBe(expected);
 });

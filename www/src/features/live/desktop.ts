@@ -7,6 +7,8 @@ import type { Desktop } from './power-cuts';
 const [WIDTH, HEIGHT] = [340, 400];
 /** A window's title and address come on top of the height that it is given. */
 const TITLE_HEIGHT = 70;
+/** In full screen, a Mac leaves out at most this much for the notch of its camera. */
+const NOTCH_HEIGHT_MAX = 44;
 
 type Box = Record<'left' | 'top' | 'right' | 'bottom', number>;
 
@@ -65,12 +67,21 @@ export function sharesStorage(frame: Window): boolean {
   return frame.parent === frame || (frame.frameElement !== null && sharesStorage(frame.parent));
 }
 
+/**
+ * Safari's `display-mode` does not show that its window is in full screen, so its size must. That
+ * also counts a window that covers all but the menu bar, because it can have the same size.
+ */
+function isSafariInFullScreen(): boolean {
+  const isSafari = navigator.vendor === 'Apple Computer, Inc.' && navigator.platform === 'MacIntel';
+  return isSafari && outerWidth >= screen.width && outerHeight >= screen.height - NOTCH_HEIGHT_MAX;
+}
+
 export function desktopOf(host: HTMLElement, ui: UiState): Desktop {
   // In full screen, macOS opens a tab instead of a window.
   const showsOnePage = matchMedia('(pointer: coarse), (display-mode: fullscreen)');
   const isShared = sharesStorage(window);
   return {
-    hasWindows: () => isShared && !ui.isPhone && !showsOnePage.matches,
+    hasWindows: () => isShared && !ui.isPhone && !showsOnePage.matches && !isSafariInFullScreen(),
     addressOf: (query) => windowAddress(query, host),
     open(address, zone) {
       const box = Object.entries(placement(surroundingsOf(host, zone)));

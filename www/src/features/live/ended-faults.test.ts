@@ -30,3 +30,21 @@ test('the nodes of a large data centre are counted, and not listed', () => {
   storeEndedFaults('shop', Array.from({ length: 34 }, killed) as Member[]);
   expect(endedFaults('shop')).toContain('the outage of 34 nodes.');
 });
+
+test.each([
+  [true, 'A,B', true],
+  [true, '', false],
+  [undefined, 'A,B', false],
+])(
+  'discarded: %s, with the nodes "%s", advises once to pin the tab: %s',
+  async (wasDiscarded, names, advises) => {
+    vi.resetModules();
+    vi.stubGlobal('document', { wasDiscarded });
+    items.set('dynamo.me.shop', names);
+    const { discardNotice } = await import('./ended-faults');
+    expect([/Pin the tab/.test(discardNotice('shop')), discardNotice('shop')]).toEqual([
+      advises,
+      '',
+    ]);
+  },
+);

@@ -1,6 +1,7 @@
 /** A tab's nodes start anew with each visit, which ends their faults. The next visit says so. */
 
 import { type Member, partitionOf } from '../../live/observing/members';
+import { formerNames } from '../../state/rings';
 import { groupOf } from '../../ui/node-groups';
 
 const keyOf = (ring: string): string => `dynamo.ended.${ring}`;
@@ -34,4 +35,19 @@ export function endedFaults(ring: string): string {
   } catch {
     return '';
   }
+}
+
+let hasCheckedDiscard = false;
+
+/**
+ * Returns a notice if Chrome has discarded this tab while it ran nodes, which their Web Locks do not
+ * prevent. Only the document's first visit gets it.
+ */
+export function discardNotice(ring: string): string {
+  const { wasDiscarded } = document as Document & { wasDiscarded?: boolean };
+  const isNews = wasDiscarded && !hasCheckedDiscard && formerNames(ring).some(Boolean);
+  hasCheckedDiscard = true;
+  return isNews
+    ? 'The browser stopped this tab’s nodes in the background, to save memory. They have restarted. Pin the tab to keep them running.'
+    : '';
 }
