@@ -8,7 +8,9 @@ import { LiveShop } from '../../www/src/features/live/shop';
 import { Commands } from '../../www/src/live/acting/commands';
 import { STALL_MS } from '../../www/src/live/hosting/start-progress';
 import { SHOP_RING } from '../../www/src/live/hosting/stored';
+import { StartMark, UNMARKED_NODES_MAX } from '../../www/src/live/hosting/unfinished-start';
 import { LiveRing } from '../../www/src/live/ring';
+import { groupOf } from '../../www/src/ui/node-groups';
 import { Thread } from '../stack/scheduler.mjs';
 import { loadModule, replace, World } from '../stack/world.mjs';
 import { browserGlobals } from './browser.mjs';
@@ -165,5 +167,48 @@ test('if no node starts after a reload, the page says so, and can try again', ()
     expect(narrationOf(ring, commands).statement.is).toBe('starting');
     expect(await scheduler.until(() => ring.isSettled, STALL_MS)).toBe(true);
     await run(() => ring.stop());
+  });
+});
+
+test('after a large start that has not finished, the next visit starts no worker until it may', () => {
+  let workers = 0;
+  const onStart = (_, __, start) => ++workers <= 5 && start();
+  return withStart(UNMARKED_NODES_MAX + 1, onStart, async ({ ring: first, scheduler, run }) => {
+    const visit = async (previous) => {
+      await run(() => previous.stop());
+      workers = 0;
+      const ring = await run(() => new LiveRing(first.visit, () => {}));
+      await scheduler.pass(2_000);
+      return ring;
+    };
+    await scheduler.pass(2_000);
+    const second = await visit(first);
+    const third = await visit(second);
+    expect([workers, third.unfinishedStart]).toEqual([0, { total: 25, running: 5 }]);
+    new StartMark(first.link.ring).clear();
+    const fourth = await visit(third);
+    expect([workers > 5, fourth.failure]).toEqual([true, '']);
+    await run(() => fourth.stop());
+  });
+});
+
+test('restarted workers that wait for their turn are starting, and only overdue ones are late', () => {
+  const hanging = [];
+  let hangs = false;
+  const onStart = (_, { name }, start) => (hangs ? hanging.push(name) : start());
+  return withStart(20, onStart, async ({ ring, shop, scheduler, run, prompt }) => {
+    await scheduler.until(() => ring.startProgress.isOver, STALL_MS);
+    await run(() => ring.shoppers.stop());
+    const names = ring.local.names.slice(2);
+    await run(() => shop.act(names.map((node) => ({ crash: { node } }))));
+    await scheduler.pass(500);
+    hangs = true;
+    await run(() => shop.act(names.map((node) => ({ restart: { node } }))));
+    await scheduler.pass(TURN_MS - 2_000);
+    expect(prompt().text).toBe('C to T are starting, a few at a time.');
+    const first = hanging.toSorted();
+    expect(first.length).toBeLessThan(names.length);
+    await scheduler.pass(4_000);
+    expect(prompt().text).toMatch(RegExp(`^${groupOf(first)} run in this tab, .* too busy`));
   });
 });

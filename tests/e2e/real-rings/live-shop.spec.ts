@@ -125,6 +125,23 @@ test('a worker that cannot start is named, and the ring goes on', async ({ page 
   await expect(shop.status).toHaveText(WELL, SLOW);
 });
 
+test('a large ring whose start has not finished asks before it starts again', async ({ page }) => {
+  const shop = await LiveShop.open(page);
+  await page.getByText('More actions').click();
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = () => {};
+  });
+  await shop.startOver({ Nodes: '36' });
+  await expect(page.locator('.start-progress')).toContainText('0 of 36 started', SLOW);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'Start 36 nodes again?' })).toBeVisible(SLOW);
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Start over with 6 nodes' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+  await page.getByRole('button', { name: 'Start 36 nodes' }).click();
+  await expect(page.locator('.start-progress')).toContainText(/[1-9]\d* of 36/, SLOW);
+});
+
 test('it works with a clicker, by ear and on a phone, and each ring keeps its address', async ({
   page,
 }) => {

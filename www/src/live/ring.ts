@@ -22,6 +22,7 @@ import type { OtherTabs } from './hosting/other-tabs';
 import { StartProgress } from './hosting/start-progress';
 import type { OwnRing } from './hosting/stored';
 import { TabNodes, type Visit } from './hosting/tab-nodes';
+import { type StartCounts, UnfinishedStart } from './hosting/unfinished-start';
 import type { Windows } from './hosting/windows';
 import { isCartKey } from './observing/carts';
 import { Follower } from './observing/follower';
@@ -113,6 +114,8 @@ export class LiveRing extends Emitter<'reported'> {
   failure = '';
   /** The node that the link asks for, if the failure is that another tab runs it. */
   awaitedNode = '';
+  /** How far the last start came, if the failure is that it has not finished. */
+  unfinishedStart: StartCounts | undefined;
   /** When the state of a node or of the network last changed. */
   faultAt = 0;
   /** When a node was last seen with a lost disk. */
@@ -150,6 +153,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.ready = this.#start(reopen).catch((thrown: unknown) => {
       const error = inWords(thrown);
       if (error instanceof RunningElsewhere) this.awaitedNode = error.node;
+      if (error instanceof UnfinishedStart) this.unfinishedStart = error.counts;
       this.fail(error.message);
       throw error;
     });

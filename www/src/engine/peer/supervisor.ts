@@ -13,7 +13,7 @@ import { Channels } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
 import { peerModule } from './module';
 import { NodeWorker, TIMEOUT_SECONDS } from './node-worker';
-import { StartQueue, type Turn } from './start-queue';
+import { StartQueue, TURN_MS, type Turn } from './start-queue';
 
 export interface SupervisorEvents {
   /** A warning from the node, such as a damaged journal or a rejected connection. */
@@ -33,6 +33,8 @@ export class Supervisor {
   readonly #queue: StartQueue;
   #turn: Turn | undefined;
   #worker: NodeWorker | null = null;
+  #isQueued = false;
+  #spawnedAt = -Infinity;
   /** Stops answering for the killed node. */
   #stopStandingIn: (() => void) | null = null;
   #isStopped = false;
@@ -42,6 +44,11 @@ export class Supervisor {
     this.#queue = queue;
     this.#options = options;
     this.#events = events;
+  }
+
+  /** Whether the worker waits for its turn, or has had too little time to connect. */
+  get isStarting(): boolean {
+    return this.#isQueued || performance.now() < this.#spawnedAt + TURN_MS;
   }
 
   async start(): Promise<void> {
@@ -77,7 +84,10 @@ export class Supervisor {
   async #spawn(options: NodeOptions): Promise<void> {
     if (this.#isStopped) return;
     this.#turn = this.#queue.enter();
+    this.#isQueued = true;
     const expectedLinks = await this.#turn.begun;
+    this.#isQueued = false;
+    this.#spawnedAt = performance.now();
     if (this.#isStopped) throw new Error('the node was stopped before it could start');
     const worker = new NodeWorker(this.#onEvent);
     this.#worker = worker;

@@ -4,9 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { classCodeOf, writeLink } from '../../engine/link';
 import { CHECK_MS } from '../../live/hosting/other-tabs';
 import { type RingPlan, SHOP_RING } from '../../live/hosting/stored';
+import { type StartCounts, StartMark } from '../../live/hosting/unfinished-start';
 import type { LiveRing } from '../../live/ring';
 import { goToRing } from '../../state/ring-address';
-import { CART_SIZES, SHOP_SIZES } from './ring-sizes';
+import { CART_SIZES, memoryNote, SHOP_SIZES, smallerSize } from './ring-sizes';
 import { StartOver } from './start-over';
 
 const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
@@ -42,7 +43,8 @@ export class FailureScreen {
 
   /** Shown in place of the ring. */
   template(): TemplateResult {
-    const { link, failure, idleLimit } = this.#ring;
+    const { link, failure, idleLimit, unfinishedStart } = this.#ring;
+    if (unfinishedStart && !this.#isReplaced) return this.#askToStart(unfinishedStart);
     if (idleLimit.isReached) {
       return html`<div class="failure" role="alert"><h2>This page has disconnected</h2>
         <p>${failure}</p>
@@ -56,6 +58,22 @@ export class FailureScreen {
       <div class="acts2"><button class="go" @click=${retry}>Try again</button>
         ${link?.as && !classCodeOf(link) ? join : nothing} ${this.startOver('btn')}
       </div></div>`;
+  }
+
+  #askToStart({ total, running }: StartCounts): TemplateResult {
+    const { link, own, failure } = this.#ring;
+    const start = (): void => {
+      if (link) new StartMark(link.ring).clear();
+      this.#reopen();
+    };
+    const size = own && smallerSize(total, running);
+    const smaller = html`<button class="btn" aria-haspopup="dialog"
+      @click=${() => this.chooseSize(size)}>Start over with ${size} nodes</button>`;
+    return html`<div class="failure" role="alert"><h2>Start ${total} nodes again?</h2>
+      <p>${failure}</p>
+      <p>${memoryNote(total)} If the tab crashed, this device may not have that much to spare.</p>
+      <div class="acts2"><button class="go" @click=${start}>Start ${total} nodes</button>
+        ${size ? smaller : nothing}</div></div>`;
   }
 
   /** Returns the button, if this is the browser's own ring. A new ring needs none of its locks. */

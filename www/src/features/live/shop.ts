@@ -15,7 +15,6 @@ import { shortened } from '../../state/text';
 import { zonesOf } from '../../state/zones';
 import type { Offer } from '../../ui/health-panel';
 import { KeyForm } from '../../ui/key-form';
-import { clause } from '../../ui/node-groups';
 import { tintsOf } from '../../ui/ring/turns';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { cardsOf } from './cards';
@@ -24,7 +23,7 @@ import { liveKeyRing } from './key-ring';
 import { blackoutOf, narrationOf, perform } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { activity } from './shop-widgets';
-import { startBar, stuckPrompt } from './start-prompt';
+import { silencePrompt, startBar, stuckPrompt } from './start-prompt';
 
 /** These say why there is no ring to shop in. */
 const OVERRULING: readonly Statement['is'][] = [
@@ -191,13 +190,13 @@ export class LiveShop implements ShopRing {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };
     }
-    const late = ring.members.flatMap((it) => (it.isLocal && it.observed?.isSilent ? it.name : []));
-    if (late.length > 0) {
-      const nodes = clause(late, 'runs in this tab, but has', 'run in this tab, but have');
-      return {
-        text: `${nodes} not responded yet. This device may be too busy.`,
-        waiting: 'Waiting…',
-      };
+    const silent = ring.members.filter(({ isLocal, observed }) => isLocal && observed?.isSilent);
+    if (silent.length > 0) {
+      const isStarting = (name: string) => ring.local?.supervisor(name)?.isStarting ?? false;
+      return silencePrompt(
+        silent.map(({ name }) => name),
+        isStarting,
+      );
     }
     if (status === 'degraded') return undefined;
     if (shoppers.isFilling)

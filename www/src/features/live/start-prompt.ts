@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { StartProgress } from '../../live/hosting/start-progress';
+import { clause } from '../../ui/node-groups';
 import type { Prompt } from '../../ui/shop-ring';
 import { smallerSize } from './ring-sizes';
 
@@ -33,4 +34,15 @@ export function stuckPrompt(
     },
     aside: nothing,
   };
+}
+
+/** Explains why nodes of this tab do not respond. The page itself delays those that are starting. */
+export function silencePrompt(silent: string[], isStarting: (name: string) => boolean): Prompt {
+  const late = silent.filter((name) => !isStarting(name));
+  if (late.length === 0) {
+    const text = `${clause(silent, 'is starting', 'are starting, a few at a time')}.`;
+    return { text, waiting: 'Starting…' };
+  }
+  const nodes = clause(late, 'runs in this tab, but has', 'run in this tab, but have');
+  return { text: `${nodes} not responded yet. This device may be too busy.`, waiting: 'Waiting…' };
 }

@@ -8,6 +8,7 @@ import { RingStore } from '../../engine/peer/ring-store';
 import { ZoneStore } from '../../engine/peer/zone-store';
 import { forget } from '../../state/rings';
 import { SHOP_ZONES } from '../observing/zone-order';
+import { StartMark } from './unfinished-start';
 import { WindowMarks } from './window-marks';
 
 const NO_STORAGE =
@@ -83,6 +84,7 @@ export class OwnRing {
   async #delete(link: RingLink): Promise<void> {
     const [zones, windows] = [new ZoneStore(link.ring), new WindowMarks(link.ring)];
     forget(link.ring);
+    new StartMark(link.ring).clear();
     for (const zone of zones.read().values()) windows.set(zone, null);
     await new RingStore(link, true).remove();
     zones.clear();

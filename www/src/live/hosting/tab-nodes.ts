@@ -11,6 +11,7 @@ import { RemovedNodes, shareWithNodes } from './joining';
 import { OtherTabs } from './other-tabs';
 import type { StartProgress } from './start-progress';
 import { CART_RING, type OwnRing, ownRingOf, SHOP_RING } from './stored';
+import { StartMark } from './unfinished-start';
 import { Windows } from './windows';
 
 /**
@@ -45,6 +46,7 @@ export class TabNodes {
   ownName = '';
   /** Whether nodes of this ring have run in this browser before. */
   readonly #hasRun: boolean;
+  readonly #startMark: StartMark;
   readonly #removed = new RemovedNodes();
   #isStranded = false;
   #isStopped = false;
@@ -59,6 +61,7 @@ export class TabNodes {
       visit.kind === 'own' ? (visit.isShop ? SHOP_RING : CART_RING).get().link : visit.link;
     this.link = link;
     this.own = ownRingOf(link);
+    this.#startMark = new StartMark(link.ring);
     this.#hasRun = this.own?.get().isFounded || knownRings().some((it) => it.ring === link.ring);
     const changed = (): void => {
       rememberNames(link.ring, this.local.names);
@@ -94,6 +97,7 @@ export class TabNodes {
   async start(observing: Promise<void>): Promise<void> {
     const { link, local, ring } = this;
     const [{ kind }, former] = [ring.visit, formerNames(link.ring)];
+    if (kind !== 'join') this.#startMark.check();
     if (kind === 'join') {
       this.ownName = await local.join(former[0] ?? '');
       remember(link);
@@ -116,6 +120,7 @@ export class TabNodes {
   update(reports: Reports): void {
     const [{ local }, { members, situation, startProgress, ui }] = [this, this.ring];
     startProgress.update(local, members, situation !== null, this.#hasRun);
+    this.#startMark.update(startProgress);
     for (const name of this.#removed.find(local, reports)) {
       ui.guard(local.delete(name));
       if (name === this.ownName) forget(this.link.ring);
