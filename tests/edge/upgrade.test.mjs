@@ -103,6 +103,35 @@ test('a ring of the last release is upgraded under load, without a failed reques
   t.diagnostic(`${3 * load.expected.size} requests`);
 });
 
+test('a ring is upgraded during a removal, and loses nothing', async (t) => {
+  const members = await ringOf(t, [...'ABCD'], { program, timers });
+  const [a, b, c, d] = members;
+  const keys = Array.from({ length: 100 }, (_, i) => `k${i}`);
+  await untilHealthy(a);
+  for (const key of keys) assert.equal((await a.client.put(key, key)).status, 204);
+  const startUpgraded = async (member) => {
+    member.client = undefined;
+    await member.configure({ program: undefined }).start();
+  };
+  // C must receive some of D's partitions, so the removal lasts until C's turn.
+  await c.process.stop();
+  assert.equal((await d.client.ask('DELETE', '/members/D')).status, 202);
+  for (const member of [a, d]) {
+    await statusWhen(member.client, ({ moving_partitions }) => moving_partitions > 0);
+    await member.process.stop();
+    await startUpgraded(member);
+  }
+  await startUpgraded(c);
+  // B still runs the old release.
+  await d.process.said(/it holds no data and can be stopped/, 90_000);
+  await d.process.stop();
+  await untilHealthy(b);
+  await b.process.stop();
+  await startUpgraded(b);
+  assert.match((await untilHealthy(b)).stdout, /^3 members/m);
+  for (const key of keys) assert.deepEqual((await read(c.client, key)).values, [key], key);
+});
+
 test('a node of 0.8.0 cannot enter a ring with zones, nor let one in', async (t) => {
   const program = releasedProgram('31ccc51a');
   const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });

@@ -69,7 +69,7 @@ export function apiTests(folder, run) {
 
   test('released runs of the shop keep their digests while their outcomes are counted', async () => {
     const { simulate } = await load('sim');
-    const runs = ['68ead2f', 'f505fc1', '31ccc51', '8a4de52'].flatMap((commit) => {
+    const runs = ['68ead2f', 'f505fc1', '31ccc51', '8a4de52', 'b383f9d'].flatMap((commit) => {
       const file = inRoot(`tests/fixtures/released/shop-runs-${commit}.jsonl`);
       return readFileSync(file, 'utf8').trim().split('\n').map(JSON.parse);
     });

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 
-const RELEASE = '8a4de52';
+const RELEASE = 'b383f9d';
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */
 export function assertReleased(name, facts, { atLeast }) {
