@@ -400,7 +400,7 @@ impl Host {
             trace.on_input(&input);
         }
         self.gossip.on_input(&input);
-        self.node.check_suspension(now.wall);
+        self.node.check_absence(now.wall);
         self.node.handle(now, input, &mut self.outbox);
         self.node.defer_stored_versions(now.monotonic, &mut self.outbox);
         if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {

@@ -85,11 +85,12 @@ impl Node {
         if !newer.is_empty() || !wanted.is_empty() {
             out.send(from, Message::News { newer, wanted });
         }
-        let mine = self.membership.view();
-        let is_same = mine.digest() == view || is_planted(Fault::ViewNotTold);
+        let is_same = self.membership.view().digest() == view || is_planted(Fault::ViewNotTold);
         if is_same {
             self.late_return.confirm(from);
+            self.note_contact(from);
         }
+        let mine = self.membership.view();
         // Who has left, and waits to be sure that all it knows is known, hears that it is.
         let is_leaver = self.membership.roster().index_of(from).is_none();
         if !is_same || is_leaver && mine.member(from).is_some() {

@@ -173,6 +173,10 @@ impl Node {
     ) {
         self.learn(now, theirs, out);
         self.late_return.confirm(from);
+        // A member that has lost its disk knows nothing of the ring yet.
+        if theirs.has_joined(from) {
+            self.note_contact(from);
+        }
         let mine = self.membership.view();
         if mine.digest() == theirs.digest() {
             self.members.told = Some(theirs.digest());
@@ -194,9 +198,7 @@ impl Node {
         {
             self.adopt(now, both, out);
         }
-        if let Some(former) = former {
-            self.check_return(former);
-        }
+        self.check_replacement(former);
         self.take_share(now, out);
     }
 
@@ -263,7 +265,7 @@ impl Node {
         out.writes.push(Write::View(view.clone()));
         self.is_replanning = true;
         let old = self.membership.adopt(view.clone());
-        self.late_return.on_view(&view, self.id);
+        self.late_return.on_view(&old, &view, self.id);
         if old.ring().ends() != view.ring().ends() {
             self.on_other_partitions(out);
         }

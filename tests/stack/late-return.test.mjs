@@ -121,3 +121,159 @@ test('a worker keeps its data too, and says how to join again', () =>
     await world.scheduler.pass(2_000);
     expect(world.lines.join('\n')).toMatch(/D: .*could bring deleted keys back.*&as=/);
   }));
+
+/** Stops C, and writes every key, so that D also holds hints. */
+async function fillWithHints({ world, oracle }) {
+  const [, , c, d] = world.machines;
+  oracle.stop(c);
+  await world.scheduler.pass(12_000);
+  await fill(world);
+  await world.scheduler.pass(500);
+  expect(d.status().hints).toBeGreaterThan(0);
+}
+
+/** Deletes every key, and waits until the ring accepts old versions of them again. */
+async function deleteAndCollect(world) {
+  const [a] = world.machines;
+  await world.scheduler.pass(15_000);
+  await each(world, async (key) => {
+    const { context } = await direct(a)({ kind: 'get', key, r: 3 });
+    await a.thread.run(() => a.host.delete(bytesOf(key), { ...DEFAULTS, context }));
+  });
+  await world.scheduler.pass(LONG_MS);
+  expect(a.status().keys).toBe(0);
+}
+
+const hasLeft = (machine) => machine.status() && machine.status().membership !== 'member';
+
+/** Each removes D, and ends when D knows that but still holds data. */
+const REMOVALS = {
+  async 'as a replica'({ world }) {
+    const [, , c, d] = world.machines;
+    await force(world, d);
+    await world.scheduler.until(() => hasLeft(d), 5_000, 1);
+    c.start();
+  },
+  async 'after it was replaced'({ world, oracle }) {
+    const [a, , c, d] = world.machines;
+    oracle.stop(d);
+    c.start();
+    await world.scheduler.pass(12_000);
+    await force(world, d);
+    await world.scheduler.until(() => a.status().moving_partitions === 0, 8_000);
+    d.start();
+    await world.scheduler.until(() => hasLeft(d), 5_000, 1);
+  },
+};
+
+const INTERRUPTIONS = Object.keys(REMOVALS).flatMap((removal) =>
+  Object.keys(ABSENCES).map((absence) => [removal, absence]),
+);
+
+test.each(INTERRUPTIONS)(
+  'a node that learns of its removal %s, and is then %s, revives no key',
+  (removal, absence) =>
+    runCase(ring(4, { modes }), async (run) => {
+      const { world } = run;
+      const d = world.machines[3];
+      await fillWithHints(run);
+      await REMOVALS[removal](run);
+      expect(d.status()).toMatchObject({ membership: 'leaving', is_withholding: false });
+      const bringBack = await ABSENCES[absence](run, d);
+      await deleteAndCollect(world);
+      bringBack();
+      await world.scheduler.pass(15_000);
+      expect(await readable(world)).toEqual([]);
+      expect(d.status().is_withholding).toBe(true);
+    }),
+);
+
+/** Leaves D outside the ring, with hints for C, which is down. */
+async function strandHints(run) {
+  await fillWithHints(run);
+  const [a, , c, d] = run.world.machines;
+  await REMOVALS['after it was replaced'](run);
+  run.oracle.stop(c);
+  await run.world.scheduler.pass(3_000);
+  expect(a.status().moving_partitions).toBe(0);
+  expect(d.status().hints).toBeGreaterThan(0);
+}
+
+const hasWarned = ({ lines }) => lines.some((line) => line.includes('--hand-over'));
+
+test.each([
+  [[], false],
+  [[20_000], false],
+  [[20_000, 20_000], true],
+])(
+  'a removed node that waits for a member, and is absent for %j ms, is late: %s',
+  (absences, isLate) =>
+    runCase(ring(4, { modes: { reap_after_ms: 30_000 } }), async (run) => {
+      const { world } = run;
+      const [, , c, d] = world.machines;
+      await strandHints(run);
+      for (const ms of absences) {
+        const bringBack = ABSENCES.suspended(run, d);
+        await world.scheduler.pass(ms);
+        bringBack();
+        await world.scheduler.pass(5_000);
+      }
+      await world.scheduler.pass(LONG_MS);
+      c.start();
+      await world.scheduler.pass(10_000);
+      expect([d.status().hints > 0, hasWarned(world)]).toEqual([isLate, isLate]);
+    }),
+);
+
+test('a removal that takes long, and is interrupted, does not make its node late', () =>
+  runCase(ring(4, { modes }), async (run) => {
+    const { world } = run;
+    const [, , c, d] = world.machines;
+    await fillWithHints(run);
+    await force(world, d);
+    await world.scheduler.pass(5_000);
+    const bringBack = ABSENCES.suspended(run, d);
+    await world.scheduler.pass(LONG_MS);
+    bringBack();
+    await world.scheduler.pass(5_000);
+    c.start();
+    await world.scheduler.pass(20_000);
+    expect([d.status().membership, hasWarned(world)]).toEqual(['removed', false]);
+  }));
+
+test('contact with a node that has been removed meanwhile does not keep a node in time', () =>
+  // D must draw E often enough for gossip.
+  runCase(ring(5, { modes: { ...modes, gossip_interval_ms: 250 } }), async (run) => {
+    const { world } = run;
+    const [, , , d, e] = world.machines;
+    await fillWithHints(run);
+    await REMOVALS['after it was replaced'](run);
+    const isApart = (machine) => machine === d || machine === e;
+    const reconnect = await firewall(world, (one, other) => isApart(one) !== isApart(other));
+    await force(world, e);
+    await deleteAndCollect(world);
+    expect(d.status().is_withholding).toBe(false);
+    reconnect();
+    await world.scheduler.pass(15_000);
+    expect(await readable(world)).toEqual([]);
+    expect(d.status().is_withholding).toBe(true);
+  }));
+
+test('a node that was given up in time, and is then suspended, still hands over its last copies', () =>
+  runCase(ring(3, { modes, quorum: [1, 1, 1] }), async (run) => {
+    const { world, oracle } = run;
+    const c = world.machines[2];
+    await fill(world);
+    oracle.stop(c);
+    await world.scheduler.pass(12_000);
+    await force(world, c);
+    await world.scheduler.pass(3_000);
+    c.start();
+    await world.scheduler.until(() => hasLeft(c), 5_000, 1);
+    const bringBack = ABSENCES.suspended(run, c);
+    await world.scheduler.pass(LONG_MS);
+    expect(await readable(world)).not.toEqual(KEYS);
+    bringBack();
+    await world.scheduler.pass(15_000);
+    expect(await readable(world)).toEqual(KEYS);
+  }));

@@ -25,7 +25,7 @@ impl Guarded {
     fn input(&mut self, input: Input) -> Vec<Message> {
         let Bench { node, out, now } = &mut self.bench;
         out.clear();
-        node.check_suspension(self.wall);
+        node.check_absence(self.wall);
         node.handle(Now { monotonic: *now, wall: self.wall }, input, out);
         node.defer_stored_versions(*now, out);
         out.sends.drain(..).filter(|it| it.0 == B).map(|it| it.1).collect()
