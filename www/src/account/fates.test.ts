@@ -108,7 +108,7 @@ test('the account of a write names its outcome and its holders, whatever the fau
     expect.arrayContaining([
       'Ann’s write succeeded, and did not need D. A, B and C store it.',
       'Ann’s write succeeded without B. A and C store it, and D keeps a hint until B returns.',
-      'A went down before it answered, so Ann’s write timed out. Yet A, B and C store it. A timeout means “unknown”: Ann should read the cart before trying again.',
+      'A went down before it answered, so Ann’s write timed out. Yet A, B and C store it. The timeout means “unknown”: Ann should read the cart before trying again.',
     ]),
   );
 }, 120_000);

@@ -23,7 +23,9 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
   const keys = Object.entries(node.keys);
   const hints = node.hints.length > 0 ? ` and ${counted(node.hints.length, 'hint')}` : '';
   const stores = `${status}, and stores ${keys.length ? counted(keys.length, 'key') : 'no key'}${hints}.`;
-  if (!absence || keys.length === 0) return { required: [stores] };
+  if (!absence) return { required: [stores] };
+  if (keys.length === 0)
+    return { required: [stores, hints ? 'Hints wait with their holder.' : 'No data is affected.'] };
   const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
   const isElsewhere = (key: string, version: Version): boolean =>
     others.some(([, other]) => includes(facts, other.keys[key] ?? [], version));

@@ -17,7 +17,7 @@ const ROUNDING_MS = 1e-6;
 
 export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
   if (read.outcome !== 'ok') {
-    const retry = `A read is safe to repeat, so ${clientOf(read)} can simply try again.`;
+    const retry = `Reads are safe to repeat, so ${clientOf(read)} can simply try again.`;
     const required = [failureText(facts, read), newestText(facts, view)];
     return { required, optional: read.outcome === 'pending' ? [] : [retry] };
   }
@@ -26,13 +26,19 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentence
   const copies = copiesOf(facts, view, missed);
   const holders = holdersOf(copies);
   if (holders.length === 0) {
-    const optional = [revealedWrite(facts, view, read), absentReplicas(facts, view, read)];
-    return { required: [heard, newestText(facts, view)], optional };
+    const isNewest =
+      read.versions.length > 0 &&
+      !facts.unreported?.length &&
+      read.versions.every((one) => includes(facts, view.alive, one));
+    const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
+    const revealed = revealedWrite(facts, view, read);
+    return { required: [heard, revealed || state], optional: [absentReplicas(facts, view, read)] };
   }
-  const what = missed.every(({ deleted }) => deleted) ? 'a tombstone' : 'a version';
+  const kind = missed.every(({ deleted }) => deleted) ? 'tombstone' : 'version';
+  const what = `a ${kind} that the read lacks`;
   const absent = holders.filter((name) => !isReachable(facts, name));
   return {
-    required: [heard, `It lacks ${what}: ${holdersText(facts, copies, 'that')}.`],
+    required: [heard, `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`],
     optional: absent.length > 0 ? [`${absenceText(facts, absent)}.`] : [],
   };
 }

@@ -2,19 +2,21 @@
 
 import { isCrash } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
+import { acknowledgementsOf } from '../state/acknowledgements';
 import { listOf, withVerb } from '../state/name-lists';
 import { descendsFrom } from '../state/versions';
 import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy } from './copies';
 import type { Facts } from './facts';
 import { keyText } from './key';
-import { clientOf, failureText, subjectOf } from './outcome';
+import { clientOf, failureText, faultDuring, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
 import { isAnythingDelayed, isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
   if (write.outcome === 'refused') {
-    const nothing = `It changed nothing, so ${clientOf(write)} can safely try again.`;
+    const where = write.via && !isReachable(facts, write.via) ? ' through another node' : '';
+    const nothing = `It changed nothing, so ${clientOf(write)} can safely try again${where}.`;
     return { required: [failureText(facts, write), nothing] };
   }
   const made = madeBy(facts, view, write);
@@ -36,7 +38,14 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
   const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
   const twins = hasTwins ? ['It had two coordinators, which made two concurrent versions.'] : [];
   if (isSaved)
-    return { required, optional: [...twins, ...consequences(facts, view, copies, write)] };
+    return {
+      required,
+      optional: [
+        ...twins,
+        ...consequences(facts, view, copies, write),
+        hasTwins ? '' : substitution(facts, view, write),
+      ],
+    };
   const holders = holdersOf(copies);
   const lesson = holders.some((name) => isReachable(facts, name))
     ? advice(facts, write)
@@ -45,11 +54,21 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
 }
 
 const advice = (facts: Facts, write: OpView): string =>
-  `A timeout means “unknown”: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+  `The timeout means “unknown”: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+
+/** A node that is no replica forwards a write to the first replica that responds. */
+function substitution(facts: Facts, view: KeyView, write: OpView): string {
+  const { via, coordinator } = write;
+  const [first] = replicasOf(facts, view);
+  if (!first || !coordinator || [via, first].includes(coordinator)) return '';
+  return faultDuring(facts, write, first)
+    ? `${coordinator} coordinated it in place of ${first}.`
+    : '';
+}
 
 function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies): string {
   const replicas = replicasOf(facts, view);
-  const responders = write.answers.map(({ node }) => node);
+  const responders = acknowledgementsOf(write).map(({ node }) => node);
   const isSkipped = (name: string): boolean => {
     if (responders.includes(name) || copies.nodes.includes(name)) return false;
     // A real node's response to the page does not list the acknowledgements.
@@ -61,7 +80,8 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
   if (skipped.length > 0) return `${succeeded} without ${listOf(skipped)}.`;
   const { node } = facts;
   const involved = [write.via, write.coordinator, ...replicas, ...responders, ...holdersOf(copies)];
-  const isBystander = node && responders.length > 0 && !involved.includes(node);
+  const isBystander =
+    node && replicas.every((name) => responders.includes(name)) && !involved.includes(node);
   return isBystander ? `${succeeded}, and did not need ${node}.` : `${succeeded}.`;
 }
 

@@ -17,8 +17,22 @@ export const startsClients = ({ kind }: RunAction): boolean =>
   kind === 'shop' || kind === 'workload';
 
 /** Returns the one node that an action is applied to, or '' if it concerns links or the ring. */
-export const nodeOf = ({ nodes, others }: RunAction): string =>
+export const nodeOf = ({ nodes, others }: Pick<RunAction, 'nodes' | 'others'>): string =>
   (nodes.length === 1 && others.length === 0 && nodes[0]) || '';
+
+/** Returns the one node that a command breaks, repairs, removes or isolates. */
+export function victimOf({
+  crash,
+  pause,
+  slow,
+  restart,
+  resume,
+  leave,
+  cut,
+}: Command): string | undefined {
+  const alone = [cut?.from, cut?.to].find((side) => side?.length === 1)?.[0];
+  return (crash ?? pause ?? slow ?? restart ?? resume ?? leave)?.node ?? alone;
+}
 
 /** Returns the nodes that actions of some kinds were applied to, each once. */
 export const nodesOf = (actions: readonly RunAction[], ...kinds: ActionKind[]): string[] =>

@@ -24,13 +24,13 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
     ({ fault, from_ms, to_ms = Infinity }) => fault && from_ms > request.started_ms && to_ms > now,
   );
   const fault = lasting.findLast((one) => isInFlight(cart, request, one) || hitsCopy(request, one));
-  return fault && { request, node: victimOf(fault) || undefined };
+  return fault && { request, node: hitNodeOf(fault) || undefined };
 }
 
 const isUnconfirmedWrite = (op?: OpView): boolean => op?.outcome === 'timeout' && op.kind !== 'get';
 
 /** Returns the node that a fault is applied to, or that it isolates. */
-const victimOf = (fault: RunAction): string =>
+const hitNodeOf = (fault: RunAction): string =>
   fault.kind === 'cut'
     ? ([fault.nodes, fault.others].find(({ length }) => length === 1)?.[0] ?? '')
     : nodeOf(fault);
@@ -45,6 +45,6 @@ function isInFlight({ snap }: Cart, request: OpView, { from_ms }: RunAction): bo
 
 /** Killing a replica that has the write is the script's own next step. */
 function hitsCopy({ kind, answers }: OpView, fault: RunAction): boolean {
-  const copy = kind !== 'get' && answers.find(({ node }) => node === victimOf(fault));
+  const copy = kind !== 'get' && answers.find(({ node }) => node === hitNodeOf(fault));
   return Boolean(copy && (copy.stands_in_for || fault.kind === 'erase' || fault.kind === 'cut'));
 }

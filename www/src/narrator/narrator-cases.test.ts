@@ -173,7 +173,7 @@ test.each<[string, object]>([
     'button cut:ABC read:D',
     {
       ...says(
-        /^Ann’s read returned nothing after D and E responded\. It lacks a version: A, B and C store that\.$/,
+        /^Ann’s read returned nothing after D and E responded\. That is stale: A, B and C store a version that the read lacks\.$/,
       ),
       button: 'Add milk',
     },

@@ -6,7 +6,7 @@ import { RING_TOOLS } from '../features/ring/tools';
 import { settingsNote } from '../state/content/settings-note';
 import { hasControls, isFirstMinute, isLearn } from '../state/layout';
 import { duration } from '../state/text';
-import { pressNext } from '../state/ways';
+import { isAnimated, isMoving, pressNext, toggleAnimation } from '../state/ways';
 import type { Mode } from '../ui/mode';
 import { lineNow } from './guide';
 import { learnHeader } from './header';
@@ -60,7 +60,10 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   const later = html`<small class="skipped-time">${silence < NOTABLE_SKIP_MS ? '' : skip}</small>`;
   if (app.guide.isLesson) {
     const settings = settingsNote(app.guide.steps, app.guide.at);
-    return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>${later}</div>
+    const pause = html`<button class="quiet" @click=${() => toggleAnimation(app)}
+      >${isMoving(app.playback) ? 'Pause' : 'Continue'}</button>`;
+    return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>${later}
+      ${isAnimated(app.guide) && !hasControls(app) ? pause : nothing}</div>
       ${app.ui.isPhone ? nothing : controls(parts)}`;
   }
   return html`${controls(parts)}<div class="narration">

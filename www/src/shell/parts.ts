@@ -157,11 +157,7 @@ export class Parts {
     app.ui.on('step', scrollToTop);
     app.ui.on('settings', this.settings.toggle);
     app.ui.on('class', () => teach(app, host.shadowRoot));
-    app.ui.on('told', () => {
-      void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
-      const { sentences = [], story } = app.ui.why ?? {};
-      announcer.say((sentences[0] ?? story?.steps.at(-1))?.text ?? 'No event explains this yet.');
-    });
+    app.ui.on('told', () => app.ui.guard(this.#tellWhy()));
     app.ui.on('opened', () => {
       if (this.door.writing) return;
       scrollToTop();
@@ -169,6 +165,19 @@ export class Parts {
       if (!app.guide.isLesson)
         announcer.say(`${app.run.snap?.ring.title || 'A scenario'} is open.`);
     });
+  }
+
+  async #tellWhy(): Promise<void> {
+    const { app, host, announcer } = this;
+    const { why } = app.ui;
+    if (why) why.account = await (await import('../account/why')).accountAbout(app, why.about);
+    if (why !== app.ui.why) return;
+    app.ui.changed();
+    void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
+    const first = why?.sentences[0] ?? why?.story?.steps.at(-1);
+    announcer.say(
+      [why?.account?.text, first?.text ?? 'No event explains this yet.'].join(' ').trim(),
+    );
   }
 
   #changed = (): void => {

@@ -75,7 +75,8 @@ export class Actions {
   }
 
   /** Closes the guide. Its run stays, as the user's own. */
-  closeGuide(): void {
+  async closeGuide(): Promise<void> {
+    if (this.app.guide.detour) await this.app.guide.detour.end();
     this.app.run.subject = OWN;
     this.app.guide.close();
   }
@@ -124,6 +125,8 @@ export class Actions {
   async act(command: Command, further?: readonly Command[]): Promise<string> {
     try {
       this.app.ui.notice = '';
+      const name = await this.#asDetour([command, ...(further ?? [])]);
+      if (name !== undefined) return name;
       const issue = () => this.command(command, further);
       return await (this.app.ui.recovery?.watch?.(issue) ?? issue());
     } catch (error) {
@@ -153,6 +156,13 @@ export class Actions {
   stop(): void {
     this.app.playback.player.stop();
     this.app.session.stop();
+  }
+
+  /** Returns nothing unless the commands make a detour. Beside the editor, they edit the run. */
+  async #asDetour(commands: Command[]): Promise<string | undefined> {
+    const { ui, guide } = this.app;
+    if (ui.place.draft !== null || !commands.some((one) => guide.leadsAside(one))) return undefined;
+    return (await import('./detour')).takeDetour(this.app, commands);
   }
 
   async #opened(reading?: Reading): Promise<void> {

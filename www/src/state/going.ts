@@ -28,7 +28,11 @@ export class Going {
   /** False where Play is the run's own: outside of a lesson, and in a task. */
   start(): boolean {
     const { guide } = this.#app;
-    if (!guide.isLesson || guide.phase === 'task') return false;
+    if (guide.detour?.isRunning) {
+      this.#app.ui.guard(guide.detour.play());
+      return true;
+    }
+    if (!guide.isLesson || guide.detour || guide.phase === 'task') return false;
     if (guide.phase === 'asked') {
       this.#app.ui.say(ANSWER_FIRST);
       return true;

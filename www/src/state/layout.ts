@@ -25,7 +25,7 @@ export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'subject'> }): bo
 /** Whether the request form and the network tools are shown. */
 export function hasControls(app: Deps): boolean {
   if (!isLearn(app)) return true;
-  if (app.guide.isLesson) return app.guide.step?.do !== undefined;
+  if (app.guide.isLesson) return app.guide.step?.do !== undefined && !app.guide.detour;
   return !isFirstMinute(app) && app.ui.areControlsOpen;
 }
 

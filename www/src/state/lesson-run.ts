@@ -65,6 +65,7 @@ export function lessonRun(stores: Stores): Run {
     pause: () => playback.hold(),
     freshSeed: () => session.ask('seed', {}),
     holds: (all) => session.ask('holds', { questions: all.map((one) => JSON.stringify(one)) }),
+    trial: (scenario, questions) => session.ask('trial', { scenario, questions }),
     changed: () => ui.changed(),
     tell: () => ui.emit('step'),
     aim(goal) {

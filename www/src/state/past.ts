@@ -101,7 +101,8 @@ export class Past {
     const reading = structuredClone(guide.reading);
     const read = reading ? { reading } : {};
     const name = this.#title();
-    const at_ms = this.#app.excursions.present?.at_ms ?? frame.now;
+    const { at_ms = frame.now, script } = this.#app.excursions.present ?? {};
+    if (script) return { id: this.#id, subject, name, ...script, at_ms, ...read };
     return { id: this.#id, subject, name, scenario: kept, given, at_ms, end_ms, ...read };
   }
 

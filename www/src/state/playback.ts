@@ -7,6 +7,7 @@ import { Emitter } from './emitter';
 import { Player } from './player';
 import { CALM_MS, restMs } from './rest';
 import type { RunStore } from './run-store';
+import { seekMoment } from './seek-moment';
 import type { Session } from './session';
 import { isShop } from './shop/scenario';
 import { telling } from './telling';
@@ -139,6 +140,22 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'seek' | 'rate
       this.session.take(await this.session.seek(Math.max(0, ms)));
       await this.session.pull();
     });
+  }
+
+  /** Goes to a moment of another script of the same ring. The selection and the guide stay. */
+  async returnTo(
+    script: { scenario: string; given: number; digest: string },
+    ms: number,
+  ): Promise<void> {
+    const { run, session } = this;
+    const { scenario, given, digest } = script;
+    await this.#halt();
+    const turned = await session.ask('turn', { scenario, given, at_ms: 0 });
+    const moved = await seekMoment(session, ms, digest);
+    run.reset();
+    run.acted = true;
+    session.take({ ...turned, ...moved });
+    await session.pull();
   }
 
   /** Runs one time slice towards `to`. Returns whether it reached the goal. */

@@ -15,7 +15,10 @@ import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
 import { NeedsUpdate } from './update';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
+type Deps = Pick<
+  App,
+  'run' | 'ui' | 'session' | 'playback' | 'excursions' | 'actions' | 'past' | 'guide'
+>;
 
 export interface Run extends Maker {
   /** With every command so far. */
@@ -207,7 +210,9 @@ export async function runOf(app: Deps): Promise<Run> {
   const { tab, node, key, op } = app.ui.selection;
   // Nothing is awaited from here on, so all fields describe one moment even if a guide plays on.
   const { kept, frame, subject } = app.run;
-  const scenario = JSON.parse(kept) as ScenarioJson;
+  // A link to a detour opens the lesson's step.
+  const { script, at_ms } = app.excursions.present ?? {};
+  const scenario = JSON.parse(script?.scenario ?? kept) as ScenarioJson;
   // A file's address or text means nothing to the recipient, and may be private.
   const isFile = subject.kind === 'scenario' && !/^[\w-]+$/.test(subject.id);
   return {
@@ -223,7 +228,7 @@ export async function runOf(app: Deps): Promise<Run> {
     ...(app.ui.view ? { view: app.ui.view, asked: app.ui.asked[app.ui.view] } : {}),
     ...(isLearn(app) && { layout: 'learn' as const }),
     ...(app.ui.stories?.isOpen && { story: app.ui.stories.bookmark() }),
-    ...branchesOf(app, scenario),
+    ...(script ? { at_ms, digest: script.digest } : branchesOf(app, scenario)),
   };
 }
 

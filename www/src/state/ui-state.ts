@@ -32,6 +32,14 @@ type UiEvent =
   | 'settings' // Open the ring's settings.
   | 'class'; // Open a classroom.
 
+interface OpenWhy extends Why {
+  about: About;
+  what: string;
+  story?: Explanation | null;
+  /** What had become of the request or the key, when the question was asked. */
+  account?: { text: string; at_ms: number };
+}
+
 export interface OpenFigure {
   /** Whether it differs from what its stage shows by itself. */
   readonly isChanged: boolean;
@@ -90,7 +98,7 @@ export class UiState extends Emitter<UiEvent> {
   /** False while the selected key is only the default of the run. */
   isKeyChosen = false;
   /** The open explanation and its subject. */
-  why: (Why & { about: About; what: string; story?: Explanation | null }) | null = null;
+  why: OpenWhy | null = null;
   notice = '';
   /** Set if the notice offers to update the page. */
   needsUpdate: NeedsUpdate | null = null;

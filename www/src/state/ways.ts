@@ -8,7 +8,7 @@ type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 /** The Next button: stops autoplay, or advances the story, the lesson or else the run. */
 export async function pressNext(app: Deps): Promise<void> {
   if (app.ui.stories?.isOpen) app.ui.stories.move(1);
-  else if (app.playback.beats.isGoing) await app.playback.pause();
+  else if (app.playback.beats.isGoing && !app.guide.detour) await app.playback.pause();
   else if (app.guide.isLesson) await onward(app);
   else await app.playback.beats.next();
 }
@@ -16,6 +16,7 @@ export async function pressNext(app: Deps): Promise<void> {
 /** A clicker never waits: it reveals a question's answer, a task's solution and a figure's examples. */
 export async function clickOn(app: Deps): Promise<void> {
   const { guide, ui } = app;
+  if (guide.detour) return guide.detour.next();
   if (ui.room?.next?.()) return;
   if (guide.phase === 'asked') await guide.choose(-1);
   else if (guide.phase !== 'task') {
@@ -29,12 +30,27 @@ export async function clickOn(app: Deps): Promise<void> {
   }
 }
 
+/** Whether a step, or a detour, is on the way to its end. */
+export const isAnimated = ({ detour, isLesson, phase }: Deps['guide']): boolean =>
+  detour ? detour.isRunning : isLesson && phase === 'playing';
+
+export const isMoving = ({ player, beats }: Deps['playback']): boolean =>
+  player.playing || beats.isGoing;
+
+/** Pauses or continues it. Unlike Play, this does not go on to the next step. */
+export function toggleAnimation({ ui, playback, guide }: Deps): void {
+  if (isMoving(playback)) ui.guard(playback.pause());
+  else if (guide.detour) ui.guard(guide.detour.play());
+  else playback.play();
+}
+
 export const isRevising = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
   ui.revisedStep === `${guide.lesson}.${guide.at + 1}`;
 
 /** Goes to the next step or lesson. The core course ends with what to revise, a lecture at the map. */
 export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
+  if (guide.detour) return guide.detour.next();
   if (app.ui.room?.next?.()) return;
   if (guide.phase === 'over') {
     const isRevised = isRevising(app);

@@ -8,7 +8,7 @@ export type KeyRow = readonly [keys: string, action: string];
 const KEYS: readonly KeyRow[] = [
   ['Page Down', 'next'],
   ['Page Up', 'previous step of a lesson or a story'],
-  ['Space', 'play, pause'],
+  ['Space', 'play, pause; after a lesson’s step, next'],
   [', .', 'step back, forward'],
   ['Shift , .', 'previous, next marker'],
   ['[ ]', 'slower, faster'],

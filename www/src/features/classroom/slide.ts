@@ -1,11 +1,12 @@
 /** Describes what the presenter screen shows besides the run, so that participants can show it. */
 
 import { SLIDE_CHARS_MAX, type Slide } from '../../../shared/room-texts';
+import { detourText, whatIfTitle } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, verdictOf } from '../../state/content/format';
 import { splitTitle } from '../../state/content/scenarios';
 
-type Deps = Pick<App, 'ui' | 'guide'>;
+type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
 /** These views compute further runs, which would be too much work for a phone. */
 const UNSHARED = new Map([
@@ -51,9 +52,13 @@ function unsharedOf({ ui, guide }: Deps): string | undefined {
   return ui.view === 'charts' && guide.isLesson ? 'charts of latency' : UNSHARED.get(ui.view);
 }
 
-function stepOf({ ui, guide }: Deps): Slide['step'] {
-  const { isLesson, step, steps, at, phase, scenario, trace } = guide;
+function stepOf({ run, ui, guide }: Deps): Slide['step'] {
+  const { isLesson, step, steps, at, phase, scenario, trace, detour } = guide;
   if (!isLesson || !step || ui.place.page) return undefined;
+  if (detour) {
+    const paragraphs = [detourText(run, detour)];
+    return { heading: whatIfTitle(detour.commands), paragraphs, hasPicture: true };
+  }
   const { say, ask, quiz, recap, look, table, do: task } = step;
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;
   const topic = scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';

@@ -12,6 +12,7 @@ import { CART } from '../../state/content/scenarios';
 import { isFirstMinute, isLearn } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
+import { withNodeTags } from '../../ui/node-tag';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
 
@@ -70,6 +71,7 @@ export class FirstMinute {
     const { statement, action } = narrate(run, run.snap, !playback.beats.isExhausted);
     const isLoading = this.#hasQueued && !run.kept;
     const caption = isLoading ? LOADING : sentenceOf(statement, this.#accountOf);
+    const isAccount = !isLoading && statement.is === 'account';
     const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
     const again = this.app.ui.link({
       subject: { kind: 'first-minute' },
@@ -81,7 +83,8 @@ export class FirstMinute {
       @click=${this.next}>${label}</button>`;
     const isOver = action?.do === 'start-lessons' && !isBusy;
     const hasMain = label && !(isOver && this.app.ui.excerpt);
-    return html`<p class="caption" data-announce data-testid="caption">${tied(caption)}</p>
+    return html`<p class="caption" data-announce data-testid="caption"
+      >${isAccount ? html`<span>${withNodeTags(run, tied(caption))}</span>` : tied(caption)}</p>
       <div class="buttons ${isOver && hasMain ? 'paths' : ''}">
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
         ${isOver && hasMain ? this.#article() : nothing} ${hasMain ? main : nothing}

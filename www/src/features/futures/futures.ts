@@ -10,6 +10,7 @@ import type { App } from '../../state/app';
 import { lineName } from '../../state/branches';
 import { CartChoice } from '../../state/cart-choice';
 import { CART } from '../../state/content/scenarios';
+import { OWN } from '../../state/content/subject';
 import { isShop } from '../../state/shop/scenario';
 import { duration, seconds } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
@@ -174,11 +175,12 @@ class Futures implements View {
     app.past.runs.tell(lineName(chanceOf(here, number)), `future ${number}`);
     const { given } = here;
     const name = [here.scenario.title || 'A ring', `future ${number}`].join(', ');
-    // An open lesson continues in the future, at the same step.
-    const reading = structuredClone(app.guide.reading) ?? undefined;
+    // An open lesson continues in the future, at the same step. A detour's future is no lesson.
+    const { detour } = app.guide;
+    const reading = detour ? undefined : (structuredClone(app.guide.reading) ?? undefined);
     const run = { name, scenario: JSON.stringify(scenario), given, at_ms: plan.at_ms, reading };
     try {
-      await app.past.return({ ...run, subject: app.run.subject });
+      await app.past.return({ ...run, subject: detour ? OWN : app.run.subject });
       app.ui.showView('');
       if (plan.op) app.ui.select({ tab: 'op', op: plan.op, key: this.#words.key });
     } catch (error) {

@@ -24,7 +24,7 @@ export function why(
 export function answer(app: Deps): TemplateResult | typeof nothing {
   const { why } = app.ui;
   if (!why) return nothing;
-  const { sentences, cut_short, what, story } = why;
+  const { sentences, cut_short, what, story, account } = why;
   const steps = (story?.steps ?? []).map(
     ({ at_ms, text }, i) => html`<li><button title="Show this step on the ring"
       @click=${() => story?.show(i)}><time>${seconds(at_ms)}</time> <span>${text}</span></button></li>`,
@@ -37,6 +37,7 @@ export function answer(app: Deps): TemplateResult | typeof nothing {
   const nothingLeft = html`<p class="note">No event explains this yet.</p>`;
   return html`<section class="because" aria-label="Why">
     <h3>Why ${what}?<button class="link" @click=${() => app.ui.closeWhy()}>Close</button></h3>
+    ${account ? html`<p class="account" data-testid="account">At <time>${seconds(account.at_ms)}</time> s: ${account.text}</p>` : nothing}
     ${cut_short ? html`<p class="note">Earlier causes are not shown.</p>` : nothing}
     ${rows.length ? html`<ol aria-label="Why">${rows}</ol>` : nothingLeft}</section>`;
 }

@@ -2,7 +2,7 @@
 
 import type { App } from '../../state/app';
 import type { KeyHandler, KeyPress } from '../../state/keys';
-import { clickOn, onward } from '../../state/ways';
+import { clickOn, isAnimated, onward, toggleAnimation } from '../../state/ways';
 import type { WithSpeaker } from './speaker';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'> & WithSpeaker;
@@ -34,6 +34,7 @@ function shortcut(
     const deed = wallDeed(press, app, next, back);
     if (deed) return deed;
   }
+  if (key === ' ' && !onButton && isAnimated(guide)) return () => toggleAnimation(app);
   // In a task time is the reader's, to stop and to let go.
   if (key === ' ' && !onButton && guide.phase !== 'task') return () => app.ui.guard(onward(app));
   if (key === 'Backspace') return back;

@@ -7,6 +7,8 @@ import { paperLink, type Step, tied } from '../../state/content/format';
 import { codeOf, LECTURE, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
+// A visitor's first kill must not wait for a download while the step plays on.
+import '../../state/detour';
 import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
 import { gossipBookmark } from '../../state/stories';
@@ -17,6 +19,7 @@ import { placeAddress } from '../../ui/header';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
 import { withTerms } from '../../ui/terms';
 import { clockTable } from './clock-table';
+import { detourAccount, detourButtons, detourQuestion } from './detour';
 import styles from './lesson.css?inline';
 import { type Deps, taskButtons } from './panel';
 import phoneStyles from './phone.css?inline';
@@ -38,10 +41,10 @@ function style(element?: Element): void {
 
 export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { guide, speaker } = app;
-  const { step, steps, at, phase, scenario } = guide;
+  const { step, steps, at, phase, scenario, detour } = guide;
   if (!step) return html``;
   const isWall = guide.isPresented;
-  const isTextOnly = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  const isTextOnly = !detour && Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
   // A guide without a recap ends with its scenario's note.
   const hasNote = guide.isLast && phase === 'over' && !steps.some((one) => one.recap);
   const topic = at > 0 && scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
@@ -49,9 +52,17 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     isWall && 'wall',
     guide.jumpTarget !== null && 'jumping',
     guide.isPresented && speaker.isDark && 'dark',
-    step.quiz && 'quiz',
+    detour ? 'detour' : step.quiz && 'quiz',
     isTextOnly && 'text-only',
   ];
+  const text = html`${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
+    <p class="told" data-announce>${withTerms(app.ui, step.say, section(step))}</p>`;
+  const work = () => html`${step.look?.clocks && phase !== 'asked' ? clockTable(app.run) : nothing}
+    ${recap(app, step)} ${step.recap && !isWall ? source(app) : nothing}
+    ${step.ask ? html`<h2 class="question" data-announce>${tied(step.ask.question)}</h2>` : nothing}
+    ${question(app, step)} ${task(app, step)} ${controls}
+    ${app.ui.room?.votes?.() ?? nothing} ${offers(app)}
+    ${hasNote ? html`<p class="source">${scenario.note}</p>` : nothing}`;
   return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
       ${ref(style)}>
     ${isWall && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
@@ -59,16 +70,9 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${guide.jumpTarget === null ? nothing : html`<p class="jump-note">Opening step ${guide.jumpTarget + 1}. Replaying step ${at + 1} first…</p>`}
     ${head(app, `Step ${at + 1} of ${steps.length}${topic}`)}
     ${speaker.told ? html`<p class="aside" data-announce>${speaker.told}</p>` : nothing}
-    ${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
-    <p class="told" data-announce>${withTerms(app.ui, step.say, section(step))}</p></div>
-    <div class="lesson-work">
-    ${step.look?.clocks && phase !== 'asked' ? clockTable(app.run) : nothing}
-    ${recap(app, step)} ${step.recap && !isWall ? source(app) : nothing}
-    ${step.ask ? html`<h2 class="question" data-announce>${tied(step.ask.question)}</h2>` : nothing}
-    ${question(app, step)} ${task(app, step)} ${controls}
-    ${app.ui.room?.votes?.() ?? nothing} ${offers(app)}
-    ${hasNote ? html`<p class="source">${scenario.note}</p>` : nothing}
-    </div>${buttons(app, step)}</section>`;
+    ${detour ? detourQuestion(app, detour) : text}</div>
+    <div class="lesson-work">${detour ? detourAccount(app, detour) : work()}</div>
+    <div class="ways">${detour ? detourButtons(app, detour) : buttons(app, step)}</div></section>`;
 }
 
 /** The lesson on siblings ends with a removed item that comes back. The lab fixes that. */
@@ -197,10 +201,9 @@ function buttons(app: Deps, step: Step): TemplateResult {
   const next = html`<button class="go ${wait_ms ? 'soon' : ''}"
     .style=${wait_ms ? `--wait:${wait_ms}ms` : ''} aria-disabled=${phase === 'asked' && !ui.room}
     @click=${press}>${label}</button>`;
-  return html`<div class="ways">
-    <button class="btn" ?disabled=${at === 0} @click=${() => ui.guard(guide.back())}>Back</button>
+  return html`<button class="btn" ?disabled=${at === 0} @click=${() => ui.guard(guide.back())}>Back</button>
     ${again ? button(again, () => (isAgain ? guide.tryFresh() : guide.again())) : nothing}
-    ${phase === 'task' ? taskButtons(app, 'btn') : next}</div>`;
+    ${phase === 'task' ? taskButtons(app, 'btn') : next}`;
 }
 
 /** The label of the button that repeats the step; empty if there is nothing to repeat yet. */
@@ -210,5 +213,6 @@ function againLabel({ guide }: Deps, step: Step): string {
   if (phase === 'task') return attempt?.hasActed ? 'Restart step' : '';
   if (guide.isAgain) return 'Try on a new ring';
   if (step.do) return trace?.ending ? 'Try it yourself' : 'Try again';
-  return trace?.truth === -1 ? 'Restart step' : 'Replay';
+  // The verdict has its own button, which a presentation shows too.
+  return trace?.truth === -1 ? '' : 'Replay';
 }

@@ -55,7 +55,10 @@ function verdict({ ui, guide }: Deps, step: Step, bet: number, truth: number): T
         ),
       ]
     : line('', verdictOf(step, { ...guide.trace, bet, truth }));
-  return html`<div class="why2" data-announce ${ref(revealed)}>${lines}</div>`;
+  const rerun = html`<div class="offers"><button class="btn" @click=${() => ui.guard(guide.again())}
+    >Use the lesson’s own run</button></div>`;
+  return html`<div class="why2" data-announce ${ref(revealed)}>${lines}
+    ${truth < 0 && !guide.trace?.isFaulty ? rerun : nothing}</div>`;
 }
 
 /** How many hands were up for a choice. */

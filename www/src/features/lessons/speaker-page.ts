@@ -1,6 +1,7 @@
 /** What the speaker's window shows. It is loaded when that window opens. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { detourText, whatIfTitle } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
@@ -12,7 +13,7 @@ import { lessonKeys } from './keys';
 import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
 
-type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
 
 const MINUTE_MS = 60_000;
 /** The clock of a talk needs no seconds. */
@@ -81,10 +82,17 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
       <b role="timer" aria-label="Time of day">${clock}</b></header>
     <main>
     <section aria-labelledby="now"><h1 id="now">On the screen</h1>
-      <p class="now">${plain(step.say)}</p>${recap(step)}
-      ${question(app, step)} ${task(step)}</section>
+      ${onScreen(app, step)}</section>
     <section aria-labelledby="then"><h1 id="then">Next</h1>${next(app)}</section>
     ${controls(app)}</main>`;
+}
+
+function onScreen(app: Deps, step: Step): TemplateResult {
+  const { detour } = app.guide;
+  if (detour)
+    return html`<h2>${whatIfTitle(detour.commands)}</h2><p class="now">${detourText(app.run, detour)}</p>`;
+  return html`<p class="now">${plain(step.say)}</p>${recap(step)}
+    ${question(app, step)} ${task(step)}`;
 }
 
 function question(app: Deps, step: Step): TemplateResult | typeof nothing {
@@ -145,6 +153,7 @@ function controls(app: Deps): TemplateResult {
     task: guide.canShow ? 'Show me' : 'Skip',
     playing: 'To the end',
   };
+  const aside = guide.detour && (guide.detour.isRunning ? 'To the end' : 'Back to the step');
   const skip = html`<button @click=${() => app.ui.guard(guide.skip())}>Skip</button>`;
   const play = () => (app.going.isOn ? app.ui.guard(app.playback.pause()) : void app.going.start());
   return html`<footer>
@@ -159,7 +168,7 @@ function controls(app: Deps): TemplateResult {
     <button aria-pressed=${app.going.isOn} @click=${play}>Play</button>
     <button aria-pressed=${app.speaker.isDark} @click=${() => app.speaker.darken()}
       >Blank screen</button>
-    <button class="next" @click=${on}>${labels[guide.phase] ?? 'Next'}</button></footer>
+    <button class="next" @click=${on}>${aside ?? labels[guide.phase] ?? 'Next'}</button></footer>
     <p class="keys">A clicker works here too. Space or Page Down: next. Page Up: back. 1 to 4: the
       class’s answer. B or full stop: blank the screen. Esc: end.</p>`;
 }

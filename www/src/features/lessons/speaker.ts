@@ -6,7 +6,7 @@
 import type { App } from '../../state/app';
 import { notLoaded } from '../../state/text';
 
-type Deps = Pick<App, 'ui' | 'playback' | 'guide' | 'going'>;
+type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'>;
 
 /** The browser finds the same window by it, also after the wall was loaded again. */
 const NAME = 'dynamo-speaker';

@@ -44,11 +44,16 @@ test('each caption is true of the run, and of the same run under a strict quorum
   expect(outcomes()?.[1]).toMatch(/refused|timeout/);
 });
 
-test('after a command of the reader’s own, the figure tells no story until it starts over', async () => {
+test('after a command of the reader’s own, the figure gives an account until it starts over', async () => {
   const { app, figure } = await opened();
   await figure.next();
+  await figure.next();
   await app.actions.command({ crash: { node: 'C' } });
-  expect(figure.caption).toContain('You have changed the ring');
+  await expect
+    .poll(() => figure.caption, { timeout: 30_000 })
+    .toMatch(
+      /^Laptop’s write succeeded\. C stores it, and D and E keep hints for A and B\. No reachable replica has it/,
+    );
   await figure.open();
   expect(figure.caption).toContain('is on A, B and C');
 });

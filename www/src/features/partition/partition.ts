@@ -1,11 +1,14 @@
 /** The article's figure of a network partition, which the reader works with one button. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { accountOf } from '../../account/account';
+import { nodeOf } from '../../engine/actions';
 import { Cart } from '../../narrator/cart';
+import { workOf } from '../../narrator/narrator';
 import type { App } from '../../state/app';
 import { CART, type ScenarioJson } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
-import { tintOf } from '../../ui/tint';
+import { withNodeTags } from '../../ui/node-tag';
 import { SCENARIO, STEPS } from './steps';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
@@ -14,15 +17,26 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
 const STORED_MS = 200;
 /** The nodes then suspect the other side, so that no request waits for a timeout. */
 const NOTICED_MS = 15_000;
-const CHANGED =
-  'You have changed the ring, so Ann’s story no longer fits it. Start over to follow it.';
 
 export class PartitionFigure {
   #at = 0;
   /** Empty while an action is running. */
   #caption = '';
 
-  constructor(private readonly app: Deps) {}
+  constructor(private readonly app: Deps) {
+    app.ui.on('command', () => {
+      if (this.#isChanged) app.ui.guard(this.#settle());
+    });
+  }
+
+  /** After a fault of the reader's, the request and the hints that are under way run to their end. */
+  async #settle(): Promise<void> {
+    const { ui, playback } = this.app;
+    await playback.hold();
+    ui.select({ tab: 'key', key: CART });
+    await playback.beats.goWhile(() => Boolean(this.#cart && workOf(this.#cart)));
+    await playback.hold();
+  }
 
   open(): Promise<void> {
     const { ui, actions, playback } = this.app;
@@ -47,7 +61,12 @@ export class PartitionFigure {
   }
 
   get caption(): string {
-    return this.#isChanged ? CHANGED : this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
+    if (!this.#isChanged) return this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
+    const cart = this.#cart;
+    if (!cart?.view || this.app.playback.beats.isGoing) return '';
+    const [request] = cart.shown;
+    const node = nodeOf(cart.snap.actions.at(-1) ?? { nodes: [], others: [] }) || undefined;
+    return accountOf(cart.facts(request, { node }));
   }
 
   async next(): Promise<void> {
@@ -59,7 +78,7 @@ export class PartitionFigure {
     await actions.command(command);
     if (command.cut) await playback.seek(run.frame.now + NOTICED_MS);
     else await playback.beats.goWhile(() => !this.#isChanged && this.#isWorking);
-    await this.#describe();
+    if (!this.#isChanged) await this.#describe();
   }
 
   /** Whether a request, one of its copies, or a deliverable hint is still on its way. */
@@ -87,15 +106,9 @@ export class PartitionFigure {
 
   template(): TemplateResult {
     const { run, ui } = this.app;
-    const tagged = this.caption
-      .split(/\b([A-F])\b/)
-      .map((part, i) =>
-        i % 2
-          ? html`<span translate="no" class="node-tag ${tintOf(run.nodeIndex(part))}">${part}</span>`
-          : part,
-      );
+    const tagged = withNodeTags(run, this.caption);
     const action = this.#isChanged ? undefined : STEPS[this.#at]?.action;
-    const isBusy = !this.#caption;
+    const isBusy = !this.#caption && !this.#isChanged;
     const restart = () => isBusy || ui.guard(this.open());
     const startOver = html`<button class="quiet" aria-disabled=${isBusy} @click=${restart}>Start over</button>`;
     return html`<div class="narration">

@@ -32,9 +32,10 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
     isSlow: run.frame.nodeSlow(index) > 1,
     hasShedding: run.settings.load_shedding,
   };
-  // A lesson offers only what its task may need.
+  // A task offers only what it may need. Outside it, any fault is a detour.
   const isLesson = isLearn(app) && guide.isLesson;
-  const faults = isLesson ? [FAULTS.kill] : ALL_FAULTS;
+  const lessonFaults = hasControls(app) ? [FAULTS.kill] : [FAULTS.kill, FAULTS.erase, FAULTS.cut];
+  const faults = isLesson ? lessonFaults : ALL_FAULTS;
   const inspect = () => {
     ui.select({ tab: 'node', node: index });
     ui.emit('inspect');

@@ -121,7 +121,10 @@ export class Stage extends RingFigure implements View {
     // In a large ring, words about one message would cover the picture of gossip.
     const showsSpread = !geometry.isSmall && focusOf(run, this.keyView?.key ?? '').news;
     // Words about a message that is still in flight would distract from a step's result.
-    const isStepOver = geometry.plain && guide.isLesson && guide.phase === 'over';
+    const isStepOver =
+      geometry.plain &&
+      guide.isLesson &&
+      (guide.detour ? !guide.detour.isRunning : guide.phase === 'over');
     const plainlyHidden = snap.key || showsSpread ? BACKGROUND : [];
     if (this.isOverview) {
       const { spotlight } = ui;

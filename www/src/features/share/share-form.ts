@@ -15,7 +15,10 @@ import { copy } from './clipboard';
 import { csvOf, rowsOf } from './logfile';
 import { isLessonUnchanged, stepQuery } from './step-link';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
+type Deps = Pick<
+  App,
+  'run' | 'ui' | 'session' | 'playback' | 'excursions' | 'actions' | 'past' | 'guide'
+>;
 
 /** What people act with is no part of what they look at. */
 const NOT_IN_PICTURE = '.desk, .toolbar, .hand, .notice';

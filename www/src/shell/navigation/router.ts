@@ -152,6 +152,7 @@ export class Router {
     if (draft === null) return;
     // The editor is a panel of Explore, beside the run.
     guide.present(false);
+    await guide.detour?.end();
     const view = subjectOfView(ui.view) && !guide.isLesson ? '' : ui.view;
     ui.adjust({ draft: await this.surface.openEditor(draft), layout: 'explore', view });
   }

@@ -173,7 +173,7 @@ export function verdictOf(
   if (truth < 0 && isFaulty)
     return 'This lesson has an error: its run does not match exactly one choice. Tell its author.';
   if (truth < 0)
-    return 'Your changes gave this run a different outcome. Restart the step to retry.';
+    return 'Earlier changes gave this run another outcome than the lesson’s, so there is no verdict.';
   return bet === truth ? ask.right : ask.wrong;
 }
 

@@ -1,5 +1,6 @@
 /** What a guide wants of the page, and what its reader leaves behind. */
 
+import type { TrialQuestion } from '../../engine/protocol';
 import type { Goal, Look, Predicate } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import type { Subject } from '../content/subject';
@@ -28,6 +29,8 @@ export interface Run {
   keyCounts(): number[];
   /** Which of these are so now. */
   holds(questions: readonly Predicate[]): Promise<boolean[]>;
+  /** Runs another scenario unseen, and answers the questions in order. */
+  trial(scenario: string, questions: readonly TrialQuestion[]): Promise<unknown[]>;
   /** When the goal will be met if nobody acts; null if not soon. */
   foresee(goal: Predicate): Promise<number | null>;
   /** Whether a client is waiting for a reply. */

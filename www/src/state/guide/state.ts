@@ -1,5 +1,6 @@
 /** Where a reader stands in a guide. Only `Transitions` moves it from phase to phase. */
 
+import type { Command } from '../../engine/actions';
 import { isList, isTimed, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { lessonIdOf, OWN, type Subject } from '../content/subject';
@@ -7,6 +8,24 @@ import type { Attempt } from './attempt';
 import { checklistOf } from './conditions';
 import type { Phase } from './machine';
 import type { Reading, Suspended, Trace } from './reading';
+
+/** The visitor has left a step for a what-if. `state/detour.ts` implements it. */
+export interface OpenDetour {
+  /** The visitor's commands, oldest first. */
+  readonly commands: readonly Command[];
+  /** The request that the account is about; empty if it is about the key or the node. */
+  readonly request: string;
+  /** The node of the latest command, if it had just one. */
+  readonly node: string | undefined;
+  /** Whether the latest command still has consequences to come. */
+  readonly isRunning: boolean;
+  /** Plays until they have ended, or the visitor pauses. */
+  play(): Promise<void>;
+  /** Goes to their end, or else back to the step. */
+  next(): Promise<void>;
+  /** Returns to the step as it was. */
+  end(): Promise<void>;
+}
 
 export class GuideState {
   /** The scenario as it was written, without the reader's commands. */
@@ -22,6 +41,8 @@ export class GuideState {
   /** Set while a task waits for the reader. */
   attempt: Attempt | null = null;
   suspended: Suspended | null = null;
+  /** While it is set, the step keeps its phase and its trace, and the run is not the lesson's. */
+  detour: OpenDetour | null = null;
   /** Whether it is shown on a presenter screen. */
   isPresented = false;
   /** Where the reader left a guide for something else. */
@@ -48,6 +69,15 @@ export class GuideState {
   /** Whether it controls the run's time. A list of tasks never does. */
   get isLesson(): boolean {
     return this.isOpen && !this.isList && this.phase !== 'ready';
+  }
+
+  /** Whether a visitor's command would be a detour. A solved task can be tried further. */
+  leadsAside(command: Command): boolean {
+    if (!this.isLesson || this.detour) return this.isLesson;
+    // A scenario's own guide may invite the reader to drop a message.
+    if (command.message && this.subject.kind !== 'lesson') return false;
+    if (!this.step?.do) return true;
+    return this.phase === 'over' && Boolean(command.crash);
   }
 
   get isFresh(): boolean {

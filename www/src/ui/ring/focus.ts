@@ -2,6 +2,7 @@
 
 import type { News } from '../../engine/news';
 import type { LogEvent, OpView } from '../../engine/types';
+import { acknowledgementsOf } from '../../state/acknowledgements';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { SMALL_RING } from '../tint';
@@ -52,7 +53,7 @@ export function focusOf(run: RunView, key: string, isPlain = false): Focus {
 export function quorumOf(run: RunView, op: OpView): Quorum {
   const isSloppy = run.snap?.ring.quorum === 'sloppy';
   const deadline = op.outcome === 'ok' ? Infinity : op.started_ms + (op.latency_ms ?? Infinity);
-  const replies = op.answers
+  const replies = acknowledgementsOf(op)
     .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
     .slice(0, op.need)
     .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));

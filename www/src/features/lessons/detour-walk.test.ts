@@ -1,0 +1,99 @@
+/** Faults in every step of every lesson that shows the ring. `ALL_SEEDS=1` tries them all. */
+
+import { expect, test, vi } from 'vitest';
+import { Rng } from '../../../shared/rng';
+import { flawsOf, keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
+import { detourText, whatIfTitle } from '../../account/what-if';
+import { LESSONS } from '../../state/content/lessons';
+import { FAULTS } from '../../state/faults';
+import { clickOn } from '../../state/ways';
+import { openLesson } from './lesson.test-support';
+
+vi.stubGlobal('dynamoAnimations', 'hold');
+
+const TITLES = { kill: 'is down', erase: 'loses its disk', cut: 'is cut off' };
+const SAMPLE = 2;
+
+const truthIn = ({ session }) => truthOf((...question) => session.ask('read', { question }));
+
+/** Walks through a lesson with the first choice of each question. Returns how each step ended. */
+async function walk(app, disturb = async () => {}) {
+  const { run, guide } = app;
+  const ends = [];
+  for (;;) {
+    const start = run.frame.now;
+    await disturb('before');
+    if (guide.phase === 'asked') await guide.choose(0);
+    if (guide.phase === 'playing') await disturb('during');
+    if (guide.phase === 'task') await guide.showSolution();
+    if (guide.phase === 'playing') await guide.toEnd();
+    await app.session.pull();
+    const requests = run.snap.ops.filter((op) => op.started_ms > start).reverse();
+    const { bet, truth } = guide.trace;
+    ends.push({ digest: run.frame.digest, bet, truth, stored: app.stored(), requests });
+    if (guide.isLast) return ends;
+    await guide.next();
+  }
+}
+
+/** Makes one detour, checks its account, and returns with the clicker. */
+async function detour(app, { kind, node }, request, before) {
+  const { run, ui, guide, actions } = app;
+  const others = run.snap.ring.nodes.map(({ name }) => name).filter((name) => name !== node);
+  const step = () => [run.kept, run.frame.digest, guide.reading, ui.selection, app.stored()];
+  const was = structuredClone(step());
+  await actions.actAtOnce(FAULTS[kind].begin.commands([node], { others }));
+  expect(ui.notice).toBe('');
+  if (guide.detour.isRunning) await clickOn(app);
+  await app.session.pull();
+  const [text, now] = [detourText(run, guide.detour), await truthIn(app)];
+  const followed = run.snap.ops.find(({ id }) => id === guide.detour.request);
+  const where = `step ${guide.at + 1} at ${was[2].phase}, ${kind} ${node}: ${text}`;
+  expect(whatIfTitle(guide.detour.commands)).toBe(`What if ${node} ${TITLES[kind]}?`);
+  const { state } = now.nodes.find(({ name }) => name === node);
+  const isBroken = kind === 'cut' ? now.ring.cuts.length > 0 : state === 'crashed';
+  expect(isBroken, `the fault lasts in ${where}`).toBe(true);
+  // A write of the previous step may still be on its way to the last replica.
+  const isEarlier = !request && followed?.kind === 'put';
+  if (isEarlier) expect(guide.trace.start_ms - followed.started_ms, where).toBeLessThan(1000);
+  else expect(followed?.started_ms, where).toBe(request?.started_ms);
+  expect(followed?.outcome, where).not.toBe('pending');
+  const { key } = run.snap;
+  if (followed) {
+    const earlier = isEarlier ? { nodes: [] } : before;
+    expect(requestFlaws(text, followed, earlier, now), where).toEqual([]);
+  } else
+    expect(key ? keyFlaws(text, key.key, key.alive, now) : flawsOf(text, now), where).toEqual([]);
+  await clickOn(app);
+  expect(guide.detour).toBe(null);
+  expect(step(), where).toEqual(was);
+}
+
+test.each(LESSONS.map(({ number }) => number))(
+  'in lesson %i, every fault gets a true account, and changes no step',
+  async (number) => {
+    const undisturbed = await walk(await openLesson(number));
+    const app = await openLesson(number);
+    const { run, ui, guide, playback, session } = app;
+    const rng = new Rng(String(number));
+    let before = null;
+    const ends = await walk(app, async (moment) => {
+      const { look, quiz, recap, do: task } = guide.step;
+      if (task || (!look && (quiz || recap)) || !['', 'ring'].includes(ui.view)) return;
+      const [request] = undisturbed[guide.at].requests;
+      if (moment === 'before') before = await truthIn(app);
+      else if (!request) return;
+      else {
+        const middle = request.started_ms + (request.latency_ms ?? 1) * (0.1 + rng.below(8) / 10);
+        while (run.frame.now < middle - 1e-5 && !(await playback.advance(middle)));
+        await session.pull();
+      }
+      const members = run.snap.ring.nodes.map(({ name }) => name);
+      const all = members.flatMap((node) => Object.keys(TITLES).map((kind) => ({ kind, node })));
+      for (const fault of process.env.ALL_SEEDS ? all : rng.shuffled(all).slice(0, SAMPLE))
+        await detour(app, fault, request, before);
+    });
+    expect(ends).toEqual(undisturbed);
+  },
+  1_200_000,
+);

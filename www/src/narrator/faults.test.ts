@@ -1,0 +1,69 @@
+/** Each fault, before and in the middle of each write of the first minute. */
+
+import { expect, test } from 'vitest';
+import { accountOf } from '../account/account';
+import { requestFlaws, truthOf } from '../account/oracle.test-support';
+import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import { FAULTS } from '../state/faults';
+import { openApp } from '../state/test-engine';
+import { narrate } from './narrator';
+import { sentenceOf } from './sentences';
+import { commandsOf } from './statements';
+
+const NODES = [...'ABCDEF'];
+/** A link takes 40 to 50 ms, so these are during the stores and during their acknowledgements. */
+const MOMENTS = [20, 70];
+/** What the script itself says after a write. tests/screen checks these. */
+const SCRIPTED = ['stored', 'enough-replicas', 'sloppy'];
+
+test.each([0, 2, 4])(
+  'after %i presses, a fault gets a true account of the next write',
+  async (presses) => {
+    const { run, ui, actions, session, playback } = await openApp();
+    const told = () => narrate(run, run.snap);
+    const press = () => actions.actAtOnce(commandsOf(told().action));
+    const truth = () => truthOf((...question) => session.ask('read', { question }));
+    const settle = async () => {
+      while (told().action?.do === 'continue') {
+        const beat = await session.ask('beat', {});
+        if (!beat) break;
+        await playback.seek(beat.to_ms);
+      }
+    };
+    const open = async (scenario) => {
+      await actions.load(scenario);
+      ui.select({ tab: 'key', key: CART });
+      await session.pull();
+    };
+    await open(FIRST_MINUTE);
+    for (let i = 0; i < presses; i++) await press().then(settle);
+    const [scenario, start] = [run.kept, run.frame.now];
+    const [write] = commandsOf(told().action);
+    const running = NODES.filter((node) => run.snap.state.nodes[node].state === 'up');
+    const before = await truth();
+
+    for (const node of running) {
+      for (const kind of ['kill', 'erase', 'cut']) {
+        const fault = FAULTS[kind].begin.commands([node], {
+          others: NODES.filter((it) => it !== node),
+        });
+        for (const moment of [undefined, ...MOMENTS]) {
+          await open(scenario);
+          await playback.seek(start);
+          if (!moment) await actions.actAtOnce(fault);
+          await actions.command(write);
+          if (moment) await playback.seek(start + moment).then(() => actions.actAtOnce(fault));
+          await settle();
+          const { statement } = narrate(run, run.snap, false);
+          const text = sentenceOf(statement, accountOf);
+          const where = `${kind} ${node} at ${moment}: ${text}`;
+          const [request] = run.snap.ops;
+          expect(request.outcome, where).not.toBe('pending');
+          if (!moment && request.outcome === 'ok' && SCRIPTED.includes(statement.is)) continue;
+          expect(requestFlaws(text, request, before, await truth()), where).toEqual([]);
+        }
+      }
+    }
+  },
+  120_000,
+);
