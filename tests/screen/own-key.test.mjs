@@ -8,6 +8,7 @@ import { EAST_CUT_OFF, kill, restart, traffic } from '../../www/src/state/shop.t
 import { headline } from '../../www/src/ui/health-words';
 import { focusOf } from '../../www/src/ui/ring/focus';
 import { loadModule } from '../stack/world.mjs';
+import { dispatch, rendered } from './controls.mjs';
 import { EAST, EDGE, shown, withShop } from './shop.mjs';
 
 beforeAll(loadModule);
@@ -108,6 +109,12 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       );
       expect(headline(shop.situation()).loss).toBe('1 of your keys lost');
       expect(shop.situation().report.lost).toEqual([]);
+      const [keyField] = rendered(shop.keyForm.template()).controls;
+      dispatch(keyField, 'input', { target: { value: 'config ' } });
+      await run(() => client.send('get', 'config '));
+      expect(rendered(shop.keyForm.template()).text).toMatch(
+        /not found.*write of this key was lost/,
+      );
     }));
 });
 

@@ -95,6 +95,10 @@ test.each([
   [{ context: 'ABC' }, 'k was saved. The put supersedes “A”, “B” and “C”.'],
   [{ context: 'ABCD', kind: 'delete' }, 'k was deleted. The delete supersedes 4 versions.'],
   [{ context: 'd' }, 'k was saved. The put supersedes a tombstone.'],
+  [
+    { kind: 'delete' },
+    'k could not be read first, so it may still have its value. Get it, and delete it again.',
+  ],
   [{ context: 'forgotten' }, 'k was saved.'],
   [
     { versioning: 'last-write-wins' },

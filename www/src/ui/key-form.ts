@@ -253,7 +253,7 @@ export class KeyForm {
       return curlAdvice(get, this.ring.keysAddress?.());
     }
     if (merge) return this.#mergeEditor(merge);
-    if (outcome === 'ok' && versions.every((it) => it.deleted)) return this.#lookalike(get.key);
+    if (outcome === 'ok' && versions.every((it) => it.deleted)) return this.#whyMissing(get.key);
     if (versions.length < 2) return nothing;
     const propose = (event: Event) => {
       this.#merge = new Merge(get);
@@ -276,8 +276,11 @@ export class KeyForm {
         <button type="button" class="btn" @click=${cancel}>Cancel</button></div></div>`;
   }
 
-  /** Offers a key that only looks like the missing one, because it may be impossible to type. */
-  #lookalike(key: string): TemplateResult | typeof nothing {
+  /** Reports a loss, or offers a key that only looks like this one and may be impossible to type. */
+  #whyMissing(key: string): TemplateResult | typeof nothing {
+    if (this.ring.situation()?.ownLost?.some((write) => write.key === key)) {
+      return html`<p class="key-error" data-announce>An acknowledged write of this key was lost: no disk has it any more.</p>`;
+    }
     const other = lookalike(key, this.#keysWithValues());
     if (other === undefined) return nothing;
     const get = (event: Event) => {

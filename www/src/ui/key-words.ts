@@ -51,6 +51,9 @@ export function resultText(op: OpView, requests: readonly OpView[], versioning: 
     );
     return `${key} has ${versions.length} siblings${seemsOrdered ? ', although their counters look ordered' : ''}:`;
   }
+  // The form passes no context with a delete only if its read has failed.
+  if (kind === 'delete' && !context && versioning !== 'last-write-wins')
+    return `${key} could not be read first, so it may still have its value. Get it, and delete it again.`;
   const done = `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
   const seen = requests.find(({ id }) => id === context);
   return context && !seen
