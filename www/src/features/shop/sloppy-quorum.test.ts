@@ -114,7 +114,9 @@ test(
           ...puts,
           ...faults,
         ]);
-        return [keys, health.keys, lost, siblings, recovery?.repairs, recovery?.restored];
+        // The losses also list the visitor's key, which the page reports apart from the carts.
+        const lostCarts = lost.filter(({ key }) => key.startsWith('cart-'));
+        return [keys, health.keys, lostCarts, siblings, recovery?.repairs, recovery?.restored];
       });
       expect(own).toEqual(plain);
     }
