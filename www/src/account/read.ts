@@ -6,7 +6,7 @@ import { shortened, valueText } from '../state/text';
 import { copiesOf, holdersOf, includes, madeBy } from './copies';
 import type { Facts } from './facts';
 import { newestText } from './key';
-import { clientOf, failureText, requestText, subjectOf } from './outcome';
+import { clientOf, failureText, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, holdersText } from './placement';
 import { isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
@@ -17,7 +17,7 @@ const ROUNDING_MS = 1e-6;
 
 export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
   if (read.outcome !== 'ok') {
-    const retry = `Reads are safe to repeat, so ${clientOf(read)} can simply try again.`;
+    const retry = `Reads are safe to repeat, so ${clientOf(read)} can ${retryText(facts, read)}.`;
     const required = [failureText(facts, read), newestText(facts, view)];
     return { required, optional: read.outcome === 'pending' ? [] : [retry] };
   }

@@ -8,15 +8,14 @@ import { descendsFrom } from '../state/versions';
 import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy } from './copies';
 import type { Facts } from './facts';
 import { keyText } from './key';
-import { clientOf, failureText, faultDuring, subjectOf } from './outcome';
+import { clientOf, failureText, faultDuring, retryText, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
 import { isAnythingDelayed, isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
   if (write.outcome === 'refused') {
-    const where = write.via && !isReachable(facts, write.via) ? ' through another node' : '';
-    const nothing = `It changed nothing, so ${clientOf(write)} can safely try again${where}.`;
+    const nothing = `It changed nothing, so ${clientOf(write)} can safely ${retryText(facts, write)}.`;
     return { required: [failureText(facts, write), nothing] };
   }
   const made = madeBy(facts, view, write);

@@ -134,6 +134,7 @@ test.each<[string, object]>([
     },
   ],
   ['button cut:AB', { is: 'partition', button: 'Add eggs' }],
+  ['button kill:BC button kill:E', says(/E is down, so the hint cannot reach C for now\.$/)],
   ['button cut:A', says(/A is cut off, but B and C can still serve it\.$/)],
   ['button wipe:C', { ...says(/C lost its copy with its disk/), button: 'Add eggs' }],
   ['button kill:C button wipe:D', says(/D lost the hint for C with its disk/)],

@@ -89,6 +89,7 @@ test('a restart shows the hint return, and none of the lesson’s later entries 
   expect(await act(kill('B'))).toBe(
     'Ann’s write succeeded without B. A and C store it, and D keeps a hint until B returns.',
   );
+  expect(await press('Read the cart')).toContain('B is down, but the read needed only R = 2.');
   expect(await press('Restart B')).toBe(
     'Ann’s write succeeded. A, B and C store it. D has delivered its hint to B.',
   );
@@ -99,7 +100,7 @@ test('a restart shows the hint return, and none of the lesson’s later entries 
     'A and C are down, so a read can miss it',
   );
   expect(title()).toBe('What if A and C are down and B loses its disk?');
-  expect(run.snap.ops.map(({ id }) => id)).toEqual(['ann-milk']);
+  expect(run.snap.ops.map(({ id }) => id)).toEqual(['g1', 'ann-milk']);
 });
 
 test('the owner of a stranded hint can be restarted too', async () => {
@@ -121,6 +122,25 @@ test('the lesson’s own heal does not end the visitor’s fault, unless the vis
     [],
     'crashed',
     'up',
+  ]);
+});
+
+test('an isolation outlasts the lesson’s heal, and the next read avoids that node', async () => {
+  const { act, press, offers, run } = await playing(5, 6);
+  expect(await act({ cut: { from: ['A'], to: [...'BCDEF'] } })).toMatch(
+    /^Bob’s read was rejected: .* only 1 primary replica appears to be up\./,
+  );
+  expect(await press('Read the cart')).toMatch(/^Bob’s read returned “milk, eggs”/);
+  await press('Reconnect A');
+  expect([run.snap.ring.cuts, offers().length]).toEqual([[], 1]);
+});
+
+test('a request to a dead node is rejected, and should go to another', async () => {
+  const [write, read] = [await playing(1, 3), await playing(5, 3)];
+  const again = /was rejected: node \w is down\..* try again through another node\.$/;
+  expect([await write.act(kill('D')), await read.act(kill('A'))]).toEqual([
+    expect.stringMatching(again),
+    expect.stringMatching(again),
   ]);
 });
 
@@ -235,6 +255,9 @@ test('a built-in step with another true choice gives no verdict, and offers the 
   await guide.choose(both);
   await guide.toEnd();
   expect([guide.trace.truth, storedAnswers()]).toEqual([both, { '7.2': true }]);
+  await guide.again();
+  await guide.toEnd();
+  expect(guide.trace.truth, 'Replay keeps the lesson’s own run').toBe(both);
 });
 
 test('an author’s lesson is judged by the reader’s run, and a stored verdict is checked again', async () => {
