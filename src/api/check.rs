@@ -139,7 +139,8 @@ api! {
     /// What one node has done between two checks.
     pub struct NodeWork {
         pub node: u32,
-        pub hints_delivered: u32,
+        /// The hints that it has delivered, of those that a check had seen.
+        pub delivered: Vec<HintGroup>,
         /// The records that it has received as a range's new replica.
         pub transferred: u32,
     }

@@ -81,7 +81,7 @@ api! {
         pub moving: u32,
     }
 
-    /// The ring's way back to health. Each incident that disturbs the ring begins a new one.
+    /// The ring's way back to health. An incident begins a new one if the last has ended.
     #[derive(Default, PartialEq)]
     pub struct RingRecovery {
         /// When the ring was first found unwell.
@@ -92,6 +92,8 @@ api! {
         pub agreed_ms: Option<f64>,
         pub ended_ms: Option<f64>,
         pub hints_delivered: u64,
+        /// The same hints and all others, for each node that they were meant for.
+        pub hints: Vec<HintCounts>,
         /// The records that have moved to a new replica after a join or a removal.
         pub transferred: u64,
         pub restored: Restored,
@@ -105,6 +107,23 @@ api! {
         /// The nodes that have stored hints.
         pub hint_holders: Vec<u32>,
         pub repairs: RepairCounts,
+    }
+
+    #[derive(Copy, Default, PartialEq, Eq)]
+    pub struct HintCounts {
+        pub target: u32,
+        pub delivered: u32,
+        pub waiting: u32,
+        /// Those that were lost with their holder's disk, or readdressed to the key's new replicas.
+        pub dropped: u32,
+    }
+
+    /// The catching up after a restart or a reconnection, as far as the lasting faults allow it.
+    #[derive(Copy, PartialEq)]
+    pub struct PartialRecovery {
+        pub from_ms: f64,
+        /// Null while hints or copies can still arrive.
+        pub to_ms: Option<f64>,
     }
 
     #[derive(Copy, Default, PartialEq, Eq)]
@@ -178,6 +197,9 @@ api! {
         pub health: RingHealth,
         /// The latest one, which may have ended.
         pub recovery: Option<RingRecovery>,
+        /// The latest one within `recovery`. Only the simulator knows it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub partial_recovery: Option<PartialRecovery>,
         pub hints: Vec<HintGroup>,
         pub suspicions: Vec<Suspecting>,
         /// The newest writes that were lost with a disk or a write buffer, one for each key.
@@ -192,7 +214,7 @@ api! {
         pub siblings: Vec<f64>,
         /// For `from` and `to` of the oldest network partition. Empty if there is none.
         pub sides: Vec<SideOutcomes>,
-        /// Since the latest incident began. A read is also stale here if the versioning hides that.
+        /// Since the recovery's first incident. A read is also stale if the versioning hides that.
         pub outcomes: Outcomes,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub stale_trend: Option<StaleTrend>,

@@ -104,19 +104,19 @@ impl AcknowledgedWrites {
 
     /// Takes in what a check has found of a write. Returns whether it is lost.
     pub fn on_fate(&mut self, checked: &Write, fate: WriteFate, risks: Risks, at: Instant) -> bool {
-        let is_replaced = match fate {
-            WriteFate::Superseded => true,
-            WriteFate::Missing => false,
-            WriteFate::Stored | WriteFate::Offline | WriteFate::Unknown => return false,
-        };
+        if !matches!(fate, WriteFate::Superseded | WriteFate::Missing) {
+            return false;
+        }
         // A put may have read it during the check.
         let writes = self.of_key(&checked.put.key);
         let current = writes.and_then(|all| all.extract_if(.., |it| it.id == checked.id).next());
-        let may_survive = match is_replaced {
-            true => !risks.may_be_discarded || current.is_none_or(|it| it.is_read || !it.has_rival),
-            false => !risks.may_be_destroyed,
+        let evidence = Evidence {
+            fate,
+            may_have_been_read: !risks.may_be_discarded
+                || current.is_none_or(|it| it.is_read || !it.has_rival),
+            may_have_been_deleted: !risks.may_be_destroyed,
         };
-        let Some(loss) = Evidence { may_survive, is_replaced }.loss() else { return false };
+        let Some(loss) = evidence.loss() else { return false };
         self.losses.add(loss, &Key::new(checked.put.key.as_bytes()), checked, at);
         true
     }

@@ -9,10 +9,13 @@
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub mod acknowledged;
+pub mod hints;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub mod losses;
 pub mod recovery;
 pub mod repairs;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub mod reported_hints;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 

@@ -9,6 +9,7 @@
 //! The figures of a recovery are final once it has ended. If the ring becomes unhealthy without an
 //! action, as after a late message, that recovery is *passing*: it is reported only while it lasts.
 
+use super::hints::{self, HintChanges};
 use super::repairs::{Need, RepairMeter};
 use crate::api::health::{HealthStatus, Noticed, Restored, RingHealth, RingRecovery};
 use crate::base::blob::Key;
@@ -40,7 +41,6 @@ impl Suspects {
 pub struct Findings<'k> {
     /// One for each running member. They matter only while a member is down or cut off.
     pub suspects: Vec<Suspects>,
-    pub hint_holders: Vec<u32>,
     /// The keys that need something, in order.
     pub needs: Vec<(&'k Key, Need)>,
     /// Whether further keys, which were not examined, may need something.
@@ -48,9 +48,9 @@ pub struct Findings<'k> {
 }
 
 /// What the nodes have done since the previous observation.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Work {
-    pub hints_delivered: u64,
+    pub hints: HintChanges,
     pub transferred: u64,
     /// Only the simulator knows what has completed each key.
     pub restored: Restored,
@@ -76,6 +76,8 @@ pub struct RecoveryMeter {
     ended: Option<RingRecovery>,
     repairs: RepairMeter,
     acted_at: Option<Instant>,
+    /// Whether a fault or a change has happened since the latest recovery ended.
+    has_cause: bool,
     /// The most faults that have lasted together, and who had noticed them in the end.
     worst: (usize, Noticed),
 }
@@ -85,9 +87,16 @@ impl RecoveryMeter {
         self.open.as_ref().or(self.ended.as_ref())
     }
 
-    /// Each incident has a recovery of its own.
-    pub fn on_incident(&mut self) {
-        *self = RecoveryMeter::default();
+    /// Call it for each fault or change. A new incident joins a recovery that is unfinished, because
+    /// nobody could tell their hints, repairs and losses apart. Returns whether the figures restart.
+    pub fn on_cause(&mut self, begins_incident: bool) -> bool {
+        let is_unfinished = self.has_cause && self.open.as_ref().is_some_and(|it| !it.is_passing);
+        let restarts = begins_incident && !is_unfinished;
+        if restarts {
+            *self = RecoveryMeter::default();
+        }
+        self.has_cause = true;
+        restarts
     }
 
     pub fn on_action(&mut self, at: Instant) {
@@ -101,11 +110,13 @@ impl RecoveryMeter {
         let outstanding = &health.outstanding;
         let has_fault = outstanding.has_fault() || health.keys.offline > 0 || is_impaired;
         let is_over = health.status == HealthStatus::Healthy && !has_fault;
+        let mut hints = work.hints;
         if let Some(recovery) = &mut self.open {
-            recovery.hints_delivered += work.hints_delivered;
             recovery.transferred += work.transferred;
         } else if is_over {
             return;
+        } else {
+            hints.delivered.clear();
         }
         let recovery = self.open.get_or_insert_with(|| RingRecovery {
             began_ms: at.as_ms_f64(),
@@ -115,15 +126,13 @@ impl RecoveryMeter {
         });
         recovery.is_passing &= !is_impaired && self.acted_at.is_none_or(|it| at > it + EFFECT);
         recovery.previous.take_if(|_| !recovery.is_passing);
+        count_hints(recovery, &hints);
 
         let faults = outstanding.down.len() + usize::from(outstanding.is_partitioned);
         recovery.repairs.is_complete = false;
         if let Some(findings) = findings {
             self.repairs.update(&mut recovery.repairs, &findings.needs, at, has_fault);
             recovery.repairs.is_complete &= !findings.is_partial;
-            recovery.hint_holders.extend(findings.hint_holders);
-            recovery.hint_holders.sort_unstable();
-            recovery.hint_holders.dedup();
             recovery.noticed = noticed(&findings.suspects, outstanding.down.len());
             if faults >= self.worst.0.max(1) {
                 self.worst = (faults, recovery.noticed);
@@ -156,6 +165,15 @@ impl RecoveryMeter {
     }
 }
 
+fn count_hints(recovery: &mut RingRecovery, changes: &HintChanges) {
+    hints::update(&mut recovery.hints, changes);
+    recovery.hints_delivered = recovery.hints.iter().map(|it| u64::from(it.delivered)).sum();
+    let groups = changes.waiting.iter().chain(&changes.delivered);
+    recovery.hint_holders.extend(groups.map(|group| group.holder));
+    recovery.hint_holders.sort_unstable();
+    recovery.hint_holders.dedup();
+}
+
 fn noticed(members: &[Suspects], down: usize) -> Noticed {
     let is_aware = |it: &&Suspects| if down > 0 { it.down >= down } else { it.running > 0 };
     Noticed { aware: members.iter().filter(is_aware).count() as u32, running: members.len() as u32 }
@@ -164,15 +182,17 @@ fn noticed(members: &[Suspects], down: usize) -> Noticed {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::api::health::Outstanding;
+    use crate::api::health::{HintGroup, Outstanding};
 
     /// Observes a letter each second: Healthy, Recovering, Unknown, or the number of nodes that are
-    /// down, which as many of three others have noticed. A `!` is an action.
+    /// down, which as many of three others have noticed. A `!` is an action, and a `*` is one
+    /// that begins an incident.
     fn after(course: &str) -> Option<RingRecovery> {
         let (mut meter, mut at) = (RecoveryMeter::default(), Instant::ZERO);
         for letter in course.chars() {
             let status = match letter {
-                '!' => {
+                '!' | '*' => {
+                    meter.on_cause(letter == '*');
                     meter.on_action(at);
                     continue;
                 }
@@ -194,7 +214,9 @@ mod tests {
             let suspects =
                 (0..3).map(|node| Suspects { down: suspected(node), running: 1 }).collect();
             let findings = Some(Findings { suspects, ..Findings::default() });
-            let work = Work { hints_delivered: 1, ..Work::default() };
+            let delivered = vec![HintGroup { holder: 0, target: 1, count: 1 }];
+            let hints = HintChanges { delivered, waiting: Vec::new() };
+            let work = Work { hints, ..Work::default() };
             meter.observe(Observation {
                 at,
                 dated: at,
@@ -223,6 +245,12 @@ mod tests {
         assert_eq!(after("!1!RHR").unwrap().previous.as_deref(), first.as_ref());
         assert_eq!(after("!1!RH!RH").map(|it| (it.began_ms, it.previous)), Some((3e3, None)));
         assert_eq!(after("!HHHRH"), None);
+    }
+
+    #[test]
+    fn an_incident_joins_only_a_recovery_that_is_unfinished() {
+        let began_ms = ["*1!R*1", "*1!RH*1", "*1!RHHHR*1"].map(|it| after(it).unwrap().began_ms);
+        assert_eq!(began_ms, [0.0, 3e3, 6e3]);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Describes the health of a simulated ring for the page.
 
-use crate::api::health::{HealthReport, HintGroup, KeyCounts, KeyMark, Suspecting};
+use crate::api::health::{HealthReport, KeyCounts, KeyMark, Suspecting};
 use crate::base::blob::Key;
 use crate::incidents::losses;
 use crate::protocol::message::Suspicion;
@@ -34,13 +34,6 @@ pub fn report(world: &World) -> HealthReport {
             None => keys.push(KeyMark { key: text(key), angle, state }),
         }
     }
-    let hints = world.participants().flat_map(|holder| {
-        world.hint_store(holder).targets().map(move |(target, hints)| HintGroup {
-            holder: holder.0,
-            target: target.0,
-            count: hints.len() as u32,
-        })
-    });
     let running = world.participants().filter(|&node| world.machine(node).is_up());
     let suspicions = running.flat_map(|node| {
         let suspects = world.view(node).into_iter().flat_map(|view| view.suspects());
@@ -53,7 +46,8 @@ pub fn report(world: &World) -> HealthReport {
     let siblings = assessment.keys_with_siblings().iter().filter(|key| is_counted(key));
     HealthReport {
         recovery: assessment.recovery().cloned(),
-        hints: hints.take(LISTED_MAX).collect(),
+        partial_recovery: assessment.partial_recovery(),
+        hints: world.hint_groups().take(LISTED_MAX).collect(),
         suspicions: suspicions.take(LISTED_MAX).collect(),
         lost: assessment.losses().destroyed().map(losses::describe).collect(),
         discarded: assessment.losses().discarded().map(losses::describe).collect(),

@@ -3,9 +3,10 @@
 //! A cart has one shopper at a time, so all its acknowledged writes are due when a read begins.
 
 use super::cart_history::{CartHistory, Items};
+use super::sides::Sides;
 use super::tally::{Anomalies, Finished, Tally};
 use super::trend::TrendMeter;
-use crate::api::outcomes::{JudgedRead, Outcomes, RequestOutcome, StaleTrend};
+use crate::api::outcomes::{JudgedRead, Outcomes, RequestOutcome, SideOutcomes, StaleTrend};
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Clock, Content, Version, Versioning};
 
@@ -16,6 +17,8 @@ const DUE_MAX: usize = 64;
 pub struct Response {
     pub began: Instant,
     pub latency: Span,
+    /// The side of a partition on which the request arrived.
+    pub side: Option<usize>,
     pub versioning: Versioning,
     pub context: Clock,
     /// The name and the value of each version that a read has returned, or a write has made.
@@ -35,6 +38,8 @@ pub struct Ledger {
     carts: Vec<Cart>,
     anomalies: Anomalies,
     tally: Tally,
+    /// Present while a cut lasts.
+    sides: Option<Sides>,
     trend: TrendMeter,
 }
 
@@ -42,7 +47,8 @@ impl Ledger {
     pub fn new(carts: usize) -> Ledger {
         let carts = vec![Cart::default(); carts];
         let trend = TrendMeter::starting(Instant::ZERO);
-        Ledger { carts, anomalies: Anomalies::default(), tally: Tally::default(), trend }
+        let (anomalies, tally) = Default::default();
+        Ledger { carts, anomalies, tally, sides: None, trend }
     }
 
     pub fn outcomes(&self) -> Outcomes {
@@ -66,14 +72,30 @@ impl Ledger {
         self.trend = TrendMeter::starting(at);
     }
 
-    pub fn on_failure(&mut self, is_read: bool, is_change: bool) {
+    /// Call it when a cut begins, which starts new counts, and when it ends.
+    pub fn set_partitioned(&mut self, is_partitioned: bool) {
+        self.sides = is_partitioned.then(Sides::default);
+    }
+
+    pub fn sides(&self) -> Vec<SideOutcomes> {
+        self.sides.as_ref().map_or(Vec::new(), Sides::outcomes)
+    }
+
+    fn count(&mut self, side: Option<usize>, request: Finished) {
+        self.tally.add(request);
+        if let Some(sides) = &mut self.sides {
+            sides.add(side, request, self.tally.requests());
+        }
+    }
+
+    pub fn on_failure(&mut self, is_read: bool, is_change: bool, side: Option<usize>) {
         let (outcome, latency) = (RequestOutcome::Failed, Span::ZERO);
-        self.tally.add(Finished { is_read, is_change, outcome, latency, is_after_loss: false });
+        self.count(side, Finished { is_read, is_change, outcome, latency, is_after_loss: false });
     }
 
     /// `unseen` has the values of the stored writes that the read lacks, and that no writer has read.
     pub fn on_read(&mut self, cart: usize, response: Response, unseen: Vec<String>) -> JudgedRead {
-        let Response { began, latency, versioning, context, versions } = response;
+        let Response { began, latency, side, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
         let mut lacking = due.iter().filter(|(write, _)| !versioning.has_seen(&context, write));
         let value =
@@ -86,24 +108,19 @@ impl Ledger {
         }
         let is_stale = !lacks.is_empty();
         let outcome = RequestOutcome::of_read(is_stale, versions.len());
-        self.tally.add(Finished {
-            is_read: true,
-            is_change: false,
-            outcome,
-            latency,
-            is_after_loss,
-        });
         self.trend.add(began + latency, is_stale && !is_after_loss);
         *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
         let items = if is_behind { Vec::new() } else { history.take_returned(read, began) };
         self.anomalies.items_returned += items.len() as u64;
         let values = || versions.iter().map(|(_, value)| value.as_bytes());
         let returned = items.iter().map(|(item, _)| item.name_in(values())).collect();
+        let request = Finished { is_read: true, is_change: false, outcome, latency, is_after_loss };
+        self.count(side, request);
         JudgedRead { outcome, lacks, is_after_loss, returned }
     }
 
     pub fn on_write(&mut self, cart: usize, response: Response) {
-        let Response { began, latency, versioning, context, versions } = response;
+        let Response { began, latency, side, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
         let mut content = Content::default();
         for (name, value) in versions {
@@ -119,13 +136,10 @@ impl Ledger {
             due.push((new, false));
         }
         let outcome = RequestOutcome::Current;
-        self.tally.add(Finished {
-            is_read: false,
-            is_change: true,
-            outcome,
-            latency,
-            is_after_loss: false,
-        });
+        self.count(
+            side,
+            Finished { is_read: false, is_change: true, outcome, latency, is_after_loss: false },
+        );
     }
 
     /// Records that the write which returned this context no longer exists.

@@ -51,7 +51,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
   }
 });
 
-test('the six things to try and a story are completed by ear', async (t) => {
+test('the things to try and a story are completed by ear', async (t) => {
   const url = `${await serveSite(t)}?explore`;
   const { page, choose, hear, moveTo, press } = await openWithOrca(
     t,
@@ -72,9 +72,8 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await hear(/Kill E push button/);
   await act('Kill E', /E is down.* cart change/);
   await act('Kill F too', /majority quorum/);
-  await act('Skip', /Who noticed/, BACK);
-  await act('Skip', /Restart both/, BACK);
-  await recover('Restart both');
+  await act('Restart both', /Recovered/, BACK);
+  await act('Next thing to try', /\w/);
   await act('Switch East off', /East is down.* cart change/);
   await recover('Restart East');
   await act('Cut East off', /East is cut off.* stale reads/);
@@ -97,5 +96,8 @@ test('the six things to try and a story are completed by ear', async (t) => {
   await act('Next thing to try', /disk/);
   await act('Lose E’s disk', /disk/);
   await recover('Restart E');
+  await act('Kill E for good', /short of a replica/);
+  await act('Wait a minute', /still short/);
+  await recover('Remove E');
   await act('Lose 3 disks', /with a loss/);
 });

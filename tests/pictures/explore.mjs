@@ -39,8 +39,6 @@ async function recovery(page) {
     for (; now < at_ms; now += 250) await capture(250);
     await seek(page, at_ms);
     await page.locator('dynamo-playground').evaluate(({ playground }) => playground.run());
-    // The main button offers a sloppy write and failure detection before the restart.
-    while (!(await button(page, name).isVisible())) await button(page, 'Skip').click();
     await button(page, name).hover();
     await capture(0, 1500);
     await button(page, name).click();

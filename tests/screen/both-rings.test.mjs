@@ -1,12 +1,13 @@
-// The same faults on simulated and on real nodes: the two panels tell them in the same words.
+// The same faults on simulated and on real nodes: the two panels tell them in the same words, and
+// with the same figures wherever those do not depend on the carts' keys or on chance.
 
 import { beforeAll, expect, test } from 'vitest';
-import { openedShop } from '../../www/src/features/shop/test-support';
 import { EAST_CUT_OFF, kill } from '../../www/src/state/shop.test-support';
 import { caption, headline, reason } from '../../www/src/ui/health-words';
 import { incidentSteps, repairNote } from '../../www/src/ui/incident-steps';
 import { loadModule } from '../stack/world.mjs';
-import { EAST, EDGE, shown, withShop } from './shop.mjs';
+import { EAST, EDGE, withShop } from './shop.mjs';
+import { SHOPS } from './shops.mjs';
 import { settingsOf } from './visit.mjs';
 
 beforeAll(loadModule);
@@ -26,11 +27,11 @@ const FAULTS = {
 const DIFFERENCES = {
   'The carts have other keys, so other nodes hold their hints.': /, on [^;]*/,
   'For the same reason, a cart has other replicas.': /\b[A-L], [A-L] and [A-L]\b/,
-  'Whether a write leaves a hint during a move depends on its timing.':
-    /(?<=replicas moved); # hints? delivered/,
+  'For the same reason, a fault hits other numbers of carts. `play` checks these.':
+    /\d+(?= (hints?|carts?|replicas moved)\b)|(?<=Hints wait(ed)?; )\d+/g,
   'A page knows only its own writes to real nodes.': / of this page/,
   'Nobody can read the disk of a stopped real node.':
-    /^Which carts need repair is known only .*|^# carts are intact .* No cart needs repair\.$/,
+    /^Which carts need repair is known only .*|^ carts are intact .* No cart needs repair\.$/,
 };
 
 function panelOf(ring) {
@@ -45,17 +46,44 @@ function panelOf(ring) {
   ];
   const explain = (line) =>
     Object.values(DIFFERENCES).reduce((rest, it) => rest.replace(it, ''), line);
-  return lines.map((line) => explain(line.replace(/\d+/g, '#')));
+  return lines.map(explain);
+}
+
+/** Returns the figures that each ring counts by itself, as far as they must agree. */
+function figuresOf(ring) {
+  const { health, outcomes, sides, saved_changes, lost } = ring.situation().report;
+  const { acknowledged, failed } = outcomes.changes;
+  const onSides = (count) => sides.reduce((sum, side) => sum + count(side), 0);
+  return {
+    carts: Object.values(health.keys).reduce((sum, keys) => sum + keys),
+    // A cut saves a third of the changes, and two neighbours that are down a sixth.
+    savedShare: ['none', 'some', 'a third'][
+      Math.sign(saved_changes) + Number(saved_changes > acknowledged / 4)
+    ],
+    sides: sides.length,
+    onNoSide: sides[0] && [
+      acknowledged - onSides(({ changes }) => changes.acknowledged),
+      failed - onSides(({ changes }) => changes.failed),
+      outcomes.reads_lacking_stored_write - onSides(({ stale_reads }) => stale_reads),
+    ],
+    hasLostWrites: outcomes.writes_lost > 0,
+    unlistedLosses: health.keys.lost - lost.length,
+    discarded: health.discarded,
+  };
 }
 
 /** Returns the panel during a fault and after its recovery, and checks what it has promised. */
-async function play(fault, { ring, run, pass, stopShoppers }) {
+async function play(fault, { shop: ring, run, pass, stopShoppers }) {
+  // Whether a write leaves a hint during a move depends on its timing.
+  if (/join|removal/.test(fault)) await run(stopShoppers).then(() => pass(1_000));
   await run(async () => ring.act(await FAULTS[fault](ring)));
   await pass(12_000);
   await run(stopShoppers);
-  await pass(3_000);
+  // The page sees a real fault a moment after its command, so a whole second would round differently.
+  await pass(3_400);
   const [repair] = ring.repairs();
   const [during, { health, recovery }] = [repair && panelOf(ring), ring.situation().report];
+  const figures = figuresOf(ring);
   if (repair) await run(repair.act);
   for (let second = 0; second < 90 && headline(ring.situation()).word !== 'Recovered'; second++) {
     await pass(1_000);
@@ -66,23 +94,17 @@ async function play(fault, { ring, run, pass, stopShoppers }) {
   if (repair && recovery.repairs.is_complete) {
     expect(repairs.done - recovery.repairs.done).toBe(recovery.repairs.waiting);
   }
-  return { during, after: panelOf(ring) };
+  return { during, figures, after: panelOf(ring) };
 }
 
 test.each(Object.keys(FAULTS))('both panels tell %s alike', async (fault) => {
-  const { ring, play: pass } = await openedShop();
-  const stopShoppers = () => ring.act([{ traffic: { requests_per_second: 0 } }]);
-  const simulated = await play(fault, { ring, pass, stopShoppers, run: (act) => act() });
-  await withShop({}, async (one) => {
-    await shown(one, 'Kill E');
-    const real = await play(fault, {
-      ring: one.shop,
-      pass: (ms) => one.world.scheduler.pass(ms),
-      stopShoppers: () => one.ring.shoppers.stop(),
-      run: (act) => one.run(fault, act),
+  const told = {};
+  for (const [kind, visit] of Object.entries(SHOPS)) {
+    await visit(async (one) => {
+      told[kind] = await play(fault, one);
     });
-    expect(real, JSON.stringify({ real, simulated }, null, 1)).toEqual(simulated);
-  });
+  }
+  expect(told.real, JSON.stringify(told, null, 1)).toEqual(told.simulated);
 });
 
 test('without hinted handoff, a hint spares no cart of a real node its repair', () =>

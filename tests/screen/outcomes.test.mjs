@@ -118,7 +118,9 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
       }
       const lacking = since.filter((is) => /stale|missing/.test(is)).length;
       expect(outcomes.reads_lacking_stored_write).toBe(lacking - outcomes.reads_after_loss);
-      // At most 5% come before the poll, within a standard deviation of so small a sample.
+      // The page learns of a discarded write by polling, so about 5% of these reads come too early.
+      // That is a mean, which a correct run of 160 reads exceeds every other time. The bound is
+      // therefore one standard deviation higher.
       const late = requests.filter(({ isLate }) => isLate).length;
       expect(late).toBeLessThanOrEqual(0.05 * lacking + Math.sqrt(0.05 * lacking));
       // Half of the visits would have gone on to write.

@@ -105,7 +105,7 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       );
       await until('Recovered');
       expect(sentenceOf(shop.situation())).toBe(
-        'The ring is whole again, but your key “config␣” lost acknowledged writes for good.',
+        'The ring is whole again, but your key “config␣” lost acknowledged writes for good after C, F, I and L lost their disks.',
       );
       expect(headline(shop.situation()).loss).toBe('1 of your keys lost');
       expect(shop.situation().report.lost).toEqual([]);

@@ -46,10 +46,11 @@ test.each([
       );
       const scenes = await replayed(one);
       expect(Math.abs(scenes.length - 75)).toBeLessThan(28);
-      for (const { report } of scenes)
-        expect(report.health.hints + report.recovery.hints_delivered).toBe(
-          recovery.hints_delivered,
-        );
+      const totals = scenes.map(
+        ({ report }) => report.health.hints + report.recovery.hints_delivered,
+      );
+      expect(totals).toEqual(totals.toSorted((one, other) => one - other));
+      expect(totals.at(-1)).toBeLessThanOrEqual(recovery.hints_delivered);
       let landed = 0;
       for (const flights of new Set(scenes.map((it) => it.flights))) {
         expect(scenes.find((it) => it.flights === flights).report.recovery.hints_delivered).toBe(
@@ -58,10 +59,9 @@ test.each([
         for (const { from, to, count } of flights) {
           landed += count;
           const [holder, target] = [from, to].map((node) => ring.members[node]?.name);
-          if (target)
-            expect(
-              fault.cut ? EAST.includes(holder) !== EAST.includes(target) : target === 'E',
-            ).toBe(true);
+          expect(fault.cut ? EAST.includes(holder) !== EAST.includes(target) : target === 'E').toBe(
+            true,
+          );
         }
       }
       expect([landed > 5, landed]).toEqual([true, recovery.hints_delivered]);

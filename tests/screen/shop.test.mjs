@@ -256,7 +256,7 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
   }),
 );
 
-test('a second partition waits for a confirmation, and begins another incident', () =>
+test('a second partition waits for a confirmation, and joins the account of the first', () =>
   withShop({}, async (one) => {
     const { ring, shop, world } = one;
     const isolate = (node) => () =>
@@ -266,10 +266,13 @@ test('a second partition waits for a confirmation, and begins another incident',
     await one.run('isolate B', isolate('B'));
     await world.scheduler.pass(2_000);
     expect(ring.situation.sides[0]).toEqual(['A']);
-    const askedAt = performance.now();
+    const { from_ms } = ring.outcomes.counts;
     await press(one, 'Replace the partition', 5_000);
-    await shown(one, '^B is cut off from the other nodes. No cart change failed');
-    expect(ring.outcomes.counts.from_ms).toBeGreaterThanOrEqual(askedAt);
+    await shown(
+      one,
+      '^B is cut off from the other nodes. In this whole incident, no cart change failed',
+    );
+    expect(ring.outcomes.counts.from_ms).toBe(from_ms);
     await one.run('add too many', () => shop.act(Array(91).fill({ join: {} })));
     expect([ring.ui.notice, world.machines.length]).toEqual([
       'The page adds nodes only up to 102.',

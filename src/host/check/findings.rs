@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::copies::Copies;
 use super::{Absence, Check};
+use crate::api::health::HintGroup;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::incidents::recovery::{Findings, Suspects};
@@ -31,10 +32,28 @@ impl Check {
         let are_all_present = view.joined().all(|member| self.is_present(member.node));
         Some(Findings {
             suspects: suspects.collect(),
-            hint_holders: self.hint_groups().map(|group| group.holder).collect(),
             needs: needs.filter(|it| it.1 != Need::Nothing).collect(),
             is_partial: !(self.is_exact() && (self.lists_keys || are_all_present)),
         })
+    }
+
+    /// Returns the hints that a node had when it reported its counters. Unlike `hint_groups`, this
+    /// includes those that have appeared during the check.
+    pub fn latest_hints(&self, holder: u32) -> Vec<HintGroup> {
+        let counts = &self.nodes[&NodeId(holder)].state().hint_counts;
+        counts
+            .iter()
+            .map(|&(target, count)| HintGroup { holder, target: target.0, count })
+            .collect()
+    }
+
+    pub fn has_responded(&self, node: u32) -> bool {
+        self.is_present(NodeId(node))
+    }
+
+    /// Returns whether a node that has not responded may still deliver its hints.
+    pub fn may_keep_hints(&self, node: u32) -> bool {
+        self.is_required(NodeId(node)) && self.may_hide_data(NodeId(node))
     }
 
     fn need(&self, key: &Key, copies: &Copies, hints: &[&StoredCopy]) -> Need {

@@ -57,10 +57,21 @@ impl OutcomeLedger {
         self.ledger.restart_trend(Instant::from_ms_f64(ms));
     }
 
+    /// Call it when a cut begins, which starts new counts for its sides, and when it ends.
+    #[wasm_bindgen(js_name = setPartitioned)]
+    pub fn set_partitioned(&mut self, is_partitioned: bool) {
+        self.ledger.set_partitioned(is_partitioned);
+    }
+
+    #[wasm_bindgen(unchecked_return_type = "SideOutcomes[]")]
+    pub fn sides(&self) -> Result<JsValue, JsError> {
+        to_js(&self.ledger.sides())
+    }
+
     /// `is_change` says that a failed read was to be followed by a write.
     #[wasm_bindgen(js_name = onFailure)]
-    pub fn on_failure(&mut self, is_read: bool, is_change: Option<bool>) {
-        self.ledger.on_failure(is_read, !is_read || is_change == Some(true));
+    pub fn on_failure(&mut self, is_read: bool, is_change: Option<bool>, side: Option<usize>) {
+        self.ledger.on_failure(is_read, !is_read || is_change == Some(true), side);
     }
 
     /// Records a successful request. `clocks` and `values` describe the versions in its response.
@@ -77,6 +88,7 @@ impl OutcomeLedger {
         clocks: Vec<String>,
         values: Vec<String>,
         unseen: Option<Vec<String>>,
+        side: Option<usize>,
     ) -> Result<JsValue, JsError> {
         let Some(cart) = self.cart(key) else { return Ok(JsValue::NULL) };
         let [began, ended] = [began_ms, ended_ms].map(Instant::from_ms_f64);
@@ -87,7 +99,8 @@ impl OutcomeLedger {
             _ => (clock + &value, value),
         };
         let versions = clocks.into_iter().zip(values).map(named).collect();
-        let response = Response { began, latency: ended - began, versioning, context, versions };
+        let response =
+            Response { began, latency: ended - began, side, versioning, context, versions };
         if is_read {
             return to_js(&self.ledger.on_read(cart, response, unseen.unwrap_or_default()));
         }

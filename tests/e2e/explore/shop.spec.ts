@@ -184,27 +184,18 @@ test('every step of the things to try has few words, large enough for a class', 
   await face(page, (it) => it.seek(3000));
   const next = 'Next thing to try';
   for (const label of [
-    ...[
-      'Kill E',
-      'Kill F too',
-      'Skip',
-      'Restart both',
-      next,
-      'Switch East off',
-      'Restart East',
-      next,
-    ],
+    ...['Kill E', 'Kill F too', 'Restart both', next, 'Switch East off', 'Restart East', next],
     ...['Cut East off', 'Compare with Majority', 'Back to the ring', 'Reconnect East', next],
     ...['Start the rush', ...Array(3).fill('Grow the ring'), 'Add 3 nodes', 'End the rush', next],
-    ...['Lose E’s disk', 'Restart E', next, 'Lose 3 disks', 'Restart all 3'],
+    ...['Lose E’s disk', 'Restart E', next, 'Kill E for good', 'Wait a minute', 'Remove E', next],
+    ...['Lose 3 disks', 'Restart all 3'],
   ]) {
-    if (label === 'Skip') await ring.button(label).click();
     await ring.button(label).click();
     await expect(ring.button(label === 'Add 3 nodes' ? 'Grow the ring' : label)).toBeHidden();
     const isTable = label.startsWith('Compare');
     if (isTable) await page.locator('.designs[aria-busy=false]').waitFor();
     // A recovery has words of its own while it lasts.
-    const waits = [500, 12_000, ...(/^(Cut|Restart)/.test(label) ? [45_000] : [])];
+    const waits = [500, 12_000, ...(/^(Cut|Restart|Remove)/.test(label) ? [45_000] : [])];
     for (const ms of isTable || label === next ? [0] : waits) {
       await ring.advance(ms);
       const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
@@ -213,6 +204,37 @@ test('every step of the things to try has few words, large enough for a class', 
     }
   }
   await expect(status(page)).toHaveText(/^Recovered, \d+ carts lost/);
+});
+
+test('three faults keep the screen’s limits, and one click undoes each', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/?explore');
+  const ring = new Playground(page);
+  await ring.button('Pause').click();
+  await face(page, (it) => it.seek(3000));
+  await ring.act('E', 'Lose the disk');
+  await ring.act('A', 'Slow down');
+  await ring.act('H', 'Isolate');
+  const linesOf = (element: Element) => {
+    const { top } = element.firstElementChild?.getBoundingClientRect() ?? { top: 0 };
+    const range = document.createRange();
+    range.selectNodeContents(element);
+    const { height, bottom } = range.getBoundingClientRect();
+    const line = Number.parseFloat(getComputedStyle(element).lineHeight);
+    return Math.round((element.matches('ul') ? bottom - top : height) / line);
+  };
+  for (const undo of ['Restart E', 'Speed A up', 'Heal the network']) {
+    await ring.advance(6000);
+    const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
+    expect.soft(count, undo).toBeLessThanOrEqual(120);
+    expect.soft(small, undo).toEqual([]);
+    for (const text of [ring.sentence, page.locator('.view > .mark-key')])
+      expect.soft(await text.evaluate(linesOf), undo).toBeLessThanOrEqual(2);
+    await expect(page.locator('.incident [data-state=current]')).toHaveCount(1);
+    await page.locator('.shop-caption').getByRole('button', { name: undo }).click();
+  }
+  await ring.advance(45_000);
+  await expect(status(page)).toHaveText('Recovered');
 });
 
 test('by keyboard, the traffic overloads the ring, and nodes come and go', async ({ page }) => {

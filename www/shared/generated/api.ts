@@ -429,6 +429,10 @@ export interface HealthReport {
      * The latest one, which may have ended.
      */
     recovery: RingRecovery | null;
+    /**
+     * The latest one within `recovery`. Only the simulator knows it.
+     */
+    partial_recovery?: PartialRecovery;
     hints: HintGroup[];
     suspicions: Suspecting[];
     /**
@@ -456,7 +460,7 @@ export interface HealthReport {
      */
     sides: SideOutcomes[];
     /**
-     * Since the latest incident began. A read is also stale here if the versioning hides that.
+     * Since the recovery's first incident. A read is also stale if the versioning hides that.
      */
     outcomes: Outcomes;
     stale_trend?: StaleTrend;
@@ -504,6 +508,16 @@ export type HealthStatus = "healthy" | "degraded" | "recovering" | "unknown";
 export interface Heartbeat {
     incarnation: number;
     number: number;
+}
+
+export interface HintCounts {
+    target: number;
+    delivered: number;
+    waiting: number;
+    /**
+     * Those that were lost with their holder's disk, or readdressed to the key's new replicas.
+     */
+    dropped: number;
 }
 
 /**
@@ -1211,7 +1225,10 @@ export interface NodeView {
  */
 export interface NodeWork {
     node: number;
-    hints_delivered: number;
+    /**
+     * The hints that it has delivered, of those that a check had seen.
+     */
+    delivered: HintGroup[];
     /**
      * The records that it has received as a range's new replica.
      */
@@ -1399,6 +1416,17 @@ export interface PaperPoint {
     at: string;
     measured: number;
     published?: number;
+}
+
+/**
+ * The catching up after a restart or a reconnection, as far as the lasting faults allow it.
+ */
+export interface PartialRecovery {
+    from_ms: number;
+    /**
+     * Null while hints or copies can still arrive.
+     */
+    to_ms: number | null;
 }
 
 /**
@@ -1831,7 +1859,7 @@ export interface RingNode {
 }
 
 /**
- * The ring's way back to health. Each incident that disturbs the ring begins a new one.
+ * The ring's way back to health. An incident begins a new one if the last has ended.
  */
 export interface RingRecovery {
     /**
@@ -1848,6 +1876,10 @@ export interface RingRecovery {
     agreed_ms: number | null;
     ended_ms: number | null;
     hints_delivered: number;
+    /**
+     * The same hints and all others, for each node that they were meant for.
+     */
+    hints: HintCounts[];
     /**
      * The records that have moved to a new replica after a join or a removal.
      */

@@ -38,6 +38,33 @@ export function victimOf({
 export const nodesOf = (actions: readonly RunAction[], ...kinds: ActionKind[]): string[] =>
   [...new Set(actions.flatMap(({ kind, nodes }) => (kinds.includes(kind) ? nodes : [])))].sort();
 
+/** Returns the nodes whose latest outage, which may last, has cost them their disks. */
+export const emptiedNodes = (causes: readonly RunAction[]): string[] =>
+  nodesOf(causes, 'erase').filter((node) => {
+    const own = causes.filter((it) => isCrash(it) && nodeOf(it) === node);
+    const outage = own.findLastIndex(({ fault }) => fault);
+    return own.slice(Math.max(0, outage)).some(({ kind }) => kind === 'erase');
+  });
+
+/**
+ * Returns the latest incident together with those that share its recovery, because each began before
+ * the ring had recovered from the one before. The first of them began at `from_ms`.
+ */
+export function incidentSince(
+  incidents: readonly Incident[],
+  from_ms: number,
+): Incident | undefined {
+  const latest = incidents.at(-1);
+  const joined = incidents.filter((it) => it.from_ms >= from_ms);
+  if (!latest || !joined[0] || joined.length === 1) return latest;
+  return {
+    ...latest,
+    from_ms: joined[0].from_ms,
+    causes: joined.flatMap(({ causes }) => causes),
+    rushes: joined.flatMap(({ rushes }) => rushes),
+  };
+}
+
 /** Returns the faults of some incidents, without their joins and removals. */
 export const faultsIn = (incidents: readonly Incident[]): RunAction[] =>
   incidents.flatMap(({ causes }) => causes.filter(({ fault }) => fault));

@@ -5,7 +5,7 @@
 
 import init, { type Replay, Sim } from '../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../pkg/frame.js';
-import { faultsIn } from './actions';
+import { faultsIn, incidentSince } from './actions';
 import { KeyNames } from './key-names';
 import { latestNews } from './news';
 import {
@@ -175,6 +175,7 @@ function snapshot(ask: Ask): Snapshot {
   }
   const state = ring.nodes.length > MEMBERS_MAX ? w.glance() : w.state();
   const [actions, incidents] = [w.actions(), w.incidents()];
+  const health = w.healthReport();
   return {
     revision: head[FrameHead.Revision] ?? 0,
     now: head[FrameHead.Now] ?? 0,
@@ -186,12 +187,12 @@ function snapshot(ask: Ask): Snapshot {
     marks: w.marks(ask.marksFrom, MARKS_AT_ONCE),
     marksTo: next,
     actions,
-    incident: incidents.at(-1),
+    incident: incidentSince(incidents, health.outcomes.from_ms),
     faults: faultsIn(incidents),
     news: latestNews(w, { ring, actions, state, now: head[FrameHead.Now] ?? 0 }),
     loads: own.loads.filter(isPast),
     failed: state.load ? w.failedLoadOps() : [],
-    health: w.healthReport(),
+    health,
     series: ask.series && w.healthSeries(ask.series.from_ms, ask.series.to_ms, SERIES_SAMPLES),
     key: ask.key ? w.key(ask.key) : null,
     buffering: ask.key ? [...w.buffering(ask.key)] : [],

@@ -104,7 +104,7 @@ test('a link of release 0.8 opens the replay of its news, and a bookmark keeps i
 });
 
 test('after a kill, the main button offers a write and then detection, each once', async () => {
-  for (const way of ['take', 'skip', 'ignore']) {
+  for (const way of ['take', 'ignore']) {
     const { app, play, gossip, stories } = await explore();
     const panels = simulatedShop(app, null, () => {})();
     // Nothing was offered during this kill, as behind the picture of gossip.
@@ -112,16 +112,18 @@ test('after a kill, the main button offers a write and then detection, each once
     await play(20_000, restart('A'));
     await play(1_000, kill('G'));
     expect(panels.prompt().offer.label).toBe('Kill H too');
-    panels.prompt().skip();
+    expect(panels.prompt().undos.map(({ label }) => label)).toEqual(['Restart G']);
+    await panels.prompt().offer.act();
+    await play(1_000);
     const seen = [];
-    while (panels.prompt().skip && way !== 'ignore') {
-      (way === 'skip' ? panels.prompt().skip : panels.prompt().offer.act)();
+    while (panels.prompt().undos[0] && way === 'take') {
+      panels.prompt().offer.act();
       await pass();
       seen.push(stories.story ? 'write' : gossip.topic?.about);
       await stories.leave();
     }
-    expect(seen).toEqual({ take: ['write', 'G'], skip: [undefined, undefined], ignore: [] }[way]);
-    await play(20_000, restart('G'));
+    expect(seen).toEqual(way === 'take' ? ['write', expect.stringMatching(/^[GH]$/)] : []);
+    await play(20_000, restart('G'), restart('H'));
     await play(1_000, kill('E'));
     expect(panels.prompt().offer.label).toBe(way === 'ignore' ? 'Who noticed?' : 'Restart E');
   }

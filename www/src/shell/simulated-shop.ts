@@ -14,7 +14,7 @@ import type { Offer } from '../ui/health-panel';
 import { situationOf } from '../ui/health-situation';
 import { KeyForm } from '../ui/key-form';
 import { gossipOffer } from '../ui/offers';
-import { offersFor } from '../ui/repairs';
+import { offersFor, undosFor } from '../ui/repairs';
 import type { ShopPage, ShopRing } from '../ui/shop-ring';
 import { simulatedKeyRing } from './simulated-keys';
 
@@ -49,6 +49,10 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
       const situation = situationOf(run);
       return situation ? offersFor(app, situation) : [];
     },
+    undos() {
+      const situation = situationOf(run);
+      return situation ? undosFor(app, situation) : [];
+    },
     startOver: () =>
       ui.guard(run.subject.kind === 'demonstration' ? ui.go(toDemonstration()) : openShop(app)),
     keyForm: new KeyForm(simulatedKeyRing(app)),
@@ -60,6 +64,7 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
         isPlaying: () => playback.player.playing,
         hasEnded: () => run.frame.now >= run.frame.until,
         play: () => playback.play(),
+        pass: (ms) => playback.seek(Math.min(run.frame.now + ms, playback.limit)).catch(ui.say),
       },
       pictures() {
         const [{ stories }, [gossip]] = [ui, gossipOffer(app)];

@@ -62,6 +62,27 @@ async function shopWith(faults, settings = {}) {
 }
 
 test.each([
+  ['alone', []],
+  ['while another node is down', [kill('K')]],
+])('a refill can be skipped %s, and then watched again', async (_, others) => {
+  const { app, slow, watch, shown, report } = await shopWith([kill('E', 'lose'), STOP, ...others]);
+  const { waiting } = report().recovery.repairs;
+  await app.actions.act(restart('E'));
+  const restarted_ms = app.run.frame.now;
+  await watch();
+  expect([report().recovery.repairs.waiting > 0, slow.canReplay]).toEqual([true, false]);
+  expect(shown().offer.label).toBe('Skip to the end');
+  await shown().offer.act();
+  const stored = () => Object.keys(app.run.snap.state.nodes.E.keys).length;
+  const refilled = stored();
+  expect([report().recovery.repairs.waiting, refilled >= waiting]).toEqual([0, true]);
+  expect(shown().offer.label).toBe(others[0] ? 'Restart K' : 'Next thing to try');
+  await slow.replay();
+  expect(app.run.frame.now).toBeCloseTo(restarted_ms);
+  expect(stored()).toBe(0);
+});
+
+test.each([
   ['a kill', [kill('E')], restart('E')],
   ['an outage', [...'CFIL'].map((node) => kill(node)), HEAL],
   ['a cut', [EAST_CUT_OFF], { reconnect: {} }],
@@ -101,7 +122,7 @@ test.each([
     'a guide',
     [kill('E')],
     (app) =>
-      vi.spyOn(app.guide, 'isOpen', 'get').mockReturnValueOnce(true) && app.actions.act(HEAL),
+      vi.spyOn(app.guide, 'isOpen', 'get').mockReturnValue(true) && app.actions.act(HEAL),
   ],
 ])('%s is not slowed', async (_, faults, act) => {
   const { app, slow } = await shopWith(faults);
@@ -215,7 +236,7 @@ test.each([0, 1, 2, 3, 4, 5])(
       look();
       const since = at_ms > faulted ? faulted : began;
       expect(slow.scene().flights.every(({ from_ms }) => from_ms >= since)).toBe(true);
-      const earlier = deliveries.filter((it) => since < it.at_ms && it.at_ms < at_ms);
+      const earlier = deliveries.filter((it) => it.at_ms < at_ms);
       expect(report().recovery.hints_delivered).toBe(earlier.length);
     }
     expect(sum([...flown.values()])).toBe(deliveries.length);

@@ -3,7 +3,7 @@ import { ALL_FAULTS, controlsFor } from './faults';
 
 test.each([
   [{ state: 'up' }, 'Kill E, Lose the disk, Isolate, Slow down'],
-  [{ state: 'up', others: [], isSlow: true }, 'Kill E, Lose the disk, Normal speed'],
+  [{ state: 'up', others: [], isSlow: true }, 'Kill E, Lose the disk, Speed E up'],
   [
     { state: 'up', isIsolated: true, isOneSide: true },
     'Kill E, Lose the disk, Reconnect E, Slow down',

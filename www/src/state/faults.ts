@@ -182,7 +182,7 @@ export const FAULTS = {
     },
     undo: {
       id: 'speed-up',
-      label: () => 'Normal speed',
+      label: (whom) => `Speed ${whom} up`,
       applies: ({ isSlow = false }) => isSlow,
       commands: (nodes) => nodes.map((node) => ({ slow: { node, factor: 1 } })),
     },
@@ -197,6 +197,7 @@ export const FAULTS = {
   },
   'full-disk': {
     ...OF_DISK,
+    undo: { ...OF_DISK.undo, label: () => 'Free the disk' },
     caused: ['filled the disk of', 'filled the disks of'],
     began: ['ran out of disk space'],
   },

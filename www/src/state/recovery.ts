@@ -1,6 +1,6 @@
 /** What the page shows of a recovery, and at what pace. The simulator and the live ring share it. */
 
-import { nodesOf } from '../engine/actions';
+import { emptiedNodes } from '../engine/actions';
 import type { RecoveryWork } from '../engine/types';
 import type { Situation } from './situation';
 
@@ -8,8 +8,7 @@ import type { Situation } from './situation';
 export interface Flight {
   work: RecoveryWork;
   from: number;
-  /** Absent if the reports of real nodes do not show the receiver. */
-  to?: number;
+  to: number;
   count: number;
   from_ms: number;
   to_ms: number;
@@ -39,6 +38,8 @@ export interface RecoveryPlayer {
   /** Set while the picture is slowed or replayed. The note says so. */
   readonly showing: { note: string; isReplay: boolean } | undefined;
   readonly canReplay: boolean;
+  /** Whether a recovery is under way whose time can be passed. Real time cannot. */
+  readonly canSkip?: boolean;
   scene(): RecoveryScene | undefined;
   /** Plays the latest recovery from its start, and then returns to the present. */
   replay(): Promise<void>;
@@ -60,11 +61,22 @@ const ON_SCREEN_MS = 7000;
 export const slowdownOf = (duration_ms: number): number =>
   duration_ms >= WATCHABLE_MS ? 1 : Math.max(2, Math.round(ON_SCREEN_MS / duration_ms));
 
-/** Returns when the latest recovery began and ended, once it has. */
-export function periodOf({ recovery }: Situation['report']): [number, number] | undefined {
-  const { recovery_ms: from = null, ended_ms: to = null } =
-    (recovery?.is_passing ? recovery.previous : recovery) ?? {};
+/** Returns when the latest recovery began and ended, once it has. Another fault may still last. */
+export function periodOf(report: Situation['report']): [number, number] | undefined {
+  const { recovery, partial_recovery: partial } = report;
+  const latest = recovery?.is_passing ? recovery.previous : recovery;
+  const hasFault = latest?.recovery_ms === null;
+  const from = (hasFault ? partial?.from_ms : latest?.recovery_ms) ?? null;
+  const to = (hasFault ? partial?.to_ms : latest?.ended_ms) ?? null;
   return from !== null && to !== null && from < to ? [from, to] : undefined;
+}
+
+/** Returns whether a recovery is under way that will end by itself. Another fault may still last. */
+export function isCatchingUp({ recovery, partial_recovery, health }: Situation['report']): boolean {
+  if (!recovery || recovery.is_passing || recovery.ended_ms !== null) return false;
+  return recovery.recovery_ms === null
+    ? partial_recovery?.to_ms === null
+    : health.status === 'recovering';
 }
 
 /** `stored` returns the number of a node's keys, and `transferred` those that came with ranges. */
@@ -74,7 +86,7 @@ export function gainsOf(
   transferred: (node: number) => number,
 ): Gain[] {
   const causes = incident?.causes ?? [];
-  const erased = nodesOf(causes, 'erase');
+  const erased = emptiedNodes(causes);
   const { hinted, under_replicated } = report.health.keys;
   return running.flatMap((node): Gain | [] => {
     if (!erased.includes(name(node)))

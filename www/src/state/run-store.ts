@@ -94,7 +94,7 @@ export class RunStore {
     return this.snap?.actions ?? [];
   }
 
-  /** The latest incident so far, which may have ended. */
+  /** The latest incident so far, with those that share its recovery. It may have ended. */
   get incident(): Incident | undefined {
     return this.snap?.incident;
   }

@@ -13,9 +13,13 @@ export interface Situation {
   noun: string;
   /** The actions so far. */
   actions: readonly RunAction[];
-  /** The latest one, which may have ended. */
+  /** The latest one, with those that share its recovery. It may have ended. */
   incident?: Incident;
   hasHandoff: boolean;
+  /** Whether a kill can lose acknowledged writes. */
+  hasWriteBuffer?: boolean;
+  /** The nodes that are down, and whose disks are empty. */
+  erased?: readonly string[];
   /** Whether the page shows the time of the run, so that a sentence can name a moment. */
   hasTimeline?: boolean;
   /** Whether the page knows every client's writes, and what stopped nodes store. */

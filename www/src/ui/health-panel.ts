@@ -57,13 +57,12 @@ function stepList({ situation, steps, pictures, showKey }: PanelContent) {
     keys.find((it) => it.state === 'under_replicated') ??
     keys.find((it) => it.state !== 'replicated');
   const opens = { key: affected && (() => showKey(affected.key)), ...pictures };
-  const current = steps.findLastIndex(({ state }) => state === 'current');
-  const item = ({ title, details, state, picture }: Step, i: number) => {
+  const item = ({ title, details, state, picture }: Step) => {
     const name =
       picture && opens[picture]
         ? html`<button class="follow-${picture}" title=${PICTURE_TITLES[picture]} @click=${() => opens[picture]?.()}>${title}</button>`
         : html`<b>${title}</b>`;
-    return html`<li data-state=${state} aria-current=${i === current ? 'step' : nothing}
+    return html`<li data-state=${state} aria-current=${state === 'current' ? 'step' : nothing}
       >${name} ${details.map((text) => html`<span>${text}</span> `)}</li>`;
   };
   return html`<ol class="incident" aria-label="Progress">${steps.map(item)}</ol>`;

@@ -49,6 +49,8 @@ export function situationOf(run: RunView): ShopSituation | null {
     hasTimeline: true,
     seesAllDisks: true,
     hasHandoff: run.settings.hinted_handoff,
+    hasWriteBuffer: run.settings.write_buffer > 0,
+    erased: members.flatMap(({ index, name }) => (run.frame.nodeDiskLost(index) ? name : [])),
     running: running.map(({ index }) => index),
     sides: sidesOf(ring.cuts, indices).map((side) => side.map(name)),
     zones: shoppersOf(run.actions) ? zonesOf(ring) : [],

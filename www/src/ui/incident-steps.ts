@@ -1,11 +1,11 @@
 /** Tells an incident as its steps: what happened, who has noticed, what waits, and the catching up. */
 
 import { plural } from '../../shared/prose.ts';
-import { changesMembership, nodeOf, nodesOf } from '../engine/actions';
+import { changesMembership, emptiedNodes, nodeOf, nodesOf } from '../engine/actions';
 import type { News } from '../engine/news';
 import type { Incident, RingRecovery, RunAction, Rush } from '../engine/types';
 import { FAULTS, faultOf } from '../state/faults';
-import { type Progress, wordsOfWork, workOf } from '../state/shop/progress';
+import { hintsFor, isFinished, type Progress, wordsOfWork, workOf } from '../state/shop/progress';
 import type { Situation } from '../state/situation';
 import { count } from '../state/text';
 import { asZones } from '../state/zones';
@@ -15,6 +15,7 @@ import {
   elapsed,
   isAboutMembership,
   isOverloaded,
+  lossCauses,
   zoneClause,
 } from './health-words';
 import { groupOf } from './node-groups';
@@ -25,7 +26,8 @@ export type StepPicture = 'key' | 'news' | 'write' | 'failure' | 'recovery';
 export interface Step {
   title: string;
   details: string[];
-  state: 'done' | 'current' | 'later';
+  /** Of several unfinished steps, only the last is `current`. The others are `ongoing`. */
+  state: 'done' | 'ongoing' | 'current' | 'later';
   picture?: StepPicture;
 }
 
@@ -35,7 +37,7 @@ interface Account extends Situation {
   phase: 'fault' | 'recovery' | 'over';
 }
 
-const CAUSES_NAMED = 2;
+const CAUSES_NAMED = 3;
 /** One time describes several faults only if they began and ended this close to each other. */
 const TOGETHER_MS = 1000;
 
@@ -61,10 +63,24 @@ function absentees({ causes }: Incident): string[] {
   return [...new Set(nodes)].filter((node) => !removed.includes(node)).sort();
 }
 
-function happened(account: Account, causes: readonly RunAction[]): Step {
-  const clauses = clausesOf(causes, 'began', (nodes, phrase) =>
-    zoneClause(account, nodes, ...phrase),
+function areTogether(causes: readonly RunAction[]): boolean {
+  const from_ms = causes[0]?.from_ms ?? 0;
+  const to_ms = Math.max(...causes.map((it) => it.to_ms ?? Infinity));
+  return causes.every(
+    (it) => it.from_ms < from_ms + TOGETHER_MS && (it.to_ms ?? Infinity) >= to_ms - TOGETHER_MS,
   );
+}
+
+function happened(account: Account, causes: readonly RunAction[]): Step {
+  const about = (some: readonly RunAction[]) =>
+    clausesOf(some, 'began', (nodes, phrase) => zoneClause(account, nodes, ...phrase));
+  const clauses = about(causes);
+  // If some must go unnamed, those behind a loss come first, and then those that last.
+  const lasting = causes.filter((it) => isLasting(account, it));
+  const named =
+    clauses.length > CAUSES_NAMED
+      ? about([...lossCauses(account), ...lasting, ...causes]).slice(0, CAUSES_NAMED)
+      : clauses;
   const more = clauses.length > CAUSES_NAMED ? ', and more' : '';
   const from_ms = causes[0]?.from_ms ?? 0;
   const to_ms = Math.max(...causes.map((it) => it.to_ms ?? Infinity));
@@ -74,12 +90,9 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
       : `for ${seconds(to_ms - from_ms)}`;
   // A lost disk, a join and a removal have no duration.
   const hasTime = to_ms > account.now || causes.every((it) => it.fault && it.kind !== 'erase');
-  const areTogether = causes.every(
-    (it) => it.from_ms < from_ms + TOGETHER_MS && (it.to_ms ?? Infinity) >= to_ms - TOGETHER_MS,
-  );
   return {
-    title: `${clauses.slice(0, CAUSES_NAMED).join('. ')}${more}`,
-    details: hasTime && areTogether ? [time] : [],
+    title: `${named.join('. ')}${more}`,
+    details: hasTime && areTogether(causes) ? [time] : [],
     state: 'done',
     picture: account.phase === 'over' ? undefined : 'key',
   };
@@ -93,13 +106,14 @@ function detection(account: Account): Step[] {
   if (running === 0 && !isNow) return [];
   const whom = down.length > 0 ? namesOf(account, down) : 'a running node';
   const counted = `${aware} of ${running} ${isNow ? `suspect ${whom}` : 'nodes'}`;
-  const noticed = account.incident.causes.length > 1 ? ' noticed all of it' : ' noticed';
   const unasked = account.running.length > 0 ? 'asking the nodes' : 'no node responds';
   const hasSpread = running > 0 && aware === running;
+  // The count is of one moment, so afterwards it would not say which of several faults it is about.
+  if (!isNow && !hasSpread && !areTogether(account.incident.causes)) return [];
   return [
     {
       title: hasSpread ? 'The nodes noticed' : 'Failure detection',
-      details: [running > 0 ? `${counted}${isNow || hasSpread ? '' : noticed}` : unasked],
+      details: [running > 0 ? `${counted}${isNow || hasSpread ? '' : ' noticed'}` : unasked],
       state: hasSpread || !isNow ? 'done' : 'current',
       picture: 'news',
     },
@@ -119,9 +133,8 @@ function repairNeeded({ recovery, noun, phase }: Account): string[] {
 function waiting(account: Account): Step {
   const { report, recovery, phase, hasHandoff, incident, name } = account;
   const isNow = phase === 'fault' || !hasHandoff;
-  const hints = isNow
-    ? report.health.hints
-    : workOf(report, hasHandoff).find((it) => it.kind === 'hints')?.total;
+  const { total } = hintsFor(report);
+  const hints = isNow ? report.health.hints : total;
   const holders = isNow ? report.hints.map(({ holder }) => holder) : recovery.hint_holders;
   const where = holders.length > 0 ? `, on ${groupOf([...new Set(holders.map(name))].sort())}` : '';
   const step = {
@@ -133,48 +146,79 @@ function waiting(account: Account): Step {
     const details = hints ? [`${count(hints, 'hint')}${where}`] : [];
     return { ...step, title: repair, details, picture: phase === 'over' ? 'recovery' : 'key' };
   }
-  if (!hints) return { ...step, title: 'No hints', details: [] };
+  if (!hints) return { ...step, title: total > 0 ? 'No hints wait now' : 'No hints', details: [] };
   const title = hasHandoff ? `Hints ${isNow ? 'wait' : 'waited'}` : 'Hints stay: handoff is off';
   return { ...step, title, details: [`${hints}${where}`, ...(repair && isNow ? [repair] : [])] };
 }
 
-function progressText({ kind, done, total }: Progress, noun: string): string {
-  const [what, verb] = wordsOfWork(kind, noun);
-  const isPart = total !== null && done < total;
-  return `${isPart ? `${done} of ${count(total, what)}` : count(done, what)} ${verb}`;
+/** A hint is lost with its holder's disk or memory, and readdressed when its key's replicas change. */
+function droppedText({ incident: { causes } }: Account, hints: number): string {
+  const hasMoved = causes.some(changesMembership);
+  const hasCrashed = causes.some(({ kind }) => kind === 'erase');
+  const fate = hasMoved ? `readdressed${hasCrashed ? ' or lost' : ''}` : 'lost';
+  return `${hints} ${fate}`;
 }
 
-function progress(account: Account, title: string): Step {
-  const { report, noun, hasHandoff, phase } = account;
-  const work = workOf(report, hasHandoff);
-  const details = work.map((one) => progressText(one, noun));
+function progressText(account: Account, { kind, done, total, dropped }: Progress): string {
+  const [what, verb] = wordsOfWork(kind, account.noun);
+  const isPart = total !== null && done < total;
+  const rest = dropped ? `, ${droppedText(account, dropped)}` : '';
+  return `${isPart ? `${done} of ${count(total, what)}` : count(done, what)} ${verb}${rest}`;
+}
+
+/** If the title names `nodes`, the hints for others are counted apart. */
+function progress(account: Account, title: string, nodes?: readonly string[]): Step {
+  const { report, hasHandoff, phase, name } = account;
+  const isNamed = (node: number) => nodes?.includes(name(node)) ?? true;
+  const details = workOf(report, hasHandoff, isNamed).map((one) => progressText(account, one));
+  const others = hasHandoff ? hintsFor(report, (node) => !isNamed(node)).total : 0;
+  if (others > 0) details.push(`${count(others, 'hint')} for other nodes`);
   return phase === 'over'
+    ? { title, details, state: 'done', picture: 'recovery' }
+    : { title, details, state: 'current', picture: 'key' };
+}
+
+/** Returns the nodes as the subject of "catch up" or, if none is given, the replicas. */
+function catchUpTitle(account: Account, nodes: readonly string[], isDone: boolean): string {
+  const [one, many] = isDone ? ['caught up'] : ['catches up', 'catch up'];
+  if (nodes.length === 0) return `The replicas ${many ?? one}`;
+  const emptied = emptiedNodes(account.incident.causes);
+  return nodes.every((node) => emptied.includes(node)) && repairNeeded(account)[0]
+    ? `Replicas ${isDone ? 'refilled' : 'refill'} ${namesOf(account, nodes)}`
+    : zoneClause(account, nodes, one, many);
+}
+
+/** The nodes that are back catch up, although another fault lasts. */
+function partialCatchUp(account: Account): Step | undefined {
+  const { incident, report, hasHandoff, name } = account;
+  const { down } = report.health.outstanding;
+  const ended = incident.causes.filter((it) => it.fault && !isLasting(account, it));
+  const back = absentees({ ...incident, causes: ended }).filter((node) => !down.includes(node));
+  const isOfNodes = ended.every(nodeOf);
+  const isTarget = (node: number) =>
+    isOfNodes ? back.includes(name(node)) : !down.includes(name(node));
+  const work = workOf(report, hasHandoff, isTarget);
+  if (!work[0] || isStuck(account) || (isOfNodes && back.length === 0)) return undefined;
+  const details = work.map((one) => progressText(account, one));
+  const isDone = work.every(isFinished);
+  // Repairs are counted for the whole ring, so they are no single node's.
+  const hasOnlyHints = work.every(({ kind }) => kind === 'hints');
+  const title =
+    isOfNodes && hasOnlyHints
+      ? catchUpTitle(account, back, isDone)
+      : `Running nodes ${isDone ? 'caught' : 'catch'} up`;
+  return isDone
     ? { title, details, state: 'done', picture: 'recovery' }
     : { title, details, state: 'current', picture: 'key' };
 }
 
 function catchingUp(account: Account): Step {
   const { incident, phase, report } = account;
-  const { down } = report.health.outstanding;
-  const nodes = phase === 'fault' ? down : absentees(incident);
-  const erased = nodesOf(incident.causes, 'erase');
-  const [one, many] = phase === 'over' ? ['caught up'] : ['catches up', 'catch up'];
-  const isOfNodes = nodes.length > 0 && incident.causes.every(nodeOf);
-  let title = isOfNodes ? zoneClause(account, nodes, one, many) : `The replicas ${many ?? one}`;
-  if (isOfNodes && nodes.every((node) => erased.includes(node)) && repairNeeded(account)[0]) {
-    title = `Replicas ${phase === 'over' ? 'refilled' : 'refill'} ${namesOf(account, nodes)}`;
-  }
-  if (phase !== 'fault') return progress(account, title);
-  // The nodes that are back catch up, although another fault lasts.
-  const { details } = progress(account, title);
-  if (
-    details[0] &&
-    incident.causes.some((it) => it.fault && !isLasting(account, it)) &&
-    !isStuck(account)
-  ) {
-    return progress(account, 'The replicas catch up');
-  }
-  return { title, details: [conditionOf(account)], state: 'later' };
+  const all = phase === 'fault' ? report.health.outstanding.down : absentees(incident);
+  const nodes = incident.causes.every(nodeOf) ? all : [];
+  const title = catchUpTitle(account, nodes, phase === 'over');
+  if (phase !== 'fault') return progress(account, title, nodes.length > 0 ? nodes : undefined);
+  return partialCatchUp(account) ?? { title, details: [conditionOf(account)], state: 'later' };
 }
 
 /** Returns what must happen before the replicas can catch up. */
@@ -241,8 +285,7 @@ function phaseOf(
   return status === 'healthy' ? 'over' : 'recovery';
 }
 
-/** Returns no steps before the first incident. A passing recovery leaves them as they were. */
-export function incidentSteps(present: Situation, news: News | null): Step[] {
+function stepsOf(present: Situation, news: News | null): Step[] {
   const { incident, report } = present;
   const recovery =
     (report.recovery?.is_passing ? report.recovery.previous : report.recovery) ?? null;
@@ -258,6 +301,15 @@ export function incidentSteps(present: Situation, news: News | null): Step[] {
   if (isChange) return [...(rush ? [rise(rush)] : []), first, ...membership(account, news)];
   if (phase === 'over' && rush && rush.to_ms === undefined) return rushSteps(situation, rush);
   return [first, ...detection(account), waiting(account), catchingUp(account)];
+}
+
+/** Returns no steps before the first incident. A passing recovery leaves them as they were. */
+export function incidentSteps(present: Situation, news: News | null): Step[] {
+  const steps = stepsOf(present, news);
+  const current = steps.findLastIndex(({ state }) => state === 'current');
+  return steps.map((step, i) =>
+    step.state === 'current' && i < current ? { ...step, state: 'ongoing' } : step,
+  );
 }
 
 /** Says which of the keys that are short of a replica need repair, and which only wait. */

@@ -23,7 +23,9 @@ export function recoveryOffer({ recovery, guard }: UiState): Offer[] {
 }
 
 export function skipOffer({ recovery, guard }: UiState): Offer[] {
-  return recovery?.showing ? [{ label: 'Skip to the end', act: () => guard(recovery.skip()) }] : [];
+  return recovery?.showing || recovery?.canSkip
+    ? [{ label: 'Skip to the end', act: () => guard(recovery.skip()) }]
+    : [];
 }
 
 export function writeOffer({ stories, guard }: UiState, { report, actions }: Situation): Offer[] {

@@ -1,25 +1,64 @@
 /** What the page offers to end a fault, or to finish a recovery that nothing enabled will. */
 
-import type { Command } from '../engine/actions';
+import { type Command, nodeOf } from '../engine/actions';
 import type { App } from '../state/app';
-import { type Control, FAULTS, HEAL } from '../state/faults';
+import { type Control, FAULTS, faultOf, HEAL } from '../state/faults';
 import { hasLeft } from '../state/members';
-import { remediesFor } from '../state/remedies';
+import { type Remedy, remediesFor } from '../state/remedies';
 import { replay } from '../state/shop-runs';
 import type { Situation } from '../state/situation';
 import type { Offer } from './health-panel';
+import { groupOf } from './node-groups';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback' | 'guide'>;
 
 /** A node with such a disk restarts only when the disk is repaired. */
 const FAILING_DISK = 3;
 
+/** A lesson and a class's presenter decide for themselves what happens next. */
+const isFreePlay = ({ ui, guide }: Deps): boolean => !guide.isLesson && !ui.room?.title;
+
+function undoOf({ run }: Deps, node: string): Control {
+  if (run.snap?.state.nodes[node]?.state === 'paused') return FAULTS.pause.undo;
+  const isFailing = run.frame.nodeDisk(run.nodeIndex(node)) === FAILING_DISK;
+  return FAULTS[isFailing ? 'failing-disk' : 'kill'].undo;
+}
+
+/** Returns what brings back the nodes that are down or cut off. */
+function blockingRemedies(app: Deps, situation: Situation): Remedy[] {
+  const { down } = situation.report.health.outstanding;
+  // Clogged links and a total loss of messages also divide a ring.
+  const reconnect = app.run.snap?.ring.cuts.length ? FAULTS.cut.undo : HEAL;
+  return remediesFor(situation, new Map(down.map((it) => [it, undoOf(app, it)])), reconnect);
+}
+
+/** Returns what ends the other faults that last, such as a slow node. */
+function otherRemedies({ run }: Deps): Remedy[] {
+  const nodesByUndo = new Map<Control, Set<string>>();
+  for (const action of run.snap?.faults ?? []) {
+    const fault = faultOf(action);
+    if (!fault || action.to_ms !== undefined || fault.stopsNode || action.kind === 'cut') continue;
+    nodesByUndo.set(fault.undo, (nodesByUndo.get(fault.undo) ?? new Set()).add(nodeOf(action)));
+  }
+  return [...nodesByUndo].map(([undo, nodes]) => ({
+    label: undo.label(groupOf([...nodes].sort())),
+    commands: undo.commands([...nodes]),
+  }));
+}
+
+/** Returns offers that between them end every lasting fault. The first undoes the latest outage. */
+export function undosFor(app: Deps, situation: Situation): Offer[] {
+  if (!isFreePlay(app)) return [];
+  const remedies = [...blockingRemedies(app, situation), ...otherRemedies(app)];
+  const byLabel = new Map(remedies.map(({ label, commands }) => [label, commands]));
+  return [...byLabel].map(([label, all]) => ({ label, act: () => app.actions.actAtOnce(all) }));
+}
+
 export function offersFor(app: Deps, situation: Situation): Offer[] {
   const { status, outstanding } = situation.report.health;
-  const { run, ui, actions, guide } = app;
+  const { run, ui, actions } = app;
   const ring = run.snap?.ring;
-  // A lesson and a class's presenter decide for themselves what happens next.
-  if (status !== 'degraded' || !ring || guide.isLesson || ui.room?.title) return [];
+  if (status !== 'degraded' || !ring || !isFreePlay(app)) return [];
   const { down, full, need_handoff, need_anti_entropy } = outstanding;
   const command = (label: string, ...entries: Command[]): Offer => ({
     label,
@@ -29,22 +68,15 @@ export function offersFor(app: Deps, situation: Situation): Offer[] {
     label: `Replay with ${label}`,
     act: () => ui.guard(replay(app, { ...run.source.config, [setting]: true })),
   });
-  const undoOf = (node: string): Control => {
-    if (run.snap?.state.nodes[node]?.state === 'paused') return FAULTS.pause.undo;
-    const isFailing = run.frame.nodeDisk(run.nodeIndex(node)) === FAILING_DISK;
-    return FAULTS[isFailing ? 'failing-disk' : 'kill'].undo;
-  };
-  // Clogged links and a total loss of messages also divide a ring.
-  const reconnect = ring.cuts.length > 0 ? FAULTS.cut.undo : HEAL;
-  const remedies = remediesFor(situation, new Map(down.map((it) => [it, undoOf(it)])), reconnect);
+  const remedies = blockingRemedies(app, situation);
   const offers = remedies.map(({ label, commands }) => command(label, ...commands));
   const [node, another] = down;
   if (node && !another && ring.nodes.some(({ name }) => name !== node && !hasLeft(ring, name))) {
     offers.push(command(`Remove ${node} for good`, { leave: { node } }));
   }
   if (offers.length > 0) return offers;
-  const repairs = FAULTS['full-disk'].undo.commands(full);
-  if (repairs.length > 0) offers.push(command('Free the disk', ...repairs));
+  const { undo } = FAULTS['full-disk'];
+  if (full.length > 0) offers.push(command(undo.label(), ...undo.commands(full)));
   if (need_handoff > 0) offers.push(enable('hinted handoff', 'hinted_handoff'));
   if (need_anti_entropy > 0) offers.push(enable('anti-entropy', 'anti_entropy'));
   const removed = ring.nodes.filter(
@@ -54,7 +86,7 @@ export function offersFor(app: Deps, situation: Situation): Offer[] {
     offers.push(
       command(
         'Restart the removed nodes',
-        ...removed.flatMap(({ name }) => undoOf(name).commands([name])),
+        ...removed.flatMap(({ name }) => undoOf(app, name).commands([name])),
       ),
     );
   }

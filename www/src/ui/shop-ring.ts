@@ -16,6 +16,8 @@ export interface Prompt {
   offer?: Offer;
   /** The button's label without an offer. */
   waiting?: string;
+  /** They stand beside the main button, and end the faults that it does not. */
+  undos?: Offer[];
   /** Declines the offer. */
   skip?(): void;
   /** Replaces the menu of tasks. */
@@ -52,6 +54,8 @@ export interface ShopRing {
   replicasOf(cart: number): Promise<string[]>;
   /** Returns what would end the present fault, the most obvious remedy first. */
   repairs(): Offer[];
+  /** Returns offers that between them end every fault that the page can end. */
+  undos(): Offer[];
   /** Absent if the page has not founded the ring. */
   startOver?(): void;
   readonly keyForm: KeyForm;
@@ -66,7 +70,7 @@ export interface Abilities {
   /** The table of designs. */
   compare?: { isOpen(): boolean; open(): void };
   /** Virtual time, which can stand still and has an end. */
-  clock?: { isPlaying(): boolean; hasEnded(): boolean; play(): void };
+  clock?: { isPlaying(): boolean; hasEnded(): boolean; play(): void; pass(ms: number): Promise<void> };
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
   /** Returns what opens a followed write, the replay of how a fault was noticed, and a heartbeat. */

@@ -1,11 +1,22 @@
 //! Collects what `RecoveryMeter` needs to know of a simulated ring.
 
 use super::census::Census;
-use crate::api::health::RingHealth;
+use crate::api::health::{HintGroup, RingHealth};
 use crate::incidents::recovery::{Findings, Suspects};
 use crate::sim::world::World;
 
 impl World {
+    /// Returns the hints that the participants store, including those that are down.
+    pub(crate) fn hint_groups(&self) -> impl Iterator<Item = HintGroup> + '_ {
+        self.participants().flat_map(|holder| {
+            self.hint_store(holder).targets().map(move |(target, hints)| HintGroup {
+                holder: holder.0,
+                target: target.0,
+                count: hints.len() as u32,
+            })
+        })
+    }
+
     pub(super) fn recovery_findings<'c>(
         &self,
         census: &'c Census,
@@ -14,10 +25,6 @@ impl World {
         let counted = census.impaired.iter().filter(|(key, _)| !self.is_visitors_key(key));
         let needs = counted.map(|(key, it)| (key, it.need)).collect();
         let mut findings = Findings { needs, ..Findings::default() };
-        if health.hints > 0 {
-            let holders = self.participants().filter(|&node| !self.hint_store(node).is_empty());
-            findings.hint_holders.extend(holders.map(|node| node.0));
-        }
         if health.outstanding.has_fault() {
             let members = self.truth().joined().map(|member| member.node);
             let running = members.filter(|&node| self.machine(node).is_up());

@@ -4,6 +4,7 @@
 //! acknowledged write descends from are counted, so a lost cart counts once and not for each write
 //! in its past.
 
+use crate::api::check::WriteFate;
 use crate::base::blob::Key;
 use crate::base::map::Map;
 use crate::base::time::Instant;
@@ -84,10 +85,18 @@ impl LostWrites {
         let is_deleted = oracle.owed().of_key(key).is_empty();
         watched.retain_mut(|Watched { write, is_destroyed }| {
             let mut versions = copies.iter().flat_map(|record| record.versions());
-            let may_survive = versions.any(|it| continues(oracle, key, it, write, *is_destroyed));
+            let is_stored = versions.clone().any(|it| it.dot == write.dot);
+            let was_read = versions.any(|it| continues(oracle, key, it, write, *is_destroyed));
             let is_replaced =
                 !*is_destroyed && (is_deleted || copies.iter().any(|it| it.survives(write)));
-            let loss = Evidence { may_survive, is_replaced }.loss();
+            let fate = match (is_stored, was_read || is_replaced) {
+                (true, _) => WriteFate::Stored,
+                (false, true) => WriteFate::Superseded,
+                (false, false) => WriteFate::Missing,
+            };
+            let evidence =
+                Evidence { fate, may_have_been_read: was_read, may_have_been_deleted: false };
+            let loss = evidence.loss();
             if loss == Some(Loss::Discarded) {
                 self.losses.add(Loss::Discarded, key, write, at);
                 return false;

@@ -16,6 +16,7 @@ mod key;
 mod load;
 mod lost_writes;
 mod news;
+mod partial;
 mod requests;
 mod sloppy;
 mod status;
@@ -26,19 +27,20 @@ pub(super) mod tests;
 use std::rc::Rc;
 
 use crate::api::actions::RunAction;
-use crate::api::health::{KeyState, RingHealth, RingRecovery};
+use crate::api::health::{HintGroup, KeyState, PartialRecovery, RingHealth, RingRecovery};
 use crate::api::outcomes::{Outcomes, StaleTrend};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Version, Versioning};
 use crate::data::view::View;
+use crate::incidents::hints::HintChanges;
 use crate::incidents::losses::Losses;
 use crate::incidents::recovery::{Observation, RecoveryMeter, Work};
 use crate::incidents::{self, TOGETHER_MS};
 use crate::node::NodeView;
 use crate::outcomes::tally::{Anomalies, Finished};
-use crate::protocol::message::{Input, Message, Outbox, Write};
+use crate::protocol::message::{Input, Message, Notice, Outbox, Write};
 use crate::sim::actions::{self, RecentActions};
 use crate::sim::counters::Counters;
 use crate::sim::log::Log;
@@ -61,8 +63,11 @@ pub(super) struct Monitor {
     census: Census,
     history: History,
     recovery: RecoveryMeter,
-    /// The hints delivered and the records transferred until the previous check.
-    moved: [u64; 2],
+    partial: partial::PartialMeter,
+    /// The hints delivered since the previous check.
+    delivered: Vec<HintGroup>,
+    /// The records transferred until the previous check.
+    transferred: u64,
     actions: Rc<RecentActions>,
     /// Whether it has seen the run from its start.
     is_complete: bool,
@@ -106,7 +111,9 @@ impl Monitor {
             census: Census::default(),
             history: History::starting(world),
             recovery: RecoveryMeter::default(),
-            moved: [0; 2],
+            partial: partial::PartialMeter::default(),
+            delivered: Vec::new(),
+            transferred: 0,
             actions: Rc::default(),
             is_complete: world.events == 0 && world.next_action == 0,
             requests: Requests::starting(world.now, Anomalies { items_returned, writes_lost: 0 }),
@@ -146,6 +153,9 @@ impl Monitor {
         self.news.tracker(node).on_output(out);
         for notice in &out.notices {
             self.news.on_notice(node, at, notice);
+            if let Notice::HintDelivered { target, .. } = notice {
+                self.delivered.push(HintGroup { holder: node.0, target: target.0, count: 1 });
+            }
         }
     }
 
@@ -186,7 +196,8 @@ impl Monitor {
         self.census.on_change(key);
     }
 
-    /// Starts new counts and a new recovery if the latest command has begun an incident.
+    /// Starts new counts and a new recovery if the latest command has begun an incident, and the
+    /// previous recovery is over.
     fn follow_incidents(&mut self, world: &World) {
         let now_ms = world.now.as_ms_f64();
         // This spares a script that kills a thousand nodes at once a thousand interpretations.
@@ -198,9 +209,15 @@ impl Monitor {
         let actions = recent.describe(&world.setup, &|node, at| world.has_stayed(node, at));
         let Some(latest) = incidents::of(&actions).pop() else { return };
         self.disturbed_ms = latest.causes.last().map(|cause| cause.from_ms);
-        if latest.from_ms == now_ms {
+        let begins_incident = latest.from_ms == now_ms;
+        if begins_incident && self.recovery.latest().is_some_and(|it| it.ended_ms.is_none()) {
+            // The recovery may have ended since the latest check, which a query would have shown.
+            self.check(world, world.now, world.seen.next_check);
+        }
+        let is_cause = begins_incident || self.disturbed_ms == Some(now_ms);
+        if is_cause && self.recovery.on_cause(begins_incident) {
             self.requests.on_incident(world.now, self.anomalies(world.counters()));
-            self.recovery.on_incident();
+            self.partial.latest = None;
         }
     }
 
@@ -208,16 +225,18 @@ impl Monitor {
         let restored = self.census.refresh(world, at);
         let health = world.assess_ring(&self.census, at);
         self.history.on_keys(health.keys);
-        let now = [world.counters().hints_delivered, world.counters().records_transferred];
-        let before = std::mem::replace(&mut self.moved, now);
-        let [hints_delivered, transferred] = [now[0] - before[0], now[1] - before[1]];
+        let transferred = world.counters().records_transferred - self.transferred;
+        self.transferred += transferred;
+        let waiting = if health.hints > 0 { world.hint_groups().collect() } else { Vec::new() };
+        let hints = HintChanges { delivered: std::mem::take(&mut self.delivered), waiting };
+        self.partial.on_check(world, (&self.census, &health), at, tick);
         self.recovery.observe(Observation {
             at,
             dated: tick,
             next_check: tick_after(at),
             health: &health,
             is_impaired: world.is_impaired() || self.load.is_overloaded(),
-            work: Work { hints_delivered, transferred, restored },
+            work: Work { hints, transferred, restored },
             findings: Some(world.recovery_findings(&self.census, &health)),
         });
         health
@@ -435,6 +454,10 @@ impl Assessment<'_> {
 
     pub fn recovery(&self) -> Option<&RingRecovery> {
         self.monitor.recovery.latest()
+    }
+
+    pub fn partial_recovery(&self) -> Option<PartialRecovery> {
+        self.monitor.partial.latest
     }
 
     pub fn losses(&self) -> &Losses<Version> {

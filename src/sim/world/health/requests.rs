@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use crate::api::outcomes::{OutcomeCounts, Outcomes, RequestOutcome};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
+use crate::outcomes::saved::SavedChanges;
 use crate::outcomes::tally::{Anomalies, Finished, Tally};
 use crate::outcomes::trend::TrendMeter;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
@@ -31,8 +32,8 @@ pub(in crate::sim::world) struct Requests {
     pub trend: TrendMeter,
     /// The counts after each of the latest stale reads that simply returned an older version.
     pub plain_stale_reads: [Option<StaleCounts>; 4],
-    /// The incident's accepted changes that a strict quorum would have refused, if that is known.
-    pub saved_changes: Option<u32>,
+    /// The incident's accepted changes that a strict quorum would have refused.
+    pub saved_changes: SavedChanges,
     /// The reads of `total` as the versioning judges them, and how many lacked only lost writes.
     by_versioning: (OutcomeCounts, u32),
     /// The key and the start of the latest reads that only the true history shows to be stale.
@@ -46,7 +47,7 @@ impl Requests {
             since_incident: Tally::starting(at, earlier),
             trend: TrendMeter::starting(at),
             plain_stale_reads: [None; 4],
-            saved_changes: Some(0),
+            saved_changes: SavedChanges::default(),
             by_versioning: Default::default(),
             hidden: VecDeque::new(),
         }
@@ -58,7 +59,7 @@ impl Requests {
 
     pub fn on_incident(&mut self, at: Instant, earlier: Anomalies) {
         self.since_incident = Tally::starting(at, earlier);
-        self.saved_changes = Some(0);
+        self.saved_changes = SavedChanges::default();
     }
 
     pub fn restart_trend(&mut self, at: Instant) {

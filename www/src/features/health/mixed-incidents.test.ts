@@ -25,7 +25,7 @@ const SLOW = { slow: { node: 'A', factor: 2 } };
 test.each([
   [/^done E and F went down: $/m, [kill('E'), kill('F')]],
   [
-    /^current The replicas catch up: .* carts repaired$/m,
+    /^current Running nodes catch up: .* carts repaired$/m,
     [[kill('E', 'lose'), kill('K')], restart('E')],
   ],
   [/^done F caught up/m, [[kill('E'), kill('F')], { leave: { node: 'E' } }, restart('F'), [], []]],

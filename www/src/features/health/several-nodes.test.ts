@@ -70,6 +70,6 @@ test('the caption and the steps cover every fault', async () => {
   const back = await after(kills('BCH'), [...'BCH'].map(restart));
   expect(back.steps.slice(0, 2)).toEqual([
     'B, C and H went down: for 6 s',
-    `Failure detection: ${aware.length} of 9 nodes noticed all of it`,
+    `Failure detection: ${aware.length} of 9 nodes noticed`,
   ]);
 });

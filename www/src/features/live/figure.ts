@@ -28,7 +28,7 @@ export class LiveFigure extends RingFigure {
     const { outcomes, members, ui } = this.ring;
     const side = outcomes.sides.all[index];
     if (kind === 'hints') return this.followWrite(nodes.flatMap((node) => members[node]?.id ?? []));
-    if (side) outcomes.examples.showFrom(side.examples, kind);
+    if (side) outcomes.examples.showFrom(side, kind);
     ui.emit('told');
     ui.changed();
   };

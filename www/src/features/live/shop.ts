@@ -100,6 +100,12 @@ export class LiveShop implements ShopRing {
   }
 
   repairs(): Offer[] {
+    const isShort = this.situation()?.report.health.outstanding.missing_members;
+    const add = { label: 'Add a node', act: () => this.act([{ join: { name: '' } }]) };
+    return [...this.undos(), ...(isShort && !this.commands.isAdding ? [add] : [])];
+  }
+
+  undos(): Offer[] {
     const [situation, { commands }] = [this.situation(), this];
     if (!situation) return [];
     const down = this.ring.members.flatMap((one) => {
@@ -107,9 +113,6 @@ export class LiveShop implements ShopRing {
       return mayRestart || commands.canAdopt(one) ? one.name : [];
     });
     const remedies = remediesFor(situation, new Map(down.map((node) => [node, FAULTS.kill.undo])));
-    if (situation.report.health.outstanding.missing_members > 0 && !commands.isAdding) {
-      remedies.push({ label: 'Add a node', commands: [{ join: { name: '' } }] });
-    }
     return remedies.map((it) => ({ label: it.label, act: () => this.act(it.commands) }));
   }
 

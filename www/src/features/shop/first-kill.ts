@@ -3,7 +3,7 @@
 import { FAULTS } from '../../state/faults';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { Offer } from '../../ui/health-panel';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { KILL } from './tasks';
 
 const STEPS = ['neighbour', 'write', 'detection'] as const;
@@ -52,21 +52,18 @@ export class FirstKill {
     else if (situation.crashed.length > 1) this.#drop('neighbour');
   }
 
-  step(situation: ShopSituation): Pick<Prompt, 'offer' | 'skip'> | undefined {
+  step(situation: ShopSituation): Offer | undefined {
     for (const step of this.#lasts(situation) ? this.#unseen : []) {
       const offer = this.#offer(step, situation);
       if (!offer) continue;
       this.#offered = step;
-      const skip = () => {
-        this.#drop(step);
-        this.page.changed();
-      };
       const act = () => {
         // A kill stays on offer until the ring shows it, so that no write is followed too early.
-        if (step !== 'neighbour') skip();
+        if (step !== 'neighbour') this.#drop(step);
+        this.page.changed();
         return offer.act();
       };
-      return { offer: { label: offer.label, act }, skip };
+      return { label: offer.label, act };
     }
     return undefined;
   }

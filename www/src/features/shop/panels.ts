@@ -5,7 +5,7 @@ import type { OpView } from '../../engine/types';
 import { failedChanges } from '../../state/outcomes';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
-import { statusCard } from '../../ui/health-panel';
+import { type Offer, statusCard } from '../../ui/health-panel';
 import { headline } from '../../ui/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { sign } from '../../ui/sign';
@@ -97,10 +97,11 @@ export class ShopPanels {
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
     const { ring, page, things } = this;
-    return (
+    const prompt =
       ring.can.hosts?.interruption() ??
-      (situation && whileWatching(ring, page, situation, things.prompt(situation)))
-    );
+      (situation && whileWatching(ring, page, situation, things.prompt(situation)));
+    const undos = ring.undos().filter(({ label }) => label !== prompt?.offer?.label);
+    return prompt && { ...prompt, undos };
   }
 
   /**
@@ -111,15 +112,23 @@ export class ShopPanels {
     const situation = this.ring.situation();
     const prompt = this.prompt(situation);
     if (!prompt) return null;
-    const { text, offer, skip, waiting = 'Recovering…' } = prompt;
+    const { text, offer, undos = [], skip, waiting = 'Recovering…' } = prompt;
     // The second click of a double click would undo the first.
     const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
-    const decline = ({ currentTarget }: Event) => {
-      ((currentTarget as Element).nextElementSibling as HTMLElement).focus();
-      skip?.();
+    // Such a button disappears once it is pressed, so the focus moves to the main one.
+    const beside = ({ label, act }: Offer, look: string) => {
+      const click = ({ currentTarget, detail }: MouseEvent) => {
+        if (detail > 1) return;
+        (currentTarget as Element).parentElement
+          ?.querySelector<HTMLElement>('.shop-action')
+          ?.focus();
+        act();
+      };
+      return html`<button class=${look} @click=${click}>${label}</button>`;
     };
     const controls = html`${aside ?? prompt.aside ?? (situation && this.#taskMenu(situation))}
-      ${skip ? html`<button class="quiet shop-skip" @click=${decline}>Skip</button>` : nothing}
+      ${skip ? beside({ label: 'Skip', act: skip }, 'quiet shop-skip') : nothing}
+      ${undos.map((undo) => beside(undo, 'btn shop-undo'))}
       <button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
         @click=${press}>${offer?.label ?? waiting}</button>`;
     const hasBars =

@@ -3,6 +3,7 @@
 import { count } from '../../state/text';
 import { hasLostDisk, memberCount } from '../../ui/health-words';
 import type { Abilities, ShopSituation } from '../../ui/shop-ring';
+import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
 import {
   CUT_OFF_ZONE,
@@ -62,8 +63,11 @@ export function tasksFor(situation: ShopSituation, can: Abilities): readonly Tas
   const mayGrow = room >= Math.max(1, zones.length) || ADD_NODES.isBegun(situation);
   const ofWholeRing =
     zones.length > 1 ? [powerCuts ? CLOSE_ZONE : LOSE_ZONE, CUT_OFF_ZONE] : [SPLIT];
+  // A removal needs a replica that survives, and a member that can take the dead node's place.
+  const hasSpare = situation.n > 1 && memberCount(situation) > situation.n;
+  const ofAbsence = hasSpare ? [NEVER_RETURNS] : [];
   // Only a run that can be rewound invites a loss.
-  const ofDisks = can.clock ? [LOSE_DISK, LOSE_CART] : [LOSE_ANY_DISK];
+  const ofDisks = can.clock ? [LOSE_DISK, ...ofAbsence, LOSE_CART] : [LOSE_ANY_DISK];
   return [
     ...(powerCuts?.server ? [STOP_SERVER] : []),
     ...(mayKill ? [KILL] : []),

@@ -5,12 +5,13 @@ import { pausedShop } from '../../state/paused-shop.test-support';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, HALVES, kill, restart } from '../../state/shop.test-support';
 import { zoneActions } from './causes';
+import { NEVER_RETURNS } from './never-returns';
 import { QUIET_PAGE, openedShop as shop } from './test-support';
 import { ThingsToTry } from './things-to-try';
 import { whileWatching } from './watched-recovery';
 import { costText } from './words';
 
-test('the main button alone leads through all six things', async () => {
+test('the main button alone leads through all seven things', async () => {
   const { app, things, situation, prompt, press, done } = await shop();
   const recover = async (label) => {
     await press(label, 30_000);
@@ -40,6 +41,8 @@ test('the main button alone leads through all six things', async () => {
   await recover('End the rush');
   await press('Lose E’s disk', 1000);
   await recover('Restart E');
+  await press('Kill E for good', 61_000);
+  await recover('Remove E');
   await press('Lose 3 disks', 1000);
   expect(situation().report.lost.map(({ key }) => key)).toContain('cart-0');
   expect(done()).toEqual([
@@ -48,8 +51,31 @@ test('the main button alone leads through all six things', async () => {
     'Cut off a data centre',
     'Serve a holiday rush',
     'Lose a disk',
+    'Lose a node for good',
     'Lose a cart for good',
   ]);
+});
+
+test('a dead node’s carts stay short until it is removed, and only that ticks the task', async () => {
+  const { app, things, situation, prompt, press, play, done } = await shop();
+  const holders = (key) =>
+    Object.values(app.run.snap.state.nodes).filter((it) => it.state === 'up' && key in it.keys);
+  const short = () => situation().report.keys.filter(({ key }) => holders(key).length < 3).length;
+  things.choose(NEVER_RETURNS, situation());
+  await press('Kill E for good', 1000);
+  const carts = short();
+  expect(prompt().text).toMatch(`E is down, so ${carts} carts are short of a replica.`);
+  await press('Wait a minute');
+  expect([short(), done()]).toEqual([carts, ['Kill a node']]);
+  expect(prompt().text).toMatch(`${carts} carts are still short of a replica.`);
+  await press('Remove E');
+  const removed_ms = situation().now;
+  while (prompt().offer.label !== 'Next thing to try') await play(500);
+  const [, seconds] = /^Every cart had its replicas again ([\d.]+) s after E’s removal\.$/.exec(
+    things.results.get(NEVER_RETURNS.title),
+  );
+  expect(Math.abs(situation().now - removed_ms - 1000 * seconds)).toBeLessThan(600);
+  expect(short()).toBe(0);
 });
 
 test.each([

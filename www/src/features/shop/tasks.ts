@@ -1,6 +1,6 @@
 /** The things to try in the shop. Each is ticked by what a run shows, and keeps its result. */
 
-import { type Command, isCrash, nodesOf } from '../../engine/actions';
+import { type Command, emptiedNodes, isCrash, nodesOf } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
 import { failedChanges } from '../../state/outcomes';
@@ -71,7 +71,7 @@ const isOneZone = ({ zones = [] }: Situation, nodes: readonly string[]): boolean
   asZones(zones, nodes).length === 1;
 
 /** E, where there is one that accepts faults. */
-function someNode({ running, name, refusingFaults }: ShopSituation): string {
+export function someNode({ running, name, refusingFaults }: ShopSituation): string {
   const names = running.map(name).filter((node) => !refusingFaults?.includes(node));
   return names[4] ?? names[0] ?? name(0);
 }
@@ -168,11 +168,13 @@ export const SERVE_RUSH: Task = {
 };
 
 /** Returns whether a node that has lost its disk was the last of the incident to restart. */
-const isLastRepaired = (situation: Situation): boolean =>
-  situation.incident?.causes.some(
-    ({ nodes: [node], to_ms = 0 }) =>
-      hasLostDisk(situation, node) && to_ms > (situation.incident?.to_ms ?? Infinity) - 1,
-  ) ?? false;
+function isLastRepaired({ incident }: Situation): boolean {
+  const { causes = [], to_ms: last_ms = Infinity } = incident ?? {};
+  const emptied = emptiedNodes(causes);
+  return causes.some(
+    ({ nodes: [node = ''], to_ms = 0 }) => emptied.includes(node) && to_ms > last_ms - 1,
+  );
+}
 
 export const LOSE_DISK: Task = {
   title: 'Lose a disk',

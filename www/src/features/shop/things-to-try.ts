@@ -1,12 +1,12 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
-import { HEAL } from '../../state/faults';
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import type { Offer } from '../../ui/health-panel';
 import { headline, isOverloaded } from '../../ui/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { FirstKill } from './first-kill';
+import { NEVER_RETURNS, whileAbsent } from './never-returns';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
 import { tasksFor } from './task-list';
@@ -99,10 +99,12 @@ export class ThingsToTry {
     if (word === 'Healthy' || (isOver && isNew) || (isPrepared && word !== 'Degraded')) {
       return this.#invitation(situation);
     }
+    const absence = task === NEVER_RETURNS && whileAbsent(this.ring, situation);
+    if (absence) return absence;
     const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
     const text = sentenceOf(situation);
     const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);
-    if (picture) return { text, ...picture };
+    if (picture) return { text, offer: picture };
     if (offer || word === 'Recovering' || !this.ring.can.returnUnaided) return { text, offer };
     const remedy = task.isBegun(situation) && task.result(situation) && task.remedy;
     return { text: remedy ? `${text} ${remedy}` : text, waiting: 'Waiting…' };
@@ -151,9 +153,7 @@ export class ThingsToTry {
     if (['degraded', 'unknown'].includes(situation.report.health.status)) {
       return ring.repairs()[0] ?? (ring.can.returnUnaided ? undefined : this.#startOver);
     }
-    if (situation.impairments.length > 0) {
-      return { label: HEAL.label(), act: () => ring.act(HEAL.commands()) };
-    }
+    if (situation.impairments.length > 0) return ring.undos()[0];
     return this.#resume('Let it recover');
   }
 

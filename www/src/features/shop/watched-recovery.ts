@@ -1,11 +1,13 @@
-/** The shop's sentence and main button while a recovery is slowed or replayed. */
+/** The shop's sentence and main button while a recovery is slowed, replayed or can be skipped. */
 
 import { plural } from '../../../shared/prose.ts';
 import type { RecoveryScene } from '../../state/recovery';
+import { isUnderLoad } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { caption, isOverloaded, reason } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
 import type { Prompt, ShopPage, ShopRing } from '../../ui/shop-ring';
+import { firstFitting } from './words';
 
 function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
   const { report, hasHandoff, name } = situation;
@@ -22,7 +24,7 @@ function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
   return `${groupOf(holders)} ${verb} kept meanwhile.`;
 }
 
-/** Returns `usual` unless a recovery is being watched. */
+/** Returns `usual` unless a recovery is being watched, or can be skipped. */
 export function whileWatching(
   ring: ShopRing,
   page: ShopPage,
@@ -30,14 +32,23 @@ export function whileWatching(
   usual: Prompt,
 ): Prompt {
   const player = page.recovery?.();
-  if (!player?.showing) return usual;
+  if (!player) return usual;
+  const offer = { label: 'Skip to the end', act: () => player.skip().catch(page.say) };
+  const isPaused = ring.can.clock?.isPlaying() === false;
+  if (!player.showing) {
+    // In a rush, the main button goes on adding nodes while ranges move.
+    const isRush = isUnderLoad(situation.report, situation.incident);
+    return player.canSkip && !isPaused && !isRush ? { ...usual, offer } : usual;
+  }
   const isRecovering = situation.report.health.status === 'recovering';
   // While the ring is impaired, `reason` names that instead of what began the recovery.
   const isImpaired = situation.impairments.length > 0 || isOverloaded(situation);
   const text =
     isRecovering && !isImpaired
-      ? `${reason(situation)} ${mechanismOf(situation, player.scene())}`
+      ? firstFitting(
+          `${reason(situation)} ${mechanismOf(situation, player.scene())}`,
+          reason(situation),
+        )
       : usual.text;
-  if (ring.can.clock?.isPlaying() === false && !player.showing.isReplay) return { ...usual, text };
-  return { text, offer: { label: 'Skip to the end', act: () => player.skip().catch(page.say) } };
+  return isPaused && !player.showing.isReplay ? { ...usual, text } : { text, offer };
 }

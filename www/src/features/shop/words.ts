@@ -100,7 +100,24 @@ function growthText({ stale_trend }: HealthReport): string {
   return `longer partition costs more: recent stale reads rose from ${from} to ${to}.`;
 }
 
+/** Beside the buttons that undo several faults, a longer text would take a third line. */
+const LENGTH_MAX = 112;
+
+/** Returns the first of the texts that fits on two lines, or else the last. */
+export const firstFitting = (...texts: string[]): string =>
+  texts.find(({ length }) => length <= LENGTH_MAX) ?? texts.at(-1) ?? '';
+
+/** With several kinds of fault, their cost is left to the panel if the sentence has no room for it. */
 export function sentenceOf(situation: ShopSituation): string {
+  const { report, impairments } = situation;
+  const { down, is_partitioned } = report.health.outstanding;
+  const kinds = Number(down.length > 0) + Number(is_partitioned) + impairments.length;
+  const whole = wholeSentence(situation);
+  const cause = reason(situation);
+  return kinds > 1 && whole.startsWith(cause) ? firstFitting(whole, cause) : whole;
+}
+
+function wholeSentence(situation: ShopSituation): string {
   const { report, incident, n, running } = situation;
   const { outcomes, health } = report;
   const { down, is_partitioned } = health.outstanding;

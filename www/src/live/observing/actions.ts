@@ -1,6 +1,7 @@
 /** Turns what a live ring's members report into actions, from which the engine derives incidents. */
 
 import { incidentsOf } from '../../../pkg/dynamo_peer.js';
+import { incidentSince } from '../../engine/actions';
 import type { ActionKind, Incident, RunAction } from '../../engine/types';
 import { type Member, partitionOf } from './members';
 
@@ -13,7 +14,8 @@ const ERASURE_MS = 2000;
 /** Nodes that are added together join one after another. Within this time, that is one incident. */
 const JOINS_MS = 5000;
 
-const isErased = ({ observed }: Member): boolean => observed?.report?.killed?.isDiskLost ?? false;
+export const isErased = ({ observed }: Member): boolean =>
+  observed?.report?.killed?.isDiskLost ?? false;
 
 /** Whether a member responds neither to the page nor, for all that they say, to other nodes. */
 const isUnresponsive = (
@@ -40,7 +42,12 @@ export function sidesOf(members: readonly Member[]): string[][] {
 export class ObservedActions {
   /** The faults and repairs that the page has seen, oldest first. */
   all: RunAction[] = [];
+  /** The latest one, with those that share its recovery. */
   incident: Incident | undefined;
+  /** When the latest incident itself began. */
+  incidentAt: number | undefined;
+  /** When the first incident of the latest recovery began. */
+  #recoveryAt = Infinity;
   /** When a member's state, the membership or the network last changed. */
   changedAt = 0;
   /** When such a change last was an action. A move to another window is none. */
@@ -75,6 +82,12 @@ export class ObservedActions {
     if (before || this.all.length > length) this.changedAt = now;
     this.#derive();
     return this.changedAt === now;
+  }
+
+  /** Call it if the latest incident has a recovery of its own. */
+  beginRecovery(): void {
+    this.#recoveryAt = this.incidentAt ?? Infinity;
+    this.#derive();
   }
 
   #onJoin(name: string, now: number): void {
@@ -136,7 +149,9 @@ export class ObservedActions {
   }
 
   #derive(): void {
-    this.incident = incidentsOf(this.all).at(-1);
+    const incidents = incidentsOf(this.all);
+    this.incidentAt = incidents.at(-1)?.from_ms;
+    this.incident = incidentSince(incidents, this.#recoveryAt);
     const [{ length }, began_ms] = [this.all, this.incident?.from_ms ?? Infinity];
     this.all = this.all.filter(
       ({ from_ms, to_ms }, i) =>

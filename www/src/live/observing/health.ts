@@ -12,7 +12,7 @@ import type {
 } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import { type Situation, withOwnLosses } from '../../state/situation';
-import { ObservedActions, sidesOf } from './actions';
+import { isErased, ObservedActions, sidesOf } from './actions';
 import { isCartKey } from './carts';
 import type { Ledger } from './ledger';
 import type { Member } from './members';
@@ -72,18 +72,23 @@ export class LiveHealth {
     this.#members = members;
     const [actions, now] = [this.#actions, performance.now()];
     const hasChanged = actions.onMembers(members, now);
-    const beginsIncident = hasChanged && actions.incident?.from_ms === now;
-    if (beginsIncident) this.#options.outcomes.countFrom(now);
-    if (beginsIncident) this.#options.saved.restart();
-    if (hasChanged && actions.actedAt === now) this.#meter.onAction(now, beginsIncident);
+    if (hasChanged && actions.actedAt === now) this.#onAction(now);
     if (hasChanged) this.#options.outcomes.restartTrend();
     const health = hasChanged && this.#health();
     if (health) this.#meter.onHealth(now, health);
-    if (hasChanged) this.#options.outcomes.sides.follow(actions.all);
+    if (hasChanged) this.#options.outcomes.followCuts(actions.all);
     const situation = hasChanged && actions.actedAt === now && this.situation();
     if (situation) this.recording.onAction(situation, members);
     const hasWoken = this.#isIdle && !this.#options.reports.isQuiet;
     if (hasChanged || hasWoken || this.#state === 'new') this.hurry();
+  }
+
+  #onAction(now: number): void {
+    const erased = Uint32Array.from(this.#members.filter(isErased), ({ id }) => id);
+    if (!this.#meter.onAction(now, this.#actions.incidentAt === now, erased)) return;
+    this.#actions.beginRecovery();
+    this.#options.outcomes.countFrom(now);
+    this.#options.saved.restart();
   }
 
   /** Checks now, or as soon as the check in progress has ended. */
@@ -99,7 +104,7 @@ export class LiveHealth {
     const { ledger, outcomes, listsKeys } = this.#options;
     const index = (id: number) => this.#members.findIndex((member) => member.id === id);
     const isUp = (node: number) => this.#members[node]?.state === 'up';
-    const hints = picture.hints.map((it) => ({
+    const hints = this.#meter.hints().map((it) => ({
       ...it,
       holder: index(it.holder),
       target: index(it.target),
@@ -111,7 +116,9 @@ export class LiveHealth {
     }));
     const recovery = this.#meter.latest();
     for (const one of [recovery, recovery?.previous]) {
-      if (one) one.hint_holders = one.hint_holders.map(index).filter((node) => node >= 0);
+      if (!one) continue;
+      one.hint_holders = one.hint_holders.map(index).filter((node) => node >= 0);
+      one.hints = one.hints.map((it) => ({ ...it, target: index(it.target) }));
     }
     const [uncounted, keys] = [this.#uncounted(), { ...health.keys }];
     for (const { state } of uncounted) keys[state] -= 1;
@@ -127,7 +134,7 @@ export class LiveHealth {
       ranges: listsKeys() ? picture.ranges : [],
       siblings: picture.keys.flatMap(({ key, angle }) => (outcomes.hasSiblings(key) ? angle : [])),
       outcomes: outcomes.counts,
-      sides: outcomes.sides.counts,
+      sides: outcomes.sideCounts,
       saved_changes: this.#options.saved.count,
       stale_trend: outcomes.staleTrend,
     };
@@ -148,6 +155,7 @@ export class LiveHealth {
       actions: this.#actions.all,
       incident: this.#actions.incident,
       hasHandoff: last.picture.has_handoff,
+      erased: members.filter(isErased).map(({ name }) => name),
       running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
       sides: sidesOf(members),
       impairments: [],
@@ -194,7 +202,8 @@ export class LiveHealth {
     const wary = members.filter(({ observed }) => observed?.report?.node?.suspects.some(isUp));
     const suspicious = isCurrent ? result.outstanding.suspicious : wary.length;
     const outstanding = { ...result.outstanding, down, is_partitioned, suspicious };
-    const { keys, hints } = result;
+    const { keys } = result;
+    const hints = this.#meter.hints().reduce((sum, { count }) => sum + count, 0);
     return { status, keys, hints, discarded: this.#options.ledger.losses.discards, outstanding };
   }
 

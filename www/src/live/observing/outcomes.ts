@@ -2,17 +2,24 @@
 
 import { OutcomeLedger } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
-import type { Outcomes, PageWrite, RequestOutcome, StaleTrend } from '../../engine/types';
+import type {
+  Outcomes,
+  PageWrite,
+  RequestOutcome,
+  RunAction,
+  SideOutcomes,
+  StaleTrend,
+} from '../../engine/types';
 import { clockText } from '../../state/text';
 import { CARTS, cartKey } from './carts';
-import { CutSides } from './cut-sides';
 import { RecentExamples } from './examples';
+import { SideExamples } from './side-examples';
 
 const KEYS = Array.from({ length: CARTS }, (_, cart) => cartKey(cart));
 
 export class LiveOutcomes {
   readonly examples = new RecentExamples();
-  readonly sides = new CutSides();
+  readonly sides = new SideExamples();
   #opened: OutcomeLedger | undefined;
 
   /** `versioning` is asked for once the ring has reported. */
@@ -25,6 +32,15 @@ export class LiveOutcomes {
 
   get counts(): Outcomes {
     return this.#ledger.outcomes();
+  }
+
+  get sideCounts(): SideOutcomes[] {
+    return this.#ledger.sides();
+  }
+
+  /** Call it after each action. Another cut starts new counts for its sides. */
+  followCuts(actions: readonly RunAction[]): void {
+    if (this.sides.follow(actions)) this.#ledger.setPartitioned(this.sides.all.length > 0);
   }
 
   get staleTrend(): StaleTrend | undefined {
@@ -59,14 +75,12 @@ export class LiveOutcomes {
     unseen: readonly PageWrite[],
     via?: string,
   ): RequestOutcome {
-    const side = this.sides.of(via);
+    const side = this.sides.sideOf(via);
+    const ofSide = this.sides.all[side ?? -1];
     if (response.outcome !== 'ok') {
-      this.#ledger.onFailure(op === 'get', isChange);
+      this.#ledger.onFailure(op === 'get', isChange, side);
       this.examples.onFailure(key, value, response.error ?? response.outcome);
-      if (side && isChange) {
-        side.outcomes.changes.failed += 1;
-        side.examples.onFailure(key, value, response.error ?? response.outcome);
-      }
+      if (isChange) ofSide?.onFailure(key, value, response.error ?? response.outcome);
       return 'failed';
     }
     const { context = '', versions } = response;
@@ -82,13 +96,10 @@ export class LiveOutcomes {
       values,
       // Dotted versions know exactly what their writers saw, including those of other pages.
       this.versioning() === 'dotted' ? [] : unseen.map((write) => write.value),
+      side,
     );
     if (read) this.examples.onRead(key, values, read);
-    if (side && op === 'put') side.outcomes.changes.acknowledged += 1;
-    if (side && read && ['stale', 'missing'].includes(read.outcome) && !read.is_after_loss) {
-      side.outcomes.stale_reads += 1;
-      side.examples.onRead(key, values, read);
-    }
+    if (read) ofSide?.onRead(key, values, read);
     return read?.outcome ?? 'current';
   }
 

@@ -17,30 +17,6 @@ export interface RecoveryFrame {
 const GAP_MAX_MS = 10_000;
 const FRAMES_MAX = 400;
 
-/**
- * Returns the envelopes for the hints that a holder has delivered between two checks. It reports
- * only their number, so an envelope has a receiver only if its groups of hints leave no doubt.
- */
-export function envelopesOf(
-  before: Situation,
-  after: Situation,
-  from: number,
-  delivered: number,
-): Flight[] {
-  const groupsIn = ({ report }: Situation) => report.hints.filter(({ holder }) => holder === from);
-  const gone = groupsIn(before).flatMap(({ target: to, count }) => {
-    const left = groupsIn(after).find(({ target }) => target === to)?.count ?? 0;
-    return count > left ? { to, count: count - left } : [];
-  });
-  const rest = delivered - gone.reduce((sum, { count }) => sum + count, 0);
-  const parts: Pick<Flight, 'to' | 'count'>[] =
-    rest < 0
-      ? [{ to: gone[1] ? undefined : gone[0]?.to, count: delivered }]
-      : [...gone, { count: rest }];
-  const flight = { work: 'handoff', from, from_ms: before.now, to_ms: after.now } as const;
-  return parts.flatMap((part) => (part.count > 0 ? { ...flight, ...part } : []));
-}
-
 export class RecoveryRecording {
   /** The frames of the latest recovery, if it has ended, was observed, and has moved any data. */
   finished: readonly RecoveryFrame[] | undefined;
@@ -77,14 +53,14 @@ export class RecoveryRecording {
     else if (!before || !isObserved || is_passing || this.#frames.length === FRAMES_MAX)
       this.#frames = [];
     else {
-      frame.envelopes = members.flatMap(({ id }, holder) =>
-        envelopesOf(
-          before,
-          situation,
-          holder,
-          work.find(({ node }) => node === id)?.hints_delivered ?? 0,
-        ),
-      );
+      const index = (node: number) => members.findIndex(({ id }) => id === node);
+      const times = { from_ms: before.now, to_ms: situation.now };
+      frame.envelopes = work
+        .flatMap(({ delivered }) => delivered)
+        .map(({ holder, target, count }): Flight => {
+          return { work: 'handoff', from: index(holder), to: index(target), count, ...times };
+        })
+        .filter(({ from, to }) => from >= 0 && to >= 0);
       this.#frames.push(frame);
       if (ended_ms !== null) this.#finish(situation);
     }
@@ -92,11 +68,6 @@ export class RecoveryRecording {
 
   #finish({ report }: Situation): void {
     const frames = this.#frames.splice(0);
-    // A check misses the hints that come and go before the next, but the final count has them.
-    for (const { health, recovery } of frames.map((it) => it.situation.report)) {
-      const later = (report.recovery?.hints_delivered ?? 0) - (recovery?.hints_delivered ?? 0);
-      health.hints = report.health.hints + later;
-    }
     const hasMoved =
       report.recovery?.repairs.done ||
       frames.some((it) => it.envelopes.length + it.gains.length > 0);

@@ -1,10 +1,19 @@
-/** Counts the accepted cart changes that a strict quorum would have refused, as the simulator does. */
+/** Tells the engine's count of saved changes which replicas each accepted change could reach. */
 
+import { SavedChangeCount } from '../../../pkg/dynamo_peer.js';
 import { separates } from '../../../shared/links/partition';
 import { type Member, partitionOf } from './members';
 import type { ObservedRing } from './observed-ring';
 
 type Source = Pick<ObservedRing, 'members' | 'reports' | 'placementOf'>;
+
+/** Returns whether one node gets a response from another, if that is known. */
+function reaches(members: readonly Member[], from: number, to: number): boolean | undefined {
+  const partition = partitionOf(members);
+  const state = members.find(({ id }) => id === to)?.state;
+  if (state === 'killed' || (partition && separates(partition, from, to))) return false;
+  return state === 'up' ? true : undefined;
+}
 
 /** Counts the replicas that a node can reach. Returns nothing if the state of one is unknown. */
 export function reachableReplicas(
@@ -12,28 +21,31 @@ export function reachableReplicas(
   via: number,
   replicas: readonly number[],
 ): number | undefined {
-  const partition = partitionOf(members);
-  const near = replicas.filter((replica) => !partition || !separates(partition, via, replica));
-  const states = near.map((replica) => members.find(({ id }) => id === replica)?.state);
-  const isKnown = states.every((state) => state === 'up' || state === 'killed');
-  return isKnown ? states.filter((state) => state === 'up').length : undefined;
+  const answers = replicas.map((replica) => reaches(members, via, replica));
+  return answers.includes(undefined) ? undefined : answers.filter(Boolean).length;
 }
 
 export class SavedChanges {
-  #tally = { count: 0, isKnown: true };
+  #opened: SavedChangeCount | undefined;
   /** The replicas of each cart in one revision of the ring. */
   #placements = { revision: -1, byKey: new Map<string, number[]>() };
 
   constructor(private readonly ring: Source) {}
 
+  /** The engine loads after the page. */
+  get #tally(): SavedChangeCount {
+    this.#opened ??= new SavedChangeCount();
+    return this.#opened;
+  }
+
   /** Undefined unless the quorum is sloppy, and reachability was known for every change. */
   get count(): number | undefined {
     const isSloppy = this.ring.reports?.view?.ring.quorum === 'sloppy';
-    return isSloppy && this.#tally.isKnown ? this.#tally.count : undefined;
+    return isSloppy ? this.#tally.count() : undefined;
   }
 
   restart(): void {
-    this.#tally = { count: 0, isKnown: true };
+    this.#opened = undefined;
   }
 
   /** Call it when the node `via` has acknowledged a shopper's write. */
@@ -41,13 +53,11 @@ export class SavedChanges {
     const [{ members, reports }, tally] = [this.ring, this.#tally];
     if (!reports?.view || this.count === undefined) return;
     const { ring, revision } = reports.view;
-    const need = Math.max(ring.r, ring.w);
-    const absent = members.filter(({ state }) => state !== 'up');
-    if (absent.length <= ring.n - need && !partitionOf(members)) return;
+    if (members.every(({ state }) => state === 'up') && !partitionOf(members)) return;
     const replicas = await this.#replicasOf(key, revision).catch(() => undefined);
-    const reachable = replicas && reachableReplicas(members, via, replicas);
-    if (reachable === undefined) tally.isKnown = false;
-    else if (reachable < need) tally.count += 1;
+    if (!replicas) return tally.onUnknown();
+    const rowOf = (from: number) => replicas.map((to) => reaches(members, from, to));
+    tally.onAccepted(ring.r, ring.w, [...replicas, via].map(rowOf));
   }
 
   async #replicasOf(key: string, revision: number): Promise<number[]> {

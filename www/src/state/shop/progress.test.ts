@@ -4,7 +4,7 @@ import { workOf } from './progress';
 test('real nodes promise no total while ranges move, or a replica cannot be asked', () => {
   const totals = (moving, is_complete) => {
     const repairs = { done: 1, waiting: 2, is_complete };
-    const recovery = { hints_delivered: 0, transferred: 7, repairs, ended_ms: null };
+    const recovery = { hints: [], transferred: 7, repairs, ended_ms: null };
     return workOf({ recovery, health: { hints: 0, outstanding: { moving } } }, true).map(
       (it) => it.total,
     );

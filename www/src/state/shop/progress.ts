@@ -7,6 +7,8 @@ export interface Progress {
   done: number;
   /** Null where real nodes cannot know it. */
   total: number | null;
+  /** The hints among `total` that will never be delivered. */
+  dropped?: number;
 }
 
 /** Returns what a kind of work counts, and what it does to that. `noun` is the word for a key. */
@@ -19,22 +21,42 @@ export const wordsOfWork = (kind: Progress['kind'], noun: string): readonly [str
     }) as const
   )[kind];
 
-/** Returns each kind of work that the latest recovery has had. Its figures are final once it ends. */
+export const isFinished = ({ done, total, dropped = 0 }: Progress): boolean =>
+  done + dropped === total;
+
+/** Returns the latest recovery's hints for some nodes. */
+export function hintsFor(
+  { recovery }: HealthReport,
+  isTarget: (node: number) => boolean = () => true,
+): Progress & { total: number } {
+  const own = recovery?.hints.filter(({ target }) => isTarget(target)) ?? [];
+  const sum = (field: 'delivered' | 'waiting' | 'dropped') =>
+    own.reduce((total, counts) => total + counts[field], 0);
+  const done = sum('delivered');
+  const dropped = sum('dropped');
+  return { kind: 'hints', done, total: done + sum('waiting') + dropped, dropped };
+}
+
+/**
+ * Returns each kind of work that the latest recovery has had. Its figures are final once it ends.
+ * `isTarget` selects the nodes whose hints count.
+ */
 export function workOf(
-  { recovery, health, rebalancing }: HealthReport,
+  report: HealthReport,
   hasHandoff: boolean,
+  isTarget?: (node: number) => boolean,
 ): Progress[] {
+  const { recovery, health, rebalancing } = report;
   if (!recovery) return [];
-  const { hints_delivered, repairs, transferred, ended_ms } = recovery;
-  const [hints, moving] = ended_ms === null ? [health.hints, health.outstanding.moving] : [0, 0];
+  const { repairs, transferred, ended_ms } = recovery;
+  const moving = ended_ms === null ? health.outstanding.moving : 0;
   const work: Progress[] = [];
   if (transferred + moving > 0) {
     const { moved: done = transferred, waiting = 0 } = rebalancing ?? {};
     work.push({ kind: 'transfer', done, total: rebalancing || !moving ? done + waiting : null });
   }
-  if (hasHandoff && hints_delivered + hints > 0) {
-    work.push({ kind: 'hints', done: hints_delivered, total: hints_delivered + hints });
-  }
+  const hints = hintsFor(report, isTarget);
+  if (hasHandoff && hints.total > 0) work.push(hints);
   const { done, waiting, is_complete } = repairs;
   if (done + waiting > 0)
     work.push({ kind: 'repair', done, total: is_complete ? done + waiting : null });
@@ -45,5 +67,5 @@ export function workOf(
 export function progressOf(report: HealthReport, hasHandoff: boolean): Progress | null {
   const size = ({ total }: Progress) => total ?? Number.MAX_SAFE_INTEGER;
   const work = workOf(report, hasHandoff).sort((one, other) => size(other) - size(one));
-  return work.find(({ done, total }) => done !== total) ?? work[0] ?? null;
+  return work.find((one) => !isFinished(one)) ?? work[0] ?? null;
 }

@@ -132,6 +132,7 @@ test('no share of a traffic is served before it has been sent', async () => {
 test('after an earlier loss, the large number is about the present fault', async () => {
   const { play, number } = await watchedShop();
   await play(1000, ...[...'EFG'].map((node) => kill(node, 'lose')), { heal: {} });
+  await play(60_000);
   await play(2000, kill('A'));
   expect(number()).toMatch(/cart changes failed$/);
 });

@@ -8,6 +8,7 @@ import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
 import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
+import { MARKS } from '../marks';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import type { Split } from './geometry';
 import {
@@ -95,9 +96,7 @@ function atHolders(hints: readonly HintGroup[], flights: readonly Flight[]): Hin
   const groups = hints.map((group) => ({ ...group }));
   for (const { work, from, to, count } of flights) {
     let left = work === 'handoff' ? count : 0;
-    for (const group of groups.filter(
-      (it) => it.holder === from && it.target === (to ?? it.target),
-    )) {
+    for (const group of groups.filter((it) => it.holder === from && it.target === to)) {
       const taken = Math.min(left, group.count);
       group.count -= taken;
       left -= taken;
@@ -119,41 +118,54 @@ function numberOf(run: RunView, report: HealthReport, viewing: Viewing): LargeNu
   return largeNumber(run, report, spotlight ? 'story' : isCompared ? 'compared' : 'shop');
 }
 
-/** With more entries for faults, the key's full texts would not fit on its two lines. */
-const FULL_FAULTS_MAX = 2;
+/** The characters that fit on a line of the key, and those that a mark, a count and a gap take. */
+const LINE_LENGTH = 84;
+const ENTRY_LENGTH = 8;
+/** The key keeps this room for a request's entry, so that it does not change with each request. */
+const REQUEST_ENTRY: KeyEntry = { marks: ['succeeded'], text: 'a write saved with a hint' };
+
+function linesOf(entries: readonly KeyEntry[]): number {
+  let lines = 1;
+  let used = 0;
+  for (const { marks, text = MARKS[marks[0]].name } of entries) {
+    const length = ENTRY_LENGTH + text.length;
+    if (used + length > LINE_LENGTH) {
+      lines += 1;
+      used = 0;
+    }
+    used += length;
+  }
+  return lines;
+}
 
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
   const { spotlight, hasCards, hasDots, isCompared, hasMotion } = viewing;
   const figures = viewing.sides && sideFigures(run, report, viewing.sides);
   const sides = isCompared ? undefined : figures;
-  const faults = (isShort: boolean) =>
-    faultEntries(run, isShort, sides && splitEntries(run, report, isShort));
-  const isBrief = viewing.isBrief || spotlight !== null || faults(true).length > FULL_FAULTS_MAX;
   const recovery = spotlight || hasCards ? undefined : viewing.recovery;
   const flights = recovery?.flights ?? [];
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
   const carts = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
   const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
-  const crossing = sides?.reduce((sum, side) => sum + side.hints, 0);
-  const states = [
-    ...faults(isBrief),
+  const sideOf = (node: number) => sides?.findIndex(({ nodes }) => nodes.includes(node));
+  const areCrossing = hints.every(({ holder, target }) => sideOf(holder) !== sideOf(target));
+  const statesOf = (isBrief: boolean) => [
+    ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
-    ...hintEntries(
-      run,
-      hints,
-      isBrief,
-      crossing === report.health.hints ? 'the other side' : undefined,
-    ),
+    ...hintEntries(run, hints, isBrief, areCrossing ? 'the other side' : undefined),
     ...(recovery ? recoveryEntries(run, recovery) : []),
   ];
+  const isBrief =
+    viewing.isBrief || spotlight !== null || linesOf([...statesOf(false), REQUEST_ENTRY]) > 2;
+  const states = statesOf(isBrief);
   const isRecovering = flights.length > 0 || (recovery && report.health.status === 'recovering');
   // A ring whose key is full draws no request on top.
   const isStill =
     spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
   const { entries, ...activity }: Activity = isStill
     ? { entries: spotlight ? storyEntries(spotlight) : [] }
-    : activityOf(run, report, viewing);
+    : activityOf(run, report, { ...viewing, isBrief });
   const key = [...states, ...entries];
   const numbers = figures?.flatMap(({ name, outcomes }) =>
     outcomes ? sideNumber(name, outcomes) : [],

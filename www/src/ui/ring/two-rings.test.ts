@@ -184,13 +184,11 @@ test.each(upTo(6))(
       ]);
       expect(before.map((earlier, i) => earlier + west[i] + east[i])).toEqual(totals());
       expect(west[0] + west[1]).toBeGreaterThan(east[0] + east[1]);
-      const waiting = (holders, targets) =>
-        holders
-          .flatMap((node) => app.run.snap.state.nodes[node].hints)
-          .filter((it) => targets.includes(it.for)).length;
+      const waiting = (holders) =>
+        holders.flatMap((node) => app.run.snap.state.nodes[node].hints).length;
       expect(sides.map(({ name, hints }) => [name, hints])).toEqual([
-        ['West and Central', waiting(to, from)],
-        ['East', waiting(from, to)],
+        ['West and Central', waiting(to)],
+        ['East', waiting(from)],
       ]);
     }
   },
