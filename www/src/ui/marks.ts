@@ -30,14 +30,13 @@ const circle = (r: number): string =>
 const cross = (r: number): string =>
   `m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
-const CROSSED_DISC = { solid: circle(7.5), cutout: cross(2.8) };
 const HEART = 'm0 6.7c-12-8.3-6.7-17.3 0-10.5c6.7-6.8 12 2.2 0 10.5z';
 const ARROW = { line: 'm-7.5 0h9', solid: 'm8.5 0l-8-4.5v9z' };
 const DASHED_ARROW = { ...ARROW, line: 'm-10 0h2m4 0h2' };
 
 const DEFINITIONS = {
-  down: { name: 'down', meaning: 'failure', ...CROSSED_DISC },
-  failed: { name: 'failed', meaning: 'failure', ...CROSSED_DISC },
+  down: { name: 'down', meaning: 'failure', solid: circle(7.5), cutout: cross(2.8) },
+  failed: { name: 'failed', meaning: 'failure', line: circle(6.8) + cross(2.6) },
   lost: { name: 'lost', meaning: 'failure', line: cross(4.5) },
   diskLost: {
     name: 'disk lost',

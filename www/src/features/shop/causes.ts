@@ -53,8 +53,11 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
       situation.ring.nodes.findIndex((one) => one.name === node),
       situation.tints,
     );
+  // Nobody knows whether a real node that does not respond is down.
+  const { silent = [], closed = [] } = situation.live ?? {};
+  const isSilent = (node: string) => silent.includes(node) && !closed.includes(node);
   const disc = (node: string) =>
-    html`<span translate="no" class="zone-node ${down.has(node) ? 'down-disc' : tint(node)}">${node}${down.has(node) ? markIcon('down') : nothing}</span> `;
+    html`<span translate="no" class="zone-node ${down.has(node) ? 'down-disc' : tint(node)}">${node}${down.has(node) ? markIcon(isSilent(node) ? 'suspected' : 'down') : nothing}</span> `;
   // The nodes of a host share no tint.
   const dot = situation.zones?.length
     ? html`<i class="zone-dot ${tint(nodes[0] ?? '')}"></i>`

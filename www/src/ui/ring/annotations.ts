@@ -9,7 +9,7 @@ import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
 import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve, onRingOf } from './activity';
-import { clientSpots, isCutOff, seated, withNode, zoneSpots } from './clients';
+import { clientSpots, isCutOff, seated, sideSpots, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
 import { type Geometry, hasWords, nodeAt, ORIGIN, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
@@ -171,7 +171,7 @@ type Fit = Omit<Style, 'isShort'> & { isShared?: boolean };
 function* fitsOf(g: Geometry, isStory: boolean): Generator<Fit> {
   const least = STORY_FONT_MIN_PX * g.textScale;
   const sizes =
-    isStory && (g.orbit >= CROWDED_ORBIT || g.split?.isStacked === false)
+    (isStory && g.orbit >= CROWDED_ORBIT) || g.split?.isStacked === false
       ? [Math.max(least, fontSize(g)), least]
       : [];
   for (const isShared of [false, true])
@@ -235,7 +235,10 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     const label = set(isNamed ? withNode(client, op?.via) : client, g.phone ? 1.05 : 1.2, g.phone);
     const row = isAlone ? 0 : isLow ? 0.5 : -0.5;
     const isReply = op?.outcome === 'ok' || op?.outcome === 'refused';
-    const spots = [...zoneSpots(run, g, home), ...clientSpots(g, size, row, isLow)];
+    const spots = sideSpots(g, run.nodeIndex(op?.via ?? '')) ?? [
+      ...zoneSpots(run, g, home),
+      ...clientSpots(g, size, row, isLow),
+    ];
     pending.push({
       label,
       place: (placer) => placer.among(spots, label),

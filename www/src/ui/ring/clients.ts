@@ -49,6 +49,20 @@ export function zoneSpots(run: RunView, g: Geometry, home: number): Point[] {
   return [{ x: (side('x') * g.width) / 2, y: (side('y') * g.height) / 2 }];
 }
 
+/** Of two rings, a client stands in a corner of the half that has its node. */
+export function sideSpots({ split, width, height }: Geometry, node: number): Point[] | undefined {
+  if (!split || node < 0) return undefined;
+  const sign = split.sides[1]?.includes(node) ? 1 : -1;
+  const [x, y] = [width / 2, height / 2];
+  if (split.isStacked) {
+    return [sign * y, (sign * y) / 2].flatMap((at) => [
+      { x: -x, y: at },
+      { x, y: at },
+    ]);
+  }
+  return [y, -0.72 * y].flatMap((at) => [1, 0.5].map((share) => ({ x: sign * x * share, y: at })));
+}
+
 /** Whether an arrow from a client's card to a node would cross a network partition. */
 export function isCutOff(run: RunView, g: Geometry, card: Box, node: number): boolean {
   const distance = (other: number) => {

@@ -7,9 +7,9 @@ import type { Flight, Gain, RecoveryScene } from '../../state/recovery';
 import { drawBadge, drawMark, type Mark } from '../marks';
 import { tintOf } from '../tint';
 import { drawArrow } from './activity';
-import { arc, type Curve, type Geometry, nodeAt, nodeTurn, polar, pt, split } from './geometry';
+import { arc, type Curve, type Geometry, nodeAt, type Point, pt, split } from './geometry';
 import { drawPlate, type HintCount } from './hint-counts';
-import { type Obstacles, route } from './routes';
+import { covers, type Obstacles, route } from './routes';
 
 const LOOKS: Record<RecoveryWork, { mark: Mark; arrow: string }> = {
   handoff: { mark: 'hint', arrow: 'hinted' },
@@ -20,17 +20,44 @@ const LOOKS: Record<RecoveryWork, { mark: Mark; arrow: string }> = {
 /** With more links in use at once, their arrows would hide the ring. */
 const ARROWS_MAX = 16;
 
-/** An envelope whose receiver is unknown only leaves its holder. */
-function departure(g: Geometry, node: number): Curve {
-  const at = (share: number) => polar(nodeTurn(g, node), g.orbit * share);
-  return { a: at(0.68), c: at(0.6), b: at(0.52) };
+const cargoSize = (g: Geometry): number => Math.max(13, Math.min(30, g.orbit / 9.5, g.disc * 1.3));
+
+export interface Routed {
+  curve: Curve;
+  flight: Flight;
 }
 
-const placeOn = (curve: Curve, { from_ms, to_ms }: Flight, now: number): string =>
-  `translate(${pt(split(curve, Math.max(0, Math.min(1, (now - from_ms) / (to_ms - from_ms)))).at)})`;
+const positionOf = ({ curve, flight: { from_ms, to_ms } }: Routed, now: number): Point =>
+  split(curve, Math.max(0, Math.min(1, (now - from_ms) / (to_ms - from_ms)))).at;
+
+/**
+ * Merges the flights on one route into the one that arrives first. So it does with those from other
+ * senders that come within `gap` of it, on their way to the same node.
+ */
+export function merged(all: readonly Routed[], now: number, gap: number): Routed[] {
+  const leaders: Routed[] = [];
+  for (const one of all.toSorted((a, b) => a.flight.to_ms - b.flight.to_ms)) {
+    const { work, from, to, count } = one.flight;
+    const at = positionOf(one, now);
+    const leader = leaders.find((other) => {
+      const { x, y } = positionOf(other, now);
+      const isNear = other.flight.from === from || Math.hypot(x - at.x, y - at.y) < gap;
+      return other.flight.work === work && other.flight.to === to && isNear;
+    });
+    if (leader) leader.flight = { ...leader.flight, count: leader.flight.count + count };
+    else leaders.push({ ...one });
+  }
+  return leaders;
+}
+
+/** Where no route avoids the large number, a flight passes behind it. */
+function placeOf(routed: Routed, now: number, centre: Obstacles['centre']): string {
+  const at = positionOf(routed, now);
+  return `translate(${pt(at)})${covers(centre, at) ? ' scale(0)' : ''}`;
+}
 
 function drawCargo(g: Geometry, { work, count }: Flight): SVGTemplateResult {
-  const size = Math.max(13, Math.min(30, g.orbit / 9.5, g.disc * 1.3));
+  const size = cargoSize(g);
   const draw = work === 'handoff' ? drawMark : drawBadge;
   return svg`${draw(LOOKS[work].mark, { x: 0, y: 0 }, size)}${
     count > 1
@@ -41,7 +68,7 @@ function drawCargo(g: Geometry, { work, count }: Flight): SVGTemplateResult {
 
 /** The page renders a few times a second, and `move` takes the flights on between renderings. */
 export class Flights {
-  #drawn: [Curve, Flight][] = [];
+  #drawn: (Routed & Pick<Obstacles, 'centre'>)[] = [];
   /** A link keeps its curve while it is in use, although the envelopes around it come and go. */
   #curves = new Map<string, Curve>();
   #g: Geometry | undefined;
@@ -61,14 +88,20 @@ export class Flights {
   ): SVGTemplateResult {
     if (g !== this.#g) this.#curves.clear();
     this.#g = g;
-    const arrows = new Map<Curve, string>();
-    const cargo = flights.map((flight) => {
-      const curve = this.#curveOf(g, flight, obstacles);
-      if (flight.to !== undefined) arrows.set(curve, LOOKS[flight.work].arrow);
-      if (now === undefined) return nothing;
-      this.#drawn.push([curve, flight]);
+    // An envelope has its count above it.
+    const size = cargoSize(g);
+    const { x, y, width, height } = obstacles.centre;
+    const centre = { x, y: y + size * 0.3, width: width + size, height: height + size * 1.6 };
+    const routed = flights.map((flight) => ({
+      flight,
+      curve: this.#curveOf(g, flight, { ...obstacles, centre }),
+    }));
+    const arrows = new Map(routed.map(({ curve, flight }) => [curve, LOOKS[flight.work].arrow]));
+    const cargo = (now === undefined ? [] : merged(routed, now, size * 1.8)).map((one) => {
+      const { flight } = one;
+      this.#drawn.push({ ...one, centre });
       return svg`<g class="flight" data-work=${flight.work} data-records=${flight.count}
-        transform=${placeOn(curve, flight, now)}>${guard([g, flight.work, flight.count], () => drawCargo(g, flight))}</g>`;
+        transform=${placeOf(one, now ?? 0, centre)}>${guard([g, flight.work, flight.count], () => drawCargo(g, flight))}</g>`;
     });
     const drawn = [...(arrows.size > ARROWS_MAX ? [] : arrows)];
     return svg`<g class="flights" aria-hidden="true">${drawn.map(([curve, look]) => drawArrow(curve, look, g.k))}${cargo}</g>`;
@@ -77,12 +110,11 @@ export class Flights {
   move(root: Element, now: number): void {
     if (this.#drawn.length === 0) return;
     const elements = root.querySelectorAll('.flight');
-    for (const [i, [curve, flight]] of this.#drawn.entries())
-      elements[i]?.setAttribute('transform', placeOn(curve, flight, now));
+    for (const [i, one] of this.#drawn.entries())
+      elements[i]?.setAttribute('transform', placeOf(one, now, one.centre));
   }
 
   #curveOf(g: Geometry, { work, from, to }: Flight, obstacles: Obstacles): Curve {
-    if (to === undefined) return departure(g, from);
     const link = `${work} ${from} ${to}`;
     // It starts at the node, whose envelope disappears with its last hint.
     const hints = obstacles.hints.filter(({ holder }) => holder !== from);

@@ -21,7 +21,7 @@ const STEPS = Array.from({ length: 41 }, (_, i) => i / 40);
 /** How far the control point lies towards the centre, relative to the chord. The best comes first. */
 const BENDS = [0.35, 0.5, 0.2, 0.65, 0.8, 0.05, 1, -0.15, -0.3, -0.5];
 
-const covers = (box: Point & Size, { x, y }: Point): boolean =>
+export const covers = (box: Point & Size, { x, y }: Point): boolean =>
   Math.abs(x - box.x) < box.width / 2 + GAP_PX && Math.abs(y - box.y) < box.height / 2 + GAP_PX;
 
 function section(curve: Curve, from: number, to: number): Curve {

@@ -26,6 +26,7 @@ import {
   Separation,
   splitGeometry,
   twoSides,
+  withRemoved,
 } from './two-rings';
 import type { Box } from './words';
 
@@ -56,12 +57,14 @@ export class ShopLayer {
     const order =
       ring.cuts.length > 0 ? clockwise(g).filter((node) => !hasLeft(ring, this.#nameOf(node))) : [];
     const both = twoSides(ring.cuts, order);
+    const interleaved = isCompared ? undefined : interleavedSides(ring.cuts, order);
     const parted = this.#separation.follow(
-      isCompared ? undefined : interleavedSides(ring.cuts, order),
+      interleaved && withRemoved(interleaved, ring.cuts, clockwise(g)),
     );
     const [lone, another] = both?.[1] ?? [];
     const isAlone = lone !== undefined && another === undefined;
-    this.#sides = isCompared && !isAlone ? both : parted?.sides;
+    this.#sides =
+      isCompared && !isAlone ? both && withRemoved(both, ring.cuts, clockwise(g)) : parted?.sides;
     this.#layout = parted && sideLayout(g, hasCards);
     if (!parted || !this.#layout) return isAlone ? withIsolated(g, lone) : g;
     const { radius, ringCentres: centres, isStacked } = this.#layout;
@@ -107,7 +110,7 @@ export class ShopLayer {
     return [
       ranges.length > 0 ? onEachRing(g, (one) => drawRanges(one, ranges)) : nothing,
       guard([g, ring], () =>
-        g.split ? drawSplit(g, this.#nameOf) : drawShopCuts(g, ring?.cuts ?? []),
+        g.split ? drawSplit(g, this.#memberName) : drawShopCuts(g, ring?.cuts ?? []),
       ),
     ];
   }
@@ -166,6 +169,12 @@ export class ShopLayer {
   #secondKeyAt({ split }: Geometry, { angle }: KeyView) {
     return split?.centres[1] && shifted(keyAt(split.ring, angle), split.centres[1]);
   }
+
+  /** A removed node has no place on the other side's ring. */
+  #memberName = (node: number): string => {
+    const { ring } = this.app.run.snap ?? {};
+    return ring && hasLeft(ring, this.#nameOf(node)) ? '' : this.#nameOf(node);
+  };
 
   #nameOf = (node: number): string => this.app.run.nodeName(node);
 }

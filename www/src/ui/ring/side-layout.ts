@@ -16,8 +16,8 @@ export const TITLE_PX = 46;
 const MARGIN_PX = 12;
 /** A smaller ring has no room for the counts. */
 const COUNTS_FROM_PX = 120;
-/** Cards take this width beside a ring, unless that leaves it less than the least radius. */
-const CARD_PX = 125;
+/** Cards take this room on two sides of a ring, unless that leaves it less than the least radius. */
+const CARD_PX = 90;
 const RADIUS_MIN_PX = 105;
 const DISC_MIN_PX = 8;
 
@@ -29,7 +29,8 @@ export function sideLayout(g: Geometry, hasCards: boolean): SideLayout {
   const isRoomy = roomy >= COUNTS_FROM_PX * g.textScale;
   if (hasCards) {
     // A large ring has no cards, but numbers the key's replicas outside its band.
-    const inner = g.isSmall ? Math.min(roomy * 0.74, width / 2 - CARD_PX) : roomy - 2 * MARGIN_PX;
+    const besideCards = Math.max(width / 2 - 1.5 * CARD_PX, height / 2 - TITLE_PX - CARD_PX);
+    const inner = g.isSmall ? Math.min(roomy, besideCards) : roomy - 2 * MARGIN_PX;
     const radius = isRoomy ? Math.max(RADIUS_MIN_PX, inner) : tight * 0.85;
     return { ...halves, counts: 'none', radius, ringCentres: centres };
   }

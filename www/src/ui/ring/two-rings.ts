@@ -28,6 +28,15 @@ export function interleavedSides(
   return borders.length > 2 ? sides : undefined;
 }
 
+/** Adds the removed nodes among `all` to their sides, where they run until they have handed over. */
+export function withRemoved(sides: Sides, cuts: readonly Cut[], all: readonly number[]): Sides {
+  const members = new Set(sides.flat());
+  const isBeside = (node: number, member = -1) =>
+    cuts.every(({ from }) => from.includes(node) === from.includes(member));
+  const removed = all.filter((node) => !members.has(node));
+  return sides.map((side) => [...side, ...removed.filter((node) => isBeside(node, side[0]))]);
+}
+
 export interface Halves extends Size {
   isStacked: boolean;
   centres: Point[];
@@ -118,13 +127,17 @@ function drawAbsent(g: Geometry, node: number, name: string): SVGTemplateResult 
   }`;
 }
 
-/** Draws the wall and, on each ring, the places of the nodes that are on the other side. */
+/** Draws the wall and, on each ring, the places of the named nodes that are on the other side. */
 export function drawSplit(g: Geometry, nameOf: (node: number) => string): unknown {
   if (!g.split) return nothing;
   const { sides, apart, isStacked } = g.split;
   const half = (isStacked ? g.width : g.height) / 2 - 10;
   const absent = onEachRing(g, (ring, isHere) =>
-    sides.flat().map((node) => (isHere(node) ? nothing : drawAbsent(ring, node, nameOf(node)))),
+    sides
+      .flat()
+      .map((node) =>
+        isHere(node) || !nameOf(node) ? nothing : drawAbsent(ring, node, nameOf(node)),
+      ),
   );
   return svg`<g class="other-side" aria-hidden="true" opacity=${apart ** 2}
     ><path class="cutl dividing" d=${isStacked ? `M${-half} 0H${half}` : `M0 ${-half}V${half}`} />${absent}</g>`;
