@@ -121,8 +121,7 @@ test.each([
   [
     'a guide',
     [kill('E')],
-    (app) =>
-      vi.spyOn(app.guide, 'isOpen', 'get').mockReturnValue(true) && app.actions.act(HEAL),
+    (app) => vi.spyOn(app.guide, 'isOpen', 'get').mockReturnValue(true) && app.actions.act(HEAL),
   ],
 ])('%s is not slowed', async (_, faults, act) => {
   const { app, slow } = await shopWith(faults);

@@ -70,7 +70,12 @@ export interface Abilities {
   /** The table of designs. */
   compare?: { isOpen(): boolean; open(): void };
   /** Virtual time, which can stand still and has an end. */
-  clock?: { isPlaying(): boolean; hasEnded(): boolean; play(): void; pass(ms: number): Promise<void> };
+  clock?: {
+    isPlaying(): boolean;
+    hasEnded(): boolean;
+    play(): void;
+    pass(ms: number): Promise<void>;
+  };
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
   /** Returns what opens a followed write, the replay of how a fault was noticed, and a heartbeat. */
