@@ -363,6 +363,8 @@ test('a merge stays open with its edits if its put fails, and ends with the run'
   const visitor = new Visitor({ form, run });
   form.proposeMerge(requests[0]);
   visitor.type('Merged value', 'edited');
+  // The merge replaces the siblings that it shows, although Bob has not read them.
+  form.client.chosenName = 'Bob';
   await visitor.click('Put the merge');
   expect(requests[0]).toMatchObject({ value: 'edited', context: 'g' });
   expect(visitor.screen.text).toContain('The request timed out');

@@ -115,6 +115,13 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       expect(rendered(shop.keyForm.template()).text).toMatch(
         /not found.*write of this key was lost/,
       );
+
+      await act(3_000, [kill('A')]);
+      await act(2_000, [restart('A')]);
+      await until('Recovered');
+      expect(sentenceOf(shop.situation()), 'a later fault has lost nothing').not.toContain(
+        'config',
+      );
     }));
 });
 

@@ -2,7 +2,9 @@
 
 /** Spaces that a reader cannot count: at either end, or several in a row. */
 const UNSEEN_SPACES = /^ +| +$| {2,}/g;
-const INVISIBLE = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+const INVISIBLE = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu;
+/** Accents, the letters of a decomposed Hangul syllable, and the signs for ohm, kelvin and ångström. */
+const DECOMPOSED = /\p{M}|[\u1100-\u11ff\u2126\u212a\u212b]/gu;
 
 const codePoint = (character: string): string =>
   `⟨U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}⟩`;
@@ -12,7 +14,7 @@ export function visible(text: string): string {
   const marked = text
     .replace(UNSEEN_SPACES, (spaces) => '␣'.repeat(spaces.length))
     .replace(INVISIBLE, codePoint);
-  return text === text.normalize() ? marked : marked.replace(/\p{M}/gu, codePoint);
+  return text === text.normalize() ? marked : marked.replace(DECOMPOSED, codePoint);
 }
 
 const appearance = (text: string): string =>

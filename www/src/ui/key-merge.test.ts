@@ -91,3 +91,12 @@ test('curl gets the exact key and the undisputed metadata, and the shell expands
       String.raw` -T resolved.bin 'http://h/keys?key=it'\''s%2F%20%26'`,
   );
 });
+
+test.each([
+  ['한', '한'.normalize('NFD')],
+  ['\u03a9', '\u2126'],
+  ['a', 'a\u2800'],
+])('%s and the key that only looks like it are shown differently', (plain, other) => {
+  expect(lookalike(plain, [other])).toBe(other);
+  expect([visible(plain), visible(other)]).toEqual([plain, expect.stringContaining('⟨U+')]);
+});
