@@ -101,7 +101,10 @@ const designs = () =>
     });
   });
 
-/** Returns the times from a click to a story's first step, after a partition in a given minute. */
+/**
+ * Returns the times from a click to a story's first step, after a partition in a given minute, and
+ * the longest time to a what-if's first step, relative to that. Its fault makes the request time out.
+ */
 const stories = (minute) =>
   withSite(async (browser, url) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
@@ -120,16 +123,32 @@ const stories = (minute) =>
       await playground.seek(end);
       const counts = ['current', 'siblings', 'stale', 'missing'];
       const others = ['[data-figure=returned]'];
-      const times = [];
+      const [times, ratios] = [[], []];
       for (const opener of [...counts.map((it) => `[data-outcome=${it}]`), ...others]) {
         const [button, start] = [await until(`${opener} button`), performance.now()];
         button.click();
         await until('.story-next:focus');
         times.push(performance.now() - start);
+        const text = (selector) => shadowRoot.querySelector(selector).textContent;
+        const contacted = () => /read arrives at (\w+)/.exec(text('.story-caption p'))?.[1];
+        while (!contacted() && text('.story-next') !== 'Done') {
+          const before = text('.story-count');
+          shadowRoot.querySelector('.story-next').click();
+          while (text('.story-count') === before) await new Promise((it) => setTimeout(it, 5));
+        }
+        const node = (contacted() ?? 'E').charCodeAt(0) - 'A'.charCodeAt(0);
+        const disc = shadowRoot.querySelector(`[data-node="${node}"]`);
+        disc.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+        const [kill, killed] = [await until('.node-menu button'), performance.now()];
+        const step = text('.story-count').split(' ')[0];
+        kill.click();
+        while (text('.story-count').split(' ')[0] === step)
+          await new Promise((it) => setTimeout(it, 5));
+        ratios.push((performance.now() - killed) / times.at(-1));
         shadowRoot.querySelector('.story-exit').click();
         await until('.shop-caption');
       }
-      return times;
+      return { slowest: Math.max(...times), whatIf: Math.max(...ratios) };
     }, minute * MINUTE);
   });
 
@@ -138,15 +157,16 @@ export async function measure() {
   const health = largeRing();
   const { fps, speed } = await frames();
   const [table, sentence] = await designs();
-  const [first, last] = [Math.max(...(await stories(1))), Math.max(...(await stories(90)))];
+  const [first, last] = [await stories(1), await stories(90)];
   return [
     { what: 'frames a second', value: fps, least: 30 },
     { what: 'virtual time, relative to real time', value: speed, least: 0.98 },
     { what: 'health of 100 nodes and 10,000 keys, ms', value: health, most: FRAME_MS / 5 },
     { what: 'table of designs, s', value: table / 1000, most: 2 },
     { what: 'with its sentence, s', value: sentence / 1000 },
-    { what: 'slowest of five stories in minute 1, s', value: first / 1000, most: 1 },
-    { what: 'slowest of five stories in minute 90, s', value: last / 1000, most: 1 },
+    { what: 'slowest of five stories in minute 1, s', value: first.slowest / 1000, most: 1 },
+    { what: 'slowest of five stories in minute 90, s', value: last.slowest / 1000, most: 1 },
+    { what: 'a what-if there, relative to its story', value: last.whatIf, most: 2 },
     { what: 'memory after 10 minutes, MiB', value: early },
     { what: 'memory after 90 minutes, MiB', value: late, most: Math.min(160, 2 * early) },
     { what: 'slowest of five rewinds of 5 s, ms', value: rewind, most: 200 },

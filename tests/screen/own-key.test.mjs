@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { openedShop } from '../../www/src/features/shop/test-support';
+import { ShopPanels } from '../../www/src/features/shop/panels';
+import { openedShop, QUIET_PAGE } from '../../www/src/features/shop/test-support';
 import { sentenceOf } from '../../www/src/features/shop/words';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../www/src/state/shop.test-support';
 import { headline } from '../../www/src/ui/health-words';
@@ -78,6 +79,37 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
         replicas.map((node) => kill(node, 'lose')),
       );
       expect(client.nodes).toHaveLength(9);
+    }));
+
+  test('while the form is open, the sentence is the account of its key', () =>
+    RINGS[kind](async ({ shop, pass, run }) => {
+      const form = shop.keyForm;
+      const panels = new ShopPanels(shop, QUIET_PAGE);
+      const said = async (act) => {
+        await run(act);
+        await pass(6_000);
+        return panels.prompt().text;
+      };
+      expect(await said(() => form.proposeMerge({ key: 'config', versions: [] }))).toMatch(
+        /^No node (stores|has reported a copy of) config\.$/,
+      );
+      const [x, y, z] = form.ring.placement('config').replicas;
+      expect(await said(() => form.client.send('put', 'config', 'v'))).toBe(
+        `Your write succeeded. ${x}, ${y} and ${z} store it.`,
+      );
+      expect(await said(() => form.client.send('get', 'config'))).toMatch(
+        /^Your read returned “v”/,
+      );
+      expect(await said(() => shop.act([kill(x)]))).toBe(
+        `${x}, ${y} and ${z} store the newest version of config. ${x} is down, but ${y} and ${z} can still serve it.`,
+      );
+      expect(await said(() => form.client.send('put', 'config', 'w'))).toMatch(
+        new RegExp(
+          `^Your write succeeded without ${x}. ${y} and ${z} store it, and . keeps a hint until ${x} returns`,
+        ),
+      );
+      form.isOpen = false;
+      expect(await said(() => form.ring.show(''))).not.toMatch(/Your|config/);
     }));
 
   test('the loss of a visitor’s write is reported, and is no lost cart', () =>

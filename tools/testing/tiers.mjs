@@ -203,6 +203,7 @@ export const TIERS = {
       'www/src/features/shop/sloppy-quorum.test.ts',
       'www/src/features/stories/blame.test.ts',
       'www/src/features/stories/examples.test.ts',
+      'www/src/features/stories/what-if.test.ts',
       'www/src/shell/excursions.test.ts',
       'www/src/features/lessons/detour-walk.test.ts',
     ],

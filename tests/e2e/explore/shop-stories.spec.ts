@@ -56,7 +56,46 @@ test('a clicker steps through a detection, a write and its hint', async ({ page 
   await watch(page, 'Follow its hint as E restarts', 'A hinted handoff');
   await expect(page.locator('.label.is-hint')).toHaveCount(0);
   await ring.button('Back to the shop').click();
-  await expect(ring.button('Pause')).toBeVisible();
+  await expect(ring.button('Play')).toBeVisible();
+});
+
+test('a fault in a story is a what-if, which leaves the shop untouched', async ({ page }) => {
+  const ring = await pausedShop(page);
+  await ring.act('E', 'Kill E');
+  await ring.advance(15_000);
+  await ring.button('Follow one write').click();
+  const title = page.locator('.story-side h2');
+  await expect(title).toHaveText('One write');
+  const next = page.locator('.story-next');
+  const [count, sends] = [page.locator('.story-count'), /sends the write to/];
+  for (let step = 2; !sends.test(await ring.sentence.innerText()); step++) {
+    await next.click();
+    await expect(count).toContainText(`${step} of`);
+  }
+  const coordinator = (await ring.sentence.innerText()).charAt(0);
+  const [digest, scenario] = await face(page, (it) => Promise.all([it.digest(), it.scenario()]));
+  await ring.node(coordinator).click();
+  await expect(page.locator('.node-menu')).toContainText('What if?');
+  await ring.button(`Kill ${coordinator}`).click();
+  await expect(title).toHaveText(`What if ${coordinator} is down?`);
+  while ((await next.innerText()) !== 'Done') {
+    const before = await count.innerText();
+    await page.keyboard.press('PageDown');
+    await expect(count).not.toHaveText(before);
+  }
+  await expect(ring.sentence).toContainText(/timed out. Yet .* store/);
+  await expect(page.locator('.story-reality')).toContainText('write succeeded without E');
+  expect(await violations(page)).toEqual([]);
+  await ring.button('Undo the what-if').click();
+  await expect(ring.sentence).toContainText(sends);
+  await ring.act(coordinator, 'Lose the disk');
+  await expect(title).toContainText('loses its disk');
+  await ring.button('Back to the shop').click();
+  await expect(page.locator('.story-side')).toHaveCount(0);
+  expect(await face(page, (it) => Promise.all([it.digest(), it.scenario()]))).toEqual([
+    digest,
+    scenario,
+  ]);
 });
 
 test('a stale read ends on both quorums, and survives Back, a reload and a link', async ({

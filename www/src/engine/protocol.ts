@@ -43,6 +43,8 @@ export interface Moved {
   name: string;
   /** A seek has used its budget before it arrived. */
   isPartial?: boolean;
+  /** The frame shows a fork. Its scenario is not reported, because nothing may store it. */
+  isFork?: boolean;
   /** The last event has met the goal. */
   met?: boolean;
   /** The scenario with every command so far, each time that it has changed. */
@@ -58,7 +60,7 @@ export interface Moved {
 /** Readers of the engine that change nothing. */
 export type Reader = Exclude<
   Extract<keyof Sim, string>,
-  'advance' | 'command' | 'commands' | 'frame' | 'free' | 'resetOutcomes' | 'seek' | 'step'
+  'advance' | 'command' | 'commands' | 'fork' | 'frame' | 'free' | 'resetOutcomes' | 'seek' | 'step'
 >;
 
 /** A question of a view: which reader, and its arguments. */
@@ -97,6 +99,7 @@ export const MEMBERS_MAX = 12;
 export const MARKS_MAX = 4000;
 
 export interface Snapshot {
+  isFork?: boolean;
   revision: number;
   now: number;
   state: WorldState;
@@ -174,6 +177,12 @@ export interface SimCalls {
   next: { in: { from: number }; out: Moved };
   /** A run that was left comes back, at its moment; what it shares with this one stays. */
   turn: { in: { scenario: string; given: number; at_ms: number }; out: Moved };
+  /** Further calls go to a copy of the run, which rewinds quickly as far as `from_ms`. */
+  fork: { in: { from_ms: number }; out: null };
+  /** Discards all but the first `depth` forks. */
+  unfork: { in: { depth: number }; out: Moved };
+  /** Answers questions on a fork that it then discards. No `seek` should go before `from_ms`. */
+  peek: { in: { from_ms: number; questions: readonly TrialQuestion[] }; out: unknown[] };
   /** Gives a position of a scaled ring its number. */
   label: { in: { position: number; text: string }; out: Moved };
   /** When a counter last rose; nothing while it is zero. */

@@ -38,6 +38,8 @@ const MARKER_EVENTS = 5000;
 /** A world, and what was last seen of it. On the page's own thread each element has one. */
 export interface Own {
   sim: Sim | null;
+  /** If `sim` is a fork: the real run, and then the forks in between. */
+  origins: Sim[];
   frame: Float64Array;
   loads: LoadAct[];
   replays: Replays;
@@ -46,6 +48,7 @@ export interface Own {
 }
 export const nothing = (): Own => ({
   sim: null,
+  origins: [],
   frame: new Float64Array(16),
   loads: [],
   replays: new Replays(),
@@ -59,10 +62,27 @@ function world(): Sim {
   return own.sim;
 }
 
+/** What a script asks about, even while the page shows a fork. */
+const realWorld = (): Sim => own.origins[0] ?? world();
+
+function fork({ from_ms }: SimCalls['fork']['in']): null {
+  const copy = world().fork(from_ms);
+  own.origins.push(world());
+  own.sim = copy;
+  return null;
+}
+
+function discardForks(depth = 0): void {
+  while (own.origins.length > depth) {
+    own.sim?.free();
+    own.sim = own.origins.pop() ?? null;
+  }
+}
+
 function look(moved = true, name = ''): Moved {
   own.frame = world().frame();
   // The copy that stays here is read for its header only; the one that leaves is transferred.
-  return { frame: own.frame.slice(), moved, name };
+  return { frame: own.frame.slice(), moved, name, isFork: own.origins.length > 0 };
 }
 
 function now(): number {
@@ -71,6 +91,7 @@ function now(): number {
 
 function load({ scenario, isReplay }: SimCalls['load']['in']): Moved {
   const next = isReplay ? Sim.withoutHistory(scenario) : new Sim(scenario);
+  discardForks();
   own.sim?.free();
   own.replays.clear();
   own.sim = next;
@@ -79,6 +100,7 @@ function load({ scenario, isReplay }: SimCalls['load']['in']): Moved {
 }
 
 function turn({ scenario, given, at_ms }: SimCalls['turn']['in']): Moved {
+  discardForks();
   own.sim ??= new Sim(scenario);
   own.sim.turn(scenario, given);
   own.sim.monitorHealth();
@@ -88,14 +110,13 @@ function turn({ scenario, given, at_ms }: SimCalls['turn']['in']): Moved {
 
 /** Adds a label to the scenario. The run stays where it is. */
 function label({ position, text }: SimCalls['label']['in']): Moved {
-  const form = JSON.parse(world().scenario());
+  const form = JSON.parse(realWorld().scenario());
   form.position_labels[position] = text;
   return turn({ scenario: JSON.stringify(form), given: world().given(), at_ms: now() });
 }
 
 const script = () => ({
-  scenario: readScript(),
-  given: world().given(),
+  ...(own.origins.length === 0 && { scenario: readScript(), given: world().given() }),
   settings: world().settings(),
   actions: world().actions(world().frame()[FrameHead.Until]),
   incidents: world().incidents(world().frame()[FrameHead.Until]),
@@ -177,6 +198,7 @@ function snapshot(ask: Ask): Snapshot {
   const [actions, incidents] = [w.actions(), w.incidents()];
   const health = w.healthReport();
   return {
+    isFork: own.origins.length > 0,
     revision: head[FrameHead.Revision] ?? 0,
     now: head[FrameHead.Now] ?? 0,
     state,
@@ -224,6 +246,15 @@ function trial({ scenario, questions, isReplay }: SimCalls['trial']['in']): unkn
   }
 }
 
+function peek({ from_ms, questions }: SimCalls['peek']['in']): unknown[] {
+  const sim = world().fork(from_ms);
+  try {
+    return questions.map((question) => read(sim, question));
+  } finally {
+    sim.free();
+  }
+}
+
 function why(about: About): Why {
   const w = world();
   if ('event' in about) return w.whyEvent(about.event);
@@ -255,6 +286,11 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
     return own.replays.advance(slot, to_ms);
   },
   turn,
+  fork,
+  unfork: ({ depth }) => {
+    discardForks(depth);
+    return { ...look(), ...script() };
+  },
   label,
   counted: (a) => world().lastCounted(a.name),
   log: () => world().events(0, 2 ** 32 - 1),
@@ -263,15 +299,16 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   command,
   plan: (a) => world().plan(a.json),
   trial,
+  peek,
   why: (a) => why(a.about),
   snapshot,
   event: (a) =>
     world()
       .events(a.id, 1)
       .find((e) => e.id === a.id) ?? null,
-  state: () => world().state(),
-  digest: () => world().digest(),
-  scenario: () => world().scenario(),
+  state: () => realWorld().state(),
+  digest: () => realWorld().digest(),
+  scenario: () => realWorld().scenario(),
   seed: () => Sim.freshSeed(),
 };
 

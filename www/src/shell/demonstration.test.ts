@@ -1,6 +1,7 @@
 /** The demonstration on the real router and simulator. A browser test adds the table and the notes. */
 
 import { beforeEach, expect, test, vi } from 'vitest';
+import { slideOf } from '../features/classroom/slide';
 import { teachingOf } from '../features/course/teaching';
 import { QUESTIONS } from '../features/shop/questions';
 import { growth } from '../features/shop/scaling';
@@ -166,6 +167,24 @@ test.each([
     await press('Back to question 2');
     expect([state(), run.kept]).toEqual(['neighbour asked 13 E', kept]);
   }
+});
+
+test('a what-if in question 3 is kept from the class, and returns to question 3', async () => {
+  const { app, press, state, label, actions, ui, run } = await opened('write');
+  await press('Watch a sloppy write');
+  await ui.stories.player.approach(3);
+  const [{ kept }, { answer }, { now }] = [run, ui.teaching.question, run.frame];
+  await actions.act(kill('H'));
+  expect(slideOf(app)).toMatchObject({ story: undefined, unshared: expect.any(String) });
+  await ui.stories.player.approach(ui.stories.story.steps.length - 1);
+  expect(ui.stories.story.title).toBe('What if H is down?');
+  await ui.stories.player.move(1);
+  expect([state(), label(), run.kept, ui.teaching.question.answer]).toEqual([
+    `write answered ${Math.round(now / 1000)} EF`,
+    'Next question',
+    kept,
+    answer,
+  ]);
 });
 
 test('Page Up repeats a question, and from its start goes to the previous one', async () => {

@@ -88,6 +88,13 @@ test.each(SEEDS)('seed %i: one excursion has the clock, and gives it back', asyn
       model.script.push(command);
       if (model.kind !== 'gossip') model.kind = undefined;
     },
+    async fault() {
+      const command = fault();
+      await page.app.actions.act(command);
+      if (model.kind === 'story') return;
+      model.script.push(command);
+      if (model.kind !== 'gossip') model.kind = undefined;
+    },
     async pause() {
       await page.app.playback.pause();
       if (!model.kind) model.isPlaying = false;

@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { sentenceOf } from '../features/gossip/words';
 import { Storyteller } from '../features/stories/stories';
 import { pausedShop } from '../state/paused-shop.test-support';
+import { openRun, runOf } from '../state/share';
 import { shoppersOf } from '../state/shop/traffic';
 import { kill, restart } from '../state/shop.test-support';
 import { simulatedGossip } from './simulated-gossip';
@@ -83,6 +84,37 @@ test('stepping back stays with the node that is followed', async () => {
   expect(text()).toMatch(/^C raises/);
 });
 
+test('a link opens the sender’s frame, paused, and a kill there is shown at once', async () => {
+  const { app, gossip, stories, text } = await explore();
+  const links = [];
+  const step = async (...moves) => {
+    for (const move of moves) {
+      await (typeof move === 'number' ? stories.move(move) : app.actions.act(move));
+      await pass();
+      links.push([JSON.stringify(await runOf(app)), gossip.player.frame]);
+    }
+  };
+  await app.playback.seek(2_000);
+  await stories.followGossip({ about: 'B' });
+  await pass();
+  await step(1, 1, 1, -1, kill('B'), 1, 1, restart('B'), 1, 1, 1, 1, 1, 1, 1, -1, -1);
+  for (const [json, frame] of links.reverse()) {
+    const link = JSON.parse(json);
+    await openRun(app, link, link.subject);
+    await stories.reopen(link.story);
+    await pass(10_000);
+    expect([gossip.player.frame, gossip.player.isPlaying]).toEqual([frame, false]);
+  }
+  gossip.clicker().next();
+  gossip.player.showPresent();
+  await app.actions.act(kill('B'));
+  await pass();
+  expect(text()).toMatch(/^B is down/);
+  const damaged = { is: 'gossip', about: 'B', position: null };
+  await stories.reopen({ query: damaged, at_ms: 0, step: 0 });
+  expect(app.ui.notice).toContain('damaged');
+}, 60_000);
+
 test('a link of release 0.8 opens the replay of its news, and a bookmark keeps its format', async () => {
   const { app, play, gossip, stories, text } = await explore();
   await app.playback.seek(5_000);
@@ -95,7 +127,7 @@ test('a link of release 0.8 opens the replay of its news, and a bookmark keeps i
   for (const bookmark of [{ query: { is: 'news' }, at_ms: 6_000, step: 2 }, sample]) {
     await stories.reopen(bookmark);
     await pass(60_000);
-    expect([stories.bookmark(), gossip.player.isPlaying]).toEqual([sample, false]);
+    expect([stories.bookmark(), gossip.player.isPlaying]).toMatchObject([sample, false]);
     expect(text()).toMatch(/^All 12 heard it/);
     await stories.leave();
   }

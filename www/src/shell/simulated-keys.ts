@@ -1,5 +1,6 @@
 /** Connects the form for a visitor's key to the simulated run. */
 
+import { factsOf } from '../account/facts';
 import type { App } from '../state/app';
 import { situationOf } from '../ui/health-situation';
 import type { KeyRing } from '../ui/key-client';
@@ -33,6 +34,7 @@ export function simulatedKeyRing(app: App): KeyRing {
       const replicas = view.walk.filter(({ place = Infinity }) => place <= run.settings.n);
       return { hash: view.position, replicas: replicas.map(({ node }) => run.nodeName(node)) };
     },
+    facts: () => (run.snap ? factsOf(run, run.snap) : undefined),
     nodes: () => situationOf(run)?.running.map((node) => run.nodeName(node)) ?? [],
     situation: () => situationOf(run),
     versioning: () => run.settings.versioning,

@@ -8,6 +8,7 @@ import { openedShop, QUIET_PAGE } from '../features/shop/test-support';
 import { whileWatching } from '../features/shop/watched-recovery';
 import { Storyteller } from '../features/stories/stories';
 import { MERGE_MS } from '../state/recovery';
+import { runOf } from '../state/share';
 import { EAST_CUT_OFF, kill, randomSettings, restart, STOP } from '../state/shop.test-support';
 import { KeyClient } from '../ui/key-client';
 import { FollowedRequest } from '../ui/ring/followed-request';
@@ -256,7 +257,7 @@ test('a replay shows the same envelopes, and returns to the present, where comma
   const first = await flights();
   await app.playback.pause();
   await play(20_000);
-  const { now } = app.run.frame;
+  const { now, digest } = app.run.frame;
   await slow.replay();
   expect([first.size > 2, await flights()]).toEqual([true, first]);
   await vi.waitFor(
@@ -269,6 +270,7 @@ test('a replay shows the same envelopes, and returns to the present, where comma
   await frame();
   expect(slow.showing.note).toMatch(/^Replay, × 1/);
   expect(app.past.here.at_ms).toBe(now);
+  expect(await runOf(app)).toMatchObject({ at_ms: now, digest });
   expect(slideOf(app).playback).toBe(slow.showing.note);
   app.playback.setRate(50);
   await vi.waitFor(() => expect(app.run.snap.now).toBe(now), 60_000);

@@ -125,7 +125,9 @@ export class Actions {
   async act(command: Command, further?: readonly Command[]): Promise<string> {
     try {
       this.app.ui.notice = '';
-      const name = await this.#asDetour([command, ...(further ?? [])]);
+      const [{ stories }, commands] = [this.app.ui, [command, ...(further ?? [])]];
+      if (stories?.takesFaults) return await stories.whatIf(commands).then(() => '');
+      const name = await this.#asDetour(commands);
       if (name !== undefined) return name;
       const issue = () => this.command(command, further);
       return await (this.app.ui.recovery?.watch?.(issue) ?? issue());

@@ -9,6 +9,16 @@ export interface Topic {
   replay?: { kind: 'join' | 'leave' | 'fault'; from_ms: number };
 }
 
+/** One frame of a topic. A simulated ring can make it again. */
+export interface Position {
+  /** When the picture began to follow the topic. */
+  from_ms: number;
+  at_ms: number;
+  phase: string;
+  /** How many nodes have heard the news. */
+  heard: number;
+}
+
 export interface GossipNode {
   id: number;
   name: string;

@@ -45,7 +45,7 @@ export class Past {
     this.#app = app;
     this.#restore = restore;
     if (!app.ui.isWhole) this.runs.keepNothing();
-    app.session.on('moved', () => this.#see(app.run.frame.now));
+    app.session.on('moved', () => app.run.isFork || this.#see(app.run.frame.now));
     app.ui.on('reset', () => this.forget());
     app.ui.on('replacing', () => {
       // A lesson loads many runs and keeps its own history of them.
@@ -77,7 +77,7 @@ export class Past {
   /** Time has moved to here. */
   #see(now: number): void {
     const { snap } = this.#app.run;
-    if (snap && now < this.#before && this.#before > (this.later?.end_ms ?? 0)) {
+    if (snap && !snap.isFork && now < this.#before && this.#before > (this.later?.end_ms ?? 0)) {
       const reading = structuredClone(this.#app.guide.reading);
       this.later = { end_ms: this.#before, ops: snap.ops, faults: snap.faults, reading };
     }
@@ -94,14 +94,15 @@ export class Past {
 
   /** The run in view, or null before the first one has opened. */
   get here(): KeptRun | null {
-    const { kept, given, frame, subject } = this.#app.run;
+    const { kept, given, subject } = this.#app.run;
     const { guide } = this.#app;
     if (!kept) return null;
-    const end_ms = Math.max(frame.now, this.later?.end_ms ?? 0);
+    const { at_ms } = this.#app.excursions.moment;
+    const end_ms = Math.max(at_ms, this.later?.end_ms ?? 0);
     const reading = structuredClone(guide.reading);
     const read = reading ? { reading } : {};
     const name = this.#title();
-    const { at_ms = frame.now, script } = this.#app.excursions.present ?? {};
+    const { script } = this.#app.excursions.present ?? {};
     if (script) return { id: this.#id, subject, name, ...script, at_ms, ...read };
     return { id: this.#id, subject, name, scenario: kept, given, at_ms, end_ms, ...read };
   }

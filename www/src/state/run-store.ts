@@ -39,6 +39,8 @@ export class RunStore {
   /** The incidents of the whole script. */
   incidents: readonly Incident[] = [];
   #settings?: RunSettings;
+  /** Whether the frame shows a throwaway copy of the run. `kept` stays that of the real run. */
+  isFork = false;
   /** Whether the user or a script has done anything yet. */
   acted = false;
   /** The crash report, once the engine has failed. */
@@ -56,6 +58,7 @@ export class RunStore {
   takeFrame(moved: Moved): void {
     const { frame } = this;
     frame.take(moved.frame);
+    this.isFork = moved.isFork ?? false;
     this.kept = moved.scenario ?? this.kept;
     this.given = moved.given ?? this.given;
     this.scheduled = moved.actions ?? this.scheduled;

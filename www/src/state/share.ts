@@ -209,17 +209,16 @@ export async function runOf(app: Deps): Promise<Run> {
   await app.playback.pause();
   const { tab, node, key, op } = app.ui.selection;
   // Nothing is awaited from here on, so all fields describe one moment even if a guide plays on.
-  const { kept, frame, subject } = app.run;
+  const { kept, subject } = app.run;
   // A link to a detour opens the lesson's step.
-  const { script, at_ms } = app.excursions.present ?? {};
+  const { script } = app.excursions.present ?? {};
   const scenario = JSON.parse(script?.scenario ?? kept) as ScenarioJson;
   // A file's address or text means nothing to the recipient, and may be private.
   const isFile = subject.kind === 'scenario' && !/^[\w-]+$/.test(subject.id);
   return {
     scenario,
     subject: isFile ? OWN : subject,
-    at_ms: frame.now,
-    digest: frame.digest,
+    ...app.excursions.moment,
     digest_version: DIGEST_VERSION,
     ...THIS_PAGE,
     selection: { tab, node, key, op },
@@ -228,7 +227,7 @@ export async function runOf(app: Deps): Promise<Run> {
     ...(app.ui.view ? { view: app.ui.view, asked: app.ui.asked[app.ui.view] } : {}),
     ...(isLearn(app) && { layout: 'learn' as const }),
     ...(app.ui.stories?.isOpen && { story: app.ui.stories.bookmark() }),
-    ...(script ? { at_ms, digest: script.digest } : branchesOf(app, scenario)),
+    ...(!script && branchesOf(app, scenario)),
   };
 }
 

@@ -1,7 +1,8 @@
 /** How the rest of the page uses stories: captioned steps that show how something happened. */
 
+import type { Command } from '../engine/actions';
 import type { About, RequestOutcome } from '../engine/types';
-import type { Topic } from './gossip';
+import type { Position, Topic } from './gossip';
 
 /** A count of which the user can see an example. */
 export type ExampleKind = RequestOutcome | 'stale_or_missing' | 'after_loss' | 'returned' | 'lost';
@@ -18,6 +19,8 @@ export interface Stories {
   /** Whether the open story is the picture of gossip, which stays in the present and takes commands. */
   readonly isFollowingGossip: boolean;
   readonly isSearching: boolean;
+  /** Whether the visitor's commands belong to `whatIf`, and not to the run. */
+  readonly takesFaults: boolean;
   /** The caption of the open story's step. */
   readonly text: string | undefined;
   /** Set if the open story is an example of a count. */
@@ -36,6 +39,8 @@ export interface Stories {
   /** Returns the open story and its step as JSON, which `reopen` takes. */
   bookmark(): object | undefined;
   reopen(bookmark: object): Promise<void>;
+  /** Goes on from the pictured step as if these commands had been issued there. */
+  whatIf(commands: readonly Command[]): Promise<void>;
   move(by: -1 | 1): void;
   leave(): Promise<void>;
   /** Draws the history of a key. */
@@ -43,5 +48,9 @@ export interface Stories {
 }
 
 /** Returns the bookmark of the picture of gossip. It opens at the run's own time. */
-export const gossipBookmark = (topic: Topic = {}) =>
-  ({ query: { is: 'gossip', ...topic }, at_ms: 0, step: 0 }) as const;
+export const gossipBookmark = (topic: Topic = {}, position?: Position) =>
+  ({
+    query: { is: 'gossip', ...topic, ...(position && { position }) },
+    at_ms: 0,
+    step: 0,
+  }) as const;

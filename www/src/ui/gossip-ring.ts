@@ -1,7 +1,7 @@
 /** All that the picture of gossip needs of a ring, simulated or real, and what it offers its page. */
 
 import type { Command } from '../engine/actions';
-import type { GossipNode, Recording, Topic } from '../state/gossip';
+import type { GossipNode, Position, Recording, Topic } from '../state/gossip';
 import type { KeyHandler } from '../state/keys';
 import type { Screen } from './mode';
 import type { Prompt } from './shop-ring';
@@ -43,7 +43,9 @@ export interface GossipControls {
 export interface GossipView extends Required<KeyHandler> {
   /** Null while the picture is closed. */
   readonly topic: Topic | null;
-  open(topic?: Topic): void;
+  /** The frame that is shown. With it, `open` shows that frame again, paused. */
+  readonly position: Position | undefined;
+  open(topic?: Topic, position?: Position): void;
   /** With `isRunGone`, it leaves the traffic as it is. */
   close(isRunGone?: boolean): void;
   move(by: -1 | 1): void;

@@ -6,6 +6,7 @@ import { RESPONSE_TOO_LARGE } from '../../shared/observer/protocol';
 import type { OpKind, OpView, Version } from '../engine/types';
 import { shortened } from '../state/text';
 import { lookalike, visible } from './invisible';
+import { ownKeyAccount } from './key-account';
 import { CLIENTS, KeyClient, type KeyRing } from './key-client';
 import { enterHandler, focusSoon, singleClick, textBox, textOf } from './key-controls';
 import { isBinary, Merge } from './key-merge';
@@ -42,6 +43,11 @@ export class KeyForm {
 
   get key(): string {
     return this.#fields.Key;
+  }
+
+  /** Replaces the shop's sentence while the form is open. */
+  get account(): string {
+    return ownKeyAccount(this.key, this.ring.facts());
   }
 
   /** The shop's button. */

@@ -51,6 +51,8 @@ export interface NodeAction {
   ability?: string;
   label: string;
   title?: string;
+  /** Says above the entries where they take effect, if that is not the pictured run. */
+  note?: string;
   act(): unknown;
   /** If present, the menu shows these entries instead of acting, so that the user confirms. */
   submenu?(): NodeAction[];

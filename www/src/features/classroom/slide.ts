@@ -39,15 +39,16 @@ export function slideOf(app: Deps): Slide {
     ...(unshared ? { view: '', unshared } : { view, figure: JSON.stringify(asked[view]) }),
     selection: { tab, node, key, op },
     step: stepOf(app) ?? app.ui.room?.ownStep,
-    story: storyOf(app),
+    story: unshared ? undefined : storyOf(app),
     playback: app.ui.recovery?.showing?.note,
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;
 }
 
-function unsharedOf({ ui, guide }: Deps): string | undefined {
+function unsharedOf({ run, ui, guide }: Deps): string | undefined {
   if (ui.place.page) return PAGES[ui.place.page.kind];
   if (ui.stories?.isFollowingGossip) return 'how gossip spreads';
+  if (ui.stories?.isOpen && run.isFork) return 'what a fault would have changed';
   // A lesson's charts include the run of its previous step, which participants no longer have.
   return ui.view === 'charts' && guide.isLesson ? 'charts of latency' : UNSHARED.get(ui.view);
 }

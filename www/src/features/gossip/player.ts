@@ -1,6 +1,6 @@
 /** Shows the frames of a topic one after another, and lets the user pause and step. */
 
-import type { GossipNode, Topic } from '../../state/gossip';
+import type { GossipNode, Position, Topic } from '../../state/gossip';
 import { isSame } from '../../state/same';
 import type { GossipRing } from '../../ui/gossip-ring';
 import { type Frame, isAboutSilence } from './frame';
@@ -33,6 +33,11 @@ function holdMs(frame: Frame): number {
   return frame.kind === 'fault' && isRunning ? SECOND_MS : HOLD_MS[frame.phase];
 }
 
+const hasReached = (frame: Frame, { at_ms, phase, heard }: Position): boolean =>
+  frame.at_ms === at_ms
+    ? frame.phase === phase && frame.hearings.length >= heard
+    : frame.at_ms > at_ms;
+
 export class Player {
   isPlaying = true;
   #sequence: Sequence | null = null;
@@ -51,6 +56,8 @@ export class Player {
   #visibleAt = 0;
   /** Whether the recording may have a gap. */
   #wasAway = false;
+  /** The frame that a link has asked for. It may lie before the ring's present. */
+  #linked: Position | undefined;
 
   constructor(
     private readonly ring: GossipRing,
@@ -66,6 +73,12 @@ export class Player {
     return this.#frames[this.#at];
   }
 
+  get position(): Position | undefined {
+    const [{ frame }, from_ms] = [this, this.#sequence?.from_ms];
+    if (!frame || frame === this.#leftover || from_ms === undefined) return this.#linked;
+    return { from_ms, at_ms: frame.at_ms, phase: frame.phase, heard: frame.hearings.length };
+  }
+
   get isAtFirst(): boolean {
     return this.#at <= 0;
   }
@@ -74,20 +87,21 @@ export class Player {
     return this.#at === this.#frames.length - 1;
   }
 
-  follow(topic: Topic = this.#unshownChange() ?? {}): void {
+  follow(topic: Topic = this.#unshownChange() ?? {}, position?: Position): void {
     const nodes = this.ring.nodes();
     const members = nodes.filter(({ hasLeft }) => !hasLeft);
     const named = (topic.replay ? nodes : members).find(({ name }) => name === topic.about);
     const subject: GossipNode | undefined =
       named ?? members.find(({ name }) => name === 'E') ?? members[0];
     if (!subject) throw new Error('No node has reported yet. Try again in a moment.');
-    this.#sequence = new Sequence(this.ring, subject, named && topic.replay);
+    this.#linked = named && position;
+    this.#sequence = new Sequence(this.ring, subject, named && topic.replay, this.#linked?.from_ms);
     this.#shownChange = this.ring.latestChange();
     if (!topic.replay || topic.replay.kind === 'fault') this.#usual = subject.name;
     [this.#visibleAt, this.#wasAway] = [performance.now(), false];
     this.#leftover = this.frame;
     this.#frames = this.frame ? [this.frame] : [];
-    [this.#at, this.#wanted, this.isPlaying] = [this.#frames.length - 1, 1, true];
+    [this.#at, this.#wanted, this.isPlaying] = [this.#frames.length - 1, 1, !this.#linked];
     this.#tickNow();
   }
 
@@ -98,7 +112,7 @@ export class Player {
 
   /** Plays the present, so that the effect of an action is seen. */
   showPresent(): void {
-    if (this.#sequence?.replay) this.follow({ about: this.#usual });
+    if (this.#sequence?.replay || this.#linked) this.follow({ about: this.#usual });
     this.isPlaying = true;
   }
 
@@ -143,6 +157,7 @@ export class Player {
   };
 
   async #advance(sequence: Sequence): Promise<void> {
+    if (this.#linked && this.frame === this.#leftover) return this.#skipTo(this.#linked, sequence);
     const change = (!sequence.replay || sequence.isOver) && this.#unshownChange();
     // Even a paused picture must not go on with a node that has been removed.
     if (change && (this.isPlaying || change.about === sequence.subject.name))
@@ -159,13 +174,33 @@ export class Player {
     }
     const next = await sequence.next(isPlaying);
     if (!next || sequence !== this.#sequence) return;
-    if (this.#frames[0] === this.#leftover) this.#frames = [];
-    // A dead node's picture only ages, which is not worth a step back.
-    const isRepeat = next.phase === this.#frames.at(-1)?.phase && next.phase !== 'spreading';
-    this.#frames = [...this.#frames.slice(1 - FRAMES_MAX, isRepeat ? -1 : undefined), next];
+    this.#append([next]);
     this.#wanted = Math.max(0, this.#wanted - 1);
     if (sequence.isOver) this.isPlaying = false;
     this.#show(this.#frames.length - 1);
+  }
+
+  async #skipTo(position: Position, sequence: Sequence): Promise<void> {
+    let frames: Frame[] = [];
+    for (;;) {
+      // A fault that interrupts a frame makes the next one.
+      const next = (await sequence.next()) ?? (await sequence.next());
+      if (sequence !== this.#sequence) return;
+      if (next) frames = [...frames.slice(1 - FRAMES_MAX), next];
+      if (!next || next.phase === 'ended' || sequence.isOver || hasReached(next, position)) break;
+    }
+    this.#append(frames);
+    this.#wanted = 0;
+    this.#show(this.#frames.length - 1);
+  }
+
+  #append(frames: readonly Frame[]): void {
+    if (this.#frames[0] === this.#leftover) this.#frames = [];
+    for (const next of frames) {
+      // A dead node's picture only ages, which is not worth a step back.
+      const isRepeat = next.phase === this.#frames.at(-1)?.phase && next.phase !== 'spreading';
+      this.#frames = [...this.#frames.slice(1 - FRAMES_MAX, isRepeat ? -1 : undefined), next];
+    }
   }
 
   #show(index: number): void {

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import type { Topic } from '../../state/gossip';
+import type { Position, Topic } from '../../state/gossip';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { isSame } from '../../state/same';
 import type { GossipControls, GossipRing, GossipView } from '../../ui/gossip-ring';
@@ -55,8 +55,12 @@ export class GossipScreen implements GossipView {
     return this.player.topic;
   }
 
-  open(topic?: Topic): void {
-    this.player.follow(topic);
+  get position(): Position | undefined {
+    return this.player.position;
+  }
+
+  open(topic?: Topic, position?: Position): void {
+    this.player.follow(topic, position);
   }
 
   close(isRunGone = false): void {

@@ -40,8 +40,9 @@ export class Sequence {
     private readonly ring: GossipRing,
     readonly subject: GossipNode,
     readonly replay?: Topic['replay'],
+    readonly from_ms = replay?.from_ms ?? ring.now(),
   ) {
-    this.#at_ms = replay?.from_ms ?? ring.now();
+    this.#at_ms = from_ms;
     this.#recording = ring.record(subject.id, this.#at_ms - RECENT_MS);
     this.#knowledge = new Knowledge(subject.id);
     this.#spread = new Spread('heartbeat', this.#at_ms, this.#knowledge);

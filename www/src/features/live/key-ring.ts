@@ -1,11 +1,14 @@
 /** Connects the form for a visitor's key to a live ring. */
 
 import { keyHash } from '../../../pkg/dynamo_peer.js';
+import { factsOf } from '../../account/facts';
 import type { Commands } from '../../live/acting/commands';
 import type { LiveRing } from '../../live/ring';
+import type { Versioning } from '../../state/versions';
 import { zonesOf } from '../../state/zones';
 import type { KeyRing } from '../../ui/key-client';
 import { keysAddress } from '../../ui/key-curl';
+import { isYetToBeShown } from './narration';
 
 export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
   const { run, ui } = ring;
@@ -18,6 +21,29 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
       const replicas = (run.spots.get(key)?.list ?? []).map((node) => run.nodeName(node));
       // The engine has loaded by the time that there are reports.
       return ring.reports ? { hash: keyHash(key), replicas } : undefined;
+    },
+    facts() {
+      const { members, situation, reports, replay, client } = ring;
+      const [[latest], [shown]] = [client.requests, run.snap?.ops ?? []];
+      // Until the picture has shown a request, its cards are those from before.
+      const isBehind = latest && isYetToBeShown(ring, latest);
+      if (!run.snap || !situation || isBehind || (shown && replay.isBusyWith(shown.id)))
+        return undefined;
+      // A killed node may have stored a write after its last report.
+      const silent = members.filter(
+        ({ state, observed }, index) =>
+          run.snap?.live?.unreported.includes(index) ||
+          (state !== 'up' && !observed?.report?.killed?.isDiskLost),
+      );
+      return factsOf(
+        run,
+        { ...run.snap, actions: [...situation.actions] },
+        {
+          versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
+          requests: client.requests,
+          unreported: silent.map(({ name }) => name),
+        },
+      );
     },
     nodes: () =>
       ring.members.flatMap(({ id, name, state }) =>

@@ -104,7 +104,7 @@ function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
 }
 
 /** The response arrives before the nodes' reports do, and the caption must not run ahead. */
-function isYetToBeShown({ replay }: LiveRing, op: OpView): boolean {
+export function isYetToBeShown({ replay }: LiveRing, op: OpView): boolean {
   const { client = '', outcome, started_ms, latency_ms = 0 } = op;
   const shownAt = replay.requests.find((one) => one.client === client)?.shownAt ?? 0;
   const isRecent = performance.now() < started_ms + latency_ms + REPORTED_MS;

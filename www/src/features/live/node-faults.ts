@@ -15,7 +15,7 @@ export function nodeFaults(
   act: (commands: Command[]) => unknown,
 ): NodeAction[] {
   const member = ring.member(name);
-  if (!member || ring.follower.story) return [];
+  if (!member) return [];
   const isIsolated = commands.isOneSide([name]);
   const condition: NodeCondition = {
     state: member.state === 'killed' || commands.canAdopt(member) ? 'crashed' : member.state,

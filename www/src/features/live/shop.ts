@@ -44,6 +44,8 @@ export class LiveShop implements ShopRing {
   readonly keyForm: KeyForm;
   readonly can: Abilities;
   readonly startOver?: () => void;
+  /** The label of a fault that was chosen inside a recorded story, until the visitor goes on. */
+  afterStory: string | undefined;
   readonly #chooseSize: ShopLinks['chooseSize'];
   readonly #powerCuts: PowerCuts;
 
@@ -88,6 +90,7 @@ export class LiveShop implements ShopRing {
 
   async act(all: readonly Command[]): Promise<void> {
     const { ui, recovery } = this.ring;
+    this.afterStory = undefined;
     recovery.isScripted = false;
     ui.guard(recovery.leave());
     ui.dismissNotice();
@@ -189,6 +192,14 @@ export class LiveShop implements ShopRing {
     const { status } = situation.report.health;
     if (ring.follower.isSearching)
       return { text: 'The nodes are recording a write…', waiting: 'Waiting…' };
+    if (this.afterStory) {
+      const act = (): void => {
+        this.afterStory = undefined;
+        ui.changed();
+      };
+      const text = `“${this.afterStory}” takes effect now. The recorded write had already finished, and real nodes cannot replay it.`;
+      return { text, offer: { label: 'Continue', act } };
+    }
     if (key && (!this.keyForm.isOpen || isCartKey(key))) {
       const offer = { label: `Show all ${situation.noun}s`, act: () => ui.guard(ring.show('')) };
       return { text: `The cards show what each node stores of ${shortened(key)}.`, offer };

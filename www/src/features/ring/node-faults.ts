@@ -11,6 +11,8 @@ import type { NodeAction } from '../../ui/view';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'guide'>;
 
+const WHAT_IF = 'What if? A fault here changes only the story.';
+
 export function nodeFaults(app: Deps, node: string): NodeAction[] {
   const { run, ui, actions, guide } = app;
   const ring = run.snap?.ring;
@@ -19,10 +21,11 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
   const state = stateWord(run.frame.nodeState(index));
   const others = ring.nodes.map(({ name }) => name).filter((name) => name !== node);
   const isRemovable = !hasLeft(ring, node) && others.some((name) => !hasLeft(ring, name));
+  const note = ui.stories?.takesFaults ? WHAT_IF : undefined;
   const remove = () => {
     const act = () => actions.act({ leave: { node } });
     const title = 'Its ranges move to the other nodes for good';
-    return [{ label: `Remove ${node} for good`, title, act }];
+    return [{ label: `Remove ${node} for good`, title, note, act }];
   };
   const condition: NodeCondition = {
     state,
@@ -42,7 +45,9 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
   };
   const isInspected = ui.selection.tab === 'node' && ui.selection.node === index;
   return [
-    ...faultActions(faults, node, condition, (commands) => actions.actAtOnce(commands)),
+    ...faultActions(faults, node, condition, (commands) => actions.actAtOnce(commands)).map(
+      (action) => ({ ...action, note }),
+    ),
     ...otherActions({
       remove: isRemovable && (!isLesson || hasControls(app)) && { act: () => {}, submenu: remove },
       followGossip: !isLearn(app) && !hasLeft(ring, node) && gossipOffer(app, { about: node })[0],

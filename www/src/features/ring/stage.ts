@@ -260,8 +260,8 @@ export class Stage extends RingFigure implements View {
     }
     if (node !== undefined && (this.isOverview || !this.#isBare))
       this.menu.open(Number(node), thing);
-    // The overview keeps its panel in sight until the user asks for details.
-    if (node !== undefined && this.isOverview) {
+    // The overview keeps its panel in sight until the user asks for details. A story stays open.
+    if (node !== undefined && (this.isOverview || this.#app.ui.spotlight)) {
       this.#app.ui.changed();
       return;
     }

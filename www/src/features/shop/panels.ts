@@ -97,11 +97,12 @@ export class ShopPanels {
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
     const { ring, page, things } = this;
+    const interruption = ring.can.hosts?.interruption();
     const prompt =
-      ring.can.hosts?.interruption() ??
-      (situation && whileWatching(ring, page, situation, things.prompt(situation)));
+      interruption ?? (situation && whileWatching(ring, page, situation, things.prompt(situation)));
     const undos = ring.undos().filter(({ label }) => label !== prompt?.offer?.label);
-    return prompt && { ...prompt, undos };
+    const aboutKey = !interruption && ring.keyForm.isOpen && { text: ring.keyForm.account };
+    return prompt && { ...prompt, undos, ...aboutKey };
   }
 
   /**

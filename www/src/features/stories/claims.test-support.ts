@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import type { Sim } from '../../../pkg/dynamo_playground.js';
-import type { Holder, LogEvent } from '../../engine/types';
+import type { Holder, LogEvent, Version } from '../../engine/types';
 import type { Entry } from '../../state/shop/scenario';
 import type { Step, Story } from './story';
 import { textOf } from './test-support';
@@ -21,6 +21,7 @@ export class Claims {
   /** The key's events around the steps so far, by their ids. */
   readonly #seen = new Map<number, LogEvent>();
   #step: Step | undefined;
+  #inherited: string[] | undefined;
 
   constructor(
     private readonly sim: Sim,
@@ -36,12 +37,15 @@ export class Claims {
     const told = textOf({ steps: this.story.steps.filter(({ at_ms }) => at_ms <= step.at_ms) });
     const { holders } = this.sim.key(this.story.key);
     const items = valuesOf(holders).flatMap((value) => `${value}`.split(','));
+    // The real story answers for the cards with which a what-if begins.
+    if (this.story.branch) this.#inherited ??= items;
     if (!/more versions/.test(told))
       expect(
-        items.filter((it) => !told.includes(it)),
+        items.filter((it) => !told.includes(it) && !this.#inherited?.includes(it)),
         told,
       ).toEqual([]);
     expect(step.spotlight.cast, told).toEqual(expect.arrayContaining(holders.map((it) => it.node)));
+    this.#checkComparison(step, holders);
     for (const { title, nodes } of step.spotlight.quorums ?? []) {
       const [, verb, place] = /^(\w+) \w+ (\w+)/.exec(title) ?? [];
       const isThere = ({ node = -1 }: LogEvent) =>
@@ -54,6 +58,25 @@ export class Claims {
         this.#events(`^A client ${verb?.toLowerCase()}s`).filter(isThere).some(hasUsed),
         `${title}\n${told}`,
       ).toBe(true);
+    }
+  }
+
+  /** A compared version that some node still stores has that clock there, and the right marks. */
+  #checkComparison({ comparison, text }: Step, holders: Holder[]): void {
+    if (!comparison?.title.startsWith('Vector clocks')) return;
+    const clocks = comparison.rows.map(({ entries }) =>
+      entries.flatMap(({ text }) => (text === '…' ? [] : [text.split(':')])),
+    );
+    for (const [row, { value, entries }] of comparison.rows.entries()) {
+      const [own = [], other = []] = [clocks[row], clocks[1 - row]];
+      const leads = own.map(([, counter], i) => Number(counter) > Number(other[i]?.[1]));
+      expect(entries.slice(0, own.length).map(({ isAhead }) => isAhead)).toEqual(leads);
+      if (!/concurrent:/.test(text) || value.includes('…')) continue;
+      const stored = holders.flatMap(({ versions }) => versions);
+      const isIt = ({ clock, value: text }: Version) =>
+        text === valuesIn(value)[0] &&
+        own.every(([actor = '', n]) => (clock[actor] ?? 0) === Number(n));
+      expect(stored.some(isIt), JSON.stringify([comparison, stored])).toBe(true);
     }
   }
 
@@ -83,6 +106,15 @@ export class Claims {
   }
 
   readonly checks: [string, (...parts: string[]) => boolean][] = [
+    [
+      'one vector clock is ahead at (\\S+), and the other at (\\S+)\\.$',
+      (...actors) =>
+        actors.every((actor, row) =>
+          this.#step?.comparison?.rows[row]?.entries.some(
+            ({ text, isAhead }) => isAhead && text.startsWith(`${actor}:`),
+          ),
+        ),
+    ],
     ['^No fault caused this', () => this.#isCalm() && this.sim.health().status === 'healthy'],
     [
       '^Two shoppers changed',

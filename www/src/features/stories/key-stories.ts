@@ -3,6 +3,7 @@
 import type { LostWrite } from '../../engine/types';
 import { affecting } from './actions';
 import { ofLack, ofLostVersion, ofOutage, ofShortRing, ofUnreached } from './causes';
+import { comparisonOf } from './clocks';
 import { distinct, endOf, type Facts } from './facts';
 import { type Story, step } from './story';
 import {
@@ -97,7 +98,8 @@ export function discardedWrite(facts: Facts, write: LostWrite): Story | null {
       ? 'Last write wins keeps only the version with the later timestamp.'
       : 'The vector clocks wrongly show one version as a descendant of the other.';
   const text = `${rule} So ${contents([winner])} replaces ${contents([version])}, which its ${person} never saw. That acknowledged write is lost.`;
-  const steps = [step(at_ms, text, { marked: facts.holdersOf(winner, at_ms) })];
+  const comparison = comparisonOf(facts, [version, winner]);
+  const steps = [{ ...step(at_ms, text, { marked: facts.holdersOf(winner, at_ms) }), comparison }];
   return storyOf(facts, 'A discarded write', conflict, { steps, causes: [] });
 }
 
@@ -137,6 +139,7 @@ export function stateStory(facts: Facts): Story | null {
   const newest =
     due.length > 1 ? `all ${due.length} concurrent versions of the ${noun}` : 'this version';
   const total = `${running.length} running ${agree(running, 'node has', 'nodes have')} ${newest}`;
+  const comparison = offline === undefined ? comparisonOf(facts, due) : undefined;
   const shortage = sentences(
     absent.length > 0 && `${subject(absent, 'is', 'are')} down.`,
     replicas.length < n && `The ring has fewer than N = ${n} members.`,
@@ -149,7 +152,7 @@ export function stateStory(facts: Facts): Story | null {
   const steps = [
     ...(missing.length > 0 ? versionSteps(facts, version, now) : []),
     step(now, placement, { marked: facts.holdersOf(version, now) }),
-    step(now, shortage, { marked: running }),
+    { ...step(now, shortage, { marked: running }), comparison },
   ];
   const causes = [
     ...absent.flatMap((node) => ofOutage(facts, node, now)),
@@ -169,7 +172,8 @@ function siblingsStory(facts: Facts): Story | null {
   const copy = facts.copiesAt(now).find(({ versions }) => versions.length > 1);
   if (!copy || !facts.moment.isShop) return null;
   const text = `${names(copy.node)} stores ${contents(copy.versions)}. They stay until a ${person} reads them, merges them and writes the result.`;
-  const steps = [step(now, text, { marked: [copy.node] })];
+  const comparison = comparisonOf(facts, copy.versions);
+  const steps = [{ ...step(now, text, { marked: [copy.node] }), comparison }];
   return storyOf(facts, `A ${noun} with siblings`, siblingsOf(facts, copy.versions, now), {
     steps,
     causes: [],

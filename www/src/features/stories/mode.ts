@@ -9,8 +9,10 @@ import { situationOf } from '../../ui/health-situation';
 import { markIcon } from '../../ui/marks';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
+import { withNodeTags } from '../../ui/node-tag';
 import { quorumCards } from '../../ui/ring/quorum-cards';
 import { storyCaption } from '../../ui/story-caption';
+import { comparisonCards } from './comparison-cards';
 import type { Storyteller } from './stories';
 
 type Deps = Pick<App, 'run' | 'ui'>;
@@ -26,11 +28,15 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
   const back = ui.isPhone ? 'Back' : `Back to the ${isShop(run) ? 'shop' : 'run'}`;
   const toggle = ({ target }: Event) => stories.showHistory((target as HTMLDetailsElement).open);
   const history = html`<details @toggle=${toggle}><summary>History</summary>${stories.strips()}</details>`;
-  return html`<aside class="story-side" aria-label=${story.title}><h2>${story.title}</h2>
-    ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.anotherOffer())}
+  const title = story.branch ? withNodeTags(run, story.title) : story.title;
+  const reality = html`<section class="story-reality" data-announce><h3>What really happened</h3>
+    <p>${step.reality}</p></section>`;
+  return html`<aside class="story-side" aria-label=${story.title}><h2>${title}</h2>
+    ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.undoOffer() ?? stories.anotherOffer())}
     ${sides.length > 1 ? html`<p class="story-partition">${markIcon('cut')} ${partitionText(sides, zones)}</p>` : nothing}
-    ${quorumCards(run, step.spotlight)} ${button(stories.hintOffer(), 'hint-offer')}
-    ${story.key ? history : nothing}</aside>`;
+    ${quorumCards(run, step.spotlight)} ${comparisonCards(step.comparison)}
+    ${button(stories.hintOffer(), 'hint-offer')}
+    ${step.reality ? reality : nothing} ${story.key && !story.branch ? history : nothing}</aside>`;
 }
 
 function caption({ ui }: Deps, stories: Storyteller): TemplateResult | typeof nothing {

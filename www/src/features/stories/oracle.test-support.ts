@@ -6,10 +6,11 @@
 import { expect } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
-import type { Holder, LogEvent } from '../../engine/types';
+import { keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
+import type { Holder, LogEvent, OpView } from '../../engine/types';
 import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
-import type { Story } from './story';
+import type { Step, Story } from './story';
 import { textOf } from './test-support';
 
 const NODES = '((?:[A-N](?:, | and )?)+)';
@@ -19,11 +20,11 @@ const PIECE = 1000;
 
 /** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
 const RULES =
-  /^(The paper lets|The sloppy quorum saved|The hints? still matter|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+  /^(Follow the same|The paper lets|The sloppy quorum saved|The hints? still matter|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
 
 export class Oracle {
   readonly sim: Sim;
-  readonly #script: (Entry & Record<string, unknown>)[];
+  #script: (Entry & Record<string, unknown>)[];
   #key = '';
   #at = 0;
   #events: LogEvent[] | undefined;
@@ -38,19 +39,59 @@ export class Oracle {
     this.#script = JSON.parse(scenario).script;
   }
 
-  check(story: Story): void {
+  /** Goes on with one more command in the script. */
+  branch(scenario: string, entry: Entry): void {
+    const form = JSON.parse(scenario);
+    this.#script = [...form.script, entry];
+    this.#at = -1;
+    this.sim.turn(JSON.stringify({ ...form, script: this.#script }), form.script.length);
+    this.sim.monitorHealth();
+  }
+
+  /** Checks the account with which a what-if ends, against every node's store. */
+  async checkAccount({ key, branch }: Story, { at_ms, text, request }: Step): Promise<void> {
+    const truthAt = (ms: number) => {
+      this.sim.seek(ms);
+      return truthOf((reader, ...args) => Reflect.get(this.sim, reader).apply(this.sim, args));
+    };
+    if (!request || !branch?.real.isInFlight) {
+      const now = await truthAt(at_ms);
+      return expect(keyFlaws(text, key, this.sim.key(key).alive, now), text).toEqual([]);
+    }
+    const before = await truthAt(request.started_ms - 1e-3);
+    this.sim.seek(request.started_ms);
+    [this.#key, this.#at, this.#events] = [key, request.started_ms, undefined];
+    const [asked] = this.#logged('^A client (read|write)s', true).slice(-1);
+    if (!asked) throw new Error(`No request began then: ${text}`);
+    const now = await truthAt(at_ms);
+    [this.#at, this.#events] = [at_ms, undefined];
+    const answer = this.#recent.find(({ op, kind }) => op === asked.op && kind === 'answer');
+    if (!answer) throw new Error(`The request has not ended: ${text}`);
+    const failed = this.sim.failedLoadOps().find(({ id }) => id === asked.op);
+    const isRead = asked.text.startsWith('A client reads');
+    const value = /writes "(.*?)"/.exec(asked.text)?.[1] ?? '';
+    const outcome = /in time|timed out/.test(answer.text) ? 'timeout' : 'ok';
+    const own = { key, kind: isRead ? 'get' : 'put', value, outcome, versions: [] };
+    expect(requestFlaws(text, failed ?? (own as unknown as OpView), before, now), text).toEqual([]);
+    const [, result] = /read returned “(.*?)…?”/.exec(text) ?? [];
+    if (result && !answer.text.includes('is stale')) expect(answer.text).toContain(result);
+  }
+
+  /** Checks the steps from `first` on. */
+  check(story: Story, first = 0): void {
     [this.#key, this.#involved] = [story.key, []];
     const claims = new Claims(this.sim, story, this.#script, (pattern, isNow) =>
       this.#logged(pattern, isNow),
     );
     const times = story.steps.map(({ at_ms }) => at_ms);
     expect(times).toEqual([...times].sort((a, b) => a - b));
-    for (const step of story.steps) {
+    for (const step of story.steps.slice(first)) {
       const { at_ms, text } = step;
       if (at_ms !== this.#at) [this.#at, this.#events] = [at_ms, undefined];
       this.sim.seek(at_ms);
       claims.checkPicture(step);
-      for (const sentence of text.split(/(?<=\.) /).filter((one) => !RULES.test(one))) {
+      const sentences = step.reality ? [] : text.split(/(?<=[.?]) /);
+      for (const sentence of sentences.filter((one) => !RULES.test(one))) {
         this.sim.seek(at_ms);
         const verdicts = [...this.#checks, ...claims.checks].flatMap(([pattern, check]) => {
           const match = new RegExp(pattern.replaceAll('@', NODES)).exec(sentence);
@@ -206,6 +247,11 @@ export class Oracle {
 
   /** `@` stands for a list of nodes. */
   readonly #checks: [string, (...parts: string[]) => boolean][] = [
+    ['^What if (.) (?:is down|loses its disk)', (node = '') => this.#isDown(node)],
+    [
+      '^What if (.) is cut off',
+      (node) => this.sim.ring().cuts.some(({ from }) => `${from.map(nameOf)}` === node),
+    ],
     [
       '^(?:The causes?|What made this likelier): (.*)\\.$',
       (all = '') => all.split('; ').every((one) => this.#isCause(one)),

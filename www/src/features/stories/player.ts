@@ -49,7 +49,28 @@ export class StoryPlayer {
     const [index, last] = [this.#wanted + by, (this.story?.steps.length ?? 0) - 1];
     return index > last && this.at === last
       ? this.app.excursions.end()
-      : this.#approach(Math.max(0, Math.min(last, index)));
+      : this.approach(Math.max(0, Math.min(last, index)));
+  }
+
+  /**
+   * Replaces the story with a what-if that `make` returns for the pictured step, and shows its first
+   * new step. Any fork that has not become part of the story is discarded.
+   */
+  branch(make: (story: Story, at: number) => Promise<Story | null>): Promise<void> {
+    return this.#enqueue(async () => {
+      const { story, at } = this;
+      if (!story) return;
+      // A move may have been given up half way.
+      if (this.app.run.frame.now !== this.step?.at_ms) await this.#show(at);
+      const whatIf = await make(story, at).catch(async (error: unknown) => {
+        if (story === this.story) await this.app.excursions.unfork(story.branch?.depth);
+        throw error;
+      });
+      if (!whatIf || story !== this.story) return;
+      this.story = whatIf;
+      this.#wanted = at + 1;
+      await this.#show(at + 1);
+    });
   }
 
   close(): void {
@@ -69,12 +90,22 @@ export class StoryPlayer {
     return this.app.excursions.kind === 'story';
   }
 
-  #approach(index: number): Promise<void> {
+  approach(index: number): Promise<void> {
     this.#wanted = index;
     return this.#enqueue(async () => {
+      if (index === this.#wanted) await this.#undoFaultsAfter(index);
       if (index === this.#wanted) await this.#glide(index);
       if (index === this.#wanted) await this.#show(index);
     });
+  }
+
+  /** A what-if ends when the user goes back to a step before its fault. */
+  async #undoFaultsAfter(index: number): Promise<void> {
+    while (this.story?.branch && index <= this.story.branch.at) {
+      this.at = this.story.branch.at;
+      this.story = this.story.branch.origin;
+    }
+    await this.app.excursions.unfork(this.story?.branch?.depth);
   }
 
   /** Lets a short stretch of time pass slowly, so that its messages are seen in flight. */

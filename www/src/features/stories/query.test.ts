@@ -26,7 +26,7 @@ test(
       expect(other.stories.story).toEqual(stories.story);
       expect([other.stories.text, other.app.run.frame.digest]).toEqual([
         stories.story.steps[1].text,
-        link.digest,
+        app.run.frame.digest,
       ]);
     }
   },

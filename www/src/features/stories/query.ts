@@ -1,7 +1,7 @@
 /** Which story the user has asked for. With a moment of a run, it determines the story. */
 
 import type { About } from '../../engine/types';
-import type { Topic } from '../../state/gossip';
+import type { Position, Topic } from '../../state/gossip';
 import type { ExampleKind } from '../../state/stories';
 import type { Hint } from './key-stories';
 
@@ -24,7 +24,7 @@ export type Query =
   | { is: 'why'; about: About };
 
 /** Release 0.8 has written `news`, for the latest join, removal or fault. */
-type GossipQuery = ({ is: 'gossip' } & Topic) | { is: 'news' };
+type GossipQuery = ({ is: 'gossip'; position?: Position } & Topic) | { is: 'news' };
 
 /** What a link or a stored place holds of a story. Its steps are found again from the run. */
 export interface Bookmark {
@@ -38,6 +38,10 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 
 const isHint = (hint?: Hint): boolean =>
   typeof hint?.key === 'string' && isCount(hint.holder) && isCount(hint.target);
+
+const isPosition = (position: Position | null): boolean =>
+  [position?.from_ms, position?.at_ms].every((ms) => typeof ms === 'number' && ms >= 0) &&
+  isCount(position?.heard);
 
 function isQuery(query: Bookmark['query'] | undefined): boolean {
   switch (query?.is) {
@@ -65,6 +69,7 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
       return (
         typeof about === 'string' &&
         hasKind &&
+        (query.position === undefined || isPosition(query.position)) &&
         typeof replay.from_ms === 'number' &&
         replay.from_ms >= 0
       );

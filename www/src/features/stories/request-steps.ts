@@ -3,6 +3,7 @@
 import type { TracedCall, TracedRequest } from '../../engine/types';
 import { duration } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
+import { affecting, OUTAGES } from './actions';
 import { distinct, endOf, type Facts } from './facts';
 import { inOrder, type Step, step } from './story';
 import { agree, groupsOf, list, sentences, wordsOf } from './words';
@@ -15,6 +16,11 @@ const answeredBy = ({ calls }: TracedRequest, at_ms: number): TracedCall[] =>
 /** Returns whether a response had arrived by some time, whether or not it was counted. */
 export const hasResponded = ({ empty_ms, answered_ms }: TracedCall, at_ms: number): boolean =>
   (empty_ms ?? answered_ms ?? Infinity) <= at_ms;
+
+/** Returns whether a node was down at some time during a request. */
+const wasDown = ({ moment }: Facts, request: TracedRequest, node: number | null): boolean =>
+  node !== null &&
+  affecting(moment.actions, OUTAGES, [node, node], [request.started_ms, endOf(request)]).length > 0;
 
 const quorumName = ({ is_read, need }: TracedRequest): string => `${is_read ? 'R' : 'W'} = ${need}`;
 
@@ -92,7 +98,9 @@ function resultOf(facts: Facts, request: TracedRequest): string {
   const took = endOf(request) - started_ms;
   if (outcome === 'failed') {
     const answered = nodesOf(answeredBy(request, endOf(request)));
-    const uncounted = request.calls.filter(
+    // The replicas may well have responded to a node that has failed.
+    const isHeard = ![request.via, request.coordinator].some((it) => wasDown(facts, request, it));
+    const uncounted = (isHeard ? request.calls : []).filter(
       (call) => call.sent_ms < endOf(request) && !call.is_refused && !answered.includes(call.node),
     );
     const empty = nodesOf(uncounted.filter((call) => hasResponded(call, endOf(request))));
@@ -135,7 +143,8 @@ function rounds(facts: Facts, request: TracedRequest): [number, string][] {
     skipped.length > 0 &&
     `${names(handler)} suspects that ${names(...skipped)} ${agree(skipped, 'has', 'have')} failed.`;
   const calls = request.calls.filter(({ from }) => from === handler);
-  if (calls.length === 0) return suspects && !request.backlog ? [[endOf(request), suspects]] : [];
+  const hasRefused = !request.backlog && !wasDown(facts, request, handler);
+  if (calls.length === 0) return suspects && hasRefused ? [[endOf(request), suspects]] : [];
   // The first messages leave once the coordinator's own copy is on its disk.
   const first = (calls.find(({ node }) => node !== handler) ?? calls[0])?.sent_ms ?? 0;
   const verb = request.is_read ? 'asks' : 'sends the write to';
@@ -184,9 +193,18 @@ export function requestSteps(facts: Facts, request: TracedRequest, to_ms = endOf
         ? ` as the fallback node for ${names(own.fallback_for)}`
         : '';
     const fate = lost_ms === null ? `which is to coordinate it${place}` : 'but it never arrives';
+    const previous = forwards.findLast((call) => call.from === from && call.sent_ms < sent_ms);
+    const waited_ms = sent_ms - (previous?.sent_ms ?? sent_ms);
+    const hasTimedOut =
+      calls.length === 1 && waited_ms > facts.moment.config.replica_timeout_ms / 2;
     return [
       sent_ms,
-      `${names(from)} forwards the write to ${names(...nodesOf(calls))}${agree(calls, '', ' in turn')}, ${fate}.`,
+      sentences(
+        previous &&
+          hasTimedOut &&
+          `${names(previous.node)} has not answered after ${duration(waited_ms)}.`,
+        `${names(from)} forwards the write to ${names(...nodesOf(calls))}${agree(calls, '', ' in turn')}, ${fate}.`,
+      ),
     ];
   });
   const hints = (request.is_read ? [] : request.calls).flatMap(

@@ -4,6 +4,7 @@ import type { TracedRequest } from '../../engine/types';
 import { count, duration, shortened } from '../../state/text';
 import { blocking } from './actions';
 import { ofBacklog, ofDelay, ofFailure, ofMiss, ofOutage } from './causes';
+import { comparisonOf, whyConcurrent } from './clocks';
 import { distinct, endOf, type Facts } from './facts';
 import {
   complicationsOf,
@@ -119,15 +120,22 @@ function readOfConcurrentVersion(facts: Facts, read: TracedRequest, version: num
   const causes = holders.flatMap((node) =>
     blocking(actions, [read.coordinator ?? node, node], [read.started_ms, end]),
   );
-  const steps = [...requestSteps(facts, read), remark(facts, read, verdict, holders)];
+  const comparison = comparisonOf(facts, [version, found]);
+  const steps = [
+    ...requestSteps(facts, read),
+    { ...remark(facts, read, verdict, holders), comparison },
+  ];
   const story = storyOf(facts, 'A stale read', { ...conflict, compared: [] }, { steps, causes });
   return { ...story, complications: NOT_OLDER };
 }
 
 function readWithSiblings(facts: Facts, read: TracedRequest): Story {
   const { person, contents } = wordsOf(facts);
-  const text = `The ${read.versions.length} versions are concurrent: none descends from another. So Dynamo keeps them all, and the ${person} must merge them.`;
-  const steps = [...requestSteps(facts, read), remark(facts, read, text)];
+  const comparison = comparisonOf(facts, read.versions);
+  const isPair = comparison && read.versions.length === 2;
+  const reason = isPair ? whyConcurrent(comparison) : 'none descends from another';
+  const text = `The ${read.versions.length} versions are concurrent: ${reason}. So Dynamo keeps them all, and the ${person} must merge them.`;
+  const steps = [...requestSteps(facts, read), { ...remark(facts, read, text), comparison }];
   const origin = siblingsOf(facts, read.versions, endOf(read) - BEFORE_MS);
   const story = storyOf(facts, 'A read with siblings', origin, { steps, causes: [] });
   // Siblings with the same contents, such as two empty carts, leave nothing to merge.
@@ -258,10 +266,12 @@ export function returnedItem(facts: Facts, read: TracedRequest): Story {
   else if (read.versions.length > 1)
     rule =
       'Neither writer saw the other’s change, so the application merges the siblings, and keeps every item of each.';
+  const rivals = carrier === undefined ? [] : [removal.versions[0] ?? -1, carrier];
+  const comparison = comparisonOf(facts, rivals);
   const back = `So the cart has ${list(items.map((it) => shortened(it)))} again, despite the ${isShop ? 'checkout' : 'removal'}.`;
   const steps = [
     readSummary(facts, read, repairsBefore(facts, read)),
-    remark(facts, read, `${rule} ${back}`),
+    { ...remark(facts, read, `${rule} ${back}`), comparison },
   ];
   return storyOf(facts, title, conflict, { steps, causes: [] });
 }

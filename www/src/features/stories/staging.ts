@@ -57,11 +57,21 @@ function castOf(facts: Facts, steps: readonly Step[]): number[] {
   return distinct(all);
 }
 
-export function staged(facts: Facts, story: Story): Story {
+/** The step that opens a request draws none of its messages yet. */
+function requestOf(facts: Facts, steps: readonly Step[], index: number): Step['request'] {
+  const next = steps.findIndex(({ spotlight }, i) => i >= index && spotlight.op >= 0);
+  const { op = -1, started_ms = NaN } = facts.request(steps[next]?.spotlight.op ?? null) ?? {};
+  const age_ms = (steps[index]?.at_ms ?? 0) - started_ms;
+  const isPictured = next === index ? age_ms <= 2 * facts.moment.timeout_ms : age_ms === 0;
+  return isPictured ? { op, started_ms } : undefined;
+}
+
+/** `shown` are the versions that earlier steps have explained. */
+export function staged(facts: Facts, story: Story, shown: readonly number[] = []): Story {
   const [{ contents }, cast] = [wordsOf(facts), castOf(facts, story.steps)];
-  const told = new Set<string>();
+  const told = new Set(shown.map((version) => contents([version])));
   let { complications = 0 } = story;
-  const steps = story.steps.flatMap(({ at_ms, text, spotlight }, i) => {
+  const steps = story.steps.flatMap(({ at_ms, text, spotlight, ...rest }, i) => {
     const request = facts.request(spotlight.op);
     for (const version of request?.is_read ? [] : (request?.versions ?? []))
       told.add(contents([version]));
@@ -75,14 +85,19 @@ export function staged(facts: Facts, story: Story): Story {
     complications += Math.max(0, untold.length - Number(i === 0));
     const aside = introduction(facts, untold, at_ms, i === 0 ? (request?.started_ms ?? at_ms) : 0);
     const whole = i === 0 ? sentences(text, aside) : sentences(aside, text);
-    return split({
+    const staged = {
+      ...rest,
+      request: requestOf(facts, story.steps, i),
       at_ms,
       text: whole,
       spotlight: {
         ...spotlight,
         cast: spotlight.quorums ? castOf(facts, [{ at_ms, text, spotlight }]) : cast,
       },
-    });
+    };
+    if (!rest.reality) return split(staged);
+    // An account stays in one piece, beside what really happened.
+    return [...split({ ...staged, text: aside, reality: undefined }), { ...staged, text }];
   });
   return { ...story, steps, complications };
 }

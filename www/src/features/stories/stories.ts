@@ -1,10 +1,11 @@
 /** Opens stories on the user's request, from a link, and after a reload. */
 
 import { nothing, type TemplateResult } from 'lit';
+import type { Command } from '../../engine/actions';
 import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Ending } from '../../state/excursions';
-import type { Topic } from '../../state/gossip';
+import type { Position, Topic } from '../../state/gossip';
 import { isLearn } from '../../state/layout';
 import { scriptUntil } from '../../state/runs';
 import {
@@ -23,7 +24,8 @@ import { latestTopic } from './latest-topic';
 import { StoryPlayer } from './player';
 import { type Bookmark, isBookmark, type Query } from './query';
 import { Cancelled, Replayer } from './replayer';
-import { type Moment, momentOf, type Story } from './story';
+import { type Moment, momentOf, realStoryOf, type Story } from './story';
+import { whatIf } from './what-if';
 
 export { default as styles } from './stories.css?inline';
 
@@ -105,12 +107,20 @@ export class Storyteller implements Stories {
     return this.player.story;
   }
 
+  get #realStory(): [Showing?, number?] {
+    return this.story ? realStoryOf(this.story, this.player.at) : [];
+  }
+
+  get takesFaults(): boolean {
+    return Boolean(this.story?.key) && this.app.excursions.kind === 'story';
+  }
+
   get text(): string | undefined {
     return this.player.step?.text;
   }
 
   get exampleKind(): ExampleKind | undefined {
-    const query = this.story?.query;
+    const query = this.#realStory[0]?.query;
     return query?.is === 'example' ? query.kind : undefined;
   }
 
@@ -130,12 +140,12 @@ export class Storyteller implements Stories {
     return this.followGossip(latestTopic(momentOf(this.app), this.app.run.snap?.news?.about));
   }
 
-  async followGossip(topic?: Topic): Promise<void> {
+  async followGossip(topic?: Topic, position?: Position): Promise<void> {
     const { ui, excursions } = this.app;
     if (excursions.kind !== 'gossip' && !(await this.#begin('gossip'))) return;
     excursions.amend({ at_ms: undefined });
     ui.showView('');
-    this.page.gossip?.open(topic);
+    this.page.gossip?.open(topic, position);
     ui.emit('story');
     (await this.page.find('.spread-toggle'))?.focus({ preventScroll: true });
   }
@@ -206,9 +216,10 @@ export class Storyteller implements Stories {
   }
 
   bookmark(): Bookmark | (Story & { first: number }) | undefined {
-    const [{ story }, step, at_ms = 0] = [this, this.player.at, this.#moment?.now];
+    const [story, step = 0]: [Showing?, number?] = this.#realStory;
+    const at_ms = this.#moment?.now ?? 0;
     const topic = this.page.gossip?.topic;
-    if (!story) return topic ? gossipBookmark(topic) : undefined;
+    if (!story) return topic ? gossipBookmark(topic, this.page.gossip?.position) : undefined;
     return story.query ? { query: story.query, at_ms, step } : { ...story, first: step };
   }
 
@@ -224,10 +235,10 @@ export class Storyteller implements Stories {
     }
     const { query, at_ms, step } = bookmark;
     if (query.is === 'gossip') {
-      const { about, replay } = query;
-      return this.followGossip(
-        replay && replay.from_ms <= run.frame.now ? { about, replay } : { about },
-      );
+      const { about, replay, position } = query;
+      const isPast = (ms = Infinity) => ms <= run.frame.now;
+      const topic = isPast(replay?.from_ms) ? { about, replay } : { about };
+      return this.followGossip(topic, isPast(position?.from_ms) ? position : undefined);
     }
     const isPlaying = playback.player.playing;
     ui.unselect();
@@ -235,6 +246,34 @@ export class Storyteller implements Stories {
     await playback.seek(at_ms);
     if (query.is === 'recovery') return ui.recovery?.replay();
     await (query.is === 'news' ? this.followNews() : this.#show(query, { step, isPlaying }));
+  }
+
+  async whatIf(commands: readonly Command[]): Promise<void> {
+    const { ui, excursions } = this.app;
+    const search = {};
+    this.#search = search;
+    ui.changed();
+    try {
+      await this.player.branch((story, at) => {
+        const isWanted = () => story === this.story && excursions.kind === 'story';
+        return whatIf(this.app, this.#replayer, { story, at, commands }, isWanted);
+      });
+    } catch (error) {
+      if (!(error instanceof Cancelled)) throw error;
+    } finally {
+      if (search === this.#search) this.#search = null;
+      ui.changed();
+    }
+  }
+
+  /** In a what-if, offers the step at which it has left the real story. */
+  undoOffer(): Offer | undefined {
+    const [, step = 0] = this.#realStory;
+    const act = async () => {
+      await this.player.approach(step);
+      (await this.page.find('.story-next'))?.focus({ preventScroll: true });
+    };
+    return this.story?.branch && { label: 'Undo the what-if', act };
   }
 
   move(by: -1 | 1): void {
@@ -287,7 +326,8 @@ export class Storyteller implements Stories {
     ui.changed();
     try {
       // Another example of the same moment need not return to the present first.
-      if (!(known && excursions.kind === 'story') && !(await this.#begin('story'))) return;
+      const staysAway = known && excursions.kind === 'story' && !this.app.run.isFork;
+      if (!staysAway && !(await this.#begin('story'))) return;
       if (isPlaying) excursions.amend({ isPlaying });
       const moment = known ?? momentOf(this.app);
       const story = await find(new Finder(this.#replayer, moment));

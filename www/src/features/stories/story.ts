@@ -1,5 +1,6 @@
 /** A story, and what it needs to know of the moment at which the user asked for it. */
 
+import type { Command } from '../../engine/actions';
 import type { HealthReport, RunSettings } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isShop } from '../../state/shop/scenario';
@@ -7,11 +8,39 @@ import { shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
 import { type Action, actionsOf } from './actions';
 
+/** Two versions, with what decides between them: their clocks' entries, or their timestamps. */
+export interface Comparison {
+  title: string;
+  rows: {
+    value: string;
+    entries: { text: string; isAhead: boolean }[];
+    /** Its dot, and the other's, if the entries do not show that the two are concurrent. */
+    dot?: string;
+    unseen?: string;
+  }[];
+}
+
 export interface Step {
   /** The virtual time at which the sentence is true. */
   at_ms: number;
   text: string;
   spotlight: Spotlight;
+  comparison?: Comparison;
+  /** The request that it pictures. */
+  request?: { op: number; started_ms: number };
+  /** Set if the text is the account of a what-if: what really happened. */
+  reality?: string;
+}
+
+/** Where a what-if has left another story. */
+export interface Branch {
+  origin: Story;
+  /** The index of the last step that both share. */
+  at: number;
+  /** The number of the engine's forks, one for each fault so far. */
+  depth: number;
+  commands: readonly Command[];
+  real: { isInFlight: boolean; text: string };
 }
 
 export interface Story {
@@ -21,6 +50,8 @@ export interface Story {
   steps: Step[];
   /** How much in it distracts from its point, such as timeouts and unrelated writes. */
   complications?: number;
+  /** Set in a what-if. */
+  branch?: Branch;
 }
 
 export interface Moment {
@@ -47,6 +78,10 @@ export const step = (at_ms: number, text: string, spotlight: Partial<Spotlight> 
   text,
   spotlight: { op: -1, edges: [], ...spotlight },
 });
+
+/** Returns the real story beneath any what-ifs, and the last of its steps up to `at`. */
+export const realStoryOf = (story: Story, at: number): [Story, number] =>
+  story.branch ? realStoryOf(story.branch.origin, Math.min(at, story.branch.at)) : [story, at];
 
 /** Sorts steps by time, and drops repetitions. */
 export function inOrder(steps: readonly Step[]): Step[] {

@@ -61,8 +61,11 @@ export class NodeMenu {
     if (actions.length === 0) return nothing;
     for (const { label } of actions) this.#labels.add(label);
     const available = new Map(actions.map((action) => [action.label, action]));
+    const note = actions.find((action) => action.note)?.note;
     return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
+        aria-describedby=${note ? 'node-menu-note' : nothing}
         @keydown=${this.#keys} @focusout=${this.#blurred}>
+      ${note ? html`<p id="node-menu-note">${note}</p>` : nothing}
       ${[...this.#labels].map((label) => this.#button(label, available.get(label)))}
     </div>`;
   }

@@ -1,0 +1,110 @@
+/** Gives the account of a traced request, or of its key's copies, at a time that the run need not have reached. */
+
+import { accountOf } from '../../account/account';
+import type { TrialQuestion } from '../../engine/protocol';
+import type {
+  KeyView,
+  OpView,
+  Ring,
+  RunAction,
+  TracedRequest,
+  Version,
+  WorldState,
+} from '../../engine/types';
+import type { Session } from '../../state/session';
+import { endOf, type Facts } from './facts';
+import { wordsOf } from './words';
+
+export interface AccountQuery {
+  at_ms: number;
+  request?: TracedRequest;
+  /** If false, the account is about the key, and the request only tells which write made a version. */
+  isInFlight: boolean;
+  /** The node that the visitor has broken. */
+  node?: string;
+}
+
+type Answers = [unknown, OpView[], unknown, OpView[], KeyView, Ring, WorldState, RunAction[]];
+
+/** A trace has only the beginning of a long value, so a stored version stands in for its own. */
+function versionOf({ trace }: Facts, view: KeyView, number: number): Version[] {
+  const traced = trace.versions[number];
+  if (!traced) return [];
+  const { value, clock } = traced;
+  if (value === null) return [{ deleted: true, clock }];
+  const candidates = view.holders
+    .flatMap(({ versions }) => versions)
+    .filter((one) => JSON.stringify(one.clock) === JSON.stringify(clock));
+  const isIt = (one: Version) => typeof one.value !== 'string' || one.value.startsWith(value);
+  const exact = candidates.find((one) => one.value === value);
+  return [exact ?? candidates.find((one) => !one.deleted && isIt(one)) ?? { value, clock }];
+}
+
+/** `failed` has the engine's own views of the latest failures, which tell a refusal from a timeout. */
+function viewOf(facts: Facts, view: KeyView, request: TracedRequest, failed: OpView[]): OpView {
+  const { names, timeout_ms } = facts.moment;
+  const { op, name, is_read, value, via, coordinator, started_ms, finished_ms, need } = request;
+  const kind = is_read ? 'get' : value === null ? 'delete' : 'put';
+  const isIt = (one: OpView) =>
+    one.key === view.key && one.kind === kind && one.started_ms === started_ms;
+  const answers = request.calls.flatMap(({ node, fallback_for, answered_ms }) =>
+    answered_ms === null
+      ? []
+      : { node: names[node] ?? '', stands_in_for: names[fallback_for ?? -1], at_ms: answered_ms },
+  );
+  const hasFailed = request.outcome === 'failed';
+  // Among many failures, the engine may have listed only later ones.
+  const isRefused = coordinator === null && endOf(request) < started_ms + timeout_ms / 2;
+  const failure = isRefused ? 'refused' : 'timeout';
+  return {
+    id: name ?? `${op}`,
+    kind,
+    key: view.key,
+    via: names[via ?? -1] ?? null,
+    coordinator: names[coordinator ?? -1],
+    value: value ?? undefined,
+    started_ms,
+    latency_ms: finished_ms === null ? undefined : finished_ms - started_ms,
+    outcome: finished_ms === null ? 'pending' : hasFailed ? failure : 'ok',
+    error: request.error || undefined,
+    need,
+    got: answers.length,
+    answers,
+    versions: hasFailed ? [] : request.versions.flatMap((one) => versionOf(facts, view, one)),
+    ...failed.find(isIt),
+    client: request.client ?? `The ${wordsOf(facts).person}`,
+  };
+}
+
+export async function tracedAccount(
+  session: Pick<Session, 'ask'>,
+  facts: Facts,
+  { at_ms, request, isInFlight, node }: AccountQuery,
+): Promise<string> {
+  const { trace, moment } = facts;
+  const ended_ms = request?.outcome === 'failed' && isInFlight ? endOf(request) : at_ms;
+  const questions: TrialQuestion[] = [
+    ['seek', ended_ms],
+    ['failedLoadOps'],
+    ['seek', at_ms],
+    ['ops'],
+    ['key', trace.key],
+    ['ring'],
+    ['glance'],
+    ['actions'],
+  ];
+  const answers = await session.ask('peek', { from_ms: ended_ms, questions });
+  const [, failed, , ops, view, ring, state, actions] = answers as Answers;
+  const own = request && viewOf(facts, view, request, [...ops, ...failed]);
+  const others = [...trace.versions.keys()].filter((one) => !request?.versions.includes(one));
+  return accountOf({
+    snap: { ring, state, actions },
+    versioning: moment.config.versioning,
+    keyName: moment.keyName(trace.key),
+    view,
+    node,
+    request: isInFlight ? own : undefined,
+    requests: own ? [own] : [],
+    earlier: others.flatMap((one) => versionOf(facts, view, one)),
+  });
+}

@@ -1,0 +1,213 @@
+/** Breaks stories at their steps, and checks each sequel against a second simulator with that fault. */
+
+import { expect, test, vi } from 'vitest';
+import { Rng } from '../../../shared/rng.ts';
+import { runOf } from '../../state/share';
+import { HALVES, kill, restart } from '../../state/shop.test-support';
+import { Oracle } from './oracle.test-support';
+import { shopAfter, textOf } from './test-support';
+
+vi.setConfig({ testTimeout: 1_800_000 });
+
+const TWO_DOWN = [1000, kill('E'), kill('F'), 10_000];
+const HEALED = [2000, HALVES, 15_000, { heal: {} }, 6000];
+const LOST = [2000, ...[...'EFG'].map((node) => kill(node, 'lose')), 3000];
+
+const example = (kind) => (shop) => shop.stories.showExample(kind, 9);
+const why = (find) => async (shop) => {
+  await shop.app.session.askWhy(await find(shop.app));
+  shop.app.ui.why.story.show(0);
+  await vi.waitFor(() => expect(shop.stories.isSearching).toBe(false), 60_000);
+};
+const keyIn = (state) => (app) => ({
+  key: app.run.snap.health.keys.find((it) => it.state === state).key,
+});
+async function hintOf(app) {
+  const { key } = keyIn('hinted')(app);
+  const { holders } = await app.session.ask('read', { question: ['key', key] });
+  const { node, hint_for } = holders.find(({ kind }) => kind === 'hint');
+  return { hint: { holder: node, target: hint_for, key } };
+}
+async function handoff({ stories }) {
+  await stories.followWrite();
+  await stories.player.approach(stories.story.steps.length - 1);
+  await stories.hintOffer().act();
+}
+
+const KINDS = [
+  ['a sloppy write', {}, TWO_DOWN, ({ stories }) => stories.followWrite()],
+  ['a handoff', {}, TWO_DOWN, handoff],
+  ['a current read', {}, [3000], example('current')],
+  ['a stale read', {}, [2000, HALVES, 15_000], example('stale_or_missing')],
+  ['a failure', { quorum: 'strict' }, TWO_DOWN, example('failed')],
+  ['siblings', {}, HEALED, example('siblings')],
+  ['a returned item', {}, [10_000, HALVES, 30_000, { heal: {} }, 15_000], example('returned')],
+  ['a lost write', {}, LOST, example('lost')],
+  ['a discarded write', { versioning: 'last-write-wins' }, HEALED, example('lost')],
+  ['a cart', {}, TWO_DOWN, why(keyIn('hinted'))],
+  ['a hint', {}, TWO_DOWN, why(hintOf)],
+];
+const isolate = (node) => ({ cut: { from: [node], to: [...'ABCDEFGHIJKL'.replace(node, '')] } });
+const VARIANTS = process.env.ALL_SEEDS
+  ? [
+      [{}, kill],
+      [{ profile: 'production' }, (node) => kill(node, 'lose')],
+      [{ r: 1, w: 3, versioning: 'vector-clock' }, isolate],
+    ]
+  : [[{}, kill]];
+/** CI tries this many pairs of a step and a node in each story. */
+const SAMPLE = process.env.ALL_SEEDS ? Infinity : 3;
+
+const stateOf = ({ run, past, ui }) => ({
+  ...{ now: run.frame.now, digest: run.frame.digest, kept: run.kept, actions: run.actions },
+  ...{
+    scheduled: run.scheduled,
+    left: past.runs.left.length,
+    notice: ui.notice,
+    isFork: run.isFork,
+  },
+  faults: run.marks.filter(({ kind }) => kind === 'fault'),
+});
+
+test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind, variant])))(
+  'the story of %s goes on truthfully after a fault at any step (variant %i)',
+  async (name, _, [, settings, script, open], [design, fault]) => {
+    const [shop, watched] = [
+      await shopAfter({ ...design, ...settings }, ...script),
+      await shopAfter({ ...design, ...settings }, ...script),
+    ];
+    await open(shop);
+    await open(watched);
+    const { app, stories } = shop;
+    const [{ story, player }, oracle] = [stories, new Oracle(app.run.kept)];
+    const pairs = story.steps.flatMap(({ spotlight }, at) =>
+      spotlight.cast.map((node) => [at, node]),
+    );
+    let [tried, last] = [0, 0];
+    for (const [at, node] of new Rng(name).shuffled(pairs)) {
+      if (tried >= SAMPLE) break;
+      await stories.undoOffer()?.act();
+      await player.approach(at);
+      last = at;
+      if (app.run.frame.nodeState(node) !== 0) continue;
+      const command = fault(app.run.nodeName(node));
+      await app.actions.act(command);
+      const whatIf = stories.story;
+      expect([whatIf.branch?.origin, player.at, app.ui.notice]).toEqual([story, at + 1, '']);
+      oracle.branch(app.run.kept, { at_ms: app.run.frame.now, ...command });
+      oracle.check(whatIf, at + 1);
+      await oracle.checkAccount(whatIf, whatIf.steps.at(-1));
+      await player.approach(whatIf.steps.length - 1);
+      oracle.sim.seek(app.run.frame.now);
+      expect(app.run.frame.digest).toBe(oracle.sim.digest());
+      tried += 1;
+    }
+    expect(tried).toBeGreaterThan(2);
+    oracle.sim.free();
+    await watched.stories.player.approach(last);
+    await Promise.all([stories.leave(), watched.stories.leave()]);
+    expect(stateOf(app)).toEqual(stateOf(watched.app));
+    // The timeline also shows the faults that lie beyond the present.
+    for (const { kind, from_ms } of app.past.later?.faults ?? [])
+      expect(app.run.scheduled).toContainEqual(expect.objectContaining({ kind, from_ms }));
+  },
+);
+
+/** The write goes from D to its coordinator G, which sends it to the fallback nodes H and I. */
+async function sloppyWrite(step: RegExp) {
+  const shop = await shopAfter({}, ...TWO_DOWN);
+  await shop.stories.followWrite();
+  const { story, player } = shop.stories;
+  await player.approach(story.steps.findIndex(({ text }) => step.test(text)));
+  const sequel = () => textOf({ steps: shop.stories.story.steps.slice(player.at) });
+  return { ...shop, story, player, sequel };
+}
+
+test.each([
+  [
+    /forwards/,
+    kill('G'),
+    /G has not answered after \d+ ms. D forwards the write to H.*No reachable replica/s,
+  ],
+  [
+    /sends the write/,
+    kill('H'),
+    /no acknowledgement from H, so it sends the write to the fallback node J/,
+  ],
+  [
+    /sends the write/,
+    kill('G'),
+    /^[^\n]*\nThe write fails after 2 s[^\n]*\nThe coordinator G went down.*Yet G/,
+  ],
+  [
+    /adds/,
+    kill('D'),
+    /^[^\n]*\n(An earlier.*\n)?The write fails[^\n]*\nD went down.*The write is gone/,
+  ],
+  [/strict quorum/, kill('H', 'lose'), /^G stores the newest version.*H lost the hint for E/],
+])('after the step %s, %j has its consequence', async (step, command, expected) => {
+  const { app, stories, sequel } = await sloppyWrite(step);
+  await app.actions.act(command);
+  expect(sequel()).toMatch(expected);
+  expect(stories.story.steps.at(-1).reality).toMatch(
+    /^(The shopper’s write succeeded without E and F. )?G stores (it|the newest version of the cart), and H and I keep hints until E and F return.$/,
+  );
+});
+
+test('faults add up, a step back undoes one, and a refused one changes nothing', async () => {
+  const { app, stories, story, player } = await sloppyWrite(/forwards/);
+  const [at, { digest }] = [player.at, app.run.frame];
+  await app.actions.act(kill('I'));
+  await app.actions.act(restart('nobody'));
+  expect(app.ui.notice).toContain('nobody');
+  await Promise.all([app.actions.act(restart('E')), app.actions.act(isolate('H'))]);
+  expect(stories.story.title).toBe('What if H is cut off?');
+  expect(app.run.snap.health.health.outstanding.down).toEqual(['F', 'I']);
+  await player.move(-1);
+  expect([stories.story.title, app.run.snap.ring.cuts]).toEqual(['What if E returns?', []]);
+  for (const node of 'ABCDJKL') await app.actions.act(kill(node));
+  expect(app.ui.notice).toMatch(/at most 8 faults/);
+  await stories.undoOffer().act();
+  expect([stories.story, player.at, app.run.frame.digest]).toEqual([story, at, digest]);
+});
+
+test('scripts, links and stored visits never see the fault of a what-if', async () => {
+  const { app, stories, player } = await sloppyWrite(/forwards/);
+  const seen = async () => [
+    await runOf(app),
+    app.past.here,
+    ...(await Promise.all(['scenario', 'digest', 'state'].map((it) => app.session.ask(it, {})))),
+  ];
+  const [before, { now }] = [await seen(), app.run.frame];
+  await app.actions.act(kill('G'));
+  await player.approach(stories.story.steps.length - 1);
+  expect(await seen()).toEqual(before);
+  await app.actions.command(kill('A'));
+  expect([stories.isOpen, app.run.actions.at(-1).from_ms]).toEqual([false, expect.closeTo(now)]);
+  expect(app.run.snap.health.health.outstanding.down).toHaveLength(3);
+});
+
+test.each([
+  ['leaving', ({ stories }) => stories.leave()],
+  ['a seek', ({ app }) => app.playback.seek(5000)],
+  ['another run', ({ app }) => app.actions.load(app.run.kept)],
+])('%s at any moment of a what-if leaves no trace of its fault', async (_, interrupt) => {
+  const shop = await sloppyWrite(/forwards/);
+  const { app, stories } = shop;
+  const { kept } = app.run;
+  for (let calls = 0, isDone = false; !isDone; calls += 2) {
+    const acting = app.actions.act(kill('G')).then(() => {
+      isDone = true;
+    });
+    for (let i = 0; i < calls; i++) await app.session.ask('seed', {});
+    await Promise.all([interrupt(shop), acting]);
+    await app.session.pull();
+    const { run } = app;
+    expect([stories.isOpen, run.isFork, run.kept, app.ui.notice]).toEqual([false, false, kept, '']);
+    await app.playback.seek(20_000);
+    expect(run.snap.state.nodes.G.state).toBe('up');
+    await app.playback.seek(11_000);
+    await stories.followWrite();
+    await stories.player.approach(2);
+  }
+});
