@@ -54,6 +54,30 @@ async function agree(pages: Page[]): Promise<void> {
 }
 
 const phones = { tag: '@emulated' };
+test(
+  'a phone follows the presenter’s detour, and its vote stays open',
+  phones,
+  async ({ page, browser }) => {
+    const phone = await openPhone(browser, await openWall(page));
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
+    await page.keyboard.press('PageDown');
+    const answers = phone.getByRole('list', { name: 'Answers to choose from' });
+    await answers.getByRole('button', { name: 'Three' }).click();
+    await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+
+    await new Playground(page).act('B', 'Kill B');
+    await expect(shownText(phone, /What if B is down\?/)).toBeVisible(soon);
+    await expect(shownText(phone, /Ann’s write succeeded without B and C/)).toBeVisible(soon);
+    await agree([page, phone]);
+
+    await page.keyboard.press('PageDown');
+    await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+    await expect(answers.getByRole('button', { pressed: true })).toContainText('Three', soon);
+    await agree([page, phone]);
+    await expect(new Playground(phone).node('B')).toHaveAccessibleName(/, up,/);
+  },
+);
+
 test('a phone votes, plays the wall’s run, and returns', phones, async ({ page, browser }) => {
   await openWall(page);
   const first = await openPhone(browser, url);
