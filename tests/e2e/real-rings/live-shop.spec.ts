@@ -129,7 +129,10 @@ test('a large ring whose start has not finished asks before it starts again', as
   const shop = await LiveShop.open(page);
   await page.getByText('More actions').click();
   await page.evaluate(() => {
-    Worker.prototype.postMessage = () => {};
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (message.call !== 'start') Reflect.apply(postMessage, this, [message, ...rest]);
+    };
   });
   await shop.startOver({ Nodes: '36' });
   await expect(page.locator('.start-progress')).toContainText('0 of 36 started', SLOW);
