@@ -145,6 +145,18 @@ test('a large ring whose start has not finished asks before it starts again', as
   await expect(page.locator('.start-progress')).toContainText(/[1-9]\d* of 36/, SLOW);
 });
 
+test('a fault in a recorded story happens now, and the page says so', async ({ page }) => {
+  const shop = await LiveShop.open(page);
+  await page.getByRole('button', { name: 'Follow one write' }).click();
+  await expect(page.locator('.story-next')).toBeFocused(SLOW);
+  await shop.node('E').click();
+  await expect(page.locator('.node-menu')).toContainText('A fault happens now');
+  await page.locator('.node-menu').getByRole('button', { name: 'Kill E' }).click();
+  await expect(shop.caption).toContainText('“Kill E” takes effect now.', SLOW);
+  await shop.press('Continue');
+  await expect(shop.caption).toContainText('E is down.', SLOW);
+});
+
 test('it works with a clicker, by ear and on a phone, and each ring keeps its address', async ({
   page,
 }) => {

@@ -1,7 +1,8 @@
-/** Stories, gossip and replays share one clock, under random sequences of the visitor's actions. */
+/** Stories, gossip, replays and detours share one clock, under random sequences of the visitor's actions. */
 
-import { expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { Rng } from '../../shared/rng.ts';
+import { openLesson } from '../features/lessons/lesson.test-support';
 import { SlowMotion } from '../features/recovery/slow-motion';
 import { Storyteller } from '../features/stories/stories';
 import { pausedShop } from '../state/paused-shop.test-support';
@@ -12,6 +13,8 @@ import { Router } from './navigation/router';
 import { simulatedGossip } from './simulated-gossip';
 
 vi.setConfig({ testTimeout: 120_000 });
+
+afterEach(() => vi.unstubAllGlobals());
 
 /** Wires an app as the page does. No frame is drawn, so time passes only where the test says so. */
 function explore(app, store) {
@@ -137,5 +140,34 @@ test.each(SEEDS)('seed %i: one excursion has the clock, and gives it back', asyn
     const questions = [['seek', now()], ['digest']];
     const [, digest] = await page.app.session.ask('trial', { scenario: run.kept, questions });
     expect(run.frame.digest, why).toBe(digest);
+  }
+});
+
+test.each(SEEDS)('seed %i: a detour gives the clock back too, and to a story', async (seed) => {
+  vi.stubGlobal('dynamoAnimations', 'hold');
+  const rng = new Rng(`detour ${seed}`);
+  const app = await openLesson(1, 2);
+  const { run, guide, playback, excursions, past } = app;
+  const { stories } = explore(app, null);
+  const state = () => [run.frame.now, run.frame.digest, run.kept, playback.player.playing];
+  const [before, { at_ms, scenario }] = [state(), past.here];
+  const moves = {
+    fault: () => app.actions.act(kill(rng.pick([...'ABCDEF']))),
+    finish: () => guide.detour?.isRunning && guide.detour.next(),
+    pause: () => playback.pause(),
+    seek: () => guide.detour && playback.seek(run.frame.now + 100),
+    close: () => excursions.end(),
+    // A lesson has no such example, so the story ends by itself.
+    story: () => stories.showExample('lost', 1),
+  };
+  let kind: string | undefined;
+  for (let i = 0; i < 24; i++) {
+    const move = rng.pick(Object.keys(moves));
+    await moves[move]();
+    if (move === 'fault') kind = 'detour';
+    else if (move === 'close' || move === 'story') kind = undefined;
+    expect([excursions.kind, guide.detour?.kind], move).toEqual([kind, kind]);
+    expect(past.here, move).toMatchObject({ at_ms, scenario });
+    if (!kind) expect(state(), move).toEqual(before);
   }
 });

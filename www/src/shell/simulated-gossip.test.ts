@@ -131,6 +131,11 @@ test('a link of release 0.8 opens the replay of its news, and a bookmark keeps i
     expect(text()).toMatch(/^All 12 heard it/);
     await stories.leave();
   }
+  const position = { from_ms: 5000.000001, at_ms: 5000.000001, phase: 'opening', heard: 1 };
+  await stories.reopen({ ...sample, query: { ...sample.query, position } });
+  await pass(60_000);
+  expect([gossip.player.frame.phase, gossip.player.isPlaying]).toEqual(['opening', false]);
+  await stories.leave();
   await stories.reopen({ ...sample, query: { is: 'gossip', replay: null } });
   expect([stories.isOpen, app.ui.notice]).toEqual([false, expect.stringContaining('damaged')]);
 });

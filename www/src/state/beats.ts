@@ -31,6 +31,8 @@ export class Beats {
   #course: Course | null = null;
   #asked: Promise<BeatView | null> | null = null;
   #ended: (() => void) | null = null;
+  /** Counts the calls of `stop`, which also cancel a step that is still being looked for. */
+  #stops = 0;
   /** Where the beats began that were played; Back goes there. */
   #starts: number[] = [];
   /** What stands below the stage, and of which moment it speaks. */
@@ -73,10 +75,11 @@ export class Beats {
         this.#asked = null;
       });
     const { source } = app.run;
+    const stops = this.#stops;
     app.ui.changed();
     const beat = await this.#asked;
     // Somebody has opened another run meanwhile.
-    if (source !== app.run.source) return true;
+    if (source !== app.run.source || stops !== this.#stops) return true;
     app.run.acted = true;
     const { now } = app.run.frame;
     if (!beat) {
@@ -151,6 +154,7 @@ export class Beats {
 
   /** Time is somebody else's again: it stands still where it is, or is sent elsewhere. */
   stop(): void {
+    this.#stops += 1;
     this.isGoing = false;
     this.#end();
   }
