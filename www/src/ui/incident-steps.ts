@@ -38,6 +38,7 @@ interface Account extends Situation {
 }
 
 const CAUSES_NAMED = 3;
+const NO_HINTS = 'No hints';
 /** One time describes several faults only if they began and ended this close to each other. */
 const TOGETHER_MS = 1000;
 
@@ -146,7 +147,7 @@ function waiting(account: Account): Step {
     const details = hints ? [`${count(hints, 'hint')}${where}`] : [];
     return { ...step, title: repair, details, picture: phase === 'over' ? 'recovery' : 'key' };
   }
-  if (!hints) return { ...step, title: total > 0 ? 'No hints wait now' : 'No hints', details: [] };
+  if (!hints) return { ...step, title: total > 0 ? 'No hints wait now' : NO_HINTS, details: [] };
   const title = hasHandoff ? `Hints ${isNow ? 'wait' : 'waited'}` : 'Hints stay: handoff is off';
   return { ...step, title, details: [`${hints}${where}`, ...(repair && isNow ? [repair] : [])] };
 }
@@ -190,23 +191,31 @@ function catchUpTitle(account: Account, nodes: readonly string[], isDone: boolea
 
 /** The nodes that are back catch up, although another fault lasts. */
 function partialCatchUp(account: Account): Step | undefined {
-  const { incident, report, hasHandoff, name } = account;
+  const { incident, report, recovery, hasHandoff, name } = account;
   const { down } = report.health.outstanding;
   const ended = incident.causes.filter((it) => it.fault && !isLasting(account, it));
   const back = absentees({ ...incident, causes: ended }).filter((node) => !down.includes(node));
   const isOfNodes = ended.every(nodeOf);
+  if (isStuck(account) || (isOfNodes && back.length === 0)) return undefined;
   const isTarget = (node: number) =>
     isOfNodes ? back.includes(name(node)) : !down.includes(name(node));
-  const work = workOf(report, hasHandoff, isTarget);
-  if (!work[0] || isStuck(account) || (isOfNodes && back.length === 0)) return undefined;
+  // Repairs are counted for the whole ring, and those that wait may be for a node that is down.
+  const work = workOf(report, hasHandoff, isTarget).flatMap((one) => {
+    if (one.kind !== 'repair' || down.length === 0) return one;
+    return one.done > 0 ? { ...one, total: one.done } : [];
+  });
+  if (work.length === 0) return undefined;
+  const isRefilling = emptiedNodes(ended).some((node) => back.includes(node));
+  const needOnlyHints = isOfNodes && !isRefilling && work.every(({ kind }) => kind === 'hints');
+  const areRepaired =
+    needOnlyHints ||
+    recovery.repairs.waiting === 0 ||
+    typeof report.partial_recovery?.to_ms === 'number';
+  const isDone = areRepaired && work.every(isFinished);
+  const title = needOnlyHints
+    ? catchUpTitle(account, back, isDone)
+    : `Running nodes ${isDone ? 'caught' : 'catch'} up`;
   const details = work.map((one) => progressText(account, one));
-  const isDone = work.every(isFinished);
-  // Repairs are counted for the whole ring, so they are no single node's.
-  const hasOnlyHints = work.every(({ kind }) => kind === 'hints');
-  const title =
-    isOfNodes && hasOnlyHints
-      ? catchUpTitle(account, back, isDone)
-      : `Running nodes ${isDone ? 'caught' : 'catch'} up`;
   return isDone
     ? { title, details, state: 'done', picture: 'recovery' }
     : { title, details, state: 'current', picture: 'key' };
@@ -300,7 +309,11 @@ function stepsOf(present: Situation, news: News | null): Step[] {
   const first = happened(account, incident.causes);
   if (isChange) return [...(rush ? [rise(rush)] : []), first, ...membership(account, news)];
   if (phase === 'over' && rush && rush.to_ms === undefined) return rushSteps(situation, rush);
-  return [first, ...detection(account), waiting(account), catchingUp(account)];
+  const noticing = detection(account);
+  const waits = waiting(account);
+  // Until the nodes notice, there may be nothing to wait.
+  const isEarly = noticing[0]?.state === 'current' && waits.title === NO_HINTS;
+  return [first, ...noticing, isEarly ? { ...waits, state: 'later' } : waits, catchingUp(account)];
 }
 
 /** Returns no steps before the first incident. A passing recovery leaves them as they were. */

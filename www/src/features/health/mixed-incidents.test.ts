@@ -28,6 +28,13 @@ test.each([
     /^current Running nodes catch up: .* carts repaired$/m,
     [[kill('E', 'lose'), kill('K')], restart('E')],
   ],
+  [
+    /^done Running nodes caught up: \d+ hints delivered$/m,
+    [
+      [kill('E', 'lose'), EAST_CUT_OFF],
+      [STOP, { reconnect: {} }],
+    ],
+  ],
   [/^done F caught up/m, [[kill('E'), kill('F')], { leave: { node: 'E' } }, restart('F'), [], []]],
   [/^done Ranges changed hands/m, [SLOW, { join: { name: 'M', zone: 'West' } }, []]],
   [/: after the faults$/, [[EAST_CUT_OFF, SLOW]]],

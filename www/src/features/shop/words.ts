@@ -109,12 +109,10 @@ export const firstFitting = (...texts: string[]): string =>
 
 /** With several kinds of fault, their cost is left to the panel if the sentence has no room for it. */
 export function sentenceOf(situation: ShopSituation): string {
-  const { report, impairments } = situation;
-  const { down, is_partitioned } = report.health.outstanding;
-  const kinds = Number(down.length > 0) + Number(is_partitioned) + impairments.length;
+  const kinds = new Set(situation.incident?.causes.map(({ kind }) => kind));
   const whole = wholeSentence(situation);
   const cause = reason(situation);
-  return kinds > 1 && whole.startsWith(cause) ? firstFitting(whole, cause) : whole;
+  return kinds.size > 1 && whole.startsWith(cause) ? firstFitting(whole, cause) : whole;
 }
 
 function wholeSentence(situation: ShopSituation): string {

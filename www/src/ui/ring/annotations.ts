@@ -243,7 +243,9 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
       label,
       place: (placer) => placer.among(spots, label),
       line: ({ box }) =>
-        via < 0 || isCutOff(run, g, box, via) ? undefined : drawClientEdge(g, box, via, isReply),
+        via < 0 || g.split || isCutOff(run, g, box, via)
+          ? undefined
+          : drawClientEdge(g, box, via, isReply),
     });
   }
 

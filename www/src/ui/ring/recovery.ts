@@ -91,7 +91,7 @@ export class Flights {
     // An envelope has its count above it.
     const size = cargoSize(g);
     const { x, y, width, height } = obstacles.centre;
-    const centre = { x, y: y + size * 0.3, width: width + size, height: height + size * 1.6 };
+    const centre = { x, y: y + size * 0.3, width: width * 1.2 + size, height: height + size * 1.6 };
     const routed = flights.map((flight) => ({
       flight,
       curve: this.#curveOf(g, flight, { ...obstacles, centre }),
