@@ -113,7 +113,6 @@ test('a run that separates nothing offers a partition', async ({ page }) => {
 
 test('an earlier incident can be chosen, and stays after a reload', async ({ page }) => {
   const ring = await split(page);
-  await ring.unfold('East');
   await ring.button('Reconnect East').click();
   await ring.advance(5000);
   await ring.act('E', 'Kill E');

@@ -30,7 +30,6 @@ async function cutOffEast(page: Page, nodes?: number): Promise<Playground> {
 }
 
 async function reconnect(ring: Playground): Promise<void> {
-  await ring.unfold('East');
   await ring.button('Reconnect East').click();
 }
 

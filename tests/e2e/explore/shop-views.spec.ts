@@ -106,5 +106,6 @@ test('the stored sample of ticks is read', async ({ page }) => {
     'Lose a data centre',
     'Cut off a data centre',
     'Serve a holiday rush',
+    'Lose a node for good',
   ]);
 });
