@@ -66,7 +66,6 @@ const stateOf = ({ run, past, ui }) => ({
     notice: ui.notice,
     isFork: run.isFork,
   },
-  faults: run.marks.filter(({ kind }) => kind === 'fault'),
 });
 
 test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind, variant])))(
@@ -107,6 +106,9 @@ test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind
     await watched.stories.player.approach(last);
     await Promise.all([stories.leave(), watched.stories.leave()]);
     expect(stateOf(app)).toEqual(stateOf(watched.app));
+    const times = JSON.parse(app.run.kept).script.map(({ at_ms }) => at_ms);
+    for (const { kind, at_ms } of app.run.marks)
+      if (kind === 'fault') expect(times).toContain(at_ms);
     // The timeline also shows the faults that lie beyond the present.
     for (const { kind, from_ms } of app.past.later?.faults ?? [])
       expect(app.run.scheduled).toContainEqual(expect.objectContaining({ kind, from_ms }));
