@@ -212,9 +212,6 @@ test('three faults keep the screen’s limits, and one click undoes each', async
   const ring = new Playground(page);
   await ring.button('Pause').click();
   await face(page, (it) => it.seek(3000));
-  await ring.act('E', 'Lose the disk');
-  await ring.act('A', 'Slow down');
-  await ring.act('H', 'Isolate');
   const linesOf = (element: Element) => {
     const { top } = element.firstElementChild?.getBoundingClientRect() ?? { top: 0 };
     const range = document.createRange();
@@ -223,18 +220,27 @@ test('three faults keep the screen’s limits, and one click undoes each', async
     const line = Number.parseFloat(getComputedStyle(element).lineHeight);
     return Math.round((element.matches('ul') ? bottom - top : height) / line);
   };
-  for (const undo of ['Restart E', 'Speed A up', 'Heal the network']) {
-    await ring.advance(6000);
-    const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
-    expect.soft(count, undo).toBeLessThanOrEqual(120);
-    expect.soft(small, undo).toEqual([]);
-    for (const text of [ring.sentence, page.locator('.view > .mark-key')])
-      expect.soft(await text.evaluate(linesOf), undo).toBeLessThanOrEqual(2);
-    await expect(page.locator('.incident [data-state=current]')).toHaveCount(1);
-    await page.locator('.shop-caption').getByRole('button', { name: undo }).click();
+  const cutOffEast = () => ring.unfold('East').then(() => ring.button('Cut off East').click());
+  for (const [cut, reconnect] of [
+    [() => ring.act('H', 'Isolate'), 'Heal the network'],
+    [cutOffEast, 'Reconnect East'],
+  ] as const) {
+    await ring.act('E', 'Lose the disk');
+    await ring.act('A', 'Slow down');
+    await cut();
+    for (const undo of ['Restart E', 'Speed A up', reconnect]) {
+      await ring.advance(6000);
+      const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
+      expect.soft(count, undo).toBeLessThanOrEqual(120);
+      expect.soft(small, undo).toEqual([]);
+      for (const text of [ring.sentence, page.locator('.view > .mark-key')])
+        expect.soft(await text.evaluate(linesOf), undo).toBeLessThanOrEqual(2);
+      await expect(page.locator('.incident [data-state=current]')).toHaveCount(1);
+      await page.locator('.shop-caption').getByRole('button', { name: undo }).click();
+    }
+    await ring.advance(30_000);
+    await expect(status(page)).toHaveText('Recovered');
   }
-  await ring.advance(45_000);
-  await expect(status(page)).toHaveText('Recovered');
 });
 
 test('by keyboard, the traffic overloads the ring, and nodes come and go', async ({ page }) => {

@@ -65,7 +65,9 @@ function stepList({ situation, steps, pictures, showKey }: PanelContent) {
     return html`<li data-state=${state} aria-current=${state === 'current' ? 'step' : nothing}
       >${name} ${details.map((text) => html`<span>${text}</span> `)}</li>`;
   };
-  return html`<ol class="incident" aria-label="Progress">${steps.map(item)}</ol>`;
+  const isCompound = new Set(situation.incident?.causes.map(({ kind }) => kind)).size > 1;
+  const look = isCompound && situation.report.health.status === 'degraded' ? 'is-compound' : '';
+  return html`<ol class="incident ${look}" aria-label="Progress">${steps.map(item)}</ol>`;
 }
 
 function losses(title: string, writes: readonly LostWrite[], total: number, content: PanelContent) {

@@ -112,7 +112,9 @@ export function sentenceOf(situation: ShopSituation): string {
   const kinds = new Set(situation.incident?.causes.map(({ kind }) => kind));
   const whole = wholeSentence(situation);
   const cause = reason(situation);
-  return kinds.size > 1 && whole.startsWith(cause) ? firstFitting(whole, cause) : whole;
+  if (kinds.size < 2 || !whole.startsWith(cause)) return whole;
+  // The sides of a partition have many words, and counts of their own.
+  return situation.report.health.outstanding.is_partitioned ? cause : firstFitting(whole, cause);
 }
 
 function wholeSentence(situation: ShopSituation): string {
