@@ -88,7 +88,11 @@ test('a design of one’s own is checked, and stays after a reload and in a link
   }
   await r.fill('3');
   await r.press('Enter');
-  await expect(sentence(page)).toContainText('Design 1', SLOW);
+  await expect(sentence(page)).toContainText(
+    /Compared with Dynamo, R = 3 had|R = 3 from Dynamo/,
+    SLOW,
+  );
+  await expect(page.locator('tr.added')).toContainText('R = 3 (yours)');
   expect(await violations(page)).toEqual([]);
   const text = await view(page).innerText();
   await page.reload();
@@ -97,7 +101,7 @@ test('a design of one’s own is checked, and stays after a reload and in a link
   const other = await page.context().newPage();
   await other.goto(await page.getByRole('textbox', { name: /link/i }).first().inputValue());
   await expect(view(other)).toHaveText(text, { useInnerText: true, ...SLOW });
-  await other.getByRole('button', { name: 'Remove Design 1' }).click();
+  await other.getByRole('button', { name: 'Remove R = 3' }).click();
   await expect(sentence(other)).toHaveText(TRADE, SLOW);
   await other.getByRole('button', { name: 'Side by side with Fastest' }).click();
   await expect(sentence(other)).toContainText('slower writes', SLOW);

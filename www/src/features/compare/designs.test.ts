@@ -222,7 +222,7 @@ test('a design without repair has the slower recovery', async () => {
   const [slow, own] = pair.map(({ trials }) => trials[0]) as [Trial, Trial];
   expect([plan.heals, plan.end_ms, plan.to_ms]).toEqual([false, 4000, 14_000 + own.recovery_ms]);
   expect(tradeOff(...pair, columnsOf(true, [slow, own]))).toMatch(
-    /Design 1 had .*a slower recovery/,
+    /Anti entropy off, read repair off had .*a slower recovery/,
   );
 });
 
@@ -341,3 +341,16 @@ test('during a cut, Dynamo and last write wins have as many stale reads', () => 
   expect(dynamo[1]).toBeGreaterThan(2 * dynamo[0]);
   for (const i of [0, 1]) expect(Math.abs(dynamo[i] - timestamps[i])).toBeLessThan(0.05);
 }, 120_000);
+
+test.each([
+  [{ w: 3 }, 'W = 3'],
+  [{ n: 3, r: 1, quorum: 'strict' }, 'R = 1, strict quorum'],
+  [{ read_repair: false }, 'Read repair off'],
+  [{ n: 5, r: 3, w: 3, quorum: 'strict', read_repair: false }, 'N = 5, R = 3, W = 3 and 2 more'],
+])('a design with %j is named “%s”', (changes, name) => {
+  expect(designsOf({ n: 3, r: 2, w: 2 }, [changes]).at(-1)?.name).toBe(name);
+});
+
+test('a run that is no standard design is named by how it differs from Dynamo', () => {
+  expect(designsOf({ n: 3, r: 2, w: 3 }, [])[0]).toMatchObject({ name: 'W = 3', isThisRun: true });
+});

@@ -16,6 +16,7 @@ export interface Design {
 }
 
 export const ADDED_MAX = 5;
+const CHANGES_NAMED = 3;
 
 const LAST_WRITE_WINS = 'last-write-wins';
 const STANDARD: readonly [id: string, name: string, config: Config][] = [
@@ -53,6 +54,21 @@ function detailOf(config: Config, changes: Config = {}): string {
   return parts.filter(Boolean).join(', ');
 }
 
+/** Names a design by the settings in which it differs from another, such as "W = 3". */
+function nameOf(changes: Config, other: Config): string {
+  const all = Object.entries(changes);
+  const different = all.filter(
+    ([name, value]) => !isSameDesign(other, { ...other, [name]: value }),
+  );
+  const parts = (different.length > 0 ? different : all).map(([name, value]) => {
+    if (['n', 'r', 'w'].includes(name)) return `${name.toUpperCase()} = ${setting(changes, name)}`;
+    return name in DYNAMO ? `${setting(changes, name)} ${name}` : settingsText([[name, value]]);
+  });
+  const rest = parts.length - CHANGES_NAMED;
+  const name = parts.slice(0, CHANGES_NAMED).join(', ') + (rest > 0 ? ` and ${rest} more` : '');
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
 /** Returns this run under the profile that it does not have. Released links ask for it. */
 export function otherProfile(own: Config): Design {
   const [id, name, detail] =
@@ -76,11 +92,13 @@ export function designsOf(own: Config, added: readonly Config[]): Design[] {
       own,
       own.versioning === LAST_WRITE_WINS ? { versioning: LAST_WRITE_WINS } : {},
     );
-    designs.unshift({ id: 'this', name: 'Your design', detail, config: {}, isThisRun: true });
+    const choices = Object.keys(DYNAMO).map((name) => [name, setting(own, name)]);
+    const name = nameOf(Object.fromEntries(choices), { ...DYNAMO, versioning });
+    designs.unshift({ id: 'this', name, detail, config: {}, isThisRun: true });
   }
   const users = added.map((config, i) => ({
     id: `added=${i}`,
-    name: `Design ${i + 1}`,
+    name: nameOf(config, own),
     detail: detailOf({ ...own, ...config }, config),
     config,
     isThisRun: false,

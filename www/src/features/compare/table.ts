@@ -9,6 +9,8 @@ export interface TableRow {
   name: string;
   detail: string;
   isThisRun: boolean;
+  /** Set if the user has added it. */
+  added?: number;
   /** A string says why the design cannot run. Undefined until its replay has ended. */
   result: Trial | string | undefined;
   actions?: unknown;
@@ -34,9 +36,9 @@ function cell(metric: Metric, trial: Trial | undefined, all: readonly Trial[]): 
 export function designTable(rows: readonly TableRow[], columns: readonly Metric[]): TemplateResult {
   const trials = rows.flatMap(({ result }) => (typeof result === 'object' ? result : []));
   const hasActions = rows.some(({ actions }) => actions);
-  const row = ({ name, detail, isThisRun, result, actions }: TableRow) =>
-    html`<tr class=${isThisRun ? 'this-run' : ''}>
-      <th scope="row">${name}${isThisRun ? ' (this run)' : ''} <small>${detail}</small></th>
+  const row = ({ name, detail, isThisRun, added, result, actions }: TableRow) =>
+    html`<tr class=${isThisRun ? 'this-run' : added === undefined ? '' : 'added'}>
+      <th scope="row">${name}${isThisRun ? ' (this run)' : ''}${added === undefined ? '' : ' (yours)'} <small>${detail}</small></th>
       ${
         typeof result === 'string'
           ? html`<td class="rejected" colspan=${columns.length}>It cannot run here. ${result}</td>`
