@@ -53,7 +53,7 @@ test('a clicker puts each question to the phones, and the run answers it', async
 }) => {
   const [teacher, link] = [new Teacher(page), await startClass(page, lan)];
   const phones = [await join(browser, link), await join(browser, link)] as const;
-  const notes = NOTES.slice(0, 7);
+  const notes = NOTES.slice(0, 8);
   await teacher.press();
   for (const note of notes) {
     await teacher.press();
@@ -110,6 +110,35 @@ test('a class of release 0.9.0 continues at its question, and so does a new tab'
     .poll(stored)
     .toMatchObject({ place: { subject: { id: '1' }, isShortLecture: true } });
   expect(await stored()).not.toHaveProperty('question');
+});
+
+test('Page Up reopens no vote, and a class that has answered question 7 resumes at 8', async ({
+  page,
+  browser,
+  context,
+  lan,
+}) => {
+  const [teacher, link] = [new Teacher(page), await startClass(page, lan)];
+  const phone = await join(browser, link);
+  await page.keyboard.press('PageDown');
+  await page.goto(`${lan}?demonstration&step=7`);
+  await vote(teacher, [phone], NOTES[6]);
+  await teacher.findOut('Failed', true);
+  await page.keyboard.press('PageUp');
+  await teacher.expectAsked(NOTES[6]?.question);
+  await expect(teacher.main).toHaveText('Compare with Majority');
+  await expect(teacher.panel).toContainText('1 vote.');
+  await expect(button(page, 'Vote again')).toBeVisible();
+  await teacher.findOut('Failed', true);
+  await page.close();
+
+  const tab = await context.newPage();
+  await tab.goto(lan);
+  await button(tab, 'Resume class').click();
+  await vote(new Teacher(tab), [phone], NOTES[7]);
+  const csv = await downloaded(tab, 'Download votes');
+  expect(csv.match(/"Failed cart changes".*/g)).toEqual(['"Failed cart changes","yes",1']);
+  await phone.close();
 });
 
 test('the next group gets a new class, and the counts of the first outlast its key', async ({

@@ -148,7 +148,8 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
   await expect(button(page, /^Print the answer key/)).toBeVisible();
   await page.goBack();
   await button(page, /^Present a lecture/).click();
-  await expect(page.locator('.wall')).toBeVisible();
+  await expect(page.locator('.wall .lecture-slide li')).toHaveCount(6);
   await page.keyboard.press('PageDown');
+  await expect(page.locator('.wall .told')).toContainText('key-value store');
   await expect(page.locator('.app :focus-visible')).toHaveCSS('box-shadow', 'none');
 });

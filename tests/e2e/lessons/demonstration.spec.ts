@@ -13,30 +13,71 @@ test('Page Down alone runs it twice, and the screen gives the answers of the not
   page,
 }) => {
   const teacher = new Teacher(page);
+  const expectReadable = async () => {
+    const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
+    expect.soft(small).toEqual([]);
+    expect.soft(count, await teacher.panel.innerText()).toBeLessThanOrEqual(80);
+  };
   await page.goto('/');
-  expect(NOTES).toHaveLength(8);
+  expect(NOTES).toHaveLength(9);
   for (const isRehearsal of [true, false]) {
     await teacher.choose();
     await expect(page.locator('nav [aria-current=page]')).toHaveText('Course');
-    for (const [i, { question, answer }] of NOTES.slice(0, 7).entries()) {
+    for (const [i, { question, answer }] of NOTES.slice(0, 8).entries()) {
       await teacher.expectAsked(question);
-      await expect(teacher.panel.locator('.position')).toHaveText(`${i + 1} of 7`);
+      await expect(teacher.panel.locator('.position')).toHaveText(`${i + 1} of 8`);
+      await expectReadable();
       await teacher.findOut(answer, isRehearsal);
       if (i === 0) await expect(teacher.panel).toContainText(/\d of \d+ cart changes failed/);
-      const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
-      expect.soft(small).toEqual([]);
-      expect.soft(count, question).toBeLessThanOrEqual(question.includes('majority') ? 200 : 120);
+      if (i === 6)
+        await expect(page.locator('.designs td')).toHaveText([/0%/, /1\d%/, /3\d%/, /0%/]);
+      await expectReadable();
       await teacher.press();
     }
+    await expect(page.locator('.compared-versions li')).toHaveCount(3, SLOW);
+    await expectReadable();
+    await teacher.press();
+    await expect(page.locator('.stage')).toContainText('120 of 120');
     await expect(teacher.panel.getByRole('link', { name: 'Shop on real nodes' })).toBeVisible();
     await expect(teacher.panel).toBeFocused();
+    await expectReadable();
   }
-  expect(teacher.presses).toBeLessThanOrEqual(25);
-  for (const { question, answer } of NOTES.slice(7)) {
-    await teacher.press();
-    await teacher.expectAsked(question);
-    await teacher.findOut(answer, true);
-  }
+  expect(teacher.presses).toBeLessThanOrEqual(26);
+  await teacher.panel.getByRole('button', { name: 'Serve a holiday rush' }).click();
+  await teacher.expectAsked(NOTES[8]?.question);
+  await teacher.findOut(NOTES[8]?.answer ?? '', true);
+});
+
+test('a clicker’s arrows and blank key work, and the columns are one click away', async ({
+  page,
+}) => {
+  const teacher = new Teacher(page);
+  const press = (key: string) => page.keyboard.press(key);
+  await page.goto('/?demonstration&step=3');
+  await teacher.expectAsked(NOTES[2]?.question);
+  await press('ArrowRight');
+  await expect(teacher.panel.locator('.true')).toBeVisible(SLOW);
+  await page.reload();
+  await expect(page.locator('.in-story .demonstration .true')).toBeVisible(SLOW);
+  await press('.');
+  await expect(page.locator('.app.blank')).toBeVisible();
+  await press('ArrowRight');
+  await expect(page.locator('.app.blank')).toHaveCount(0);
+  expect(await violations(page)).toEqual([]);
+  await teacher.panel.getByRole('button', { name: 'Step by step' }).click();
+  await expect(page.locator('.story-count')).toContainText('1 of', SLOW);
+  await press('ArrowRight');
+  await expect(page.locator('.story-count')).toContainText('2 of');
+  await press('Escape');
+  await expect(teacher.panel).toBeVisible();
+  await press('ArrowLeft');
+  await teacher.expectAsked(NOTES[2]?.question);
+  await page.getByRole('button', { name: /^Node A,/ }).press('ArrowRight');
+  await expect(page.getByRole('button', { name: /^Node B,/ })).toBeFocused();
+  await expect(page.locator('.zone-card')).toHaveCount(0);
+  await teacher.panel.getByRole('button', { name: 'Details' }).click();
+  await expect(page.locator('.zone-card')).toHaveCount(3);
+  await teacher.expectAsked(NOTES[2]?.question);
 });
 
 test('a reload and Back resume it, and the visitor’s run and ticks stay', async ({ page }) => {
@@ -69,6 +110,6 @@ test('a reload and Back resume it, and the visitor’s run and ticks stay', asyn
   await expect(page).toHaveURL(/view=compare/);
   await page.goBack();
   await expect(page).toHaveURL(/\?demonstration$/);
-  await expect(teacher.panel).toContainText('7 of 7');
+  await expect(teacher.panel).toContainText('7 of 8');
   await expect(page.locator('.designs')).toHaveCount(0);
 });

@@ -66,6 +66,10 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await expect(page.locator('.lesson')).toContainText('Step 3 of');
   await page.keyboard.press('PageDown');
   await expect(finding(page)).toContainText(/Stale read.*D is not one of the N replicas/s);
+  await page.keyboard.press('PageUp');
+  await expect(finding(page)).not.toContainText('Stale read');
+  await page.keyboard.press('PageDown');
+  await expect(finding(page)).toContainText('Stale read');
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).toContainText('Step 4 of');
 });

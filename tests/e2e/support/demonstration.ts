@@ -38,21 +38,10 @@ export class Teacher {
     await expect(this.panel.locator('.true')).toHaveCount(0);
   }
 
-  /** Acts, and goes through any picture. With `skips`, one more press saves the wait. */
+  /** Acts, and waits for the answer. With `skips`, one more press saves the wait. */
   async findOut(answer: string, skips: boolean): Promise<void> {
-    const label = await this.main.innerText();
     await this.press();
-    if (label.startsWith('Watch')) {
-      const position = this.page.locator('.story-count');
-      const steps = Number(/of (\d+)/.exec(await position.innerText())?.[1]);
-      for (let step = 1; step <= steps; step++) {
-        await expect(position).toContainText(`${step} of`);
-        await this.press();
-      }
-    } else if (label.startsWith('Who')) {
-      await expect(this.page.locator('.story-next')).toHaveText('Done', SLOW);
-      await this.press();
-    } else if (skips) {
+    if (skips) {
       // In one task, so that the answer cannot come between the look and the press.
       await this.main.evaluate((main) => {
         const key = new KeyboardEvent('keydown', {

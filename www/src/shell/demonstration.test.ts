@@ -3,13 +3,14 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { slideOf } from '../features/classroom/slide';
 import { teachingOf } from '../features/course/teaching';
+import { timedOut, toldOf } from '../features/gossip/drawing';
 import { QUESTIONS } from '../features/shop/questions';
 import { growth } from '../features/shop/scaling';
-import { sceneAfter } from '../features/shop/scenes';
+import { summaryOf } from '../features/shop/summary';
 import { openedShop } from '../features/shop/test-support';
 import { Storyteller } from '../features/stories/stories';
 import { TO_SHOP } from '../state/place';
-import { REAL_TIME, SHOP } from '../state/shop/scenario';
+import { SHOP } from '../state/shop/scenario';
 import { kill } from '../state/shop.test-support';
 import { openShop, replay } from '../state/shop-runs';
 import { type QuestionId, toDemonstration } from '../state/teaching';
@@ -82,46 +83,100 @@ test('a hasty press does not hide an answer, and neither does the form for a key
   expect(state()).toBe('neighbour asked 13 E');
 });
 
-test('the pictures answer their questions, and leave the same run paused', async () => {
-  const { press, state, ui, run, gossip, label } = await opened('write');
-  const { source } = run;
-  await press('Watch a sloppy write');
-  await ui.stories.leave();
-  expect(state()).toMatch(/^write answered \d+ EF$/);
-  await press('Next question', 'Who noticed?');
-  expect(gossip.topic.about).toBe('F');
+test('going forward and then back passes the same screens, at the same times', async () => {
+  const { demonstration, ui, run, label, back, gossip } = await opened();
+  ui.outcomesOfDesign = () => 'The table is tested in a browser.';
+  const screen = async () => {
+    await vi.waitUntil(() => !gossip.topic || gossip.player.frame, 60_000);
+    const { id, phase } = ui.teaching.question;
+    const [now, still] = [Math.round(run.frame.now), gossip.player.frame?.at_ms];
+    return [id, phase, now, still && Math.round(still), ui.view, demonstration.reason, label()];
+  };
+  const settled = async (step: number) => {
+    await vi.waitUntil(() => !demonstration.hasPicture || ui.stories.player.at === step, 60_000);
+    return screen();
+  };
+  const screens = [await screen()];
+  while (label()) {
+    const isMerge = label() === 'Merge them';
+    await demonstration.clicker().next();
+    if (label() === 'Skip to the end') await demonstration.clicker().next();
+    screens.push(await (isMerge ? settled(1) : screen()));
+  }
+  expect(screens).toHaveLength(18);
+  expect(screens.at(-1).slice(0, 3)).toEqual(['conflict', 'ended', 83_000]);
+  expect(run.snap.health.health.status).toBe('healthy');
+  for (const expected of screens.reverse().slice(1)) {
+    await back();
+    expect(await (expected.at(-1) === 'Merge them' ? settled(0) : screen())).toEqual(expected);
+  }
+  expect(ui.notice).toBe('');
+});
+
+test('the picture of detection shows what its sentence counts, and a timeout', async () => {
+  const { press, gossip, demonstration, ui, state } = await opened('detection');
+  await press('Who noticed?');
+  const frame = await vi.waitUntil(() => gossip.player.frame, 60_000);
+  const late = frame.audience.filter(({ suspicion }) => !suspicion);
+  expect(demonstration.reason).toMatch(
+    RegExp(`at ${frame.audience.length - late.length} nodes. At the other ${late.length},`),
+  );
+  expect([late.length > 0, timedOut(frame).length > 0, toldOf(frame)]).toEqual([true, true, []]);
+  await demonstration.details.act();
+  expect([demonstration.hasPicture, ui.stories.isOpen]).toEqual([false, true]);
   await gossip.clicker().next();
-  expect([state(), gossip.topic]).toEqual(['detection answered 38 EF', null]);
-  await press('Next question', 'Restart E and F', 'Skip to the end', 'Next question');
-  expect(state()).toBe('partition asked 53');
-  await press('Cut East off', 'Skip to the end', 'Next question', 'Compare with Majority');
-  expect(label(), 'until the table has loaded').toBe('Compare with Majority');
-  ui.outcomesOfDesign = () => undefined;
-  expect([state(), label(), run.incidents.length]).toEqual(['majority running 73', undefined, 2]);
-  expect(run.source).toBe(source);
-  ui.showView('');
+  await press('Next question');
+  expect(state()).toBe('recovery asked 38 EF');
+});
+
+test('the last answer has a version from each side, and a merge that supersedes both', async () => {
+  const { press, ui, playback, session, state, demonstration } = await opened('conflict');
+  await press('Heal the partition');
+  // The picture opens by itself once the run has ended.
+  while (!(await playback.advance(playback.limit)));
+  await session.pull();
+  await vi.waitUntil(() => state().startsWith('conflict answered'), 60_000);
+  const [siblings, merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
+  expect(siblings.filter(({ value }) => value.startsWith('From East'))).toHaveLength(1);
+  const [one, other, merged] = merge.map(({ value, entries }) => ({
+    items: /“(.*)”/.exec(value)[1].split(', '),
+    clock: Object.fromEntries(entries.map(({ text }) => text.split(':'))),
+  }));
+  const descends = (a: typeof one, b: typeof one) =>
+    Object.keys(b.clock).every((node) => Number(a.clock[node] ?? 0) >= Number(b.clock[node]));
+  expect([descends(one, other), descends(other, one)]).toEqual([false, false]);
+  expect([descends(merged, one), descends(merged, other)]).toEqual([true, true]);
+  expect(merged.items).toEqual(expect.arrayContaining([...one.items, ...other.items]));
+  expect(demonstration.asked.ballot.step).toBe(9);
+});
+
+test('the table is offered until it has loaded, and a stored ending after it leads on', async () => {
+  const { press, state, ui, label } = await opened('majority');
+  await press('Compare with Majority');
   expect(label()).toBe('Compare with Majority');
+  ui.outcomesOfDesign = () => undefined;
+  expect([state(), label()]).toEqual(['majority running 73', undefined]);
+  ui.showView('');
+  ui.teaching = { question: { id: 'majority', phase: 'ended' } };
+  ui.changed();
+  expect([state(), label()]).toEqual(['conflict asked 73', 'Heal the partition']);
 });
 
-test('it ends after the table, and the rush is an ending with the shop’s own joins', async () => {
-  const { press, app, ui, label, demonstration, actions, panels } = await opened('majority');
-  ui.outcomesOfDesign = () => 'Cancelled.';
-  await press('Compare with Majority', 'Finish');
-  expect(demonstration.asked).toBeUndefined();
-  await press('Serve a holiday rush');
-  expect(ui.view).toBe('');
+test('the rush is step 8, with the shop’s own joins and a conclusion of its own', async () => {
+  const tab = await (await openTab()).enter({ demonstration: '', step: '8' });
+  const { press, app, label, demonstration, actions, back, state } = teacher(tab);
   expect(QUESTIONS.at(-1).commands).toEqual(growth(simulatedRing(app).situation()).commands);
-  await press('Grow the ring', 'Skip to the end');
-  expect(demonstration.asked.answer.reason).toMatch(/7\d% by 12 nodes, 8\d% by 15/);
-  await press('Finish');
+  await press('Grow the ring', 'Skip to the end', 'Summary');
+  expect(summaryOf('join', simulatedRing(app).situation()).text).toMatch(
+    /^Requests served: 7\d% by 12 nodes, 8\d% by 15 nodes. The 3 joins moved \d\d of 360 /,
+  );
+  expect([label(), demonstration.rush]).toEqual([undefined, undefined]);
   await actions.act(kill('A'));
-  expect([label(), panels().question()]).toEqual([undefined, expect.anything()]);
-});
-
-test('even with its skipped time, slow motion, pictures and rush, it plays within four minutes', () => {
-  // Slow motion ends after 10 s, a fault's gossip after 22 frames, and a story's step glides for 0.6 s.
-  const pictures_s = 10 + 22 + 12 * 0.6;
-  expect(sceneAfter(QUESTIONS.at(-1)).at_ms / REAL_TIME + pictures_s).toBeLessThanOrEqual(240);
+  await press('Back to the summary');
+  for (const _ of '123') await back();
+  expect([state(), label()]).toEqual(['conflict ended 83', undefined]);
+  await demonstration.rush.act();
+  expect(state()).toBe('join asked 93');
 });
 
 test('the announced action counts by hand too, from its own time', async () => {
@@ -187,13 +242,15 @@ test('a what-if in question 3 is kept from the class, and returns to question 3'
   ]);
 });
 
-test('Page Up repeats a question, and from its start goes to the previous one', async () => {
+test('Page Up returns from a run or a detour to the question, and from there to the previous answer', async () => {
   const { press, back, state, actions } = await opened('neighbour');
   for (const leave of [() => press('Kill F too'), () => actions.act(kill('A'))]) {
     await leave();
     await back();
     expect(state()).toBe('neighbour asked 13 E');
   }
+  await back();
+  expect(state()).toBe('kill answered 13 E');
   for (const _ of '12') await back();
   expect(state()).toBe('kill asked 3');
 });
@@ -233,8 +290,8 @@ test('it starts afresh beside the visitor’s run, and Back and a reload resume 
   simulatedRing(next.app).startOver();
   await next.go({ view: '' });
   expect(next.state()).toBe('kill asked 3');
-  expect((await next.enter({ demonstration: '', step: '9' })).app.ui.notice).toBe(
-    'step: found 9, allowed 1 to 8',
+  expect((await next.enter({ demonstration: '', step: '10' })).app.ui.notice).toBe(
+    'step: found 10, allowed 1 to 9',
   );
 });
 

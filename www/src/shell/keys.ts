@@ -3,6 +3,8 @@
 import { lessonKeys } from '../features/lessons/keys';
 import type { App } from '../state/app';
 import { type Deeds, deedOfPress, type KeyHandler } from '../state/keys';
+import { presenterKeys } from '../state/presenter-keys';
+import { isPresenting } from '../state/ways';
 import type { Parts } from './parts';
 
 /**
@@ -15,8 +17,8 @@ export function keyHandlers(
   letters: boolean,
 ): (KeyHandler | null)[] {
   const { app, modes, views } = parts;
-  return [
-    modes.overlay,
+  const handlers: (KeyHandler | null)[] = [
+    app.ui.demonstration?.hasPicture ? null : modes.overlay,
     app.ui.room,
     lessonKeys(app),
     app.ui.demonstration,
@@ -24,6 +26,7 @@ export function keyHandlers(
     modes.active,
     { shortcut: (press) => deedOfPress(press, deedsOf(parts, focused), letters) },
   ];
+  return isPresenting(app) ? [presenterKeys(app.speaker, handlers), ...handlers] : handlers;
 }
 
 function deedsOf(parts: Parts, focused: number): Deeds {

@@ -52,7 +52,7 @@ export class Layout {
     const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;
     return html`${pages.template(() => [pageHeader(parts), keys])}
     <div ?inert=${isCovered} aria-busy=${isBusy}
-      class="app ${look} ${fatal ? 'stopped' : ''}
+      class="app ${look} ${fatal ? 'stopped' : ''} ${app.speaker.isDark ? 'blank' : ''}
       ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
       ${header?.()} ${guide?.()}
       <main class="stage" id="stage" aria-label="Stage">

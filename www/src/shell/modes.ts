@@ -36,6 +36,9 @@ export class Modes {
   }
 
   screen(widgets: Widgets): Screen {
-    return (this.overlay ?? this.active).screen(widgets);
+    const { app, explorer } = this.parts;
+    const screen = (this.overlay ?? this.active).screen(widgets);
+    const panels = app.run.subject.kind === 'demonstration' ? explorer.shopPanels() : null;
+    return panels?.arrange(screen, widgets) ?? screen;
   }
 }

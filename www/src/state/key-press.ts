@@ -15,6 +15,11 @@ export function keyOf({ key, code, shiftKey }: Keystroke): string {
   return digit && !shiftKey && key.length === 1 && !'[]'.includes(key) ? digit : key;
 }
 
+function focusOf(at: Element): KeyPress['focus'] {
+  if (at.closest?.('.time')) return 'timeline';
+  return at.matches?.('input, [role=slider], [role=tab], [data-node]') ? 'control' : undefined;
+}
+
 /** Returns null for a combination that belongs to the browser. */
 export function pressOf(event: KeyboardEvent): KeyPress | null {
   // Many layouts type brackets with AltGr or Option.
@@ -29,5 +34,6 @@ export function pressOf(event: KeyboardEvent): KeyPress | null {
     typing: at.matches?.(FIELDS) ?? false,
     onButton: at.matches?.('button, summary, input, [role=tab]') ?? false,
     onStage: path.some((part) => part instanceof Element && part.classList.contains('stage')),
+    focus: focusOf(at),
   };
 }

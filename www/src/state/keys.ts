@@ -26,6 +26,8 @@ export interface KeyPress {
   /** A button or a tab has focus: Space is its own. */
   onButton: boolean;
   onStage: boolean;
+  /** What has the focus, if it has its own use for the arrow keys. */
+  focus?: 'timeline' | 'control';
 }
 
 /** What the two buttons of a presenter's clicker do. One that is omitted is passed on. */

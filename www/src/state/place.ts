@@ -53,6 +53,8 @@ interface Options {
   isPresented?: boolean;
   /** Whether a lesson that starts belongs to the lecture of 45 minutes. */
   isShortLecture?: boolean;
+  /** Whether that lecture begins with its outline. */
+  hasOutline?: boolean;
   /** The bookmark of a story to open, or null for none. By default, a place resumes its story. */
   story?: object | null;
   /** Set by Back, Forward and a page load: the id of the history entry's run, or else empty. */

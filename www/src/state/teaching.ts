@@ -3,7 +3,7 @@
 import type { Clicker } from './keys';
 import type { Destination } from './place';
 
-/** In the order in which they are asked. They are stored, so none may change its meaning. */
+/** In the order of `step` in an address. They are stored, so none may change its meaning or place. */
 export const QUESTION_IDS = [
   'kill',
   'neighbour',
@@ -13,9 +13,13 @@ export const QUESTION_IDS = [
   'partition',
   'majority',
   'join',
+  'conflict',
 ] as const;
 
 export type QuestionId = (typeof QUESTION_IDS)[number];
+
+/** The clicker's path, in order. The rush is an optional ending beside it. */
+export const PATH: readonly QuestionId[] = QUESTION_IDS.filter((id) => id !== 'join');
 
 /** What a class votes on. */
 export interface Ballot {
@@ -35,21 +39,34 @@ export interface RunAnswer {
 
 export interface AskedQuestion {
   id: QuestionId;
-  /** After an `ended` question, the page offers the endings. */
+  /** After an `ended` question, the page shows a summary. */
   phase: 'asked' | 'running' | 'answered' | 'ended';
+  /** Whether the teacher has gone back to the question, which opens no vote. */
+  isRevisited?: boolean;
   answer?: RunAnswer;
+}
+
+/** A slide of the lecture, which replaces the text of one step. */
+export interface LectureSlide {
+  name: 'outline' | 'summary';
+  step: number;
 }
 
 /** It is stored with its place, so that a reload and Back resume it. */
 export interface Teaching {
-  /** Whether the lecture has only the lessons of `SHORT_LECTURE`. */
+  /** Whether the lecture has only the steps of `LECTURE_PARTS`. */
   isShortLecture?: boolean;
+  slide?: LectureSlide;
   question?: AskedQuestion;
 }
 
 export interface OpenDemonstration {
   /** Absent while no question is on the screen. */
   readonly asked: (AskedQuestion & { ballot: Ballot }) | undefined;
+  /** Whether it shows only the picture and the question, without the shop's columns. */
+  readonly isFolded: boolean;
+  /** Whether the open story is the picture of an answer, which leaves the keys to the question. */
+  readonly hasPicture: boolean;
   /** Returns null unless the demonstration is open. */
   clicker(): Clicker | null;
 }

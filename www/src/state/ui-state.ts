@@ -45,6 +45,8 @@ export interface OpenFigure {
   readonly isChanged: boolean;
   /** Shows its next example, or returns false if none is left. */
   demonstrate(): boolean;
+  /** Takes back the latest of those, or returns false if it shows none. */
+  undoExample(): boolean;
 }
 
 export interface Excerpt {

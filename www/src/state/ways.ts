@@ -2,8 +2,22 @@
 
 import type { App } from './app';
 import { toLesson } from './place';
+import type { LectureSlide } from './teaching';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
+
+/** Whether the page is shown to an audience, so that it takes all of a clicker's keys. */
+export const isPresenting = ({ run, guide }: Pick<App, 'run' | 'guide'>): boolean =>
+  guide.isPresented || run.subject.kind === 'demonstration';
+
+export const isInShortLecture = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
+  guide.isPresented && Boolean(ui.teaching.isShortLecture && guide.lesson);
+
+/** Returns the slide that the lecture shows in place of its step, if any. */
+export function slideOfLecture(app: Pick<App, 'ui' | 'guide'>): LectureSlide['name'] | undefined {
+  const { slide } = app.ui.teaching;
+  return isInShortLecture(app) && slide?.step === app.guide.at ? slide.name : undefined;
+}
 
 /** The Next button: stops autoplay, or advances the story, the lesson or else the run. */
 export async function pressNext(app: Deps): Promise<void> {
@@ -30,6 +44,14 @@ export async function clickOn(app: Deps): Promise<void> {
   }
 }
 
+/** Goes to the previous step, or in a lecture undoes one `clickOn`. */
+export async function clickBack(app: Deps): Promise<void> {
+  const { guide } = app;
+  await (guide.isPresented && !guide.detour
+    ? (await import('./lecture')).undoClick(app)
+    : guide.back());
+}
+
 /** Whether a step, or a detour, is on the way to its end. */
 export const isAnimated = ({ detour, isLesson, phase }: Deps['guide']): boolean =>
   detour ? detour.isRunning : isLesson && phase === 'playing';
@@ -47,7 +69,7 @@ export function toggleAnimation({ ui, playback, guide }: Deps): void {
 export const isRevising = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
   ui.revisedStep === `${guide.lesson}.${guide.at + 1}`;
 
-/** Goes to the next step or lesson. The core course ends with what to revise, a lecture at the map. */
+/** Goes to the next step or lesson. The core course ends with what to revise, and its lecture at the map. */
 export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
   if (guide.detour) return guide.detour.next();
@@ -57,13 +79,14 @@ export async function onward(app: Deps): Promise<void> {
     app.ui.revisedStep = '';
     if (isRevised) return app.ui.go({ page: { kind: 'revise' } });
   }
+  if (isInShortLecture(app)) return (await import('./lecture')).continueLecture(app);
   if (!guide.isLast || guide.phase !== 'over') return guide.next();
   if (app.ui.guideExit) return app.ui.guideExit.leave();
   const { LECTURE, lectureAfter, lessonAfter } = await import('./content/lessons');
-  const [{ lesson, isPresented }, { isShortLecture }] = [guide, app.ui.teaching];
+  const { lesson, isPresented } = guide;
   if (lesson === String(LECTURE) && !isPresented) return app.ui.go({ page: { kind: 'revise' } });
-  const next = isPresented ? lectureAfter(lesson, isShortLecture) : lessonAfter(lesson);
-  const lecture = isPresented && { isFresh: true, isShortLecture };
+  const next = isPresented ? lectureAfter(lesson) : lessonAfter(lesson);
+  const lecture = isPresented && { isFresh: true };
   if (next) return app.ui.go({ ...toLesson(next.number), ...lecture });
   guide.present(false);
   await app.ui.go({ page: { kind: 'course' } });

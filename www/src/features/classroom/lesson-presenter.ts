@@ -9,7 +9,7 @@ import type { Clicker, KeyPress } from '../../state/keys';
 import type { Destination } from '../../state/place';
 import { goToRing } from '../../state/ring-address';
 import { isSame } from '../../state/same';
-import { toDemonstration } from '../../state/teaching';
+import { PATH, toDemonstration } from '../../state/teaching';
 import { count } from '../../state/text';
 import { clickOn } from '../../state/ways';
 import { dress } from './dress';
@@ -154,18 +154,34 @@ class LessonPresenter implements Classroom {
     const place = { subject, step: at, isShortLecture: teaching.isShortLecture };
     if (!isSame([place, stored], [state.place, state.question]))
       this.#presenter.update({ place, question: stored });
-    const isOpen = phase === 'asked' || asked?.phase === 'asked';
+    const isOpen = phase === 'asked' || this.#awaitsVote;
     const truth = asked ? asked.answer?.choice : trace?.truth;
     if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();
     if (this.#polls.reveal(question, truth ?? -1)) this.#presenter.update();
   };
 
+  /** Whether the demonstration's question has a vote. Going back to one, or past its answer, opens none. */
+  get #awaitsVote(): boolean {
+    const { phase, ballot = null, isRevisited } = this.#app.ui.demonstration?.asked ?? {};
+    if (phase !== 'asked') return false;
+    const isNew = !isRevisited && this.#polls.about(ballot)?.correct === undefined;
+    return isNew || this.#polls.isHolding(ballot);
+  }
+
+  /** Whether the class can vote once more on the question that is asked. */
+  get #canVoteAgain(): boolean {
+    const { stage } = this.#polls;
+    const isAsked = this.#app.ui.demonstration?.asked?.phase === 'asked';
+    return stage === 'closed' || (stage === 'done' && isAsked);
+  }
+
   get ownStep(): Slide['step'] {
-    const { ballot, answer } = this.#app.ui.demonstration?.asked ?? {};
-    if (!ballot || this.#app.ui.stories?.isOpen) return undefined;
-    const { step, question } = ballot;
+    const { demonstration, stories } = this.#app.ui;
+    const { id, ballot, answer } = demonstration?.asked ?? {};
+    if (!id || !ballot || (stories?.isOpen && !demonstration?.hasPicture)) return undefined;
+    const { question } = ballot;
     return {
-      heading: `Question ${step}`,
+      heading: PATH.includes(id) ? `Question ${PATH.indexOf(id) + 1}` : 'One more question',
       paragraphs: [],
       question,
       explanation: answer?.reason,
@@ -181,7 +197,8 @@ class LessonPresenter implements Classroom {
   #hideCode = (): void => this.#presenter.update({ isCodeShown: false });
 
   #voteAgain = (): void => {
-    this.#polls.openRound();
+    if (this.#polls.stage === 'done') this.#polls.follow(this.#question);
+    else this.#polls.openRound();
     this.#presenter.update();
   };
 
@@ -229,7 +246,7 @@ class LessonPresenter implements Classroom {
 
   shortcut(press: KeyPress): (() => void) | null {
     const isAgain = !press.typing && press.key.toLowerCase() === 'v';
-    if (isAgain && this.#polls.stage === 'closed') return this.#voteAgain;
+    if (isAgain && this.#canVoteAgain) return this.#voteAgain;
     return this.#presenter.shortcut(press);
   }
 
@@ -301,7 +318,7 @@ class LessonPresenter implements Classroom {
     const before = [
       demonstrate ? button('Run the demonstration', demonstrate) : nothing,
       app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
-      stage === 'closed' ? button('Vote again', this.#voteAgain) : nothing,
+      this.#canVoteAgain ? button('Vote again', this.#voteAgain) : nothing,
     ];
     const toolbar = this.#presenter.toolbar(before, [
       button('Lessons', app.ui.link({ page: { kind: 'course' } })),

@@ -6,10 +6,10 @@ import { isAtEnding, questionIdOf } from './stored-question';
 import { votesCsv } from './votes-csv';
 
 test.each([
-  ['voting', 'kill recovery partition majority majority join join'],
-  ['running', 'kill recovery partition majority majority join join'],
-  ['answered', 'recovery partition majority majority join join '],
-  ['dismissed', 'recovery partition majority majority join join '],
+  ['voting', 'kill recovery partition majority majority conflict join'],
+  ['running', 'kill recovery partition majority majority conflict join'],
+  ['answered', 'recovery partition majority majority conflict join '],
+  ['dismissed', 'recovery partition majority majority conflict join '],
 ] as const)('the positions of release 0.9.0, when %s, continue at %s', (phase, ids) => {
   expect([0, 1, 2, 3, 4, 5, 6].map((index) => questionIdOf({ index, phase })).join(' ')).toBe(ids);
 });
@@ -18,7 +18,10 @@ test.each([
   ['kill', 'asked', 'kill', false],
   ['kill', 'answered', 'neighbour', false],
   ['majority', 'running', 'majority', false],
-  ['majority', 'answered', 'majority', true],
+  ['majority', 'answered', 'conflict', false],
+  ['majority', 'ended', 'conflict', false],
+  ['conflict', 'answered', 'conflict', true],
+  ['join', 'asked', 'join', false],
   ['join', 'ended', 'join', true],
 ] as const)('the question %s, when %s, continues at %s (its ending: %s)', (id, phase, ...next) => {
   expect([questionIdOf({ id, phase }), isAtEnding({ id, phase })]).toEqual(next);

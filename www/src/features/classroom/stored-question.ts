@@ -1,6 +1,6 @@
 /** Reads the question of the demonstration that a class has stored. */
 
-import { type AskedQuestion, QUESTION_IDS, type QuestionId } from '../../state/teaching';
+import { type AskedQuestion, PATH, type QuestionId } from '../../state/teaching';
 
 /** Release 0.9.0 stored a position in its own list. `dismissed` means that it was over. */
 interface ByPosition {
@@ -17,12 +17,12 @@ const POSITIONS: readonly QuestionId[] = [
   'partition',
   'majority',
   'majority',
-  'join',
+  'conflict',
   'join',
 ];
 
 /** An ending follows these, instead of the next question. */
-const LAST_QUESTIONS: readonly QuestionId[] = ['majority', 'join'];
+const LAST_QUESTIONS: readonly QuestionId[] = ['conflict', 'join'];
 
 const isOver = ({ phase }: StoredQuestion): boolean =>
   ['answered', 'dismissed', 'ended'].includes(phase);
@@ -34,8 +34,6 @@ export const isAtEnding = (stored?: StoredQuestion): boolean =>
 /** Returns the question at which the class continues, if any. */
 export function questionIdOf(stored?: StoredQuestion): QuestionId | undefined {
   if (!stored) return undefined;
-  const ahead = Number(isOver(stored) && !isAtEnding(stored));
-  return 'id' in stored
-    ? QUESTION_IDS[QUESTION_IDS.indexOf(stored.id) + ahead]
-    : POSITIONS[stored.index + ahead];
+  if (!('id' in stored)) return POSITIONS[stored.index + Number(isOver(stored))];
+  return isOver(stored) && !isAtEnding(stored) ? PATH[PATH.indexOf(stored.id) + 1] : stored.id;
 }

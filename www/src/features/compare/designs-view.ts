@@ -26,6 +26,8 @@ type Row = Omit<TableRow, 'result'> & { scenario: string };
 /** The clock may run on a little while it is being stopped. */
 const GROWTH_MS = 500;
 const LAG_MAX_MS = 5000;
+/** The designs that a question of the demonstration compares. */
+const ANSWER_DESIGNS = ['dynamo', 'majority'];
 
 /** A partition decides the outcome even during a rush. */
 const isRush = (incident?: Disturbances): boolean =>
@@ -81,7 +83,7 @@ export class DesignsView {
 
   template(rings: Rings | null): TemplateResult {
     const content = rings ? keyed(rings, this.#sideBySide(rings)) : this.#table();
-    return html`<section class="designs ${rings ? 'compare' : ''}" aria-label="Compare" tabindex="-1"
+    return html`<section class="designs ${rings ? 'compare' : this.#isAnswer ? 'answer' : ''}" aria-label="Compare" tabindex="-1"
       aria-busy=${this.#trials?.progress !== null}>${content}</section>`;
   }
 
@@ -91,12 +93,17 @@ export class DesignsView {
     const rowOf = (design: Design): Row => ({
       ...design,
       scenario: design.isThisRun ? alone(kept) : otherOf(kept, kept, design),
-      actions: app.ui.excerpt ? undefined : this.#actions(design),
+      actions: this.#isBrief ? undefined : this.#actions(design),
     });
-    const designs = tableOf(app).filter(({ id }) => !app.ui.excerpt || BRIEF.designs.includes(id));
+    const isAnswer = this.#isAnswer;
+    const shown = isAnswer ? ANSWER_DESIGNS : app.ui.excerpt && BRIEF.designs;
+    const designs = tableOf(app).filter(({ id }) => !shown || shown.includes(id));
     const { plan, table, verdict, results } = this.#compare(
       designs.map(rowOf),
-      featuredOf(designs, isAboutReplicas(app.run.incidents[this.#incident])).map(rowOf),
+      // The answer names no difference, so it needs no other seeds.
+      isAnswer
+        ? []
+        : featuredOf(designs, isAboutReplicas(app.run.incidents[this.#incident])).map(rowOf),
     );
     app.ui.outcomesOfDesign = (id) => {
       const design = designs.find((one) => one.id === id);
@@ -104,6 +111,7 @@ export class DesignsView {
       if (this.#incident < app.run.incidents.length - 1) return 'The table shows another incident.';
       return typeof trial === 'object' ? trial.during : (trial ?? this.#trials?.error);
     };
+    if (isAnswer) return table;
     if (app.ui.excerpt) return html`${table} ${verdict}`;
     return html`<div class="designs-head"><h2>One incident, ${designs.length} designs</h2> ${this.#incidentChoice()}
         <button class="btn" aria-haspopup="dialog" @click=${() => app.ui.emit('settings')}
@@ -111,6 +119,16 @@ export class DesignsView {
         <button class="btn" @click=${() => app.ui.showView('')}>Back to the ring</button></div>
       ${plan} ${table}
       ${verdict} ${assumptions(app.run, results, isRush(app.run.incidents[this.#incident]))}`;
+  }
+
+  /** The article and the demonstration show only failed changes and stale reads. */
+  get #isBrief(): boolean {
+    return Boolean(this.app.ui.excerpt) || this.#isAnswer;
+  }
+
+  /** A design of the teacher's own brings the whole table back. */
+  get #isAnswer(): boolean {
+    return Boolean(this.app.ui.demonstration?.isFolded) && wordsOf(this.app).added.length === 0;
   }
 
   get #zones(): Zone[] {
@@ -186,7 +204,7 @@ export class DesignsView {
       .map(({ scenario }) => resultOf(scenario))
       .filter((it) => typeof it === 'object');
     const hasCarts = isShop(run) || results.some(({ during }) => failedChanges(during).whole > 0);
-    const columns = this.app.ui.excerpt
+    const columns = this.#isBrief
       ? BRIEF.columns
       : columnsOf(hasCarts, isCustom ? results : [], isRush(run.incidents[this.#incident]));
     return {

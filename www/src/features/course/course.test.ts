@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
-import { TERM } from '../../state/content/format';
+import { minutesOf, TERM } from '../../state/content/format';
 import { entryOf } from '../../state/content/glossary';
+import { LECTURE_PARTS } from '../../state/content/lecture';
 import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';
@@ -56,18 +57,21 @@ test('no lesson has more steps than in 0.4.0, so a finished one stays finished',
   expect(LESSONS.filter(({ steps }, i) => steps > (released[i] ?? 13))).toEqual([]);
 });
 
-test.each([
-  [true, [1, 2, 5, 6], 45],
-  [false, [1, 2, 3, 4, 5, 6, 7], 66],
-])(
-  'a lecture that is short (%s) has the lessons %j, within %i minutes',
-  (isShort, numbers, most) => {
-    const all: Lesson[] = [];
-    for (let one = LESSONS[0]; one; one = lectureAfter(String(one.number), isShort)) all.push(one);
-    expect(all.map(({ number }) => number)).toEqual(numbers);
-    expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(most);
-  },
-);
+test('the whole core has lessons 1 to 7, within 66 minutes', () => {
+  const all: Lesson[] = [];
+  for (let one = LESSONS[0]; one; one = lectureAfter(String(one.number))) all.push(one);
+  expect(all.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(66);
+});
+
+test('the lecture has the hint’s return and no exam question, and leaves two of 45 minutes for its slides', () => {
+  const parts = LECTURE_PARTS.map(({ lesson, steps }) =>
+    LESSONS[lesson - 1].scenario.guide.slice(0, steps),
+  );
+  expect(JSON.stringify(parts)).toContain('hints_delivered');
+  expect(parts.flat().filter(({ say }) => say.startsWith('Exam'))).toEqual([]);
+  expect(parts.reduce((sum, steps) => sum + minutesOf(steps), 0)).toBeLessThanOrEqual(43);
+});
 
 test('every term that a lesson marks is in the glossary', () => {
   const marks = LESSONS.flatMap(({ scenario }) => [...JSON.stringify(scenario).matchAll(TERM)]);

@@ -1,7 +1,6 @@
 /** What the course map offers a teacher. */
 
-import { listed } from '../../../shared/prose.ts';
-import { LECTURE, SHORT_LECTURE } from '../../state/content/lessons';
+import { LECTURE } from '../../state/content/lessons';
 import { toLesson } from '../../state/place';
 import { toDemonstration } from '../../state/teaching';
 import type { UiState } from '../../state/ui-state';
@@ -10,7 +9,13 @@ import { CORE_MINUTES } from './lessons';
 
 export function teachingOf(ui: UiState): Group {
   const lecture = (isShortLecture: boolean) =>
-    ui.link({ ...toLesson(1), isFresh: true, isPresented: true, isShortLecture });
+    ui.link({
+      ...toLesson(1),
+      isFresh: true,
+      isPresented: true,
+      isShortLecture,
+      hasOutline: isShortLecture,
+    });
   // The first minute has nothing to vote on.
   const stage = ui.place.subject.kind === 'first-minute' ? toDemonstration() : {};
   const openClass: Entry = {
@@ -28,7 +33,7 @@ export function teachingOf(ui: UiState): Group {
     },
     {
       name: 'Present a lecture',
-      about: `Lessons ${listed(SHORT_LECTURE.map(String))} for a projector`,
+      about: 'The main steps of lessons 1 to 6 for a projector',
       status: '45 min',
       open: lecture(true),
     },

@@ -243,6 +243,17 @@ class FigureView<Setup, Result> implements ControllingView {
     return true;
   }
 
+  undoExample(): boolean {
+    if (this.app.guide.step?.look?.view !== this.figure.id) return false;
+    this.#follow();
+    if (this.#isTouched || this.#shown === 0) return false;
+    const earlier = this.#current.examples.slice(0, this.#shown - 1);
+    this.#enter(this.#startOf(this.#state.stage));
+    for (const _ of earlier) this.#showExample();
+    this.app.ui.changed();
+    return true;
+  }
+
   #set(state: State<Setup>, published: unknown = state): void {
     this.#state = state;
     this.#published = published;

@@ -21,6 +21,7 @@ import { drawKnowledge } from '../../ui/ring/gossip';
 import { drawDot, drawNode } from '../../ui/ring/nodes';
 import { drawSplit, halvesOf, splitGeometry } from '../../ui/ring/two-rings';
 import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
+import { SECOND_MS } from './sequence';
 import { labelOf } from './words';
 
 export interface Layout {
@@ -125,6 +126,19 @@ export function toldOf(frame: Frame): Hearing[] {
     : hearings.filter(({ from }) => from !== undefined);
 }
 
+/** Returns the nodes whose request to a silent node has timed out in the frame's last second. */
+export function timedOut(frame: Frame): NodeFrame[] {
+  if (!isAboutSilence(frame)) return [];
+  return frame.audience.filter(
+    ({ suspicion }) => suspicion?.isTimeout && suspicion.at_ms > frame.at_ms - SECOND_MS,
+  );
+}
+
+function drawTimeouts({ g, indices }: Layout, frame: Frame) {
+  const to = indices.get(frame.subject.id) ?? 0;
+  return timedOut(frame).map(({ id }) => drawEdge(g, indices.get(id) ?? 0, to, 'blocked'));
+}
+
 export const hasAgeBars = ({ rules }: Frame): boolean =>
   Boolean(rules?.judges_age && !rules.is_adaptive);
 
@@ -185,6 +199,6 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
       textPx && !absence && !isOlder ? drawCard(layout, frame, node, index) : nothing,
     ];
   };
-  return svg`${onEachRing(g, () => svg`<circle class="orbit" r=${g.orbit} />`)}${breaks}${drawArrows(layout, frame)}
+  return svg`${onEachRing(g, () => svg`<circle class="orbit" r=${g.orbit} />`)}${breaks}${drawArrows(layout, frame)}${drawTimeouts(layout, frame)}
     ${repeat(frame.nodes, ({ id }) => id, drawOne)}`;
 }

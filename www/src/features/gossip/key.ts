@@ -2,7 +2,7 @@
 
 import { ENTRIES_MAX, type KeyEntry } from '../../ui/mark-key';
 import { groupOf } from '../../ui/node-groups';
-import { fenced, hasAgeBars, toldOf } from './drawing';
+import { fenced, hasAgeBars, timedOut, toldOf } from './drawing';
 import { type Frame, isAboutMembers, suspecting } from './frame';
 import { otherArrows } from './words';
 
@@ -42,6 +42,7 @@ export function keyOf(
       count: suspicious.length,
       text: `${suspicious.length === 1 ? 'suspects' : 'suspect'} ${subject.name}`,
     },
+    timedOut(frame).length > 0 && { marks: ['dropped'], text: 'request timed out' },
     told.some(({ means }) => means === 'gossip') && {
       marks: ['gossip'],
       text: isBrief ? undefined : 'told by gossip (older ones fade)',

@@ -13,13 +13,14 @@ import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
 import { gossipBookmark } from '../../state/stories';
 import { handOver } from '../../state/tab-memory';
-import { isRevising, onward } from '../../state/ways';
+import { isRevising, onward, slideOfLecture } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
 import { withTerms } from '../../ui/terms';
 import { clockTable } from './clock-table';
 import { detourAccount, detourButtons, detourQuestion } from './detour';
+import { lectureSlide } from './lecture-slides';
 import styles from './lesson.css?inline';
 import { type Deps, taskButtons } from './panel';
 import phoneStyles from './phone.css?inline';
@@ -44,14 +45,15 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { step, steps, at, phase, scenario, detour } = guide;
   if (!step) return html``;
   const isWall = guide.isPresented;
-  const isTextOnly = !detour && Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  const slide = detour ? undefined : slideOfLecture(app);
+  const hasNoPicture = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  const isTextOnly = slide === 'summary' || (!detour && hasNoPicture);
   // A guide without a recap ends with its scenario's note.
   const hasNote = guide.isLast && phase === 'over' && !steps.some((one) => one.recap);
   const topic = at > 0 && scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
   const classes = [
     isWall && 'wall',
     guide.jumpTarget !== null && 'jumping',
-    guide.isPresented && speaker.isDark && 'dark',
     detour ? 'detour' : step.quiz && 'quiz',
     isTextOnly && 'text-only',
   ];
@@ -70,8 +72,8 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${guide.jumpTarget === null ? nothing : html`<p class="jump-note">Opening step ${guide.jumpTarget + 1}. Replaying step ${at + 1} first…</p>`}
     ${head(app, `Step ${at + 1} of ${steps.length}${topic}`)}
     ${speaker.told ? html`<p class="aside" data-announce>${speaker.told}</p>` : nothing}
-    ${detour ? detourQuestion(app, detour) : text}</div>
-    <div class="lesson-work">${detour ? detourAccount(app, detour) : work()}</div>
+    ${detour ? detourQuestion(app, detour) : slide ? lectureSlide(app, slide) : text}</div>
+    <div class="lesson-work">${detour ? detourAccount(app, detour) : slide ? nothing : work()}</div>
     <div class="ways">${detour ? detourButtons(app, detour) : buttons(app, step)}</div></section>`;
 }
 

@@ -2,10 +2,14 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { partOf } from '../../state/content/lecture';
+import { isInShortLecture } from '../../state/ways';
 
 export function progressBar({ guide, ui }: Pick<App, 'guide' | 'ui'>): TemplateResult {
-  const { steps, traces } = guide;
+  const { traces } = guide;
   const at = guide.jumpTarget ?? guide.at;
+  const part = isInShortLecture({ guide, ui }) ? partOf(guide.lesson) : undefined;
+  const steps = guide.steps.slice(0, part && Math.max(part.steps, at + 1));
   const jump = (to: number) => ui.guard(guide.jump(to));
   const press = (event: KeyboardEvent) => {
     const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: steps.length - 1 }[event.key];

@@ -4,10 +4,13 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { detourText, whatIfTitle } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
+import { partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { actionFor } from '../../state/keys';
+import { endsPart } from '../../state/lecture';
+import { presenterKeys } from '../../state/presenter-keys';
 import { typedNumber } from '../../state/typed-number';
-import { clickOn } from '../../state/ways';
+import { clickBack, clickOn, isInShortLecture, slideOfLecture } from '../../state/ways';
 import { guardComposition } from '../../ui/composition';
 import { lessonKeys } from './keys';
 import type { WithSpeaker } from './speaker';
@@ -58,7 +61,8 @@ function pressed(event: KeyboardEvent, app: Deps): void {
   const { key, code, shiftKey: shift } = event;
   const [typing, onButton] = ['input', 'button'].map((name) => at.matches?.(name) ?? false);
   const press = { key, code, shift, typing: !!typing, onButton: !!onButton, onStage: false };
-  const deed = actionFor(press, [app.ui.room, lessonKeys(app)]);
+  const handlers = [app.ui.room, lessonKeys(app)];
+  const deed = actionFor(press, [presenterKeys(app.speaker, handlers), ...handlers]);
   if (!deed) return;
   event.preventDefault();
   deed();
@@ -88,7 +92,8 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
 }
 
 function onScreen(app: Deps, step: Step): TemplateResult {
-  const { detour } = app.guide;
+  const [{ detour }, slide] = [app.guide, slideOfLecture(app)];
+  if (slide && !detour) return html`<p class="now">The lecture’s ${slide}.</p>`;
   if (detour)
     return html`<h2>${whatIfTitle(detour.commands)}</h2><p class="now">${detourText(app.run, detour)}</p>`;
   return html`<p class="now">${plain(step.say)}</p>${recap(step)}
@@ -134,12 +139,14 @@ function count(app: Deps, choice: number, event: Event): void {
 const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
   task ? html`<h2>${task.task}</h2><p class="answer"><b>Tip.</b> ${plain(task.hint)}</p>` : nothing;
 
-function next({ guide, ui }: Deps): TemplateResult {
-  const { steps, at } = guide;
-  const step = steps[at + 1];
-  if (!step) {
-    const after = lectureAfter(guide.lesson, ui.teaching.isShortLecture);
-    return html`<p>${after ? `Lesson ${after.number}: ${after.title}` : 'The end.'}</p>`;
+function next(app: Deps): TemplateResult {
+  const { steps, at, lesson } = app.guide;
+  const [slide, isShort] = [slideOfLecture(app), isInShortLecture(app)];
+  const step = steps[slide === 'outline' ? at : at + 1];
+  if (!step || (isShort && endsPart(app))) {
+    const after = isShort ? lessonOf(String(partAfter(lesson)?.lesson)) : lectureAfter(lesson);
+    const end = isShort && !slide ? 'The summary.' : 'The end.';
+    return html`<p>${after ? `Lesson ${after.number}: ${after.title}` : end}</p>`;
   }
   const more = step.ask?.question ?? step.do?.task;
   return html`<p>${plain(step.say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
@@ -157,7 +164,7 @@ function controls(app: Deps): TemplateResult {
   const skip = html`<button @click=${() => app.ui.guard(guide.skip())}>Skip</button>`;
   const play = () => (app.going.isOn ? app.ui.guard(app.playback.pause()) : void app.going.start());
   return html`<footer>
-    <button ?disabled=${guide.at === 0} @click=${() => app.ui.guard(guide.back())}>Back</button>
+    <button @click=${() => app.ui.guard(clickBack(app))}>Back</button>
     <button @click=${() => app.ui.guard(guide.again())}>Replay</button>
     ${
       guide.isAgain

@@ -5,6 +5,7 @@
 
 import type { App } from '../../state/app';
 import { notLoaded } from '../../state/text';
+import { isPresenting } from '../../state/ways';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'>;
 
@@ -37,6 +38,7 @@ export class Speaker {
     app.ui.on('change', () => {
       if (this.#isUp && !app.guide.isPresented) this.close();
       this.#isUp = app.guide.isPresented;
+      this.isDark &&= isPresenting(app);
     });
   }
 

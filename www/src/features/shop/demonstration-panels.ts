@@ -2,6 +2,7 @@
 
 import { nothing, type TemplateResult } from 'lit';
 import type { UiState } from '../../state/ui-state';
+import type { Screen, Widgets } from '../../ui/mode';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import type { Demonstration } from './demonstration';
 import { ShopPanels } from './panels';
@@ -19,8 +20,21 @@ export class DemonstrationPanels extends ShopPanels {
 
   override question(): TemplateResult | null {
     const { demonstration, shop, ui } = this;
-    if (demonstration.isOnDetour && ui.teaching.question?.phase !== 'ended') return null;
-    return questionPanel(demonstration, shop, ui, super.prompt()?.text ?? '');
+    return demonstration.isOnDetour ? null : questionPanel(demonstration, shop, ui);
+  }
+
+  /** Leaves the picture and the question. A story that the teacher has opened keeps its own screen. */
+  override arrange(screen: Screen, widgets: Widgets): Screen {
+    const { demonstration, ui } = this;
+    const { hasPicture, isFolded } = demonstration;
+    if (widgets.isEditing || (ui.stories?.isOpen ? !hasPicture : !isFolded)) return screen;
+    return {
+      look: `${hasPicture ? screen.look : ''} shop question-only`,
+      header: () => widgets.header({ offersLearn: false }),
+      view: screen.view,
+      details: hasPicture ? screen.details : undefined,
+      timeline: () => this.question(),
+    };
   }
 
   /** On a detour, the shop has its own sentence, and the main button leads back. */

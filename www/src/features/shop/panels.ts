@@ -7,6 +7,7 @@ import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { type Offer, statusCard } from '../../ui/health-panel';
 import { headline } from '../../ui/health-words';
+import type { Screen, Widgets } from '../../ui/mode';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
@@ -92,6 +93,11 @@ export class ShopPanels {
   /** Returns what replaces the caption and the timeline. Only the demonstration has that. */
   question(): TemplateResult | null {
     return null;
+  }
+
+  /** Only the demonstration changes the page's screen. */
+  arrange(screen: Screen, _widgets: Widgets): Screen {
+    return screen;
   }
 
   /** Returns null until there is something to say. */

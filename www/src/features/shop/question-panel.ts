@@ -2,15 +2,15 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { tied } from '../../state/content/format';
+import { PATH } from '../../state/teaching';
 import type { UiState } from '../../state/ui-state';
+import type { Offer } from '../../ui/health-panel';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
 import type { ShopRing } from '../../ui/shop-ring';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import type { Demonstration } from './demonstration';
-import { MAIN_QUESTIONS } from './questions';
-
-const CONCLUSION = 'Dynamo keeps accepting writes through failures, and pays with stale reads.';
+import { summaryOf } from './summary';
 
 function choices(
   { ballot, answer }: NonNullable<Demonstration['asked']>,
@@ -32,27 +32,30 @@ function invitation(step: number, ui: UiState): unknown {
   return html`<p class="aside">Continue with a clicker or Page Down. ${notes}</p>`;
 }
 
-/** `sentence` is what the shop says of the run. The main button stays one element, to keep the focus. */
+const button = (offer: Offer | undefined, look: string): unknown =>
+  offer ? html`<button class=${look} @click=${offer.act}>${offer.label}</button>` : nothing;
+
+/** The main button stays one element, to keep the focus. */
 export function questionPanel(
   demonstration: Demonstration,
   ring: ShopRing,
   ui: UiState,
-  sentence: string,
 ): TemplateResult {
-  const { asked, offer, isBusy } = demonstration;
-  const step = asked?.ballot.step ?? Infinity;
-  const endings = html`<p class="endings">That is the end.
-    ${ring.can.otherShop?.()} <button class="btn" @click=${ring.startOver}>Start over</button></p>`;
-  const result = html`<p data-testid="sentence" data-announce="running"
-    >${statement(asked?.answer?.reason ?? sentence)}</p>`;
+  const { asked, offer, isBusy, reason, details, rush } = demonstration;
+  const number = asked ? PATH.indexOf(asked.id) + 1 : 0;
+  const summary = asked ? undefined : summaryOf(ui.teaching.question?.id, ring.situation());
+  const endings = html`<p class="endings">${button(rush, 'btn')} ${ring.can.otherShop?.()}
+    <button class="btn" @click=${ring.startOver}>Start over</button></p>`;
+  const result = html`<p data-testid="sentence" data-announce>${statement(reason ?? summary?.text ?? '')}</p>`;
   // The second click of a double click would skip a step.
   const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
   const main = html`<button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
     @click=${press}>${offer?.label ?? 'Replaying…'}</button>`;
-  return html`<section class="demonstration" aria-label="Demonstration" aria-busy=${isBusy} tabindex="-1">
-    <h2 data-announce>${tied(asked?.ballot.question ?? CONCLUSION)}</h2>
-    ${step <= MAIN_QUESTIONS ? html`<span class="position">${step} of ${MAIN_QUESTIONS}</span>` : nothing}
+  return html`<section class="demonstration ${asked ? '' : 'summary'}" aria-label="Demonstration" aria-busy=${isBusy} tabindex="-1">
+    <h2 data-announce>${tied(asked?.ballot.question ?? summary?.title ?? '')}</h2>
+    <div class="margin">${button(details, 'quiet')}
+      ${number > 0 ? html`<span class="position">${number} of ${PATH.length}</span>` : nothing}</div>
     ${asked ? choices(asked, ui) : endings}
-    <div class="outcome">${asked && (asked.phase === 'asked' ? invitation(step, ui) : result)}</div>
+    <div class="outcome">${asked?.phase === 'asked' ? invitation(asked.ballot.step, ui) : result}</div>
     ${asked || offer ? main : nothing}</section>`;
 }

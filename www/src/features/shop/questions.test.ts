@@ -1,15 +1,20 @@
 /** Each answer follows from the run's figures, also where they are not those of the shop. */
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { QUESTIONS } from './questions';
-
-vi.mock('./rush-words', () => ({ scalingResult: () => 'More is served.' }));
 
 const answer = (id: string, situation: object, ui = {}, news = {}) => {
   const question = QUESTIONS.find((one) => one.id === id);
   const found = question.answer(situation, {
     ui,
-    run: { snap: { news }, nodeName: (node) => 'ABCD'[node] },
+    run: {
+      snap: { news },
+      actions: [
+        { nodes: ['F'], from_ms: 2000 },
+        { nodes: ['E'], from_ms: 3000 },
+      ],
+      nodeName: (node) => 'ABCD'[node],
+    },
   });
   return found && `${question.choices[found.choice] ?? 'None'}: ${found.reason}`;
 };
@@ -48,24 +53,19 @@ test('the holders of hints are those of the story', () => {
     to: 3 - i,
   }));
   expect(answer('write', {}, { spotlight: { paths } })).toBe(
-    'Other nodes of the ring: They went to A and C, as hinted replicas.',
+    'Other nodes of the ring: This write’s copies went to A and C, as hinted replicas. That is a sloppy quorum.',
   );
   expect(answer('write', {}, { spotlight: { paths: paths.slice(0, 1) } })).toBeUndefined();
 });
 
-test('detection is timed from the latest kill', () => {
-  const noticed = (ways: string[], isFollowingGossip = true) =>
-    answer(
-      'detection',
-      { actions: [{ from_ms: 1000 }, { from_ms: 2000 }] },
-      { stories: { isFollowingGossip } },
-      { informed: ways.map((by, i) => ({ by, at_ms: 9000 - 2500 * i })) },
-    );
-  expect(noticed(['timeout', 'old_heartbeat'])).toBe(
-    'Each noticed by itself: 2 nodes noticed: the first after 4.5 s, and the last after 7.0 s.',
+test('detection counts the timeouts within four seconds of F’s kill', () => {
+  const noticed = (...all: [string, number][]) =>
+    answer('detection', {}, {}, { informed: all.map(([by, at_ms]) => ({ by, at_ms })) });
+  expect(noticed(['timeout', 6000], ['timeout', 6001], ['old_heartbeat', 12_000])).toBe(
+    'Each noticed by itself: After 4.0 s, requests to F have timed out at 1 node. At the other 2, its heartbeat is growing old.',
   );
-  expect(noticed(['timeout', 'gossip'])).toMatch(/^None/);
-  expect([noticed([]), noticed(['timeout'], false)]).toEqual([undefined, undefined]);
+  expect(noticed(['timeout', 3000], ['gossip', 3000])).toMatch(/^None/);
+  expect(noticed()).toBeUndefined();
 });
 
 test.each([
@@ -79,7 +79,7 @@ test.each([
   (handoff, read_repair, anti_entropy, write, choice) => {
     const restored = { handoff, read_repair, anti_entropy, write };
     expect(answer('recovery', { report: { recovery: { restored } } })).toBe(
-      `${choice}: Hinted handoff restored ${handoff} carts, read repair ${read_repair}, anti-entropy ${anti_entropy}, and new writes ${write}.`,
+      `${choice}: So far, hinted handoff has restored ${handoff} carts, read repair ${read_repair}, and Merkle trees ${anti_entropy}.`,
     );
   },
 );
@@ -105,8 +105,8 @@ test('a replay that has failed makes no choice true', () => {
 test('news of a join counts by how it came', () => {
   const heard = (...ways: string[]) =>
     answer('join', {}, {}, { about: 3, informed: ways.map((by) => ({ by })) });
-  expect(heard('gossip', 'command', 'gossip')).toBe(
-    'From a peer, by gossip: 2 of 3 nodes heard of D by gossip. More is served.',
+  expect(heard('gossip', 'command', 'message')).toBe(
+    'From a peer: The operator told 1 node about D. The other 2 heard of it from a peer.',
   );
   expect(heard('command')).toMatch(/^From an operator/);
 });

@@ -8,13 +8,12 @@ import type { App } from '../../state/app';
 import { FAULTS } from '../../state/faults';
 import { failedChanges, type Share, staleReads } from '../../state/outcomes';
 import { RUSH } from '../../state/shop/scenario';
-import { compareDesigns } from '../../state/shop-runs';
-import { QUESTION_IDS, type QuestionId, type RunAnswer } from '../../state/teaching';
+import { gossipBookmark } from '../../state/stories';
+import { PATH, type QuestionId, type RunAnswer } from '../../state/teaching';
 import { count, figure } from '../../state/text';
 import { cutOff } from '../../state/zones';
 import { elapsed } from '../../ui/health-words';
 import type { ShopSituation } from '../../ui/shop-ring';
-import { scalingResult } from './rush-words';
 import { savedText } from './words';
 
 type Deps = Pick<App, 'run' | 'ui'>;
@@ -25,6 +24,17 @@ export interface Move {
   duration_ms: number;
 }
 
+/** One step of a story, which proves an answer. */
+export interface Picture {
+  /** The kind of the story's query. */
+  kind: 'write' | 'merge' | 'gossip';
+  /** How many steps the clicker shows, each with its own caption. The default is one, with the answer. */
+  steps?: number;
+  bookmark(app: Deps, step: number): object;
+  /** Opens the whole story at its beginning. */
+  tell?(app: Deps): unknown;
+}
+
 export interface Question extends Move {
   id: QuestionId;
   text: string;
@@ -33,8 +43,9 @@ export interface Question extends Move {
   label: string;
   /** What the run skips through before the question is asked. */
   setup?: Move[];
-  /** Opens the picture that has the answer. Without one, the answer is due after `duration_ms`. */
-  show?(app: Deps): unknown;
+  /** Without a picture or a table, the ring shows the answer after `duration_ms`. */
+  picture?: Picture;
+  hasTable?: boolean;
   /** Returns undefined until the run or the picture shows the answer. */
   answer(situation: ShopSituation, app: Deps): RunAnswer | undefined;
 }
@@ -48,6 +59,31 @@ function greatest(numbers: number[]): number {
   const most = Math.max(...numbers);
   return numbers.indexOf(most) === numbers.lastIndexOf(most) ? numbers.indexOf(most) : -1;
 }
+
+/** A story opens at its last step if it has fewer. */
+const LAST_STEP = 1000;
+/** By this time after a kill, some nodes have had a timeout, and others have not. */
+const NOTICED_MS = 4000;
+/** By this time after the restart, most hints have arrived, and some are still on their way. */
+const HANDOFF_MS = 780;
+
+const lastAction_ms = ({ run }: Deps, node: string): number =>
+  run.actions.findLast(({ nodes }) => nodes.includes(node))?.from_ms ?? 0;
+
+/** Returns a still picture of the news of a node's latest command, at most `after_ms` later. */
+const newsPicture = (about: string, kind: 'fault' | 'join', after_ms: number): Picture => ({
+  kind: 'gossip',
+  bookmark(app) {
+    const from_ms = lastAction_ms(app, about);
+    // The first frame after `at_ms` is shown.
+    const position = { from_ms, at_ms: from_ms + after_ms - 1, phase: '', heard: 0 };
+    return gossipBookmark({ about, replay: { kind, from_ms } }, position);
+  },
+  tell: (app) =>
+    app.ui.stories?.reopen(
+      gossipBookmark({ about, replay: { kind, from_ms: lastAction_ms(app, about) } }),
+    ),
+});
 
 const COSTS = ['Nothing', 'Failed cart changes', 'Stale reads', 'Both'];
 
@@ -93,13 +129,22 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     choices: ['Nobody', 'The shopper’s browser', 'Other nodes of the ring'],
     label: 'Watch a sloppy write',
     duration_ms: 10_000,
-    show: ({ ui }) => ui.stories?.followWrite(),
+    picture: {
+      kind: 'write',
+      bookmark: ({ run }) => ({
+        query: { is: 'write', after_ms: 0 },
+        at_ms: run.frame.now,
+        step: LAST_STEP,
+      }),
+      tell: ({ ui }) => ui.stories?.followWrite(),
+    },
     answer(_, { run, ui }) {
       const holders = ui.spotlight?.paths?.flatMap(({ look, to }) =>
         look === 'hinted' ? run.nodeName(to) : [],
       );
       if (!holders?.length) return undefined;
-      return { choice: 2, reason: `They went to ${listed(holders.sort())}, as hinted replicas.` };
+      const reason = `This write’s copies went to ${listed(holders.sort())}, as hinted replicas. That is a sloppy quorum.`;
+      return { choice: 2, reason };
     },
   },
   detection: {
@@ -107,15 +152,17 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     choices: ['Each noticed by itself', 'A monitor told them', 'They voted'],
     label: 'Who noticed?',
     duration_ms: 0,
-    show: ({ ui }) => ui.stories?.followNews(),
-    answer({ actions }, { run, ui }) {
-      const { informed = [] } = run.snap?.news ?? {};
-      if (!ui.stories?.isFollowingGossip || informed.length === 0) return undefined;
-      const delays = informed.map(({ at_ms = 0 }) => at_ms - (actions.at(-1)?.from_ms ?? 0));
-      const [first, last] = [Math.min(...delays), Math.max(...delays)].map((ms) => elapsed(ms));
+    picture: newsPicture('F', 'fault', NOTICED_MS),
+    answer(_, app) {
+      const { informed = [] } = app.run.snap?.news ?? {};
+      if (informed.length === 0) return undefined;
+      const early = informed.filter(
+        ({ by, at_ms = Infinity }) =>
+          by === 'timeout' && at_ms <= lastAction_ms(app, 'F') + NOTICED_MS,
+      );
       return {
         choice: informed.every(({ by }) => by === 'timeout' || by === 'old_heartbeat') ? 0 : -1,
-        reason: `${count(informed.length, 'node')} noticed: the first after ${first}, and the last after ${last}.`,
+        reason: `After ${elapsed(NOTICED_MS)}, requests to F have timed out at ${count(early.length, 'node')}. At the other ${informed.length - early.length}, its heartbeat is growing old.`,
       };
     },
   },
@@ -124,14 +171,14 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     choices: ['By read repair', 'From fallback nodes', 'By Merkle trees'],
     label: 'Restart E and F',
     commands: restart.commands(['E', 'F']),
-    duration_ms: 5_000,
+    duration_ms: HANDOFF_MS,
     answer({ report: { recovery } }) {
       if (!recovery) return undefined;
       const { read_repair, handoff, anti_entropy, write } = recovery.restored;
       const repairs = [read_repair, handoff, anti_entropy];
       return {
         choice: write > Math.max(...repairs) ? -1 : greatest(repairs),
-        reason: `Hinted handoff restored ${count(handoff, 'cart')}, read repair ${read_repair}, anti-entropy ${anti_entropy}, and new writes ${write}.`,
+        reason: `So far, hinted handoff has restored ${count(handoff, 'cart')}, read repair ${read_repair}, and Merkle trees ${anti_entropy}.`,
       };
     },
   },
@@ -140,7 +187,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     choices: COSTS,
     label: 'Cut East off',
     // The partition is to be an incident of its own.
-    setup: [{ duration_ms: 10_000 }],
+    setup: [{ duration_ms: 15_000 - HANDOFF_MS }],
     commands: [cutOff(shop.config.nodes, 'East')],
     duration_ms: 20_000,
     answer: ({ report }) => costOf(report.outcomes),
@@ -150,7 +197,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     choices: COSTS,
     label: 'Compare with Majority',
     duration_ms: 0,
-    show: ({ ui }) => compareDesigns(ui),
+    hasTable: true,
     answer(_, { ui }) {
       const outcomes = ui.outcomesOfDesign?.('majority');
       if (!outcomes) return undefined;
@@ -158,33 +205,45 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
       return costOf(outcomes, 'Under Majority, ');
     },
   },
+  conflict: {
+    text: 'A cart was changed on both sides. What is left once the partition heals?',
+    choices: ['The later change wins', 'Both versions are kept', 'Both changes are undone'],
+    label: 'Heal the partition',
+    commands: [{ reconnect: {} }],
+    duration_ms: 10_000,
+    picture: {
+      kind: 'merge',
+      steps: 2,
+      bookmark: ({ run }, step) => ({ query: { is: 'merge' }, at_ms: run.frame.now, step }),
+    },
+    // The story exists only if a read has returned both versions.
+    answer: (_, { ui }) => (ui.stories?.text ? { choice: 1, reason: ui.stories.text } : undefined),
+  },
   join: {
     text: 'We add machines for a holiday rush. How do most nodes learn of a new one?',
-    choices: ['From an operator', 'From a leader', 'From a peer, by gossip'],
+    choices: ['From an operator', 'From a leader', 'From a peer'],
     label: 'Grow the ring',
-    setup: [
-      { commands: [{ reconnect: {} }], duration_ms: 10_000 },
-      { commands: [{ traffic: { requests_per_second: RUSH } }], duration_ms: 10_000 },
-    ],
+    setup: [{ commands: [{ traffic: { requests_per_second: RUSH } }], duration_ms: 10_000 }],
     commands: [
       { join: { name: 'M', via: 'J', zone: 'West', tokens: [315] } },
       { join: { name: 'N', via: 'K', zone: 'Central', tokens: [345] } },
       { join: { name: 'O', via: 'L', zone: 'East', tokens: [105] } },
     ],
     duration_ms: 15_000,
-    answer(situation, { run }) {
+    picture: newsPicture('M', 'join', 15_000),
+    answer(_, { run }) {
       const { informed = [], about = 0 } = run.snap?.news ?? {};
-      const by = (way: string) => informed.filter((one) => one.by === way).length;
-      const heard = `${by('gossip')} of ${count(informed.length, 'node')} heard of ${run.nodeName(about)} by gossip.`;
+      const recorded = informed.filter(({ by }) => by === 'command').length;
+      const told = informed.length - recorded;
       return {
-        choice: greatest([by('command'), 0, by('gossip')]),
-        reason: `${heard} ${scalingResult(situation)}`,
+        choice: greatest([recorded, 0, told]),
+        reason: `The operator told ${count(recorded, 'node')} about ${run.nodeName(about)}. The other ${told} heard of it from a peer.`,
       };
     },
   },
 };
 
-export const QUESTIONS: readonly Question[] = QUESTION_IDS.map((id) => ({ id, ...BY_ID[id] }));
+export const questionOf = (id: QuestionId): Question => ({ id, ...BY_ID[id] });
 
-/** The questions after these are optional endings. */
-export const MAIN_QUESTIONS = QUESTION_IDS.indexOf('majority') + 1;
+/** In the order of their runs, each of which continues the one before. */
+export const QUESTIONS: readonly Question[] = [...PATH, 'join' as const].map(questionOf);

@@ -5,9 +5,10 @@ import type { ScenarioJson } from '../../state/content/scenarios';
 import { isSame } from '../../state/same';
 import { SHOP } from '../../state/shop/scenario';
 import { OPENING_MS } from '../../state/shop-runs';
-import { type Move, QUESTIONS, type Question } from './questions';
+import { QUESTION_IDS } from '../../state/teaching';
+import { type Move, QUESTIONS, type Question, questionOf } from './questions';
 
-interface Scene {
+export interface Scene {
   script: { at_ms: number }[];
   at_ms: number;
 }
@@ -19,9 +20,12 @@ const after = ({ script, at_ms }: Scene, { commands = [], duration_ms }: Move): 
   at_ms: at_ms + duration_ms,
 });
 
+export const questionBeside = ({ id }: Question, by: -1 | 1): Question | undefined =>
+  QUESTIONS[QUESTIONS.findIndex((one) => one.id === id) + by];
+
 /** Returns the run when a question is asked. */
 export function sceneBefore(question: Question): Scene {
-  const previous = QUESTIONS[QUESTIONS.indexOf(question) - 1];
+  const previous = questionBeside(question, -1);
   return (question.setup ?? []).reduce(after, previous ? sceneAfter(previous) : OPENING);
 }
 
@@ -45,21 +49,24 @@ export function timeOf(scene: Scene, { kept, frame }: App['run']): number | unde
     : undefined;
 }
 
-/** `step` is counted from 0. */
+/** `step` is that of an address, counted from 0. */
 export function questionAt(step: number): Question {
-  const question = QUESTIONS[step];
-  if (!question) throw new Error(`step: found ${step + 1}, allowed 1 to ${QUESTIONS.length}`);
-  return question;
+  const id = QUESTION_IDS[step];
+  if (!id) throw new Error(`step: found ${step + 1}, allowed 1 to ${QUESTION_IDS.length}`);
+  return questionOf(id);
 }
 
-/** Replaces the run with the question's own, and asks it. */
-export async function openQuestion(
-  { ui, actions, playback }: Pick<App, 'ui' | 'actions' | 'playback'>,
-  question: Question,
-): Promise<void> {
-  const { script, at_ms } = sceneBefore(question);
+type Deps = Pick<App, 'ui' | 'actions' | 'playback'>;
+
+/** Replaces the run with that of a scene. */
+export async function openScene({ actions, playback }: Deps, { script, at_ms }: Scene) {
   const [scenario, given] = [JSON.stringify({ ...SHOP, script }), OPENING.script.length];
   await playback.player.pause();
   await actions.restore({ subject: { kind: 'demonstration' }, name: '', scenario, given, at_ms });
-  ui.teaching = { question: { id: question.id, phase: 'asked' } };
+}
+
+/** Replaces the run with the question's own, and asks it. */
+export async function openQuestion(app: Deps, question: Question): Promise<void> {
+  await openScene(app, sceneBefore(question));
+  app.ui.teaching = { question: { id: question.id, phase: 'asked' } };
 }

@@ -14,6 +14,7 @@ import {
   isVersionOf,
   stateStory,
 } from './key-stories';
+import { mergeStory } from './merge-story';
 import { type Draft, plainestOf } from './plainest';
 import type { Replayer } from './replayer';
 import { followedWrite, NOT_OLDER, requestStory, returnedItem, staleRead } from './request-stories';
@@ -42,6 +43,8 @@ interface WantedWrite {
 
 /** A write that follows a stale read makes a sibling, which outweighs other complications. */
 const AFTER_STALE_READ = 10;
+/** How many of the latest reads with siblings are searched for a merge. */
+const MERGES_TRIED = 60;
 
 /** Returns a draft of a story that is complete already. */
 const draftOf = <T extends Story>(story: T | null): (Draft<T> & T) | null =>
@@ -195,6 +198,25 @@ export class Finder {
     const { complications = 0, ...story } = staged(facts, followedWrite(facts, write));
     const isMisled = wanted.isPlain && Boolean(facts.request(write.context_of)?.lacks.length);
     return { ...story, hint, complications: complications + (isMisled ? AFTER_STALE_READ : 0) };
+  }
+
+  /** Returns the latest plain merge of a cart that was changed on both sides of a partition. */
+  async merge(): Promise<Story | null> {
+    const { now, timeout_ms } = this.moment;
+    let ordinal: number | undefined;
+    for (let tried = 0; tried < MERGES_TRIED && ordinal !== 0; tried++) {
+      const read: Example | null = await this.replayer.run(
+        ['findExample', 'siblings', ordinal, false],
+        now,
+      );
+      if (!read) break;
+      const { key, op, started_ms } = read;
+      const facts = await this.#trace(key, started_ms, Math.min(now, started_ms + 2 * timeout_ms));
+      const story = await this.#extending(facts, (it) => mergeStory(it, op));
+      if (story) return story;
+      ordinal = read.earlier;
+    }
+    return null;
   }
 
   async nextHandoff(hint: Hint): Promise<Story | null> {

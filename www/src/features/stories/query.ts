@@ -20,6 +20,7 @@ export type Query =
     }
   /** The links of releases up to 0.9 lack `after_ms`, and mean the next write that a fault affects. */
   | { is: 'write'; after_ms?: number; via?: readonly number[] }
+  | { is: 'merge' }
   | { is: 'handoff'; hint: Hint }
   | { is: 'why'; about: About };
 
@@ -75,7 +76,7 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
       );
     }
     default:
-      return ['recovery', 'news'].includes(query?.is ?? '');
+      return ['merge', 'recovery', 'news'].includes(query?.is ?? '');
   }
 }
 

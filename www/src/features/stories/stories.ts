@@ -57,6 +57,7 @@ const SOON = `in the next ${AHEAD_MS / 1000} seconds`;
 const NOT_FOUND: Record<Query['is'], string> = {
   example: 'The replay found no example of this.',
   write: `The replay found no write to follow ${SOON}.`,
+  merge: 'The replay found no merge of changes from both sides of a partition.',
   handoff: `The replay found no handoff of this hint ${SOON}.`,
   why: 'The replay found no explanation.',
 };
@@ -183,6 +184,8 @@ export class Storyteller implements Stories {
           : finder.clearestWrite(after_ms));
         return answer(story, { is: 'write', after_ms: story?.steps.at(-1)?.at_ms });
       }
+      case 'merge':
+        return answer(await finder.merge());
       case 'handoff':
         return answer(await finder.nextHandoff(query.hint));
       case 'why':

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { teachingOf } from '../../features/course/teaching';
 import type { Subject } from '../../state/content/subject';
 import { type Destination, toLesson } from '../../state/place';
 import { SCENARIO } from '../../state/test-engine';
@@ -157,27 +156,6 @@ test('a lecture continues into the next lesson, and a finished lesson starts aga
   await go({ subject: SHOP });
   await go(toLesson(2));
   expect([app.guide.at, app.guide.isPresented]).toEqual([0, false]);
-});
-
-test('each lecture of the map keeps to its own lessons, also after a reload', async () => {
-  let tab = await openTab();
-  for (const [name, third] of [
-    ['Present a lecture', '5'],
-    ['Present the whole core', '3'],
-  ]) {
-    teachingOf(tab.app.ui)
-      .entries.find((one) => one.name === name)
-      ?.open(new Event('click'));
-    await tab.go({ view: '' });
-    for (const lesson of '12') {
-      expect(tab.app.guide.lesson).toBe(lesson);
-      tab = await tab.reload();
-      while (tab.app.guide.lesson === lesson) await clickOn(tab.app);
-    }
-    expect([tab.app.guide.lesson, tab.app.guide.isPresented]).toEqual([third, true]);
-    await tab.go({ ...toLesson(6), isFresh: true });
-    expect(tab.app.ui.teaching.isShortLecture).toBe(third === '5');
-  }
 });
 
 test('a lesson that was opened earlier keeps the short lecture short', async () => {

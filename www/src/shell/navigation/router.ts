@@ -191,7 +191,7 @@ export class Router {
     const { isShortLecture = guide.isPresented ? ui.teaching.isShortLecture : undefined } = to;
     await this.#leaveStage(here);
     const layout = to.layout ?? visit?.layout ?? start.layout ?? ui.layout;
-    ui.teaching = { isShortLecture };
+    ui.teaching = { isShortLecture, ...(to.hasOutline && { slide: { name: 'outline', step: 0 } }) };
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
     try {

@@ -23,8 +23,6 @@ export interface Lesson {
 
 /** So many of them follow one cart, and are one lecture. */
 export const LECTURE = 7;
-/** The lessons that fit a lecture of 45 minutes. */
-export const SHORT_LECTURE = [1, 2, 5, 6];
 
 const files = import.meta.glob<ScenarioJson>(
   ['../../../content/lessons/*.json', '!../../../content/lessons/00-*'],
@@ -47,11 +45,9 @@ export const lessonOf = (id?: string): Lesson | undefined =>
 
 export const lessonAfter = (id?: string): Lesson | undefined => LESSONS[lessonOf(id)?.number ?? -1];
 
-/** Returns the lesson with which a lecture continues, or nothing at its end. */
-export function lectureAfter(id: string | undefined, isShort = false): Lesson | undefined {
-  if (isShort) return lessonOf(String(SHORT_LECTURE.find((number) => number > Number(id))));
-  return id === String(LECTURE) ? undefined : lessonAfter(id);
-}
+/** Returns the lesson with which a lecture of the whole core continues, or nothing at its end. */
+export const lectureAfter = (id?: string): Lesson | undefined =>
+  id === String(LECTURE) ? undefined : lessonAfter(id);
 
 /** The function that implements a lesson's mechanism. */
 export const codeOf = (number?: number): { file: string; name: string } | undefined =>

@@ -23,6 +23,7 @@ export type Command =
   | 'jump'
   | 'again'
   | 'choose'
+  | 'unchoose'
   | 'show'
   | 'skip'
   | 'fresh'
@@ -37,6 +38,7 @@ export type Transition =
   | 'jump'
   | 'restart'
   | 'answer'
+  | 'askAgain'
   | 'demonstrate'
   | 'skip'
   | 'fastForward'
@@ -58,6 +60,12 @@ export const TRANSITIONS: Record<Phase, Partial<Record<Command, Transition>>> = 
   entering: { next: 'enterCurrent', again: 'enterCurrent', back: 'enterPrevious' },
   asked: { ...IN_STEP, choose: 'answer' },
   task: { ...IN_STEP, show: 'demonstrate', skip: 'skip', reached: 'conclude' },
-  playing: { ...IN_STEP, next: 'fastForward', end: 'fastForward', reached: 'conclude' },
-  over: { ...IN_STEP, next: 'enterNext', fresh: 'repeatOnNewRing' },
+  playing: {
+    ...IN_STEP,
+    next: 'fastForward',
+    end: 'fastForward',
+    reached: 'conclude',
+    unchoose: 'askAgain',
+  },
+  over: { ...IN_STEP, unchoose: 'askAgain', next: 'enterNext', fresh: 'repeatOnNewRing' },
 };
