@@ -243,12 +243,14 @@ test('a what-if in question 3 is kept from the class, and returns to question 3'
 });
 
 test('Page Up returns from a run or a detour to the question, and from there to the previous answer', async () => {
-  const { press, back, state, actions } = await opened('neighbour');
+  const { press, back, state, actions, ui } = await opened('neighbour');
   for (const leave of [() => press('Kill F too'), () => actions.act(kill('A'))]) {
     await leave();
     await back();
     expect(state()).toBe('neighbour asked 13 E');
   }
+  // This is the sample of the stored format.
+  expect(ui.teaching.question).toEqual({ id: 'neighbour', phase: 'asked', isRevisited: true });
   await back();
   expect(state()).toBe('kill answered 13 E');
   for (const _ of '12') await back();

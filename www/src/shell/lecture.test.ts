@@ -25,6 +25,8 @@ async function present(name: string) {
 test('it leads from the outline to the summary, and Page Up passes the same screens back', async () => {
   const tab = await present('Present a lecture');
   const { app } = await tab.reload();
+  // This is the sample of the stored format.
+  expect(app.ui.teaching).toEqual({ isShortLecture: true, slide: { name: 'outline', step: 0 } });
   const screens = [screenOf(app)];
   while (screens.at(-1) !== 'summary' && screens.length < 100) {
     await clickOn(app);

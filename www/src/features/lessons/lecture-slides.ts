@@ -10,7 +10,7 @@ import type { LectureSlide } from '../../state/teaching';
 function examLink({ ui }: Pick<App, 'ui'>, lesson: number): TemplateResult {
   const steps = lessonOf(String(lesson))?.scenario.guide ?? [];
   const step = steps.findIndex((_, at) => steps[at - 1]?.recap);
-  return html`<button class="btn" @click=${ui.link({ ...toLesson(lesson), step, isPresented: false })}
+  return html`<button class="btn" @click=${ui.link({ ...toLesson(lesson), step, isFresh: true, isPresented: false })}
     >Lesson ${lesson}</button> `;
 }
 
