@@ -301,6 +301,16 @@ test('commands and contexts belong to the present during a replay, and on the wa
   expect(app.run.incident.causes.at(-1).from_ms).toBeCloseTo(now);
 });
 
+test('skipping a replay returns to the present', async () => {
+  const { app, slow, play } = await shopWith([kill('E')]);
+  await app.playback.pause();
+  await play(9000, restart('E'));
+  const { now } = app.run.frame;
+  await slow.replay();
+  await slow.skip();
+  expect([app.excursions.present, app.run.frame.now]).toEqual([undefined, now]);
+});
+
 test('a script’s next step during a replay begins in the present', async () => {
   const { app, slow, play } = await shopWith([kill('E')]);
   await app.playback.pause();

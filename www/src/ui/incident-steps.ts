@@ -153,9 +153,11 @@ function waiting(account: Account): Step {
 }
 
 /** A hint is lost with its holder's disk or memory, and readdressed when its key's replicas change. */
-function droppedText({ incident: { causes } }: Account, hints: number): string {
+function droppedText({ incident: { causes }, hasWriteBuffer }: Account, hints: number): string {
   const hasMoved = causes.some(changesMembership);
-  const hasCrashed = causes.some(({ kind }) => kind === 'erase');
+  const hasCrashed = causes.some(
+    ({ kind }) => kind === 'erase' || kind === 'restore' || (kind === 'kill' && hasWriteBuffer),
+  );
   const fate = hasMoved ? `readdressed${hasCrashed ? ' or lost' : ''}` : 'lost';
   return `${hints} ${fate}`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workOf } from './progress';
+import { hintsFor, workOf } from './progress';
 
 test('real nodes promise no total while ranges move, or a replica cannot be asked', () => {
   const totals = (moving, is_complete) => {
@@ -13,4 +13,13 @@ test('real nodes promise no total while ranges move, or a replica cannot be aske
     [null, 3],
     [7, null],
   ]);
+});
+
+test('a dropped hint stays in the total of the node that it was for', () => {
+  const hints = [
+    { target: 4, delivered: 5, waiting: 2, dropped: 3 },
+    { target: 9, delivered: 1, waiting: 0, dropped: 0 },
+  ];
+  const counts = hintsFor({ recovery: { hints } }, (node) => node === 4);
+  expect(counts).toEqual({ kind: 'hints', done: 5, total: 10, dropped: 3 });
 });
