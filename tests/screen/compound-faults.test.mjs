@@ -301,7 +301,21 @@ test('the hints that a slow node causes are not counted for a node that was down
     await visitor.run(visitor.stopShoppers);
     await visitor.wait(3000);
     const forG = visitor.stored('G').length;
-    expect(await visitor.finish()).toMatch(
-      new RegExp(`^G caught up: ${forG} hints delivered; (.*; )?\\d+ hints for other nodes$`),
+    const told = await visitor.finish();
+    const others = visitor.situation.report.recovery.hints_delivered - forG;
+    expect(told).toMatch(
+      new RegExp(`^G caught up: ${forG} hints delivered; (.*; )?${others} hints for other nodes$`),
     );
+  }));
+
+test('a disk that is lost afterwards is not named as the cause of a loss', () =>
+  SHOPS.simulated(async (one) => {
+    const visitor = new Visitor(one);
+    await visitor.run(visitor.stopShoppers);
+    await visitor.wait(2000);
+    for (const node of 'DEF') await visitor.act(erase(node), 200);
+    await visitor.wait(2000);
+    await visitor.act(erase('J'), 2000);
+    await visitor.finish();
+    expect(caption(visitor.situation)).toMatch(/for good after D, E and F lost their disks\.$/);
   }));

@@ -167,7 +167,9 @@ test('faults add up, a step back undoes one, and a refused one changes nothing',
   expect(app.run.snap.health.health.outstanding.down).toEqual(['F', 'I']);
   await player.move(-1);
   expect([stories.story.title, app.run.snap.ring.cuts]).toEqual(['What if E returns?', []]);
-  for (const node of 'ABCDJKL') await app.actions.act(kill(node));
+  for (const node of 'AB') await app.actions.act(kill(node));
+  expect(stories.story.title).toBe('What if A and B are down?');
+  for (const node of 'CDJKL') await app.actions.act(kill(node));
   expect(app.ui.notice).toMatch(/at most 8 faults/);
   await stories.undoOffer().act();
   expect([stories.story, player.at, app.run.frame.digest]).toEqual([story, at, digest]);
