@@ -179,6 +179,22 @@ test('the rush is step 8, with the shop’s own joins and a conclusion of its ow
   expect(state()).toBe('join asked 93');
 });
 
+test('a class that resumes at the summary sees the healed ring, and the rush returns there', async () => {
+  const { ui, run, demonstration, state, back } = await opened('conflict');
+  ui.teaching = { question: { id: 'conflict', phase: 'ended', isResumed: true } };
+  ui.changed();
+  await vi.waitFor(() => expect(demonstration.isBusy).toBe(false), 60_000);
+  const summary = state();
+  expect([summary, run.snap.ring.cuts, demonstration.isOnDetour]).toEqual([
+    expect.stringMatching(/^conflict ended/),
+    [],
+    false,
+  ]);
+  await demonstration.rush.act();
+  await back();
+  expect(state()).toBe(summary);
+});
+
 test('the announced action counts by hand too, from its own time', async () => {
   const { press, state, playback, actions } = await opened();
   await playback.seek(20_000);

@@ -44,6 +44,8 @@ export interface AskedQuestion {
   /** Whether the teacher has gone back to the question, which opens no vote. */
   isRevisited?: boolean;
   answer?: RunAnswer;
+  /** Set if a class resumes at an ending, whose run has yet to be opened. */
+  isResumed?: boolean;
 }
 
 /** A slide of the lecture, which replaces the text of one step. */

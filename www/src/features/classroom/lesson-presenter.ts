@@ -60,7 +60,8 @@ export async function resumeClass(app: Deps, root: ShadowRoot | null): Promise<v
   await app.session.settled();
   const id = questionIdOf(question);
   await app.ui.go(id ? toDemonstration(id) : { ...place, isFresh: true, isPresented: true });
-  if (id && isAtEnding(question)) app.ui.teaching = { question: { id, phase: 'ended' } };
+  if (id && isAtEnding(question))
+    app.ui.teaching = { question: { id, phase: 'ended', isResumed: true } };
   await openClass(app, root, true);
 }
 

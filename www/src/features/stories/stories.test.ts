@@ -114,9 +114,10 @@ test(
       HALVES,
       2000,
       { heal: {} },
-      1,
+      // The counts begin again only once the recovery has ended.
+      20_000,
       HALVES,
-      400,
+      1200,
     );
     const { run, ui } = app;
     ui.select({ tab: 'key', key: 'cart-3' });
@@ -140,7 +141,7 @@ test(
       await stories.anotherOffer().act();
     }
     expect([new Set(ends).size, ends.at(-1)]).toEqual([count, ends[0]]);
-    expect(Math.min(...ends)).toBeGreaterThan(3000);
+    expect(Math.min(...ends)).toBeGreaterThan(23_000);
     await stories.showExample('current', 1);
     // A clicker is pressed faster than the run can follow.
     await Promise.all([1, 1, 1, -1].map((by) => stories.player.move(by)));

@@ -74,7 +74,11 @@ test('each subject has a title of its own', async () => {
 test('a reload during a replay resumes the present, paused as it was', async () => {
   const { app, go, reload } = await openTab();
   await go({ subject: SHOP });
-  app.ui.recovery = { present: { at_ms: 3500, isPlaying: false } };
+  await app.playback.pause();
+  await app.playback.seek(3500);
+  await app.excursions.begin({ kind: 'replay', close() {} });
+  await app.playback.goTo(1000);
+  app.playback.play();
   expect((await reload()).shown()).toMatchObject({ now: 3500, isPlaying: false });
 });
 

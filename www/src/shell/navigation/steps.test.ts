@@ -122,10 +122,10 @@ test('a prediction without a true choice is the author’s error, unless the rea
     until_ms: 900,
     guide: [{ say: 'Wait.', at_ms: 500, ask }],
   });
-  for (const blame of ['This lesson has an error', 'Your changes']) {
+  for (const blame of ['This lesson has an error', 'Earlier changes']) {
     await app.actions.load(lesson);
     await app.guide.start();
-    if (blame === 'Your changes') await app.actions.command({ crash: { node: 'A' } });
+    if (blame === 'Earlier changes') await app.actions.command({ crash: { node: 'A' } });
     await app.guide.choose(0);
     expect(verdictOf(app.guide.step as Step, app.guide.trace)).toContain(blame);
   }
