@@ -117,7 +117,7 @@ test(
       // The counts begin again only once the recovery has ended.
       20_000,
       HALVES,
-      1200,
+      2300,
     );
     const { run, ui } = app;
     ui.select({ tab: 'key', key: 'cart-3' });
