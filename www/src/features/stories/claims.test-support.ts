@@ -74,9 +74,13 @@ export class Claims {
       if (!/concurrent:/.test(text) || value.includes('…')) continue;
       const stored = holders.flatMap(({ versions }) => versions);
       const isIt = ({ clock, value: text }: Version) =>
-        text === valuesIn(value)[0] &&
+        text === (valuesIn(value)[0] ?? '') &&
         own.every(([actor = '', n]) => (clock[actor] ?? 0) === Number(n));
-      expect(stored.some(isIt), JSON.stringify([comparison, stored])).toBe(true);
+      // In a rush, a merge can replace both siblings before the read's response arrives.
+      const mergesBoth = ({ clock }: Version) =>
+        clocks.flat().every(([actor = '', n]) => (clock[actor] ?? 0) >= Number(n));
+      const isKnown = stored.some(isIt) || stored.some(mergesBoth);
+      expect(isKnown, JSON.stringify([comparison, stored])).toBe(true);
     }
   }
 
