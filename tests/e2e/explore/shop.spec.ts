@@ -312,7 +312,10 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
   const field = (name: string) => form.getByRole('textbox', { name, exact: true });
   const east = async (action: string) => {
     await ring.unfold('East');
-    await ring.button(`${action} East`).click();
+    await page
+      .locator('.zone-card')
+      .getByRole('button', { name: `${action} East` })
+      .click();
     await expect(form.getByRole('radio')).toHaveCount(action === 'Cut off' ? 2 : 0);
     await ring.advance(8000);
   };
