@@ -51,9 +51,19 @@ export class Checks {
     await expect.poll(() => host.evaluate(isKept), 'the focus').toBe(true);
   }
 
+  /** A lesson's detour is never stored, so the walker returns from it to the step. */
+  async #storableSight(): Promise<Sight> {
+    const sight = await sightOf(this.page);
+    const detour = this.page.locator('.lesson.detour');
+    if (!(await detour.count())) return sight;
+    await detour.locator('.go').dispatchEvent('click');
+    await expect(detour).toHaveCount(0, { timeout: 30_000 });
+    return sightOf(this.page);
+  }
+
   async after(move: string): Promise<Sight> {
     const { page } = this;
-    const sight = await sightOf(page);
+    const sight = await this.#storableSight();
     const text = JSON.stringify([sight, page.url()]);
     const checks = {
       focus: () => this.#keepsFocus(),
@@ -97,7 +107,7 @@ export class Checks {
     const differences = async () => {
       const loaded = await sightOf(fresh);
       // A running guide may have moved on meanwhile.
-      return differing(sight, loaded).length ? differing(await sightOf(page), loaded) : [];
+      return differing(sight, loaded).length ? differing(await this.#storableSight(), loaded) : [];
     };
     await expect
       .poll(differences, { message: `a fresh load of ${page.url()}`, timeout: 30_000 })

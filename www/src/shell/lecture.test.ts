@@ -3,8 +3,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { teachingOf } from '../features/course/teaching';
 import type { App } from '../state/app';
+import { slideOfLecture } from '../state/lecture-place';
 import { toLesson } from '../state/place';
-import { clickBack, clickOn, slideOfLecture } from '../state/ways';
+import { clickBack, clickOn } from '../state/ways';
 import { openTab } from './navigation/tab.test-support';
 
 vi.setConfig({ testTimeout: 120_000 });

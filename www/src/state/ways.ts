@@ -1,23 +1,14 @@
 /** The reader's ways through a lesson, and from one lesson to the next. */
 
 import type { App } from './app';
+import { isInShortLecture } from './lecture-place';
 import { toLesson } from './place';
-import type { LectureSlide } from './teaching';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 
 /** Whether the page is shown to an audience, so that it takes all of a clicker's keys. */
 export const isPresenting = ({ run, guide }: Pick<App, 'run' | 'guide'>): boolean =>
   guide.isPresented || run.subject.kind === 'demonstration';
-
-export const isInShortLecture = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
-  guide.isPresented && Boolean(ui.teaching.isShortLecture && guide.lesson);
-
-/** Returns the slide that the lecture shows in place of its step, if any. */
-export function slideOfLecture(app: Pick<App, 'ui' | 'guide'>): LectureSlide['name'] | undefined {
-  const { slide } = app.ui.teaching;
-  return isInShortLecture(app) && slide?.step === app.guide.at ? slide.name : undefined;
-}
 
 /** The Next button: stops autoplay, or advances the story, the lesson or else the run. */
 export async function pressNext(app: Deps): Promise<void> {

@@ -9,11 +9,12 @@ import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 // A visitor's first kill must not wait for a download while the step plays on.
 import '../../state/detour';
+import { slideOfLecture } from '../../state/lecture-place';
 import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
 import { gossipBookmark } from '../../state/stories';
 import { handOver } from '../../state/tab-memory';
-import { isRevising, onward, slideOfLecture } from '../../state/ways';
+import { isRevising, onward } from '../../state/ways';
 import { adopt } from '../../ui/adopt';
 import { placeAddress } from '../../ui/header';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';

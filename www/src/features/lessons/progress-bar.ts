@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { partOf } from '../../state/content/lecture';
-import { isInShortLecture } from '../../state/ways';
+import { isInShortLecture } from '../../state/lecture-place';
 
 export function progressBar({ guide, ui }: Pick<App, 'guide' | 'ui'>): TemplateResult {
   const { traces } = guide;
