@@ -41,9 +41,12 @@ fn entry(counts: &mut Vec<HintCounts>, target: u32) -> &mut HintCounts {
 mod tests {
     use super::*;
 
-    /// Takes the delivered and the waiting hints as (holder, target, count). Returns each target
-    /// with its delivered, waiting and dropped hints.
-    fn after(observations: &[[&[(u32, u32, u32)]; 2]]) -> Vec<[u32; 4]> {
+    /// Each is a holder, a target and a count.
+    type Groups<'g> = &'g [(u32, u32, u32)];
+
+    /// Takes the delivered and the waiting hints. Returns each target with its delivered, waiting
+    /// and dropped hints.
+    fn after(observations: &[[Groups<'_>; 2]]) -> Vec<[u32; 4]> {
         let mut counts = Vec::new();
         for observation in observations {
             let group = |&(holder, target, count)| HintGroup { holder, target, count };

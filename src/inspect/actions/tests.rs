@@ -170,8 +170,8 @@ fn a_removal_ends_an_incident_for_good_although_the_node_joins_again() {
 }
 
 #[test]
-fn the_counts_and_the_recovery_begin_with_the_latest_incident_in_hostile_runs() {
-    let mut begun = 0;
+fn the_counts_begin_with_the_first_incident_of_their_recovery_in_hostile_runs() {
+    let (mut latest, mut joined) = (0, 0);
     for seed in (0..12).chain([37]) {
         let scenario = Scenario::from_json(&draw::json(Profile::Paper, seed)).unwrap();
         let mut timeline = Timeline::new(scenario);
@@ -179,14 +179,24 @@ fn the_counts_and_the_recovery_begin_with_the_latest_incident_in_hostile_runs() 
         for second in (2..=26).step_by(4) {
             timeline.seek(ms(1_000 * second));
             let health = timeline.world().health();
-            let latest = incidents(&timeline, timeline.world().now()).pop();
-            let from_ms = latest.map_or(0.0, |incident| incident.from_ms);
-            assert_eq!(health.outcomes_of_incident().from_ms, from_ms, "seed {seed}");
+            let all = incidents(&timeline, timeline.world().now());
+            let starts = Vec::from_iter(all.iter().map(|incident| incident.from_ms));
+            let from_ms = health.outcomes_of_incident().from_ms;
+            assert!(
+                starts.contains(&from_ms) || starts.is_empty() && from_ms == 0.0,
+                "seed {seed}"
+            );
             assert!(health.recovery().is_none_or(|it| it.began_ms >= from_ms), "seed {seed}");
-            begun += u32::from(from_ms > 0.0);
+            let Some(&last_ms) = starts.last() else { continue };
+            // A later incident joins only a recovery that has not ended.
+            let has_lasted = |ended_ms: Option<f64>| ended_ms.is_none_or(|it| it >= last_ms);
+            let may_have_joined = health.recovery().is_some_and(|it| has_lasted(it.ended_ms));
+            assert!(from_ms == last_ms || may_have_joined, "seed {seed}: {starts:?}");
+            latest += u32::from(from_ms == last_ms);
+            joined += u32::from(from_ms < last_ms);
         }
     }
-    assert!(begun > 40, "{begun}");
+    assert!(latest > 10 && joined > 0, "{latest}, {joined}");
 }
 
 /// The oracle interprets the whole script again after each step.

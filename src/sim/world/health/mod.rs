@@ -419,7 +419,7 @@ impl Assessment<'_> {
         self.monitor.requests.total.outcomes(self.anomalies())
     }
 
-    /// Like [`Self::outcomes_by_history`], since the latest incident began.
+    /// Like [`Self::outcomes_by_history`], since the first incident of the latest recovery.
     pub fn outcomes_of_incident(&self) -> Outcomes {
         self.monitor.requests.since_incident.outcomes(self.anomalies())
     }
