@@ -15,7 +15,7 @@ function commandsOf(page) {
 }
 
 const [start, ...others] = commandsOf('README.md');
-const recipe = commandsOf('docs/guides/live-shop.md');
+const recipe = commandsOf('docs/guides/live-ring.md');
 
 test('the README has no command that the tests do not run', () => {
   assert.deepEqual(others, ['npm test', 'wasm-pack test --headless --chrome', recipe[0]]);
