@@ -1,4 +1,4 @@
-/** What a tab and its browser store about a class. See docs/contributing/servers.md. */
+/** What a tab and its browser store about a class. See docs/contributing/browser-storage.md. */
 
 import { CLASS_MS_MAX } from '../../../shared/room-texts';
 
