@@ -149,7 +149,7 @@ test('every address that a release published still leads to a heading', () => {
 });
 
 test('the address of a released search hit leads to its section if the passage is gone', () => {
-  expect(open('capacity.html#load-shedding.2')).toBe('protocol.html#load-shedding');
+  expect(open('capacity.html#load-shedding.2')).toBe('deviations.html#d37-load-shedding');
   expect(open('capacity.html#adding-nodes.3')).toBe('explore.html#adding-nodes');
   expect(open('dependencies.html#npm.2')).toBe('dependencies.html#npm');
   expect(open('classes.html#votes.2')).toBe('classes.html#votes.2');
