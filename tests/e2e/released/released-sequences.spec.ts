@@ -1,6 +1,12 @@
 /**
  * Sequences of documented addresses, attributes and properties show what they showed in a release.
- * docs/contributing/writing-tests.md says how to record one.
+ *
+ * Never write the expected values yourself. Add the sequence with an empty list to
+ * tests/fixtures/released/browser/sequences.json, under the release that introduced the behaviour.
+ * sequence-steps.ts defines the steps. Then serve that release's build, and record it:
+ *
+ *   RECORD_RELEASE=68ead2fd E2E_URL=http://127.0.0.1:4173/ \
+ *     npm test -- tests/e2e/released/released-sequences.spec.ts --workers 1
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
