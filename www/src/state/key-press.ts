@@ -4,12 +4,25 @@ import { FIELDS, type KeyPress } from './keys';
 
 type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>;
 
-/** Returns the Latin letter or the digit of a key, where the layout types something else there. */
+/** What a US keyboard types on these keys, without and with Shift. */
+const US_SIGNS: Record<string, string> = {
+  Comma: ',<',
+  Period: '.>',
+  Slash: '/?',
+  BracketLeft: '[{',
+  BracketRight: ']}',
+};
+
+/** Returns what a key means as a shortcut. A letter of another script counts as on a US keyboard. */
 export function keyOf({ key, code, shiftKey }: Keystroke): string {
   const [, letter] = /^Key([A-Z])$/.exec(code) ?? [];
-  if (letter && /^\P{Script=Latin}$/u.test(key) && /\p{Letter}/u.test(key)) {
-    return letter.toLowerCase();
-  }
+  const signs = US_SIGNS[code];
+  const usKey = letter?.toLowerCase() ?? signs?.[Number(shiftKey)];
+  const isOtherScript = /^(?!\p{Script=Latin})[\p{Letter}\p{Mark}]/u.test(key);
+  // Hebrew has an apostrophe on W. Arabic types the comma and the full stop with Shift.
+  const isDisplaced = (letter === 'W' && key === "'") || (shiftKey && key === signs?.[0]);
+  if (usKey && (isOtherScript || isDisplaced)) return usKey;
+  if (key === '؟') return '?';
   // French and Czech keyboards type digits only with Shift.
   const [, digit] = /^Digit(\d)$/.exec(code) ?? [];
   return digit && !shiftKey && key.length === 1 && !'[]'.includes(key) ? digit : key;

@@ -72,9 +72,10 @@ export function deedOfPress(press: KeyPress, deeds: Deeds, letters: boolean): ((
   if (press.key === ' ') return press.onButton ? null : deeds.toggle;
   if (!letters) return null;
   if (press.key === ',' || press.key === '.') return () => deeds.step(press.key === ',' ? -1 : 1);
-  // With Shift these two keys type other signs, which differ from layout to layout.
+  // With Shift, the comma and the full stop type other signs on many layouts.
   const way = ({ Comma: -1, Period: 1 } as const)[press.code];
   if (way && press.shift && !/[a-z?]/i.test(press.key)) return () => deeds.marker(way);
+  if (press.key === '<' || press.key === '>') return () => deeds.marker(press.key === '<' ? -1 : 1);
   if (press.key === '[') return () => deeds.speed(1 / 2);
   if (press.key === ']') return () => deeds.speed(2);
   if (press.key === '?') return deeds.help;

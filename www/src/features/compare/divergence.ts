@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { Pool } from '../../engine/pool';
 import type { Comparison, UniqueEvent } from '../../engine/types';
+import { keyOf } from '../../state/key-press';
 import { count, seconds, valueText } from '../../state/text';
 import { alone } from './against';
 import { axis } from './axis';
@@ -212,7 +213,7 @@ export class Divergence {
     const isTyping = (event.target as Element).matches('select');
     if (isTyping || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
       return;
-    const key = event.key.toLowerCase();
+    const key = keyOf(event).toLowerCase();
     if (key === 'd') this.#next(event.shiftKey);
     else if (key === 's') this.#rings.turn();
     else return;

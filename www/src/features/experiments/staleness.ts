@@ -8,6 +8,7 @@ import { experimentsEngine } from '../../engine/pool';
 import type { StaleModel, StalePlayed } from '../../engine/types';
 import type { App } from '../../state/app';
 import { OWN } from '../../state/content/subject';
+import { keyOf } from '../../state/key-press';
 import { figure, milliseconds } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { table } from '../../ui/table';
@@ -255,7 +256,7 @@ export class StalenessExperiment implements Experiment {
   };
 
   #keys = (event: KeyboardEvent): void => {
-    const setting = SETTINGS[Number(event.key) - 1];
+    const setting = SETTINGS[Number(keyOf(event)) - 1];
     const move = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     const isOwn = event.target === event.currentTarget;
     if (setting) this.#setting = setting;

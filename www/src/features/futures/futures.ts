@@ -11,6 +11,7 @@ import { lineName } from '../../state/branches';
 import { CartChoice } from '../../state/cart-choice';
 import { CART } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
+import { keyOf } from '../../state/key-press';
 import { isShop } from '../../state/shop/scenario';
 import { duration, seconds } from '../../state/text';
 import type { MakeView, View } from '../../ui/view';
@@ -443,7 +444,7 @@ class Futures implements View {
     };
     const isDot = target.closest('[data-future]') !== null;
     const move = isDot ? moves[event.key] : undefined;
-    const key = event.key.toLowerCase();
+    const key = keyOf(event).toLowerCase();
     if (move) {
       const next = all.indexOf(this.#chosen) + move;
       this.#choose(all[Math.max(0, Math.min(all.length - 1, next))] ?? 1);

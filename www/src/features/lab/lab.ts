@@ -8,6 +8,7 @@ import { decodeText, SOURCE_BYTES_MAX, STARTER } from '../../../shared/lab/sourc
 import type { Outcome } from '../../../shared/lab/watchdog.ts';
 import type { App } from '../../state/app';
 import { DRAFT_KEY } from '../../state/content/storage-keys';
+import { keyOf } from '../../state/key-press';
 import { loadDraft, saveDraft } from '../../state/lab-draft';
 import type { Cover } from '../../state/ui-state';
 import { adopt } from '../../ui/adopt';
@@ -198,7 +199,7 @@ class LabPage implements Cover {
       if (event.key === 'Escape') this.#back();
       return;
     }
-    const action = { Enter: this.#check, s: this.#save }[event.key];
+    const action = { Enter: this.#check, s: this.#save }[keyOf(event)];
     if (!action || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     action();

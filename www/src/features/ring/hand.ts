@@ -11,6 +11,7 @@ import { isBackground, LOST_KIND } from '../../engine/frame';
 import type { Question } from '../../engine/protocol';
 import type { MessageView } from '../../engine/types';
 import type { App } from '../../state/app';
+import { keyOf } from '../../state/key-press';
 import { glyphOf, messageName } from '../../ui/glyphs';
 import { flight, type Geometry, nodeAt, type Point, split } from '../../ui/ring/geometry';
 import type { Box } from '../../ui/ring/words';
@@ -198,7 +199,7 @@ export class Hand {
   /** True when the key did something with the message that has the focus. */
   key(event: KeyboardEvent): boolean {
     const thing = (event.target as Element).closest<SVGElement>('[data-message]');
-    const deed = DEEDS.find(({ key }) => key === event.key.toLowerCase())?.deed;
+    const deed = DEEDS.find(({ key }) => key === keyOf(event).toLowerCase())?.deed;
     if (!thing || !deed || event.ctrlKey || event.metaKey || event.altKey) return false;
     event.preventDefault();
     void this.act(deed, Number(thing.dataset.message));
