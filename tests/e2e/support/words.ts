@@ -6,7 +6,8 @@ export function wordsOnScreen(app: Element): { count: number; small: string[] } 
   const texts = document.createTreeWalker(app, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const { parentElement: box, textContent } = texts.currentNode;
-    if (!box?.checkVisibility() || box.closest('.unseen, .mark-key')) continue;
+    // Only a slow machine shows the note about lag.
+    if (!box?.checkVisibility() || box.closest('.unseen, .mark-key, .lag-note')) continue;
     const words = textContent?.match(/\S*[a-z]\S*/g) ?? [];
     found.count += words.length;
     if (Number.parseFloat(getComputedStyle(box).fontSize) < 16) found.small.push(...words);

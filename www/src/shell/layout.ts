@@ -10,6 +10,9 @@ import type { Parts } from './parts';
 import { Sheet } from './sheet';
 import { type Drawer, widgetsOf } from './widgets';
 
+const LAG_NOTE = html`<p class="playback-note lag-note" data-announce
+  >Running slow: this device cannot keep up</p>`;
+
 export class Layout {
   #sheet = new Sheet(() => this.render());
   #drawer: Drawer = {
@@ -57,6 +60,7 @@ export class Layout {
       ${header?.()} ${guide?.()}
       <main class="stage" id="stage" aria-label="Stage">
         ${views.template(view?.())} ${caption && (app.ui.room?.caption?.() ?? caption())} ${controls?.()}
+        ${app.playback.player.isLagging ? LAG_NOTE : nothing}
         ${notice(app)} ${parts.download.template()} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}
       </main> ${footer?.()}
       ${tabs ? this.#sheet.template(tabs, details) : details?.()} ${timeline?.()}

@@ -24,7 +24,7 @@ const FRAME_MS = 100;
 const HEAL = { heal: {} };
 const sum = (items) => items.reduce((all, { count }) => all + count, 0);
 
-async function shopWith(faults, settings = {}) {
+async function shopWith(faults, settings = {}, frameMs = FRAME_MS) {
   const { app, play, ring, situation, prompt } = await openedShop(settings);
   app.playback.setRate(1000);
   await play(3000);
@@ -40,7 +40,7 @@ async function shopWith(faults, settings = {}) {
   app.playback.player.start();
   app.playback.play();
   const frame = async () => {
-    real += FRAME_MS;
+    real += frameMs;
     onFrame(real);
     await app.session.ask('digest', {});
     await app.session.pull();
@@ -112,6 +112,19 @@ test.each([
   },
 );
 
+test.each([200, 1000])(
+  'with a frame every %i ms, slow motion lasts to the last hint',
+  async (ms) => {
+    const { app, slow, watch, frame, report } = await shopWith([EAST_CUT_OFF], {}, ms);
+    await frame();
+    await app.actions.act({ reconnect: {} });
+    expect([slow.showing?.isReplay, report().hints.length > 0]).toEqual([false, true]);
+    await watch();
+    expect([slow.showing, report().hints]).toEqual([undefined, []]);
+    expect(app.playback.player.isLagging).toBe(ms === 1000);
+  },
+);
+
 test.each([
   ['a script', [kill('E')], (app) => face(() => app).command(restart('E'))],
   ['a slow recovery', [kill('E', 'lose'), STOP], (app) => app.actions.act(restart('E'))],
@@ -142,12 +155,6 @@ test.each([
   ['a speed', ({ app }) => app.playback.setRate(300)],
   ['a view', ({ app }) => app.ui.showView('tables')],
   ['another run', ({ app }) => app.actions.load({ version: 1, until_ms: 1 })],
-  [
-    'ten seconds on a slow device',
-    ({ app, watch }) =>
-      vi.spyOn(app.playback, 'advance').mockResolvedValue(false) &&
-      expect(watch()).resolves.toBe(10_000),
-  ],
   [
     'the main button',
     async ({ shown, report, frame }) => {

@@ -45,6 +45,7 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'seek' | 'rate
         for (const draw of this.drawers) draw(realMs);
       },
       restMs: () => this.#restMs(),
+      lagChanged: () => ui.changed(),
     });
     ui.on('change', () => {
       this.#changedAt = performance.now();

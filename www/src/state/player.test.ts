@@ -55,3 +55,95 @@ test('a skipped step ends on the second frame, and a held one never', async () =
   expect(await roundTripMs('skip')).toBe(200);
   expect(await roundTripMs('hold')).toBeNull();
 });
+
+/** Plays at real time on a driven clock. One tick of its engine covers at most `tickMaxMs`. */
+function drivenPlayer(tickMaxMs = Infinity) {
+  let now = 0;
+  let real = 0;
+  let onFrame: FrameRequestCallback = () => {};
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => {
+    onFrame = frame;
+    return 1;
+  });
+  const verdicts: boolean[] = [];
+  const player: Player = new Player({
+    now: () => now,
+    until: () => Infinity,
+    tick: async (to) => {
+      now = Math.min(to, now + tickMaxMs);
+    },
+    draw() {},
+    restMs: () => 0,
+    lagChanged: () => verdicts.push(player.isLagging),
+  });
+  player.rate = 1000;
+  player.start();
+  player.play();
+  /** Repeats frames with these gaps for `ms`. Returns the share of real time that was played. */
+  const run = async (ms: number, ...gaps: number[]): Promise<number> => {
+    const from = { now, real };
+    while (real < from.real + ms) {
+      for (const gap of gaps) {
+        real += gap;
+        onFrame(real);
+        for (let turn = 0; turn < 60; turn++) await Promise.resolve();
+      }
+    }
+    return (now - from.now) / (real - from.real);
+  };
+  return { player, run, verdicts };
+}
+
+test.each([
+  ['sixty frames a second', [16], Infinity],
+  ['five frames a second', [200], Infinity],
+  ['five uneven frames a second', [150, 250, 270, 130], Infinity],
+  ['five frames a second, each of which takes several ticks', [200], 40],
+])('time is kept within a tenth at %s', async (_, gaps, tickMaxMs) => {
+  const { run, verdicts } = drivenPlayer(tickMaxMs);
+  const share = await run(10_000, ...gaps);
+  expect(share).toBeGreaterThan(0.9);
+  expect(share).toBeLessThanOrEqual(1);
+  expect(verdicts).toEqual([]);
+});
+
+test.each([
+  ['three frames a second', 333, Infinity],
+  ['a frame every two seconds', 2000, Infinity],
+  ['an engine at half speed', 16, 8],
+])('%s is reported as lag', async (_, gap, tickMaxMs) => {
+  const { run, verdicts } = drivenPlayer(tickMaxMs);
+  expect(await run(8000, gap)).toBeLessThan(0.9);
+  expect(verdicts).toEqual([true]);
+});
+
+test('lag ends when the frames are quick again, and with a pause', async () => {
+  const { player, run, verdicts } = drivenPlayer();
+  await run(5000, 500);
+  await run(4000, 16);
+  expect(verdicts).toEqual([true, false]);
+  await run(5000, 500);
+  await player.pause();
+  expect(player.isLagging).toBe(false);
+  await run(16, 16);
+  player.play();
+  await run(1000, 500);
+  expect(verdicts).toEqual([true, false, true, false]);
+});
+
+test('a hidden tab and an occasional long frame are no lag, and are not made up for', async () => {
+  const { run, verdicts } = drivenPlayer();
+  for (const gap of [60_000, 1500, 700, 60_000]) {
+    await run(2000, 20);
+    expect((await run(gap, gap)) * gap).toBeCloseTo(250);
+  }
+  expect(verdicts).toEqual([]);
+});
+
+test('a lesson’s message takes its second at five frames a second', async () => {
+  const { player, run } = drivenPlayer();
+  await run(200, 200);
+  player.follow(new Course(100, legsOf(100, 1100, [[100, 1100]])));
+  expect(await run(1000, 200)).toBeCloseTo(1);
+});

@@ -1,9 +1,10 @@
 /**
- * Turns real time into virtual time, one tick per animation frame, never two under way. How fast
- * it does so, and whether the tab is seen, decides when things are drawn and never what happens.
+ * Turns real time into virtual time, on each animation frame, with never two ticks under way. How
+ * fast it does so, and whether the tab is seen, decides when things are drawn and never what happens.
  */
 
 import { animationMode } from './guide/animations';
+import { LagMeter } from './lag-meter';
 
 export interface World {
   now(): number;
@@ -14,12 +15,17 @@ export interface World {
   draw(realMs: number): void;
   /** How long nothing need be drawn after that; for ever means until it is woken. */
   restMs(): number;
+  /** Called when `isLagging` has changed. */
+  lagChanged?(): void;
 }
 
 /** Virtual milliseconds per second on screen: five decades, 0.1 ms to 10 s. */
 export const RATE_MIN = 0.1;
 export const RATE_MAX = 10_000;
-const LONGEST_FRAME_MS = 100;
+/** Time is kept down to four frames a second. Of a longer gap, the rest is dropped. */
+const LONGEST_FRAME_MS = 250;
+/** The gap before the first frame of play is mostly the pause. */
+const FIRST_FRAME_MS = 100;
 /** What passes, about, until a frame that is asked for comes. */
 const FRAME_MS = 16;
 
@@ -39,6 +45,10 @@ export class Player {
   rate = 100;
   /** Replaces the chosen rate during slow motion. */
   temporaryRate: number | null = null;
+  /** The real time that has been played in all, without what was dropped. */
+  playedMs = 0;
+  /** Undefined unless the latest frame was played. */
+  #lag: LagMeter | undefined;
   #world: World;
   #request = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -50,6 +60,11 @@ export class Player {
 
   constructor(world: World) {
     this.#world = world;
+  }
+
+  /** Whether the device has been too slow for the chosen speed for some seconds. */
+  get isLagging(): boolean {
+    return this.playing && Boolean(this.#lag?.isLagging);
   }
 
   start(): void {
@@ -117,9 +132,16 @@ export class Player {
   }
 
   #frame(real: number): void {
-    const passed = Math.min(real - this.#before, LONGEST_FRAME_MS);
+    const gap = real - this.#before;
+    const wasLagging = this.#lag?.isLagging ?? false;
     this.#before = real;
-    if (this.playing) this.#advance(passed);
+    if (this.playing) {
+      const played = this.#advance(Math.min(gap, this.#lag ? LONGEST_FRAME_MS : FIRST_FRAME_MS));
+      this.playedMs += played;
+      this.#lag?.record(gap, played);
+      this.#lag ??= new LagMeter();
+    } else this.#lag = undefined;
+    if (wasLagging !== (this.#lag?.isLagging ?? false)) this.#world.lagChanged?.();
     this.#world.draw(real);
   }
 
@@ -129,25 +151,39 @@ export class Player {
     this.#arrived();
   }
 
-  #advance(passed: number): void {
-    const now = this.#world.now();
+  /** Returns how much of `passed` is played. */
+  #advance(passed: number): number {
     if (this.#way) {
-      // A way waits for the engine: each of its moments is to be seen.
-      if (this.#busy || animationMode() === 'hold') return;
-      const isThere = now >= this.#due - HARDLY_MS;
-      if ((isThere && this.#way.isOver) || now >= this.#world.until()) {
-        this.#arrive();
-        return;
-      }
-      if (isThere) this.#due = this.#way.after(animationMode() === 'skip' ? Infinity : passed);
-    } else {
-      const step = (passed * (this.temporaryRate ?? this.rate)) / 1000;
-      // Where the engine cannot keep up the picture runs late; it does not pile up a debt.
-      this.#due = Math.min(Math.max(this.#due, now) + step, now + Math.max(step * 4, 1));
-      if (this.#busy) return;
+      this.#followWay(this.#way, passed);
+      return passed;
     }
+    const now = this.#world.now();
+    const speed = (this.temporaryRate ?? this.rate) / 1000;
+    const wanted = Math.max(this.#due, now) + passed * speed;
+    // Where the engine cannot keep up the picture runs late; it does not pile up a debt.
+    const debtMax = Math.max(passed * 4, LONGEST_FRAME_MS) * speed;
+    this.#due = Math.min(wanted, now + Math.max(debtMax, 1));
+    this.#tick(passed);
+    return speed > 0 ? Math.max(0, passed - (wanted - this.#due) / speed) : passed;
+  }
+
+  #followWay(way: Way, passed: number): void {
+    // A way waits for the engine: each of its moments is to be seen.
+    if (this.#busy || animationMode() === 'hold') return;
+    const now = this.#world.now();
+    const isThere = now >= this.#due - HARDLY_MS;
+    if ((isThere && way.isOver) || now >= this.#world.until()) {
+      this.#arrive();
+      return;
+    }
+    if (isThere) this.#due = way.after(animationMode() === 'skip' ? Infinity : passed);
+    this.#tick(0);
+  }
+
+  /** A tick has the budget of a short frame, so a long frame may take several. */
+  #tick(frameMs: number): void {
     const to = Math.min(this.#due, this.#world.until());
-    if (to <= now) return;
+    if (this.#busy || to <= this.#world.now()) return;
     this.#busy = this.#world
       .tick(to)
       .catch(() => {
@@ -155,6 +191,8 @@ export class Player {
       })
       .finally(() => {
         this.#busy = null;
+        const isShort = this.playing && !this.#way && this.#world.now() < to - HARDLY_MS;
+        if (isShort && frameMs > 3 * FRAME_MS) this.#tick(frameMs - FRAME_MS);
       });
   }
 }
