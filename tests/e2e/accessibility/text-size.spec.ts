@@ -1,23 +1,12 @@
 /** Text follows the browser's default font size, and ignores a host page's root font size. */
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, test } from '@playwright/test';
 import { expectLegible, LAPTOP, PHONE } from '../support/drawing';
-import { animations } from '../support/page';
+import { animations, setDefaultFontSize } from '../support/page';
 import { outOfReach } from '../support/reach';
 
 const sizeOf = (text: Locator): Promise<number> =>
   text.first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
-
-/** Changes the browser's setting, and returns to the page. */
-async function setDefaultFontSize(page: Page, standard: number): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  await session.send('Page.setFontSizes', { fontSizes: { standard } });
-  await page.waitForFunction(
-    (px) => matchMedia(`(max-width: ${innerWidth / px + 1}em)`).matches,
-    standard,
-  );
-  await page.evaluate(() => window.dispatchEvent(new Event('focus')));
-}
 
 for (const query of ['layout=learn', 'lesson=7', 'scenario=story&layout=explore']) {
   test(`at 24 px, ?${query} has larger text and stays usable @emulated`, async ({ page }) => {

@@ -221,3 +221,14 @@ export async function unfoldTools(page: Page): Promise<void> {
   const fold = page.locator('.map-tools');
   if ((await fold.getAttribute('open')) === null) await fold.locator('summary').click();
 }
+
+/** Changes the browser's setting, and returns to the page. */
+export async function setDefaultFontSize(page: Page, standard: number): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Page.setFontSizes', { fontSizes: { standard } });
+  await page.waitForFunction(
+    (px) => matchMedia(`(max-width: ${innerWidth / px + 1}em)`).matches,
+    standard,
+  );
+  await page.evaluate(() => window.dispatchEvent(new Event('focus')));
+}

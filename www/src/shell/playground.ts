@@ -17,6 +17,7 @@ import { takeLink } from '../state/ring-address';
 import { tabMemory } from '../state/tab-memory';
 import { notLoaded } from '../state/text';
 import { type Excerpt, type GuideExit, UiState } from '../state/ui-state';
+import { isPresenting } from '../state/ways';
 import { guardComposition } from '../ui/composition';
 import { withoutLandmarks } from '../ui/landmarks';
 import { followTextScale } from '../ui/text-scale';
@@ -36,11 +37,12 @@ import { arrive } from './navigation/arrival';
 import type { Params } from './navigation/parameters';
 import { applyProperties } from './navigation/properties';
 import { Parts } from './parts';
-import { printInLight } from './print';
+import { preparePrints } from './print';
 import type { Playground } from './public';
 import { followVisit } from './ring-visit';
 import styles from './styles.css?inline';
 import { TranslationGuard } from './translation';
+import { scaleToWall } from './wall-scale';
 
 /** A second failure within this time would probably repeat for ever. */
 const RECOVERY_MS = 10_000;
@@ -128,12 +130,13 @@ export class DynamoPlayground extends LitElement {
     if (this.isWhole) {
       this.#begin();
       window.addEventListener('hashchange', this.#linked);
+      window.addEventListener('resize', this.#fitWall, { signal });
     }
     this.#forced.addEventListener('change', this.#recoloured);
     const keyboard: HTMLElement | Window = this.isWhole ? window : this;
     keyboard.addEventListener('keydown', this.#keys as EventListener, { signal });
     if (!this.isWhole) keepKeys(this, signal);
-    printInLight(this, signal);
+    preparePrints(this, signal);
     this.#translation = new TranslationGuard(this.renderRoot, signal);
     this.#focus = new FocusKeeper(this.renderRoot as ShadowRoot, signal);
     if (!this.isWhole || parent !== window) this.#embed(signal).catch(() => {});
@@ -289,8 +292,12 @@ export class DynamoPlayground extends LitElement {
       this.#parts.rendered();
       this.#address?.update();
     }
-    if (this.isWhole) this.#updateTitle();
+    if (!this.isWhole) return;
+    this.#updateTitle();
+    this.#fitWall();
   }
+
+  #fitWall = (): void => scaleToWall(this, this.#isBegun && isPresenting(this.#parts.app));
 
   /** The history entry of a place that is being left must keep its title. */
   #updateTitle(): void {

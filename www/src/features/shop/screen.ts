@@ -3,10 +3,23 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { detailsColumn, guideColumn, type Region, type Screen, standardTabs } from '../../ui/mode';
 import type { ShopWidgets } from '../../ui/shop-ring';
+import { textScale } from '../../ui/text-scale';
 import type { ShopPanels } from './panels';
 
 /** `shop.css` has the same breakpoint. */
 const THREE_COLUMNS_PX = 1000;
+
+/** Below this width, the shop's text has its least size, which follows the default font. */
+const LEAST_TEXT_PX = 1333;
+/** The right column and a stage with room for the key, with a default font of 16 px. */
+const TWO_COLUMNS_PX = 820;
+
+/** Returns the classes that move columns below the ring, if enlarged text would take its room. */
+export function enlargedLook(width: number, scale: number): string {
+  if (scale <= 1 || width >= LEAST_TEXT_PX * scale) return '';
+  const hasColumn = width >= Math.max(THREE_COLUMNS_PX, TWO_COLUMNS_PX * scale);
+  return hasColumn ? 'enlarged' : 'enlarged one-column';
+}
 
 const SKIPS = [
   ['.shop-action', 'Skip to the thing to try'],
@@ -77,13 +90,15 @@ export function shopScreen(
     };
   }
 
+  const enlarged = isGuided || classroom?.hasTitle ? '' : enlargedLook(width, textScale());
   const guide = () => guided(() => html`${tour()} ${causes()}`);
   const keyPanel = panels?.keyPanel();
   return {
     ...common,
+    look: `shop ${enlarged}`.trim(),
     ...(isGuided ? { caption } : { footer: caption }),
     guide: () =>
-      isWide || classroom?.hasTitle || widgets.isEditing
+      isWide || enlarged || classroom?.hasTitle || widgets.isEditing
         ? guideColumn(guide())
         : widgets.foldedGuide(guide, 'Data centres and other actions'),
     details: () =>
